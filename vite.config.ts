@@ -181,11 +181,9 @@ function renderInDevelopment(): Plugin {
         if (server === undefined || key === undefined) return html;
         try {
           const at = new URL(url, proxyAddress).searchParams.get('at');
-          const response = ClusterResponse.parse(
+          const cluster = ClusterResponse.parse(
             await getJson(`/api/clusters/${key}${at ? `?at=${at}` : ''}`),
           );
-          const { verdict: _verdict, moment, ...view } = response;
-          const cluster = moment === null ? view : { ...view, moment };
           const page: FirstPage = {
             url,
             clusters: ClustersResponse.parse(await getJson('/api/clusters')),

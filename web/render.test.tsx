@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { responseOf } from '~domain/testing/assessed.ts';
 import { summariesOf } from '~domain/verdict/cluster-summary.ts';
 import { NOW_MS, memberRow, offline, online, snapshotOf } from '~domain/testing/snapshots.ts';
 import type { FirstPage } from '~wire/first-page.ts';
@@ -11,7 +12,7 @@ const firstPage = (url: string, members?: Member[], overrides: Partial<FirstPage
   return {
     url,
     clusters: { nowMs: NOW_MS, clusters: summariesOf([listed], NOW_MS) },
-    cluster: { seq: 0, snapshot, changes: [], events: [], flapping: [] },
+    cluster: responseOf(snapshot, 0),
     viewer: null,
     appearance: '',
     installation: { command: 'rollcall', supervisor: null, canAddCluster: true },

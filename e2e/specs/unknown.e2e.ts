@@ -42,7 +42,7 @@ test(
     await expect(board.staleBanner).toContainText('cannot reach Rollcall');
     await expect(board.header).toContainText('Rollcall unreachable');
     await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
-    await expect(board.title).toHaveText(/^No data for \d+\ss: this page cannot reach Rollcall\.\s*$/);
+    await expect(board.title).toHaveText(/^No data for \d+\ss. This page cannot reach Rollcall\.\s*$/);
     await expectNothingOnline(board, well);
     await expectAccessible(board.page, 'the proxy hangs');
 

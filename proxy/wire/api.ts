@@ -1,11 +1,12 @@
 /** Core schemas of `/api`, shared by the proxy and the browser. */
 import * as z from 'zod/mini';
+import { Assessment } from './briefing.ts';
 import { ClusterView, Delta } from './delta.ts';
 import { HistoryPoint } from './history-point.ts';
 import { IncidentSummary } from './incident.ts';
 import { MaintenanceSummary } from './maintenance-summary.ts';
 import { SessionViewer } from './session.ts';
-import { Level, ReasonCode, Verdict } from './verdict.ts';
+import { Level, ReasonCode } from './verdict.ts';
 
 /** `state` is the worse of the reported status and the probe result. */
 const ListedMember = z.object({
@@ -52,15 +53,14 @@ export const ClustersResponse = z.object({ nowMs: z.number(), clusters: z.array(
 export type ClustersResponse = z.infer<typeof ClustersResponse>;
 
 /**
- * A `ClusterResponse` without the verdict, which the browser computes itself. `moment` is null for live data.
- */
-export const ClusterAtTime = z.extend(ClusterView, { moment: z.nullable(HistoryPoint) });
-
-/**
  * Response to `GET /api/clusters/:cluster`. The verdict is computed for the time of the snapshot. For a
- * historical request (`?at=`), `seq` is 0 and the lists of changes and events end at that time.
+ * historical request (`?at=`), `seq` is 0 and the lists of changes and events end at that time. `moment` is null
+ * for live data.
  */
-export const ClusterResponse = z.extend(ClusterAtTime, { verdict: Verdict });
+export const ClusterResponse = z.extend(ClusterView, {
+  moment: z.nullable(HistoryPoint),
+  ...Assessment.shape,
+});
 export type ClusterResponse = z.infer<typeof ClusterResponse>;
 
 /** The body of every `/api` response with status 400 or higher. `remedy` suggests a fix. */
@@ -91,8 +91,14 @@ export const STREAM_EVENTS = {
     reloadProblemAtMs: z.optional(z.number()),
   }),
   clusters: ClustersResponse,
-  view: z.object({ nowMs: z.number(), cluster: z.string(), view: ClusterView }),
-  delta: z.object({ nowMs: z.number(), cluster: z.string(), delta: Delta }),
+  view: z.object({ nowMs: z.number(), cluster: z.string(), view: ClusterView, assessment: Assessment }),
+  delta: z.object({
+    nowMs: z.number(),
+    cluster: z.string(),
+    delta: Delta,
+    /** Omitted if unchanged. */
+    assessment: z.exactOptional(Assessment),
+  }),
   beat: z.object({ nowMs: z.number(), reloadProblemAtMs: z.optional(z.number()) }),
 } as const;
 export type StreamEventName = keyof typeof STREAM_EVENTS;

@@ -1,7 +1,5 @@
 /** The input and output of server-side rendering. The browser hydrates from the same data. */
-import type { ClustersResponse } from './api.ts';
-import type { ClusterView } from './delta.ts';
-import type { HistoryPoint } from './history-point.ts';
+import type { ClusterResponse, ClustersResponse } from './api.ts';
 import type { Installation } from './installation.ts';
 import type { SessionViewer } from './session.ts';
 
@@ -11,7 +9,7 @@ export type FirstPage = {
   /** Only the clusters that this viewer may access. */
   clusters: ClustersResponse;
   /** The cluster at the time given in the URL. Null if the page shows only the cluster list. */
-  cluster: (ClusterView & { moment?: HistoryPoint | null }) | null;
+  cluster: ClusterResponse | null;
   viewer: SessionViewer | null;
   installation: Installation;
   /** The viewer's time zone and theme, from a cookie. Untrusted input. */

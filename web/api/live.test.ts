@@ -1,8 +1,8 @@
 import { QueryClient } from '@tanstack/react-query';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { StreamEventName, StreamEvents } from '~wire/api.ts';
-import type { ClusterView } from '~wire/delta.ts';
 import { deltaOf } from '~domain/delta.ts';
+import { responseOf } from '~domain/testing/assessed.ts';
 import { NOW_MS, offline, online, snapshotOf } from '~domain/testing/snapshots.ts';
 import { type ProxyClock, createProxyClock } from '../lib/clock.ts';
 import { type Live, type StreamTransport, createLive } from './live.ts';
@@ -35,16 +35,11 @@ class FakeSource {
 }
 
 const BEAT_MS = 2000;
-const before: ClusterView = { seq: 1, snapshot: snapshotOf(), changes: [], events: [], flapping: [] };
-const after: ClusterView = {
-  seq: 2,
-  snapshot: snapshotOf({
-    members: [online('node-1', ['database-leader']), offline('node-2'), online('node-3')],
-  }),
-  changes: [],
-  events: [],
-  flapping: [],
-};
+const before = responseOf(snapshotOf());
+const after = responseOf(
+  snapshotOf({ members: [online('node-1', ['database-leader']), offline('node-2'), online('node-3')] }),
+  2,
+);
 
 let elapsedMs = 0;
 /** How far the browser's clock is ahead of the proxy's. */
@@ -138,9 +133,14 @@ describe('a stream that fails', () => {
 describe('frames', () => {
   it('write views, deltas and the cluster list to the cache', () => {
     greet(latest());
-    latest().send('view', { nowMs: NOW_MS, cluster: 'prod', view: before });
+    latest().send('view', { nowMs: NOW_MS, cluster: 'prod', view: before, assessment: before });
     expect(cachedView(queryClient, 'prod')).toEqual(before);
-    latest().send('delta', { nowMs: NOW_MS, cluster: 'prod', delta: deltaOf(before, after) });
+    latest().send('delta', {
+      nowMs: NOW_MS,
+      cluster: 'prod',
+      delta: deltaOf(before, after),
+      assessment: after,
+    });
     expect(cachedView(queryClient, 'prod')).toEqual(after);
     expect(queryClient.getQueryData(clustersQuery().queryKey)).toEqual({ nowMs: NOW_MS, clusters: [] });
   });
@@ -176,7 +176,7 @@ describe('frames', () => {
     const old = latest();
     greet(old);
     old.fail();
-    old.send('view', { nowMs: NOW_MS, cluster: 'prod', view: before });
+    old.send('view', { nowMs: NOW_MS, cluster: 'prod', view: before, assessment: before });
     expect(cachedView(queryClient, 'prod')).toBeUndefined();
   });
 });

@@ -3,9 +3,7 @@
  * and has its time in the key, so the stream does not touch it.
  */
 import { type QueryClient, queryOptions } from '@tanstack/react-query';
-import { ClusterAtTime, ClustersResponse } from '~wire/api.ts';
-import type { ClusterView } from '~wire/delta.ts';
-import type { HistoryPoint } from '~wire/history-point.ts';
+import { ClusterResponse, ClustersResponse } from '~wire/api.ts';
 import type { At } from '../url/at.tsx';
 import { apiPaths } from '../url/paths.ts';
 import { get } from './client.ts';
@@ -28,29 +26,22 @@ export const clustersQuery = (at: At = 'live') =>
     gcTime: Infinity,
   });
 
-/**
- * A cluster's live or historical state. For historical data, `moment` indicates whether Rollcall was
- * recording at that time.
- */
-export type ClusterViewAt = ClusterView & { moment?: HistoryPoint | null };
-
 export const clusterQuery = (key: string, at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', key),
-    queryFn: async ({ client, signal }): Promise<ClusterViewAt> => {
-      const response = await get(ClusterAtTime, apiPaths.cluster(key, at), signal);
-      const { moment: _live, ...view } = response;
-      return at === 'live' ? newer(cachedView(client, key), view) : response;
+    queryFn: async ({ client, signal }): Promise<ClusterResponse> => {
+      const response = await get(ClusterResponse, apiPaths.cluster(key, at), signal);
+      return at === 'live' ? newer(cachedView(client, key), response) : response;
     },
     staleTime: Infinity,
     gcTime: GC_TIME_MS,
   });
 
-export const cachedView = (client: QueryClient, key: string): ClusterView | undefined =>
+export const cachedView = (client: QueryClient, key: string): ClusterResponse | undefined =>
   client.getQueryData(clusterQuery(key).queryKey);
 
 /** The stream may have delivered a newer view while the request was in flight. */
-const newer = (cached: ClusterView | undefined, fetched: ClusterView): ClusterView =>
+const newer = (cached: ClusterResponse | undefined, fetched: ClusterResponse): ClusterResponse =>
   cached !== undefined && cached.snapshot.observedAtMs >= fetched.snapshot.observedAtMs ? cached : fetched;
 
 export const INCIDENTS_KEY = ['incidents'];

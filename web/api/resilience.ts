@@ -1,6 +1,6 @@
 /** Queries for failure predictions. `outdated.ts` invalidates the live ones. */
 import { queryOptions } from '@tanstack/react-query';
-import { Resilience, ResilienceSummary, ScenarioDetail } from '~wire/resilience.ts';
+import { Resilience, ScenarioDetail } from '~wire/resilience.ts';
 import type { At } from '../url/at.tsx';
 import { resilienceApiPaths } from '../url/resilience.ts';
 import { get } from './client.ts';
@@ -22,6 +22,3 @@ export const scenarioQuery = (cluster: string, members: readonly string[], at: A
     queryFn: ({ signal }) => get(ScenarioDetail, resilienceApiPaths.scenario(cluster, members, at), signal),
     ...CACHE_OPTIONS,
   });
-
-export const fetchSummary = (cluster: string, at: At, signal: AbortSignal): Promise<ResilienceSummary> =>
-  get(ResilienceSummary, resilienceApiPaths.summary(cluster, at), signal);

@@ -4,7 +4,7 @@ import { isFresh } from '~domain/freshness.ts';
 import { useConnection, useNow } from '../api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '../api/queries.ts';
 import { LEVEL_STYLES } from '../lib/levels.ts';
-import { pageSummary, pageVerdict } from '../lib/page-verdict.ts';
+import { pageAssessment, pageSummary } from '../lib/page-assessment.ts';
 import { Button } from '../ui/Button.tsx';
 import { useAt } from '../url/at.tsx';
 import { usePaths } from '../url/paths.ts';
@@ -41,8 +41,7 @@ export function AppHeader() {
   const snapshot = view?.snapshot;
   const name = (snapshot ?? historicalView?.snapshot)?.cluster.name ?? listed?.name;
   const demo = snapshot?.cluster.demo ?? clusters.some((summary) => summary.demo);
-  const level =
-    snapshot === undefined ? listed?.level : pageVerdict(snapshot, nowMs, proxyLost ? 'proxy' : null).level;
+  const level = view === undefined ? listed?.level : pageAssessment(view, nowMs, proxyLost).verdict.level;
   const membersPart = snapshot?.parts.members;
   const listIsFresh =
     snapshot === undefined || membersPart === undefined || isFresh(membersPart, snapshot, nowMs);

@@ -4,13 +4,15 @@ type CommandLineProps = {
   description: string;
   /** The command text, or null if it cannot be shown safely because a name contains control characters. */
   command: string | null;
+  /** Omits the description, because the text before the command gives it. */
+  isBare?: boolean;
 };
 
 /** A shell command with a copy button. */
-export function CommandLine({ description, command }: CommandLineProps) {
+export function CommandLine({ description, command, isBare = false }: CommandLineProps) {
   return (
-    <div>
-      <p className="text-sm text-faint">{description}</p>
+    <div className="min-w-0">
+      {!isBare && <p className="text-sm text-faint">{description}</p>}
       {command === null ? (
         <p className="text-soft">
           A name contains control characters, so this command cannot be entered in a terminal.

@@ -8,8 +8,8 @@ type SentenceProps = {
   text: string;
   members: readonly string[];
   subjects?: readonly ReasonSubject[] | undefined;
-  /** Renders member names without links, for the member's own page. */
-  unlinked?: boolean;
+  /** The member whose page this is. */
+  unlinked?: string | undefined;
   /** For pages whose URL names no cluster. */
   cluster?: string;
 };
@@ -17,7 +17,7 @@ type SentenceProps = {
 const PUNCTUATION = /^[.,:;)]+/;
 
 /** A status sentence in which member and instance names link to their pages. */
-export function Sentence({ text, members, subjects = [], unlinked = false, cluster: given }: SentenceProps) {
+export function Sentence({ text, members, subjects = [], unlinked, cluster: given }: SentenceProps) {
   const paths = usePaths();
   const { cluster = given ?? '' } = useParams();
   const links = new Map<string, string | null>();
@@ -29,7 +29,7 @@ export function Sentence({ text, members, subjects = [], unlinked = false, clust
     if (project === 'default' || !links.has(name)) links.set(name, path);
   }
   for (const name of members)
-    if (text.includes(name)) links.set(name, unlinked ? null : paths.member(cluster, name));
+    if (text.includes(name)) links.set(name, name === unlinked ? null : paths.member(cluster, name));
   const pieces = splitAtNames(text, [...links.keys()]);
   const punctuationAt = (index: number): string => {
     const piece = pieces[index];

@@ -1,5 +1,4 @@
 import { formatDuration } from '~domain/text/duration.ts';
-import type { ReasonStart } from '~domain/verdict/assess.ts';
 import type { Since } from '~wire/snapshot.ts';
 import { formatInstant } from '../lib/instant.ts';
 import { useZone } from '../url/display.tsx';
@@ -16,8 +15,10 @@ export function Timestamp({ atMs, nowMs }: TimestampProps) {
   );
 }
 
+export type Start = { sinceMs: number | null; witnessed?: boolean };
+
 /** Shows when a problem or status began. Renders nothing if the start time is unknown. */
-export function SinceWhen({ of: { sinceMs, witnessed }, nowMs }: { of: ReasonStart; nowMs: number }) {
+export function SinceWhen({ of: { sinceMs, witnessed }, nowMs }: { of: Start; nowMs: number }) {
   if (sinceMs === null || sinceMs > nowMs) return null;
   return (
     <>

@@ -1,7 +1,7 @@
 import { type ReactNode, createContext, use, useState } from 'react';
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
-import { CLUSTER_RANK } from '~domain/verdict/cluster-summary.ts';
+import { CLUSTER_RANK } from '~domain/verdict/cluster-order.ts';
 import { clustersQuery } from '../api/queries.ts';
 import { useIncidentCluster } from './useIncidentCluster.ts';
 

@@ -1,17 +1,17 @@
 import { useSuspenseQuery } from '@tanstack/react-query';
 import { isMemberListCurrent } from '~domain/database/reachability.ts';
 import { isInDataGap } from '~domain/verdict/recording-gap.ts';
-import type { Verdict } from '~wire/verdict.ts';
+import type { Assessment } from '~wire/briefing.ts';
+import type { ClusterResponse } from '~wire/api.ts';
 import { useConnection, useNow } from '../api/live-context.tsx';
-import { type ClusterViewAt, clusterQuery } from '../api/queries.ts';
-import { type MissingDataCause, pageVerdict } from '../lib/page-verdict.ts';
+import { clusterQuery } from '../api/queries.ts';
+import { type MissingDataCause, pageAssessment } from '../lib/page-assessment.ts';
 import { type At, useAt } from '../url/at.tsx';
-import { useZone } from '../url/display.tsx';
 
 /** A cluster's state and verdict, either live or at the selected time. */
-export type ClusterDashboard = {
-  view: ClusterViewAt;
-  verdict: Verdict;
+export type ClusterDashboard = Assessment & {
+  /** Its assessment is omitted, because that may have expired. */
+  view: Omit<ClusterResponse, keyof Assessment>;
   /**
    * True if the data is too old to show the current state. An unknown verdict does not by itself make the
    * data stale.
@@ -30,8 +30,8 @@ export function useDashboard(cluster: string, atOverride?: At): ClusterDashboard
   // The current connection state does not affect historical data.
   const proxyLost = useConnection().state === 'lost' && at === 'live';
   const nowMs = useNow(at);
-  const missing = proxyLost ? 'proxy' : isInDataGap(view.moment ?? null) ? 'witness' : null;
-  const verdict = pageVerdict(view.snapshot, nowMs, missing, useZone());
+  const missing = proxyLost ? 'proxy' : isInDataGap(view.moment) ? 'witness' : null;
+  const { verdict, briefing } = pageAssessment(view, nowMs, proxyLost);
   const stale = verdict.level === 'unknown' && !isMemberListCurrent(view.snapshot, nowMs);
-  return { view, verdict, stale, nowMs, proxyLost, missing };
+  return { view, verdict, briefing, stale, nowMs, proxyLost, missing };
 }

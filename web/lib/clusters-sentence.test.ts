@@ -8,7 +8,7 @@ test.each([
   [['degraded', 'critical', 'degraded', 'ok'], false, '1 cluster critical, 2 degraded.'],
   [['unknown', 'degraded'], false, '1 cluster degraded, 1 unknown.'],
   [['unknown', 'unknown'], false, '2 clusters unknown.'],
-  [['unknown', 'unknown'], true, 'No data: this page cannot reach Rollcall.'],
+  [['unknown', 'unknown'], true, 'No data. This page cannot reach Rollcall.'],
   [['unknown', 'ok'], true, '1 cluster unknown.'],
 ] as const)('summarizes the levels %j (proxy lost: %s)', (levels, proxyLost, sentence) =>
   expect(clustersSentence(levels, proxyLost)).toBe(sentence),

@@ -1,10 +1,10 @@
-import { CLUSTER_RANK } from '~domain/verdict/cluster-summary.ts';
+import { CLUSTER_RANK } from '~domain/verdict/cluster-order.ts';
 import type { Level } from '~wire/verdict.ts';
 
 /** Summarizes several clusters in one sentence, worst level first. */
 export function clustersSentence(levels: readonly Level[], proxyLost: boolean): string {
   if (proxyLost && levels.every((level) => level === 'unknown'))
-    return 'No data: this page cannot reach Rollcall.';
+    return 'No data. This page cannot reach Rollcall.';
   const unhealthy = levels
     .filter((level) => level !== 'ok')
     .toSorted((a, b) => CLUSTER_RANK[b] - CLUSTER_RANK[a]);

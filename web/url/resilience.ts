@@ -12,8 +12,6 @@ export const SELECTED_MEMBERS: Param<string[]> = {
 
 export const resilienceApiPaths = {
   assessment: (cluster: string, at: At): string => `${apiPaths.cluster(cluster)}/resilience${atSuffix(at)}`,
-  summary: (cluster: string, at: At): string =>
-    `${apiPaths.cluster(cluster)}/resilience/summary${atSuffix(at)}`,
   scenario(cluster: string, members: readonly string[], at: At): string {
     const query = withAt(new URLSearchParams(members.map((member) => ['member', member])), at);
     return `${apiPaths.cluster(cluster)}/resilience/scenario${suffixOf(query)}`;

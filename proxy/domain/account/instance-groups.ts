@@ -15,7 +15,7 @@ const spanOf = ({ startedAtMs, witnessed, endedAtMs, endedAfterMs }: Span): Span
 });
 
 /** An instance that restarts in a loop or runs out of memory has a problem, but is not down. */
-export const isInstanceOutage = ({ code }: AccountProblem): boolean =>
+export const isInstanceOutage = ({ code }: Pick<AccountProblem, 'code'>): boolean =>
   code === 'instance-stopped' || code === 'instance-not-restarted' || code === 'instance-error';
 
 const STATE_BY_PROBLEM: Readonly<Record<AccountProblem['state'], State | null>> = {

@@ -17,7 +17,7 @@ export type Step = { id: string; key: string; isDue: boolean; step: NextStep };
 
 const RESTORABLE: ReadonlySet<string> = new Set(['healed', 'evacuated-at-shutdown', 'evacuated-too-long']);
 
-export const needsRestore = ({ code }: AccountProblem): boolean => RESTORABLE.has(code);
+export const needsRestore = ({ code }: Pick<AccountProblem, 'code'>): boolean => RESTORABLE.has(code);
 
 const membersOf = (problems: readonly AccountProblem[]): string[] =>
   problems.flatMap(({ subject }) => subject.member ?? []);

@@ -26,16 +26,20 @@ function fromRecord(record: EpisodeProblem): AccountProblem {
   };
 }
 
-const listsInstances = ({ code }: ProblemRecord): boolean => code === 'workload-down' || code === 'rebooted';
+export const listsInstances = ({ code }: ProblemRecord): boolean =>
+  code === 'workload-down' || code === 'rebooted';
+
+export const accountOfRecords = (records: readonly ProblemRecord[], situation: Situation): Account =>
+  accountOf(records.map(fromRecord), { situation });
 
 /** Covers the open faults, and what has ended since the first of them began. It needs no open incident. */
-export function currentAccount(situation: Situation): Account {
-  const records = (situation.snapshot.problems ?? []).filter(
+export function currentAccount(problems: readonly ProblemRecord[], situation: Situation): Account {
+  const records = problems.filter(
     (each) => (isFault(each) || (listsInstances(each) && !each.planned)) && !isWithdrawn(each),
   );
   const fromMs = Math.min(...records.filter(isOpenProblem).map(({ since }) => since.atMs));
   const current = records.filter((each) => endOf(each) > fromMs);
-  return accountOf(current.map(fromRecord), { situation });
+  return accountOfRecords(current, situation);
 }
 
 /** `records` are all that were recorded during the episode. */

@@ -29,7 +29,12 @@ import {
 export type Title = Clause & { keys: ReadonlySet<string> };
 
 /** `news` has the keys of the problems that began or ended since the last message. */
-export type TitleOptions = { news?: ReadonlySet<string> | undefined; maxLength?: number };
+export type TitleOptions = {
+  news?: ReadonlySet<string> | undefined;
+  maxLength?: number;
+  /** More instances that are down are counted. */
+  maxInstanceNames?: number;
+};
 
 /** `brief` counts the subjects that `full` names. */
 type Part = { keys: string[]; full: Clause; brief: Clause };
@@ -46,9 +51,13 @@ function problemPart(problems: Alike, predicate = currentPredicate(problems[0]))
   return { keys: problems.map(({ key }) => key), full: length > MAX_NAMES ? brief : full, brief };
 }
 
-const instancePart = (groups: readonly InstanceGroup[], predicate: Predicate): Part => ({
+const instancePart = (
+  groups: readonly InstanceGroup[],
+  predicate: Predicate,
+  maxNames = MAX_NAMES,
+): Part => ({
   keys: groups.map(keyOfGroup),
-  full: instanceClause(groups, predicate, MAX_NAMES),
+  full: instanceClause(groups, predicate, maxNames),
   brief: instanceClause(groups, predicate, 0),
 });
 
@@ -62,12 +71,12 @@ function downPredicate(problem: AccountProblem | undefined, { rebooted }: Accoun
   return isUnexpected ? did('stopped unexpectedly') : predicateOf(problem, 'present');
 }
 
-function downPart(groups: readonly InstanceGroup[], account: Account): Part {
+function downPart(groups: readonly InstanceGroup[], account: Account, maxNames: number): Part {
   const byKey = new Map(account.open.map((each) => [each.key, each]));
   const [first = is('down'), ...others] = groups.map((each) =>
     downPredicate(byKey.get(keyOfGroup(each)), account),
   );
-  return instancePart(groups, others.every(([one]) => one === first[0]) ? first : is('down'));
+  return instancePart(groups, others.every(([one]) => one === first[0]) ? first : is('down'), maxNames);
 }
 
 function hostPart(problems: Alike, isOld: boolean): Part {
@@ -76,7 +85,7 @@ function hostPart(problems: Alike, isOld: boolean): Part {
   return problemPart(problems, is(isOld ? `still ${state}` : state));
 }
 
-function openParts(account: Account, news: TitleOptions['news']): Part[] {
+function openParts(account: Account, { news, maxInstanceNames = MAX_NAMES }: TitleOptions): Part[] {
   const { cluster, hosts, down, affected, others } = topicsOf(account);
   const isOld = (problems: Alike): boolean =>
     news !== undefined && problems.every(({ key }) => !news.has(key)) && down.length === 0;
@@ -84,12 +93,12 @@ function openParts(account: Account, news: TitleOptions['news']): Part[] {
   const areRunning = affected.every(({ state }) => state === 'probably-running');
   const unknown =
     hosts.length + cluster.length === 0
-      ? instancePart(affected, is('not yet seen running'))
+      ? instancePart(affected, is('not yet seen running'), maxInstanceNames)
       : { keys: affected.map(keyOfGroup), full: count, brief: count };
   const onlyDaemon = words(hosts.flat().length === 1 ? 'its host is up' : 'their hosts are up');
   return [
     ...cluster.map((each) => problemPart(each)),
-    ...(down.length > 0 ? [downPart(down, account)] : []),
+    ...(down.length > 0 ? [downPart(down, account, maxInstanceNames)] : []),
     ...hosts.map((each) => hostPart(each, isOld(each))),
     ...(affected.length === 0
       ? []
@@ -162,11 +171,9 @@ function fit(parts: readonly Part[], main: Part, maxLength: number): Title {
 }
 
 /** States the worst that is down, and the news. Returns null if the account has nothing to state. */
-export function titleOf(
-  account: Account,
-  { news, maxLength = MAX_TITLE_LENGTH }: TitleOptions = {},
-): Title | null {
-  const open = openParts(account, news);
+export function titleOf(account: Account, options: TitleOptions = {}): Title | null {
+  const { news, maxLength = MAX_TITLE_LENGTH } = options;
+  const open = openParts(account, options);
   const [worst, next] = open;
   if (worst === undefined) {
     const ended = endedPart(account, news) ?? endedPart(account, undefined);

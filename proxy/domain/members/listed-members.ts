@@ -1,9 +1,9 @@
 /** Reduces each member to one state, for the cluster list and the wall. */
-import { memberCondition } from '../conditions.ts';
 import type { ListedMember } from '../../wire/api.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { Verdict } from '../../wire/verdict.ts';
-import { probeStatusOf, reportedStatusOf } from './member-status.ts';
+import { memberState } from './conclusion.ts';
+import { reportedStatusOf } from './member-status.ts';
 import type { Detected } from '../problems/kind.ts';
 import { openProblems } from '../problems/reasons.ts';
 import { memberDownKey } from '../problems/record.ts';
@@ -32,22 +32,6 @@ export const memberFaults = (snapshot: ClusterSnapshot, nowMs: number): Detected
       !planned &&
       !awaitsEvidence,
   );
-
-export function memberState(
-  member: Member,
-  snapshot: ClusterSnapshot,
-  nowMs: number,
-  hasFault: boolean,
-): ListedMember['state'] {
-  const condition = memberCondition(member, snapshot, nowMs);
-  const { shape, stale } = reportedStatusOf(member, snapshot, nowMs);
-  const { state, slow } = probeStatusOf(member.probe, snapshot, nowMs);
-  if (condition === 'down') return 'offline';
-  if (condition === 'suspect') return state === 'wrong' ? 'attention' : 'offline';
-  // The status proves nothing if it is old, if every member is Offline, or if no server responds anymore.
-  if (stale || shape === 'offline' || (condition === 'unknown' && state !== 'unknown')) return 'unknown';
-  return hasFault || (shape === 'online' && slow === true) ? 'attention' : shape;
-}
 
 /** Returns at most 12 members, worst first and then by name. */
 export function listedMembers(snapshot: ClusterSnapshot, nowMs: number, verdict: Verdict): ListedMember[] {

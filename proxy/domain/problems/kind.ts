@@ -81,6 +81,8 @@ export type ProblemKind = {
   wording: Record<Tense, Predicate | ((problem: Described) => Predicate)> & { recovering?: Predicate };
   /** Problems of one level share a sentence unless this returns different values. */
   groupBy?(problem: Detected): unknown;
+  /** Replaces the clause from `wording` on the pages, if a figure matters at a glance. */
+  title?(group: ProblemGroup): string;
   /** The sentence in the verdict, or null if the page states the problem elsewhere. */
   sentence(group: ProblemGroup, situation: Situation): string | null;
   /** Null if there is nothing to do but wait. */

@@ -34,7 +34,7 @@ export const otherProblemsSuffix = (worst: Reason, others: readonly Reason[]): s
   others.length === 0 ? '' : ` ${describeOtherProblems(worst.members, others)}`;
 
 /** States a single problem in full, and counts several. `named` are the members that the reader already knows. */
-export function describeOtherProblems(named: readonly string[], others: readonly Reason[]): string {
+function describeOtherProblems(named: readonly string[], others: readonly Reason[]): string {
   if (others.length <= 1) return others[0]?.text ?? '';
   const mentioned = new Set(named);
   const additional = new Set(others.flatMap(({ members }) => members).filter((name) => !mentioned.has(name)));

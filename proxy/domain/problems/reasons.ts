@@ -1,4 +1,5 @@
 /** Renders the open problems of a snapshot as the reasons of a verdict. */
+import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Reason } from '../../wire/verdict.ts';
 import { isFresh } from '../freshness.ts';
 import { clauseOf, predicateOf } from './describe.ts';
@@ -10,10 +11,9 @@ import type { Situation } from './situation.ts';
 import { detectUnrecorded } from './unrecorded.ts';
 
 /**
- * Whether the recorded problems apply. They do not once the snapshot or its member list has become stale, as
- * in a browser that has lost the proxy.
+ * Whether the recorded problems apply. They do not once the snapshot or its member list has become stale.
  */
-export function hasCurrentRecords({ snapshot, nowMs }: Situation): boolean {
+function hasCurrentRecords({ snapshot, nowMs }: Situation): boolean {
   const { problems, parts, observedAtMs } = snapshot;
   return (
     problems !== undefined &&
@@ -28,6 +28,17 @@ export function openProblems(situation: Situation): Detected[] {
   return hasCurrentRecords(situation)
     ? (situation.snapshot.problems ?? []).filter(isOpenProblem)
     : [...detectUnrecorded(situation).values()];
+}
+
+/** Like `openProblems`, but as records, and with those that ended recently. */
+export function currentRecords(situation: Situation): ProblemRecord[] {
+  if (hasCurrentRecords(situation)) return situation.snapshot.problems ?? [];
+  const unknownStart = { atMs: situation.nowMs, witnessed: false };
+  return openProblems(situation).map((each) => ({
+    ...each,
+    since: each.since ?? unknownStart,
+    seenAtMs: situation.nowMs,
+  }));
 }
 
 function lastObservedSentence({ first, problems }: ProblemGroup): string {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type ReasonStart, assess, levelSince } from './assess.ts';
+import { assessmentOf } from '../briefing/assessment.ts';
+import { assess } from './assess.ts';
 import { trackProblems } from '../../cluster/problems/tracker.ts';
 import { codesOf, listFailing, one, spare, three, two, verdictOf } from '../testing/reasons.ts';
 import {
@@ -260,21 +261,21 @@ type NoticeCode =
 
 type AgedSnapshot = readonly [agoMs: number, scene: SnapshotOverrides];
 
-/** Feeds the snapshots in order, each with its age, and returns the start time of the final level. */
-function sinceOf(...scenarios: readonly AgedSnapshot[]): ReasonStart {
+/** Feeds the snapshots in order, each with its age, and returns the start time of the final headline. */
+function sinceOf(...scenarios: readonly AgedSnapshot[]) {
   let before = snapshotOf({ members: threeHealthy().map((each) => ({ ...each, vitals: vitals() })) });
   for (const [agoMs, scenario] of scenarios) {
     const seen = snapshotOf({ ...scenario, observedAtMs: NOW_MS - agoMs });
     before = trackProblems(before, seen);
   }
-  const { sinceMs, witnessed } = levelSince(assess(before, before.observedAtMs));
+  const { sinceMs = null, witnessed } = assessmentOf(before).briefing[0] ?? {};
   return {
     sinceMs: sinceMs === null ? null : NOW_MS - sinceMs,
     ...(witnessed === false ? { witnessed } : {}),
   };
 }
 
-describe('levelSince', () => {
+describe('the start of the headline', () => {
   it.each(Object.entries(SCENES))('returns the start time for the reason %s', (code, scenario) => {
     expect(codesOf(scenario)[0]).toBe(code);
     const forMs = code === 'electing' ? 30 * SECOND : FOR_MS;
@@ -296,12 +297,12 @@ describe('levelSince', () => {
     expect(sinceOf(gone, lost, [0, back])).toEqual({ sinceMs: 10 * MINUTE });
   });
 
-  it('uses the earliest ongoing problem and ignores ended ones', () => {
+  it('is that of the worst problem, without older or ended ones', () => {
     const full = SCENES['pool-full'].members ?? [];
     const away = offline('node-2', 5 * MINUTE);
     const [, , fullThree = three] = full;
     const pool: AgedSnapshot = [DAY, { members: full }];
-    expect(sinceOf(pool, [0, { members: [one, away, fullThree] }])).toEqual({ sinceMs: DAY });
+    expect(sinceOf(pool, [0, { members: [one, away, fullThree] }])).toEqual({ sinceMs: 5 * MINUTE });
     const emptied = { members: [one, away, { ...three, vitals: vitals() }] };
     expect(sinceOf(pool, [0, emptied])).toEqual({ sinceMs: 5 * MINUTE });
     const bothAway = { members: [one, away, offline('node-3', DAY)] };

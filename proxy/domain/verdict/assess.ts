@@ -1,7 +1,5 @@
-/**
- * Computes a cluster's health verdict: a severity level, a summary sentence and a list of reasons. The
- * browser also runs this code once per second.
- */
+/** Computes a cluster's health verdict: a severity level, a summary sentence and a list of reasons. */
+import type { HistoryPoint } from '../../wire/history-point.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Level, Reason, ReasonCode, Verdict } from '../../wire/verdict.ts';
 import { isReadingFresh } from '../freshness.ts';
@@ -12,6 +10,7 @@ import { namesWithBe, namesWithHave, otherProblemsSuffix } from '../problems/phr
 import { openProblems, reasonsOf } from '../problems/reasons.ts';
 import { type FormatTime, type Situation, membersWhere, situationOf } from '../problems/situation.ts';
 import { isStandalone } from '../members/standalone.ts';
+import { dataGapMs, isInDataGap, noDataFor } from './recording-gap.ts';
 
 const levelOf = (reason: Reason): Level => (reason.level === 'notice' ? 'ok' : reason.level);
 
@@ -26,6 +25,16 @@ export function assess(snapshot: ClusterSnapshot, nowMs: number, formatTime?: Fo
   const [worst] = reasons;
   const level = worst === undefined ? 'ok' : levelOf(worst);
   return { level, sentence: headline(reasons) ?? healthySentence(situation), quorum, reasons };
+}
+
+/**
+ * Assesses a past snapshot. During a data gap, reports "No data" instead of claiming that the cluster was
+ * unreachable.
+ */
+export function assessAtTime(snapshot: ClusterSnapshot, moment: HistoryPoint): Verdict {
+  const verdict = assess(snapshot, moment.atMs);
+  if (verdict.level !== 'unknown' || !isInDataGap(moment)) return verdict;
+  return { ...verdict, sentence: `${noDataFor(dataGapMs(snapshot, moment.atMs))}.`, reasons: [] };
 }
 
 /** Reason codes for maintenance. Their text replaces the usual "all members are online" summary. */
@@ -58,33 +67,38 @@ function headline(reasons: readonly Reason[]): string | null {
   return notice.code === 'evacuating' ? `${problemText} ${notice.text}` : problemText;
 }
 
-export type ReasonStart = Pick<Reason, 'sinceMs' | 'witnessed'>;
-
-/** Returns when the cluster entered its current level, based on the oldest reason with that level. */
-export const levelSince = ({ level, reasons }: Verdict): ReasonStart =>
-  reasons
-    .filter((reason) => reason.level === level)
-    .toSorted((a, b) => (a.sinceMs ?? 0) - (b.sinceMs ?? 0))[0] ?? { sinceMs: null };
-
 /** Builds the summary sentence for a cluster in which every member is online or in maintenance. */
 function healthySentence(situation: Situation): string {
   const count = situation.snapshot.members.length;
   const evacuated = membersWhere(situation, (lxd) => lxd.shape === 'evacuated');
-  const pending = membersWhere(situation, (_lxd, probeStatus) => probeStatus.state === 'pending');
-  const unprobed = pending.filter(({ probe }) => !hasNoRoute(probe));
+  const online = count - evacuated.length;
+  const isProbed = situation.seen.every(({ ours }) => ours.state !== 'pending');
   const clauses = isStandalone(situation.snapshot)
     ? ['The server is online and reachable']
-    : [onlineClause(count, count - evacuated.length, pending.length > 0)];
+    : [`${onlineClause(count, online)}${isProbed ? ' and reachable' : ''}`];
   if (evacuated.length > 0 && evacuated.length < count)
     clauses.push(`${namesWithBe(evacuated)} in maintenance`);
+  const limit = describeCoverage(situation);
+  return `${[...clauses, ...pendingClauses(situation)].join('; ')}.${limit === null ? '' : ` ${limit}`}`;
+}
+
+/** Describes the healthy members that still wait for a vote or for their first probe. */
+export function pendingClauses(situation: Situation): string[] {
   const returning = awaitingVote(situation);
-  if (returning.length > 0) clauses.push(`${namesWithBe(returning)} waiting for a database vote`);
-  if (unprobed.length > 0) clauses.push(`${namesWithHave(unprobed)} not been probed yet`);
-  const limit = cannotSeeInstances(situation)
+  const unprobed = membersWhere(situation, (_lxd, { state }) => state === 'pending').filter(
+    ({ probe }) => !hasNoRoute(probe),
+  );
+  return [
+    ...(returning.length > 0 ? [`${namesWithBe(returning)} waiting for a database vote`] : []),
+    ...(unprobed.length > 0 ? [`${namesWithHave(unprobed)} not been probed yet`] : []),
+  ];
+}
+
+/** Returns null if Rollcall monitors all instances. */
+export const describeCoverage = (situation: Situation): string | null =>
+  cannotSeeInstances(situation)
     ? 'Instances are not monitored.'
     : describeReducedCoverage(situation.snapshot.rings, situation.nowMs);
-  return `${clauses.join('; ')}.${limit === null ? '' : ` ${limit}`}`;
-}
 
 /** A failed request counts only when the last list has become stale. */
 function cannotSeeInstances({ snapshot, nowMs }: Situation): boolean {
@@ -93,9 +107,8 @@ function cannotSeeInstances({ snapshot, nowMs }: Situation): boolean {
   return poll.status === 'refused' || poll.status === 'unsupported';
 }
 
-function onlineClause(members: number, online: number, somePending: boolean): string {
-  const status = online === 0 ? 'in maintenance' : 'online';
-  const state = somePending ? status : `${status} and reachable`;
+export function onlineClause(members: number, online: number): string {
+  const state = online === 0 ? 'in maintenance' : 'online';
   if (online > 0 && online < members)
     return `${online} of ${members} members ${online === 1 ? 'is' : 'are'} ${state}`;
   if (members === 1) return `The only member is ${state}`;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { DataGapCause, HistoryPoint } from '../../wire/history-point.ts';
 import { NOW_MS, failed, snapshotOf, threeHealthy } from '../testing/snapshots.ts';
-import { assessAtTime } from './recording-gap.ts';
+import { assessAtTime } from './assess.ts';
 
 const LATER_MS = NOW_MS + 60_000;
 const momentIn = (cause: DataGapCause | null, atMs = LATER_MS): HistoryPoint => ({

@@ -38,6 +38,7 @@ describe('/api/clusters/:cluster', () => {
     expect(ClusterResponse.parse(answer.json())).toEqual({
       ...clusters.view('prod'),
       verdict: assess(snapshotOf(), NOW_MS),
+      briefing: [expect.objectContaining({ level: 'ok', problems: [] })],
       moment: null,
     });
     expect(answer.headers).toMatchObject({

@@ -2,8 +2,8 @@
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import { viewerOf } from '../../http/plugins/authorize.ts';
-import { assess } from '../../domain/verdict/assess.ts';
-import { assessAtTime } from '../../domain/verdict/recording-gap.ts';
+import { assessmentAtTime, assessmentOf } from '../../domain/briefing/assessment.ts';
+import { assessAtTime } from '../../domain/verdict/assess.ts';
 import { ApiError, ClusterResponse, ClustersResponse } from '../../wire/api.ts';
 import type { ClusterView } from '../../wire/delta.ts';
 import type { DataGap } from '../../wire/history-point.ts';
@@ -33,8 +33,7 @@ export function registerClusters(app: FastifyInstance, { clusters, run, now }: C
     const view = viewNow();
     const cached = cache.get(key);
     if (cached?.view === view) return cached;
-    const verdict = assess(view.snapshot, view.snapshot.observedAtMs);
-    const response: ClusterResponse = { ...view, verdict, moment: null };
+    const response: ClusterResponse = { ...view, ...assessmentOf(view.snapshot), moment: null };
     const fresh = { view, etag: `"${run}-${view.seq}"`, body: Buffer.from(JSON.stringify(response)) };
     cache.set(key, fresh);
     return fresh;
@@ -107,7 +106,7 @@ export function registerClusters(app: FastifyInstance, { clusters, run, now }: C
         const { view: historical, moment } = result.value;
         const response: ClusterResponse = {
           ...historical,
-          verdict: assessAtTime(historical.snapshot, moment),
+          ...assessmentAtTime(historical.snapshot, moment),
           moment,
         };
         const caching = cacheControlFor(

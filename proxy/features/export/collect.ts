@@ -1,7 +1,7 @@
 /** Loads the history of a time range for all export formats. */
 import { incidentsDuring } from '../../history/read/incidents.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { assessAtTime } from '../../domain/verdict/recording-gap.ts';
+import { assessAtTime } from '../../domain/verdict/assess.ts';
 import type { HistoryReader } from '../../history/history.ts';
 import { catchStoreErrors, unwrap } from '../../history/read/store-reads.ts';
 import type { HistoryStore, StoreFailure } from '../../history/store.ts';

@@ -2,10 +2,13 @@
  * Broadcasts cluster state to SSE clients. Each message is serialized once and shared. A slow client receives
  * no messages until its socket drains and then gets only the latest state, so its backlog is bounded.
  */
+import { isDeepStrictEqual } from 'node:util';
 import { type VisibleClusters, listVisibleClusters } from '../../auth/viewer.ts';
+import type { Assessment } from '../../wire/briefing.ts';
 import type { SessionViewer } from '../../wire/session.ts';
 import type { ClusterView, Delta } from '../../wire/delta.ts';
 import { formatPosition, parsePosition, sseFrame } from './frame.ts';
+import { assessmentOf } from '../../domain/briefing/assessment.ts';
 import { summariesOf } from '../../domain/verdict/cluster-summary.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 
@@ -85,7 +88,7 @@ type Reader = {
   /** Updates skipped while the buffer was full, oldest first. */
   missedWhileFull: Set<Topic>;
 };
-type DeltaFrame = { from: number; frame: Buffer };
+type DeltaFrame = { from: number; frame: Buffer; assessment: Assessment };
 type MissedDeltas = { key: string; steps: DeltaFrame[] };
 
 export function createHub({ clusters, run, version, build, beatMs, reloadProblemAtMs, now }: HubDeps): Hub {
@@ -105,7 +108,8 @@ export function createHub({ clusters, run, version, build, beatMs, reloadProblem
     const madeAtMs = now();
     // Messages include the server time, so a cached message expires even if the cluster has not changed.
     if (cached?.seq === view.seq && madeAtMs - cached.madeAtMs < beatMs) return cached.frame;
-    const frame = sseFrame('view', { nowMs: madeAtMs, cluster: key, view }, idOf(key, view.seq));
+    const assessment = assessmentOf(view.snapshot);
+    const frame = sseFrame('view', { nowMs: madeAtMs, cluster: key, view, assessment }, idOf(key, view.seq));
     viewFrames.set(key, { seq: view.seq, madeAtMs, frame });
     return frame;
   };
@@ -177,8 +181,11 @@ export function createHub({ clusters, run, version, build, beatMs, reloadProblem
       steps.delete(key);
       return;
     }
-    const frame = sseFrame('delta', { nowMs: now(), cluster: key, delta }, idOf(key, view.seq));
-    steps.set(key, [...(steps.get(key) ?? []), { from: delta.from, frame }].slice(-MAX_BUFFERED_DELTAS));
+    const earlier = steps.get(key) ?? [];
+    const assessment = assessmentOf(view.snapshot);
+    const news = isDeepStrictEqual(assessment, earlier.at(-1)?.assessment) ? {} : { assessment };
+    const frame = sseFrame('delta', { nowMs: now(), cluster: key, delta, ...news }, idOf(key, view.seq));
+    steps.set(key, [...earlier, { from: delta.from, frame, assessment }].slice(-MAX_BUFFERED_DELTAS));
     for (const reader of readers) {
       if (reader.keys.has(key)) sendOrDefer(reader, key, frame);
     }

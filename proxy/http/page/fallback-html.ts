@@ -1,6 +1,6 @@
 /** A plain HTML status summary, shown while the app loads and in browsers that cannot run it. */
 import { formatUtcTimestamp } from '../../domain/text/utc.ts';
-import { CLUSTER_RANK } from '../../domain/verdict/cluster-summary.ts';
+import { CLUSTER_RANK } from '../../domain/verdict/cluster-order.ts';
 import type { ClusterSummary } from '../../wire/api.ts';
 import type { Level } from '../../wire/verdict.ts';
 

@@ -36,7 +36,7 @@ export async function* streamPage(
 ): AsyncGenerator<string> {
   const [head, body] = splitBefore('</head>', document);
   const htmlAttributes = Object.entries(attributes).map(([name, value]) => `${name}="${value}" `);
-  const refresh = page.cluster?.moment === undefined ? NOSCRIPT_REFRESH : '';
+  const refresh = page.cluster?.moment ? '' : NOSCRIPT_REFRESH;
   yield head.replace('<html ', `<html ${htmlAttributes.join('')}`) + refresh;
   // Rendering blocks the event loop, so yield first to let the HTML head be sent.
   await nextTurn();

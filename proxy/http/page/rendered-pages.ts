@@ -6,7 +6,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { FastifyRequest } from 'fastify';
 import type { Clusters } from '../../cluster/clusters.ts';
-import { knownProblemsFirst, summariesOf } from '../../domain/verdict/cluster-summary.ts';
+import { assessmentAtTime, assessmentOf } from '../../domain/briefing/assessment.ts';
+import { knownProblemsFirst } from '../../domain/verdict/cluster-order.ts';
+import { summariesOf } from '../../domain/verdict/cluster-summary.ts';
 import type { FirstPage, PageRenderer } from '../../wire/first-page.ts';
 import type { Installation } from '../../wire/installation.ts';
 import type { PageRendering } from './html-stream.ts';
@@ -167,9 +169,12 @@ async function firstPageOf(
   if (cluster === undefined) return null;
   const url =
     path === '/' ? `/clusters/${encodeURIComponent(cluster.key)}${query && `?${query}`}` : request.url;
-  if (requestedTime.value === null) return { ...page, url, cluster: cluster.view() };
+  if (requestedTime.value === null) {
+    const view = cluster.view();
+    return { ...page, url, cluster: { ...view, ...assessmentOf(view.snapshot), moment: null } };
+  }
   const historical = await cluster.history.view(requestedTime.value);
-  return historical.ok
-    ? { ...page, url, cluster: { ...historical.value.view, moment: historical.value.moment } }
-    : null;
+  if (!historical.ok) return null;
+  const { view, moment } = historical.value;
+  return { ...page, url, cluster: { ...view, ...assessmentAtTime(view.snapshot, moment), moment } };
 }

@@ -1,11 +1,11 @@
 import { Link, useSearchParams } from 'react-router';
 import { formatDuration } from '~domain/text/duration.ts';
 import { DATA_GAP_LABELS, type DataGap, type HistoryPoint as MomentState } from '~wire/history-point.ts';
-import type { ClusterViewAt } from '../../api/queries.ts';
+import type { ClusterResponse } from '~wire/api.ts';
 import { withAt } from '../../url/at.tsx';
 import { Timestamp } from '../Timestamp.tsx';
 
-type DataAgeProps = { view: ClusterViewAt; atMs: number };
+type DataAgeProps = { view: Pick<ClusterResponse, 'snapshot' | 'moment'>; atMs: number };
 
 /** Shows the age of the data at the selected time. */
 export function DataAge({ view: { snapshot, moment }, atMs }: DataAgeProps) {

@@ -3,8 +3,9 @@ import type { ReactNode } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import type { RecordedChange } from '~wire/change.ts';
 import { describeChange } from '~domain/activity/change.ts';
+import type { ClusterResponse } from '~wire/api.ts';
 import { nextChangeQuery } from '../../api/next-change.ts';
-import { type ClusterViewAt, clusterQuery } from '../../api/queries.ts';
+import { clusterQuery } from '../../api/queries.ts';
 import { formatInstant } from '../../lib/instant.ts';
 import { withAt } from '../../url/at.tsx';
 import { useZone } from '../../url/display.tsx';
@@ -16,7 +17,7 @@ type TimeStepsProps = {
   /** Null on the all-clusters page, which has no previous and next change buttons. */
   cluster: string | null;
   /** The cluster at the selected time. Undefined while loading. */
-  view: ClusterViewAt | undefined;
+  view: ClusterResponse | undefined;
 };
 
 const STEPS = [

@@ -8,7 +8,7 @@ import { useConnection, useNow } from '../../api/live-context.tsx';
 import { useAt } from '../../url/at.tsx';
 import { clusterQuery, clustersQuery } from '../../api/queries.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
-import { pageSummary } from '../../lib/page-verdict.ts';
+import { pageSummary } from '../../lib/page-assessment.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Icon, type IconName } from '../../ui/Icon.tsx';
 import { StatusShape } from '../StatusShape.tsx';

@@ -8,7 +8,7 @@ import { useNow, useViewer } from '../../api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '../../api/queries.ts';
 import { clusterInstancesQuery } from '../../api/member-queries.ts';
 import { searchQuery } from '../../api/search.ts';
-import { pageVerdict } from '../../lib/page-verdict.ts';
+import { pageAssessment } from '../../lib/page-assessment.ts';
 import { useStableValue } from '../../ui/useStableValue.ts';
 import { useAt } from '../../url/at.tsx';
 import { usePaths } from '../../url/paths.ts';
@@ -81,7 +81,7 @@ export function useEntries(typed: string): Entries {
   const nowMs = useNow();
   const offerContext = view && {
     snapshot: view.snapshot,
-    verdict: pageVerdict(view.snapshot, nowMs, null),
+    verdict: pageAssessment(view, nowMs, false).verdict,
     nowMs,
   };
   const mayAct = offerContext !== undefined && actions?.refusal === null;

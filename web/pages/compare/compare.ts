@@ -1,18 +1,17 @@
 /** Compares two cluster snapshots field by field, for example from before and after an incident. */
 import { describeGrant } from '~domain/access/grant.ts';
 import { changedCertificate } from '~domain/access/trust.ts';
-import { assess } from '~domain/verdict/assess.ts';
+import { assess, assessAtTime } from '~domain/verdict/assess.ts';
 import { type Difference, type Fact, differences, isoTime, measuredShare, yesNo } from './difference.ts';
 import { isFresh } from '~domain/freshness.ts';
-import { assessAtTime } from '~domain/verdict/recording-gap.ts';
 import type { ClusterGroup, ClusterSnapshot, Member, PoolTotal } from '~wire/snapshot.ts';
 import { share } from '~domain/resources/usage.ts';
 import type { Warning } from '~wire/warning.ts';
 import { memberOfWarning } from '~domain/activity/warning.ts';
-import type { ClusterViewAt } from '../../api/queries.ts';
+import type { ClusterResponse } from '~wire/api.ts';
 import { memberFacts } from './member-facts.ts';
 
-type SnapshotAtTime = Pick<ClusterViewAt, 'snapshot' | 'moment'>;
+type SnapshotAtTime = Pick<ClusterResponse, 'snapshot'> & Partial<Pick<ClusterResponse, 'moment'>>;
 
 /** Members are listed in the order of the later snapshot, followed by those that left. */
 export function compare(before: SnapshotAtTime, after: SnapshotAtTime): Difference[] {

@@ -1,8 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
+import { isFaultItem } from '~domain/briefing/statement.ts';
 import { useFollow } from '../../api/live-context.tsx';
 import { clusterQuery } from '../../api/queries.ts';
+import { NextStepText } from '../../components/band/NextStep.tsx';
 import { useDashboard } from '../../components/useDashboard.ts';
-import { ProblemList } from '../overview/ProblemList.tsx';
 
 /** Shows the overview's next steps for the cluster of an open incident. */
 export function IncidentSteps({ cluster }: { cluster: string }) {
@@ -12,6 +13,8 @@ export function IncidentSteps({ cluster }: { cluster: string }) {
 
 function LiveSteps({ cluster }: { cluster: string }) {
   useFollow(cluster);
-  const { view, verdict, nowMs } = useDashboard(cluster, 'live');
-  return verdict.level !== 'ok' && <ProblemList snapshot={view.snapshot} verdict={verdict} nowMs={nowMs} />;
+  const board = useDashboard(cluster, 'live');
+  return board.briefing
+    .filter(isFaultItem)
+    .map((item) => <NextStepText key={item.key} board={board} item={item} />);
 }

@@ -1,67 +1,45 @@
-import { assessMember } from '~domain/verdict/member-verdict.ts';
-import { reportedStatusOf } from '~domain/members/member-status.ts';
-import { isStandalone } from '~domain/members/standalone.ts';
+import { Link } from 'react-router';
 import { MemberActions } from '../../components/actions/MemberActions.tsx';
+import { Band } from '../../components/band/Band.tsx';
 import { SilenceButton } from '../../components/incidents/SilenceButton.tsx';
 import { SilenceNote } from '../../components/incidents/SilenceNote.tsx';
-import { Reasons } from '../../components/Reasons.tsx';
-import { Sentence } from '../../components/Sentence.tsx';
-import { StatusShape } from '../../components/StatusShape.tsx';
-import { SubjectHeader } from '../../components/SubjectHeader.tsx';
-import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { NeighborLinks } from './NeighborLinks.tsx';
+import { StatusSources } from './StatusSources.tsx';
+import { memberBriefing } from './member-briefing.ts';
 import { useMember } from './member-context.tsx';
 
-/** Shows the member's name and a one-sentence status. */
+/** Shows the member's name and actions, and the band with its problems. */
 export function MemberHeader() {
-  const { cluster, member, view, verdict: clusterVerdict, nowMs, missing } = useMember();
-  const { snapshot } = view;
-  const paths = usePaths();
-  const verdict = assessMember(member, snapshot, nowMs);
-  // If the cluster's status is unknown, so is the member's. Show the cluster's status sentence, which also
-  // states for how long.
-  const { sentence, stated } =
-    missing !== null && clusterVerdict.level === 'unknown' ? { ...clusterVerdict, stated: [] } : verdict;
-  const lxd = reportedStatusOf(member, snapshot, nowMs);
-  const shape =
-    lxd.shape === 'online' || isStandalone(snapshot) ? LEVEL_STYLES[verdict.level].shape : lxd.shape;
-  const otherReasons = verdict.reasons.filter((reason) => !stated.some((each) => each === reason));
+  const board = useMember();
+  const { cluster, member, view } = board;
+  const { server_name: name, url } = member;
   return (
-    <SubjectHeader
-      label="Verdict"
-      shape={shape}
-      back={{
-        to: paths.cluster(cluster),
-        label: (
-          <>
-            <UntrustedText text={snapshot.cluster.name} />, all members
-          </>
-        ),
-      }}
-      links={<NeighborLinks members={snapshot.members} current={member.server_name} cluster={cluster} />}
-      title={
-        <>
-          <StatusShape shape={lxd.shape} className="size-6" />
-          <UntrustedText text={member.server_name} className="line-clamp-3 min-w-0" />
-        </>
-      }
-      actions={
-        <>
-          <CopyButton text={member.server_name} label="Copy name" caption="Name" />
-          <CopyButton text={member.url} label="Copy URL" caption="URL" />
-          <SilenceButton cluster={cluster} member={member.server_name} look="tool" />
-          <MemberActions member={member.server_name} />
-        </>
-      }
-    >
-      <p className="text-lg text-pretty">
-        <Sentence text={sentence} members={[member.server_name]} unlinked />
-      </p>
-      <Reasons reasons={otherReasons} nowMs={nowMs} />
-      <SilenceNote cluster={cluster} member={member.server_name} />
-    </SubjectHeader>
+    <>
+      <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
+        <Link to={usePaths().cluster(cluster)} className="text-soft hover:text-accent">
+          Members
+        </Link>
+        <span aria-hidden="true" className="text-faint">
+          /
+        </span>
+        <h1 className="line-clamp-3 min-w-0 text-xl font-semibold">
+          <UntrustedText text={name} />
+        </h1>
+        <div className="mr-auto text-sm text-soft">
+          <NeighborLinks members={view.snapshot.members} current={name} cluster={cluster} />
+        </div>
+        <div className="flex flex-wrap items-center gap-2">
+          <CopyButton text={name} label="Copy name" caption="Name" />
+          <CopyButton text={url} label="Copy URL" caption="URL" />
+          <SilenceButton cluster={cluster} member={name} look="tool" />
+          <MemberActions member={name} />
+        </div>
+      </div>
+      <Band board={board} {...memberBriefing(member, board)} member={name} evidence={<StatusSources />} />
+      <SilenceNote cluster={cluster} member={name} />
+    </>
   );
 }

@@ -21,7 +21,7 @@ export function MemberPage() {
   }
   return (
     <MemberContext value={{ ...dashboard, cluster, member, at }}>
-      <main className="flex w-full max-w-[120rem] flex-col gap-4">
+      <main className="flex w-full max-w-[120rem] flex-col gap-3">
         <MemberHeader />
         <MemberTabs />
         <Outlet key={name} />

@@ -1,17 +1,14 @@
 import { lazy } from 'react';
-import { useParams } from 'react-router';
-import { isFresh } from '~domain/freshness.ts';
+import { Link, useParams } from 'react-router';
 import { totalInstances } from '~domain/instances/instance.ts';
-import { situationOf } from '~domain/problems/situation.ts';
+import { Band } from '../../components/band/Band.tsx';
 import { useDashboard } from '../../components/useDashboard.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
-import { headlineOf } from '../../lib/headline.ts';
 import { Suspense } from '../../ui/Suspense.tsx';
+import { usePaths } from '../../url/paths.ts';
 import { ActivityPanel } from './ActivityPanel.tsx';
 import { MembersPanel } from './MembersPanel.tsx';
-import { Outlook } from './Outlook.tsx';
 import { Totals } from './Totals.tsx';
-import { VerdictBand } from './VerdictBand.tsx';
 
 /** These components are rendered conditionally, so they are loaded lazily. */
 const NoMembersNotice = lazy(async () => ({
@@ -23,8 +20,6 @@ const Unrecorded = lazy(async () => ({
 const ChangedCertificate = lazy(async () => ({
   default: (await import('./ChangedCertificate.tsx')).ChangedCertificate,
 }));
-const OpenIncident = lazy(async () => ({ default: (await import('./OpenIncident.tsx')).OpenIncident }));
-const ProblemList = lazy(async () => ({ default: (await import('./ProblemList.tsx')).ProblemList }));
 const InstancesPanel = lazy(async () => ({ default: (await import('./InstancesPanel.tsx')).InstancesPanel }));
 const ServicesPanel = lazy(async () => ({ default: (await import('./ServicesPanel.tsx')).ServicesPanel }));
 const OperationsAndWarnings = lazy(async () => ({
@@ -43,7 +38,9 @@ const MAX_MEMBERS_ON_ONE_SCREEN = 7;
 /** Shows the health of a cluster, including the cause, affected members and duration of any problem. */
 export function OverviewPage() {
   const { cluster = '' } = useParams();
-  const { view, verdict, nowMs, proxyLost } = useDashboard(cluster);
+  const paths = usePaths();
+  const board = useDashboard(cluster);
+  const { view, verdict, briefing, nowMs } = board;
   const { snapshot, changes, moment } = view;
   useLevelTitle(verdict.level, snapshot.cluster.name);
   const hasNoMembers = snapshot.members.length === 0;
@@ -57,7 +54,11 @@ export function OverviewPage() {
       <InstancesPanel snapshot={snapshot} nowMs={nowMs} />
     </Suspense>
   );
-  const outlook = verdict.level === 'ok' && <Outlook snapshot={snapshot} nowMs={nowMs} />;
+  const outlook = verdict.level === 'ok' && (
+    <Link to={paths.resilience(cluster)} className="text-accent hover:underline">
+      What if a member fails?
+    </Link>
+  );
   if (moment?.state === 'before') {
     return (
       <Suspense>
@@ -65,24 +66,9 @@ export function OverviewPage() {
       </Suspense>
     );
   }
-  const headline = headlineOf(verdict, situationOf(snapshot, nowMs));
   return (
     <main className="board flex flex-1 flex-col gap-3">
-      <div className="flex gap-3 max-xl:flex-col">
-        <VerdictBand verdict={verdict} headline={headline} nowMs={nowMs} aside={outlook}>
-          {snapshot.incident !== undefined && (
-            <Suspense>
-              <OpenIncident incident={snapshot.incident} stale={proxyLost} nowMs={nowMs} />
-            </Suspense>
-          )}
-        </VerdictBand>
-        {/* A browser that has lost the proxy cannot load the list's code. */}
-        {verdict.reasons.length > 0 && isFresh(snapshot, snapshot, nowMs) && (
-          <Suspense>
-            <ProblemList snapshot={snapshot} verdict={verdict} nowMs={nowMs} isPast={moment !== undefined} />
-          </Suspense>
-        )}
-      </div>
+      <Band board={board} level={verdict.level} items={briefing} tools={outlook} />
       {snapshot.trust.others.length > 0 && (
         <Suspense>
           <ChangedCertificate snapshot={snapshot} nowMs={nowMs} />
@@ -106,12 +92,11 @@ export function OverviewPage() {
                 <OperationsAndWarnings snapshot={snapshot} nowMs={nowMs} />
               </Suspense>
             )}
-            {moment === undefined &&
-              parseInt(snapshot.cluster.serverVersion ?? '') >= MIN_SERVICES_VERSION && (
-                <Suspense>
-                  <ServicesPanel snapshot={snapshot} nowMs={nowMs} />
-                </Suspense>
-              )}
+            {moment === null && parseInt(snapshot.cluster.serverVersion ?? '') >= MIN_SERVICES_VERSION && (
+              <Suspense>
+                <ServicesPanel snapshot={snapshot} nowMs={nowMs} />
+              </Suspense>
+            )}
           </div>
         </div>
       )}

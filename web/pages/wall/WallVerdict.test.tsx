@@ -1,9 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
-import { MemoryRouter } from 'react-router';
 import { expect, it } from 'vitest';
-import { situationOf } from '~domain/problems/situation.ts';
 import { problemOf } from '~domain/testing/problem-records.ts';
-import { assess } from '~domain/verdict/assess.ts';
+import { responseOf } from '~domain/testing/assessed.ts';
 import {
   type SnapshotOverrides,
   MINUTE,
@@ -17,8 +15,7 @@ import {
   vitals,
 } from '~domain/testing/snapshots.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
-import { headlineOf } from '../../lib/headline.ts';
-import { VerdictBand } from '../overview/VerdictBand.tsx';
+import { pageAssessment } from '../../lib/page-assessment.ts';
 import { WallVerdict } from './WallVerdict.tsx';
 
 const full = online('node-3', undefined, {
@@ -30,23 +27,11 @@ const fullSince = (agoMs: number, witnessed = true) => ({
 
 const textOf = (markup: string): string => markup.replaceAll(/<[^>]*>/g, '');
 
-/** Renders the verdict for a snapshot on both the wall and the overview. */
 function saidOf(scene: SnapshotOverrides, nowMs = NOW_MS) {
-  const snapshot = snapshotOf(scene);
-  const verdict = assess(snapshot, nowMs);
-  const view = { seq: 1, snapshot, changes: [], events: [], flapping: [] };
-  const board = { view, verdict, stale: nowMs > NOW_MS, nowMs, proxyLost: false, missing: null };
-  const overview = renderToStaticMarkup(
-    <MemoryRouter>
-      <VerdictBand
-        verdict={verdict}
-        headline={headlineOf(verdict, situationOf(snapshot, nowMs))}
-        nowMs={nowMs}
-      />
-    </MemoryRouter>,
-  );
-  const wall = renderToStaticMarkup(<WallVerdict board={board} />);
-  return { wall: textOf(wall), overview: textOf(overview) };
+  const view = responseOf(snapshotOf(scene));
+  const { verdict, briefing } = pageAssessment(view, nowMs, false);
+  const board = { view, verdict, briefing, stale: nowMs > NOW_MS, nowMs, proxyLost: false, missing: null };
+  return { wall: textOf(renderToStaticMarkup(<WallVerdict board={board} />)) };
 }
 
 it.each<[string, SnapshotOverrides, string]>([
@@ -56,7 +41,7 @@ it.each<[string, SnapshotOverrides, string]>([
       members: [...threeHealthy().slice(0, 1), offline('node-2', MINUTE), full],
       began: fullSince(10 * MINUTE),
     },
-    'Degradedsince 03:02:07 UTC',
+    'Degradedsince 03:11:07 UTC',
   ],
   [
     'the start was not observed',
@@ -71,15 +56,13 @@ it.each<[string, SnapshotOverrides, string]>([
     },
     'Unknownsince 03:11:07 UTC',
   ],
-])('shows the same start time as the overview: %s', (_when, scene, said) => {
-  const { wall, overview } = saidOf(scene);
-  expect(wall).toContain(said);
-  expect(overview).toContain(said);
+])('shows when the headline began: %s', (_when, scene, said) => {
+  expect(saidOf(scene).wall).toContain(said);
 });
 
 it('names the second problem if there are two', () => {
   const { wall } = saidOf({ members: [...threeHealthy().slice(0, 1), offline('node-2', MINUTE), full] });
-  expect(wall).toContain('node-2 has been offline');
+  expect(wall).toContain('node-2 is offline');
   expect(wall).toContain('Storage pool local is 97% full on node-3.');
 });
 
@@ -97,13 +80,8 @@ function outageWith(kind: 'timeout' | 'refused'): SnapshotOverrides {
   return { members: threeHealthy().with(1, down), problems: OUTAGE };
 }
 
-it('titles a host outage alike on the wall and the overview', () => {
-  const { wall, overview } = saidOf(outageWith('timeout'));
-  for (const text of [wall, overview]) expect(text).toContain('node-2 is offline, 2 instances affected');
-});
-
-it.each(['timeout', 'refused'] as const)('counts and names the affected instances once: %s', (kind) => {
-  const { wall } = saidOf(outageWith(kind));
+it('counts and names the affected instances once', () => {
+  const { wall } = saidOf(outageWith('timeout'));
   expect(wall.match(/2 instances affected/g)).toHaveLength(1);
   expect(wall).toContain('db, web');
 });
@@ -120,11 +98,9 @@ it('shows a problem that the title of an outage omits', () => {
 });
 
 it('does not state an outage from stale data', () => {
-  const { wall, overview } = saidOf(outageWith('timeout'), NOW_MS + 10 * MINUTE);
-  for (const text of [wall, overview]) {
-    expect(text).toContain('No data');
-    expect(text).not.toMatch(/is offline|affected/);
-  }
+  const { wall } = saidOf(outageWith('timeout'), NOW_MS + 10 * MINUTE);
+  expect(wall).toContain('No data');
+  expect(wall).not.toMatch(/is offline|affected/);
 });
 
 it('mentions an instance in error that does not affect the verdict', () => {
@@ -139,6 +115,6 @@ it('mentions an instance in error that does not affect the verdict', () => {
   };
   const host = online('node-3', undefined, { vitals: vitals({ instances }) });
   const wallWith = (member: typeof host) => saidOf({ members: [...threeHealthy().slice(0, 2), member] }).wall;
-  expect(wallWith(host)).toMatch(/^OK.*reachable\.1 instance in error\.$/);
+  expect(wallWith(host)).toMatch(/^OK.* 1 instance in error\.$/);
   expect(wallWith({ ...host, probe: silent() })).not.toContain('in error');
 });

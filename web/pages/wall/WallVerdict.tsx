@@ -1,19 +1,14 @@
 import { useLayoutEffect, useRef } from 'react';
-import { tally } from '~domain/account/instance-groups.ts';
-import { keyOfGroup } from '~domain/account/topics.ts';
-import { describeOtherProblems, instanceCount } from '~domain/problems/phrases.ts';
-import { openProblems, reasonGroups } from '~domain/problems/reasons.ts';
-import { type Situation, situationOf } from '~domain/problems/situation.ts';
-import { type ReasonStart, levelSince } from '~domain/verdict/assess.ts';
-import { SinceWhen } from '../../components/Timestamp.tsx';
+import { isFaultItem } from '~domain/briefing/statement.ts';
+import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { instanceCount } from '~domain/problems/phrases.ts';
+import { type Start, SinceWhen } from '../../components/Timestamp.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import { type Headline, headlineOf } from '../../lib/headline.ts';
-import { formatInstant } from '../../lib/instant.ts';
+import { affectedLists } from '../../lib/affected-instances.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { useHydrating } from '../../ui/Suspense.tsx';
 import { keepUnits } from '../../lib/keep-units.ts';
-import { useZone } from '../../url/display.tsx';
 import { FittingText } from './FittingText.tsx';
 import { WallSentence } from './WallSentence.tsx';
 import { contentFits, largestFitting } from './fit.ts';
@@ -52,8 +47,8 @@ const PAD = 'min(0.7em, 5cqw)';
  * Returns when the current status began. If that is unknown and the data is stale, returns the time of the
  * last member list.
  */
-function sinceOf({ view, verdict, stale }: ClusterDashboard): ReasonStart {
-  const since = levelSince(verdict);
+function sinceOf({ view, briefing, stale }: ClusterDashboard): Start {
+  const since = briefing[0] ?? { sinceMs: null };
   return since.sinceMs === null && stale ? { sinceMs: view.snapshot.parts.members.observedAtMs } : since;
 }
 
@@ -64,64 +59,24 @@ function instanceErrorNote({ verdict, view, nowMs, stale }: ClusterDashboard): s
   return count === 0 ? null : `${instanceCount(count)} in error.`;
 }
 
-/** `count` is null if the headline states it. `labels` name the instances, from longest to shortest. */
-function affectedLine({
-  source,
-  keys,
-  affected,
-}: Headline): { count: string | null; labels: string[] } | null {
-  const { names, total } = tally(affected);
-  if (total === 0) return null;
-  // If only the daemon is down, the title says that the host is up instead of counting its instances.
-  const isCounted =
-    source === 'account' &&
-    affected.every((group) => keys.has(keyOfGroup(group))) &&
-    affected.some(({ state }) => state !== 'probably-running');
-  const labels = names.slice(0, MAX_AFFECTED_NAMES).map((_, index) => {
-    const rest = total - index - 1;
-    return `${isCounted ? 'Affects ' : ''}${names.slice(0, index + 1).join(', ')}${rest > 0 ? `, +${rest}` : ''}`;
-  });
-  return {
-    count: isCounted ? null : `${instanceCount(total)} affected`,
-    labels: [...labels.toReversed(), ''],
-  };
-}
-
-type BannerText = { sentence: string; below: string[] };
-
-/** Viewers of a wall display cannot expand details, so whatever the title omits follows it. */
-function outageText({ text, keys, members }: Headline, situation: Situation): BannerText {
-  const unstated = reasonGroups(openProblems(situation), situation).filter(({ problems }) =>
-    problems.some(({ key }) => !keys.has(key)),
-  );
-  const reasons = unstated.map(({ reason }) => reason);
-  const others = reasons.filter(({ level }) => level !== 'notice');
-  const evacuating = reasons.find(({ code, level }) => code === 'evacuating' && level === 'notice');
-  return { sentence: text, below: [describeOtherProblems(members, others), evacuating?.text ?? ''] };
-}
-
-function verdictText({ verdict }: ClusterDashboard): BannerText {
-  const [worst, other, ...others] = verdict.reasons.filter((reason) => reason.level !== 'notice');
-  // If there is exactly one other problem, show its full text, because viewers of a wall display cannot
-  // expand details.
-  const isEvacuating = verdict.reasons.some(({ code }) => code === 'evacuating');
-  const showBoth = worst !== undefined && other !== undefined && others.length === 0 && !isEvacuating;
-  return showBoth ? { sentence: worst.text, below: [other.text] } : { sentence: verdict.sentence, below: [] };
-}
-
 /** Shows the verdict at the largest font size that fits. */
 export function WallVerdict({ board }: { board: ClusterDashboard }) {
   const { verdict, view, stale, nowMs } = board;
   const look = LEVEL_STYLES[verdict.level];
   const since = sinceOf(board);
-  const zone = useZone();
-  const situation = situationOf(view.snapshot, nowMs, (atMs) => formatInstant(atMs, zone, nowMs));
-  const headline = headlineOf(verdict, situation);
-  const text = headline.source === 'account' ? outageText(headline, situation) : verdictText(board);
+  const [headline, ...others] = board.briefing;
   // The demo label goes first, where it is never clipped.
-  const sentence = keepUnits((view.snapshot.cluster.demo ? 'DEMO: ' : '') + text.sentence);
-  const below = [...text.below, instanceErrorNote(board)].filter(Boolean).join(' ');
-  const affected = stale ? null : affectedLine(headline);
+  const sentence = keepUnits((view.snapshot.cluster.demo ? 'DEMO: ' : '') + headline?.title);
+  const below = [
+    headline?.detail,
+    ...others.filter(isFaultItem).map(({ title }) => `${title}.`),
+    instanceErrorNote(board),
+  ]
+    .filter(Boolean)
+    .join(' ');
+  const [list] = affectedLists(headline?.instances ?? []);
+  const affected =
+    list && `${list.label}: ${list.instances.slice(0, MAX_AFFECTED_NAMES).map(qualifiedName).join(', ')}`;
   const { name } = view.snapshot.cluster;
   const display = useWallDisplay();
   const hydrating = useHydrating();
@@ -148,7 +103,7 @@ export function WallVerdict({ board }: { board: ClusterDashboard }) {
       ? [SENTENCE_SIZE.min, SENTENCE_SIZE.max]
       : [SENTENCE_SIZE.fallback, SENTENCE_SIZE.min];
     largestFitting(min, max, fits);
-  }, [sentence, below, affected?.count, since.sinceMs, stale, display, hydrating]);
+  }, [sentence, below, affected, since.sinceMs, stale, display, hydrating]);
   return (
     <section
       ref={banner}
@@ -186,12 +141,7 @@ export function WallVerdict({ board }: { board: ClusterDashboard }) {
       </h1>
       <div ref={line} className="wall-detail shrink-0 empty:hidden">
         {below !== '' && <p>{below}</p>}
-        {affected !== null && (
-          <p className="flex gap-[0.6em]">
-            {affected.count !== null && <span className="font-semibold">{affected.count}</span>}{' '}
-            <FittingText texts={affected.labels} className="wall-affected flex-1" />
-          </p>
-        )}
+        {affected && <FittingText texts={[affected]} className="wall-affected" />}
       </div>
     </section>
   );

@@ -1,5 +1,5 @@
 /** Builds the icons and short labels for members on the wall. */
-import { memberState } from '~domain/members/listed-members.ts';
+import { memberState } from '~domain/members/conclusion.ts';
 import type { Detected } from '~domain/problems/kind.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { flapCount } from '~domain/problems/flapping.ts';

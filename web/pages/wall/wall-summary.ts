@@ -1,9 +1,9 @@
 /** Cluster summaries for the wall, with both the current and the last reported status. */
 import type { ClusterSummary, ClustersResponse } from '~wire/api.ts';
-import { knownProblemsFirst } from '~domain/verdict/cluster-summary.ts';
+import { knownProblemsFirst } from '~domain/verdict/cluster-order.ts';
 import { staleAfterMs } from '~domain/freshness.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
-import { pageSummary } from '../../lib/page-verdict.ts';
+import { pageSummary } from '../../lib/page-assessment.ts';
 import type { MemberShape } from './wall-members.ts';
 
 /**

@@ -34,6 +34,14 @@ function percentRange({ problems }: ProblemGroup): string {
   return min === max ? `${max}%` : `${min}% to ${max}%`;
 }
 
+function poolTitle(group: ProblemGroup): string {
+  const place = group.members.length === 0 ? '' : ` on ${namesOf(group.members)}`;
+  return `Storage pool ${group.first.subject.name} is ${percentRange(group)} full${place}`;
+}
+
+const memoryTitle = (group: ProblemGroup): string =>
+  `Memory is ${group.first.params['isEstimated'] === true ? 'an estimated ' : ''}${percentRange(group)} used on ${namesOf(group.members)}`;
+
 type FullPool = { member: Member; pool: PoolSpace };
 
 const freshPools = ({ seen, snapshot, nowMs }: Situation): FullPool[] =>
@@ -112,10 +120,8 @@ export const poolFull: ProblemKind = {
     resolved: is('below the usage limit again'),
   },
   groupBy: ({ subject }) => subject.name,
-  sentence(group) {
-    const place = group.members.length === 0 ? '' : ` on ${namesOf(group.members)}`;
-    return `Storage pool ${group.first.subject.name} is ${percentRange(group)} full${place}.`;
-  },
+  title: poolTitle,
+  sentence: (group) => `${poolTitle(group)}.`,
   nextStep: ({ subject: { name, member } }) =>
     `Delete unused snapshots, images or volumes in pool ${name}${member === null ? '' : ` on ${member}`}, or enlarge it.`,
 };
@@ -149,8 +155,8 @@ export const memoryFull: ProblemKind = {
     resolved: is('below the memory limit again'),
   },
   groupBy: ({ params }) => params['isEstimated'],
-  sentence: (group) =>
-    `Memory is ${group.first.params['isEstimated'] === true ? 'an estimated ' : ''}${percentRange(group)} used on ${namesOf(group.members)}.`,
+  title: memoryTitle,
+  sentence: (group) => `${memoryTitle(group)}.`,
   nextStep: ({ subject }) =>
     `Move instances away from ${subject.member}, which can require stopping them, or reduce their memory use.`,
 };

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
-import { assessMember } from '../../verdict/member-verdict.ts';
 import { testReasons, third, verdictOf } from '../../testing/reasons.ts';
-import { NOW_MS, SECOND, notProbed, offline, online, snapshotOf } from '../../testing/snapshots.ts';
+import { NOW_MS, SECOND, notProbed, offline, online } from '../../testing/snapshots.ts';
 
 const failure = { kind: 'timeout', message: 'no connection' } as const;
 const probe = { ...notProbed(90 * SECOND), failure, observedAtMs: NOW_MS - SECOND };
@@ -21,15 +20,8 @@ testReasons(
   ],
 );
 
-it('keeps the cluster and member ok if there is no route to the member', () => {
+it('keeps the cluster ok if there is no route to the member', () => {
   expect(verdictOf(apart)).toMatchObject({ level: 'ok', sentence: 'All 3 members are online.' });
-  const snapshot = snapshotOf(apart);
-  const [, , member] = snapshot.members;
-  if (member === undefined) throw new Error('no third member');
-  expect(assessMember(member, snapshot, NOW_MS)).toMatchObject({
-    level: 'ok',
-    sentence: expect.stringMatching(/^node-3 is online; no route from here\./),
-  });
 });
 
 it('still reports an Offline status from LXD', () => {

@@ -1,5 +1,6 @@
 import { instanceLabel } from '~domain/instances/instance.ts';
 import type { Instance } from '~wire/instance.ts';
+import type { InstanceRef } from '~wire/instance-problem.ts';
 import { whyClusterReadOnly } from './availability.ts';
 import type { Field, Offer, OfferContext } from './offer.ts';
 
@@ -24,6 +25,31 @@ const STATE_CHANGES = [
   { label: 'Unfreeze', change: 'unfreeze', statuses: ['Frozen'], fields: [] },
 ];
 
+function offerFor(
+  instances: readonly InstanceRef[],
+  { label, preset, fields }: Pick<Offer, 'label' | 'preset' | 'fields'>,
+  context: OfferContext,
+  others: readonly InstanceRef[],
+): Offer {
+  const [only, ...rest] = instances;
+  const tooMany = instances.length > MAX_INSTANCES ? `Select at most ${MAX_INSTANCES} instances.` : null;
+  return {
+    label,
+    name: only && rest.length === 0 ? instanceLabel(only, others) : `${instances.length} instances`,
+    disabledReason: whyClusterReadOnly(context) ?? tooMany,
+    preset: { ...preset, instances: instances.map(({ project, name }) => ({ project, name })) },
+    fields,
+  };
+}
+
+export const startOffer = (instances: readonly InstanceRef[], context: OfferContext): Offer =>
+  offerFor(
+    instances,
+    { label: 'Start', preset: { kind: 'change-instances', change: 'start', force: false }, fields: [] },
+    context,
+    [],
+  );
+
 /**
  * Returns the actions for the selected instances. Each action applies only to the instances whose status
  * allows it. `others` is used to detect ambiguous names in the dialog title.
@@ -38,20 +64,8 @@ export function instanceOffers(
     affected: readonly Instance[],
     preset: Offer['preset'],
     fields: readonly Field[],
-  ): Offer[] => {
-    const [first] = affected;
-    if (first === undefined) return [];
-    const tooMany = affected.length > MAX_INSTANCES ? `Select at most ${MAX_INSTANCES} instances.` : null;
-    return [
-      {
-        label,
-        name: affected.length === 1 ? instanceLabel(first, others) : `${affected.length} instances`,
-        disabledReason: whyClusterReadOnly(context) ?? tooMany,
-        preset: { ...preset, instances: affected.map(({ project, name }) => ({ project, name })) },
-        fields,
-      },
-    ];
-  };
+  ): Offer[] =>
+    affected.length === 0 ? [] : [offerFor(affected, { label, preset, fields }, context, others)];
   const targets = context.snapshot.members
     .filter(({ server_name }) => selected.some(({ location }) => location !== server_name))
     .map(({ server_name }) => ({ value: server_name, label: server_name }));

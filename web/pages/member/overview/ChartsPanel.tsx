@@ -53,7 +53,7 @@ export function ChartsPanel() {
       {series === undefined ? (
         <MemberQueryNote query={query} part={undefined} topic="state" />
       ) : (
-        <div className="grid gap-x-8 gap-y-5 px-5 py-4 md:grid-cols-2">
+        <div className="grid gap-x-8 gap-y-5 px-5 py-4 md:grid-cols-2 xl:grid-cols-4">
           {charts.map((chart) => (
             <ChartFigure
               key={chart.key}

@@ -2,7 +2,9 @@ import { QueryClient, QueryClientProvider, type QueryKey } from '@tanstack/react
 import { renderToStaticMarkup } from 'react-dom/server';
 import { MemoryRouter } from 'react-router';
 import { expect, it } from 'vitest';
-import { assess } from '~domain/verdict/assess.ts';
+import { statementOf } from '~domain/briefing/statement.ts';
+import { responseOf } from '~domain/testing/assessed.ts';
+import { problemOf } from '~domain/testing/problem-records.ts';
 import { listFailing, one, two } from '~domain/testing/reasons.ts';
 import {
   type SnapshotOverrides,
@@ -17,10 +19,12 @@ import {
   snapshotOf,
   wrong,
 } from '~domain/testing/snapshots.ts';
+import type { HistoryPoint } from '~wire/history-point.ts';
 import { detailQuery } from '../../../api/member-queries.ts';
+import { Evidence } from '../../../components/band/Evidence.tsx';
 import type { At } from '../../../url/at.tsx';
 import { MemberContext } from '../member-context.tsx';
-import { Commands, MemberDownHelp } from './Commands.tsx';
+import { Commands } from './Commands.tsx';
 
 /** Returns the commands shown on the page of node-3. */
 function offered({ at = 'live', ...scene }: SnapshotOverrides & { at?: At }, incusOn?: string): string[] {
@@ -33,14 +37,19 @@ function offered({ at = 'live', ...scene }: SnapshotOverrides & { at?: At }, inc
   }
   const member = snapshot.members.find(({ server_name }) => server_name === 'node-3');
   if (member === undefined) throw new Error('node-3 is no member');
-  const verdict = assess(snapshot, NOW_MS);
-  const view = { seq: 1, snapshot, changes: [], events: [], flapping: [] };
-  const board = { view, verdict, stale: false, nowMs: NOW_MS, proxyLost: false, missing: null };
+  const response = responseOf(snapshot);
+  const { verdict, briefing } = response;
+  const subject = { kind: 'member', name: 'node-3', member: 'node-3' } as const;
+  const outage = { ...problemOf('offline'), key: 'member-down/node-3', subject };
+  const moment = at === 'live' ? null : ({ atMs: at } as HistoryPoint);
+  const view = { ...response, snapshot: { ...snapshot, problems: [outage] }, moment };
+  const board = { view, verdict, briefing, stale: false, nowMs: NOW_MS, proxyLost: false, missing: null };
+  const item = { ...statementOf('degraded', ''), members: ['node-3'], problems: [outage.key] };
   const page = renderToStaticMarkup(
     <QueryClientProvider client={queries}>
       <MemoryRouter>
         <MemberContext value={{ ...board, cluster: 'prod', member, at }}>
-          <MemberDownHelp />
+          <Evidence board={board} item={item} />
           <Commands />
         </MemberContext>
       </MemoryRouter>

@@ -1,5 +1,8 @@
+import { databaseRole } from '~domain/database/roles.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { reportedStatusOf } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
+import { plainMessage } from '~domain/text/plain-message.ts';
 import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
@@ -13,8 +16,9 @@ export function MemberFacts() {
   return (
     <Panel title="Details">
       <FactList>
-        {!isStandalone(snapshot) && <TextFact label="Description" text={member.description} />}
+        <TextFact label="Server name" text={member.server_name} />
         <TextFact label="URL" text={member.url} />
+        {!isStandalone(snapshot) && <ReportedFacts />}
         <TextFact label="Version" text={member.probe.version} />
         <TextFact label="Architecture" text={member.architecture} />
         {ownHost?.member === member.server_name && (
@@ -28,6 +32,22 @@ export function MemberFacts() {
         {!isStandalone(snapshot) && <PlacementFacts />}
       </FactList>
     </Panel>
+  );
+}
+
+/** The fields of the member list, as the server sent them. */
+function ReportedFacts() {
+  const { member, view, nowMs } = useMember();
+  const { database, status, message, roles, description } = member;
+  const { stale } = reportedStatusOf(member, view.snapshot, nowMs);
+  return (
+    <>
+      <TextFact label="Status" text={stale ? `Unknown, last known: ${status}` : status} />
+      <TextFact label="Message" text={stale ? null : plainMessage(message)} />
+      <TextFact label="Database" text={`${database ? 'Yes' : 'No'}, ${databaseRole(roles)}`} />
+      <TextFact label="Roles" text={roles.join(', ')} />
+      <TextFact label="Description" text={description} />
+    </>
   );
 }
 

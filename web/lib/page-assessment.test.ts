@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { NOW_MS, STILL_FRESH_MS, TOO_OLD_MS, snapshotOf } from '~domain/testing/snapshots.ts';
+import { responseOf } from '~domain/testing/assessed.ts';
+import { NOW_MS, ok, STILL_FRESH_MS, TOO_OLD_MS, snapshotOf } from '~domain/testing/snapshots.ts';
 import type { MaintenanceSummary } from '~wire/maintenance-summary.ts';
-import { pageSummary, pageVerdict } from './page-verdict.ts';
+import { pageAssessment, pageSummary } from './page-assessment.ts';
 
 const OWN_TURN: MaintenanceSummary = {
   id: 'run',
@@ -15,42 +16,41 @@ const OWN_TURN: MaintenanceSummary = {
   isOwnHost: true,
 };
 
-describe('pageVerdict', () => {
+describe('pageAssessment', () => {
+  const view = responseOf(snapshotOf());
+
   it('keeps the verdict while the data is fresh, even if the proxy is unreachable', () => {
-    const verdict = pageVerdict(snapshotOf(), NOW_MS + STILL_FRESH_MS, 'proxy');
-    expect(verdict.level).toBe('ok');
+    expect(pageAssessment(view, NOW_MS + STILL_FRESH_MS, true).verdict.level).toBe('ok');
+    expect(pageAssessment(view, NOW_MS + TOO_OLD_MS, false).verdict.level).toBe('unknown');
+  });
+
+  it('lets OK expire with a member list that is older than the snapshot', () => {
+    const older = responseOf(snapshotOf({ parts: { members: ok(STILL_FRESH_MS) } }));
+    const levels = [0, 1].map((ageMs) => pageAssessment(older, NOW_MS + ageMs, false).verdict.level);
+    expect(levels).toEqual(['ok', 'unknown']);
   });
 
   it('attributes stale data to an unreachable proxy, not to the cluster', () => {
-    const verdict = pageVerdict(snapshotOf(), NOW_MS + 12_000, 'proxy');
-    expect(verdict).toMatchObject({
-      level: 'unknown',
-      sentence: 'No data for 12 s: this page cannot reach Rollcall.',
-      reasons: [],
+    expect(pageAssessment(view, NOW_MS + 12_000, true)).toMatchObject({
+      verdict: { level: 'unknown', reasons: [], quorum: { state: 'unknown' } },
+      briefing: [{ title: 'No data for 12 s', detail: 'This page cannot reach Rollcall.' }],
     });
   });
 
   it("says that the page returns while Rollcall's host is in maintenance, and stays unknown", () => {
-    const verdict = pageVerdict(snapshotOf({ maintenanceRun: OWN_TURN }), NOW_MS + 12_000, 'proxy');
+    const { verdict } = pageAssessment(
+      responseOf(snapshotOf({ maintenanceRun: OWN_TURN })),
+      NOW_MS + 12_000,
+      true,
+    );
     expect(verdict.level).toBe('unknown');
-    expect(verdict.sentence).toMatch(/^No data for 12 s: .*node-2.*returns by itself/);
-  });
-
-  it('reports a data gap without blaming the cluster', () => {
-    const verdict = pageVerdict(snapshotOf(), NOW_MS + 12_000, 'witness');
-    expect(verdict.sentence).toBe('No data for 12 s.');
+    expect(verdict.sentence).toMatch(/^No data for 12 s\. .*node-2.*returns by itself/);
   });
 
   it('does not blame a reachable proxy for stale data', () => {
-    const verdict = pageVerdict(snapshotOf(), NOW_MS + 12_000, null);
-    expect(verdict.level).toBe('unknown');
-    expect(verdict.sentence).not.toContain('cannot reach Rollcall');
-  });
-
-  it('is recomputed when the time changes', () => {
-    const snapshot = snapshotOf();
-    const levels = [0, TOO_OLD_MS, 0].map((ageMs) => pageVerdict(snapshot, NOW_MS + ageMs, null).level);
-    expect(levels).toEqual(['ok', 'unknown', 'ok']);
+    expect(pageAssessment(view, NOW_MS + 12_000, false).verdict.sentence).not.toContain(
+      'cannot reach Rollcall',
+    );
   });
 });
 
@@ -86,7 +86,7 @@ describe('pageSummary', () => {
   it('is unknown once the cluster list is stale', () => {
     expect(pageSummary(summary, NOW_MS, NOW_MS + TOO_OLD_MS, true)).toMatchObject({
       level: 'unknown',
-      sentence: 'No data for 1 min: this page cannot reach Rollcall.',
+      sentence: 'No data for 1 min. This page cannot reach Rollcall.',
       statuses: { Unknown: 3 },
     });
   });

@@ -1,0 +1,32 @@
+/** Assesses a cluster once for all of its viewers. */
+import type { Assessment } from '../../wire/briefing.ts';
+import type { HistoryPoint } from '../../wire/history-point.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { situationOf } from '../problems/situation.ts';
+import { assess, assessAtTime } from '../verdict/assess.ts';
+import { dataGapMs, isInDataGap, noDataFor } from '../verdict/recording-gap.ts';
+import { briefingOf } from './briefing.ts';
+import { statementOf } from './statement.ts';
+
+const assessments = new WeakMap<ClusterSnapshot, Assessment>();
+
+/** Assesses a live snapshot at its own time. A browser decides by itself when the result has become stale. */
+export function assessmentOf(snapshot: ClusterSnapshot): Assessment {
+  const assessment = assessments.get(snapshot) ?? {
+    verdict: assess(snapshot, snapshot.observedAtMs),
+    briefing: briefingOf(situationOf(snapshot, snapshot.observedAtMs)),
+  };
+  assessments.set(snapshot, assessment);
+  return assessment;
+}
+
+export function assessmentAtTime(snapshot: ClusterSnapshot, moment: HistoryPoint): Assessment {
+  const verdict = assessAtTime(snapshot, moment);
+  const hasNoData = verdict.level === 'unknown' && isInDataGap(moment);
+  return {
+    verdict,
+    briefing: hasNoData
+      ? [statementOf('unknown', noDataFor(dataGapMs(snapshot, moment.atMs)))]
+      : briefingOf(situationOf(snapshot, moment.atMs)),
+  };
+}

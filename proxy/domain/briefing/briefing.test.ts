@@ -1,0 +1,99 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import type { ProblemRecord } from '../../wire/problem.ts';
+import { snapshots } from '../testing/arbitraries.ts';
+import { problemOf } from '../testing/problem-records.ts';
+import { cutOff, listFailing, one, three, two } from '../testing/reasons.ts';
+import {
+  MINUTE,
+  NOW_MS,
+  type SnapshotOverrides,
+  evacuated,
+  offline,
+  online,
+  silent,
+  snapshotOf,
+} from '../testing/snapshots.ts';
+import { assessmentOf } from './assessment.ts';
+import { isFaultItem } from './statement.ts';
+
+const briefingOf = (scene: SnapshotOverrides) => assessmentOf(snapshotOf(scene)).briefing;
+const dead = offline('node-2', MINUTE, { probe: silent({}, 'timeout') });
+const outage: ProblemRecord = { ...problemOf('offline'), key: 'member-down/node-2' };
+const workload = (params: ProblemRecord['params']): ProblemRecord => ({
+  ...problemOf('workload-down'),
+  key: 'workload/node-2',
+  params,
+});
+const fullPool: ProblemRecord = {
+  ...problemOf('pool-full', 'pool', 'local'),
+  subject: { kind: 'pool', name: 'local', member: 'node-3' },
+  members: ['node-3'],
+  params: { percent: 97 },
+};
+
+it('leads with a summary if nothing is wrong', () => {
+  expect(briefingOf({})).toMatchObject([{ level: 'ok', title: 'All 3 members are online', problems: [] }]);
+});
+
+it('lists the instances of a dead host under its outage, and another problem on its own', () => {
+  const problems = [outage, workload({ pending: ['db'], pendingCount: 3, unknownCount: 3 }), fullPool];
+  expect(briefingOf({ members: [one, dead, three], problems })).toMatchObject([
+    {
+      title: 'node-2 is offline, 3 instances affected',
+      sinceMs: NOW_MS,
+      instances: [{ state: 'unknown', instances: [{ name: 'db' }], count: 3 }],
+      nextStep: { action: null },
+    },
+    { title: 'Storage pool local is 97% full on node-3', instances: [] },
+  ]);
+});
+
+it('lists the instances that healing left down under the member, and offers its restore', () => {
+  const stopped = {
+    ...problemOf('instance-stopped', 'instance', 'db', 'default'),
+    params: { cause: 'healing', causeMember: 'node-2' },
+  };
+  const scene = { members: [one, evacuated('node-2'), three], problems: [problemOf('healed'), stopped] };
+  const problem = { project: 'default', name: 'db', member: 'node-2', watched: true, since: stopped.since };
+  const instanceProblems = [{ ...problem, kind: 'stopped' as const }];
+  expect(briefingOf({ ...scene, instanceProblems })).toMatchObject([
+    { instances: [{ state: 'down' }], nextStep: { action: { kind: 'restore', member: 'node-2' } } },
+  ]);
+});
+
+it('states a loss of quorum and its members as one item', () => {
+  const [headline, ...others] = briefingOf(listFailing('timeout', 1, MINUTE));
+  expect(headline).toMatchObject({ level: 'critical', members: ['node-2', 'node-3'] });
+  expect(headline?.nextStep?.text).toMatch(/node-2 or node-3/);
+  expect(others.filter(isFaultItem)).toEqual([]);
+});
+
+it('blames no member if none responds', () => {
+  expect(briefingOf(cutOff)[0]).toMatchObject({ level: 'unknown', instances: [] });
+});
+
+it('names the instances that depend on an unavailable pool', () => {
+  const instances = { count: 1, names: [{ project: 'default', name: 'db-1' }] };
+  const pool = { kind: 'pool' as const, name: 'data', since: { atMs: NOW_MS, witnessed: true }, instances };
+  const [headline] = briefingOf({
+    members: [one, two, online('node-3', undefined, { unavailable: [pool] })],
+  });
+  expect(headline?.instances).toMatchObject([{ state: 'dependent', instances: instances.names }]);
+});
+
+it('has a fault of the same level as the verdict, and covers every member with a fault', () => {
+  fc.assert(
+    fc.property(snapshots, (snapshot) => {
+      const { verdict, briefing } = assessmentOf(snapshot);
+      const faults = briefing.filter(isFaultItem);
+      expect(faults[0]?.level ?? 'ok').toBe(verdict.level);
+      expect(new Set(briefing.map(({ key }) => key)).size).toBe(briefing.length);
+      expect(faults.flatMap(({ members }) => members)).toEqual(
+        expect.arrayContaining(
+          verdict.reasons.flatMap(({ level, members }) => (level === 'notice' ? [] : members)),
+        ),
+      );
+    }),
+  );
+});

@@ -1,0 +1,181 @@
+/** Arranges the open problems of a cluster for the pages: one item for each cause, worst first. */
+import type { Account, InstanceGroup, NextStep } from '../../wire/account.ts';
+import type { BriefingItem } from '../../wire/briefing.ts';
+import { isInstanceOutage, tally } from '../account/instance-groups.ts';
+import { accountOfRecords, currentAccount } from '../account/recorded.ts';
+import { titleOf } from '../account/title.ts';
+import { clauseOfAlike, inState } from '../account/topics.ts';
+import { runWarning } from '../maintenance/maintenance-run.ts';
+import { evacuationBehind } from '../maintenance/maintenance.ts';
+import { diagnoseUnreachable } from '../members/unreachable.ts';
+import type { Detected } from '../problems/kind.ts';
+import { earliest, instanceCount, nameList } from '../problems/phrases.ts';
+import { type ReasonGroup, currentRecords, openProblems, reasonGroups } from '../problems/reasons.ts';
+import { KINDS } from '../problems/registry.ts';
+import type { Situation } from '../problems/situation.ts';
+import { leading } from '../text/clause.ts';
+import { leadingReason } from '../verdict/assess.ts';
+import { healthyItem } from './healthy.ts';
+import { causesOf } from './causes.ts';
+import { detailOf } from './detail.ts';
+
+/** This fits one line of the overview on a laptop. */
+const MAX_TITLE_LENGTH = 64;
+/** The pages offer commands for this many problems of an item. */
+const MAX_PROBLEMS = 3;
+
+type Groups = readonly [ReasonGroup, ...ReasonGroup[]];
+
+/** Returns the fields that do not depend on the kind of item. */
+function factsOf(groups: Groups): Omit<BriefingItem, 'key' | 'title' | 'detail' | 'instances' | 'nextStep'> {
+  const [{ reason: worst }] = groups;
+  const reasons = groups.map(({ reason }) => reason);
+  const problems = groups.flatMap((group) => group.problems);
+  const since = earliest(problems.flatMap((each) => each.since ?? []));
+  return {
+    level: worst.level,
+    members: [...new Set(reasons.flatMap(({ members }) => members))],
+    subjects: reasons.flatMap(({ subjects = [] }) => subjects),
+    sinceMs: since?.atMs ?? null,
+    ...(since?.witnessed === false && { witnessed: false }),
+    evidence: reasons.map(({ text }) => text),
+    problems: problems.slice(0, MAX_PROBLEMS).map(({ key }) => key),
+  };
+}
+
+/** An outage or a disruption. Its title counts the instances, because they are listed below it. */
+function causeItem(key: string, groups: Groups, account: Account, situation: Situation): BriefingItem | null {
+  const title = titleOf(account, { maxLength: MAX_TITLE_LENGTH, maxInstanceNames: 0 });
+  if (title === null || account.open.length === 0) return null;
+  const facts = factsOf(groups);
+  const silent = account.open.flatMap(
+    ({ host, subject }) => (host && situation.memberNamed(subject.member)) ?? [],
+  );
+  const findings = diagnoseUnreachable(silent, situation.snapshot, situation.nowMs).map(
+    ({ finding }) => finding,
+  );
+  const members = account.open.flatMap(({ subject }) => subject.member ?? []);
+  return {
+    ...facts,
+    key,
+    members: [...new Set([...facts.members, ...members])],
+    title: leading(title),
+    detail: detailOf(groups, title.keys, account, situation),
+    instances: inState(account, 'down', 'unknown', 'probably-running', 'moved', 'restarted'),
+    nextStep: account.nextStep,
+    evidence: [...facts.evidence, ...findings],
+  };
+}
+
+/** Returns the instances that use an unavailable pool or network. */
+const dependentsOf = ({ open }: Account, { memberNamed }: Situation): InstanceGroup[] =>
+  open.flatMap(({ subject: { kind, name, project, member }, startedAtMs, witnessed }) => {
+    const users = memberNamed(member)?.unavailable?.find(
+      (each) => each.kind === kind && each.name === name && each.project === project,
+    )?.instances;
+    if (!users?.count) return [];
+    const span = { startedAtMs, witnessed, endedAtMs: null };
+    return { state: 'dependent' as const, member, instances: users.names, count: users.count, ...span };
+  });
+
+function describeEvacuation({ first: { code }, members: [member, other] }: ReasonGroup): string[] {
+  if (member === undefined || other || (code !== 'evacuated' && code !== 'down-for-maintenance')) return [];
+  const { total = 0, moved = 0, stopped } = evacuationBehind(member)?.progress ?? {};
+  return total === 0 ? [] : [`The evacuation moved ${instanceCount(moved)} and stopped ${stopped}.`];
+}
+
+function maintenanceStep(
+  { first }: ReasonGroup,
+  { snapshot: { maintenanceRun: run } }: Situation,
+): NextStep | null {
+  if (first.code !== 'evacuated' || run?.member !== first.subject.member || run.step !== 'ready') return null;
+  const isReady = runWarning(run) === null && run.pause === null && run.host === undefined;
+  return isReady ? { text: `Do the maintenance on ${run.member} now.`, action: null } : null;
+}
+
+/** Problems of one kind that no outage explains. A notice is a whole sentence, unless it is the headline. */
+function ownItem(
+  group: ReasonGroup,
+  account: Account,
+  isHeadline: boolean,
+  situation: Situation,
+): BriefingItem {
+  const { first, reason } = group;
+  const [problem, ...others] = account.open;
+  const facts = factsOf([group]);
+  const item = {
+    ...facts,
+    key: first.key,
+    instances: dependentsOf(account, situation),
+    nextStep: maintenanceStep(group, situation) ?? (first.awaitsEvidence ? null : account.nextStep),
+    evidence: describeEvacuation(group),
+  };
+  if (problem === undefined || first.awaitsEvidence || (reason.level === 'notice' && !isHeadline))
+    return { ...item, title: reason.text, detail: '' };
+  const down = inState(account, 'down');
+  const clause =
+    (down.length > 0 ? titleOf(account, { maxInstanceNames: 1 }) : null) ??
+    clauseOfAlike([problem, ...others], undefined, nameList);
+  const title = KINDS[first.code].title?.(group) ?? leading(clause);
+  if (reason.level === 'notice' || reason.level === 'unknown' || first.subject.kind === 'cluster')
+    return { ...item, title, detail: reason.text };
+  const isOneInstance = isInstanceOutage(first) && tally(down).total === 1;
+  return {
+    ...item,
+    title,
+    detail: isOneInstance ? `It is on ${nameList(reason.members)}.` : '',
+    instances: isOneInstance ? [] : [...down, ...item.instances],
+    evidence: facts.evidence,
+  };
+}
+
+const urgencyOf = ({ first }: ReasonGroup): number =>
+  Number(first.level !== 'notice' || first.planned === true);
+
+export function briefingOf(situation: Situation): BriefingItem[] {
+  const records = currentRecords(situation);
+  const byKey = new Map(records.map((each) => [each.key, each]));
+  const causeOf = causesOf(records);
+  const groups = reasonGroups(openProblems(situation), situation);
+  const headline = leadingReason(groups.map(({ reason }) => reason));
+  // Without a known state, an account would claim more than Rollcall can see.
+  const isKnown = headline?.level !== 'unknown';
+  const byCause = Map.groupBy(
+    groups.flatMap(({ problems }) => problems),
+    ({ key }) => {
+      const record = byKey.get(key);
+      return isKnown && record !== undefined ? causeOf(record) : null;
+    },
+  );
+
+  const itemsOf = (cause: string | null, problems: readonly Detected[]): BriefingItem[] => {
+    const own = reasonGroups(problems, situation);
+    const [first, ...others] = own;
+    if (cause !== null && first !== undefined && first.reason.level !== 'notice') {
+      const account = currentAccount(
+        records.filter((each) => causeOf(each) === cause),
+        situation,
+      );
+      const item = causeItem(cause, [first, ...others], account, situation);
+      if (item !== null) return [item];
+    }
+    return own.map((group) => {
+      const account = accountOfRecords(
+        group.problems.flatMap(({ key }) => byKey.get(key) ?? []),
+        situation,
+      );
+      return ownItem(group, account, group.reason.code === headline?.code, situation);
+    });
+  };
+  // Planned work comes before the other notices, which the pages collapse.
+  const order = groups
+    .toSorted(
+      (a, b) => Number(b.reason === headline) - Number(a.reason === headline) || urgencyOf(b) - urgencyOf(a),
+    )
+    .flatMap(({ problems }) => problems.map(({ key }) => key));
+  const rankOf = ({ problems: [key = ''] }: BriefingItem): number => order.indexOf(key);
+  const items = [...byCause]
+    .flatMap(([cause, problems]) => itemsOf(cause, problems))
+    .toSorted((a, b) => rankOf(a) - rankOf(b));
+  return headline === undefined ? [healthyItem(situation), ...items] : items;
+}

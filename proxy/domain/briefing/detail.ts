@@ -1,0 +1,65 @@
+/** Writes the line below the title of a briefing item. */
+import type { Account, AccountProblem } from '../../wire/account.ts';
+import { isInstanceOutage } from '../account/instance-groups.ts';
+import { isMemberOutage } from '../account/seriousness.ts';
+import { isNotResponding, membersOf } from '../account/topics.ts';
+import { DATABASE_STOPPED, votersReachable } from '../database/quorum.ts';
+import { nameList } from '../problems/phrases.ts';
+import type { ReasonGroup } from '../problems/reasons.ts';
+import type { Situation } from '../problems/situation.ts';
+import { paragraph } from '../text/clause.ts';
+
+type Host = NonNullable<AccountProblem['host']>;
+
+const DAEMON_DOWN = ['is up, but its daemon is not', 'are up, but their daemons are not'] as const;
+
+const HOST_STATES: Readonly<Record<Host, readonly [one: string, many: string]>> = {
+  'daemon-down': DAEMON_DOWN,
+  'daemon-down-idle': DAEMON_DOWN,
+  'daemon-down-unseen': DAEMON_DOWN,
+  booting: ['is probably booting', 'are probably booting'],
+  'no-response': ['may be down', 'may be down'],
+  undetermined: ['may be up or down', 'may be up or down'],
+};
+
+function describeHosts({ open }: Account, stated: ReadonlySet<string>): string[] {
+  const silent = open.filter((each) => each.host !== undefined);
+  const byState = Map.groupBy(silent, ({ host = 'undetermined' }) => HOST_STATES[host]);
+  const isNamed = byState.size === 1 && silent.every(({ key }) => stated.has(key));
+  return [...byState].map(([[one, many], problems]) => {
+    const names = isNamed ? '' : ` of ${nameList(membersOf(problems))}`;
+    return problems.length === 1 ? `The host${names} ${one}.` : `The hosts${names} ${many}.`;
+  });
+}
+
+/** Returns what a reason adds to the title and to the list of instances. */
+function describeReason(
+  { first, problems, reason }: ReasonGroup,
+  stated: ReadonlySet<string>,
+  account: Account,
+  { quorum, product }: Situation,
+): string {
+  const { code, key, subject } = first;
+  const problem = account.open.find((each) => each.key === key);
+  if (reason.level === 'notice' || code === 'workload-down' || isInstanceOutage(first)) return '';
+  if (code === 'quorum-lost')
+    return `${votersReachable(quorum)}, ${quorum.needed} needed. ${DATABASE_STOPPED}`;
+  if (code === 'healed') return `${product} evacuated ${nameList(reason.members)} after a failure.`;
+  if (problem?.host !== undefined && isNotResponding(problem)) return '';
+  // The title of these problems does not say why Rollcall reports them.
+  const needsReason = subject.kind === 'cluster' || (problem !== undefined && isMemberOutage(problem));
+  return needsReason || problems.some((each) => !stated.has(each.key)) ? reason.text : '';
+}
+
+/** `stated` has the keys of the problems that the title states. */
+export const detailOf = (
+  groups: readonly ReasonGroup[],
+  stated: ReadonlySet<string>,
+  account: Account,
+  situation: Situation,
+): string =>
+  paragraph(
+    ...groups.map((group) => describeReason(group, stated, account, situation)),
+    ...describeHosts(account, stated),
+    account.spareVoters === 0 && account.open.some(isMemberOutage) ? 'No other voter may fail.' : '',
+  );

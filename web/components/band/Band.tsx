@@ -1,0 +1,78 @@
+import { type ReactNode, lazy } from 'react';
+import { formatDuration } from '~domain/text/duration.ts';
+import type { BriefingItem } from '~wire/briefing.ts';
+import type { Level } from '~wire/verdict.ts';
+import { LEVEL_STYLES } from '../../lib/levels.ts';
+import { Suspense } from '../../ui/Suspense.tsx';
+import { Sentence } from '../Sentence.tsx';
+import { StatusShape, TONES } from '../StatusShape.tsx';
+import { SinceWhen } from '../Timestamp.tsx';
+import type { ClusterDashboard } from '../useDashboard.ts';
+
+/** A healthy cluster needs none of these. */
+const load = () => import('./Problems.tsx');
+const HeadlineButtons = lazy(async () => ({ default: (await load()).HeadlineButtons }));
+const Problems = lazy(async () => ({ default: (await load()).Problems }));
+
+export type BandProps = {
+  board: ClusterDashboard;
+  level: Level;
+  /** The first item is the headline. */
+  items: readonly BriefingItem[];
+  /** The member whose page this is. Its name is then the page's heading. */
+  member?: string;
+  /** Shown beside the headline. */
+  tools?: ReactNode;
+  /** Added to the evidence of the headline. */
+  evidence?: ReactNode;
+};
+
+/** States what is down and what to do about it, at the top of the overview and of a member's page. */
+export function Band(props: BandProps) {
+  const { board, level, items, member, tools, evidence } = props;
+  const [headline] = items;
+  if (headline === undefined) return null;
+  const { title, detail, members, subjects, sinceMs, problems } = headline;
+  const { label, shape } = LEVEL_STYLES[level];
+  const Heading = member === undefined ? 'h1' : 'h2';
+  const names = { members, subjects, unlinked: member };
+  return (
+    <section
+      aria-label="Verdict"
+      className={`${TONES[shape]} ${level === 'unknown' ? 'hatched' : ''} ${level === 'critical' ? 'tint-tone [--tint:12%]' : 'bg-surface'} min-w-0 rounded-md border border-line border-l-4 border-l-(--glow)`}
+    >
+      <div className="flex flex-wrap items-start justify-between gap-x-6 gap-y-2 py-3.5 pr-5 pl-4">
+        <div className="min-w-0 flex-[1_1_32rem]">
+          <Heading className="line-clamp-4 text-verdict font-medium tracking-[-0.012em] text-pretty">
+            <Sentence text={title} {...names} />
+          </Heading>
+          <p className="text-pretty text-soft md:text-lg">
+            <StatusShape shape={shape} className="mr-1.5 inline size-3.5 align-[-0.06em]" />
+            <span className="font-semibold text-tone">{label}</span>
+            {sinceMs !== null && sinceMs <= board.nowMs && headline.level !== 'notice' && (
+              <>
+                {' '}
+                <SinceWhen of={headline} nowMs={board.nowMs} /> ({formatDuration(board.nowMs - sinceMs)})
+              </>
+            )}
+            {detail !== '' && ' · '}
+            <Sentence text={detail} {...names} />
+          </p>
+        </div>
+        <div className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-2 empty:hidden md:pt-1">
+          {tools}
+          {(problems.length > 0 || board.view.snapshot.incident !== undefined) && (
+            <Suspense>
+              <HeadlineButtons board={board} item={headline} member={member} />
+            </Suspense>
+          )}
+        </div>
+      </div>
+      {(problems.length > 0 || items.length > 1 || evidence !== undefined) && (
+        <Suspense>
+          <Problems {...props} />
+        </Suspense>
+      )}
+    </section>
+  );
+}

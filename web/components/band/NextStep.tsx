@@ -1,0 +1,72 @@
+/** The next step is a button if the user can take it in Rollcall, and otherwise an instruction. */
+import { useParams } from 'react-router';
+import type { BriefingItem } from '~wire/briefing.ts';
+import { ButtonLink } from '../../ui/Button.tsx';
+import { Message } from '../../ui/Message.tsx';
+import { usePaths } from '../../url/paths.ts';
+import { CommandLine } from '../CommandLine.tsx';
+import { ActionButton } from '../actions/ActionButton.tsx';
+import { startOffer } from '../actions/offers/instances.ts';
+import { evacuateOrRestoreOffer } from '../actions/offers/maintenance.ts';
+import type { Offer } from '../actions/offers/offer.ts';
+import { useCanAct } from '../actions/useCanAct.ts';
+import type { ClusterDashboard } from '../useDashboard.ts';
+import { DismissButton } from './DismissButton.tsx';
+import { stepCommands } from './problem-commands.ts';
+
+type NextStepProps = { board: ClusterDashboard; item: BriefingItem };
+
+function useOffer({ board: { view, verdict, nowMs }, item }: NextStepProps): Offer | null {
+  const { snapshot } = view;
+  const action = item.nextStep?.action;
+  if (!useCanAct(snapshot.cluster.key) || !action) return null;
+  const context = { snapshot, verdict, nowMs };
+  if (action.kind === 'start') return startOffer(action.instances, context);
+  const member = snapshot.members.find(({ server_name }) => server_name === action.member);
+  return action.kind === 'restore' && member?.status === 'Evacuated'
+    ? evacuateOrRestoreOffer(member, context)
+    : null;
+}
+
+export function NextStepButton({ board, item, look }: NextStepProps & { look: 'primary' | 'small' }) {
+  const { cluster = '' } = useParams();
+  const paths = usePaths();
+  const offer = useOffer({ board, item });
+  const { snapshot, moment } = board.view;
+  const action = item.nextStep?.action;
+  const pool = item.subjects?.find(({ kind }) => kind === 'pool');
+  const poolHost = item.members[0] ?? snapshot.members[0]?.server_name;
+  if (offer !== null) return <ActionButton offer={offer} look={look} namesTarget />;
+  if (moment === null && action?.kind === 'dismiss')
+    return <DismissButton cluster={cluster} member={action.member} look={look} />;
+  if (moment === null && action?.kind === 'resume')
+    return (
+      <ButtonLink look={look} to={paths.maintenance(cluster, snapshot.maintenanceRun?.id)}>
+        Resume…
+      </ButtonLink>
+    );
+  if (pool === undefined || poolHost === undefined || action) return null;
+  return (
+    <ButtonLink look={look === 'small' ? look : 'secondary'} to={paths.member(cluster, poolHost, 'storage')}>
+      Show storage
+    </ButtonLink>
+  );
+}
+
+/** Advice expires, so a past time has none. */
+export function NextStepText({ board, item }: NextStepProps) {
+  const offer = useOffer({ board, item });
+  const { snapshot, moment } = board.view;
+  if (item.nextStep === null || offer !== null || moment !== null) return null;
+  const { text, action } = item.nextStep;
+  return (
+    <div className="flex flex-wrap items-baseline gap-x-6 leading-6">
+      <p className="min-w-0 font-medium">
+        <Message text={text} />
+      </p>
+      {stepCommands(action, snapshot).map((each) => (
+        <CommandLine key={each.description} {...each} isBare />
+      ))}
+    </div>
+  );
+}

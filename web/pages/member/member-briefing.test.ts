@@ -1,0 +1,69 @@
+import { expect, it } from 'vitest';
+import { responseOf } from '~domain/testing/assessed.ts';
+import { cutOff, one, silentNow, three, two } from '~domain/testing/reasons.ts';
+import {
+  NOW_MS,
+  SECOND,
+  type SnapshotOverrides,
+  blocked,
+  evacuated,
+  failed,
+  notProbed,
+  offline,
+  online,
+  snapshotOf,
+  wrong,
+} from '~domain/testing/snapshots.ts';
+import type { Member } from '~wire/snapshot.ts';
+import { memberBriefing } from './member-briefing.ts';
+
+function briefingFor(member: Member, differs: SnapshotOverrides = {}) {
+  const view = responseOf(snapshotOf({ members: [one, two, member], ...differs }));
+  const { level, items } = memberBriefing(member, { view, briefing: view.briefing, nowMs: NOW_MS });
+  return { ...items[0], pageLevel: level, count: items.length };
+}
+
+it.each([
+  ['ok', 'node-3 is online', three],
+  ['ok', 'node-3 is evacuated', evacuated('node-3')],
+  ['degraded', 'node-3 is offline', offline('node-3')],
+  ['degraded', 'node-3 is unreachable', online('node-3', undefined, silentNow)],
+  ['degraded', 'node-3 is blocked', blocked('node-3', 'Too old')],
+])('is %s if %s', (pageLevel, title, member) => {
+  expect(briefingFor(member)).toMatchObject({ pageLevel, title });
+});
+
+it('reports an unexpected response as a fault', () => {
+  const member = online('node-3', undefined, { probe: wrong('other-member') });
+  expect(briefingFor(member)).toMatchObject({ pageLevel: 'degraded', members: ['node-3'] });
+});
+
+it('says that a member has not been probed yet', () => {
+  expect(briefingFor(online('node-3', undefined, { probe: notProbed() })).detail).toContain(
+    'not been probed',
+  );
+});
+
+it('keeps a member ok if there is no route to it', () => {
+  const failure = { kind: 'timeout', message: 'no connection' } as const;
+  const probe = { ...notProbed(90 * SECOND), failure, observedAtMs: NOW_MS - SECOND };
+  expect(briefingFor(online('node-3', undefined, { probe }))).toMatchObject({ pageLevel: 'ok', count: 2 });
+});
+
+it('does not blame a member for the problems of others', () => {
+  expect(briefingFor(three, { members: [one, offline('node-2'), three] })).toMatchObject({
+    pageLevel: 'ok',
+    count: 1,
+  });
+});
+
+it.each<[string, SnapshotOverrides]>([
+  ['the member list is stale', { parts: { members: failed('lxd-error', 20 * SECOND) } }],
+  [
+    'every member is listed as Offline',
+    { members: [one, two, three].map((each) => ({ ...each, status: 'Offline' })) },
+  ],
+  ['no member responds', cutOff],
+])('is unknown if %s', (_when, scene) => {
+  expect(briefingFor(scene.members?.[2] ?? three, scene).pageLevel).toBe('unknown');
+});

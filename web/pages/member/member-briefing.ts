@@ -1,0 +1,48 @@
+/** Selects what the band on a member's page states. */
+import { isFaultItem, statementOf } from '~domain/briefing/statement.ts';
+import { conclusionOf } from '~domain/members/conclusion.ts';
+import { hasNoRoute, probeStatusOf } from '~domain/members/member-status.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
+import type { BriefingItem } from '~wire/briefing.ts';
+import type { Member } from '~wire/snapshot.ts';
+import type { Level } from '~wire/verdict.ts';
+import type { ClusterDashboard } from '../../components/useDashboard.ts';
+import { describeLossImpact } from './loss-impact.ts';
+
+type MemberBriefing = { level: Level; items: BriefingItem[] };
+
+export function memberBriefing(
+  member: Member,
+  {
+    view: { snapshot },
+    briefing,
+    nowMs,
+  }: Pick<ClusterDashboard, 'briefing' | 'nowMs'> & { view: Pick<ClusterDashboard['view'], 'snapshot'> },
+): MemberBriefing {
+  const name = member.server_name;
+  const own = briefing.filter(({ members }) => members.includes(name));
+  const worst = own.find(isFaultItem);
+  if (worst !== undefined && worst.level !== 'notice')
+    return { level: worst.level, items: [worst, ...own.filter((each) => each !== worst)] };
+  const { word, shape, note } = conclusionOf(member, snapshot, nowMs);
+  // The problem of the whole cluster explains why the member's status is unknown.
+  const [headline] = briefing;
+  if (shape === 'unknown' && headline?.level === 'unknown')
+    return { level: 'unknown', items: [headline, ...own] };
+  if (shape === 'unknown') {
+    const title =
+      note === null ? `The status of ${name} is unknown` : `${name} responds, but its status is unknown`;
+    return { level: 'unknown', items: [statementOf('unknown', title, headline?.title), ...own] };
+  }
+  // Maintenance is the headline of its member, as it is of the cluster.
+  if (headline !== undefined && own.includes(headline)) return { level: 'ok', items: own };
+  const isUnprobed =
+    probeStatusOf(member.probe, snapshot, nowMs).state === 'pending' && !hasNoRoute(member.probe);
+  const detail = [
+    ...(isUnprobed ? ['It has not been probed yet.'] : []),
+    ...(isStandalone(snapshot) ? [] : [describeLossImpact(member, snapshot, nowMs)]),
+  ];
+  // A status without a problem, such as a silence during an election, is not known to be healthy.
+  const level = shape === 'offline' ? 'unknown' : 'ok';
+  return { level, items: [statementOf(level, `${name} is ${word.toLowerCase()}`, detail.join(' ')), ...own] };
+}
