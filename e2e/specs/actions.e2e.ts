@@ -127,7 +127,7 @@ test(
     await sim.control.kill('node-3');
     await page.goto('/clusters/prod/members/node-3');
     // Force removal is preselected only after LXD reports the member offline.
-    await expect(board.verdict).toContainText('node-3 has been offline');
+    await expect(board.verdict).toContainText('node-3 is offline');
     await page.getByRole('button', { name: 'Actions on node-3' }).click();
     const menu = page.getByRole('group', { name: 'Actions on node-3' });
     await expect(menu).toContainText('This action runs on the member itself');

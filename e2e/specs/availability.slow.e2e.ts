@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, historyTest, test } from '../fixtures.ts';
+import { WITH_PROBES } from '../fixtures/dashboard.ts';
 
 const availabilityOf = (page: Page) => {
   const panel = page.getByRole('region', { name: 'Availability', exact: true });
@@ -16,14 +17,12 @@ const availabilityOf = (page: Page) => {
 };
 
 test('shows member availability from both sources, and per day by keyboard', async ({ board, page, sim }) => {
-  await board.open();
+  await board.open(WITH_PROBES);
   await sim.control.freeze('node-3');
   await expect(board.statusCell('node-3')).toContainText('Offline');
   await expect(board.probeCell('node-3')).toContainText('no response');
   await sim.control.thaw('node-3');
-  await expect(board.title).toHaveText(
-    'All 3 members are online and reachable. Instances are not monitored.',
-  );
+  await expect(board.title).toHaveText('All 3 members are online');
   await page.goto('/clusters/prod/timeline?range=all');
   const { panel, names, row, head, days, day } = availabilityOf(page);
   await expect(panel).toContainText(

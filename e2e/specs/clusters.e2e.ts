@@ -48,9 +48,7 @@ test(
 
     await checkedStep(page, 'a cluster that hangs does not disturb the other', async () => {
       await board.open('/clusters/prod');
-      await expect(board.title).toHaveText(
-        'All 3 members are online and reachable. Instances are not monitored.',
-      );
+      await expect(board.title).toHaveText('All 3 members are online');
       await clusters.get('lab')?.control.freeze('node-1');
 
       await page.getByRole('button', { name: 'Cluster: prod' }).click();
@@ -61,7 +59,7 @@ test(
 
       await sim.control.evacuate('node-2');
       await expect(board.statusCell('node-2')).toContainText('Evacuated');
-      await expect(board.title).toContainText('node-2 is in maintenance');
+      await expect(board.title).toContainText('2 of 3 members are online');
     });
   },
 );

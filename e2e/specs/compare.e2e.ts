@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { checkedStep, expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { WITH_PROBES } from '../fixtures/dashboard.ts';
 
 const compareOf = (page: Page) => {
   const differs = page.getByRole('region', { name: 'Differences' });
@@ -24,10 +25,8 @@ test('compares two times field by field and summarizes the interval', async ({
   rollcall,
   sim,
 }) => {
-  await board.open();
-  await expect(board.title).toHaveText(
-    'All 3 members are online and reachable. Instances are not monitored.',
-  );
+  await board.open(WITH_PROBES);
+  await expect(board.title).toHaveText('All 3 members are online');
   const before = (await rollcall.cluster('prod')).snapshot.observedAtMs;
   await sim.control.freeze('node-3');
   await expect(board.statusCell('node-3')).toContainText('Offline');
@@ -39,9 +38,7 @@ test('compares two times field by field and summarizes the interval', async ({
     .toBeGreaterThan(seen + 1000);
   const after = (await rollcall.cluster('prod')).snapshot.observedAtMs;
   await sim.control.thaw('node-3');
-  await expect(board.title).toHaveText(
-    'All 3 members are online and reachable. Instances are not monitored.',
-  );
+  await expect(board.title).toHaveText('All 3 members are online');
 
   await page.goto(`/clusters/prod/compare?from=${iso(before)}&to=${iso(after)}`);
   const { row, before: first, after: last } = compareOf(page);
@@ -72,7 +69,7 @@ test(
   'handles equal, live, unrecorded, missing and timeline-selected times',
   { tag: '@slow' },
   async ({ board, page, rollcall, sim }) => {
-    await board.open();
+    await board.open(WITH_PROBES);
     const atMs = (await rollcall.cluster('prod')).snapshot.observedAtMs;
 
     await checkedStep(page, 'comparing a time with itself shows no differences', async () => {

@@ -1,4 +1,5 @@
 import { expect, expectAccessible, expectApart, recordText, test } from '../fixtures.ts';
+import { WITH_PROBES } from '../fixtures/dashboard.ts';
 
 /** Matches a probe latency. */
 const LATENCY = /^[\d.]+\sm?s/;
@@ -7,7 +8,7 @@ const LATENCY = /^[\d.]+\sm?s/;
 test.use({ plans: { prod: { members: 4, speed: 2 } } });
 
 test('an election is shown as an election, not an outage', { tag: '@slow' }, async ({ board, sim }) => {
-  await board.open();
+  await board.open(WITH_PROBES);
   await expect(board.rows.filter({ hasText: 'leader' })).toContainText('node-1');
   const survivors = ['node-2', 'node-3', 'node-4'];
   for (const name of survivors) await expect(board.probeCell(name)).toContainText(LATENCY);
@@ -17,7 +18,7 @@ test('an election is shown as an election, not an outage', { tag: '@slow' }, asy
 
   await sim.control.kill('node-1');
   await expect(board.probeCell('node-1')).toContainText('connection refused');
-  await expect(board.verdict).not.toContainText('Quorum holds');
+  await expect(board.verdict).not.toContainText('survives the loss');
   await expect
     .poll(async () => (await verdicts()).join('\n'))
     .toContain('The cluster database is electing a leader');
@@ -26,9 +27,7 @@ test('an election is shown as an election, not an outage', { tag: '@slow' }, asy
   await expect(newLeader).toContainText(/node-[23]/);
   await expect(board.title).toContainText('node-1 is offline');
   await sim.control.mend();
-  await expect(board.title).toContainText(
-    'All 4 members are online and reachable. Instances are not monitored.',
-  );
+  await expect(board.title).toContainText('All 4 members are online');
 
   // The survivors must never appear offline, even while LXD reported them as Offline.
   for (const record of records) {
@@ -46,10 +45,8 @@ test.describe('at 10x simulation speed', () => {
   test.use({ plans: { prod: { members: 4, speed: 10 } } });
 
   test("quorum loss is critical and shows each member's probe result", async ({ board, sim }) => {
-    await board.open();
-    await expect(board.title).toHaveText(
-      'All 4 members are online and reachable. Instances are not monitored.',
-    );
+    await board.open(WITH_PROBES);
+    await expect(board.title).toHaveText('All 4 members are online');
     const killed = await sim.control.loseQuorum();
     expect(killed).toHaveLength(2);
 
@@ -58,15 +55,16 @@ test.describe('at 10x simulation speed', () => {
     for (const name of killed) await expect(board.title.getByRole('link', { name })).toBeVisible();
     await expect(board.verdict).toContainText('1 of 3 voters reachable, 2 needed.');
     await expect(board.verdict.getByText('Quorum is lost')).toHaveCount(1);
-    const help = board.problems;
-    await expect(help.getByRole('listitem').first()).toContainText('2 of 3 voters');
+    await board.showEvidence();
+    const help = board.verdict.getByRole('group').first();
+    await expect(help).toContainText('2 of 3 voters');
     // Recovery is harmful unless the members are permanently lost, so the page only links to the
     // documentation.
     await expect(help.getByRole('link', { name: /recover/ })).toHaveAttribute(
       'href',
       /#recover-from-quorum-loss$/,
     );
-    for (const name of killed) await expect(help.getByRole('link', { name, exact: true })).toBeVisible();
+    await expect(help).toContainText('systemctl start');
     for (const { name, power } of await sim.control.members()) {
       await expect(board.probeCell(name)).toContainText(power === 'up' ? ' ms' : 'connection refused');
     }
@@ -76,9 +74,7 @@ test.describe('at 10x simulation speed', () => {
     await expectApart(board.tools, 'quorum is lost, on a telephone');
 
     await sim.control.mend();
-    await expect(board.title).toHaveText(
-      'All 4 members are online and reachable. Instances are not monitored.',
-    );
+    await expect(board.title).toHaveText('All 4 members are online');
     await expect(board.page).toHaveTitle('● OK · prod · Rollcall');
   });
 });

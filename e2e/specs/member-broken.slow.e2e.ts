@@ -31,7 +31,7 @@ test('an unresponsive member shows its last known state', async ({ board, sim })
   await page.goto(member('node-3'));
   await expect(page.getByRole('region', { name: 'Server' })).toContainText('PID');
   await sim.control.freeze('node-3');
-  await expect(board.verdict).toContainText('node-3 has been offline');
+  await expect(board.verdict).toContainText('node-3 is offline');
   await expect(page.getByRole('region', { name: 'Server' })).toContainText(
     /No current data: no response.* This is the last known state\./,
   );
@@ -52,7 +52,8 @@ test('a slow member shows its latency, and an open tab reports its removal', asy
   const { page } = board;
   await sim.control.slow('node-3', 600);
   await page.goto(member('node-3'));
-  await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText(
+  await board.showEvidence();
+  await expect(page.getByRole('group', { name: 'Rollcall’s probe' })).toContainText(
     /responds in (\d{3} ms|\d\.\d s)/,
   );
 

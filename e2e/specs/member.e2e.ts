@@ -40,14 +40,17 @@ test.describe('a healthy member', () => {
         await page.goto(member('node-2'));
         const facts = page.getByRole('region', { name: 'Details' });
         await expect(facts).toContainText('gpu: With graphics cards');
-        await expect(board.verdict).toContainText(
-          /node-2 is online and responds in \S+ ms\. Load \d+%, memory \d+%\./,
-        );
+        await expect(board.verdict).toContainText(/node-2 is online.*If node-2 stops/);
 
         const { snapshot } = await rollcall.cluster('prod');
         const listed = snapshot.members.find(({ server_name }) => server_name === 'node-2');
         if (listed === undefined) throw new Error('the API does not have node-2');
         expect(await factsOf(facts)).toEqual({
+          'Server name': 'node-2',
+          Status: listed.status,
+          Message: listed.message,
+          Database: 'Yes, voter',
+          Roles: listed.roles.join(', '),
           Description: listed.description,
           URL: listed.url,
           Version: listed.probe.version,
@@ -55,12 +58,13 @@ test.describe('a healthy member', () => {
           'Failure domain': `${listed.failure_domain}, with 1 other member`,
           Groups: expect.stringContaining('gpu: With graphics cards'),
         });
-        await expect(page.getByRole('region', { name: 'LXD status' })).toContainText(listed.status);
-        await expect(page.getByRole('region', { name: 'LXD status' })).toContainText(listed.message);
-        await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText(/responds in \d/);
-        await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText(/max \d/);
-        await expect(board.voters).toContainText(listed.roles.join(', '));
-        await expect(board.voters).toContainText(/node-2 stops/);
+        await expect(
+          page.getByRole('region', { name: 'Instances' }).getByRole('link').first(),
+        ).toBeInViewport();
+        await expect(chartOf(page, 'Memory')).toBeInViewport();
+        await board.showEvidence();
+        await expect(page.getByRole('group', { name: 'LXD status' })).toContainText(listed.status);
+        await expect(page.getByRole('group', { name: 'Rollcall’s probe' })).toContainText(/responds in \d/);
 
         const { server } = await rollcall.detail('node-2');
         const own = server.value;
@@ -86,7 +90,7 @@ test.describe('a healthy member', () => {
 
         const clipboard = (): Promise<string> => pasted(page);
         await page.getByRole('button', { name: 'Copy name' }).click();
-        await expect(board.verdict.getByRole('status').first()).toHaveText('Copied');
+        await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toHaveText('Copied');
         expect(await clipboard()).toBe('node-2');
         await page.getByRole('button', { name: 'Copy URL' }).click();
         await expect.poll(clipboard).toBe(listed.url);
@@ -129,7 +133,7 @@ test('member history is charted and readable by keyboard', { tag: '@slow' }, asy
   await page.goto(member('node-3'));
   await expect(board.verdict).toContainText('node-3 is online');
   await sim.control.freeze('node-3');
-  await expect(board.verdict).toContainText(/node-3 has been offline for \d+\ss\. It is unreachable/);
+  await expect(board.verdict).toContainText('node-3 is offline');
   const ribbon = ribbonOf(page);
   await expect(ribbon).toHaveAttribute('aria-valuetext', /to now, .*: LXD reported Offline; unreachable$/);
   await sim.control.thaw('node-3');

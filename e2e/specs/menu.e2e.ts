@@ -19,14 +19,14 @@ const PHONE = { width: 390, height: 844 };
 
 /** The links on the help page and the headings of their pages. */
 const HELP_LINKS = {
-  Overview: 'All 3 members are online and reachable. Instances are not monitored.',
+  Overview: 'All 3 members are online',
   Instances: 'Instances',
   Timeline: 'Timeline',
   Resilience: 'Resilience',
   Maintenance: 'Maintenance',
-  Wall: 'All 3 members are online and reachable. Instances are not monitored.',
+  Wall: 'All 3 members are online',
   Compare: 'Compare two times',
-  Clusters: 'All 3 members are online and reachable. Instances are not monitored.',
+  Clusters: 'All 3 members are online',
   'Set up a wall display': 'Set up a wall display',
   Incidents: 'Incidents',
   'Add cluster': 'Add a cluster',
@@ -215,17 +215,16 @@ test.describe('with access to instances', () => {
       await expect(table).toContainText('Unknown');
 
       await parts.getByRole('link', { name: 'Overview' }).click();
-      const help = page.getByRole('region', { name: 'What to do' });
-      await expect(help).toContainText(/probably still running/);
-      await expect(help).toContainText('systemctl status');
+      await expect(board.verdict).toContainText('its host is up');
+      await expect(board.verdict).toContainText('systemctl status');
       const commands = page.getByRole('region', { name: 'Commands' });
       await expect(commands, 'it would have to do that itself').not.toContainText('evacuate');
       // The cluster overview shows the same advice and links to the member.
       await menuOf(page).getByRole('link', { name: 'Overview' }).click();
-      await expect(board.problems.getByText(/^Affects /)).toContainText(name);
-      await expect(board.problems).toContainText('systemctl start');
-      await board.problems.getByRole('link', { name: 'node-3' }).click();
-      const lastKnown = help.getByRole('link', { name: `${running.length} running` });
+      await expect(board.verdict.getByRole('definition')).toContainText(name);
+      await expect(board.verdict).toContainText('systemctl start');
+      await board.title.getByRole('link', { name: 'node-3' }).click();
+      const lastKnown = page.getByRole('link', { name: `${running.length} running at` });
       await expect(lastKnown).toBeVisible();
       await lastKnown.click();
       await expect(page).toHaveURL(/at=/);

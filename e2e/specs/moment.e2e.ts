@@ -9,6 +9,7 @@ import {
   pressAll,
   test,
 } from '../fixtures.ts';
+import { WITH_PROBES } from '../fixtures/dashboard.ts';
 import { HEALTHY, waitUntilHealthy } from '../fixtures/healthy.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 } } });
@@ -58,10 +59,11 @@ test(
       await expect(other.statusCell('node-3')).toContainText('Online');
     });
 
+    await page.goto(`${WITH_PROBES}&at=${rfc(wellMs)}`);
+    await expect(board.probeCell('node-3')).toContainText(/\d\sm?s|responding/);
     await page.goto(`/clusters/prod?at=${rfc(wellMs)}`);
     await expect(board.title).toHaveText(HEALTHY);
     await expect(board.statusCell('node-3')).toContainText('Online');
-    await expect(board.probeCell('node-3')).toContainText(/\d\sm?s|responding/);
     await expect(timeBanner(board)).toContainText(/Viewing \d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC/);
     await expect(timeBanner(board)).toContainText(/ago · data was \d s old/);
     await expect(page).toHaveTitle(/^\d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC · ● OK · prod · Rollcall$/);
@@ -100,7 +102,7 @@ test(
     });
 
     await test.step('a report links to the state at its start and end', async () => {
-      await expect(board.probeCell('node-3')).toContainText('no response');
+      await expect(board.verdict).toContainText('The host may be down');
       const { observedAtMs: lostMs } = (await rollcall.cluster('prod')).snapshot;
       const range = `from=${rfc(wellMs)}&to=${rfc(lostMs)}`;
       const report = await (await fetch(`${rollcall.url}/api/clusters/prod/export?${range}`)).text();
@@ -127,12 +129,12 @@ test.describe('with access to instances', () => {
     await board.open('/clusters/prod');
     await expect(board.cell('node-3', 'Memory')).toContainText('%');
     await expect(board.cell('node-3', 'Instances')).not.toHaveText('–');
-    const wellMs = await waitUntilHealthy(rollcall, 'All 3 members are online and reachable.');
+    const wellMs = await waitUntilHealthy(rollcall);
     await loseMember(board, () => sim.control.freeze('node-3'));
 
     for (const tab of TABS) {
       await page.goto(`/clusters/prod/members/node-3${tab}?at=${rfc(wellMs)}`);
-      await expect(board.verdict, tab).toContainText('node-3 is online and responds in');
+      await expect(board.verdict, tab).toContainText('node-3 is online');
       await expect(timeBanner(board)).toContainText('Viewing');
       await expect(page.getByRole('main'), tab).not.toContainText(
         /could not be loaded|Failed to load|Loading…/,
@@ -202,7 +204,7 @@ test.describe('after proxy downtime', () => {
       await expect(timeBanner(board)).toContainText(
         /Rollcall was stopped from .* to .*: showing the last known state/,
       );
-      await expect(board.title).toHaveText(/^No data for \d+\ss\.\s*$/);
+      await expect(board.title).toHaveText(/^No data for \d+\ss$/);
       await expect(board.names).toHaveText(['node-1', 'node-2', 'node-3']);
       await expect(board.rows.filter({ hasText: /Offline|Online/ })).toHaveCount(0);
       await expectAccessible(page, 'a moment at which nobody looked');

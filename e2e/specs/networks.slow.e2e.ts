@@ -1,11 +1,12 @@
 import { type Board, type Sim, expect, startStrangeCluster, test } from '../fixtures.ts';
 import { wallOf } from '../fixtures/wall.ts';
+import { WITH_PROBES } from '../fixtures/dashboard.ts';
 
-const WELL = 'All 3 members are online and reachable. Instances are not monitored.';
+const WELL = 'All 3 members are online';
 
 /** Checks the overview, a member page, an outage and recovery, the timeline and the wall. */
 async function walk({ page, ...board }: Board, control: Sim['control']): Promise<void> {
-  await board.open('/clusters/prod');
+  await board.open(WITH_PROBES);
   await expect(board.title).toHaveText(WELL);
   await expect(board.cell('node-3', 'Reachable')).toHaveText(/^[\d.]+ ms$/);
   await expect(board.cell('node-3', 'Load')).toHaveText(/\d/);
@@ -59,7 +60,7 @@ test.describe('a cluster whose certificate is renewed', () => {
 
   test('shows the correct status after the renewal and a proxy restart', async ({ board, rollcall, sim }) => {
     const { page } = board;
-    await board.open('/clusters/prod');
+    await board.open(WITH_PROBES);
     await expect(board.title).toHaveText(WELL);
     const after = await sim.control.updateCertificate();
     await expect(board.activity).toContainText('pinned certificate changed');
@@ -77,7 +78,7 @@ test.describe('a cluster whose certificate is renewed', () => {
     await page.goto('about:blank');
     await rollcall.kill();
     await rollcall.start();
-    await board.open('/clusters/prod');
+    await board.open(WITH_PROBES);
     await expect(board.title).toHaveText(WELL);
     await expect(page.getByRole('region', { name: 'Certificate changed' })).toHaveCount(0);
   });

@@ -21,19 +21,19 @@ const EXPORT = '/api/clusters/prod/export';
 
 test('reports a pool that is unavailable after a reboot', async ({ board, page, sim, chat }) => {
   await board.open();
-  await expect(board.row('node-3')).toContainText(/\d of \d/);
+  await expect(board.cell('node-3', 'Instances')).toContainText('Running');
   await sim.control.kill('node-3');
-  const help = board.problems;
-  await expect(help).toContainText('probably still running');
-  await expect(help).toContainText(/Affects \S+/);
-  await expect(board.row('node-3')).toContainText(/\d unknown/);
+  const help = board.verdict;
+  await expect(help.getByRole('term')).toHaveText('Probably running');
+  await expect(help.getByRole('definition').getByRole('link').first()).toBeVisible();
+  await expect(board.cell('node-3', 'Instances')).not.toContainText('Running');
   await expect.poll(() => chat.messages.join()).toContain('probably still running');
 
   await sim.control.setPoolAvailable('node-3', 'local', false);
   await sim.control.start('node-3');
-  await expect(board.title).toContainText('Storage pool local is unavailable on node-3');
+  await expect(board.title).toHaveText('Storage pool local on node-3 is unavailable');
   await expect(help).toContainText('storage show --target node-3 local');
-  await expect(help).toContainText(/Affects \S+/);
+  await expect(help.getByRole('term').first()).toHaveText('Used by');
   await expect.poll(() => chat.messages.join()).toContain('Storage pool local is unavailable on node-3');
   await expectAccessible(page, 'unavailable pool');
   await expectNoSidewaysScroll(page, 'unavailable pool');
@@ -56,13 +56,13 @@ test('reports a watched instance that stops without a request', async ({ board, 
   const { name = '', project = '' } = running[0] ?? {};
   await sim.control.configureInstance({ name, project, config: { 'user.rollcall.watch': 'true' } });
   await board.open();
-  await expect(board.row('node-3')).toContainText(/\d of \d/);
+  await expect(board.cell('node-3', 'Instances')).toContainText('Running');
   await sim.control.exitInstance({ name, project });
   await expect(board.title.getByRole('link', { name })).toHaveAttribute(
     'href',
     new RegExp(`/instances/${project}/${name}`),
   );
-  await expect(board.problems).toContainText(`start --project ${project} ${name}`);
+  await expect(board.verdict.getByText(`start --project ${project} ${name}`)).toBeVisible();
   await expect.poll(() => chat.messages.join()).toMatch(new RegExp(`${name} .*without a request`));
   const report = await (await page.request.get(EXPORT)).text();
   expect(report).toMatch(new RegExp(`${name} was stopped on node-\\d`));

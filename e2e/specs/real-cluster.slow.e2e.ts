@@ -1,6 +1,7 @@
 import { expect, realTest as test, recordText, whyNoLxd } from '../fixtures.ts';
+import { WITH_PROBES } from '../fixtures/dashboard.ts';
 
-const WELL = 'All 3 members are online and reachable. Instances are not monitored.';
+const WELL = 'All 3 members are online';
 
 const missing = await whyNoLxd();
 test.skip(missing !== undefined, `not here: ${missing}`);
@@ -9,7 +10,7 @@ test("the overview shows a real cluster's leader loss, quorum loss and recovery"
   test.slow();
   const leader = await real.leader();
   const [follower = '', survivor = ''] = real.memberNames.filter((name) => name !== leader);
-  await board.open();
+  await board.open(WITH_PROBES);
   await expect(board.title).toHaveText(WELL);
   for (const name of [follower, survivor]) await expect(board.probeCell(name)).toContainText(/\d\sm?s/);
 

@@ -1,4 +1,5 @@
 import { expect, test } from '../fixtures.ts';
+import { WITH_PROBES } from '../fixtures/dashboard.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 } }, beatMs: 500 });
 
@@ -8,7 +9,7 @@ test(
   'a member slower than its baseline is flagged on the overview, timeline and wall',
   { tag: '@slow' },
   async ({ board, page, rollcall, sim }) => {
-    await board.open('/clusters/prod');
+    await board.open(WITH_PROBES);
     await expect(board.cell('node-3', 'Reachable')).toHaveText(/^[\d.]+ ms$/);
     // The baseline is the mean latency. Wait until slow responses at startup no longer inflate it.
     const latencies = new Map<number, number>();
@@ -22,7 +23,7 @@ test(
       .toBe(false);
     await sim.control.slow('node-3', SLOW_MS);
     await expect(board.cell('node-3', 'Reachable')).toHaveText(/^\d\.\d susually [\d.]+ ms$/);
-    await expect(board.problems).toContainText(/node-3 is slow to respond: .* usually [\d.]+ m?s\./);
+    await expect(board.verdict).toContainText(/node-3 is slow to respond: .* usually [\d.]+ m?s\./);
     await expect(board.names.first()).toHaveText('node-3');
 
     await page.goto('/clusters/prod/timeline?range=15m&as=table');

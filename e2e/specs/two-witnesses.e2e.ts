@@ -1,22 +1,23 @@
 import { expect, expectAccessible, expectNoSlips, test } from '../fixtures.ts';
+import { WITH_PROBES } from '../fixtures/dashboard.ts';
 
 test(
   'a blocked member is a problem, but an evacuated one is OK even when down',
   { tag: '@slow' },
   async ({ board, sim }) => {
-    await board.open();
+    await board.open(WITH_PROBES);
     await sim.control.block('node-3');
     await expect(board.statusCell('node-3')).toContainText('Blocked');
     await expect(board.probeCell('node-3')).toContainText(' ms');
-    await expect(board.title).toHaveText('node-3 is blocked: LXD version is older than other members.');
+    await expect(board.title).toHaveText('node-3 is blocked');
+    await board.showEvidence();
+    await expect(board.verdict.getByText('LXD version is older than other members')).toBeVisible();
     await expect(board.names.first()).toHaveText('node-3');
     await expectNoSlips(board.page);
 
     await sim.control.unblock('node-3');
     await sim.control.evacuate('node-3');
-    await expect(board.title).toHaveText(
-      '2 of 3 members are online and reachable; node-3 is in maintenance. Instances are not monitored.',
-    );
+    await expect(board.title).toHaveText('2 of 3 members are online');
     await expect(board.statusCell('node-3')).toContainText('Evacuated');
     await expect(board.probeCell('node-3')).toContainText(' ms');
     await expect(board.page).toHaveTitle('● OK · prod · Rollcall');
@@ -24,9 +25,9 @@ test(
 
     await sim.control.kill('node-3');
     await expect(board.probeCell('node-3')).toContainText('connection refused');
-    await expect(board.statusCell('node-3')).toContainText('Evacuated');
-    await expect(board.title).toHaveText(/^node-3 is down for maintenance\. Evacuated .* ago\.$/);
-    await expect(board.problems.getByRole('button', { name: /^Copy command/ })).toHaveCount(0);
+    await expect(board.statusCell('node-3')).toContainText('for maintenance');
+    await expect(board.title).toHaveText('node-3 is down for maintenance');
+    await expect(board.verdict.getByRole('button', { name: /^Copy command/ })).toHaveCount(0);
     await expect(board.page).toHaveTitle('● OK · prod · Rollcall');
   },
 );
@@ -35,10 +36,10 @@ test(
   'an invalid response is a failure, and a rejected certificate is unknown with a reason',
   { tag: '@slow' },
   async ({ board, sim }) => {
-    await board.open();
+    await board.open(WITH_PROBES);
     await sim.control.garbage('node-3', 'not-json');
     await expect(board.probeCell('node-3')).toContainText('invalid response');
-    await expect(board.statusCell('node-3')).toContainText('Online');
+    await expect(board.statusCell('node-3')).toContainText(/Unexpected response.*LXD reports Online/);
     await expect(board.title).toHaveText('node-3 is sending unexpected responses');
     await expect(board.probeCell('node-1')).toContainText(' ms');
 
@@ -48,19 +49,15 @@ test(
     await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
 
     await sim.control.mend();
-    await expect(board.title).toHaveText(
-      'All 3 members are online and reachable. Instances are not monitored.',
-    );
+    await expect(board.title).toHaveText('All 3 members are online');
 
     await sim.control.refuseCertificate(true);
-    await expect(board.title).toContainText("The cluster does not trust Rollcall's certificate.");
+    await expect(board.verdict).toContainText("The cluster does not trust Rollcall's certificate.");
     await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
     await expect(board.rows.filter({ hasText: 'Online' })).toHaveCount(0);
     await expectAccessible(board.page, 'our certificate is refused');
 
     await sim.control.refuseCertificate(false);
-    await expect(board.title).toHaveText(
-      'All 3 members are online and reachable. Instances are not monitored.',
-    );
+    await expect(board.title).toHaveText('All 3 members are online');
   },
 );

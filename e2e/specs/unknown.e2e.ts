@@ -1,6 +1,7 @@
 import type { Board } from '../fixtures.ts';
 import { coloursOf, expect, expectAccessible, awaitKeyboard, recordRequests, test } from '../fixtures.ts';
 import { waitUntilHealthy } from '../fixtures/healthy.ts';
+import { WITH_PROBES } from '../fixtures/dashboard.ts';
 
 const BEAT_MS = 1000;
 
@@ -10,7 +11,7 @@ test.use({ beatMs: BEAT_MS, failedRequestsExpected: true });
 async function expectNothingOnline({ page, rows, verdict, header }: Board, well: string[]) {
   await expect(rows.filter({ hasText: 'Online' })).toHaveCount(0);
   await expect(rows.filter({ hasText: / ms\b/ })).toHaveCount(0);
-  await expect(verdict).toContainText('Quorum unknown; 2 of 3 voters needed.');
+  await expect(verdict).not.toContainText('survives the loss');
   await expect(verdict).not.toContainText('Online');
   await expect(header).not.toContainText(/(?<!not )live · /);
   const shapes = page.locator('svg');
@@ -33,7 +34,7 @@ test(
   'a hung proxy or unreachable cluster shows as unknown, not down, and recovers',
   { tag: '@slow' },
   async ({ board, rollcall, sim }) => {
-    await board.open();
+    await board.open(WITH_PROBES);
     const well = await onlineColours(board);
     await awaitKeyboard(board.page);
     rollcall.freeze();
@@ -42,14 +43,13 @@ test(
     await expect(board.staleBanner).toContainText('cannot reach Rollcall');
     await expect(board.header).toContainText('Rollcall unreachable');
     await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
-    await expect(board.title).toHaveText(/^No data for \d+\ss. This page cannot reach Rollcall\.\s*$/);
+    await expect(board.title).toHaveText(/^No data for \d+\ss$/);
+    await expect(board.verdict).toContainText('This page cannot reach Rollcall.');
     await expectNothingOnline(board, well);
     await expectAccessible(board.page, 'the proxy hangs');
 
     rollcall.thaw();
-    await expect(board.title).toHaveText(
-      'All 3 members are online and reachable. Instances are not monitored.',
-    );
+    await expect(board.title).toHaveText('All 3 members are online');
     await expect(board.staleBanner).toBeHidden();
     await expect(board.header).toContainText(/live · \d s ago/);
 
@@ -59,16 +59,14 @@ test(
     await expect(board.staleBanner).toContainText('Rollcall is running but cannot read the member list');
     await expect(board.header).toContainText('not live');
     await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
-    await expect(board.title).toHaveText(/^No member of the cluster has responded for \d+\ss\.\s*$/);
+    await expect(board.verdict).toContainText(/No member of the cluster has responded for \d+\ss\./);
     await expect(board.probeCell('node-2')).toContainText('no response');
     await expectNothingOnline(board, well);
     await expect(board.rows.filter({ hasText: 'Offline' })).toHaveCount(0);
     await expectAccessible(board.page, 'the cluster hangs');
 
     await sim.control.mend();
-    await expect(board.title).toHaveText(
-      'All 3 members are online and reachable. Instances are not monitored.',
-    );
+    await expect(board.title).toHaveText('All 3 members are online');
     await expect(board.staleBanner).toBeHidden();
   },
 );
@@ -77,7 +75,7 @@ test(
   'proxy loss shows in the overview, settings and palette, and clears without a reload',
   { tag: '@slow' },
   async ({ board, context, newVisitor, rollcall }) => {
-    await board.open();
+    await board.open(WITH_PROBES);
     const well = await onlineColours(board);
     const settings = await context.newPage();
     const staleWarning = settings.getByText('This page may be out of date');
@@ -100,9 +98,7 @@ test(
     await expectAccessible(searching, 'the palette could not be loaded');
 
     await rollcall.start();
-    await expect(board.title).toHaveText(
-      'All 3 members are online and reachable. Instances are not monitored.',
-    );
+    await expect(board.title).toHaveText('All 3 members are online');
     await expect(board.staleBanner).toBeHidden();
     await expect(staleWarning).toBeHidden();
     // After each stream failure, the page requests the cluster list to learn whether it has to log in.
@@ -128,16 +124,14 @@ test.describe('a cluster that is down from the start', () => {
 
   downTest('is retried until it becomes live', { tag: '@slow' }, async ({ board, sim }) => {
     await board.page.goto('/');
-    await expect(board.title).toHaveText('No member of the cluster is responding.');
+    await expect(board.verdict).toContainText('No member of the cluster is responding.');
     await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
     await expect(board.page.getByRole('main')).toContainText('Retrying automatically');
     await expect(board.table).toBeHidden();
     await expectAccessible(board.page, 'nothing has been seen yet');
 
     await sim.control.mend();
-    await expect(board.title).toHaveText(
-      'All 3 members are online and reachable. Instances are not monitored.',
-    );
+    await expect(board.title).toHaveText('All 3 members are online');
     await expect(board.rows).toHaveCount(3);
   });
 });
@@ -158,7 +152,7 @@ test(
     await page.goto('/clusters/prod', { waitUntil: 'commit' });
     await expect(
       page.getByRole('heading', {
-        name: 'All 3 members are online and reachable. Instances are not monitored.',
+        name: 'All 3 members are online',
       }),
     ).toBeVisible();
     // The fallback heading is hidden once the style sheet has loaded.
