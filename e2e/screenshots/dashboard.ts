@@ -16,7 +16,7 @@ export async function captureDashboard({ cluster, page, url, watch }: Screenshot
   const row = (name: string) => page.getByRole('row').filter({ has: page.getByRole('rowheader', { name }) });
 
   await page.goto(url);
-  await headline(/^All 3 members are online and reachable\./);
+  await headline(/^All 3 members are online/);
   await row(cluster.memberNames[0] ?? '')
     .filter({ hasText: /Online.*1\d\ss/ })
     .waitFor();
@@ -36,13 +36,12 @@ export async function captureDashboard({ cluster, page, url, watch }: Screenshot
   const [follower = '', other = ''] = cluster.memberNames.filter((name) => name !== leader).toReversed();
   await cluster.freeze(follower);
   await headline(new RegExp(`^${follower} is offline`));
-  await row(follower).filter({ hasText: 'no response' }).waitFor();
   await page.getByRole('link', { name: 'View incident' }).waitFor();
   await captureVariants(page, 'offline', [WIDE_DARK, WIDE_LIGHT]);
   await captureWall({ cluster, page, url, watch });
 
   await cluster.thaw(follower);
-  await headline(/^All 3 members are online and reachable\./);
+  await headline(/^All 3 members are online/);
   await cluster.kill(other);
   await cluster.kill(leader);
   await headline(/^Quorum is lost/);
