@@ -4,6 +4,7 @@ import { memberOfAction } from '~domain/activity/action.ts';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
 import type { ActionRun } from '~wire/action.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { GatedButton } from '../../../ui/GatedButton.tsx';
 import { ErrorDetails } from '../../../ui/ErrorDetails.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useDashboard } from '../../useDashboard.ts';
@@ -68,9 +69,13 @@ export function RunFailure({ run, inMaintenance = false }: RunFailureProps) {
       {offers.length > 0 && (
         <div className="my-1 flex flex-wrap gap-2">
           {offers.map((offer) => (
-            <Button key={offer.label} onClick={() => setOpened(offer)}>
+            <GatedButton
+              key={offer.label}
+              disabledReason={offer.disabledReason}
+              onClick={() => setOpened(offer)}
+            >
               {offer.label}
-            </Button>
+            </GatedButton>
           ))}
         </div>
       )}
