@@ -107,6 +107,8 @@ async function playSteps(fixture: OutageFixture) {
   await soon(() => cluster.restore(CONFIGURED));
   await turn(restoredMs, 'status', CONFIGURED, 'Online');
   await healthy();
+  // A member that has just returned may not vote yet, and then the others could not replace the leader.
+  await live().until(({ verdict }) => verdict.quorum.headroom > 0, { what: 'a spare voter' });
 
   const frozenMs = Date.now();
   await cluster.freeze(leader);
