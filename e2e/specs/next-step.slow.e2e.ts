@@ -23,7 +23,7 @@ async function failAndHeal(board: Board, { control }: Sim): Promise<void> {
   await expect(board.title).toContainText('node-3 is offline');
   await expect(board.verdict.getByRole('definition')).toHaveText('db');
   await control.heal('node-3');
-  await control.boot('node-3');
+  await control.start('node-3');
   await expect(board.title).toHaveText('1 instance is down, node-3 needs a restore');
 }
 

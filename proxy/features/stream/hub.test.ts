@@ -2,7 +2,15 @@ import { EventEmitter } from 'node:events';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type ReceivedSseEvent, parseEvents, viewAfter } from '../../testing/sse.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import { NOW_MS, member, memberRow, offline, online, snapshotOf } from '../../domain/testing/snapshots.ts';
+import {
+  NOW_MS,
+  member,
+  memberRow,
+  offline,
+  online,
+  snapshotOf,
+  threeHealthy,
+} from '../../domain/testing/snapshots.ts';
 import { type Hub, createHub } from './hub.ts';
 import { createTestClusters, type TestClusters } from '../../testing/clusters.ts';
 
@@ -96,6 +104,17 @@ describe('a reader', () => {
     sink.news();
     vi.advanceTimersByTime(BEAT_MS * 3);
     expect(sink.news()).toEqual(['beat', 'beat', 'beat']);
+  });
+
+  it('receives the assessment with the view, and again only when it changes', () => {
+    const sink = join();
+    const broken = [online('node-1', ['database-leader']), offline('node-2'), online('node-3')];
+    for (const members of [threeHealthy(), threeHealthy(), broken]) publish('prod', members);
+    const [view, ...deltas] = sink.events().filter(({ event }) => event === 'view' || event === 'delta');
+    expect(view?.data).toHaveProperty('assessment.briefing');
+    expect(deltas[0]?.data).toHaveProperty('assessment.verdict.level', 'ok');
+    expect(deltas[1]?.data).not.toHaveProperty('assessment');
+    expect(deltas[2]?.data).toHaveProperty('assessment.briefing.0.members', ['node-2']);
   });
 
   it('has the current view after each delta', () => {

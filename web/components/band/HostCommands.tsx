@@ -33,7 +33,9 @@ export function HostCommands({ cluster, diagnosis }: HostCommandsProps) {
   return (
     <div className="flex flex-col gap-2 text-ink">
       <div className="flex flex-wrap items-center gap-x-4 gap-y-1">
-        <UntrustedText prefix="On " text={namesOf(diagnosis.members)} className="font-medium" />
+        <p className="font-medium">
+          <UntrustedText prefix="On " text={namesOf(diagnosis.members)} />
+        </p>
         {installations.length > 1 && (
           <Choice
             label="Installed as"

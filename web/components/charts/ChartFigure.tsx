@@ -53,7 +53,7 @@ export function ChartFigure({ chart, timesMs, at, onMove, nowMs, empty }: ChartF
               </span>
             ))}
           </p>
-          <div className="relative rounded-sm outline-offset-2 outline-accent has-focus-visible:outline-2">
+          <div className="relative mt-auto rounded-sm outline-offset-2 outline-accent has-focus-visible:outline-2">
             {/* This slider lets keyboard and screen reader users move the chart's crosshair. */}
             <Input
               type="range"

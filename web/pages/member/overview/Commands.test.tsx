@@ -19,7 +19,6 @@ import {
   snapshotOf,
   wrong,
 } from '~domain/testing/snapshots.ts';
-import type { HistoryPoint } from '~wire/history-point.ts';
 import { detailQuery } from '../../../api/member-queries.ts';
 import { Evidence } from '../../../components/band/Evidence.tsx';
 import type { At } from '../../../url/at.tsx';
@@ -41,7 +40,8 @@ function offered({ at = 'live', ...scene }: SnapshotOverrides & { at?: At }, inc
   const { verdict, briefing } = response;
   const subject = { kind: 'member', name: 'node-3', member: 'node-3' } as const;
   const outage = { ...problemOf('offline'), key: 'member-down/node-3', subject };
-  const moment = at === 'live' ? null : ({ atMs: at } as HistoryPoint);
+  const moment =
+    at === 'live' ? null : ({ atMs: at, state: 'recorded', blind: null, firstMs: 0, unreadable: 0 } as const);
   const view = { ...response, snapshot: { ...snapshot, problems: [outage] }, moment };
   const board = { view, verdict, briefing, stale: false, nowMs: NOW_MS, proxyLost: false, missing: null };
   const item = { ...statementOf('degraded', ''), members: ['node-3'], problems: [outage.key] };
