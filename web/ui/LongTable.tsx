@@ -12,6 +12,8 @@ import { Button } from './Button.tsx';
 import { Icon } from './Icon.tsx';
 import { Suspense, useHydrating } from './Suspense.tsx';
 import { type RowConfig, type TableColumn, TableRow } from './TableRow.tsx';
+import { fitNameColumns } from './name-columns.ts';
+import { useWidthRem } from './useWidthRem.ts';
 import { hideCutRow } from './whole-rows.ts';
 
 type LongTableProps<Row, Name extends string> = {
@@ -44,6 +46,9 @@ type LongTableProps<Row, Name extends string> = {
 
 /** Tables with more rows than this are virtualized. */
 const MAX_STATIC_ROWS = 60;
+
+/** Assumed until the table is measured: the content of a window of 1440 px. */
+const USUAL_WIDTH_REM = 86;
 
 /** The virtualization code is loaded only for long tables. */
 const VirtualRows = lazy(async () => ({ default: (await import('./VirtualRows.tsx')).VirtualRows }));
@@ -97,17 +102,17 @@ export function LongTable<Row, Name extends string>({
   useEffect(() => hideCutRow(scroller.current), []);
   // Deferred, so that the initial rows stay until the virtualized rows are ready.
   const hydrating = useDeferredValue(useHydrating());
+  const widthRem = useWidthRem(scroller, USUAL_WIDTH_REM);
+  const fitted = useMemo(() => {
+    const chosen = columns.map((name) => ({ ...columnDefs[name], name, isHead: name === head }));
+    return fitNameColumns(chosen, rows, widthRem);
+  }, [columns, columnDefs, head, rows, widthRem]);
   // Memoized, because a new object would re-render every row during scrolling.
   const rowConfig = useMemo(
-    (): RowConfig<Row> => ({
-      columns: columns.map((name) => ({ ...columnDefs[name], name, isHead: name === head })),
-      nowMs,
-      rowClassName,
-      extraCells,
-    }),
-    [columns, columnDefs, head, nowMs, rowClassName, extraCells],
+    (): RowConfig<Row> => ({ columns: fitted, nowMs, rowClassName, extraCells }),
+    [fitted, nowMs, rowClassName, extraCells],
   );
-  const tracks = columns.map((name) => columnDefs[name].track).join(' ');
+  const tracks = fitted.map(({ track }) => track).join(' ');
   const style: CSSProperties & { '--tracks': string } = { '--tracks': tracks };
   const first = (
     <tbody ref={keepFocus} role="rowgroup" className="rows-drawn block">

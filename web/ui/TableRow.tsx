@@ -1,4 +1,6 @@
 import { type ReactNode, memo } from 'react';
+import type { ShortNames } from '../lib/short-names.ts';
+import { ShortNamesContext } from './UntrustedText.tsx';
 
 export type TableColumn<Row> = {
   label: string;
@@ -11,13 +13,19 @@ export type TableColumn<Row> = {
   narrow?: string;
   /** False if the header of a sortable table must not sort by this column. */
   sortable?: boolean;
+  /** The name that the cell shows. The column then gets its width first, and shortens names that do not fit. */
+  nameOf?(row: Row): string;
+  /** The width of what the cell shows beside the name. */
+  besideNameRem?: number;
   cell(row: Row, nowMs: number): ReactNode;
 };
 
+/** `isHead` marks the row header column. */
+export type RowColumn<Row> = TableColumn<Row> & { name: string; isHead: boolean; shortNames?: ShortNames };
+
 /** The configuration shared by all rows of a table. */
 export type RowConfig<Row> = {
-  /** `isHead` marks the row header column. */
-  columns: readonly (TableColumn<Row> & { name: string; isHead: boolean })[];
+  columns: readonly RowColumn<Row>[];
   nowMs: number;
   rowClassName(row: Row): string;
   /** Additional cells below or on top of the regular ones. `columns` is the number of regular cells. */
@@ -52,17 +60,18 @@ export const TableRow = memo(function TableRow<Row>({
       style={topPx === undefined ? undefined : { transform: `translateY(${topPx}px)` }}
       className={`member-row hover:bg-hover ${rowClassName(row)}`}
     >
-      {columns.map(({ name, isHead, narrow = 'max-md:hidden', cell }) =>
-        isHead ? (
+      {columns.map(({ name, isHead, narrow = 'max-md:hidden', shortNames, cell }) => {
+        const content = <ShortNamesContext value={shortNames}>{cell(row, nowMs)}</ShortNamesContext>;
+        return isHead ? (
           <th key={name} role="rowheader" scope="row" className={`one-line text-left font-medium ${narrow}`}>
-            {cell(row, nowMs)}
+            {content}
           </th>
         ) : (
           <td key={name} role="cell" className={`one-line ${narrow}`}>
-            {cell(row, nowMs)}
+            {content}
           </td>
-        ),
-      )}
+        );
+      })}
       {extraCells(row, columns.length)}
     </tr>
   );

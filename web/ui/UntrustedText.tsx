@@ -1,9 +1,14 @@
+import { createContext, use } from 'react';
+import type { ShortNames } from '../lib/short-names.ts';
 import { clip } from '../lib/untrusted-text.ts';
 
 /**
  * Text is truncated to this length, which is more than fits on one line. The member page shows the full text.
  */
 const MAX_LENGTH = 300;
+
+/** The names that `UntrustedText` shortens. */
+export const ShortNamesContext = createContext<ShortNames | undefined>(undefined);
 
 type UntrustedTextProps = {
   text: string | null;
@@ -19,10 +24,18 @@ type UntrustedTextProps = {
  */
 export function UntrustedText({ text, prefix = '', className, full = false }: UntrustedTextProps) {
   if (text === null || text === '') return null;
+  const parts = use(ShortNamesContext)?.get(text);
+  const whole = full ? text : clip(text, MAX_LENGTH);
   return (
     <>
       {prefix}
-      <bdi className={className}>{full ? text : clip(text, MAX_LENGTH)}</bdi>
+      <bdi className={className} title={parts && whole}>
+        {parts?.map((part, index) => (
+          <span key={index} className={part.isHidden ? 'elided' : undefined}>
+            {part.text}
+          </span>
+        )) ?? whole}
+      </bdi>
     </>
   );
 }

@@ -8,6 +8,7 @@ import { INSTANCE_COLUMN_DEFS } from './instance-columns.tsx';
 import type { InstanceRow } from './instance-rows.ts';
 
 const AGE_REFRESH_MS = 10_000;
+const CHECKBOX_REM = 1.625;
 
 type InstanceTableProps = {
   instances: readonly InstanceRow[];
@@ -23,12 +24,18 @@ type InstanceTableProps = {
 export function InstanceTable(props: InstanceTableProps) {
   const { instances, columns, sort, onSort, nowMs, selected, onSelect } = props;
   const wideStatus = useMemo(() => instances.some(hasStatusDetail), [instances]);
+  const isDescribed = useMemo(() => instances.some(hasDescription), [instances]);
+  const filled = useMemo(
+    () => columns.filter((column) => column !== 'description' || isDescribed),
+    [columns, isDescribed],
+  );
   const looks = useMemo(
     () => ({
       ...INSTANCE_COLUMN_DEFS,
       status: { ...INSTANCE_COLUMN_DEFS.status, ...(wideStatus && { track: '12.5rem' }) },
       name: {
         ...INSTANCE_COLUMN_DEFS.name,
+        besideNameRem: selected === undefined ? 0 : CHECKBOX_REM,
         cell: (instance: InstanceRow) =>
           selected === undefined ? (
             INSTANCE_COLUMN_DEFS.name.cell(instance, 0)
@@ -51,7 +58,7 @@ export function InstanceTable(props: InstanceTableProps) {
       label="Instances"
       rows={instances}
       keyOf={instanceId}
-      columns={columns}
+      columns={filled}
       columnDefs={looks}
       head="name"
       rowClassName={compactRow}
@@ -67,6 +74,9 @@ export function InstanceTable(props: InstanceTableProps) {
 }
 
 const compactRow = (): string => 'compact-row';
+
+const hasDescription = ({ description, ephemeral, stateful }: InstanceRow): boolean =>
+  description !== '' || ephemeral || stateful;
 
 const hasStatusDetail = ({ problem, quiet, lastKnown }: InstanceRow): boolean =>
   (problem ?? quiet ?? lastKnown) !== undefined;

@@ -28,20 +28,23 @@ const EMPTY = (
 export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<InstanceRow>>> = {
   name: {
     label: 'Name',
-    track: 'minmax(8rem,1.4fr)',
+    track: 'minmax(8rem,1fr)',
     narrow: 'max-md:flex-1 max-md:leading-6',
+    nameOf: ({ name }) => name,
     cell: (instance) => <InstanceLink instance={instance} label={instance.name} />,
   },
   member: {
     label: 'Member',
     track: 'minmax(5rem,.8fr)',
     narrow: SECOND_LINE,
+    nameOf: ({ location }) => location,
     cell: ({ location }) => (location === '' ? EMPTY : <MemberLink name={location} />),
   },
   project: {
     label: 'Project',
     track: 'minmax(4rem,.6fr)',
     narrow: SECOND_LINE,
+    nameOf: ({ project }) => project,
     cell: ({ project }) => textCell(project),
   },
   type: { label: 'Type', track: '6.5rem', cell: (instance) => textCell(kindOf(instance)) },

@@ -22,6 +22,7 @@ export const MEMBER_COLUMN_DEFS: Readonly<Record<Column, TableColumn<MemberRow>>
     label: 'Name',
     track: 'minmax(6rem,1fr)',
     narrow: 'max-md:flex-[1_1_4rem]',
+    nameOf: ({ member }) => member.server_name,
     cell: ({ member, hostsRollcall }) => (
       <>
         <RowLink name={member.server_name} />

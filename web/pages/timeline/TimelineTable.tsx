@@ -80,6 +80,7 @@ const createColumns = (
     label: 'Member',
     track: 'minmax(0,1fr)',
     narrow: 'max-md:order-2 max-md:col-span-3',
+    nameOf: ({ member }) => member ?? 'Cluster',
     cell: ({ member }) =>
       member === null ? <span className="font-normal text-soft">Cluster</span> : <MemberLink name={member} />,
   },

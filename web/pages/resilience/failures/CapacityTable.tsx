@@ -24,19 +24,24 @@ const COLUMNS = ['name', 'project', 'member', 'memory', 'basis'] as const;
 const column = (label: string, cell: TableColumn<Row>['cell']): TableColumn<Row> => ({
   label,
   track: 'minmax(6rem,1fr)',
-  narrow: 'max-md:col-span-2',
+  narrow: 'max-md:col-span-3',
   cell,
 });
+const nameColumn = (
+  label: string,
+  field: 'name' | 'project' | 'member',
+  cell: TableColumn<Row>['cell'] = (row) => <UntrustedText text={row[field]} />,
+): TableColumn<Row> => ({ ...column(label, cell), nameOf: (row) => row[field] });
 const COLUMN_DEFS = {
-  name: column('Instance', (row) => <InstanceLink instance={row} label={row.name} />),
-  project: column('Project', ({ project }) => <UntrustedText text={project} />),
-  member: column('Member', ({ member }) => <UntrustedText text={member} />),
+  name: nameColumn('Instance', 'name', (row) => <InstanceLink instance={row} label={row.name} />),
+  project: nameColumn('Project', 'project'),
+  member: nameColumn('Member', 'member'),
   memory: column('Committed', ({ bytes }) => bytesOrUnknown(bytes)),
   basis: column('Basis', ({ basis }) => BASES[basis]),
 };
 
 const keyOf = ({ project, name }: Row): string => `${project}/${name}`;
-const estimateHeightPx = (_: Row, stacked: boolean): number => (stacked ? 63 : 35);
+const estimateHeightPx = (_: Row, stacked: boolean): number => (stacked ? 85 : 35);
 
 /** The data of the capacity chart. */
 export function CapacityTable({ capacity }: { capacity: readonly MemberCapacity[] }) {

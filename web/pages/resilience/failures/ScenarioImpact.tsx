@@ -29,18 +29,21 @@ const COLUMN_DEFS: Readonly<Record<(typeof COLUMNS)[number], TableColumn<Instanc
     label: 'Instance',
     track: 'minmax(7rem,1fr)',
     narrow: 'max-md:col-span-3',
+    nameOf: ({ name }) => name,
     cell: (impact) => <InstanceLink instance={impact} label={impact.name} />,
   },
   project: {
     label: 'Project',
     track: 'minmax(5rem,0.6fr)',
     narrow: 'max-md:order-1 max-md:col-span-3 max-md:text-sm',
+    nameOf: ({ project }) => project,
     cell: ({ project }) => <UntrustedText text={project} className="text-soft" />,
   },
   member: {
     label: 'Member',
     track: 'minmax(5rem,0.6fr)',
     narrow: 'max-md:order-1 max-md:col-span-3 max-md:text-sm',
+    nameOf: ({ member }) => member,
     cell: ({ member }) => <UntrustedText text={member} className="text-soft" />,
   },
   outcome: {

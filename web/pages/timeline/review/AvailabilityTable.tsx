@@ -66,6 +66,7 @@ function createColumns(
       label: 'Member',
       track: 'minmax(8rem,1.4fr)',
       narrow: 'max-md:col-span-3',
+      nameOf,
       cell: ({ member }) => <MemberLink name={member} />,
     },
     answering: {
