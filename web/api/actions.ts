@@ -1,6 +1,5 @@
 import { type QueryClient, mutationOptions } from '@tanstack/react-query';
-import type * as z from 'zod/mini';
-import { Note } from '~wire/history.ts';
+import type { Note } from '~wire/history.ts';
 import type { NoteDraft, NoteEdit } from '~wire/note-draft.ts';
 import { reviewApiPaths } from '../url/review-paths.ts';
 import { request } from './client.ts';
@@ -9,14 +8,17 @@ import { notesKey } from './notes.ts';
 /** CSRF protection: a cross-site form cannot set a custom header. */
 const CSRF_HEADERS = { 'X-Rollcall': '1' };
 
-export const send = <T>(
-  schema: z.ZodMiniType<T>,
-  method: string,
-  path: string,
-  body?: unknown,
-  timeoutMs?: number,
-): Promise<T> =>
-  request(schema, path, {
+type Write = [method: string, path: string, body?: unknown, timeoutMs?: number | undefined];
+
+export function send<T>(...write: Write): Promise<T>;
+/** @deprecated The schema is ignored. Pass its type instead. */
+export function send<T>(schema: { _zod: { output: T } }, ...write: Write): Promise<T>;
+export function send<T>(...args: Write | [object, ...Write]): Promise<T> {
+  return write(...((typeof args[0] === 'string' ? args : args.slice(1)) as Write));
+}
+
+const write = <T>(method: string, path: string, body?: unknown, timeoutMs?: number): Promise<T> =>
+  request(path, {
     method,
     ...(timeoutMs !== undefined && { timeoutMs }),
     headers: body === undefined ? CSRF_HEADERS : { ...CSRF_HEADERS, 'Content-Type': 'application/json' },
@@ -34,7 +36,7 @@ const invalidate = (client: QueryClient, cluster: string): Promise<void> =>
 
 export const addNote = (cluster: string) =>
   mutationOptions({
-    mutationFn: (draft: NoteDraft) => send(Note, 'POST', reviewApiPaths.notes(cluster), draft),
+    mutationFn: (draft: NoteDraft) => send<Note>('POST', reviewApiPaths.notes(cluster), draft),
     onSettled: (_note, _error, _variables, _result, { client }) => invalidate(client, cluster),
   });
 
@@ -42,13 +44,13 @@ export const addNote = (cluster: string) =>
 export const editNote = (cluster: string) =>
   mutationOptions({
     mutationFn: ({ id, edit }: { id: number; edit: NoteEdit }) =>
-      send(Note, 'PUT', reviewApiPaths.note(cluster, id), edit),
+      send<Note>('PUT', reviewApiPaths.note(cluster, id), edit),
     onSettled: (_note, _error, _variables, _result, { client }) => invalidate(client, cluster),
   });
 
 export const deleteNote = (cluster: string) =>
   mutationOptions({
     mutationFn: ({ id, revision }: Pick<Note, 'id' | 'revision'>) =>
-      send(Note, 'DELETE', `${reviewApiPaths.note(cluster, id)}?revision=${revision}`),
+      send<Note>('DELETE', `${reviewApiPaths.note(cluster, id)}?revision=${revision}`),
     onSettled: (_note, _error, _variables, _result, { client }) => invalidate(client, cluster),
   });

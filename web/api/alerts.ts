@@ -1,5 +1,5 @@
 import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react-query';
-import { AlertsResponse, AlertTestResponse, Silence, type SilenceDraft } from '~wire/alerts.ts';
+import type { AlertsResponse, AlertTestResponse, Silence, SilenceDraft } from '~wire/alerts.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';
 import { withBasePath } from '../url/base-path.ts';
@@ -12,7 +12,7 @@ const invalidate = (client: QueryClient): Promise<void> => client.invalidateQuer
 export const alertsQuery = () =>
   queryOptions({
     queryKey: KEY,
-    queryFn: ({ signal }) => get(AlertsResponse, PATH, signal),
+    queryFn: ({ signal }) => get<AlertsResponse>(PATH, signal),
     refetchInterval: 5000,
     refetchOnWindowFocus: true,
     staleTime: 0,
@@ -27,20 +27,20 @@ export const testChannel = (channel: string) =>
   mutationOptions({
     mutationFn: () => {
       const path = `${PATH}/test?channel=${encodeURIComponent(channel)}`;
-      return send(AlertTestResponse, 'POST', path, undefined, TEST_TIMEOUT_MS);
+      return send<AlertTestResponse>('POST', path, undefined, TEST_TIMEOUT_MS);
     },
     onSettled: (_results, _error, _variables, _result, { client }) => invalidate(client),
   });
 
 export const addSilence = () =>
   mutationOptions({
-    mutationFn: (draft: SilenceDraft) => send(Silence, 'POST', `${PATH}/silences`, draft),
+    mutationFn: (draft: SilenceDraft) => send<Silence>('POST', `${PATH}/silences`, draft),
     onSettled: (_silence, _error, _variables, _result, { client }) => invalidate(client),
   });
 
 export const endSilence = () =>
   mutationOptions({
     mutationFn: ({ id }: Pick<Silence, 'id'>) =>
-      send(Silence, 'DELETE', `${PATH}/silences/${encodeURIComponent(id)}`),
+      send<Silence>('DELETE', `${PATH}/silences/${encodeURIComponent(id)}`),
     onSettled: (_silence, _error, _variables, _result, { client }) => invalidate(client),
   });

@@ -1,6 +1,6 @@
 /** Queries the changes in all clusters, newest first. */
 import { queryOptions } from '@tanstack/react-query';
-import { AllChangesResponse } from '~wire/history.ts';
+import type { AllChangesResponse } from '~wire/history.ts';
 import type { FleetFilter } from '../url/fleet.ts';
 import { type TimeRange, historyApiPaths } from '../url/history-paths.ts';
 import { get } from './client.ts';
@@ -15,7 +15,7 @@ export const allChangesQuery = ({ newest, limit, filter, ...range }: AllChangesP
   queryOptions({
     queryKey: ['all-changes', range, limit, filter, newest],
     queryFn: ({ signal }) =>
-      get(AllChangesResponse, historyApiPaths.allChanges(range, limit, filter), signal),
+      get<AllChangesResponse>(historyApiPaths.allChanges(range, limit, filter), signal),
     staleTime: Infinity,
     gcTime: 0,
   });

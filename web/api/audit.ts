@@ -1,5 +1,5 @@
 import { queryOptions } from '@tanstack/react-query';
-import { AuditResponse, type AuditEntry } from '~wire/audit.ts';
+import type { AuditResponse, AuditEntry } from '~wire/audit.ts';
 import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import { withBasePath } from '../url/base-path.ts';
 import { get } from './client.ts';
@@ -13,7 +13,7 @@ export const auditQuery = (fromMs: number) =>
       fetchAllPages(async (cursor) => {
         const params = new URLSearchParams({ from: formatRfc3339(fromMs), limit: String(PAGE_SIZE) });
         if (cursor !== null) params.set('cursor', cursor);
-        const { entries, next } = await get(AuditResponse, withBasePath(`/api/audit?${params}`), signal);
+        const { entries, next } = await get<AuditResponse>(withBasePath(`/api/audit?${params}`), signal);
         return { items: entries, next, unreadable: 0 };
       }),
     refetchInterval: 10_000,

@@ -1,24 +1,20 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { ClustersResponse } from '~wire/api.ts';
+import { describe, expect, it, vi } from 'vitest';
+import type { ClustersResponse } from '~wire/api.ts';
 import { get } from './client.ts';
 
 const signal = new AbortController().signal;
-const ask = () => get(ClustersResponse, '/api/clusters', signal);
+const ask = () => get<ClustersResponse>('/api/clusters', signal);
 const answer = (body: string, status = 200) =>
   vi.stubGlobal('fetch', () => Promise.resolve(new Response(body, { status })));
 
-beforeEach(() => {
-  vi.spyOn(console, 'error').mockReturnValue(undefined);
-});
-
 describe('an API request', () => {
-  it('returns a response that matches the schema', async () => {
-    answer('{"nowMs":1,"clusters":[],"newer":"field"}');
+  it('returns a response as JSON', async () => {
+    answer('{"nowMs":1,"clusters":[]}');
     await expect(ask()).resolves.toEqual({ nowMs: 1, clusters: [] });
   });
 
   it.each([
-    ['another shape', '{"nowMs":"soon"}'],
+    ['an empty body', ''],
     ['invalid JSON', '<html>'],
   ])('fails as garbled for %s', async (_what, body) => {
     answer(body);
@@ -42,8 +38,11 @@ describe('an API request', () => {
     await expect(ask()).rejects.toMatchObject({ kind: 'refused', code: 'not-logged-in' });
   });
 
-  it('reports the HTTP status of a gateway error', async () => {
-    answer('<html>Bad Gateway</html>', 502);
+  it.each([
+    ['HTML', '<html>Bad Gateway</html>'],
+    ['JSON', '{"code":"upstream","message":"Bad Gateway"}'],
+  ])('reports the HTTP status of a gateway error in %s', async (_format, body) => {
+    answer(body, 502);
     await expect(ask()).rejects.toMatchObject({
       kind: 'refused',
       code: null,
@@ -67,6 +66,6 @@ describe('an API request', () => {
   it('rejects with the abort reason when aborted', async () => {
     const reason = new Error('went elsewhere');
     vi.stubGlobal('fetch', () => Promise.reject(reason));
-    await expect(get(ClustersResponse, '/api/clusters', AbortSignal.abort(reason))).rejects.toBe(reason);
+    await expect(get<ClustersResponse>('/api/clusters', AbortSignal.abort(reason))).rejects.toBe(reason);
   });
 });

@@ -1,9 +1,8 @@
-/** The HTTP client for the proxy's API. It validates every response against a schema. */
-import * as z from 'zod/mini';
-import { ApiError } from '~wire/api.ts';
-
-// The content security policy forbids eval. Without this, zod would try it once and log a violation.
-z.config({ jitless: true });
+/**
+ * The HTTP client for the proxy's API. It does not validate responses, because the proxy does and is part of
+ * the same build.
+ */
+import type { ApiError } from '~wire/api.ts';
 
 const DEFAULT_TIMEOUT_MS = 10_000;
 
@@ -11,7 +10,7 @@ export const PROXY_SESSION_EXPIRED = 'Your session at the reverse proxy has prob
 
 /**
  * The ways a request can fail: a network error or timeout (`unreachable`), an error response from the proxy
- * (`refused`), a response that does not match the schema (`garbled`), or a reverse proxy that demands a login
+ * (`refused`), a response that is not JSON (`garbled`), or a reverse proxy that demands a login
  * (`login`).
  */
 export type ProxyFailureKind = 'unreachable' | 'refused' | 'garbled' | 'login';
@@ -47,21 +46,19 @@ type RequestOptions = Omit<RequestInit, 'headers'> & {
   timeoutMs?: number;
 };
 
-export const get = <T>(schema: z.ZodMiniType<T>, path: string, signal: AbortSignal): Promise<T> =>
-  request(schema, path, { signal });
+export function get<T>(path: string, signal: AbortSignal): Promise<T>;
+/** @deprecated The schema is ignored. Pass its type instead. */
+export function get<T>(schema: { _zod: { output: T } }, path: string, signal: AbortSignal): Promise<T>;
+export function get<T>(...args: [string, AbortSignal] | [object, string, AbortSignal]): Promise<T> {
+  return args.length === 2 ? request(args[0], { signal: args[1] }) : request(args[1], { signal: args[2] });
+}
 
-export async function request<T>(
-  schema: z.ZodMiniType<T>,
-  path: string,
-  options: RequestOptions,
-): Promise<T> {
+export async function request<T>(path: string, options: RequestOptions): Promise<T> {
   const { signal } = options;
   const response = await fetchWithTimeout(path, options);
-  const body = await bodyOf(response, signal);
-  if (!response.ok) throw toProxyFailure(response, body);
-  const parsed = z.safeParse(schema, body);
-  if (parsed.success) return parsed.data;
-  console.error(`${path} returned an unexpected response`, parsed.error);
+  if (!response.ok) throw toProxyFailure(response, await bodyOf<Partial<ApiError>>(response, signal));
+  const body = await bodyOf<T>(response, signal);
+  if (body !== null) return body;
   throw new ProxyFailure('garbled', "This page cannot read Rollcall's response.", {
     remedy: 'Reload the page. Rollcall may have been upgraded.',
   });
@@ -85,7 +82,7 @@ async function fetchWithTimeout(
 }
 
 /** Returns null if the body is not JSON, such as an error page from a reverse proxy. */
-async function bodyOf(response: Response, signal: AbortSignal): Promise<unknown> {
+async function bodyOf<T>(response: Response, signal: AbortSignal): Promise<T | null> {
   try {
     return await response.json();
   } catch (error) {
@@ -96,11 +93,11 @@ async function bodyOf(response: Response, signal: AbortSignal): Promise<unknown>
   }
 }
 
-function toProxyFailure(response: Response, body: unknown): ProxyFailure {
-  const apiError = z.safeParse(ApiError, body);
-  if (apiError.success)
-    return new ProxyFailure('refused', apiError.data.message, {
-      ...apiError.data,
+function toProxyFailure(response: Response, body: Partial<ApiError> | null): ProxyFailure {
+  // The error page of a reverse proxy can be JSON too.
+  if (typeof body?.code === 'string' && typeof body.message === 'string' && body.remedy !== undefined)
+    return new ProxyFailure('refused', body.message, {
+      ...body,
       retryAfterS: Number(response.headers.get('retry-after')) || null,
     });
   // Rollcall's API never redirects, and its own 401 has an error body.

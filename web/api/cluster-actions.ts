@@ -1,12 +1,12 @@
 import { mutationOptions, queryOptions, skipToken } from '@tanstack/react-query';
-import {
-  type Action,
+import type {
+  Action,
   ActionPreview,
-  type ActionRequest,
+  ActionRequest,
   ActionStarted,
   ActionsResponse,
   JoinTokens,
-  type PreviewRequest,
+  PreviewRequest,
 } from '~wire/action.ts';
 import { apiPaths } from '../url/paths.ts';
 import { send } from './actions.ts';
@@ -21,7 +21,7 @@ const STALE_TIME_MS = 60_000;
 export const actionsQuery = (cluster: string) =>
   queryOptions({
     queryKey: ['actions', cluster],
-    queryFn: ({ signal }) => get(ActionsResponse, pathOf(cluster), signal),
+    queryFn: ({ signal }) => get<ActionsResponse>(pathOf(cluster), signal),
     staleTime: STALE_TIME_MS,
     refetchOnMount: true,
   });
@@ -30,7 +30,7 @@ export const actionsQuery = (cluster: string) =>
 export const joinTokensQuery = (cluster: string) =>
   queryOptions({
     queryKey: ['actions', cluster, 'join-tokens'],
-    queryFn: ({ signal }) => get(JoinTokens, `${pathOf(cluster)}/join-tokens`, signal),
+    queryFn: ({ signal }) => get<JoinTokens>(`${pathOf(cluster)}/join-tokens`, signal),
     refetchOnMount: true,
     staleTime: 0,
     gcTime: 0,
@@ -45,7 +45,7 @@ const PREVIEW_TIMEOUT_MS = 30_000;
 const DEBOUNCE_MS = 300;
 
 const fetchPreview = (cluster: string, body: PreviewRequest): Promise<ActionPreview> =>
-  send(ActionPreview, 'POST', `${pathOf(cluster)}/preview`, body, PREVIEW_TIMEOUT_MS);
+  send<ActionPreview>('POST', `${pathOf(cluster)}/preview`, body, PREVIEW_TIMEOUT_MS);
 
 /** The preview of an action, refreshed in the background. `action` is null while the form is incomplete. */
 export const previewQuery = (cluster: string, action: Action | null, debounce: boolean) =>
@@ -85,7 +85,7 @@ const START_TIMEOUT_MS = 60_000;
 export const startAction = (cluster: string) =>
   mutationOptions({
     mutationFn: (request: ActionRequest) =>
-      send(ActionStarted, 'POST', pathOf(cluster), request, START_TIMEOUT_MS),
+      send<ActionStarted>('POST', pathOf(cluster), request, START_TIMEOUT_MS),
     onSettled: (_started, _error, _variables, _result, { client }) =>
       client.invalidateQueries({ queryKey: actionsQuery(cluster).queryKey, exact: true }),
     // The response can contain a join token, so do not cache it.

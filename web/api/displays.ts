@@ -1,6 +1,6 @@
 /** Lists, creates and revokes display links. Operators only. */
 import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react-query';
-import { Display, type DisplayDraft, CreateDisplayResponse, DisplaysResponse } from '~wire/display.ts';
+import type { Display, DisplayDraft, CreateDisplayResponse, DisplaysResponse } from '~wire/display.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';
 import { withBasePath } from '../url/base-path.ts';
@@ -15,7 +15,7 @@ const invalidate = (client: QueryClient): Promise<void> => client.invalidateQuer
 export const displaysQuery = () =>
   queryOptions({
     queryKey: KEY,
-    queryFn: async ({ signal }) => (await get(DisplaysResponse, PATH, signal)).displays,
+    queryFn: async ({ signal }) => (await get<DisplaysResponse>(PATH, signal)).displays,
     refetchInterval: POLL_INTERVAL_MS,
     staleTime: 0,
     gcTime: 0,
@@ -24,7 +24,7 @@ export const displaysQuery = () =>
 
 export const createDisplay = () =>
   mutationOptions({
-    mutationFn: (draft: DisplayDraft) => send(CreateDisplayResponse, 'POST', PATH, draft),
+    mutationFn: (draft: DisplayDraft) => send<CreateDisplayResponse>('POST', PATH, draft),
     onSettled: (_created, _error, _variables, _result, { client }) => invalidate(client),
     // The response contains a secret, so do not cache it.
     gcTime: 0,
@@ -32,6 +32,6 @@ export const createDisplay = () =>
 
 export const revokeDisplay = () =>
   mutationOptions({
-    mutationFn: ({ id }: Pick<Display, 'id'>) => send(Display, 'DELETE', `${PATH}/${encodeURIComponent(id)}`),
+    mutationFn: ({ id }: Pick<Display, 'id'>) => send<Display>('DELETE', `${PATH}/${encodeURIComponent(id)}`),
     onSettled: (_display, _error, _variables, _result, { client }) => invalidate(client),
   });

@@ -1,6 +1,6 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import { ClustersResponse } from '~wire/api.ts';
-import { Enrollment, type EnrollmentDraft, EnrollmentOffer } from '~wire/enrollment.ts';
+import type { ClustersResponse } from '~wire/api.ts';
+import type { Enrollment, EnrollmentDraft, EnrollmentOffer } from '~wire/enrollment.ts';
 import { send } from './actions.ts';
 import { apiPaths } from '../url/paths.ts';
 import { get } from './client.ts';
@@ -15,7 +15,7 @@ const TIMEOUT_MS = 90_000;
 export const enrollmentOfferQuery = () =>
   queryOptions({
     queryKey: ['enrolment'],
-    queryFn: ({ signal }) => get(EnrollmentOffer, PATH, signal),
+    queryFn: ({ signal }) => get<EnrollmentOffer>(PATH, signal),
     retry: false,
     staleTime: 0,
   });
@@ -28,7 +28,7 @@ export const servedQuery = (added: string) =>
     queryKey: ['enrolment', 'served', added],
     queryFn: async ({ signal }) => {
       try {
-        const { clusters } = await get(ClustersResponse, apiPaths.clusters(), signal);
+        const { clusters } = await get<ClustersResponse>(apiPaths.clusters(), signal);
         return clusters.some(({ key, demo }) => key === added && !demo);
       } catch (error) {
         // Requests fail while the proxy switches out of demo mode, so keep polling.
@@ -45,5 +45,5 @@ export const servedQuery = (added: string) =>
 export const enrollCluster = () =>
   mutationOptions({
     gcTime: 0,
-    mutationFn: (draft: EnrollmentDraft) => send(Enrollment, 'POST', PATH, draft, TIMEOUT_MS),
+    mutationFn: (draft: EnrollmentDraft) => send<Enrollment>('POST', PATH, draft, TIMEOUT_MS),
   });

@@ -1,5 +1,5 @@
 /** Exchanges a display link's token for a session. */
-import { SessionResponse } from '~wire/login.ts';
+import type { SessionResponse } from '~wire/login.ts';
 import { send } from './actions.ts';
 import { ProxyFailure } from './client.ts';
 import { TOKEN_STORAGE_KEY } from './display-token.ts';
@@ -13,7 +13,7 @@ export async function enterDisplay(): Promise<void> {
   const token = pendingToken();
   if (token === null) return;
   try {
-    await send(SessionResponse, 'POST', withBasePath('/api/displays/session'), { token });
+    await send<SessionResponse>('POST', withBasePath('/api/displays/session'), { token });
   } catch (error) {
     // If login is disabled, the wall needs no session.
     if (!(error instanceof ProxyFailure && error.code === 'no-log-in')) throw error;

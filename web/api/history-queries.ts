@@ -4,9 +4,9 @@
  */
 import { queryOptions } from '@tanstack/react-query';
 import type { RecordedChange } from '~wire/change.ts';
-import { ChangesResponse, EventsResponse } from '~wire/history.ts';
+import type { ChangesResponse, EventsResponse } from '~wire/history.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
-import { StatusHistory } from '~wire/series.ts';
+import type { StatusHistory } from '~wire/series.ts';
 import { type TimeRange, historyApiPaths } from '../url/history-paths.ts';
 import { get } from './client.ts';
 
@@ -39,7 +39,7 @@ export const rangeStatusHistoryQuery = (cluster: string, { fromMs, toMs, tail }:
   queryOptions({
     queryKey: ['cluster', cluster, topicOf('trails', { fromMs, toMs, tail }), 'range', fromMs, toMs],
     queryFn: ({ signal }) =>
-      get(StatusHistory, historyApiPaths.trails(cluster, undefined, { fromMs, toMs }), signal),
+      get<StatusHistory>(historyApiPaths.trails(cluster, undefined, { fromMs, toMs }), signal),
     ...CACHED,
     // Refetch if the query was invalidated while it was inactive.
     refetchOnMount: tail !== null,
@@ -51,7 +51,7 @@ export const rangeChangesQuery = (cluster: string, range: QueryRange) =>
     queryFn: ({ signal }): Promise<PagedList<RecordedChange>> =>
       fetchAllPages(async (cursor) => {
         const path = historyApiPaths.changes(cluster, range, PAGE_SIZE, cursor);
-        const { changes, next, unreadable } = await get(ChangesResponse, path, signal);
+        const { changes, next, unreadable } = await get<ChangesResponse>(path, signal);
         return { items: changes, next, unreadable };
       }),
     ...(range.tail === null ? CACHED : UNCACHED),
@@ -63,7 +63,7 @@ export const rangeEventsQuery = (cluster: string, range: QueryRange) =>
     queryFn: ({ signal }): Promise<PagedList<Occurrence>> =>
       fetchAllPages(async (cursor) => {
         const path = historyApiPaths.events(cluster, range, PAGE_SIZE, cursor);
-        const { events, next, unreadable } = await get(EventsResponse, path, signal);
+        const { events, next, unreadable } = await get<EventsResponse>(path, signal);
         return { items: events, next, unreadable };
       }),
     ...(range.tail === null ? CACHED : UNCACHED),

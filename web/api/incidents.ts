@@ -1,6 +1,6 @@
 import { infiniteQueryOptions, mutationOptions, queryOptions } from '@tanstack/react-query';
-import { AlertsResponse } from '~wire/alerts.ts';
-import { IncidentResponse, IncidentsResponse, type Severity } from '~wire/incident.ts';
+import type { AlertsResponse } from '~wire/alerts.ts';
+import type { IncidentResponse, IncidentsResponse, Severity } from '~wire/incident.ts';
 import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import { withBasePath } from '../url/base-path.ts';
 import { suffixOf } from '../url/paths.ts';
@@ -50,7 +50,7 @@ export const incidentsQuery = (selection: IncidentSelection) =>
   infiniteQueryOptions({
     queryKey: [...INCIDENTS_KEY, 'list', selection],
     queryFn: ({ pageParam, signal }) =>
-      request(IncidentsResponse, listPath(selection, pageParam), {
+      request<IncidentsResponse>(listPath(selection, pageParam), {
         signal,
         ...(selection.q && { timeoutMs: SEARCH_TIMEOUT_MS }),
       }),
@@ -70,7 +70,7 @@ export const rangeIncidentsQuery = (cluster: string, fromMs: number, toMs: numbe
         limit: String(MAX_FOLLOWED),
       });
       if (toMs !== null) params.set('to', formatRfc3339(toMs));
-      return get(IncidentsResponse, withBasePath(`/api/incidents${suffixOf(params)}`), signal);
+      return get<IncidentsResponse>(withBasePath(`/api/incidents${suffixOf(params)}`), signal);
     },
     ...POLLED,
   });
@@ -78,7 +78,7 @@ export const rangeIncidentsQuery = (cluster: string, fromMs: number, toMs: numbe
 export const incidentQuery = (id: string) =>
   queryOptions({
     queryKey: incidentKey(id),
-    queryFn: ({ signal }) => get(IncidentResponse, pathOf(id), signal),
+    queryFn: ({ signal }) => get<IncidentResponse>(pathOf(id), signal),
     ...POLLED,
   });
 
@@ -91,8 +91,8 @@ export const announcedIncidentsQuery = () =>
     queryKey: [...INCIDENTS_KEY, 'announced'],
     async queryFn({ signal }) {
       const [{ items }, { alerts }] = await Promise.all([
-        get(IncidentsResponse, withBasePath(`/api/incidents?limit=${MAX_FOLLOWED}`), signal),
-        get(AlertsResponse, withBasePath('/api/alerts'), signal),
+        get<IncidentsResponse>(withBasePath(`/api/incidents?limit=${MAX_FOLLOWED}`), signal),
+        get<AlertsResponse>(withBasePath('/api/alerts'), signal),
       ]);
       const announced = items.filter(({ cluster, startedAtMs, endedAtMs }) =>
         alerts.some(
@@ -104,7 +104,7 @@ export const announcedIncidentsQuery = () =>
       );
       return Promise.all(
         announced.map(async (incident) =>
-          incident.endedAtMs === null ? get(IncidentResponse, pathOf(incident.id), signal) : incident,
+          incident.endedAtMs === null ? get<IncidentResponse>(pathOf(incident.id), signal) : incident,
         ),
       );
     },
@@ -113,7 +113,7 @@ export const announcedIncidentsQuery = () =>
 
 export const acknowledgeIncident = (id: string) =>
   mutationOptions({
-    mutationFn: (comment: string) => send(IncidentResponse, 'POST', `${pathOf(id)}/acknowledge`, { comment }),
+    mutationFn: (comment: string) => send<IncidentResponse>('POST', `${pathOf(id)}/acknowledge`, { comment }),
     onSettled: (_incident, _error, _variables, _result, { client }) =>
       client.invalidateQueries({ queryKey: INCIDENTS_KEY }),
   });

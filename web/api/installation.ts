@@ -1,12 +1,12 @@
 import { queryOptions, useQuery } from '@tanstack/react-query';
-import { Installation } from '~wire/installation.ts';
+import type { Installation } from '~wire/installation.ts';
 import { withBasePath } from '../url/base-path.ts';
 import { get } from './client.ts';
 
 export const installationQuery = () =>
   queryOptions({
     queryKey: ['installation'],
-    queryFn: ({ signal }) => get(Installation, withBasePath('/api/installation'), signal),
+    queryFn: ({ signal }) => get<Installation>(withBasePath('/api/installation'), signal),
     staleTime: Infinity,
     gcTime: Infinity,
   });

@@ -3,7 +3,7 @@
  * configuration.
  */
 import type { QueryClient } from '@tanstack/react-query';
-import { ClustersResponse } from '~wire/api.ts';
+import type { ClustersResponse } from '~wire/api.ts';
 import { apiPaths } from '../url/paths.ts';
 import { get } from './client.ts';
 import { clustersQuery } from './queries.ts';
@@ -35,7 +35,7 @@ export async function leaveRemovedCluster(queryClient: QueryClient, lostForMs: n
   const mayBeRemoved = onPage.length > 0 && lostForMs >= CHECK_AFTER_MS;
   if (pagePath() === '/enrol' || (!wasDemo && !mayBeRemoved)) return;
   try {
-    const { clusters } = await get(ClustersResponse, apiPaths.clusters(), new AbortController().signal);
+    const { clusters } = await get<ClustersResponse>(apiPaths.clusters(), new AbortController().signal);
     if (wasDemo && !clusters.some(({ demo }) => demo))
       location.replace(withBasePath(pagePath().startsWith('/wall') ? '/wall' : '/'));
     else if (onPage.some((key) => !clusters.some((each) => each.key === key))) location.reload();

@@ -162,7 +162,7 @@ describe('frames', () => {
 
   it.each([
     ['not JSON', '{'],
-    ['another shape', '{"nowMs":"soon"}'],
+    ['missing their time', '{"nowMs":"soon"}'],
   ])('that are %s are dropped, and the stream reopened after a pause', (_what, text) => {
     greet(latest());
     latest().sendText('beat', text);
@@ -195,6 +195,15 @@ describe("the proxy's build ID", () => {
     expect(onOutdated).not.toHaveBeenCalled();
     meet('b2');
     expect(onOutdated).toHaveBeenCalledOnce();
+  });
+
+  it('forces a reload if a frame of the new build cannot be applied', () => {
+    greet(latest());
+    queryClient.setQueryData(clusterQuery('prod').queryKey, before);
+    meet('b2');
+    latest().sendText('delta', JSON.stringify({ nowMs: NOW_MS, cluster: 'prod', patch: [] }));
+    expect(onOutdated.mock.calls).toEqual([[false], [true]]);
+    expect(live.connection()).toMatchObject({ state: 'lost', cause: 'garbled' });
   });
 
   it('is accepted when first received', () => {

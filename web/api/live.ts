@@ -2,8 +2,7 @@
  * Manages the page's single event stream: subscribes to the clusters on the page, detects timeouts and
  * reconnects indefinitely.
  */
-import * as z from 'zod/mini';
-import { STREAM_EVENTS, type StreamEventName } from '~wire/api.ts';
+import type { StreamEventName, StreamEvents } from '~wire/api.ts';
 import { MAX_MISSED_POLLS } from '~domain/freshness.ts';
 import type { SessionViewer } from '~wire/session.ts';
 import { apiPaths } from '../url/paths.ts';
@@ -13,7 +12,7 @@ import type { ProxyClock } from '../lib/clock.ts';
 
 /**
  * The state of the connection to the proxy. Timestamps are the proxy's time at the last stream message, or
- * null if none has arrived. The cause `garbled` means that messages fail validation, and `login` that a
+ * null if none has arrived. The cause `garbled` means that messages cannot be read, and `login` that a
  * reverse proxy demands a login.
  */
 export type Connection =
@@ -177,18 +176,22 @@ export function createLive(deps: LiveDeps): Live {
     if (nextTransport === 'asked') trialTimer = setTimeout(() => tryStream(streamUrl), SSE_RETRY_INTERVAL_MS);
     const opened = open(streamUrl, nextTransport);
     source = opened;
-    const on = <T>(name: StreamEventName, schema: z.ZodMiniType<T>, apply: (frame: T) => boolean): void =>
+    const on = <Name extends StreamEventName>(
+      name: Name,
+      apply: (frame: StreamEvents[Name]) => boolean,
+    ): void =>
       opened.addEventListener(name, (event) => {
         if (source !== opened) return;
-        const frame = parseFrame(name, schema, event.data);
-        if (frame === null) {
+        try {
+          if (!apply(parseFrame<Name>(event.data))) return start();
+        } catch (error) {
+          console.error(`Cannot read the stream frame "${name}"`, error);
           if (isOutdated) onOutdated(true);
           return markLost('garbled');
         }
-        if (!apply(frame)) return start();
         markLive();
       });
-    on('hello', STREAM_EVENTS.hello, (frame) => {
+    on('hello', (frame) => {
       beatMs = frame.beatMs;
       viewer = frame.viewer ?? null;
       reloadProblemAtMs = frame.reloadProblemAtMs ?? null;
@@ -201,19 +204,19 @@ export function createLive(deps: LiveDeps): Live {
       build ??= frame.build;
       return true;
     });
-    on('clusters', STREAM_EVENTS.clusters, (frame) => {
+    on('clusters', (frame) => {
       applyClustersFrame({ queryClient, clock }, frame);
       // Reset the failure count here and not on `hello`, so that the backoff still grows if the proxy sends
       // invalid messages after `hello`.
       failures = 0;
       return true;
     });
-    on('view', STREAM_EVENTS.view, (frame) => {
+    on('view', (frame) => {
       applyViewFrame({ queryClient, clock }, frame);
       return true;
     });
-    on('delta', STREAM_EVENTS.delta, (frame) => applyDeltaFrame({ queryClient, clock }, frame));
-    on('beat', STREAM_EVENTS.beat, (frame) => {
+    on('delta', (frame) => applyDeltaFrame({ queryClient, clock }, frame));
+    on('beat', (frame) => {
       clock.sync(frame.nowMs);
       reloadProblemAtMs = frame.reloadProblemAtMs ?? null;
       return true;
@@ -285,13 +288,9 @@ export function createLive(deps: LiveDeps): Live {
   };
 }
 
-function parseFrame<T>(name: StreamEventName, schema: z.ZodMiniType<T>, data: unknown): T | null {
-  try {
-    const parsed = z.safeParse(schema, JSON.parse(String(data)));
-    if (parsed.success) return parsed.data;
-    console.error(`Stream frame "${name}" does not match its schema`, parsed.error);
-  } catch (error) {
-    console.error(`Stream frame "${name}" is not valid JSON`, error);
-  }
-  return null;
+/** Checks only the time, which every frame has: an invalid one would corrupt the clock that detects stale data. */
+function parseFrame<Name extends StreamEventName>(data: string): StreamEvents[Name] {
+  const frame: StreamEvents[Name] = JSON.parse(data);
+  if (!Number.isFinite(frame.nowMs)) throw new TypeError('the frame has no time');
+  return frame;
 }

@@ -1,5 +1,5 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import { type LoginRequest, SessionResponse } from '~wire/login.ts';
+import type { LoginRequest, SessionResponse } from '~wire/login.ts';
 import { LOG_IN_PATH } from '../url/log-in.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';
@@ -10,13 +10,13 @@ const SESSION_PATH = withBasePath('/api/session');
 export const sessionQuery = () =>
   queryOptions({
     queryKey: ['session'],
-    queryFn: ({ signal }) => get(SessionResponse, SESSION_PATH, signal),
+    queryFn: ({ signal }) => get<SessionResponse>(SESSION_PATH, signal),
   });
 
 /** Fails with `wrong-credentials`, `too-many-attempts` or `busy`. The last two include a retry delay. */
 export const logIn = () =>
   mutationOptions({
-    mutationFn: (draft: LoginRequest) => send(SessionResponse, 'POST', SESSION_PATH, draft),
+    mutationFn: (draft: LoginRequest) => send<SessionResponse>('POST', SESSION_PATH, draft),
   });
 
 /**
@@ -24,6 +24,6 @@ export const logIn = () =>
  * unreachable.
  */
 export async function logOut(which: 'here' | 'everywhere'): Promise<void> {
-  await send(SessionResponse, 'DELETE', which === 'here' ? SESSION_PATH : withBasePath('/api/sessions'));
+  await send<SessionResponse>('DELETE', which === 'here' ? SESSION_PATH : withBasePath('/api/sessions'));
   location.assign(withBasePath(LOG_IN_PATH));
 }

@@ -1,10 +1,10 @@
 /** Queries and commands for rolling maintenance. `outdated.ts` invalidates the runs when a step changes. */
 import { type QueryClient, infiniteQueryOptions, mutationOptions, queryOptions } from '@tanstack/react-query';
-import {
-  type MaintenanceCommand,
+import type {
+  MaintenanceCommand,
   MaintenancePlan,
   MaintenanceReport,
-  type MaintenanceRequest,
+  MaintenanceRequest,
   MaintenanceRun,
   MaintenanceRuns,
 } from '~wire/maintenance-run.ts';
@@ -28,7 +28,7 @@ const runsKey = (cluster: string): string[] => ['cluster', cluster, 'maintenance
 export const runsQuery = (cluster: string) =>
   queryOptions({
     queryKey: runsKey(cluster),
-    queryFn: ({ signal }) => get(MaintenanceRuns, paths.runs(cluster), signal),
+    queryFn: ({ signal }) => get<MaintenanceRuns>(paths.runs(cluster), signal),
     refetchInterval: ({ state }) => state.error !== null && RUN_REFRESH_MS,
     ...CACHE_OPTIONS,
   });
@@ -39,7 +39,7 @@ export const runPagesQuery = (cluster: string) =>
     queryFn({ pageParam, signal }) {
       const params = new URLSearchParams({ limit: String(RUNS_PER_PAGE) });
       if (pageParam !== '') params.set('cursor', pageParam);
-      return get(MaintenanceRuns, `${paths.runs(cluster)}?${params}`, signal);
+      return get<MaintenanceRuns>(`${paths.runs(cluster)}?${params}`, signal);
     },
     initialPageParam: '',
     getNextPageParam: ({ next }) => next,
@@ -52,7 +52,7 @@ export const runPagesQuery = (cluster: string) =>
 export const runQuery = (cluster: string, id: string) =>
   queryOptions({
     queryKey: [...runsKey(cluster), id],
-    queryFn: ({ signal }) => get(MaintenanceReport, paths.run(cluster, id), signal),
+    queryFn: ({ signal }) => get<MaintenanceReport>(paths.run(cluster, id), signal),
     refetchInterval: ({ state: { data, error } }) =>
       (data === undefined
         ? !isUnknownRun(error)
@@ -69,7 +69,7 @@ export const planQuery = (cluster: string, members: readonly string[]) =>
     async queryFn({ signal }) {
       await new Promise((resolve) => setTimeout(resolve, DEBOUNCE_MS));
       signal.throwIfAborted();
-      return send(MaintenancePlan, 'POST', `${paths.runs(cluster)}/plan`, { members }, PLAN_TIMEOUT_MS);
+      return send<MaintenancePlan>('POST', `${paths.runs(cluster)}/plan`, { members }, PLAN_TIMEOUT_MS);
     },
     refetchInterval: PLAN_REFRESH_MS,
     gcTime: 0,
@@ -83,13 +83,13 @@ const refetchRuns = (client: QueryClient, cluster: string): Promise<void> =>
 export const startRun = (cluster: string) =>
   mutationOptions({
     mutationFn: (request: MaintenanceRequest) =>
-      send(MaintenanceRun, 'POST', paths.runs(cluster), request, PLAN_TIMEOUT_MS),
+      send<MaintenanceRun>('POST', paths.runs(cluster), request, PLAN_TIMEOUT_MS),
     onSettled: (_run, _error, _variables, _result, { client }) => void refetchRuns(client, cluster),
   });
 
 export const sendCommand = (cluster: string, id: string) =>
   mutationOptions({
     mutationFn: (command: MaintenanceCommand) =>
-      send(MaintenanceRun, 'POST', `${paths.run(cluster, id)}/commands`, command),
+      send<MaintenanceRun>('POST', `${paths.run(cluster, id)}/commands`, command),
     onSettled: (_run, _error, _variables, _result, { client }) => refetchRuns(client, cluster),
   });

@@ -4,7 +4,7 @@
  */
 import { queryOptions } from '@tanstack/react-query';
 import type { RecordedChange } from '~wire/change.ts';
-import { ChangesResponse } from '~wire/history.ts';
+import type { ChangesResponse } from '~wire/history.ts';
 import { historyApiPaths } from '../url/history-paths.ts';
 import { get } from './client.ts';
 import { keyOf } from './queries.ts';
@@ -50,7 +50,7 @@ async function firstWithin(
   let cursor: string | null = null;
   do {
     const path = historyApiPaths.changes(cluster, { fromMs, toMs }, PAGE_SIZE, cursor);
-    const page: ChangesResponse = await get(ChangesResponse, path, signal);
+    const page: ChangesResponse = await get(path, signal);
     first = page.changes.at(-1) ?? first;
     cursor = page.next;
   } while (cursor !== null);

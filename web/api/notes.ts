@@ -1,6 +1,6 @@
 /** Queries for timeline notes. The stream does not carry notes, so they are polled. */
 import { queryOptions } from '@tanstack/react-query';
-import { NotesResponse, RevisionsResponse } from '~wire/history.ts';
+import type { NotesResponse, RevisionsResponse } from '~wire/history.ts';
 import { reviewApiPaths } from '../url/review-paths.ts';
 import { get } from './client.ts';
 
@@ -27,7 +27,7 @@ export const notesQuery = (cluster: string, { fromMs, toMs }: NotesRange, delete
     queryKey: [...notesKey(cluster), 'list', fromMs, toMs, deleted],
     queryFn: async ({ signal }) => {
       const path = reviewApiPaths.notesOf(cluster, { fromMs, toMs }, deleted);
-      return (await get(NotesResponse, path, signal)).notes;
+      return (await get<NotesResponse>(path, signal)).notes;
     },
     refetchInterval: POLL_INTERVAL_MS,
     ...CACHE_OPTIONS,
@@ -38,6 +38,6 @@ export const revisionsQuery = (cluster: string, id: number) =>
   queryOptions({
     queryKey: [...notesKey(cluster), 'revisions', id],
     queryFn: async ({ signal }) =>
-      (await get(RevisionsResponse, reviewApiPaths.revisions(cluster, id), signal)).revisions,
+      (await get<RevisionsResponse>(reviewApiPaths.revisions(cluster, id), signal)).revisions,
     ...CACHE_OPTIONS,
   });

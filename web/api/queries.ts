@@ -3,7 +3,7 @@
  * and has its time in the key, so the stream does not touch it.
  */
 import { type QueryClient, queryOptions } from '@tanstack/react-query';
-import { ClusterResponse, ClustersResponse } from '~wire/api.ts';
+import type { ClusterResponse, ClustersResponse } from '~wire/api.ts';
 import type { At } from '../url/at.tsx';
 import { apiPaths } from '../url/paths.ts';
 import { get } from './client.ts';
@@ -21,7 +21,7 @@ export const keyOf = (at: At, ...parts: readonly (string | null)[]): readonly (s
 export const clustersQuery = (at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'clusters'),
-    queryFn: ({ signal }) => get(ClustersResponse, apiPaths.clusters(at), signal),
+    queryFn: ({ signal }) => get<ClustersResponse>(apiPaths.clusters(at), signal),
     staleTime: Infinity,
     gcTime: Infinity,
   });
@@ -30,7 +30,7 @@ export const clusterQuery = (key: string, at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', key),
     queryFn: async ({ client, signal }): Promise<ClusterResponse> => {
-      const response = await get(ClusterResponse, apiPaths.cluster(key, at), signal);
+      const response = await get<ClusterResponse>(apiPaths.cluster(key, at), signal);
       return at === 'live' ? newer(cachedView(client, key), response) : response;
     },
     staleTime: Infinity,

@@ -1,6 +1,6 @@
 /** Queries for failure predictions. `outdated.ts` invalidates the live ones. */
 import { queryOptions } from '@tanstack/react-query';
-import { Resilience, ScenarioDetail } from '~wire/resilience.ts';
+import type { Resilience, ScenarioDetail } from '~wire/resilience.ts';
 import type { At } from '../url/at.tsx';
 import { resilienceApiPaths } from '../url/resilience.ts';
 import { get } from './client.ts';
@@ -12,13 +12,13 @@ const CACHE_OPTIONS = { staleTime: Infinity, gcTime: 5000, refetchOnMount: true 
 export const resilienceQuery = (cluster: string, at: At) =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'resilience', 'all'),
-    queryFn: ({ signal }) => get(Resilience, resilienceApiPaths.assessment(cluster, at), signal),
+    queryFn: ({ signal }) => get<Resilience>(resilienceApiPaths.assessment(cluster, at), signal),
     ...CACHE_OPTIONS,
   });
 
 export const scenarioQuery = (cluster: string, members: readonly string[], at: At) =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'resilience', 'scenario', ...members),
-    queryFn: ({ signal }) => get(ScenarioDetail, resilienceApiPaths.scenario(cluster, members, at), signal),
+    queryFn: ({ signal }) => get<ScenarioDetail>(resilienceApiPaths.scenario(cluster, members, at), signal),
     ...CACHE_OPTIONS,
   });

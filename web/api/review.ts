@@ -1,5 +1,5 @@
 import { queryOptions } from '@tanstack/react-query';
-import { ReviewResponse } from '~wire/review.ts';
+import type { ReviewResponse } from '~wire/review.ts';
 import type { Zone } from '../lib/instant.ts';
 import { type ReviewScope, reviewApiPaths } from '../url/review-paths.ts';
 import { get } from './client.ts';
@@ -8,7 +8,7 @@ import { get } from './client.ts';
 export const reviewQuery = (cluster: string, scope: ReviewScope, zone: Zone, revision: readonly unknown[]) =>
   queryOptions({
     queryKey: ['review', cluster, zone, ...revision],
-    queryFn: ({ signal }) => get(ReviewResponse, reviewApiPaths.review(cluster, scope, zone), signal),
+    queryFn: ({ signal }) => get<ReviewResponse>(reviewApiPaths.review(cluster, scope, zone), signal),
     staleTime: Infinity,
     gcTime: 0,
   });

@@ -1,6 +1,6 @@
 /** Searches for members and instances across all clusters. */
 import { queryOptions } from '@tanstack/react-query';
-import { SearchResponse } from '~wire/search.ts';
+import type { SearchResponse } from '~wire/search.ts';
 import { withBasePath } from '../url/base-path.ts';
 import { get } from './client.ts';
 
@@ -15,7 +15,7 @@ export const searchQuery = (text: string, except: string | null) =>
       await new Promise((resolve) => setTimeout(resolve, DEBOUNCE_MS));
       signal.throwIfAborted();
       const query = new URLSearchParams({ text, ...(except !== null && { except }) });
-      return get(SearchResponse, withBasePath(`/api/search?${query.toString()}`), signal);
+      return get<SearchResponse>(withBasePath(`/api/search?${query.toString()}`), signal);
     },
     staleTime: CACHE_TIME_MS,
     gcTime: CACHE_TIME_MS,

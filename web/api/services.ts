@@ -1,5 +1,5 @@
 import { queryOptions } from '@tanstack/react-query';
-import { Services } from '~wire/services.ts';
+import type { Services } from '~wire/services.ts';
 import { apiPaths } from '../url/paths.ts';
 import { get } from './client.ts';
 
@@ -8,7 +8,7 @@ const POLL_INTERVAL_MS = 60_000;
 export const servicesQuery = (cluster: string) =>
   queryOptions({
     queryKey: ['cluster', cluster, 'services'],
-    queryFn: ({ signal }) => get(Services, `${apiPaths.cluster(cluster)}/services`, signal),
+    queryFn: ({ signal }) => get<Services>(`${apiPaths.cluster(cluster)}/services`, signal),
     staleTime: POLL_INTERVAL_MS,
     refetchInterval: POLL_INTERVAL_MS,
   });

@@ -1,5 +1,5 @@
 /** Detects a missing or expired session and redirects to the login page. */
-import { ClustersResponse } from '~wire/api.ts';
+import type { ClustersResponse } from '~wire/api.ts';
 import { logInPath } from '../url/log-in.ts';
 import { apiPaths } from '../url/paths.ts';
 import { ProxyFailure, get } from './client.ts';
@@ -47,7 +47,7 @@ export function suspendLoginRedirect(): () => void {
 export async function leaveIfLoggedOut(everConnected: boolean, hadSession: boolean): Promise<boolean> {
   if (!everConnected && isWall()) return false;
   try {
-    await get(ClustersResponse, apiPaths.clusters(), new AbortController().signal);
+    await get<ClustersResponse>(apiPaths.clusters(), new AbortController().signal);
   } catch (error) {
     // Other errors are ignored: the next stream failure calls this function again.
     if (!isNotLoggedIn(error)) return error instanceof ProxyFailure && error.kind === 'login';

@@ -1,5 +1,5 @@
 import { queryOptions } from '@tanstack/react-query';
-import { SettingsResponse } from '~wire/settings.ts';
+import type { SettingsResponse } from '~wire/settings.ts';
 import { ProxyFailure, get } from './client.ts';
 import { withBasePath } from '../url/base-path.ts';
 
@@ -8,7 +8,7 @@ const POLL_INTERVAL_MS = 5000;
 export const settingsQuery = () =>
   queryOptions({
     queryKey: ['settings'],
-    queryFn: ({ signal }) => get(SettingsResponse, withBasePath('/api/settings'), signal),
+    queryFn: ({ signal }) => get<SettingsResponse>(withBasePath('/api/settings'), signal),
     refetchInterval: ({ state }) => (isOperatorOnlyError(state.error) ? false : POLL_INTERVAL_MS),
     staleTime: 0,
     gcTime: POLL_INTERVAL_MS,

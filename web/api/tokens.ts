@@ -1,6 +1,6 @@
 /** Lists, creates and revokes API tokens. Operators only. */
 import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react-query';
-import { Token, type TokenDraft, CreateTokenResponse, TokensResponse } from '~wire/token.ts';
+import type { Token, TokenDraft, CreateTokenResponse, TokensResponse } from '~wire/token.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';
 import { withBasePath } from '../url/base-path.ts';
@@ -14,7 +14,7 @@ const invalidate = (client: QueryClient): Promise<void> => client.invalidateQuer
 export const tokensQuery = () =>
   queryOptions({
     queryKey: KEY,
-    queryFn: async ({ signal }) => (await get(TokensResponse, PATH, signal)).tokens,
+    queryFn: async ({ signal }) => (await get<TokensResponse>(PATH, signal)).tokens,
     // Picks up changes made by other users or with the CLI.
     refetchInterval: 5000,
     staleTime: 0,
@@ -23,7 +23,7 @@ export const tokensQuery = () =>
 
 export const createToken = () =>
   mutationOptions({
-    mutationFn: (draft: TokenDraft) => send(CreateTokenResponse, 'POST', PATH, draft),
+    mutationFn: (draft: TokenDraft) => send<CreateTokenResponse>('POST', PATH, draft),
     onSettled: (_created, _error, _variables, _result, { client }) => invalidate(client),
     // The response contains a secret, so do not cache it.
     gcTime: 0,
@@ -31,6 +31,6 @@ export const createToken = () =>
 
 export const revokeToken = () =>
   mutationOptions({
-    mutationFn: ({ id }: Pick<Token, 'id'>) => send(Token, 'DELETE', `${PATH}/${encodeURIComponent(id)}`),
+    mutationFn: ({ id }: Pick<Token, 'id'>) => send<Token>('DELETE', `${PATH}/${encodeURIComponent(id)}`),
     onSettled: (_token, _error, _variables, _result, { client }) => invalidate(client),
   });
