@@ -4,7 +4,6 @@
  */
 import './old-browser.ts';
 import { type ReactNode, startTransition } from 'react';
-import { flushSync } from 'react-dom';
 import { type Root, createRoot, hydrateRoot } from 'react-dom/client';
 import { type HydrationState, createBrowserRouter } from 'react-router';
 import type { FirstPage } from '~wire/first-page.ts';
@@ -21,7 +20,6 @@ import { watchBrowser } from './api/watch-browser.ts';
 import { readBrowserClocks } from './lib/browser-clocks.ts';
 import { createProxyClock } from './lib/clock.ts';
 import { setLocalZone } from './lib/instant.ts';
-import { replayEarlyEvents } from './lib/replay-early-events.ts';
 import { restoreInlineStyles } from './lib/rendered-styles.ts';
 import { preloadPagesOnIntent } from './preload-pages.ts';
 import { appRoutes } from './routes.tsx';
@@ -95,9 +93,8 @@ async function startApp(container: HTMLElement, page: FirstPage | null): Promise
       display={parseDisplay(new URLSearchParams(page?.appearance))}
       router={router}
       onReady={() => {
-        if (isReady) return;
         isReady = true;
-        void replayEarlyEvents();
+        document.getElementById('controls')?.removeAttribute('disabled');
       }}
     />
   );
@@ -116,8 +113,7 @@ async function startApp(container: HTMLElement, page: FirstPage | null): Promise
   setTimeout(() => {
     if (isReady) return;
     isClientRendered = true;
-    // Render synchronously, so that no key press arrives between replacing a field and restoring its focus.
-    flushSync(() => hydrated?.render(app()));
+    hydrated?.render(app());
   }, HYDRATION_TIMEOUT_MS);
 }
 

@@ -162,6 +162,6 @@ test(
     rollcall.thaw();
     await expect(warning).toBeHidden();
     releaseScripts();
-    await expect.poll(() => page.evaluate('window.pressedEarly')).toBe(null);
+    await expect(page.getByRole('button', { name: 'User menu' })).toBeEnabled();
   },
 );

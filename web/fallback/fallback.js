@@ -13,29 +13,14 @@
     CSS.supports('color', 'light-dark(#fff, #000)');
   if (!isSupported) page.className = 'stuck too-old';
 
-  // Queues user input. The app replays it and clears the property when it has started.
-  window.pressedEarly = [];
-  function queueEvent(event) {
-    if (!isSupported || !window.pressedEarly || !event.target.closest) return;
-    var control = event.target.closest('button') || event.target;
-    var path = [];
-    for (var node = control; node; node = node.parentElement) path.push(node);
-    window.pressedEarly.push({ event: event, path: path, value: control.value, checked: control.checked });
-    // React may already be listening, and would then handle the event twice.
-    if (event.type !== 'focusin') event.stopPropagation();
-    // A native submission would reload the page without its query string.
-    if (event.type === 'submit') event.preventDefault();
-    // Ctrl+K would focus the browser's search field, which would then receive the next keys.
-    if ((event.ctrlKey || event.metaKey) && event.key === 'k') event.preventDefault();
+  function hasStarted() {
+    var controls = document.getElementById('controls');
+    return controls && !controls.disabled;
   }
-  // Use the capture phase, because React stops events during hydration.
-  ['click', 'keydown', 'input', 'submit', 'toggle', 'focusin'].forEach(function (type) {
-    document.addEventListener(type, queueEvent, true);
-  });
 
   function setStale(isStale) {
     var otherClasses = page.className.replace(' unanswered', '');
-    page.className = otherClasses + (isStale && window.pressedEarly ? ' unanswered' : '');
+    page.className = otherClasses + (isStale && !hasStarted() ? ' unanswered' : '');
   }
 
   // Shows a warning if the proxy is down. If the app cannot start, reloads the page.
@@ -57,7 +42,7 @@
   var seconds = 0;
   var timer = setInterval(function () {
     // Once the app has started, it reports stale data itself.
-    if (!window.pressedEarly) {
+    if (hasStarted()) {
       clearInterval(timer);
       setStale(false);
       return;

@@ -8,7 +8,7 @@ type PopoverProps = ComponentProps<'div'> & {
   align?: 'start' | 'end';
 };
 
-/** A panel below its button. It is a native popover, so it also works before scripts have loaded. */
+/** A native popover below its button. */
 export const Popover = ({ label, align = 'start', className = '', ...rest }: PopoverProps) => (
   <div
     role="group"
