@@ -3,95 +3,122 @@ import { checkedStep, expect, expectAccessible, expectNoSidewaysScroll, test } f
 
 test.use({ plans: { prod: { members: 3, speed: 10 } }, certificate: 'admin' });
 
-test(
-  'the overview lists operations, events and changes',
-  { tag: '@slow' },
-  async ({ board, newVisitor, page, sim }) => {
-    await checkedStep(page, 'shows a running operation and its result', async () => {
-      await board.open();
+test('the overview lists operations, events and changes', { tag: '@slow' }, async ({ board, page, sim }) => {
+  await checkedStep(page, 'shows a running operation and its result', async () => {
+    await board.open();
 
-      const panel = page.getByRole('region', { name: 'Operations' });
-      await expect(panel).toHaveCount(0);
-      await sim.control.startOperation({
-        member: 'node-2',
-        description: 'Copying instance',
-        seconds: 600,
-        stage: 'create_instance_from_image_unpack',
-        instances: ['web-1'],
-        mayCancel: true,
-      });
-      await sim.control.startOperation({
-        member: 'node-3',
-        description: 'Creating snapshot',
-        seconds: 10,
-        error: 'no space left on device',
-      });
-      const operation = panel.getByRole('listitem').filter({ hasText: 'Copying instance' });
-      await expect(operation).toContainText('web-1');
-      await expect(operation).toContainText(/\d+%/);
-      await expect(operation).toContainText(/(?<!not )cancelable/);
-      await expect(operation).toContainText(/since \d\d:\d\d:\d\d UTC/);
-      const failed = panel.getByRole('listitem').filter({ hasText: 'Creating snapshot' });
-      await expect(failed).toContainText('Failure');
-      await expect(failed).toContainText('no space left on device');
-      await expect(panel).toContainText('1 running, 1 just ended');
-      for (const width of [390, 1440]) {
-        await page.setViewportSize({ width, height: 900 });
-        await expectNoSidewaysScroll(page, `operations and warnings, ${width} wide`);
+    const panel = page.getByRole('region', { name: 'Operations' });
+    await expect(panel).toHaveCount(0);
+    await sim.control.startOperation({
+      member: 'node-2',
+      description: 'Copying instance',
+      seconds: 600,
+      stage: 'create_instance_from_image_unpack',
+      instances: ['web-1'],
+      mayCancel: true,
+    });
+    await sim.control.startOperation({
+      member: 'node-3',
+      description: 'Creating snapshot',
+      seconds: 10,
+      error: 'no space left on device',
+    });
+    const operation = panel.getByRole('listitem').filter({ hasText: 'Copying instance' });
+    await expect(operation).toContainText('web-1');
+    await expect(operation).toContainText(/\d+%/);
+    await expect(operation).toContainText(/(?<!not )cancelable/);
+    await expect(operation).toContainText(/since \d\d:\d\d:\d\d UTC/);
+    const failed = panel.getByRole('listitem').filter({ hasText: 'Creating snapshot' });
+    await expect(failed).toContainText('Failure');
+    await expect(failed).toContainText('no space left on device');
+    await expect(panel).toContainText('1 running, 1 just ended');
+    for (const width of [390, 1440]) {
+      await page.setViewportSize({ width, height: 900 });
+      await expectNoSidewaysScroll(page, `operations and warnings, ${width} wide`);
+    }
+    await expectAccessible(page, 'operations');
+    await operation.getByRole('link', { name: 'node-2' }).click();
+    await expect(board.title).toHaveText('node-2');
+  });
+
+  await checkedStep(page, 'lists events and changes, and filters them by type', async () => {
+    await board.open();
+
+    const { control } = sim;
+    await control.setDescription('node-2', 'seen by us');
+    for (const name of ['a', 'b', 'c']) await control.createInstance({ name, member: 'node-1' });
+    await control.startInstance({ name: 'b' });
+    await control.sendLifecycle({ action: 'gizmo-turned', source: '/1.0/gizmos/wheel', member: 'node-3' });
+
+    const lines = board.activity.getByRole('listitem');
+    await expect(lines.filter({ hasText: '3 instances created on node-1' })).toContainText('a, b and c');
+    await expect(board.activity).toContainText('b started');
+    await expect(board.activity).toContainText('gizmo wheel turned');
+    await expect(board.activity).toContainText('description none → seen by us');
+    await expectAccessible(page, 'events');
+
+    await board.open('/clusters/prod?activity=changes');
+    await expect(board.activity).toContainText('description none → seen by us');
+    await expect(board.activity).not.toContainText('b started');
+    await page.getByRole('group', { name: 'Activity type' }).getByRole('button', { name: 'Events' }).click();
+    await expect(page).toHaveURL(/[?&]activity=events\b/);
+    await expect(board.activity).toContainText('b started');
+    await expect(board.activity).not.toContainText('description');
+
+    await board.activity.getByRole('link', { name: 'node-1' }).first().click();
+    await expect(board.title).toHaveText('node-1');
+  });
+
+  await checkedStep(page, 'shows an evacuation that was started outside Rollcall as one entry', async () => {
+    await board.open();
+    await sim.control.evacuate('node-3');
+    const activity = board.page.getByRole('list', { name: 'Activity, newest first' });
+    await expect(activity.getByRole('listitem').filter({ hasText: 'node-3 evacuation' })).toHaveText([
+      /evacuation finished/,
+    ]);
+  });
+});
+
+const healedTest = test.extend({
+  async clusters({ clusters }, use) {
+    for (const { control } of clusters.values()) {
+      for (const name of ['gitlab', 'wiki']) {
+        await control.createInstance({ name, member: 'node-3', status: 'Running', pool: 'remote' });
+        await control.configureInstance({ name, config: { 'boot.autostart': 'true' } });
       }
-      await expectAccessible(page, 'operations');
-      await operation.getByRole('link', { name: 'node-2' }).click();
-      await expect(board.title).toHaveText('node-2');
-    });
+    }
+    await use(clusters);
+  },
+});
 
-    await checkedStep(page, 'lists events and changes, and filters them by type', async () => {
-      await board.open();
+for (const version of ['incus-6', 'incus-7'] as const) {
+  healedTest.describe(version, () => {
+    healedTest.use({ plans: { prod: { members: 3, speed: 10, instances: 0, version } } });
 
-      const { control } = sim;
-      await control.setDescription('node-2', 'seen by us');
-      for (const name of ['a', 'b', 'c']) await control.createInstance({ name, member: 'node-1' });
-      await control.startInstance({ name: 'b' });
-      await control.sendLifecycle({ action: 'gizmo-turned', source: '/1.0/gizmos/wheel', member: 'node-3' });
-
-      const lines = board.activity.getByRole('listitem');
-      await expect(lines.filter({ hasText: 'created 3 instances' })).toContainText('a, b and c');
-      await expect(lines.filter({ hasText: 'started b' })).toContainText('on node-1');
-      await expect(lines.filter({ hasText: 'turned gizmo wheel' })).toContainText('on node-3');
-      await expect(board.activity).toContainText('description none → seen by us');
-      await expectAccessible(page, 'events');
-
-      const kinds = page.getByRole('group', { name: 'Activity type' });
-      await kinds.getByRole('button', { name: 'Changes' }).click();
-      await expect(page).toHaveURL(/[?&]activity=changes\b/);
-      await expect(board.activity).not.toContainText('started b');
-      await expect(board.activity).toContainText('description none → seen by us');
-      await kinds.getByRole('button', { name: 'Events' }).click();
-      await expect(board.activity).toContainText('started b');
-      await expect(board.activity).not.toContainText('description');
-
-      const other = await newVisitor();
-      await other.open(page.url());
-      await expect(other.activity).toContainText('started b');
-      await expect(other.activity).not.toContainText('description');
-
-      await board.activity.getByRole('link', { name: 'node-1' }).first().click();
-      await expect(board.title).toHaveText('node-1');
-    });
-
-    await checkedStep(
-      page,
-      'shows an evacuation that was started outside Rollcall as one entry',
-      async () => {
+    healedTest(
+      'lists a power cut, its healing and the return as one line each',
+      { tag: '@slow' },
+      async ({ board, sim }) => {
         await board.open();
-        await sim.control.evacuate('node-3');
-        const activity = board.page.getByRole('list', { name: 'Activity, newest first' });
-        await expect(activity.getByRole('listitem').filter({ hasText: 'node-3 evacuation' })).toHaveText([
-          /evacuation finished/,
+        await expect(board.verdict).toContainText('2 instances are running');
+        await sim.control.cutPower('node-3');
+        await expect(board.title).toContainText('node-3 is offline');
+        await expect(board.verdict.getByRole('definition')).toContainText('gitlab');
+        await sim.control.heal('node-3');
+        await expect(board.activity).toContainText('Incus restarted gitlab and wiki on other members');
+        await sim.control.start('node-3');
+        await expect(
+          board.activity.getByRole('listitem').filter({ hasText: /gitlab|wiki|node-3 (?!.*database)/ }),
+        ).toHaveText([
+          /node-3 is back after a reboot$/,
+          /Incus restarted gitlab and wiki on other members$/,
+          /node-3 stopped responding$/,
         ]);
+        await expect(board.activity).not.toContainText(/maintenance|evacuation|GET/);
       },
     );
-  },
-);
+  });
+}
 
 const warnedTest = test.extend({
   // Warnings are polled infrequently, so raise them before the proxy's first poll.
@@ -171,7 +198,7 @@ preparedTest.describe('with actions', () => {
         },
       });
       await expect(page).toHaveTitle(/OK/);
-      await expect(rows).toHaveText([/started db-1.*by a Rollcall operator/, /db-1 stopped/]);
+      await expect(rows).toHaveText([/db-1 started by a Rollcall operator/, /db-1 stopped/]);
       await expect
         .poll(async () => (await page.request.get('/api/clusters/prod/export')).text())
         .toContain('db-1 is running again');

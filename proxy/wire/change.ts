@@ -28,13 +28,14 @@ export const ChangeKind = z.enum([
   'pool',
   'network',
   'instance-problem',
+  'healing',
 ]);
 export type ChangeKind = z.infer<typeof ChangeKind>;
 
 /**
  * A change detected between two polls. `before` and `after` are formatted for display, and are null if the
  * value did not exist. For `pool`, `network` and `instance-problem`, `before` names the object and `after` is
- * its new state.
+ * its new state. For `healing`, `before` lists the restarted instances, or is null for the member's evacuation.
  */
 export const Change = z.object({
   atMs: z.number(),

@@ -3,8 +3,12 @@ import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
 import { distinctActivity } from '~domain/activity/distinct.ts';
 import { involvesMember } from '~domain/activity/event.ts';
-import { MIGRATED, foldMoves, instanceOf, instancesIn } from '~domain/instances/instance-events.ts';
+import { actorOf } from '~domain/activity/operator.ts';
+import { foldMoves, instanceOf, instancesIn } from '~domain/instances/instance-events.ts';
+import { parseQualifiedName } from '~domain/instances/instance-name.ts';
 import { nameList } from '~domain/problems/phrases.ts';
+import { MINUTE_MS } from '~domain/time.ts';
+import type { Healing } from '../lib/activity-healing.ts';
 import { type Activity, mergeActivity, rendersSame } from '../lib/activity.ts';
 import { FAILOVER_TITLE, type RoleMove, describeMove } from '../lib/failovers.ts';
 import { type NearbyInstances, describeEvents, nameOf } from '../lib/format-event.ts';
@@ -15,7 +19,6 @@ import { DocLink } from '../ui/DocLink.tsx';
 import { InstanceLink } from './InstanceLink.tsx';
 import { MaintenanceEntry } from './MaintenanceEntry.tsx';
 import { MemberLink } from './MemberLink.tsx';
-import { actorOf } from '~domain/activity/operator.ts';
 
 type ActivityFeedProps = {
   changes: readonly RecordedChange[];
@@ -23,13 +26,16 @@ type ActivityFeedProps = {
   nowMs: number;
   /** Shows only this member's events and omits its name from each line. */
   member?: string;
+  /** The name of the server software, for sentences about what it did. */
+  product?: string;
   className?: string;
 };
 
 const NONE: readonly RecordedEvent[] = [];
 
-/** Status changes and lifecycle events, newest first. */
-export function ActivityFeed({ changes, events = NONE, nowMs, member, className = '' }: ActivityFeedProps) {
+/** One short line for each thing that happened, newest first. The timeline has the details. */
+export function ActivityFeed(props: ActivityFeedProps) {
+  const { changes, events = NONE, nowMs, member, product = 'The cluster', className = '' } = props;
   // Merge the events of each instance move before filtering by member, because they come from two different
   // members.
   const shown = useMemo(() => {
@@ -48,23 +54,31 @@ export function ActivityFeed({ changes, events = NONE, nowMs, member, className 
   return (
     <ActivityLines className={className}>
       {lines.map((line) => (
-        <Line key={line.key} line={line} nowMs={nowMs} member={member} nearby={nearby} />
+        <Line key={line.key} line={line} nowMs={nowMs} member={member} product={product} nearby={nearby} />
       ))}
     </ActivityLines>
   );
 }
 
-type LineProps = { line: Activity; nowMs: number; member: string | undefined; nearby: NearbyInstances };
+type LineProps = {
+  line: Activity;
+  nowMs: number;
+  member: string | undefined;
+  product: string;
+  nearby: NearbyInstances;
+};
 
 /** Memoized because the feed has hundreds of lines and few of them change with each clock tick. */
 const Line = memo(
-  function Line({ line, nowMs, member, nearby }: LineProps) {
+  function Line({ line, nowMs, member, product, nearby }: LineProps) {
     return (
-      <ActivityLine atMs={line.atMs} nowMs={nowMs}>
+      <ActivityLine atMs={line.atMs} nowMs={nowMs} brief>
         {line.kind === 'changes' ? (
-          <ChangeDescription change={line.change} hideMember={line.change.member === member} />
+          <ChangeDescription change={line.change} hideMember={line.change.member === member} brief />
         ) : line.kind === 'failover' ? (
           <RoleMoves moves={line.moves} />
+        ) : line.kind === 'healing' ? (
+          <HealingSentence healing={line} product={product} />
         ) : line.kind === 'maintenance' ? (
           <MaintenanceEntry group={line} member={member} nearby={nearby} />
         ) : (
@@ -76,14 +90,17 @@ const Line = memo(
   (before, after) =>
     before.member === after.member &&
     before.nearby.length === after.nearby.length &&
-    rendersSame(before, after),
+    before.product === after.product &&
+    // In every time zone, the date changes only on a minute boundary.
+    Math.floor(before.nowMs / MINUTE_MS) === Math.floor(after.nowMs / MINUTE_MS) &&
+    rendersSame(before.line, after.line),
 );
 
 function RoleMoves({ moves }: { moves: readonly RoleMove[] }) {
   return (
     <>
       <p>{FAILOVER_TITLE}</p>
-      <p className="text-sm text-faint">
+      <p className="text-faint">
         {moves.map((move, index) => (
           <Fragment key={move.member}>
             {index > 0 && ', '}
@@ -95,61 +112,78 @@ function RoleMoves({ moves }: { moves: readonly RoleMove[] }) {
   );
 }
 
+const MAX_NAMED_INSTANCES = 3;
+
+function HealingSentence({ healing: { first, instances }, product }: { healing: Healing; product: string }) {
+  const member = <MemberLink name={first.member ?? ''} className="font-semibold" />;
+  if (instances.length === 0)
+    return (
+      <p>
+        {product} evacuated {member} after its failure
+      </p>
+    );
+  const names = instances.map((name, index) => (
+    <Fragment key={name}>
+      {index > 0 && (index === instances.length - 1 ? ' and ' : ', ')}
+      <InstanceLink instance={parseQualifiedName(name)} label={name} className="font-semibold" />
+    </Fragment>
+  ));
+  return (
+    <p>
+      {product} restarted{' '}
+      {names.length > MAX_NAMED_INSTANCES ? (
+        <>
+          {names.length} instances of {member}
+        </>
+      ) : (
+        names
+      )}{' '}
+      on {names.length === 1 ? 'another member' : 'other members'}
+    </p>
+  );
+}
+
 type EventsProps = Pick<Extract<Activity, { kind: 'events' }>, 'events'> &
   Pick<LineProps, 'member' | 'nearby'>;
 
 function Events({ events, member, nearby }: EventsProps) {
   const { before, name, after } = describeEvents(events, nearby);
   const [newest] = events;
+  const { action, source, location, project, requestor } = newest;
   const names = [...new Set(events.toReversed().map((event) => nameOf(event, nearby)))];
+  const actor = actorOf(newest);
+  // The label of an instance already includes its project.
+  const showsProject = project !== 'default' && !source.startsWith('/1.0/instances/');
   return (
     <>
       <p className="line-clamp-3 text-pretty">
         {before}{' '}
-        {name !== '' && <InstanceLink instance={instanceOf(newest)} label={name} className="font-medium" />}{' '}
+        {name !== '' && <InstanceLink instance={instanceOf(newest)} label={name} className="font-semibold" />}{' '}
         <UntrustedText text={after} />
+        {action === 'instance-created' && location !== null && location !== member && (
+          <>
+            {' '}
+            on <MemberLink name={location} />
+          </>
+        )}
+        {showsProject && <UntrustedText prefix=" in project " text={project} />}
+        <span
+          className="text-faint"
+          title={
+            requestor === null || actor === null
+              ? undefined
+              : `${requestor.username} from ${requestor.address}`
+          }
+        >
+          <UntrustedText prefix=" by " text={actor} />
+        </span>
       </p>
       {name === '' && names.length > 1 && (
-        <p className="line-clamp-2 text-sm text-soft">
+        <p className="line-clamp-1 text-faint">
           <UntrustedText text={nameList(names)} />
         </p>
       )}
-      <EventOrigin event={newest} member={member} />
     </>
-  );
-}
-
-function EventOrigin({ event, member }: { event: RecordedEvent; member: string | undefined }) {
-  const { action, source, location, project, requestor, movedTo, maintenanceOf } = event;
-  const actor = actorOf(event);
-  // Do not show the project for an instance, because the instance's label already includes it.
-  const projectLabel = project === 'default' || source.startsWith('/1.0/instances/') ? null : project;
-  const otherMember = location === member || (action === MIGRATED && movedTo === undefined) ? null : location;
-  if (actor === null && projectLabel === null && otherMember === null && maintenanceOf === undefined)
-    return null;
-  return (
-    <p className="flex flex-wrap gap-x-2.5 text-sm text-faint">
-      {actor !== null && (
-        <span title={requestor === null ? undefined : `${requestor.username} from ${requestor.address}`}>
-          by <UntrustedText text={actor} />
-        </span>
-      )}
-      {otherMember !== null && (
-        <span>
-          {action === MIGRATED ? 'from' : 'on'} <MemberLink name={otherMember} />
-        </span>
-      )}
-      {maintenanceOf !== undefined && (
-        <span>
-          during maintenance of <MemberLink name={maintenanceOf} />
-        </span>
-      )}
-      {projectLabel !== null && (
-        <span>
-          project <UntrustedText text={projectLabel} />
-        </span>
-      )}
-    </p>
   );
 }
 

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
+import { instanceEvents } from '~domain/testing/instance-events.ts';
 import { MINUTE, NOW_MS, SECOND, lifecycle } from '~domain/testing/snapshots.ts';
 import { type Activity, FOLD_WINDOW_MS, mergeActivity, rendersSame } from './activity.ts';
 
@@ -22,7 +23,7 @@ const idsOf = (lines: readonly Activity[]) =>
   lines.map((line) =>
     line.kind === 'changes'
       ? `change ${line.change.id}`
-      : line.kind === 'failover'
+      : line.kind === 'failover' || line.kind === 'healing'
         ? line.key
         : line.events.map(({ id }) => id),
   );
@@ -108,7 +109,7 @@ describe('for arbitrary changes and events', () => {
         expect(ids.toSorted((a, b) => a - b)).toEqual(told.map(({ id }) => id));
         expect(lines.filter(({ kind }) => kind === 'changes')).toHaveLength(seen.length);
         for (const line of lines) {
-          if (line.kind === 'changes' || line.kind === 'failover') continue;
+          if (line.kind !== 'events') continue;
           const those = line.events.map((each) => each.atMs);
           expect(Math.max(...those) - Math.min(...those)).toBeLessThanOrEqual(FOLD_WINDOW_MS);
           expect(line.atMs).toBe(Math.max(...those));
@@ -130,30 +131,48 @@ describe('for arbitrary changes and events', () => {
   });
 });
 
-describe('a line renders the same', () => {
-  const MIDNIGHT_MS = Date.UTC(2026, 10, 23);
-  const shown = (changes: RecordedChange[], events: RecordedEvent[], nowMs: number) => {
+it('a line renders the same until an event is folded into it, or another change reuses its ID', () => {
+  const shown = (changes: RecordedChange[], events: RecordedEvent[]): Activity => {
     const [line] = mergeActivity(changes, events);
     if (line === undefined) throw new Error('no line');
-    return { line, nowMs };
+    return line;
   };
+  const [first, second] = [event(1, 5 * MINUTE), event(2, 5 * MINUTE)];
+  expect(rendersSame(shown([], [first]), shown([], [first]))).toBe(true);
+  expect(rendersSame(shown([], [first]), shown([], [second, first]))).toBe(false);
+  const other = { ...change(1, 0), member: 'node-2' };
+  expect(rendersSame(shown([change(1, 0)], []), shown([other], []))).toBe(false);
+});
 
-  it.each([
-    ['while it says 5 min ago', 5 * MINUTE, 10 * SECOND, true],
-    ['but not while it counts seconds', 5 * SECOND, SECOND, false],
-    ['but not when it has become a minute older', 6 * MINUTE - SECOND, SECOND, false],
-    ['but not when a day has begun', 5 * MINUTE, 20 * SECOND, false],
-  ])('%s', (_when, ageMs, laterMs, isSame) => {
-    const nowMs = MIDNIGHT_MS - 15 * SECOND;
-    const changes = [change(1, nowMs - ageMs)];
-    expect(rendersSame(shown(changes, [], nowMs), shown(changes, [], nowMs + laterMs))).toBe(isSame);
+describe('healing', () => {
+  const logged = (id: number, differs: Partial<RecordedChange>): RecordedChange => ({
+    ...change(id, NOW_MS + id * SECOND),
+    before: null,
+    ...differs,
+  });
+  const evacuation = logged(1, { kind: 'healing' });
+
+  it('is one line with its instances, also if the server shows it as an evacuation', () => {
+    const changes = [
+      logged(4, { kind: 'maintenance', after: 'evacuation ended, result unknown' }),
+      logged(3, { kind: 'healing', before: 'shop/web' }),
+      logged(2, { kind: 'healing', before: 'db' }),
+      evacuation,
+      logged(0, { kind: 'maintenance', after: 'evacuation started' }),
+    ];
+    const events = instanceEvents(
+      ['migrated db node-1', 'started db node-2', 'started shop/web node-3', 'migrated cold node-1'],
+      { maintenanceOf: 'node-1' },
+    );
+    expect(mergeActivity(changes, events)).toMatchObject([
+      { kind: 'healing', instances: ['db', 'shop/web'] },
+      { kind: 'events', events: [{ subject: 'cold' }] },
+    ]);
   });
 
-  it('until an event is folded into it, or another change reuses its ID', () => {
-    const [first, second] = [event(1, 5 * MINUTE), event(2, 5 * MINUTE)];
-    expect(rendersSame(shown([], [first], NOW_MS), shown([], [first], NOW_MS))).toBe(true);
-    expect(rendersSame(shown([], [first], NOW_MS), shown([], [second, first], NOW_MS))).toBe(false);
-    const other = { ...change(1, 0), member: 'node-2' };
-    expect(rendersSame(shown([change(1, 0)], [], NOW_MS), shown([other], [], NOW_MS))).toBe(false);
+  it('does not absorb the restore or the next healing', () => {
+    const restore = logged(2, { kind: 'maintenance', after: 'restore started' });
+    const lines = mergeActivity([logged(3, { kind: 'healing' }), restore, evacuation], []);
+    expect(lines.map(({ kind }) => kind)).toEqual(['healing', 'maintenance', 'healing']);
   });
 });

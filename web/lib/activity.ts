@@ -1,9 +1,8 @@
 /** Merges the changes that Rollcall detected and the cluster's lifecycle events into one feed. */
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
-import { formatDuration } from '~domain/text/duration.ts';
 import { MIGRATED } from '~domain/instances/instance-events.ts';
-import { MINUTE_MS } from '~domain/time.ts';
+import { type Healing, groupHealing, isHealingEvacuation, isHealingEvent } from './activity-healing.ts';
 import { type Failover, failoversByChange } from './failovers.ts';
 import { type MaintenanceGroup, groupMaintenance } from './maintenance-activity.ts';
 
@@ -12,6 +11,7 @@ export type Activity =
   | { kind: 'changes'; key: string; atMs: number; change: RecordedChange }
   | ({ kind: 'failover' } & Failover)
   | ({ kind: 'maintenance'; key: string; atMs: number } & MaintenanceGroup)
+  | ({ kind: 'healing'; key: string; atMs: number } & Healing)
   | { kind: 'events'; key: string; atMs: number; events: readonly [RecordedEvent, ...RecordedEvent[]] };
 
 /** Events with the same action, actor and member within this window share a line. */
@@ -46,50 +46,56 @@ export function mergeActivity(
   changes: readonly RecordedChange[],
   events: readonly RecordedEvent[],
 ): Activity[] {
-  const { groups, ungrouped } = groupMaintenance(changes, events);
-  const maintenance = groups.map((group): Activity => ({
-    kind: 'maintenance',
-    key: `change-${group.first.id}`,
-    atMs: group.last.atMs,
-    ...group,
+  const healings = groupHealing(changes);
+  const { groups, ungrouped } = groupMaintenance(
+    changes,
+    events.filter((event) => !healings.some((each) => isHealingEvent(event, each))),
+  );
+  const unplanned = groups.filter((group) => healings.some((each) => isHealingEvacuation(group, each)));
+  const healed = healings.map((each): Activity => ({
+    kind: 'healing',
+    key: `change-${each.first.id}`,
+    atMs: each.last.atMs,
+    ...each,
   }));
+  const maintenance = groups
+    .filter((group) => !unplanned.includes(group))
+    .map((group): Activity => ({
+      kind: 'maintenance',
+      key: `change-${group.first.id}`,
+      atMs: group.last.atMs,
+      ...group,
+    }));
   const failovers = failoversByChange(changes);
   const roleLines = [...new Set(failovers.values())].map((each): Activity => ({ kind: 'failover', ...each }));
   const changed = changes
-    .filter((change) => change.kind !== 'maintenance' && !failovers.has(change))
+    .filter((change) => change.kind !== 'maintenance' && change.kind !== 'healing' && !failovers.has(change))
     .map((change): Activity => ({
       kind: 'changes',
       key: `change-${change.id}`,
       atMs: change.atMs,
       change,
     }));
-  const previous = fold(ungrouped)
+  const previous = fold([...ungrouped, ...unplanned.flatMap((group) => group.events)])
     .toReversed()
     .map(({ events: grouped }): Activity => {
       const oldest = grouped.at(-1) ?? grouped[0];
       return { kind: 'events', key: `event-${oldest.id}`, atMs: grouped[0].atMs, events: grouped };
     });
-  return [...maintenance, ...roleLines, ...changed, ...previous].toSorted((a, b) => b.atMs - a.atMs);
+  return [...maintenance, ...healed, ...roleLines, ...changed, ...previous].toSorted(
+    (a, b) => b.atMs - a.atMs,
+  );
 }
 
-type RenderedLine = { line: Activity; nowMs: number };
-
-/** Whether a line can skip re-rendering because its content, relative time and date are unchanged. */
-export function rendersSame(before: RenderedLine, after: RenderedLine): boolean {
-  const [previous, next] = [sourcesOf(before.line), sourcesOf(after.line)];
-  const ago = ({ line, nowMs }: RenderedLine): string => formatDuration(nowMs - line.atMs);
-  // In every time zone, the date changes only on a minute boundary.
-  const minute = ({ nowMs }: RenderedLine): number => Math.floor(nowMs / MINUTE_MS);
-  return (
-    previous.length === next.length &&
-    previous.every((source, index) => source === next[index]) &&
-    ago(before) === ago(after) &&
-    minute(before) === minute(after)
-  );
+/** Whether a line can skip re-rendering because it was built from the same changes and events. */
+export function rendersSame(before: Activity, after: Activity): boolean {
+  const [previous, next] = [sourcesOf(before), sourcesOf(after)];
+  return previous.length === next.length && previous.every((source, index) => source === next[index]);
 }
 
 function sourcesOf(line: Activity): readonly object[] {
   if (line.kind === 'changes') return [line.change];
   if (line.kind === 'failover') return line.moves.map(({ change }) => change);
+  if (line.kind === 'healing') return [line.first, line.last];
   return line.kind === 'events' ? line.events : [line.first, line.last, ...line.events];
 }

@@ -16,27 +16,27 @@ const say = (first: LifecycleEvent, ...more: LifecycleEvent[]): string => {
 
 describe('describeEvents', () => {
   it.each([
-    ['instance-started', '/1.0/instances/web-1', 'started web-1'],
-    ['instance-shutdown', '/1.0/instances/web-1', 'shut down web-1'],
-    ['instance-updated', '/1.0/instances/web-1', 'changed web-1'],
-    ['instance-snapshot-created', '/1.0/instances/web-1/snapshots/daily', 'created snapshot web-1/daily'],
-    ['instance-backup-deleted', '/1.0/instances/a%20b/backups/x', 'deleted backup a b/x'],
-    ['instance-exec', '/1.0/instances/web-1', 'ran a command in web-1'],
-    ['instance-file-pushed', '/1.0/instances/web-1/files', 'uploaded a file to web-1'],
-    ['instance-console', '/1.0/instances/web-1/console', 'opened the console of web-1'],
-    ['storage-pool-created', '/1.0/storage-pools/fast', 'created storage pool fast'],
-    ['storage-volume-deleted', '/1.0/storage-pools/fast/volumes/custom/data', 'deleted volume data'],
-    ['cluster-member-evacuated', '/1.0/cluster/members/node-3', 'evacuated member node-3'],
-    ['cluster-member-removed', '/1.0/cluster/members/node-3', 'removed member node-3'],
-    ['cluster-group-updated', '/1.0/cluster/groups/gpu', 'changed cluster group gpu'],
-    ['certificate-created', `/1.0/certificates/${FINGERPRINT}`, 'created certificate 5aefa2e81b15'],
-    ['image-deleted', `/1.0/images/${FINGERPRINT}`, 'deleted image 5aefa2e81b15'],
-    ['config-updated', '/1.0', "changed the server's configuration"],
-    ['cluster-token-created', '/1.0/cluster/members', 'created a join token'],
-    ['operation-cancelled', '/1.0/operations/1b2c', 'canceled an operation'],
-    ['instance-frobnicated', '/1.0/instances/web-1', 'frobnicated web-1'],
-    ['instance-ready', '/1.0/instances/web-1', 'finished booting web-1'],
-    ['gizmo-created', '/1.0/gizmos/a', 'created gizmo a'],
+    ['instance-started', '/1.0/instances/web-1', 'web-1 started'],
+    ['instance-shutdown', '/1.0/instances/web-1', 'web-1 shut down'],
+    ['instance-updated', '/1.0/instances/web-1', 'web-1 changed'],
+    ['instance-snapshot-created', '/1.0/instances/web-1/snapshots/daily', 'snapshot web-1/daily created'],
+    ['instance-backup-deleted', '/1.0/instances/a%20b/backups/x', 'backup a b/x deleted'],
+    ['instance-exec', '/1.0/instances/web-1', 'command run in web-1'],
+    ['instance-file-pushed', '/1.0/instances/web-1/files', 'file uploaded to web-1'],
+    ['instance-console', '/1.0/instances/web-1/console', 'console of web-1 opened'],
+    ['storage-pool-created', '/1.0/storage-pools/fast', 'storage pool fast created'],
+    ['storage-volume-deleted', '/1.0/storage-pools/fast/volumes/custom/data', 'volume data deleted'],
+    ['cluster-member-evacuated', '/1.0/cluster/members/node-3', 'member node-3 evacuated'],
+    ['cluster-member-removed', '/1.0/cluster/members/node-3', 'member node-3 removed'],
+    ['cluster-group-updated', '/1.0/cluster/groups/gpu', 'cluster group gpu changed'],
+    ['certificate-created', `/1.0/certificates/${FINGERPRINT}`, 'certificate 5aefa2e81b15 created'],
+    ['image-deleted', `/1.0/images/${FINGERPRINT}`, 'image 5aefa2e81b15 deleted'],
+    ['config-updated', '/1.0', 'server configuration changed'],
+    ['cluster-token-created', '/1.0/cluster/members', 'join token created'],
+    ['operation-cancelled', '/1.0/operations/1b2c', 'operation canceled'],
+    ['instance-frobnicated', '/1.0/instances/web-1', 'web-1 frobnicated'],
+    ['instance-ready', '/1.0/instances/web-1', 'web-1 finished booting'],
+    ['gizmo-created', '/1.0/gizmos/a', 'gizmo a created'],
     ['constructor', '/1.0/gizmos/a', 'constructor a'],
     ['created', '/1.0/gizmos/a', 'created a'],
   ])('describes %s of %s', (action, source, words) => {
@@ -46,19 +46,19 @@ describe('describeEvents', () => {
   it('counts repeated events', () => {
     const started = ['a', 'b', 'c'].map((name) => at('instance-started', `/1.0/instances/${name}`));
     const [first = at('', ''), ...others] = started;
-    expect(say(first, ...others)).toBe('started 3 instances');
-    expect(say(first, first)).toBe('started a 2 times');
+    expect(say(first, ...others)).toBe('3 instances started');
+    expect(say(first, first)).toBe('a started 2 times');
     const exec = at('instance-exec', '/1.0/instances/a');
-    expect(say(exec, exec, exec)).toBe('ran a command in a 3 times');
-    expect(say(exec, at('instance-exec', '/1.0/instances/b'))).toBe('ran a command in 2 instances');
+    expect(say(exec, exec, exec)).toBe('command run in a 3 times');
+    expect(say(exec, at('instance-exec', '/1.0/instances/b'))).toBe('command run in 2 instances');
     const snapshots = ['a/snapshots/s', 'b/snapshots/s'].map((path) =>
       at('instance-snapshot-created', `/1.0/instances/${path}`),
     );
-    expect(say(snapshots[0] ?? first, ...snapshots.slice(1))).toBe('created 2 snapshots');
+    expect(say(snapshots[0] ?? first, ...snapshots.slice(1))).toBe('2 snapshots created');
     const config = at('config-updated', '/1.0');
-    expect(say(config, config)).toBe("changed the server's configuration 2 times");
+    expect(say(config, config)).toBe('server configuration changed 2 times');
     const odd = at('gizmo-turned', '/1.0/gizmos/a');
-    expect(say(odd, odd)).toBe('turned gizmo a 2 times');
+    expect(say(odd, odd)).toBe('gizmo a turned 2 times');
   });
 
   it('returns text for arbitrary events', () => {
@@ -96,5 +96,5 @@ it('labels a fingerprint as a certificate and leaves a user name unchanged', () 
 
 it('describes an event and its operator for the printed timeline', () => {
   const event = { ...at('instance-shutdown', '/1.0/instances/db'), operator: 'ana' };
-  expect(eventWording(event, [])).toEqual({ text: 'shut down db', evidence: 'by ana' });
+  expect(eventWording(event, [])).toEqual({ text: 'db shut down', evidence: 'by ana' });
 });

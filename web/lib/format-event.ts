@@ -24,7 +24,6 @@ const VERBS: ReadonlyMap<string, string> = new Map([
   ['migrated', 'moved'],
   ['pushed', 'uploaded'],
   ['retrieved', 'downloaded'],
-  ['run', 'ran'],
   ['shutdown', 'shut down'],
   ['updated', 'changed'],
 ]);
@@ -47,30 +46,30 @@ function pluralOf(noun: string): string {
   return noun.endsWith('y') ? `${noun.slice(0, -1)}ies` : `${noun}${noun.endsWith('s') ? 'es' : 's'}`;
 }
 
-/** Fixed phrases for actions that do not fit "verb noun name", or whose subject has no readable name. */
-const PHRASES = new Map<string, readonly [one: string, many: string]>([
-  ['cluster-certificate-updated', ['changed the cluster certificate', 'changed the cluster certificate']],
-  ['cluster-disabled', ['left the cluster', 'left the cluster']],
-  ['cluster-enabled', ['enabled clustering', 'enabled clustering']],
-  ['cluster-token-created', ['created a join token', 'created join tokens']],
-  ['config-updated', ["changed the server's configuration", "changed the server's configuration"]],
-  ['operation-cancelled', ['canceled an operation', 'canceled operations']],
-  ['warning-acknowledged', ['acknowledged a warning', 'acknowledged warnings']],
-  ['warning-deleted', ['deleted a warning', 'deleted warnings']],
-  ['warning-reset', ['set a warning to new', 'set warnings to new']],
+/** Fixed phrases for actions that do not fit "noun name verb", or whose subject has no readable name. */
+const PHRASES: ReadonlyMap<string, string> = new Map([
+  ['cluster-certificate-updated', 'cluster certificate changed'],
+  ['cluster-disabled', 'clustering disabled'],
+  ['cluster-enabled', 'clustering enabled'],
+  ['cluster-token-created', 'join token created'],
+  ['config-updated', 'server configuration changed'],
+  ['operation-cancelled', 'operation canceled'],
+  ['warning-acknowledged', 'warning acknowledged'],
+  ['warning-deleted', 'warning deleted'],
+  ['warning-reset', 'warning set to new'],
 ]);
 
-/** Actions inside an instance. The instance name follows the phrase. */
-const IN_INSTANCE_PHRASES: ReadonlyMap<string, string> = new Map([
-  ['instance-console', 'opened the console of'],
-  ['instance-console-reset', 'cleared the console log of'],
-  ['instance-console-retrieved', 'read the console log of'],
-  ['instance-exec', 'ran a command in'],
-  ['instance-file-deleted', 'deleted a file in'],
-  ['instance-file-pushed', 'uploaded a file to'],
-  ['instance-file-retrieved', 'read a file from'],
-  ['instance-ready', 'finished booting'],
-  ['instance-metadata-updated', 'changed the image metadata of'],
+/** Actions inside an instance, as the words before and after its name. */
+const IN_INSTANCE_PHRASES = new Map<string, readonly [before: string, after: string]>([
+  ['instance-console', ['console of', 'opened']],
+  ['instance-console-reset', ['console log of', 'cleared']],
+  ['instance-console-retrieved', ['console log of', 'read']],
+  ['instance-exec', ['command run in', '']],
+  ['instance-file-deleted', ['file deleted in', '']],
+  ['instance-file-pushed', ['file uploaded to', '']],
+  ['instance-file-retrieved', ['file read from', '']],
+  ['instance-ready', ['', 'finished booting']],
+  ['instance-metadata-updated', ['image metadata of', 'changed']],
 ]);
 
 /** Shortens certificate and image fingerprints as the LXD CLI does. Other names are unchanged. */
@@ -95,34 +94,39 @@ export function nameOf(
   return ofPart ? `${label}/${subject}` : label;
 }
 
-/** Describes events with the same action in one line: `started web-1`, `started 12 instances`. */
+/** Describes events with the same action in one line: `web-1 started`, `12 instances started`. */
 export function describeEvents(
   events: readonly [LifecycleEvent, ...LifecycleEvent[]],
   nearby: NearbyInstances = [],
 ): EventDescription {
-  const [{ action }] = events;
+  const [first] = events;
+  const { action, location, movedTo } = first;
   const count = events.length;
-  if (action === MIGRATED && count === 1)
-    return { before: '', name: nameOf(events[0], nearby), after: describeMove(events[0]) };
+  const name = nameOf(first, nearby);
+  if (action === MIGRATED && count === 1) {
+    const hasBothEnds = location !== null && movedTo !== undefined;
+    return {
+      before: '',
+      name,
+      after: hasBothEnds ? `moved from ${location} to ${movedTo}` : describeMove(first),
+    };
+  }
   const phrase = PHRASES.get(action);
-  if (phrase !== undefined) return { before: phrase[count === 1 ? 0 : 1], name: '', after: times(count) };
+  if (phrase !== undefined) return { before: phrase, name: '', after: times(count) };
   const inside = IN_INSTANCE_PHRASES.get(action);
-  const known = inside === undefined ? parseAction(action) : { verb: inside, noun: '' };
+  const known = inside === undefined ? parseAction(action) : { noun: inside[0], verb: inside[1] };
   if (known === null) {
-    const subject = count === 1 ? ` ${nameOf(events[0], nearby)}` : '';
+    const subject = count === 1 ? ` ${name}` : '';
     return { before: '', name: action.replaceAll('-', ' ') + subject, after: times(count) };
   }
   const { verb, noun } = known;
   // Count distinct subjects, because an action can be repeated on the same one.
-  const names = new Map(
-    events.map((event) => [inside === undefined ? `${event.project} ${event.source}` : nameOf(event), event]),
+  const { size } = new Set(
+    events.map((event) => (inside === undefined ? `${event.project} ${event.source}` : nameOf(event))),
   );
-  if (names.size > 1) return { before: `${verb} ${names.size} ${pluralOf(noun)}`, name: '', after: '' };
-  return {
-    before: noun === '' ? verb : `${verb} ${noun}`,
-    name: nameOf(events[0], nearby),
-    after: times(count),
-  };
+  if (size === 1) return { before: noun, name, after: `${verb} ${times(count)}`.trim() };
+  const before = inside === undefined ? `${size} ${pluralOf(noun)}` : `${noun} ${size} instances`.trim();
+  return { before, name: '', after: verb };
 }
 
 const times = (count: number): string => (count === 1 ? '' : `${count} times`);

@@ -52,7 +52,7 @@ export function groupMaintenance(
   return { groups, ungrouped };
 }
 
-export type InstanceStep = { key: string; instance: InstanceRef | null; label: string; outcome: string };
+type InstanceStep = { key: string; instance: InstanceRef | null; label: string; outcome: string };
 
 /** Returns the net effect on each instance. For example, a stop, a move and a restart count as one move. */
 export function instanceSteps(events: readonly RecordedEvent[], nearby: NearbyInstances): InstanceStep[] {

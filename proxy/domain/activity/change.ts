@@ -29,6 +29,8 @@ export function describeChange(
       return step;
     case 'maintenance':
       return or(after, 'maintenance');
+    case 'healing':
+      return before === null ? or(after, '?') : `${before} ${or(after, '?')}`;
     case 'message':
       return `message: ${plainMessage(or(after, 'none'))}`;
     case 'answering':
@@ -58,6 +60,20 @@ export function describeChange(
     default:
       return `${kind.replaceAll('-', ' ')} ${step}`;
   }
+}
+
+/**
+ * Like `describeChange`, in the words of the activity list. A restart has `after` if `distinctActivity` merged
+ * it with the member's return.
+ */
+export function summarizeChange(change: Pick<Change, 'kind' | 'before' | 'after' | 'sinceMs'>): string {
+  const { kind, after } = change;
+  if (kind === 'status') return `is now ${or(after, '?')}`;
+  if (kind === 'reboot' && after !== null) return 'is back after a reboot';
+  if (kind === 'daemon-restart' && after !== null) return 'is back after a daemon restart';
+  if (kind !== 'answering') return describeChange(change);
+  if (after === 'answering') return 'is responding again';
+  return after === 'wrong' ? 'gave an unexpected response' : 'stopped responding';
 }
 
 const ROLE_LABELS: ReadonlyMap<string, string> = new Map([

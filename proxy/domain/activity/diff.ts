@@ -6,6 +6,7 @@ import { formatDuration } from '../text/duration.ts';
 import { areGroupsFresh, isFresh, isProbeFresh, staleAfterMs } from '../freshness.ts';
 import { MAINTENANCE_PHASES } from '../maintenance/maintenance.ts';
 import { predecessorsOf } from '../members/predecessors.ts';
+import { type MemberInSnapshot, healingChanges } from './healing.ts';
 import { instanceProblemChanges, resourceChanges } from './problem-changes.ts';
 import { rolesWithoutLeader } from '../database/roles.ts';
 import { hasSameListing, jsonEqual } from '../members/same-listing.ts';
@@ -144,8 +145,6 @@ function diffNames(before: ClusterSnapshot, after: ClusterSnapshot, emit: EmitCh
   return predecessors;
 }
 
-type MemberInSnapshot = [snapshot: ClusterSnapshot, member: Member];
-
 function diffMember(
   [before, old]: MemberInSnapshot,
   [after, member]: MemberInSnapshot,
@@ -161,6 +160,8 @@ function diffMember(
       sinceMs,
     });
   }
+  for (const change of healingChanges([before, old], [after, member]))
+    emit('healing', name, change.before, change.after, { sinceMs });
   const { maintenance } = member;
   if (
     maintenance !== undefined &&

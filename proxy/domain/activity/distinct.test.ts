@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import { change } from '../testing/history.ts';
+import { change, turned } from '../testing/history.ts';
 import { lifecycle } from '../testing/snapshots.ts';
+import { summarizeChange } from './change.ts';
 import { distinctActivity, distinctChanges } from './distinct.ts';
 import { INSTANCE_PROBLEM_PHASES } from './problem-changes.ts';
 
@@ -24,14 +25,41 @@ it('keeps the stop event that has the requestor', () => {
   expect(distinctActivity([], [requested, exit]).events).toEqual([requested]);
 });
 
-it('lists the failure of a member once, at its first evidence', () => {
-  expect(distinctActivity([change(20_000), degraded, silent], []).changes).toEqual([
-    { ...silent, note: 'reported Offline after 18 s' },
+it.each([
+  ['before the status', 20_000],
+  ['long before the status', 300_000],
+  ['after the status', 500],
+])('lists the failure of a member once if the probe fails %s', (_when, statusAtMs) => {
+  expect(distinctActivity([change(statusAtMs), degraded, silent], []).changes).toEqual([silent]);
+});
+
+it('keeps an Offline status that no probe confirms', () => {
+  const changes = [change(200_000), turned(100_000, 'Offline', 'Online'), silent];
+  expect(distinctActivity(changes, []).changes).toEqual(changes);
+});
+
+it('lists the return of a member once, with its reboot', () => {
+  const back = change(90_000, { kind: 'answering', before: 'silent', after: 'answering' });
+  const reboot = change(92_000, { kind: 'reboot', before: null, after: null });
+  const { changes } = distinctActivity([turned(99_000, 'Offline', 'Online'), reboot, back, silent], []);
+  expect(changes.map((each) => [each.atMs, summarizeChange(each)])).toEqual([
+    [90_000, 'is back after a reboot'],
+    [2000, 'stopped responding'],
   ]);
 });
 
-it('keeps a status that changed during a data gap', () => {
-  expect(distinctActivity([change(20_000, { sinceMs: 3000 }), silent], []).changes).toHaveLength(2);
+it('does not take a reboot during a data gap for the cause of an observed return', () => {
+  const back = change(90_000, { kind: 'answering', before: 'silent', after: 'answering' });
+  const reboot = change(92_000, { kind: 'reboot', before: null, after: null, sinceMs: 0 });
+  expect(distinctActivity([reboot, back], []).changes.map(summarizeChange)).toEqual([
+    'rebooted',
+    'is responding again',
+  ]);
+});
+
+it('omits the status that healing has set', () => {
+  const healing = change(60_001, { kind: 'healing', before: null });
+  expect(distinctActivity([healing, turned(60_000, 'Offline', 'Evacuated')], []).changes).toEqual([healing]);
 });
 
 it('keeps a cluster status that is critical or has no other entry', () => {

@@ -4,7 +4,7 @@ import type { LifecycleEvent } from '../../wire/event.ts';
 import { STOP_EVENTS, instanceOf } from '../instances/instance-events.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { hasRequestor } from '../instances/instance-requests.ts';
-import { formatDuration } from '../text/duration.ts';
+import { shapeOf } from '../members/member-status.ts';
 import { MINUTE_MS, SECOND_MS } from '../time.ts';
 import { INSTANCE_PROBLEM_PHASES, PROBLEM_CHANGES } from './problem-changes.ts';
 
@@ -12,7 +12,12 @@ const SAME_MOMENT_MS = 2 * SECOND_MS;
 /** How long a poll or a heartbeat can take to confirm what an event or a probe has shown. */
 const CONFIRMATION_MS = MINUTE_MS;
 
-const HEALTH_CHANGES: ReadonlySet<ChangeKind> = new Set(['answering', 'status', ...PROBLEM_CHANGES]);
+const HEALTH_CHANGES: ReadonlySet<ChangeKind> = new Set([
+  'answering',
+  'status',
+  'healing',
+  ...PROBLEM_CHANGES,
+]);
 
 const isMinorVerdict = ({ kind, before, after }: Change): boolean =>
   kind === 'verdict' && [before, after].every((level) => level === 'ok' || level === 'degraded');
@@ -25,24 +30,42 @@ export function distinctChanges<T extends Change>(changes: readonly T[]): T[] {
   return changes.filter((change) => change.kind !== 'part' && !isRepetition(change));
 }
 
-const confirms = (status: Change, probe: Change): boolean =>
-  probe.kind === 'answering' &&
-  (probe.after === 'answering' ? status.before : status.after) === 'Offline' &&
-  (probe.sinceMs ?? status.sinceMs) === null &&
-  status.atMs - probe.atMs <= CONFIRMATION_MS;
+const isNear = (a: Change, b: Change): boolean => Math.abs(a.atMs - b.atMs) <= CONFIRMATION_MS;
+const isFailure = ({ kind, after }: Change): boolean => kind === 'answering' && after !== 'answering';
+const isReturn = ({ kind, after }: Change): boolean => kind === 'answering' && after === 'answering';
 
-/** Turns the server's status into a note on the probe result that it confirms. */
-function foldStatuses<T extends Change>(changes: readonly T[]): T[] {
+/** Whether another of the member's changes, which are sorted oldest first, says what this status does. */
+function isExplained(status: Change, own: readonly Change[]): boolean {
+  const states = own.filter(({ kind }) => kind === 'status' || kind === 'answering');
+  const index = states.indexOf(status);
+  const [previous, next] = [states[index - 1], states[index + 1]];
+  const neighbors = [previous, next].filter((each) => each !== undefined && isNear(each, status));
+  // The server's offline threshold can be of any length.
+  if (status.after === 'Offline') return [previous, ...neighbors].some((each) => each && isFailure(each));
+  if (status.before === 'Offline' && status.after === 'Online')
+    return neighbors.some((each) => each && isReturn(each));
+  return (
+    [status.before, status.after].some((each) => shapeOf(each ?? '') === 'evacuated') &&
+    own.some((each) => (each.kind === 'maintenance' || each.kind === 'healing') && isNear(each, status))
+  );
+}
+
+/** Leaves one change for the start of each outage and one for its end, which also names a restart. */
+function foldOutages<T extends Change>(changes: readonly T[]): T[] {
   const replacements = new Map<T, T[]>();
-  const latest = new Map<string | null, T>();
-  for (const change of changes.toSorted((a, b) => a.atMs - b.atMs)) {
-    if (change.kind !== 'status' && change.kind !== 'answering') continue;
-    const probe = latest.get(change.member);
-    latest.set(change.member, change);
-    if (probe === undefined || !confirms(change, probe)) continue;
-    const reported = `reported ${change.after} after ${formatDuration(change.atMs - probe.atMs)}`;
-    const note = probe.note === null ? reported : `${reported}; ${probe.note}`;
-    replacements.set(probe, [{ ...probe, note }]).set(change, []);
+  const oldestFirst = changes.toReversed().toSorted((a, b) => a.atMs - b.atMs);
+  for (const own of Map.groupBy(oldestFirst, ({ member }) => member).values()) {
+    for (const change of own) {
+      const { kind, sinceMs } = change;
+      if (kind === 'status' && isExplained(change, own)) replacements.set(change, []);
+      if ((kind !== 'reboot' && kind !== 'daemon-restart') || sinceMs !== null) continue;
+      // The uptime and the probe result are published in either order.
+      const probe = own.findLast(
+        (each) => each.kind === 'answering' && each.atMs <= change.atMs + SAME_MOMENT_MS,
+      );
+      if (probe !== undefined && isReturn(probe) && isNear(probe, change) && !replacements.has(probe))
+        replacements.set(probe, [{ ...probe, kind }]).set(change, []);
+    }
   }
   return changes.flatMap((change) => replacements.get(change) ?? change);
 }
@@ -83,7 +106,9 @@ export function distinctActivity<C extends Change, E extends LifecycleEvent>(
     }
   }
   return {
-    changes: foldStatuses(distinctChanges(changes).filter((change) => !repeated.has(change))),
+    changes: foldOutages(
+      distinctChanges(changes).filter((change) => change.kind !== 'message' && !repeated.has(change)),
+    ),
     events: events.filter((event) => !repeated.has(event)),
   };
 }

@@ -28,6 +28,7 @@ export const StoredChangeKind = z.enum([
   'pool',
   'network',
   'instance-problem',
+  'healing',
 ]);
 
 export const StoredChange = z.object({

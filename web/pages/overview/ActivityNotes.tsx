@@ -1,24 +1,10 @@
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { RecordedSince } from '../../components/RecordedSince.tsx';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
-import { UptimeSummary } from '../../components/UptimeSummary.tsx';
 import { isInAccessNotice } from '../../lib/access-topics.ts';
 
 const TOPICS = ['events', 'operations', 'warnings'] as const;
 
 type NotesProps = { snapshot: ClusterSnapshot; nowMs: number };
-
-/** Shows when recording started, and the cluster's availability since then. */
-export const RecordingSummary = ({ snapshot, nowMs }: NotesProps) => (
-  <p className="flex flex-wrap gap-x-4">
-    <span>
-      <RecordedSince snapshot={snapshot} nowMs={nowMs} />
-    </span>
-    <span>
-      <UptimeSummary snapshot={snapshot} />
-    </span>
-  </p>
-);
 
 /** Lists the activity sources that are unavailable. Empty if there are none. */
 export const SourceNotes = ({ snapshot, nowMs }: NotesProps) => (

@@ -1,6 +1,8 @@
 import { lazy } from 'react';
 import { Link } from 'react-router';
+import { productName } from '~domain/members/member-status.ts';
 import type { ClusterView } from '~wire/delta.ts';
+import { RecordedSince } from '../../components/RecordedSince.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { Choice } from '../../ui/Choice.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';
@@ -11,11 +13,6 @@ import { usePaths } from '../../url/paths.ts';
 /** Loaded lazily to keep the activity messages out of the initial bundle. */
 const ActivityFeed = lazy(async () => ({
   default: (await import('../../components/ActivityFeed.tsx')).ActivityFeed,
-}));
-
-/** Loaded lazily because it queries the history and must not block the first render. */
-const RecordingSummary = lazy(async () => ({
-  default: (await import('./ActivityNotes.tsx')).RecordingSummary,
 }));
 const SourceNotes = lazy(async () => ({ default: (await import('./ActivityNotes.tsx')).SourceNotes }));
 
@@ -28,36 +25,35 @@ export function ActivityPanel({ view, nowMs }: ActivityPanelProps) {
   const { snapshot } = view;
   const { key } = snapshot.cluster;
   const changes =
-    filter === 'events' ? view.changes.filter(({ kind }) => kind === 'maintenance') : view.changes;
+    filter === 'events'
+      ? view.changes.filter(({ kind }) => kind === 'maintenance' || kind === 'healing')
+      : view.changes;
   const events = filter === 'changes' ? [] : view.events;
-  const showFilter = view.events.length > 0 || filter !== 'all';
   return (
     <Panel
       title="Activity"
-      className="@container"
       tools={
         <>
-          <Link
-            to={paths.timeline(key)}
-            className="text-sm text-soft underline decoration-edge underline-offset-3 hover:text-accent"
-          >
-            Timeline
-          </Link>
-          <div className="order-last basis-full text-xs text-faint @2xl:order-none @2xl:flex-1 @2xl:basis-0">
-            <Suspense fallback={<p>&nbsp;</p>}>
-              <RecordingSummary snapshot={snapshot} nowMs={nowMs} />
-            </Suspense>
-          </div>
-          {showFilter && (
+          <p className="flex-1 text-sm text-faint">
+            <RecordedSince snapshot={snapshot} nowMs={nowMs} />
+          </p>
+          {/* Only a link can set the filter, and this shows that it is set. */}
+          {filter !== 'all' && (
             <Choice
               label="Activity type"
               options={ACTIVITY_KINDS}
               selected={filter}
               onSelect={setFilter}
               labels={FILTER_LABELS}
-              className="ml-auto"
             />
           )}
+          <Link
+            to={paths.timeline(key)}
+            aria-label="All activity"
+            className="min-w-6 text-right leading-6 text-accent hover:underline"
+          >
+            All
+          </Link>
         </>
       }
     >
@@ -66,7 +62,8 @@ export function ActivityPanel({ view, nowMs }: ActivityPanelProps) {
           changes={changes}
           events={events}
           nowMs={nowMs}
-          className="max-h-[60dvh] min-h-0 flex-1 xl:max-h-none"
+          product={productName(snapshot.cluster)}
+          className="max-h-64 min-h-0 flex-1"
         />
       </Suspense>
       <Suspense>

@@ -52,9 +52,9 @@ describe('collectEvents', () => {
       ['roles', 'node-1', null],
     ]);
     expect(happenings.map(({ text }) => text)).toEqual([
-      'started web-1',
+      'web-1 started',
       'cluster groups database → none',
-      'started web-1',
+      'web-1 started',
       'is no longer database voter',
     ]);
   });

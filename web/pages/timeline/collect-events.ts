@@ -47,6 +47,7 @@ const KINDS: Readonly<Record<ChangeKind, TimelineKind>> = {
   pool: 'status',
   network: 'status',
   'instance-problem': 'events',
+  healing: 'status',
 };
 
 /** The timeline draws these kinds of change as intervals, so they are not also listed as events. */

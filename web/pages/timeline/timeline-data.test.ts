@@ -168,7 +168,7 @@ describe('the cursor', () => {
     expect(cursorMs({ row: 0, by: 'pointer', px: 500 }, { fromMs: 0, toMs: 1000 }, 100)).toBe(999);
     expect(cursorMs({ row: 0, by: 'keys', atMs: -5 }, { fromMs: 0, toMs: 1000 }, 100)).toBe(0);
     const found = eventsNear(timeline.events, ago(31_000), bounds, 600, 6);
-    expect(found.map(({ text }) => text)).toEqual(['started web-1']);
+    expect(found.map(({ text }) => text)).toEqual(['web-1 started']);
     expect(eventsNear(timeline.events, ago(60_000), bounds, 600, 6)).toEqual([]);
   });
 
