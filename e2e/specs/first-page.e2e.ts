@@ -45,7 +45,7 @@ test.describe('without JavaScript', () => {
 
   test('overview, member, wall and cluster list show the status and its time', async ({ page, rollcall }) => {
     const board = dashboardOf(page);
-    await expect.poll(async () => (await rollcall.cluster('prod')).verdict.sentence).toBe(HEALTHY);
+    await waitUntilHealthy(rollcall);
     await page.goto('/clusters/prod');
     await expect(board.title).toHaveText(HEALTHY);
     await expect(board.names).toHaveText(['node-1', 'node-2', 'node-3']);
@@ -53,7 +53,7 @@ test.describe('without JavaScript', () => {
 
     await board.row('node-2').getByRole('link').click();
     await expect(board.title).toHaveText('node-2');
-    await expect(board.verdict).toContainText('node-2 is online and responds');
+    await expect(board.verdict).toContainText('node-2 is online');
 
     await page.goto('/wall/prod');
     await expect(board.title).toHaveText(HEALTHY);

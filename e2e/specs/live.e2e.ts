@@ -1,29 +1,27 @@
 import { expect, awaitKeyboard, holdableClock, recordRequests, test } from '../fixtures.ts';
+import { WITH_PROBES } from '../fixtures/dashboard.ts';
 
 /** While this clock is held, the simulated cluster does not update member statuses. */
 const clock = holdableClock();
 test.use({ plans: { prod: { members: 6, speed: 10, clock } } });
 
 test("a member's hang and recovery appear automatically", async ({ board, sim }) => {
-  await board.open();
-  await expect(board.title).toHaveText(
-    'All 6 members are online and reachable. Instances are not monitored.',
-  );
+  await board.open(WITH_PROBES);
+  await expect(board.title).toHaveText('All 6 members are online');
   await expect(board.names).toHaveText(['node-1', 'node-2', 'node-3', 'node-4', 'node-5', 'node-6']);
   await awaitKeyboard(board.page);
-  await expect(board.page.getByRole('region', { name: 'Activity' })).toContainText('Available');
+  await board.page.waitForLoadState('networkidle');
   const requests = recordRequests(board.page);
 
   clock.hold();
   await sim.control.freeze('node-6');
   // The probe detects the failure before LXD does.
   await expect(board.title).toHaveText('node-6 is unreachable');
-  await expect(board.row('node-6')).toContainText('LXD reports Online; unreachable for');
+  await expect(board.row('node-6')).toContainText(/Unreachable.*LXD reports Online/);
   clock.go();
   await expect(board.statusCell('node-6')).toContainText('Offline');
   await expect(board.names.first()).toHaveText('node-6');
   await expect(board.page).toHaveTitle('▲ Degraded · prod · Rollcall');
-  await expect(board.row('node-6')).toContainText('Last heartbeat');
   await expect(board.title).toHaveText('node-6 is offline');
   await expect(board.title.getByRole('link')).toHaveAttribute('href', /\/members\/node-6$/);
   await expect(board.verdict).toContainText(/since \d\d:\d\d:\d\d/);

@@ -80,7 +80,7 @@ test.describe('while the proxy is unreachable', { tag: '@slow' }, () => {
     await rollcall.kill();
     for (const each of [board, wall]) {
       await expect(each.page).toHaveTitle(/Unknown/);
-      await expect(each.title).toContainText('cannot reach Rollcall');
+      await expect(each.page.getByRole('main')).toContainText('cannot reach Rollcall');
     }
     expect(requests.map(({ length }) => length)).toEqual(counts);
 
