@@ -85,8 +85,11 @@ export class Instances {
 
   /** Creates a stopped instance. The name must be unused in the project. */
   create({ name, project, type, member, pool, ...settings }: NewInstance): Instance {
+    const id = this.#nextId++;
+    // The generated UUID depends on the name, which a deleted instance may have had.
+    const uuid = seededUuid(seededRandom(hashOf(`${this.#options.seed}/uuid/${id}`)));
     const instance: Instance = {
-      id: this.#nextId++,
+      id,
       name,
       project,
       type,
@@ -98,12 +101,12 @@ export class Instances {
       createdAtMs: this.#options.clock.nowMs(),
       lastUsedAtMs: null,
       architecture: member.architecture,
-      config: {},
       devices: {},
       lastPower: 'STOPPED',
       memoryUsage: null,
       ...withoutFaults,
       ...settings,
+      config: { 'volatile.uuid': uuid, ...settings.config },
     };
     this.#put(instance);
     const location = this.#options.version.product === 'incus' ? { location: member.name } : {};
