@@ -309,6 +309,25 @@ it('reports a watched instance that cannot be read for 2 minutes, until it is re
   expect(recordOf(s, 'cluster/instances-unreadable')?.end?.outcome).toBe('recovered');
 });
 
+it('ends the doubt about an unreadable instance as unmonitored when it is unwatched', () => {
+  const s = begin();
+  s.instances.markUnread({ project: 'default', name: 'db' }, s.nowMs);
+  wait(s, 121 * SECOND);
+  s.watch = { include: [], exclude: ['*/db'] };
+  s.advance(100);
+  expect(recordOf(s, 'cluster/instances-unreadable')?.end?.outcome).toBe('unmonitored');
+});
+
+it('ends a workload as unmonitored when its last stopped instance is unwatched', () => {
+  const s = begin();
+  powerOff(s);
+  boot(s);
+  start(s, 'web');
+  s.watch = { include: [], exclude: ['*/db'] };
+  s.advance(100);
+  expect(recordOf(s, 'workload/node-2')?.end?.outcome).toBe('unmonitored');
+});
+
 it('counts a confirmed stop as present while the instance list is outdated', () => {
   const s = begin();
   // The snapshots of the scenario keep the time of the first list.

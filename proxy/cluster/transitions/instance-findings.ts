@@ -16,9 +16,10 @@ import {
 import { type InstanceRecord, diagnosisOf } from '../../domain/instances/instance-record.ts';
 import { type WatchPatterns, isWatched, isWorkload } from '../../domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
-import { workloadOf } from '../../domain/instances/workloads.ts';
+import { resultOf, workloadOf } from '../../domain/instances/workloads.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
 import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
+import type { Instance } from '../../wire/instance.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
 import type { InstanceStates, Observe } from './instance-states.ts';
@@ -46,16 +47,24 @@ function endOf({ kind }: InstanceProblem, record: InstanceRecord | undefined): I
   return { outcome: 'recovered', at: state.since, afterMs: state.afterMs, ...(by && { by }) };
 }
 
+/** Divides the instances that an outage has interrupted by whether they are part of their member's workload. */
+function interruptedOf(
+  { states, watch }: InstanceFindingsDeps,
+  observe: Observe,
+): Partial<Record<'awaited' | 'excluded', InstanceRecord[]>> {
+  const interrupted = [...states.records.values()].filter(({ by }) => by?.kind === 'outage');
+  return Object.groupBy(interrupted, (record) => {
+    const { instance } = observe(record);
+    return instance === undefined || isWorkload(instance, watch()) ? 'awaited' : 'excluded';
+  });
+}
+
 function workloadsOf(
-  { states, instances, watch }: InstanceFindingsDeps,
+  { instances }: InstanceFindingsDeps,
+  awaited: readonly InstanceRecord[],
   observe: Observe,
   { pools }: ClusterSnapshot,
 ): Map<string, Workload> {
-  const awaited = [...states.records.values()].filter((record) => {
-    if (record.by?.kind !== 'outage') return false;
-    const { instance } = observe(record);
-    return instance === undefined || isWorkload(instance, watch());
-  });
   const workloads = new Map<string, Workload>();
   for (const [member, records] of Map.groupBy(awaited, (record) => record.member)) {
     const outage = records[0] && observe(records[0]).disruptionOf(member)?.outage;
@@ -74,15 +83,15 @@ function workloadsOf(
   return workloads;
 }
 
-/** Returns the watched instances that have not been read for too long, although no outage explains it. */
-function unreadOf({ instances, states, watch }: InstanceFindingsDeps, snapshot: ClusterSnapshot): string[] {
+/** Returns the instances that have not been read for too long, although no outage explains it. */
+function unreadOf({ instances, states }: InstanceFindingsDeps, snapshot: ClusterSnapshot): Instance[] {
   const { rings, members, observedAtMs, watchedSinceMs } = snapshot;
   const isFailing = rings.instances.status === 'failed';
   if (!isFailing && instances.outdatedMembers().length === 0) return [];
   const away = members.flatMap(({ server_name, disruption }) =>
     disruption?.phase === 'away' ? server_name : [],
   );
-  const unread = instances.lastKnown().filter((instance) => {
+  return instances.lastKnown().filter((instance) => {
     const { status, atMs } = instance.lastKnown ?? {
       status: instance.status,
       atMs: instances.readAtMs(instance),
@@ -92,11 +101,9 @@ function unreadOf({ instances, states, watch }: InstanceFindingsDeps, snapshot: 
       isRunningStatus(status) &&
       observedAtMs - Math.max(atMs, watchedSinceMs) > GRACE_MS.unread &&
       !away.includes(instance.location) &&
-      states.records.get(instanceId(instance))?.by === undefined &&
-      isWatched(instance, watch())
+      states.records.get(instanceId(instance))?.by === undefined
     );
   });
-  return unread.map(qualifiedName).toSorted();
 }
 
 /** The returned pass advances the states, and adds what follows from them to the snapshot. */
@@ -178,13 +185,19 @@ export function deriveInstanceFindings(
     const hidden = new Set(
       open.filter((each) => observe === null || isHidden(observe(each))).map(instanceId),
     );
+    const { awaited = [], excluded = [] } = observe === null ? {} : interruptedOf(deps, observe);
+    const { watched = [], unwatched = [] } = Object.groupBy(unreadOf(deps, snapshot), (instance) =>
+      isWatched(instance, deps.watch()) ? 'watched' : 'unwatched',
+    );
+    const stillDown = excluded.filter((record) => resultOf(record) === 'pending');
     return {
       ...withInstanceProblems(snapshot, published),
       instanceEvidence: {
         ends,
         hidden,
-        workloads: observe && workloadsOf(deps, observe, snapshot),
-        unread: unreadOf(deps, snapshot),
+        workloads: observe && workloadsOf(deps, awaited, observe, snapshot),
+        unread: watched.map(qualifiedName).toSorted(),
+        unwatched: new Set([...unwatched, ...stillDown].map(qualifiedName)),
       },
       findInstance: instances.lastReading,
     };

@@ -24,6 +24,8 @@ export type InstanceEvidence = {
   hidden: ReadonlySet<string>;
   /** The names of the watched instances that have not been read for too long. */
   unread: readonly string[];
+  /** The names of the instances that would be unread, or awaited after an outage, if they were watched. */
+  unwatched?: ReadonlySet<string>;
   /** By member. Null until the instances have been listed. */
   workloads: ReadonlyMap<string, Workload> | null;
 };

@@ -3,6 +3,7 @@ import type { Member, SlowPollState } from '../../wire/snapshot.ts';
 import { allReportedOffline } from '../conditions.ts';
 import { isDatabaseFailing, isMemberListCurrent } from '../database/reachability.ts';
 import { isReadingFresh } from '../freshness.ts';
+import { namesIn } from '../instances/instance-lists.ts';
 import { shapeOf } from '../members/member-status.ts';
 import type { Detected, ProblemKind, Recovery } from './kind.ts';
 import type { Situation } from './situation.ts';
@@ -14,6 +15,10 @@ export const isListReadable = ({ snapshot, nowMs }: Situation): boolean =>
 
 export const hasStatuses = (situation: Situation): boolean =>
   isListReadable(situation) && !allReportedOffline(situation.snapshot.members);
+
+/** Whether an instance in the problem's `list` has left it only because it is no longer watched. */
+export const hasUnwatched = (problem: Detected, list: string, { snapshot }: Situation): boolean =>
+  namesIn(problem, list).some((name) => snapshot.instanceEvidence?.unwatched?.has(name));
 
 /** For problems that Rollcall can always observe. */
 export const atOnce: ProblemKind['recovery'] = () => RECOVERED;

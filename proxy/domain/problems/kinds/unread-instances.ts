@@ -3,7 +3,7 @@ import { MINUTE_MS } from '../../time.ts';
 import { CLUSTER, type Described, type ProblemKind, is, was } from '../kind.ts';
 import { nameList } from '../phrases.ts';
 import { isOpenProblem } from '../record.ts';
-import { byMemberList, isListReadable } from '../recovery.ts';
+import { byMemberList, hasUnwatched, isListReadable } from '../recovery.ts';
 
 const listed = (problem: Described): string =>
   nameList(namesIn(problem, 'unread'), { total: countOf(problem, 'unread') });
@@ -20,10 +20,13 @@ export const instancesUnreadable: ProblemKind = {
     const params = listParams('unread', unread);
     return unread.length === 0 ? [] : [{ subject: CLUSTER, level: 'degraded', params }];
   },
-  recovery: (problem, situation) =>
-    ['pending', 'failed'].includes(situation.snapshot.rings.instances.status)
+  recovery(problem, situation) {
+    const isAnyUnread = situation.snapshot.instanceEvidence?.unread.length !== 0;
+    if (!isAnyUnread && hasUnwatched(problem, 'unread', situation)) return { outcome: 'unmonitored' };
+    return ['pending', 'failed'].includes(situation.snapshot.rings.instances.status)
       ? 'unobserved'
-      : byMemberList(problem, situation),
+      : byMemberList(problem, situation);
+  },
   notifies: 'faults',
   // The first list after an outage of the cluster can take a while.
   delayMs: MINUTE_MS,

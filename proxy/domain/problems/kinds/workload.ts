@@ -15,6 +15,7 @@ import {
   isWithdrawn,
   memberDownKey,
 } from '../record.ts';
+import { hasUnwatched } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
 
 export const workloadKey = (member: string | null): string => `workload/${member}`;
@@ -117,7 +118,8 @@ export const workloadDown: ProblemKind = {
       return [{ subject: { kind: 'member', name: member, member }, level: 'degraded', since, params, state }];
     });
   },
-  recovery({ key, subject }, situation) {
+  recovery(problem, situation) {
+    const { key, subject } = problem;
     const { snapshot, nowMs } = situation;
     const { instanceEvidence, rings, problems } = snapshot;
     if (hasLostItsCause(recordsOf(situation).get(key), situation))
@@ -131,6 +133,8 @@ export const workloadDown: ProblemKind = {
         : { outcome: 'superseded' };
     }
     const workload = instanceEvidence.workloads.get(subject.member ?? '');
+    if (workload?.end?.outcome === 'recovered' && hasUnwatched(problem, 'pending', situation))
+      return { outcome: 'unmonitored' };
     return workload?.end ? { ...workload.end, params: workload.params } : { outcome: 'unmonitored' };
   },
   key: ({ subject }) => workloadKey(subject.member),
