@@ -21,6 +21,8 @@ import { AuditResponse } from '../../proxy/wire/audit.ts';
 import { CreateDisplayResponse } from '../../proxy/wire/display.ts';
 import { ChangesResponse, NotesResponse } from '../../proxy/wire/history.ts';
 import { IncidentResponse, IncidentsResponse } from '../../proxy/wire/incident.ts';
+import { InstanceHistory } from '../../proxy/wire/instance-history.ts';
+import { InstanceMatches } from '../../proxy/wire/instance-matches.ts';
 import { SettingsResponse } from '../../proxy/wire/settings.ts';
 import { CreateTokenResponse } from '../../proxy/wire/token.ts';
 import { eventually } from '../contract/eventually.ts';
@@ -374,6 +376,32 @@ describe.skipIf(whyNot !== undefined)(
         where name = 'polling'`);
         await eventually(() => expect(all.leader()).toBeUndefined());
       };
+
+      it('every proxy matches user keys and applies a watch choice that a follower received', async () => {
+        const ledger = { project: 'default', name: 'ledger' };
+        const config = { 'user.token': 'hunter2' };
+        await all.sim.control.createInstance({ ...ledger, member: MEMBER, config });
+        for (const { watch } of all.proxies)
+          await eventually(async () => {
+            const { matches } = InstanceMatches.parse(
+              await watch.ask('/instance-matches?filter=user.token%3Dhunter2'),
+            );
+            expect(matches).toEqual(['default/ledger']);
+          });
+        expect(JSON.stringify(await sql('select body from rollcall.live'))).not.toContain('hunter2');
+
+        const follower = all.proxies.find((proxy) => proxy !== all.leader());
+        await fetch(`${follower?.watch.url}/api/clusters/${KEY}/instance-watch`, {
+          method: 'PUT',
+          headers: { 'x-rollcall': '1', 'content-type': 'application/json' },
+          body: JSON.stringify({ instances: [ledger], watched: true }),
+        });
+        for (const { watch } of all.proxies)
+          await eventually(async () => {
+            const found = InstanceHistory.parse(await watch.ask('/projects/default/instances/ledger'));
+            expect(found).toMatchObject({ watched: true, decidedBy: 'operator' });
+          });
+      });
 
       it('only the polling proxy sends requests to the cluster', async () => {
         await takeLease();

@@ -9,6 +9,7 @@ import { forwardFeature } from '../features/forward/feature.ts';
 import { historyFeature } from '../features/history/feature.ts';
 import { installationFeature } from '../features/installation/feature.ts';
 import { instanceProblemsFeature } from '../features/instance-problems/feature.ts';
+import { instanceWatchFeature } from '../features/instance-watch/feature.ts';
 import { metricsFeature } from '../features/metrics/feature.ts';
 import { notesFeature } from '../features/notes/feature.ts';
 import { resilienceFeature } from '../features/resilience/feature.ts';
@@ -27,6 +28,7 @@ export const FEATURES: readonly Feature[] = [
   historyFeature,
   notesFeature,
   instanceProblemsFeature,
+  instanceWatchFeature,
   authFeature,
   actionsFeature,
   alertsFeature,

@@ -127,6 +127,7 @@ describe('the OpenAPI document', () => {
       '/api/clusters/{cluster}/events': past,
       '/api/clusters/{cluster}/export': [200, 400, 401, 403, 404, 503],
       '/api/clusters/{cluster}/review': [200, 400, 401, 403, 404, 503],
+      '/api/clusters/{cluster}/instance-matches': [200, 400, 401, 403, 404],
       '/api/clusters/{cluster}/instance-states': [200, 304, 401, 403, 404],
       '/api/clusters/{cluster}/instance-usage': past,
       '/api/clusters/{cluster}/instances': past,
@@ -162,6 +163,7 @@ describe('the OpenAPI document', () => {
       'delete /api/clusters/{cluster}/projects/{project}/instances/{instance}/problem': [
         200, 400, 401, 403, 404, 413, 415, 503,
       ],
+      'put /api/clusters/{cluster}/instance-watch': [200, 400, 401, 403, 404, 413, 415, 503],
       'delete /api/clusters/{cluster}/members/{member}/problem': [200, 400, 401, 403, 404, 413, 415, 503],
       'delete /api/alerts/silences/{id}': [200, 400, 401, 403, 404, 503],
       'post /api/alerts/silences': [201, 400, 401, 403, 413, 415, 503],

@@ -1,8 +1,10 @@
 /** The interfaces of the runtime object for one cluster. */
 import type { ClusterConfig } from '../config/config.ts';
+import type { WatchChoice } from '../domain/instances/watch-choices.ts';
 import type { RunOutcome } from '../domain/maintenance/maintenance-history.ts';
 import type { HistoryReader } from '../history/history.ts';
 import type { RequestResult } from '../lxd/client.ts';
+import type { UserKeys } from '../lxd/user-keys.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import type { ActionRun } from '../wire/action.ts';
 import type { IncidentSummary } from '../wire/incident.ts';
@@ -17,7 +19,9 @@ import type { OwnHostLocator } from './state/own-host.ts';
 export type Cluster = Pick<ClusterCalls, 'get'> & {
   key: string;
   labels(): ClusterConfig['labels'];
+  /** The configured options, with the operators' choices in `watch`. */
   monitoring(): ClusterConfig['monitoring'];
+  userKeys(): UserKeys;
   /** Client for write requests, using the actions certificate. Null if none is configured. */
   actor(): ActionCalls | null;
   /** Publishes these action runs in the cluster's snapshot. */
@@ -33,6 +37,8 @@ export type Cluster = Pick<ClusterCalls, 'get'> & {
   showMaintenanceEnd(run: RunOutcome): void;
   /** Dismisses the instance problems and the disruptions with these values of `problemId` or `disruptionId`. */
   dismissProblems(ids: readonly string[]): void;
+  /** Replaces the operators' choices of watched instances. */
+  setWatchChoices(choices: readonly WatchChoice[]): void;
   view(): ClusterView;
   /** Per-member data, such as hardware and instances, that `view()` does not include. */
   members: MemberDetails;

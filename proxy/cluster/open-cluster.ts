@@ -8,6 +8,7 @@ import type { ClusterConfig } from '../config/config.ts';
 import { withPin } from '../config/stored-pin.ts';
 import { withOperator } from '../domain/activity/operator.ts';
 import { withoutDismissed } from '../domain/instances/instance-problems.ts';
+import type { WatchChoice } from '../domain/instances/watch-choices.ts';
 import { endedRunOf } from '../domain/maintenance/maintenance-history.ts';
 import { DAY_MS } from '../domain/time.ts';
 import { wasKilled } from '../history/resume/resume-state.ts';
@@ -23,6 +24,7 @@ import {
 import type { HistoryStore } from '../history/store.ts';
 import { createLxdClient } from '../lxd/client.ts';
 import { createEndpoints } from '../lxd/endpoints.ts';
+import { createUserKeys } from '../lxd/user-keys.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import type { LifecycleEvent } from '../wire/event.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
@@ -41,6 +43,7 @@ import type { RotatedCertificate } from './polling/certificate-rotation.ts';
 import { recordCluster } from './recording.ts';
 import type { ClusterViews } from './state/cluster-views.ts';
 import { createMemberDetails } from './state/member-details.ts';
+import { withWatchChoices } from './state/monitoring.ts';
 import { createOwnHostLocator } from './state/own-host.ts';
 import { afterJump, shiftTimestamps, withMovedTimes } from './state/shift-timestamps.ts';
 import { firstSnapshot } from './state/snapshot.ts';
@@ -112,6 +115,14 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     now,
   });
   let config = configured;
+  let watchChoices: readonly WatchChoice[] = [];
+  let monitoring = config.monitoring;
+  let userKeys = createUserKeys(config.clientKeyPem, monitoring?.visibleUserKeys);
+  const setConfig = (next: ClusterConfig): void => {
+    config = next;
+    monitoring = withWatchChoices(next.monitoring, watchChoices);
+    userKeys = createUserKeys(next.clientKeyPem, monitoring?.visibleUserKeys);
+  };
   const ownHost = createOwnHostLocator({
     runsOn: () => config.monitoring?.runsOn,
     networkIdentity: deps.networkIdentity,
@@ -127,7 +138,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   let hasUnsavedChanges = false;
 
   const use = (next: ClusterConfig): void => {
-    config = next;
+    setConfig(next);
     client.use(next);
     actor.use(next);
     metrics.use(next);
@@ -201,7 +212,8 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       runs: () => actions,
       withOperator: attribute,
       dismissed: () => dismissed,
-      monitoring: () => config.monitoring,
+      monitoring: () => monitoring,
+      userKeys: () => userKeys,
       withOwnHost: ownHost.apply,
       publish,
       published: baseline,
@@ -253,7 +265,8 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   return {
     key,
     labels: () => config.labels,
-    monitoring: () => config.monitoring,
+    monitoring: () => monitoring,
+    userKeys: () => userKeys,
     view,
     members,
     findOwnHost: ownHost.find,
@@ -290,6 +303,12 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       if (isFollower) show(view());
       // Otherwise the first snapshot after polling starts applies the dismissal.
       else polling?.publish();
+    },
+    setWatchChoices(choices) {
+      if (isDeepStrictEqual(choices, watchChoices)) return;
+      watchChoices = choices;
+      monitoring = withWatchChoices(config.monitoring, choices);
+      polling?.publish();
     },
     requests: client.requests,
     config: () => config,
@@ -345,9 +364,9 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       poll(moved);
     },
     use,
-    setOptions({ labels, monitoring }) {
+    setOptions({ labels, monitoring: options }) {
       const { labels: _labels, monitoring: _monitoring, ...rest } = config;
-      config = { ...rest, ...(labels && { labels }), ...(monitoring && { monitoring }) };
+      setConfig({ ...rest, ...(labels && { labels }), ...(options && { monitoring: options }) });
     },
     async stop() {
       stopPolling();

@@ -3,6 +3,7 @@ import type { Account } from '../auth/account.ts';
 import type { SessionLimits } from '../auth/session.ts';
 import type { OidcSettings } from '../auth/oidc/settings.ts';
 import type { HeaderAuthConfig } from '../auth/trusted-header.ts';
+import type { WatchRules } from '../domain/instances/instance-watch.ts';
 import type { SensedCode } from '../domain/problems/sensed.ts';
 import type { PostgresLocation } from '../history/location/location.ts';
 import type { Retention } from '../history/store.ts';
@@ -37,8 +38,9 @@ export type RunsOn =
  * so never log this object.
  */
 export type MonitoringConfig = {
-  /** `PROJECT/NAME` patterns, with `*` and `?`, that widen or narrow the set of watched instances. */
-  watch?: { include: string[]; exclude: string[] };
+  watch?: WatchRules;
+  /** The `user.*` keys of instances whose values Rollcall may keep and show. */
+  visibleUserKeys?: string[];
   thresholds?: Thresholds;
   /** Used fractions, from 0 to 1. */
   instanceMemoryThreshold?: number;

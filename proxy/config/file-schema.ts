@@ -62,6 +62,7 @@ const ClusterSettings = z.strictObject({
   uiUrl: text.optional(),
   runsOn: text.optional(),
   watch: z.strictObject({ include: texts.optional(), exclude: texts.optional() }).optional(),
+  visibleUserKeys: texts.optional(),
   thresholds: ThresholdSettings.optional(),
   healing: text.optional(),
   maintenance: z

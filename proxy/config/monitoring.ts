@@ -1,4 +1,5 @@
 /** Reads the options of a cluster that apply without reconnecting, such as `watch` and `thresholds`. */
+import { isUserKey } from '../domain/instances/user-filter.ts';
 import { SENSED_CODES, type SensedCode } from '../domain/problems/sensed.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
 import { DEFAULT_THRESHOLDS, type Thresholds, type UsageLimits } from '../wire/thresholds.ts';
@@ -16,6 +17,7 @@ type LimitsSection = Section<{ notice?: string | undefined; degraded?: string | 
 /** Returns undefined if the cluster sets none of these options. */
 export function readMonitoring(section: ClusterSection, files: Files): ClusterConfig['monitoring'] {
   const watch = section.section('watch');
+  const visibleUserKeys = section.list('visibleUserKeys', parseUserKey);
   const thresholds = readThresholds(section);
   const instanceMemoryThreshold = section.section('thresholds')?.read('instanceMemory', parsePercent);
   const instanceDiskThreshold = section.section('thresholds')?.read('instanceDisk', parsePercent);
@@ -30,6 +32,7 @@ export function readMonitoring(section: ClusterSection, files: Files): ClusterCo
     ...(watch && {
       watch: { include: watch.list('include', parsePattern), exclude: watch.list('exclude', parsePattern) },
     }),
+    ...(visibleUserKeys.length > 0 && { visibleUserKeys }),
     ...(thresholds && { thresholds }),
     ...(instanceMemoryThreshold === undefined ? {} : { instanceMemoryThreshold }),
     ...(instanceDiskThreshold === undefined ? {} : { instanceDiskThreshold }),
@@ -98,6 +101,15 @@ function parsePattern(text: string): Parsed<string> {
       'use NAME or PROJECT/NAME, such as shop/db-*',
     );
   return { ok: true, value: text.includes('/') ? text : `*/${text}` };
+}
+
+/** The error omits a value after `=`, which may be a secret. */
+function parseUserKey(text: string): Parsed<string> {
+  if (isUserKey(text) && !/[*?,]/.test(text)) return { ok: true, value: text };
+  return invalid(
+    `${quote(text.replace(/=.*/s, '=...'))} is not the name of a user.* key`,
+    'list each full name, without a value or wildcard, such as user.team',
+  );
 }
 
 function parseSensedCode(text: string): Parsed<SensedCode> {

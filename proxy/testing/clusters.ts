@@ -10,6 +10,7 @@ import {
 import { createMemberDetails } from '../cluster/state/member-details.ts';
 import type { HistoryReader } from '../history/history.ts';
 import type { StoreFailure } from '../history/store.ts';
+import { createUserKeys } from '../lxd/user-keys.ts';
 import { err } from '../util/result.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import type { ClusterSnapshot, Failure } from '../wire/snapshot.ts';
@@ -57,6 +58,8 @@ export function createTestClusters(
       findOwnHost: () => undefined,
       showMaintenanceEnd: () => {},
       dismissProblems: () => {},
+      setWatchChoices: () => {},
+      userKeys: () => createUserKeys(key),
       ...partsOf(key),
     });
   };

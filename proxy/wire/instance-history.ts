@@ -3,6 +3,7 @@ import * as z from 'zod/mini';
 import { RecordedEvent } from './event.ts';
 import { DataGap } from './history-point.ts';
 import { Instance } from './instance.ts';
+import { WatchDecision } from './instance-watch.ts';
 import { PartState } from './snapshot.ts';
 import { SnapshotSummary } from './inspection.ts';
 
@@ -40,8 +41,15 @@ export const InstanceHistory = z.object({
   part: PartState,
   /** Null if the instance did not exist at `toMs`, or if the instance list is not available. */
   value: z.nullable(Instance),
-  /** Whether the instance is watched under the current configuration. Omitted if `value` is null. */
+  /**
+   * Whether and why the instance is watched, under the current configuration and choices of operators. Omitted
+   * if `value` is null.
+   */
   watched: z.exactOptional(z.boolean()),
+  decidedBy: z.exactOptional(WatchDecision.shape.decidedBy),
+  choice: WatchDecision.shape.choice,
+  /** The values of the keys in the cluster's `visibleUserKeys`. Omitted at earlier times, and if none is set. */
+  userConfig: z.exactOptional(z.record(z.string(), z.string())),
   /** Omitted at earlier times, and if the instance has no `snapshots.schedule`. */
   snapshots: z.exactOptional(SnapshotSummary),
   fromMs: z.number(),

@@ -49,6 +49,8 @@ export const Instance = z.object({
   autostartDelayS: z.exactOptional(z.number()),
   /** The value of `user.rollcall.watch`, if it is set. */
   watch: z.exactOptional(z.boolean()),
+  /** Whether the instance is watched, by any setting. Set only in live lists. */
+  watched: z.exactOptional(z.boolean()),
   /** `limits.cpu` and `limits.memory` as configured, such as `2` and `4GiB`. */
   limits: z.exactOptional(
     z.object({

@@ -44,6 +44,12 @@ export const MonitoredInstance = z.extend(Instance, {
   /** Lowercase MAC addresses, by which Rollcall recognizes the instance that hosts it. */
   macs: z.exactOptional(z.array(z.string())),
   snapshotPolicy: z.exactOptional(SnapshotPolicy),
+  /** `volatile.uuid`, which survives a rename and a move. */
+  uuid: optionalText,
+  /** Keyed digests of the `user.*` keys with their values. History omits them. */
+  userDigests: optionalText,
+  /** The values of the keys in `visibleUserKeys`. History omits them. */
+  userConfig: z.exactOptional(z.record(z.string(), z.string())),
 });
 export type MonitoredInstance = z.infer<typeof MonitoredInstance>;
 
@@ -52,6 +58,9 @@ export const withoutPlacement = ({
   placement: _placement,
   macs: _macs,
   snapshotPolicy: _snapshotPolicy,
+  uuid: _uuid,
+  userDigests: _userDigests,
+  userConfig: _userConfig,
   ...instance
 }: MonitoredInstance): Instance => instance;
 

@@ -11,6 +11,7 @@ import { fetchPlacementSettings } from '../../lxd/read/placement-settings.ts';
 import { fetchAllPools } from '../../lxd/read/pools.ts';
 import type { ReadResult } from '../../lxd/read/read.ts';
 import { fetchWarnings } from '../../lxd/read/warnings.ts';
+import type { UserKeys } from '../../lxd/user-keys.ts';
 import { err, ok } from '../../util/result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
@@ -40,6 +41,7 @@ export type ClusterPollsDeps = {
   client: LxdClient;
   details: MemberDetails;
   operations: Operations;
+  userKeys?: (() => UserKeys) | undefined;
   snapshot(): ClusterSnapshot;
   /** If `canWait` is true, publishing may be deferred until the next poll. */
   update(step: (before: ClusterSnapshot) => ClusterSnapshot, canWait?: boolean): void;

@@ -5,6 +5,7 @@ import type { GetOptions, LxdClient } from '../../lxd/client.ts';
 import { fetchNewestSnapshotName } from '../../lxd/read/inspection.ts';
 import { fetchAllInstances, fetchInstance, fetchInstanceNames } from '../../lxd/read/instances.ts';
 import type { ReadResult } from '../../lxd/read/read.ts';
+import type { UserKeys } from '../../lxd/user-keys.ts';
 import type { Clock } from '../../util/clock.ts';
 import { ok } from '../../util/result.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
@@ -22,6 +23,7 @@ const CONCURRENT_READS = 4;
 export type InstanceReadsDeps = {
   client: LxdClient;
   instances: Instances;
+  userKeys?: (() => UserKeys) | undefined;
   snapshot(): ClusterSnapshot;
   request<T>(
     fetch: (origin: string, options: GetOptions) => ReadResult<T>,
@@ -49,7 +51,7 @@ export function createInstanceReads(deps: InstanceReadsDeps): InstanceReads {
 
   const one: InstanceReads['one'] = async (ref) => {
     const response = await request(
-      (origin, options) => fetchInstance(client, origin, ref, options),
+      (origin, options) => fetchInstance(client, origin, ref, options, deps.userKeys?.()),
       READ_DEADLINE_MS,
     );
     if (response.ok) {
@@ -107,13 +109,12 @@ export function createInstanceReads(deps: InstanceReadsDeps): InstanceReads {
       const stall = Promise.withResolvers<null>();
       const cancel = clock.setTimeout(() => stall.resolve(null), Math.max(STALL_MS, 3 * listMs));
       let isListed = false;
-      const listing = request((origin, options) => fetchAllInstances(client, origin, options)).then(
-        (response) => {
-          if (response.ok)
-            [isListed, listMs] = [true, Math.min(response.value.ms, 2 * listMs + STALL_MS / 5)];
-          return response;
-        },
-      );
+      const listing = request((origin, options) =>
+        fetchAllInstances(client, origin, options, deps.userKeys?.()),
+      ).then((response) => {
+        if (response.ok) [isListed, listMs] = [true, Math.min(response.value.ms, 2 * listMs + STALL_MS / 5)];
+        return response;
+      });
       const early = await Promise.race([listing, stall.promise]);
       cancel();
       const mayHelp =

@@ -3,6 +3,7 @@ import type { Clock } from '../../util/clock.ts';
 import type { Authority } from '../../lxd/authority.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
+import type { UserKeys } from '../../lxd/user-keys.ts';
 import type { ActionRun } from '../../wire/action.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Recording } from '../../wire/history-point.ts';
@@ -63,6 +64,7 @@ export type ClusterPollingDeps = {
   /** Adds the user whose action caused the event. */
   withOperator?: (event: LifecycleEvent) => LifecycleEvent;
   monitoring?: () => MonitoringConfig | undefined;
+  userKeys?: () => UserKeys;
   withOwnHost?: (snapshot: ClusterSnapshot) => ClusterSnapshot;
   /** Identifies the instance problems and disruptions that an operator has dismissed. */
   dismissed?: () => ReadonlySet<string>;
@@ -227,6 +229,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       publisher.update(step, canWait ? PUBLISH_DELAY_MS.routine : PUBLISH_DELAY_MS.probe),
     spacing,
     operations,
+    userKeys: deps.userKeys,
     candidates,
     extensions,
   });

@@ -39,7 +39,7 @@ export type Instances = {
   /** Returns the same array until an instance changes. Null if the list has not been loaded. */
   list(): readonly Instance[] | null;
   /** The instances from history until the list has been loaded. Never show them as current. */
-  lastKnown(): readonly Instance[];
+  lastKnown(): readonly MonitoredInstance[];
   size(): number;
   /** Null if the list has not been loaded. */
   counts(member: string): InstanceCounts | null;

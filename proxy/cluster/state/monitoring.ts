@@ -1,5 +1,15 @@
 import type { MonitoringConfig } from '../../config/config.ts';
+import { type WatchChoice, indexChoices } from '../../domain/instances/watch-choices.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+
+/** Sensors reuse their results until the options are a new object, so a choice takes effect like a reload. */
+export const withWatchChoices = (
+  config: MonitoringConfig | undefined,
+  choices: readonly WatchChoice[],
+): MonitoringConfig | undefined =>
+  choices.length === 0
+    ? config
+    : { ...config, watch: { include: [], exclude: [], ...config?.watch, choices: indexChoices(choices) } };
 
 /** Copies the options that the health rules and the pages need into the snapshot. */
 export function withMonitoring(snapshot: ClusterSnapshot, config: MonitoringConfig = {}): ClusterSnapshot {

@@ -14,7 +14,7 @@ import {
   withInstanceProblems,
 } from '../../domain/instances/instance-problems.ts';
 import { type InstanceRecord, diagnosisOf } from '../../domain/instances/instance-record.ts';
-import { type WatchPatterns, isWatched, isWorkload } from '../../domain/instances/instance-watch.ts';
+import { type WatchRules, isWatched, isWorkload } from '../../domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
 import { resultOf, workloadOf } from '../../domain/instances/workloads.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
@@ -32,7 +32,7 @@ export type InstanceFindingsDeps = {
   first: ClusterSnapshot;
   states: InstanceStates;
   instances: Instances;
-  watch(): WatchPatterns | undefined;
+  watch(): WatchRules | undefined;
   /** The `problemId` of each dismissed problem. */
   dismissed(): ReadonlySet<string>;
   lastOomKillAtMs(instance: InstanceRef): number | null;

@@ -1,9 +1,15 @@
 /** Decides which instances affect the verdict. */
-import type { Instance } from '../../wire/instance.ts';
+import type { WatchDecision } from '../../wire/instance-watch.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
+import type { FindChoices } from './watch-choices.ts';
 
-/** `PROJECT/NAME` patterns with the wildcards `*` and `?`. */
-export type WatchPatterns = { include: readonly string[]; exclude: readonly string[] };
+export type WatchRules = {
+  /** `PROJECT/NAME` patterns with the wildcards `*` and `?`. */
+  include: readonly string[];
+  exclude: readonly string[];
+  /** The operators' choices, which come from the store instead of the configuration. */
+  choices?: FindChoices;
+};
 
 /** Avoids regular expressions, in which many wildcards would cause exponential backtracking. */
 function matchesGlob(pattern: string, text: string): boolean {
@@ -17,16 +23,28 @@ function matchesGlob(pattern: string, text: string): boolean {
   return /^\**$/.test(pattern.slice(at));
 }
 
-/** `user.rollcall.watch=false` and `exclude` take precedence over every way to include an instance. */
-export function isWatched({ project, name, autostart, watch }: Instance, patterns?: WatchPatterns): boolean {
+/** An operator's choice comes first. Among the other settings, an exclusion takes precedence. */
+export function decideWatch(instance: MonitoredInstance, rules?: WatchRules): WatchDecision {
+  const { project, name, autostart, watch } = instance;
+  const choice = rules?.choices?.(instance)[0];
+  if (choice !== undefined)
+    return { watched: choice.watched, decidedBy: 'operator', choice: { by: choice.by, atMs: choice.atMs } };
   const matches = (pattern: string): boolean => matchesGlob(pattern, `${project}/${name}`);
-  if (watch === false || patterns?.exclude.some(matches) === true) return false;
-  return watch === true || autostart === true || patterns?.include.some(matches) === true;
+  if (watch === false) return { watched: false, decidedBy: 'user.rollcall.watch' };
+  if (rules?.exclude.some(matches) === true) return { watched: false, decidedBy: 'watch.exclude' };
+  if (watch === true) return { watched: true, decidedBy: 'user.rollcall.watch' };
+  if (rules?.include.some(matches) === true) return { watched: true, decidedBy: 'watch.include' };
+  return autostart
+    ? { watched: true, decidedBy: 'boot.autostart' }
+    : { watched: false, decidedBy: 'default' };
 }
 
+export const isWatched = (instance: MonitoredInstance, rules?: WatchRules): boolean =>
+  decideWatch(instance, rules).watched;
+
 /** After a host outage, an instance also counts if the server restarts it by default, unless it is excluded. */
-export const isWorkload = (instance: MonitoredInstance, patterns?: WatchPatterns): boolean =>
+export const isWorkload = (instance: MonitoredInstance, rules?: WatchRules): boolean =>
   isWatched(
     instance.ephemeral || instance.placement?.noAutostart ? instance : { ...instance, autostart: true },
-    patterns,
+    rules,
   );

@@ -296,6 +296,8 @@ describe('a display session', () => {
       '/api/clusters/lab/members/node-1/instances',
       '/api/clusters/lab/members/node-1/series',
       '/api/clusters/lab/instances',
+      '/api/clusters/lab/instance-matches',
+      '/api/clusters/lab/instance-matches?filter=user.team%3Dbilling',
       '/api/clusters/lab/notes',
       '/api/clusters/lab/notes/1/revisions',
       '/api/clusters/lab/export',

@@ -3,7 +3,7 @@ import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
-import { isWatched } from '../../domain/instances/instance-watch.ts';
+import { decideWatch } from '../../domain/instances/instance-watch.ts';
 import { INSTANCE_RANGES } from '../../history/read/past-usage.ts';
 import type { StoreResult } from '../../history/store.ts';
 import { apiError, unknownMember } from '../../http/plugins/errors.ts';
@@ -15,6 +15,7 @@ import { ApiError } from '../../wire/api.ts';
 import { InstanceHistory } from '../../wire/instance-history.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import { InstanceSeries, InstanceUsageResponse } from '../../wire/instance-usage.ts';
+import type { MonitoredInstance } from '../../wire/placement.ts';
 import { summarizeSnapshots } from '../../cluster/inspection/snapshot-policy.ts';
 import { cronParserOf } from '../../domain/schedule.ts';
 import { SeriesRange } from '../../wire/series.ts';
@@ -72,8 +73,18 @@ async function ifKnown(
   return hasHistory.ok ? ok(hasHistory.value ? found : undefined) : hasHistory;
 }
 
-const withWatched = (cluster: Cluster, found: InstanceHistory): InstanceHistory =>
-  found.value === null ? found : { ...found, watched: isWatched(found.value, cluster.monitoring()?.watch) };
+/** The instance may have been read under another configuration, or by another proxy. */
+function visibleUserConfig(
+  { monitoring }: Cluster,
+  { userConfig = {} }: MonitoredInstance,
+): Pick<InstanceHistory, 'userConfig'> {
+  const visible = Object.entries(userConfig).filter(([key]) => monitoring()?.visibleUserKeys?.includes(key));
+  return visible.length === 0 ? {} : { userConfig: Object.fromEntries(visible) };
+}
+
+/** A past instance lacks its UUID. An operator's choice is found by the creation time instead. */
+const withDecision = ({ monitoring }: Cluster, past: InstanceHistory): InstanceHistory =>
+  past.value === null ? past : { ...past, ...decideWatch(past.value, monitoring()?.watch) };
 
 /** The current state comes from memory, so it is also available while the history is not. */
 async function liveHistory(
@@ -105,7 +116,14 @@ async function liveHistory(
   const parser = cronParserOf(cluster.view().snapshot.cluster);
   const snapshots =
     instance && summarizeSnapshots(instance, inspections.get(ref), { parser, isIgnored }, nowMs);
-  const found = withWatched(cluster, { ...history, part, value, ...(snapshots && { snapshots }) });
+  const found: InstanceHistory = {
+    ...history,
+    part,
+    value,
+    ...(snapshots && { snapshots }),
+    ...(instance && decideWatch(instance, cluster.monitoring()?.watch)),
+    ...(instance && visibleUserConfig(cluster, instance)),
+  };
   const known = await ifKnown(cluster, found);
   return known.ok ? known.value : found;
 }
@@ -129,7 +147,7 @@ export function registerInstanceDetails(
         live: (cluster, nowMs) => liveHistory(cluster, ref, range, nowMs),
         async past(cluster, atMs) {
           const found = await cluster.history.instance(ref, range, atMs);
-          return found.ok ? ifKnown(cluster, withWatched(cluster, found.value)) : found;
+          return found.ok ? ifKnown(cluster, withDecision(cluster, found.value)) : found;
         },
         unknown: ({ key }) => unknownInstance(ref, key),
       });

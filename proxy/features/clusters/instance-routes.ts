@@ -2,13 +2,30 @@
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';
+import { instanceId } from '../../domain/instances/instance.ts';
+import { MAX_USER_TERMS, isUserKey } from '../../domain/instances/user-filter.ts';
+import { apiError } from '../../http/plugins/errors.ts';
 import { ClusterParams, resolveCluster } from '../../http/request/cluster.ts';
 import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
 import { AtQuery, sendLiveOrHistorical } from '../../http/request/live-or-historical.ts';
 import { rejectUnknownParams } from '../../http/request/query.ts';
 import { ApiError } from '../../wire/api.ts';
 import { InstancesResponse } from '../../wire/detail.ts';
+import { InstanceMatches } from '../../wire/instance-matches.ts';
 import { InstanceStates } from '../../wire/instance-states.ts';
+import { withWatched } from './with-watched.ts';
+
+const MatchQuery = z.object({ filter: z.optional(z.union([z.string(), z.array(z.string())])) });
+
+/** It does not quote the filter, which may contain a secret. */
+const BAD_FILTER = apiError(
+  'bad-filter',
+  `The filter must have 1 to ${MAX_USER_TERMS} terms of the form user.KEY=VALUE.`,
+  'Send each term as a "filter" parameter, such as filter=user.team%3Dbilling.',
+);
+
+const isUserTerm = (term: string): boolean =>
+  term.includes('=') && isUserKey(term.slice(0, term.indexOf('=')));
 
 export function registerInstances(
   app: FastifyInstance,
@@ -35,10 +52,41 @@ export function registerInstances(
         reply,
         { clusters, now },
         {
-          live: ({ members }) => members.allInstances(),
+          live: (cluster) => withWatched(cluster, cluster.members.allInstances()),
           past: ({ history }, atMs) => history.allInstances(atMs),
         },
       ),
+  );
+
+  app.get(
+    '/api/clusters/:cluster/instance-matches',
+    {
+      config: { access: 'viewer' },
+      schema: {
+        tags: ['clusters'],
+        summary: 'List the instances whose user.* keys currently have the given values',
+        description:
+          'Each `filter` is `user.KEY=VALUE`. An instance must have all of them, directly or from a profile. Only whole values match, and case matters.',
+        params: ClusterParams,
+        querystring: MatchQuery,
+        response: { 200: InstanceMatches, 400: ApiError, 404: ApiError },
+      },
+      preValidation: rejectUnknownParams(MatchQuery),
+    },
+    (request, reply) => {
+      const cluster = resolveCluster(request, clusters);
+      if (!cluster.ok) return reply.code(404).send(cluster.error);
+      const terms = [MatchQuery.parse(request.query).filter ?? []].flat();
+      if (terms.length === 0 || terms.length > MAX_USER_TERMS || !terms.every(isUserTerm))
+        return reply.code(400).send(BAD_FILTER);
+      const { members, userKeys, view } = cluster.value;
+      const byResult = Map.groupBy(members.instances.lastKnown(), userKeys().matcher(terms));
+      const idsOf = (result: true | null): string[] => byResult.get(result)?.map(instanceId).toSorted() ?? [];
+      const part = view().snapshot.rings.instances;
+      return reply
+        .header('cache-control', 'no-store')
+        .send({ part, matches: idsOf(true), unknown: idsOf(null) } satisfies InstanceMatches);
+    },
   );
 
   app.get(

@@ -6,6 +6,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { HistoryReader } from '../../history/history.ts';
 import { recentSeries } from './recent-series.ts';
+import { withWatched } from './with-watched.ts';
 import { ApiError } from '../../wire/api.ts';
 import { HardwareResponse, InstancesResponse, MemberDetail } from '../../wire/detail.ts';
 import { Series, SeriesRange } from '../../wire/series.ts';
@@ -90,7 +91,10 @@ export function registerMembers(app: FastifyInstance, { clusters, now }: MemberR
     options('List the instances on a member, without their configuration and devices', InstancesResponse),
     (request, reply) =>
       respond(request, reply, {
-        live: ({ members }, member) => members.instancesOn(member),
+        live(cluster, member) {
+          const list = cluster.members.instancesOn(member);
+          return list && withWatched(cluster, list);
+        },
         past: (past, member, atMs) => past.instances(member, atMs),
       }),
   );

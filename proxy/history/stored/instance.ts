@@ -59,4 +59,5 @@ export const InstanceFact = z.object({
     z.object({ schedule: z.string(), expiry: z.string(), whenStopped: z.boolean() }),
   ),
   placement: z.exactOptional(StoredPlacement),
+  uuid: optionalText,
 });

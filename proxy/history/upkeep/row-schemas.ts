@@ -27,6 +27,7 @@ import {
   summaryKind,
 } from '../stored/incident-records.ts';
 import { InstanceProblemFact, AbsenceFact, StoredDismissal } from '../stored/instance-problem.ts';
+import { StoredWatchChoice, WATCH_CHOICE_KIND } from '../stored/watch-choice.ts';
 import { InstanceFact } from '../stored/instance.ts';
 import { LeaderLane, MemberLane, VerdictLane } from '../stored/lanes.ts';
 import {
@@ -85,6 +86,7 @@ const RECORDS = new Map<string, z.ZodMiniType>([
   [LATEST_RUN_KIND, StoredMaintenanceRun],
   [LOST_RUN_KIND, StoredLostRun],
   ['instance-dismissal', StoredDismissal],
+  [WATCH_CHOICE_KIND, StoredWatchChoice],
 ]);
 
 export function recordSchema(kind: string): z.ZodMiniType | undefined {

@@ -3,6 +3,7 @@
  * when the list has changed.
  */
 import type { Instance } from '../../wire/instance.ts';
+import type { MonitoredInstance } from '../../wire/placement.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { instanceKind, instanceName, memberOfInstanceKind } from '../facts.ts';
 import { type Ledger, createLedger } from './ledger.ts';
@@ -18,11 +19,20 @@ export type InstanceLedgers = {
   restore(facts: readonly Fact[]): void;
 };
 
+/** The `user.*` keys can hold secrets, and history would keep a value after its key is no longer visible. */
+const withoutUserKeys = ({
+  userDigests: _userDigests,
+  userConfig: _userConfig,
+  ...instance
+}: MonitoredInstance): Instance => instance;
+
 export function createInstanceLedgers(emit: (fact: Fact) => void): InstanceLedgers {
   const ledgers = new Map<string, Ledger<Instance>>();
   let written: ListedInstances | null = null;
   const ledgerFor = (member: string): Ledger<Instance> => {
-    const ledger = ledgers.get(member) ?? createLedger(instanceKind(member), InstanceFact, emit);
+    const ledger =
+      ledgers.get(member) ??
+      createLedger<Instance>(instanceKind(member), InstanceFact, emit, withoutUserKeys);
     ledgers.set(member, ledger);
     return ledger;
   };

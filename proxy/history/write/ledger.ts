@@ -16,10 +16,12 @@ export type Ledger<T extends Json> = {
   clear(): void;
 };
 
+/** `toStored` removes the parts of a value that are neither stored nor compared. */
 export function createLedger<T extends Json>(
   kind: string,
   schema: z.ZodMiniType<T>,
   emit: (fact: Fact) => void,
+  toStored: (value: T) => T = (value) => value,
 ): Ledger<T> {
   /** An undefined value means that the stored record failed to parse. */
   const values = new Map<string, T | undefined>();
@@ -31,8 +33,10 @@ export function createLedger<T extends Json>(
       const previous = values.get(name);
       // Store the new object even if it is equal: other code references it too, so the old one can be freed.
       values.set(name, value);
-      if (isDeepStrictEqual(previous, value)) return false;
-      emit({ kind, name, fromMs, value });
+      if (previous === value) return false;
+      const stored = toStored(value);
+      if (previous !== undefined && isDeepStrictEqual(toStored(previous), stored)) return false;
+      emit({ kind, name, fromMs, value: stored });
       return true;
     },
     drop(name, fromMs) {

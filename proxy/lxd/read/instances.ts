@@ -13,6 +13,7 @@ import type {
 } from '../../wire/placement.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { listShortener } from '../shorten-list.ts';
+import type { UserKeys } from '../user-keys.ts';
 import { inProject, readAllProjects } from './projects.ts';
 import {
   type ReadResult,
@@ -174,7 +175,8 @@ const MAC_KEY = /^volatile\.[^.]+\.hwaddr$/;
 const ORIGIN_KEY = 'volatile.evacuate.origin';
 const POWER_KEY = 'volatile.last_state.power';
 const GROUP_KEY = 'volatile.cluster.group';
-const VOLATILE_KEYS: ReadonlySet<string> = new Set([ORIGIN_KEY, POWER_KEY, GROUP_KEY]);
+const UUID_KEY = 'volatile.uuid';
+const VOLATILE_KEYS: ReadonlySet<string> = new Set([ORIGIN_KEY, POWER_KEY, GROUP_KEY, UUID_KEY]);
 const volatileConfig = z.unknown().transform((config) => ({
   leases: Object.entries(Object(config)).flatMap(([key, value]) =>
     OVN_ADDRESSES_KEY.test(key) && typeof value === 'string' && value !== '' ? value.split(',') : [],
@@ -183,6 +185,7 @@ const volatileConfig = z.unknown().transform((config) => ({
   origin: option.parse(Object(config)[ORIGIN_KEY]),
   power: option.parse(Object(config)[POWER_KEY]),
   group: option.parse(Object(config)[GROUP_KEY]),
+  uuid: option.parse(Object(config)[UUID_KEY]),
 }));
 
 /** Returns the generated and the configured MAC addresses of an instance, in lowercase. */
@@ -194,6 +197,12 @@ export function macsOf(config: object, all: readonly { hwaddr?: string }[]): str
     [...generated, ...all.map(({ hwaddr = '' }) => hwaddr)].map((mac) => mac.toLowerCase()),
   );
 }
+
+/** `withoutConfiguration` adds this field. */
+const ReducedUserKeys = z.object({
+  userDigests: z.exactOptional(z.string()),
+  userConfig: z.exactOptional(z.record(z.string(), z.string())),
+});
 
 const InstanceSchema = z
   .object({
@@ -212,6 +221,7 @@ const InstanceSchema = z
     expanded_devices: devices,
     expanded_config: Options.nullable().catch(null),
     config: volatileConfig,
+    userKeys: ReducedUserKeys.catch({}),
   })
   .transform(
     ({
@@ -220,6 +230,7 @@ const InstanceSchema = z
       expanded_devices,
       expanded_config,
       config,
+      userKeys,
       ...instance
     }): MonitoredInstance => {
       const leases = instance.status === 'Running' ? config.leases : [];
@@ -240,6 +251,9 @@ const InstanceSchema = z
         ...(networks.length > 0 && { networks: internNames(networks) }),
         ...(macs.length > 0 && { macs }),
         ...(placement && { placement }),
+        ...(config.uuid === '' ? {} : { uuid: config.uuid }),
+        // An instance without a creation time is listed without its configuration.
+        ...(created_at !== null && userKeys),
       };
     },
   );
@@ -248,13 +262,18 @@ const InstanceListSchema = responseListOf(InstanceSchema);
 const lastInstances = createResponseCache<Instance[]>('cluster');
 
 /** Strips the unused configuration, which appears twice and makes up most of an instance's JSON. */
-const withoutConfiguration = (instance: unknown): object => {
+const withoutConfiguration = (instance: unknown, userKeys: UserKeys | undefined): object => {
   const { config, devices: _devices, expanded_config: expanded, ...rest } = Object(instance);
   const entries = Object.entries(Object(config)).filter(
     ([key]) => VOLATILE_KEYS.has(key) || MAC_KEY.test(key) || OVN_ADDRESSES_KEY.test(key),
   );
   const options = Object.entries(Object(expanded)).filter(([key]) => OPTION_KEYS.has(key));
-  return { ...rest, config: Object.fromEntries(entries), expanded_config: Object.fromEntries(options) };
+  return {
+    ...rest,
+    config: Object.fromEntries(entries),
+    expanded_config: Object.fromEntries(options),
+    userKeys: userKeys?.reduce(Object(expanded)),
+  };
 };
 
 /** This size limit is enough for 30,000 instances at 2 to 4 kB each. */
@@ -269,13 +288,18 @@ const fetchInstances = (
   origin: string,
   project: string | null,
   options: GetOptions,
+  userKeys: UserKeys | undefined,
 ): ReadResult<Instance[]> =>
   read(
     client,
     origin,
     `/1.0/instances?recursion=1&${inProject(project)}`,
     InstanceListSchema,
-    { ...options, maxBytes: MAX_LIST_BYTES, shortener: () => listShortener(withoutConfiguration) },
+    {
+      ...options,
+      maxBytes: MAX_LIST_BYTES,
+      shortener: () => listShortener((instance) => withoutConfiguration(instance, userKeys)),
+    },
     project === null ? lastInstances : undefined,
   );
 
@@ -284,8 +308,11 @@ export const fetchAllInstances = (
   client: LxdClient,
   origin: string,
   options: GetOptions,
+  userKeys?: UserKeys,
 ): ReadResult<Instance[]> =>
-  readAllProjects(client, origin, options, (project) => fetchInstances(client, origin, project, options));
+  readAllProjects(client, origin, options, (project) =>
+    fetchInstances(client, origin, project, options, userKeys),
+  );
 
 const NameListSchema = responseListOf(
   z
@@ -316,11 +343,12 @@ export const fetchInstance = (
   origin: string,
   { project, name }: Pick<Instance, 'project' | 'name'>,
   options: GetOptions,
-): ReadResult<Instance> =>
+  userKeys?: UserKeys,
+): ReadResult<MonitoredInstance> =>
   read(
     client,
     origin,
     `/1.0/instances/${encodeURIComponent(name)}?project=${encodeURIComponent(project)}`,
-    InstanceSchema,
+    z.preprocess((instance) => withoutConfiguration(instance, userKeys), InstanceSchema),
     options,
   );

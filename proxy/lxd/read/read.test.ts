@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { ok } from '../../util/result.ts';
+import { createUserKeys } from '../user-keys.ts';
 import { fetchAllInstances, fetchInstance } from './instances.ts';
 import { fetchAllOperations } from './operations.ts';
 import { fetchAllPools, fetchPoolUsage } from './pools.ts';
@@ -142,6 +143,14 @@ describe('instances', () => {
     expect(valueOf(await fetchAllInstances(client, ORIGIN, OPTIONS))).toMatchObject([
       { macs: ['00:16:3e:00:00:01', '00:16:3e:00:00:02'] },
     ]);
+  });
+
+  it('can be matched by a user key from a profile, whose value is dropped', async () => {
+    const userKeys = createUserKeys('a private key');
+    const { client } = answering({ ...raw, config: {}, expanded_config: { 'user.team': 'billing' } });
+    const answer = await fetchInstance(client, ORIGIN, raw, OPTIONS, userKeys);
+    expect(answer.ok && userKeys.matcher(['user.team=billing'])(answer.value.value)).toBe(true);
+    expect(JSON.stringify(answer)).not.toContain('billing');
   });
 
   it('are requested individually with the name and project URL-encoded', async () => {

@@ -1,5 +1,5 @@
 /** Runs the disruptions and the instance states against a scripted server, on a simulated clock. */
-import type { WatchPatterns } from '../../../domain/instances/instance-watch.ts';
+import type { WatchRules } from '../../../domain/instances/instance-watch.ts';
 import {
   NOW_MS,
   answering,
@@ -30,7 +30,7 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS, i
     nowMs: startMs,
     members: threeHealthy(),
     operations: [] as Operation[],
-    watch: undefined as WatchPatterns | undefined,
+    watch: undefined as WatchRules | undefined,
     dismissed: new Set<string>(),
     oomKillAtMs: null as number | null,
     problems: [] as InstanceProblem[],
