@@ -73,6 +73,36 @@ instanceTest(
   },
 );
 
+instanceTest.describe('without actions', () => {
+  instanceTest.use({ acting: false });
+
+  instanceTest(
+    'an operator finds an instance by a user key, unwatches it and restores its default',
+    async ({ page, sim }) => {
+      await sim.control.configureInstance({ ...DB, config: { 'user.owner': 'Ana Lee' } });
+      const names = page.getByRole('table', { name: 'Instances' }).getByRole('rowheader');
+      const details = page.getByRole('region', { name: 'Details' });
+      await page.goto('/clusters/prod/instances');
+      await page.getByRole('searchbox', { name: 'Filter instances' }).fill('user.owner="Ana Lee" node-2');
+      await expect(names).toHaveText(['db-1']);
+      await page.reload();
+      await expect(names).toHaveText(['db-1']);
+
+      await page.getByRole('checkbox', { name: 'Select db-1' }).check();
+      await page.getByRole('button', { name: 'Watched', exact: true }).click();
+      await expectAccessible(page, 'the watch menu');
+      await page.getByRole('button', { name: 'Unwatch', exact: true }).click();
+      await expect(page.getByRole('button', { name: 'Not watched' })).toBeVisible();
+
+      await names.getByRole('link').click();
+      await expect(details).toContainText('WatchedNoChosen in Rollcall by an operator');
+      await page.getByRole('button', { name: 'Not watched' }).click();
+      await page.getByRole('button', { name: 'Use default' }).click();
+      await expect(details).toContainText('WatchedYesSet by boot.autostart');
+    },
+  );
+});
+
 test.describe('a virtual machine', () => {
   test.use({ certificate: 'viewer' });
 

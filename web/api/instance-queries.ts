@@ -1,9 +1,9 @@
 /** Queries for the history and usage of instances. `outdated.ts` invalidates the live ones. */
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import * as z from 'zod/mini';
-import { InstanceHistory } from '~wire/instance-history.ts';
+import type { InstanceHistory } from '~wire/instance-history.ts';
+import type { InstanceMatches } from '~wire/instance-matches.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
-import { InstanceSeries, InstanceUsageResponse } from '~wire/instance-usage.ts';
+import type { InstanceSeries, InstanceUsageResponse } from '~wire/instance-usage.ts';
 import type { SeriesRange } from '~wire/series.ts';
 import type { At } from '../url/at.tsx';
 import { instanceApiPaths } from '../url/instance-paths.ts';
@@ -16,7 +16,7 @@ import { keyOf } from './queries.ts';
 export const usageQuery = (cluster: string, member: string | null, at: At) =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'usage', member),
-    queryFn: ({ signal }) => get(InstanceUsageResponse, instanceApiPaths.usage(cluster, member, at), signal),
+    queryFn: ({ signal }) => get<InstanceUsageResponse>(instanceApiPaths.usage(cluster, member, at), signal),
     ...CACHE_OPTIONS,
   });
 
@@ -26,7 +26,7 @@ export const instanceHistoryQuery = (cluster: string, instance: InstanceRef, ran
     queryKey: keyOf(at, 'cluster', cluster, 'instance', instance.project, instance.name, range),
     async queryFn({ signal }) {
       try {
-        return await get(InstanceHistory, instanceApiPaths.history(cluster, instance, range, at), signal);
+        return await get<InstanceHistory>(instanceApiPaths.history(cluster, instance, range, at), signal);
       } catch (error) {
         if (error instanceof ProxyFailure && error.code === 'unknown-instance') return null;
         throw error;
@@ -39,12 +39,34 @@ export const instanceSeriesQuery = (cluster: string, instance: InstanceRef, rang
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'usage', instance.project, instance.name, range),
     queryFn: ({ signal }) =>
-      get(InstanceSeries, instanceApiPaths.series(cluster, instance, range, at), signal),
+      get<InstanceSeries>(instanceApiPaths.series(cluster, instance, range, at), signal),
     ...CACHE_OPTIONS,
+  });
+
+/** The proxy knows only the current keys, so `at` is not sent. */
+export const instanceMatchesQuery = (cluster: string, terms: readonly string[], at: At) =>
+  queryOptions({
+    queryKey: keyOf(at, 'cluster', cluster, 'instances', null, 'matches', ...terms),
+    queryFn: ({ signal }) => get<InstanceMatches>(instanceApiPaths.matches(cluster, terms), signal),
+    ...CACHE_OPTIONS,
+  });
+
+/** Null returns the instances to their default. */
+export const setWatched = (cluster: string, instances: readonly InstanceRef[]) =>
+  mutationOptions({
+    mutationFn: (watched: boolean | null) =>
+      send('PUT', instanceApiPaths.watch(cluster), {
+        instances: instances.map(({ project, name }) => ({ project, name })),
+        watched,
+      }),
+    onSuccess(_data, _watched, _result, { client }) {
+      for (const topic of ['instance', 'instances'])
+        void client.invalidateQueries({ queryKey: ['cluster', cluster, topic] });
+    },
   });
 
 /** The stream delivers the result, as a snapshot without the problem. */
 export const dismissProblem = (cluster: string, instance: InstanceRef) =>
   mutationOptions({
-    mutationFn: () => send(z.unknown(), 'DELETE', instanceApiPaths.problem(cluster, instance)),
+    mutationFn: () => send('DELETE', instanceApiPaths.problem(cluster, instance)),
   });

@@ -20,6 +20,9 @@ export const instanceApiPaths = {
   series: (cluster: string, instance: InstanceRef, range: SeriesRange, at: At): string =>
     `${instancePath(cluster, instance)}/series${query({ range }, at)}`,
   problem: (cluster: string, instance: InstanceRef): string => `${instancePath(cluster, instance)}/problem`,
+  watch: (cluster: string): string => `${apiPaths.cluster(cluster)}/instance-watch`,
+  matches: (cluster: string, terms: readonly string[]): string =>
+    `${apiPaths.cluster(cluster)}/instance-matches?${new URLSearchParams(terms.map((term) => ['filter', term]))}`,
 };
 
 /** The instance's page in LXD-UI. The Incus UI is a rebranded LXD-UI. */

@@ -5,10 +5,12 @@ import { expect, it } from 'vitest';
 import { identify } from '~domain/problems/detect.ts';
 import { GIB, MINUTE, NOW_MS, instance, snapshotOf } from '~domain/testing/snapshots.ts';
 import type { Instance } from '~wire/instance.ts';
+import type { InstanceMatches } from '~wire/instance-matches.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import type { PartState } from '~wire/snapshot.ts';
+import { instanceMatchesQuery } from '../../api/instance-queries.ts';
 import { INSTANCE_COLUMNS } from '../../url/instances.ts';
 import { InstanceList } from './InstanceList.tsx';
 
@@ -40,6 +42,8 @@ type Scene = {
   isOutdated?: boolean;
   everyMs?: number;
   error?: Error | null;
+  /** The proxy's response for `user.team=ops`. */
+  matched?: InstanceMatches;
 };
 
 function render({
@@ -51,7 +55,10 @@ function render({
   isOutdated = false,
   everyMs = MINUTE,
   error = null,
+  matched,
 }: Scene) {
+  const client = new QueryClient();
+  client.setQueryData(instanceMatchesQuery('prod', ['user.team=ops'], 'live').queryKey, matched);
   const list = (
     <InstanceList
       query={{ error, data: { part: instances === null ? REFUSED : OK, value: instances } }}
@@ -66,7 +73,7 @@ function render({
     />
   );
   const html = renderToStaticMarkup(
-    <QueryClientProvider client={new QueryClient()}>
+    <QueryClientProvider client={client}>
       <MemoryRouter initialEntries={[`/prod${search}`]}>
         <Routes>
           <Route path=":cluster" element={list} />
@@ -140,6 +147,19 @@ it('marks instances with a problem and filters by it', () => {
   const { names, rows } = render({ instances: three, usage, problems, search: '?status=problem' });
   expect(names).toEqual(['b']);
   expect(rows[0]).toContain('Restart loop');
+});
+
+it('claims no result for a user key until the proxy has responded', () => {
+  const { names, html } = render({ instances: three, usage, search: '?q=user.team=ops' });
+  expect(names).toEqual([]);
+  expect(html).not.toContain('No matching');
+});
+
+it('counts the instances whose user keys are not known', () => {
+  const matched = { part: OK, matches: ['default/a'], unknown: ['default/c', 'other/d'] };
+  const { names, html } = render({ instances: three, usage, search: '?q=user.team=ops', matched });
+  expect(names).toEqual(['a']);
+  expect(html).toContain('not known: 1.');
 });
 
 it('says that the list may be out of date if the proxy is behind or a refresh failed', () => {

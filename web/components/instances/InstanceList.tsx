@@ -15,6 +15,7 @@ import { Button } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Panel } from '../../ui/Panel.tsx';
+import { useAt } from '../../url/at.tsx';
 import { FILTER, toggleStatus } from '../../url/filters.ts';
 import { INSTANCE_SORT, type InstanceColumn } from '../../url/instances.ts';
 import { useParam } from '../../url/param.ts';
@@ -29,15 +30,17 @@ import { InstanceShape } from './InstanceStatus.tsx';
 import { InstancesDenied, NoInstances } from './NoInstances.tsx';
 import { UsageNote } from './UsageNote.tsx';
 import { InstanceTable } from './InstanceTable.tsx';
+import { WatchMenu } from './WatchMenu.tsx';
+import { useInstanceFilter } from './useInstanceFilter.ts';
 import {
   HAS_PROBLEM,
   type InstanceRow,
+  UNWATCHED,
   countStatuses,
-  filterInstances,
-  hasProblem,
   kindOf,
   rowFromUsage,
   sortInstances,
+  statusesOf,
   toRows,
 } from './instance-rows.ts';
 
@@ -85,9 +88,10 @@ export function InstanceList({
     () => (metricsOnly ? readings.map(rowFromUsage) : toRows(instances, readings, problems, records)),
     [metricsOnly, instances, readings, problems, records],
   );
-  const shown = useMemo(() => sortInstances(filterInstances(all, filter), sort), [all, filter, sort]);
+  const { rows, isSettled, caveat } = useInstanceFilter(cluster.key, all, filter);
+  const shown = useMemo(() => sortInstances(rows, sort), [rows, sort]);
   const count =
-    shown.length === all.length
+    shown.length === all.length || !isSettled
       ? formatCount(all.length)
       : `${formatCount(shown.length)} of ${formatCount(all.length)}`;
   const visibleColumns = useMemo(
@@ -96,7 +100,8 @@ export function InstanceList({
     [columns, all, metricsOnly],
   );
   const hasData = metricsOnly || (query.data !== undefined && query.data.value !== null);
-  const mayAct = useCanAct(cluster.key) && !metricsOnly;
+  const maySelect = useAt() === 'live' && !metricsOnly;
+  const mayAct = useCanAct(cluster.key);
   const [keys, setKeys] = useState<ReadonlySet<string>>(new Set());
   const onSelect = useCallback(
     (key: string, isSelected: boolean) =>
@@ -106,7 +111,8 @@ export function InstanceList({
     [],
   );
   // Actions never apply to selected rows that the filter hides.
-  const selected = keys.size === 0 ? NONE : shown.filter((instance) => keys.has(instanceId(instance)));
+  const selected =
+    keys.size === 0 || !maySelect ? NONE : shown.filter((instance) => keys.has(instanceId(instance)));
   const isDenied = part !== undefined && isInAccessNotice('instances', part) && all.length === 0;
   const isOutdated = !areInstancesLive(polls.instances, nowMs);
   const coverage = describeReducedCoverage(polls, nowMs) ?? describeLongInterval(polls);
@@ -115,7 +121,7 @@ export function InstanceList({
       <InstanceFilters all={all} filter={filter} onFilter={setFilter} />
       {/* The summary and the selection share one fixed-size slot, so that selecting never moves the table. */}
       <div
-        className={`flex h-7 items-center gap-3 text-sm md:ml-auto md:justify-end ${mayAct ? 'w-80 max-w-full' : 'max-md:hidden'}`}
+        className={`flex h-7 items-center gap-2 text-sm md:ml-auto md:justify-end ${maySelect ? 'w-88 max-w-full' : 'max-md:hidden'}`}
       >
         {selected.length === 0 ? (
           <UntrustedText text={describeKinds(all)} className="one-line text-faint" />
@@ -124,13 +130,21 @@ export function InstanceList({
             <p role="status" className="font-medium whitespace-nowrap">
               {formatCount(selected.length)} selected
             </p>
-            <Button look="link" onClick={() => setKeys(new Set())} className="h-6 whitespace-nowrap">
-              Clear selection
+            <Button
+              look="link"
+              aria-label="Clear selection"
+              onClick={() => setKeys(new Set())}
+              className="h-6 shrink-0"
+            >
+              Clear
             </Button>
-            <ActionsMenu
-              about="selected instances"
-              getOffers={(context) => instanceOffers(selected, context, all)}
-            />
+            <WatchMenu cluster={cluster.key} instances={selected} />
+            {mayAct && (
+              <ActionsMenu
+                about="selected instances"
+                getOffers={(context) => instanceOffers(selected, context, all)}
+              />
+            )}
           </>
         )}
       </div>
@@ -166,8 +180,13 @@ export function InstanceList({
       {all.length > 0 && (
         <UsageNote query={usage} className="border-b border-line px-5 py-2.5 text-sm text-soft" />
       )}
+      {all.length > 0 && caveat !== '' && (
+        <p role="status" className="border-b border-line px-5 py-2.5 text-sm text-soft">
+          {caveat}
+        </p>
+      )}
       {hasData && !isDenied && all.length === 0 && <NoInstances title={emptyMessage} cluster={cluster} />}
-      {all.length > 0 && shown.length === 0 && (
+      {all.length > 0 && shown.length === 0 && isSettled && (
         <EmptyState
           title="No matching instances."
           action={
@@ -184,7 +203,7 @@ export function InstanceList({
           sort={sort}
           onSort={setSort}
           nowMs={nowMs}
-          selected={mayAct ? keys : undefined}
+          selected={maySelect ? keys : undefined}
           onSelect={onSelect}
         />
       )}
@@ -200,19 +219,30 @@ function isColumnUseful(column: InstanceColumn, all: readonly InstanceRow[]): bo
   return true;
 }
 
+const TRAITS = new Map([
+  [HAS_PROBLEM, 'With a problem'],
+  [UNWATCHED, 'Unwatched'],
+]);
+
 type InstanceFiltersProps = { all: readonly InstanceRow[]; filter: Filter; onFilter(filter: Filter): void };
 
 function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
   const counts = countStatuses(all);
   const absentStatuses = filter.statuses.filter(
-    (status) => status !== HAS_PROBLEM && !counts.some(([counted]) => counted === status),
+    (status) => !TRAITS.has(status) && !counts.some(([counted]) => counted === status),
   );
-  const problemCount = all.filter(hasProblem).length;
-  const problemsSelected = filter.statuses.includes(HAS_PROBLEM);
+  const traits = [...TRAITS]
+    .map(([trait, label]) => ({
+      trait,
+      label,
+      count: all.filter((row) => statusesOf(row).includes(trait)).length,
+    }))
+    .filter(({ trait, count }) => count > 0 || filter.statuses.includes(trait));
   return (
     <>
       <TextFilter
         label="Filter instances"
+        placeholder="Text or user.KEY=VALUE"
         text={filter.text}
         onChange={(text) => onFilter({ ...filter, text })}
       />
@@ -230,16 +260,17 @@ function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
             <span className="text-faint">{formatCount(count)}</span>
           </Button>
         ))}
-        {(problemCount > 0 || problemsSelected) && (
+        {traits.map(({ trait, label, count }) => (
           <Button
             look="tool"
-            aria-pressed={problemsSelected}
-            onClick={() => onFilter(toggleStatus(filter, HAS_PROBLEM))}
+            key={trait}
+            aria-pressed={filter.statuses.includes(trait)}
+            onClick={() => onFilter(toggleStatus(filter, trait))}
           >
-            <StatusShape shape="attention" className="size-3" />
-            With a problem <span className="text-faint">{formatCount(problemCount)}</span>
+            {trait === HAS_PROBLEM && <StatusShape shape="attention" className="size-3" />}
+            {label} <span className="text-faint">{formatCount(count)}</span>
           </Button>
-        )}
+        ))}
       </div>
     </>
   );

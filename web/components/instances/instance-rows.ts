@@ -17,7 +17,10 @@ export type InstanceRow = Instance & {
 /** The value of the status filter that matches instances with an open problem. */
 export const HAS_PROBLEM = 'problem';
 
-export const hasProblem = ({ problem, quiet }: InstanceRow): boolean => (problem ?? quiet) !== undefined;
+/** The value of the status filter that matches instances that are not watched. */
+export const UNWATCHED = 'unwatched';
+
+const hasProblem = ({ problem, quiet }: InstanceRow): boolean => (problem ?? quiet) !== undefined;
 
 /** A reading can be a minute old, so it does not apply to an instance that has since stopped or moved. */
 export const usageApplies = ({ status, location }: Instance, usage: InstanceUsage): boolean =>
@@ -80,13 +83,14 @@ const searchableFields = (instance: Instance): string[] => [
   ...addressesOf(instance),
 ];
 
+export const statusesOf = (row: InstanceRow): string[] => [
+  row.status,
+  ...(hasProblem(row) ? [HAS_PROBLEM] : []),
+  ...(row.watched === false ? [UNWATCHED] : []),
+];
+
 export const filterInstances = (instances: readonly InstanceRow[], filter: Filter): InstanceRow[] =>
-  filterRows(
-    instances,
-    filter,
-    (row) => (hasProblem(row) ? [row.status, HAS_PROBLEM] : [row.status]),
-    searchableFields,
-  );
+  filterRows(instances, filter, statusesOf, searchableFields);
 
 const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>> = {
   name: ({ name }) => name,

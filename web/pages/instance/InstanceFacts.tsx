@@ -1,5 +1,5 @@
-import type { SnapshotSummary } from '~wire/inspection.ts';
 import type { Instance } from '~wire/instance.ts';
+import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import { Fact, FactList, TextFact } from '../../components/FactList.tsx';
 import { UsageValue } from '../../components/instances/UsageValue.tsx';
@@ -15,22 +15,23 @@ type InstanceFactsProps = {
   instance: Instance;
   usage: InstanceUsage | undefined;
   isUsageLoading: boolean;
-  snapshots: SnapshotSummary | undefined;
-  /** Null if it is unknown. */
-  watched: boolean | null;
+  history: InstanceHistory;
   nowMs: number;
 };
 
 const METRICS = { memory: 'memory limit', disk: 'disk space', oom: 'OOM kills' } as const;
 
-export function InstanceFacts({
-  instance,
-  usage,
-  isUsageLoading,
-  snapshots,
-  watched,
-  nowMs,
-}: InstanceFactsProps) {
+const DECIDERS = {
+  operator: 'Chosen in Rollcall by ',
+  'user.rollcall.watch': 'Set by user.rollcall.watch on the instance or a profile',
+  'watch.exclude': "Set by watch.exclude in Rollcall's configuration",
+  'watch.include': "Set by watch.include in Rollcall's configuration",
+  'boot.autostart': 'Set by boot.autostart on the instance or a profile',
+  default: 'No setting includes it',
+} as const;
+
+export function InstanceFacts({ instance, usage, isUsageLoading, history, nowMs }: InstanceFactsProps) {
+  const { snapshots, watched, decidedBy = 'default', choice, userConfig = {} } = history;
   const { location, evacuatedFrom, limits, pools, networks, createdAtMs, lastUsedAtMs } = instance;
   const live = useAt() === 'live';
   // The server omits the configuration of an instance on an unreachable member.
@@ -87,19 +88,25 @@ export function InstanceFacts({
         {pools !== undefined && <TextFact label="Storage pools" text={pools.join(', ')} />}
         {networks !== undefined && <TextFact label="Networks" text={networks.join(', ')} />}
         <TextFact label="Profiles" text={instance.profiles.join(', ')} />
+        {Object.entries(userConfig).map(([key, value]) => (
+          <TextFact key={key} label={key} text={value} />
+        ))}
         <Fact label="Watched">
-          {watched === null ? null : (
-            <>
-              {watched ? 'Yes' : 'No'}
-              <span className="block text-sm text-faint">
-                {!live
-                  ? 'Under the current configuration.'
-                  : watched
-                    ? 'Its problems affect the cluster status.'
-                    : 'Its problems are notices only.'}
-              </span>
-            </>
-          )}
+          {watched ? 'Yes' : 'No'}
+          <span className="block text-sm text-faint">
+            {DECIDERS[decidedBy]}
+            {choice && (
+              <>
+                {choice.by === null ? 'an operator' : <UntrustedText text={choice.by} />}, {time(choice.atMs)}
+              </>
+            )}
+            .{' '}
+            {!live
+              ? 'This is the current setting.'
+              : watched
+                ? 'Its problems affect the cluster status.'
+                : 'Its problems are notices only.'}
+          </span>
         </Fact>
         {snapshots !== undefined && <SnapshotFacts snapshots={snapshots} nowMs={nowMs} />}
         <Fact label="Last start">{lastUsedAtMs === null && hasConfig ? 'never' : time(lastUsedAtMs)}</Fact>

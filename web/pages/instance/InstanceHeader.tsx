@@ -11,12 +11,14 @@ import { useCanAct } from '../../components/actions/useCanAct.ts';
 import { SilenceButton } from '../../components/incidents/SilenceButton.tsx';
 import { SilenceNote } from '../../components/incidents/SilenceNote.tsx';
 import { InstanceShape } from '../../components/instances/InstanceStatus.tsx';
+import { WatchMenu } from '../../components/instances/WatchMenu.tsx';
 import { quietFailuresOf } from '../../components/instances/quiet-failures.ts';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 import { SubjectHeader } from '../../components/SubjectHeader.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { useAt } from '../../url/at.tsx';
 import { serverUiInstanceUrl } from '../../url/instance-paths.ts';
 import { usePaths } from '../../url/paths.ts';
 import { InstanceState } from './InstanceState.tsx';
@@ -40,6 +42,7 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
   const { view, verdict, nowMs } = dashboard;
   const { cluster, rings, instanceProblems, problems } = view.snapshot;
   const paths = usePaths();
+  const live = useAt() === 'live';
   const canAct = useCanAct(cluster.key);
   const isOperator = useViewer()?.role !== 'viewer';
   const problem = instanceProblems?.find((each) => each.project === project && each.name === name);
@@ -96,6 +99,7 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
         <>
           {start !== undefined && <ActionButton offer={start} look="primary" />}
           <CopyButton text={name} label="Copy name" caption="Name" />
+          {live && value !== null && <WatchMenu cluster={cluster.key} instances={[history]} />}
           <SilenceButton cluster={cluster.key} instance={{ project, name }} look="tool" />
           {canAct && value !== null && (
             <ActionsMenu about={name} getOffers={(context) => instanceOffers([value], context)} />

@@ -110,8 +110,7 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
             instance={value}
             usage={usage}
             isUsageLoading={readings.isPending}
-            snapshots={history.snapshots}
-            watched={history.watched ?? null}
+            history={history}
             nowMs={nowMs}
           />
         )}
