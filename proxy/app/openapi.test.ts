@@ -144,6 +144,7 @@ describe('the OpenAPI document', () => {
       '/api/clusters/{cluster}/resilience/summary': past,
       '/api/clusters/{cluster}/samples': past,
       '/api/clusters/{cluster}/trails': past,
+      '/api/clusters/{cluster}/trends': past,
       '/api/clusters/{cluster}/services': [200, 401, 403, 404],
       '/api/clusters/{cluster}/uptime': past,
       '/api/displays': [200, 401, 403, 404, 503],

@@ -97,6 +97,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
       // These reads do not wait for pending writes, because samples are only recorded once a minute.
       series: past.series,
       samples: past.samples,
+      trends: past.trends,
       usage: past.usage,
       instanceSeries: past.instanceSeries,
     },

@@ -12,6 +12,8 @@ import type { InstanceRef } from '../wire/instance-problem.ts';
 import type { InstanceSeries, InstanceUsageResponse } from '../wire/instance-usage.ts';
 import type { ProblemRecord } from '../wire/problem.ts';
 import type { Series, SeriesRange, StatusHistory } from '../wire/series.ts';
+import type { Member } from '../wire/snapshot.ts';
+import type { Trends } from '../wire/trends.ts';
 import type { StoreFailure, SamplesQuery, SampleRow, Page, ParsedRows, ListQuery } from './store.ts';
 import type { PlacementFact } from './stored/placement.ts';
 import type { Occurrence, OccurrenceKind } from '../wire/occurrence.ts';
@@ -52,6 +54,8 @@ export type HistoryReader = InstanceReader & {
   placement(atMs: number): ReadResult<RecordedPlacement>;
   /** Returns the member's metrics for the range that ends at `atMs`. */
   series(member: string, range: SeriesRange, atMs: number): ReadResult<Series | undefined>;
+  /** Returns the usage of the day before `atMs`, relative to the capacity that `members` have. */
+  trends(members: readonly Member[], atMs: number): ReadResult<Trends>;
   trails(fromMs: number, toMs: number, nowMs: number, member?: string): ReadResult<StatusHistory | undefined>;
   /**
    * Returns the problems that overlap the range, as they were recorded by `recordedByMs`. Unlike with `trails`,

@@ -101,6 +101,7 @@ const NO_PAST: HistoryReader = {
   usage: nothing,
   instanceSeries: nothing,
   series: nothing,
+  trends: nothing,
   trails: nothing,
   problems: nothing,
   transitions: nothing,

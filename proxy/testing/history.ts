@@ -62,6 +62,8 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
     instanceSeries: (_instance, _range, atMs) =>
       told({ nowMs: atMs, stepMs: 60_000, fromMs: atMs, cpuCores: [], memoryBytes: [] }),
     series: () => told(undefined),
+    trends: (_members, atMs) =>
+      told({ fromMs: atMs, stepMs: MINUTE, load: [], memory: [], fullestPool: [], runningInstances: [] }),
     problems: () => told([]),
     transitions: () => told({ interruptions: [], members: [] }),
     trails: (fromMs, toMs, nowMs, member) =>

@@ -4,10 +4,12 @@ import { registerChanges } from './changes-routes.ts';
 import { registerEvents } from './events-routes.ts';
 import { registerSamples } from './samples-routes.ts';
 import { registerTrails } from './trails-routes.ts';
+import { registerTrends } from './trends-routes.ts';
 import { registerUptime } from './uptime-routes.ts';
 
 export const historyFeature: Feature = (app, deps) => {
   registerTrails(app, deps);
+  registerTrends(app, deps);
   registerUptime(app, deps);
   registerChanges(app, deps);
   registerAllChanges(app, deps);

@@ -22,6 +22,7 @@ import { seriesOf, stepsOf } from './series.ts';
 import type { Fact, HistoryStore, ParsedRows, StoreFailure } from '../store.ts';
 import { catchStoreErrors, unwrap } from './store-reads.ts';
 import { transitionsOf } from './transitions.ts';
+import { capacitiesOf, trendRange, trendsOf } from './trends.ts';
 import { PlacementFact } from '../stored/placement.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
 import { type MemberRename, dataGapsOf, buildStatusHistory } from './status-history.ts';
@@ -276,6 +277,18 @@ export function createHistoryReader({
         );
         const rows = await unwrap(store.samples({ cluster, members: [member], ...stepsOf(range, atMs) }));
         return seriesOf(range, atMs, rows, totals);
+      }),
+    trends: (members, atMs) =>
+      read(async (unreadable) => {
+        const [range, capacities] = [trendRange(atMs), capacitiesOf(members)];
+        const metrics = [...new Set([...capacities.values()].flatMap((each) => [...each.keys()]))];
+        const [last, samples, facts] = await Promise.all([
+          unwrap(store.last(cluster)),
+          unwrap(store.samples({ cluster, metrics, ...range })),
+          unwrap(store.over(cluster, ['counts', 'rings', 'watch'], range.fromMs, range.toMs)),
+        ]);
+        const gaps = [...dataGapsOf(facts, unreadable), ...(last === null ? [] : trailingGap(last.atMs))];
+        return trendsOf({ fromMs: range.fromMs, capacities, samples, facts, gaps }, unreadable);
       }),
     problems: (fromMs, toMs, recordedByMs) =>
       read(async (unreadable) => {

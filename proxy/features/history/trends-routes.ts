@@ -1,0 +1,55 @@
+/** `/api/clusters/:cluster/trends`: cluster-wide usage over the last day. */
+import type { FastifyInstance } from 'fastify';
+import * as z from 'zod/mini';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { trendRange } from '../../history/read/trends.ts';
+import type { StoreFailure } from '../../history/store.ts';
+import { AtQuery, sendLiveOrHistorical } from '../../http/request/live-or-historical.ts';
+import type { Result } from '../../util/result.ts';
+import { ApiError } from '../../wire/api.ts';
+import { Trends } from '../../wire/trends.ts';
+import type { HistoryRoutesDeps } from './history-list.ts';
+
+/**
+ * The cost of a read grows with the members, and so does the time for which viewers share it. It expires within
+ * its step because samples and capacities can arrive late, as after a start.
+ */
+const CACHE_MS_PER_MEMBER = 1000;
+
+type TrendsResult = Promise<Result<Trends, StoreFailure>>;
+
+export function registerTrends(app: FastifyInstance, { clusters, now }: HistoryRoutesDeps): void {
+  const cache = new WeakMap<Cluster, { toMs: number; expiresAtMs: number; result: TrendsResult }>();
+  const currentTrends = (cluster: Cluster, nowMs: number): TrendsResult => {
+    const { toMs } = trendRange(nowMs);
+    const cached = cache.get(cluster);
+    if (cached?.toMs === toMs && nowMs < cached.expiresAtMs) return cached.result;
+    const { members } = cluster.view().snapshot;
+    const result = cluster.history.trends(members, nowMs).then((trends) => {
+      if (!trends.ok) cache.delete(cluster);
+      return trends;
+    });
+    cache.set(cluster, { toMs, expiresAtMs: nowMs + members.length * CACHE_MS_PER_MEMBER, result });
+    return result;
+  };
+  const trendsAt = async (cluster: Cluster, atMs: number, nowMs: number): TrendsResult => {
+    if (atMs === nowMs) return currentTrends(cluster, nowMs);
+    const past = await cluster.history.view(atMs);
+    return past.ok ? cluster.history.trends(past.value.view.snapshot.members, atMs) : past;
+  };
+
+  app.get(
+    '/api/clusters/:cluster/trends',
+    {
+      config: { access: 'viewer' },
+      schema: {
+        tags: ['history'],
+        summary: 'Get the load, memory, fullest pool and running instances of the cluster over 24 hours',
+        querystring: AtQuery,
+        response: { 200: Trends, 304: z.null(), 503: ApiError },
+      },
+    },
+    (request, reply) =>
+      sendLiveOrHistorical(request, reply, { clusters, now }, { live: () => null, past: trendsAt }),
+  );
+}

@@ -1,0 +1,116 @@
+/** Combines the history of all members into the trends of the overview. */
+import { type Metric, fromStoredValue, poolMetric } from '../../domain/resources/metrics.ts';
+import { poolSpacesOf } from '../../domain/resources/pools.ts';
+import { DAY_MS, MINUTE_MS } from '../../domain/time.ts';
+import type { DataGap } from '../../wire/history-point.ts';
+import type { Member } from '../../wire/snapshot.ts';
+import type { Trends } from '../../wire/trends.ts';
+import type { Fact, SampleRow } from '../store.ts';
+import { SlowPollsFact } from '../stored/cluster.ts';
+import { CountsFact } from '../stored/member.ts';
+import { type UnreadableRow, readRow } from '../stored/read.ts';
+
+/** The lowest stored resolution, which is the cheapest to read. */
+const STEP_MS = 15 * MINUTE_MS;
+const STEPS = DAY_MS / STEP_MS;
+
+export function trendRange(atMs: number): { fromMs: number; toMs: number; stepMs: number } {
+  const toMs = atMs - (atMs % STEP_MS);
+  return { fromMs: toMs - DAY_MS, toMs, stepMs: STEP_MS };
+}
+
+/** What 100% of each sampled metric is, by member. */
+export type Capacities = ReadonlyMap<string, ReadonlyMap<Metric, number | null>>;
+
+export const capacitiesOf = (members: readonly Member[]): Capacities =>
+  new Map(
+    members.map(({ server_name, vitals }) => [
+      server_name,
+      new Map([
+        ['load1', vitals.cpuThreads],
+        ['memoryUsed', vitals.memory?.totalBytes ?? null],
+        ...poolSpacesOf(vitals).map(({ name, totalBytes }) => [poolMetric(name), totalBytes] as const),
+      ]),
+    ]),
+  );
+
+/** One fraction per step. A step with nothing below the line has no data. */
+type Fractions = { above: number; below: number }[];
+
+const noFractions = (): Fractions => Array.from({ length: STEPS }, () => ({ above: 0, below: 0 }));
+
+const columnOf = (fractions: Fractions): (number | null)[] =>
+  fractions.map(({ above, below }) => (below === 0 ? null : Number((above / below).toFixed(3))));
+
+type TrendSources = {
+  fromMs: number;
+  capacities: Capacities;
+  samples: readonly SampleRow[];
+  /** The instance counts and the status of their poll. */
+  facts: readonly Fact[];
+  gaps: readonly DataGap[];
+};
+
+/** Each step covers the members that have a sample in it. */
+export function trendsOf(sources: TrendSources, unreadable: UnreadableRow[]): Trends {
+  const { fromMs, capacities, samples } = sources;
+  const [load, memory, pool] = [noFractions(), noFractions(), noFractions()];
+  for (const { member, metric, atMs, sum, count } of samples) {
+    const fractions = metric === 'load1' ? load : metric === 'memoryUsed' ? memory : pool;
+    const step = fractions[(atMs - fromMs) / STEP_MS];
+    const capacity = capacities.get(member)?.get(metric) ?? 0;
+    if (step === undefined || capacity === 0 || count === 0) continue;
+    const used = fromStoredValue(metric, sum / count);
+    if (fractions === pool) {
+      step.above = Math.max(step.above, used / capacity);
+      step.below = 1;
+    } else {
+      step.above += used;
+      step.below += capacity;
+    }
+  }
+  return {
+    fromMs,
+    stepMs: STEP_MS,
+    load: columnOf(load),
+    memory: columnOf(memory),
+    fullestPool: columnOf(pool),
+    runningInstances: columnOf(runningInstances(sources, unreadable)),
+  };
+}
+
+/** Weights each count by the time for which it was observed. */
+function runningInstances({ fromMs, facts, gaps }: TrendSources, unreadable: UnreadableRow[]): Fractions {
+  const byMember = new Map<string, number>();
+  let [running, openGaps, isListFresh] = [0, 0, false];
+  const apply = (fact: Fact): void => {
+    if (fact.kind === 'rings') {
+      const poll = readRow(SlowPollsFact, fact, unreadable)?.instances;
+      isListFresh = poll?.status === 'ok' && poll.observed === 'fresh';
+    } else if (fact.kind === 'counts') {
+      const count = fact.value === null ? 0 : (readRow(CountsFact, fact, unreadable)?.running ?? 0);
+      running += count - (byMember.get(fact.name) ?? 0);
+      byMember.set(fact.name, count);
+    }
+  };
+  const fractions = noFractions();
+  const events = [
+    ...facts.map((fact) => ({ atMs: fact.fromMs, run: () => apply(fact) })),
+    ...gaps.flatMap((gap) => [
+      { atMs: gap.fromMs, run: () => void (openGaps += 1) },
+      { atMs: gap.toMs ?? Infinity, run: () => void (openGaps -= 1) },
+    ]),
+    ...fractions.map((_, index) => ({ atMs: fromMs + (index + 1) * STEP_MS, run: () => {} })),
+  ].toSorted((a, b) => a.atMs - b.atMs);
+  let sinceMs = fromMs;
+  for (const { atMs, run } of events) {
+    const step = fractions[Math.floor((sinceMs - fromMs) / STEP_MS)];
+    if (step !== undefined && atMs > sinceMs && isListFresh && openGaps === 0 && byMember.size > 0) {
+      step.above += running * (atMs - sinceMs);
+      step.below += atMs - sinceMs;
+    }
+    sinceMs = Math.max(sinceMs, atMs);
+    run();
+  }
+  return fractions;
+}
