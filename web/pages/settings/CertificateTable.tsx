@@ -1,9 +1,12 @@
+import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import type { ClusterSettings } from '~wire/settings.ts';
 import { useInvocation } from '../../api/installation.ts';
+import { clusterQuery } from '../../api/queries.ts';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { GrantNote } from '../../components/GrantNote.tsx';
 import { StackedTable } from '../../components/StackedTable.tsx';
+import { accessAdvice } from '../../lib/access-notice.ts';
 import { expiryWarning } from '../../lib/certificate-labels.ts';
 import { shellQuote } from '~domain/text/shell.ts';
 import { formatDay, formatFull } from '../../lib/instant.ts';
@@ -21,6 +24,9 @@ const COLUMNS = [
   { head: 'Expires', width: 'w-36' },
 ];
 
+/** The stream does not update the cluster on this page. */
+const ACCESS_REFRESH_MS = 10_000;
+
 type Certificate = { fingerprint: string; notAfterMs: number | null };
 
 /** Lists the certificates of a cluster. One that is missing or too powerful comes with the commands to fix it. */
@@ -37,7 +43,30 @@ export function CertificateTable({
     quotedName === null || configOption === null
       ? null
       : `${rollcall} enroll ${options} --name ${quotedName}${configOption}`;
-  const row = (title: string, certificate: Certificate | undefined, rights: ReactNode) => ({
+  const { data: view } = useQuery({ ...clusterQuery(cluster.key), refetchInterval: ACCESS_REFRESH_MS });
+  const advice = view && accessAdvice(view.snapshot, rollcall);
+  const renewal = (options: string): ReactNode =>
+    from === 'file' && (
+      <StepsButton
+        label="Renew"
+        page="enrollment#renew-the-client-certificate"
+        steps={[
+          {
+            description: 'Run this on the Rollcall host',
+            command:
+              quotedName === null || configOption === null
+                ? null
+                : `${rollcall} enroll ${options} ${quotedName}${configOption}`,
+          },
+        ]}
+      />
+    );
+  const row = (
+    title: string,
+    certificate: Certificate | undefined,
+    rights: ReactNode,
+    renew?: ReactNode,
+  ) => ({
     key: title,
     cells: [
       title,
@@ -51,7 +80,12 @@ export function CertificateTable({
           of={`the ${title.toLowerCase()} certificate of ${name}`}
         />
       ),
-      certificate && <Expiry key="expiry" notAfterMs={certificate.notAfterMs} nowMs={nowMs} />,
+      certificate && (
+        <div key="expiry" className="flex flex-col items-start gap-1.5">
+          <Expiry notAfterMs={certificate.notAfterMs} nowMs={nowMs} />
+          {renew}
+        </div>
+      ),
     ],
   });
 
@@ -61,6 +95,10 @@ export function CertificateTable({
         <StatusLine shape="unknown">The cluster has not reported the rights.</StatusLine>
       ) : (
         <GrantNote grant={grant} server={cluster} />
+      )}
+      {advice && <p className="text-soft">{advice.text}</p>}
+      {advice && advice.steps.length > 0 && (
+        <StepsButton label="Get read access" steps={advice.steps} page="enrollment#which-token" />
       )}
       {grant?.kind === 'unrestricted' && cluster.allowWriteAccess !== true && from !== 'demo' && (
         <StepsButton
@@ -125,6 +163,7 @@ export function CertificateTable({
           'Monitoring',
           { fingerprint: cluster.clientFingerprint, notAfterMs: cluster.clientNotAfterMs },
           monitoringRights,
+          renewal('--renew'),
         ),
         row(
           'Actions',
@@ -141,11 +180,15 @@ export function CertificateTable({
               'Metrics',
               { fingerprint: metricsFingerprint, notAfterMs: metricsNotAfterMs },
               <p className="text-soft">Used only to read the CPU and memory of running instances.</p>,
+              renewal('--metrics --renew'),
             ),
         row(
           'Server',
           { fingerprint: cluster.pin, notAfterMs: cluster.serverNotAfterMs },
-          <p className="text-soft">The cluster’s own certificate, which Rollcall has pinned.</p>,
+          <p className="text-soft">
+            The cluster’s own certificate, which Rollcall has pinned. Rollcall checks its fingerprint, not its
+            expiry date.
+          </p>,
         ),
       ]}
     />
