@@ -1,41 +1,39 @@
 import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
 
-test('the overview shows certificate access, missing rights and both expiry dates', async ({
+test('the overview and Settings show how to let a restricted certificate read instances', async ({
   board,
-  sim,
+  page,
 }) => {
+  const command = 'lxc auth identity create tls/rollcall --group viewers';
   await board.open();
-  const notice = board.page.getByRole('note', { name: 'Limited access' });
-  await expect(notice).toHaveCount(1);
-  await expect(notice).toContainText('lxc auth identity create tls/rollcall --group viewers');
-  await expect(board.page.getByRole('region', { name: 'Warnings' })).toHaveCount(0);
+  await expect(page.getByRole('note', { name: 'Limited access' })).toContainText(command);
+  await expect(page.getByRole('region', { name: 'Warnings' })).toHaveCount(0);
 
-  const button = board.totals.getByRole('button', { name: 'restricted' });
-  await expect(button).toBeVisible();
-  await expect(button.locator('svg')).toHaveCount(0);
-  await button.click();
-  const dialog = board.page.getByRole('dialog', { name: 'Certificates' });
-  await expect(dialog).toContainText('read-only access to the cluster');
-  await expect(dialog).toContainText(sim.serverFingerprint);
-  await expect(dialog).toContainText('rollcall enroll --renew prod');
-  await expect(dialog.getByText(/^Valid until \d/)).toHaveCount(2);
-  await expectAccessible(board.page, 'the certificates');
-  await board.page.keyboard.press('Escape');
-  await expect(dialog).toBeHidden();
-  await expect(button).toBeFocused();
+  await page.goto('/settings');
+  const monitoring = page.getByRole('row', { name: /^Monitoring/ });
+  await expect(monitoring).toContainText(/cannot read instances.* or warnings/);
+  await monitoring.getByRole('button', { name: 'Get read access' }).click();
+  await expect(page.getByRole('dialog')).toContainText(command);
+  await page.keyboard.press('Escape');
+  await monitoring.getByRole('button', { name: 'Renew' }).click();
+  await expect(page.getByRole('dialog')).toContainText('rollcall enroll --renew prod --config ');
+  await expectAccessible(page, 'the renewal');
 });
 
-test.describe('with an unrestricted certificate', () => {
-  test.use({ certificate: 'admin' });
+test.describe('with a certificate that reads instances but no warnings', () => {
+  test.use({ certificate: 'restrictedWithProjects' });
 
-  test('the overview warns about its write access', async ({ board }) => {
+  test('only Settings mentions the certificate', async ({ board, page }) => {
     await board.open();
-    const button = board.totals.getByRole('button', { name: 'unrestricted' });
-    await expect(button.locator('svg')).toHaveCount(1);
-    await button.click();
-    await expect(board.page.getByRole('dialog', { name: 'Certificates' })).toContainText(
-      'anyone with its key can change anything in the cluster.',
-    );
+    await expect(board.totals).toContainText(/Instances running.*\d+ of \d+/);
+    await expect(
+      page
+        .getByRole('main')
+        .getByText(/certificate/)
+        .filter({ visible: true }),
+    ).toHaveCount(0);
+    await page.goto('/settings');
+    await expect(page.getByRole('row', { name: /^Monitoring/ })).toContainText(/cannot read .*warnings/);
   });
 });
 
@@ -68,7 +66,7 @@ test('a changed cluster certificate is shown with both fingerprints and next ste
     { width: 390, height: 844 },
   ]) {
     await board.page.setViewportSize(viewport);
-    await expect(board.page.getByText('presents a different certificate:').first()).toBeVisible();
+    await expect(panel.getByText(after, { exact: true })).toBeVisible();
     await expectNoSidewaysScroll(board.page, 'a changed certificate');
   }
   await expectAccessible(board.page, 'a changed certificate');

@@ -124,7 +124,7 @@ async function openBroken(board: Board, sim: Sim, last: string): Promise<void> {
   await expect(board.page).toHaveTitle(/OK/);
   await breakSome(sim);
   await expect(board.page).toHaveTitle(last === 'node-1' ? /Unknown/ : /Degraded/);
-  await expect(board.row(last)).toContainText('no response');
+  await expect(board.row(last)).toContainText(/Unreachable|Offline|Unknown/);
 }
 
 test.describe('5 members', () => {

@@ -1,4 +1,4 @@
-import { expect, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectInside, recordRequests, test } from '../fixtures.ts';
 
 test.describe('on LXD 5.0', () => {
   test.use({ plans: { prod: { members: 3, speed: 10, version: 'lxd-5.0' } } });
@@ -7,7 +7,7 @@ test.describe('on LXD 5.0', () => {
     await board.open();
     await expect(board.columnHeader('Memory')).toBeVisible();
     await expect(board.cell('node-1', 'Memory')).toHaveText(/^\d+%$/);
-    await expect(board.totals).toContainText(/CPU\s*\d+ threads/);
+    await expect(board.totals).toContainText(/Load.*– not reported/);
     await expect(board.columnHeader('Load')).toHaveCount(0);
     await page.getByRole('button', { name: 'Columns' }).click();
     const menu = page.getByRole('group', { name: 'Columns' });
@@ -16,6 +16,88 @@ test.describe('on LXD 5.0', () => {
     await expect(page).toHaveURL(/columns=.*load/);
     await page.reload();
     await expect(board.columnHeader('Load')).toBeVisible();
+  });
+});
+
+test('shows both sources only while they disagree', { tag: '@slow' }, async ({ board, sim }) => {
+  await board.open();
+  await sim.control.garbage('node-3', 'not-json');
+  await expect(board.statusCell('node-3')).toHaveText('Unexpected responseLXD reports Online');
+  await sim.control.kill('node-3');
+  await expect(board.statusCell('node-3')).toHaveText(/^Offline\d+ s$/);
+});
+
+test.describe('with access to instances', () => {
+  test.use({ certificate: 'viewer', plans: { prod: { members: 3, speed: 10, instances: 0 } } });
+
+  test('names the instances that fit, problems first', { tag: '@slow' }, async ({ board, page, sim }) => {
+    for (const name of [...Array.from({ length: 14 }, (_, index) => `app-${index + 1}`), 'web']) {
+      await sim.control.createInstance({ name, member: 'node-2' });
+      await sim.control.configureInstance({ name, config: { 'user.rollcall.watch': 'true' } });
+      await sim.control.startInstance({ name });
+    }
+    await board.open();
+    await expect(board.verdict).toContainText('15 instances are running');
+    const cell = board.cell('node-2', 'Instances');
+    const links = cell.getByRole('link');
+    await expect(links.first()).toHaveText('app-1');
+    await expect(board.cell('node-1', 'Instances')).toHaveText('No instances');
+    await sim.control.exitInstance({ name: 'web' });
+    await expect(links.first()).toHaveText('web');
+    await expect(links.last()).toHaveText(`+${16 - (await links.count())}`);
+    await expectInside(links, cell);
+    await expectAccessible(page, 'named instances');
+    await links.first().click();
+    await expect(page).toHaveURL(/\/instances\/default\/web$/);
+  });
+
+  test(
+    'lists an instance that healing left down before one that is idle',
+    { tag: '@slow' },
+    async ({ board, sim }) => {
+      for (const name of ['archive', 'db']) await sim.control.createInstance({ name, member: 'node-3' });
+      await sim.control.configureInstance({ name: 'db', config: { 'user.rollcall.watch': 'true' } });
+      await sim.control.startInstance({ name: 'db' });
+      await board.open();
+      await expect(board.verdict).toContainText('1 instance is running');
+      await sim.control.cutPower('node-3');
+      await expect(board.statusCell('node-3')).toContainText('Offline');
+      await sim.control.heal('node-3');
+      await sim.control.start('node-3');
+      await expect(board.statusCell('node-3')).toHaveText('Evacuatedafter its failure');
+      await expect(board.cell('node-3', 'Instances')).toHaveText('dbStoppedarchiveStopped');
+    },
+  );
+});
+
+test.describe('with more than 500 instances', () => {
+  test.use({ certificate: 'viewer', plans: { prod: { members: 3, speed: 10, instances: 501 } } });
+
+  test('counts them instead of loading their names', { tag: '@slow' }, async ({ board, page }) => {
+    const requests = recordRequests(page);
+    await board.open();
+    await expect(board.totals.getByRole('img')).toHaveCount(4);
+    await expect(board.cell('node-2', 'Instances')).toHaveText(/^\d+ of \d+ running/);
+    expect(requests.filter((url) => url.endsWith('/instances'))).toEqual([]);
+  });
+});
+
+test.describe('with long names', () => {
+  const memberNames = [1, 2, 3].map((number) => `lxd-compute-node-00${number}.dc2.example.net`);
+  test.use({ plans: { prod: { memberNames, speed: 10 } } });
+
+  test('shows them whole if they fit, and otherwise the parts that differ', async ({ board, page }) => {
+    await board.open();
+    const shown = (): Promise<string[]> =>
+      page.evaluate(`[...document.querySelectorAll('tbody th')].map((cell) =>
+        cell.scrollWidth > cell.clientWidth ? 'cut' : [...cell.querySelector('bdi').childNodes]
+          .map((part) => (part.className === 'elided' ? '…' : part.textContent)).join(''))`);
+    await expect.poll(shown).toEqual(memberNames);
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expect.poll(shown).toEqual(['lxd-compute…-001…', 'lxd-compute…-002…', 'lxd-compute…-003…']);
+    for (const name of memberNames) await expect(board.row(name)).toBeVisible();
+    await board.names.first().selectText();
+    expect(await page.evaluate('getSelection().toString().trim()')).toBe(memberNames[0]);
   });
 });
 

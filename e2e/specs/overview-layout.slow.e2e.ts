@@ -17,7 +17,7 @@ async function cutDepth(list: Locator): Promise<number> {
   return Math.min(...boxes.map((box) => Math.abs((box?.y ?? 0) + (box?.height ?? 0) - (y + height - cover))));
 }
 
-test('fits the verdict, the next step, 7 members and the latest activity in 1440x900', async ({
+test('fits the verdict, the next step, 7 members and the trends in 1440x900', async ({
   board,
   page,
   sim,
@@ -26,19 +26,15 @@ test('fits the verdict, the next step, 7 members and the latest activity in 1440
   await board.open();
   await board.started();
   for (const { name } of await sim.control.members()) await sim.control.setDescription(name, 'rack 2');
-  const latest = board.activity.getByRole('listitem').first();
   await expect(board.rows).toHaveCount(7);
-  await expectInView(board.verdict, ...(await board.rows.all()), board.totals, latest);
+  await expectInView(board.verdict, ...(await board.rows.all()), board.totals);
 
   await sim.control.kill('node-3');
   await expect(board.statusCell('node-3')).toContainText('Offline');
-  await expect(board.problems.getByRole('button', { name: /^Copy command/ }).first()).toBeVisible();
   await expect(board.verdict).toContainText('since');
-  await expect(board.problems).not.toContainText('since');
-  await expect(board.cell('node-3', 'Uptime')).toHaveText('–');
-  await expect(board.row('node-3')).toContainText('Metrics read at');
-  await expectInView(board.verdict, board.problems, ...(await board.rows.all()), board.totals, latest);
-  expect(await page.evaluate('document.documentElement.scrollHeight')).toBe(900);
+  await expect(board.cell('node-3', 'Load')).toHaveText('–');
+  await expectInView(board.verdict, ...(await board.rows.all()), board.totals);
+  for (const { name } of await sim.control.members()) await sim.control.setFailureDomain(name, 'rack-2');
   await expect(board.activity).toHaveAttribute('data-more');
   await expect.poll(() => cutDepth(board.activity)).toBeLessThan(1);
 });
@@ -68,11 +64,11 @@ test('shows the first members on the first screen of a phone', async ({ board, p
 
   await sim.control.kill('node-3');
   await expect(board.statusCell('node-3')).toContainText('Offline');
-  await expectInView(board.problems.getByRole('listitem').first());
   await expectMembersInView();
 
   expect((await board.row('node-3').boundingBox())?.height, 'two lines').toBeLessThan(64);
-  await expect(board.problems.getByText('sudo systemctl start lxd')).toBeVisible();
+  await board.showEvidence();
+  await expect(board.verdict.getByText(/^sudo .*start .*lxd/)).toBeVisible();
   await expectAccessible(page, 'next steps on a phone');
 
   await expect(board.statusFilter).toBeHidden();

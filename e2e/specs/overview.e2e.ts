@@ -2,34 +2,36 @@ import { checkedStep, expect, expectAccessible, expectNoSlips, historyTest, test
 
 test.use({ plans: { prod: { members: 5, speed: 10, failureDomains: 3 } } });
 
-test('shows the verdict, voters, member status from both sources and missing access', async ({
-  board,
-  sim,
-}) => {
+test('shows the verdict, one status per member and how to monitor instances', async ({ board, sim }) => {
   await board.open();
   const { page } = board;
 
   await expect(page).toHaveURL(/\/clusters\/prod$/);
   await expect(page).toHaveTitle('● OK · prod · Rollcall');
-  await expect(board.title).toHaveText(
-    'All 5 members are online and reachable. Instances are not monitored.',
-  );
-  await expect(board.verdict).toContainText('Quorum holds, 3 of 3 voters');
-  await expect(board.verdict).toContainText('3 of 3 voters up: can lose 1');
-  await expect(board.verdict).toContainText(/Last incident\s*None recorded/);
+  await expect(board.title).toHaveText('All 5 members are online');
+  await expect(board.verdict).toContainText('Instances are not monitored.');
+  await expect(board.verdict).toContainText('survives the loss of 1 member');
   await expect(board.header).toContainText(/live · \d s ago/);
 
-  await expect(page.getByText('The cluster survives the loss of any one member.')).toBeVisible();
-  await expect(page.getByRole('main').getByText(/quorum/i)).toHaveCount(1);
+  await expect(page.getByRole('region', { name: 'Members' })).toContainText(/LXD 5\.21\.\d/);
+  await expect(board.table.getByRole('columnheader')).toHaveText([
+    'Name',
+    'Status',
+    'Database',
+    'Load',
+    'Memory',
+    'Storage',
+    'Last 24 h',
+  ]);
   await expect(board.cell('node-1', 'Database')).toHaveText('leader');
   await expect(board.rows.filter({ hasText: 'voter' })).toHaveCount(2);
 
   await expect(board.table).toHaveAttribute('aria-rowcount', '6');
-  for (const { name } of await sim.control.members()) {
-    await expect(board.statusCell(name)).toContainText('Online');
-    await expect(board.probeCell(name)).toHaveText(/^\d+(\.\d)? m?s$/);
-  }
-  await expect(page.getByRole('region', { name: 'Activity' })).toContainText(/(?:Monitoring|Recorded) since/);
+  for (const { name } of await sim.control.members())
+    await expect(board.statusCell(name)).toHaveText(/^Online(at least )?\d/);
+  await expect(page.getByRole('region', { name: 'Recent incidents' })).toContainText(
+    'No resolved incidents.',
+  );
   await expectAccessible(page, 'all is well');
 
   const notice = page.getByRole('note', { name: 'Limited access' });
@@ -39,8 +41,6 @@ test('shows the verdict, voters, member status from both sources and missing acc
   await page.keyboard.press('Escape');
   // The closed Columns menu also gives the reason.
   await expect(page.getByText('No access to').filter({ visible: true })).toHaveCount(0);
-  await expect(board.columnHeader('Instances')).toHaveCount(0);
-  await expect(board.totals).toContainText(/Running instances\s*–/);
   await expectNoSlips(page);
 
   await test.step('a row opens the member page by mouse and by keyboard', async () => {
@@ -50,7 +50,7 @@ test('shows the verdict, voters, member status from both sources and missing acc
     await expect(board.title).toHaveText('node-2');
     await expect(page).toHaveTitle('● OK · node-2 · prod · Rollcall');
 
-    await page.getByRole('link', { name: 'prod, all members' }).click();
+    await page.getByRole('link', { name: 'Members', exact: true }).click();
     await board.row('node-5').getByRole('link').focus();
     await page.keyboard.press('Enter');
     await expect(board.title).toHaveText('node-5');
@@ -80,23 +80,19 @@ test.describe('metrics', () => {
       await checkedStep(page, 'are shown per member and as totals', async () => {
         await board.open();
         await expect(board.cell('node-2', 'Memory')).toHaveText('42%');
-        await expect(board.cell('node-2', 'Storage')).toHaveText(/^83%\s*local$/);
-        await expect(board.cell('node-2', 'Load')).toHaveText(/^\d+\.\d\d$/);
-        await expect(board.cell('node-2', 'Uptime')).toHaveText(/^\d+ (d|h|min)/);
-
-        const { snapshot } = await rollcall.cluster('prod');
-        const counts = snapshot.members.find(({ server_name }) => server_name === 'node-2')?.vitals.instances;
-        const total = (counts?.containers ?? 0) + (counts?.virtualMachines ?? 0);
-        await expect(board.cell('node-2', 'Instances')).toHaveText(
-          new RegExp(`^${counts?.running} of ${total}`),
-        );
-
-        await expect(board.statusFilter).toContainText(/Online\s*5/);
-        await expect(board.totals).toContainText(/Load\s*\d+\.\d\d on \d+ threads/);
-        await expect(board.totals).toContainText(/Memory\s*[\d.]+\sGiB free of \d+\sGiB/);
-        const named = board.page.getByRole('region', { name: 'Instances' }).getByRole('definition').nth(1);
-        await expect(named.getByRole('link')).toHaveCount(total);
-        await expect(board.totals).toContainText(/Running instances\s*\d+\s*of \d+/);
+        await expect(board.cell('node-2', 'Storage')).toHaveText('83%');
+        await expect(board.cell('node-2', 'Load')).toHaveText(/^\d+%$/);
+        await expect(
+          board.totals.getByRole('definition').filter({ hasNot: page.getByRole('img') }),
+        ).toHaveText([
+          /^\d+% of \d+ threads$/,
+          /^\d+% [\d.]+\sGiB free$/,
+          '83% local on node-2',
+          /^\d+ of 30$/,
+        ]);
+        await expect(
+          board.totals.getByRole('img', { name: 'Last 24 h: 83% to 83%, with gaps' }),
+        ).toBeVisible();
 
         await board.columnHeader('Storage').click();
         await expect(board.page).toHaveURL(/sort=-storage/);
@@ -108,11 +104,11 @@ test.describe('metrics', () => {
         'raise a notice for high memory use and degrade the cluster for a full pool',
         async () => {
           await board.open();
-          await expect(board.problems).toContainText('Memory is 94% used on node-3.');
+          await expect(board.problems).toContainText(/Memory .*94% used/);
           await expect(board.page).toHaveTitle(/OK/);
           await expect(board.cell('node-3', 'Memory')).toContainText('nearly full');
           await sim.control.fillPool('node-3', 'local', 0.96);
-          await expect(board.title).toHaveText('Storage pool local is 96% full on node-3.');
+          await expect(board.title).toHaveText(/^(Storage p|P)ool local .*96% full/);
           await expect(board.page).toHaveTitle(/Degraded/);
           await expectAccessible(board.page, 'little room');
         },
@@ -127,8 +123,29 @@ test.describe('metrics', () => {
         await expect(board.totals).toContainText('Load, 4 of 5 members');
         await expectAccessible(board.page, 'old numbers');
       });
+
+      await checkedStep(page, 'have no current totals while Rollcall is unreachable', async () => {
+        rollcall.freeze();
+        await expect(board.staleBanner).toBeVisible();
+        await expect(board.totals.getByText('– no data')).toHaveCount(4);
+      });
     },
   );
+});
+
+test.describe('with a short alert delay', () => {
+  test.use({ settings: { alerts: { after: '1s' } } });
+
+  test('lists an incident once it is resolved', { tag: '@slow' }, async ({ board, page, sim }) => {
+    const recent = page.getByRole('region', { name: 'Recent incidents' });
+    await board.open();
+    await sim.control.kill('node-5');
+    await expect(board.verdict.getByRole('link', { name: 'View incident' })).toBeVisible();
+    await expect(recent).toHaveCount(0);
+    await sim.control.start('node-5');
+    await recent.getByRole('link', { name: /^node-5 was/ }).click();
+    await expect(page).toHaveURL(/\/incidents\/./);
+  });
 });
 
 historyTest.describe('a cluster with 95 days of history', () => {
@@ -140,7 +157,7 @@ historyTest.describe('a cluster with 95 days of history', () => {
     async ({ board, page }) => {
       // The history ends with a 10-minute data gap, which must not hide the availability figures.
       await board.open();
-      await expect(page.getByRole('region', { name: 'Activity' })).toContainText(
+      await expect(page.getByRole('region', { name: 'Recent incidents' })).toContainText(
         /Available [\d.]+% over 24 h \(no data for 0\.\d\d%\), [\d.]+% over 30 days.*, [\d.]+% over 90 days/,
       );
       await expectNoSlips(page);

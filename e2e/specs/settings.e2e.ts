@@ -20,7 +20,7 @@ const settingsOf = (page: Page) => ({
 });
 
 test(
-  'shows the configuration, and opens from the palette and the certificate dialog',
+  'shows the configuration, and opens from the palette',
   { tag: '@slow' },
   async ({ page, board, sim }) => {
     const { title, concerns, clusters, main, tab, certificate } = settingsOf(page);
@@ -52,12 +52,6 @@ test(
     await expect(tab('About')).toHaveAttribute('aria-current', 'page');
     await expect(main).toContainText(/rollcall check --config .*rollcall\.yaml/);
     await expect(concerns).toContainText('No problems found in Rollcall’s configuration.');
-
-    await board.open();
-    await board.totals.getByRole('button', { name: 'restricted' }).click();
-    await page.getByRole('dialog').getByRole('link', { name: 'Settings' }).click();
-    await expect(title).toBeVisible();
-    await expect(page.getByRole('dialog')).toHaveCount(0);
   },
 );
 

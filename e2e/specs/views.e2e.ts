@@ -65,8 +65,10 @@ test(
       async () => {
         await board.open();
 
+        await page.getByRole('button', { name: 'Options' }).click();
         await board.arrangements.getByRole('button', { name: 'Failure domains' }).click();
         await expect(page).toHaveURL(/[?&]view=domains\b/);
+        await page.keyboard.press('Escape');
         const members = page.getByRole('region', { name: 'Members' });
         await expect(members).toContainText(
           'The cluster database survives the loss of any one failure domain.',

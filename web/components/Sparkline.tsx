@@ -1,53 +1,52 @@
-import { useMemo } from 'react';
-
 type SparklineProps = {
   /** One value per time step, oldest first. Null means that there is no data for that step. */
   values: readonly (number | null)[];
-  /** The y-axis extends at least to this value, so that small variations look small. */
+  /** The y-axis extends from zero to at least this value, so that small variations look small. */
   atLeast: number;
+  label: string;
   className?: string;
 };
 
 /** Height in viewBox units. The SVG stretches to its container. */
 const HEIGHT = 20;
 
-/** A small inline line chart. It is hidden from screen readers, so it needs a text label next to it. */
-export function Sparkline({ values, atLeast, className = '' }: SparklineProps) {
-  const { lines, dots } = useMemo(() => buildPaths(values, atLeast), [values, atLeast]);
+/** A small area chart. Only a dotted line remains where there is no data. */
+export function Sparkline({ values, atLeast, label, className = '' }: SparklineProps) {
+  const { line, area, gaps, dots } = buildPaths(values, atLeast);
   return (
     <svg
-      aria-hidden="true"
+      role="img"
       viewBox={`0 0 ${Math.max(1, values.length - 1)} ${HEIGHT}`}
       preserveAspectRatio="none"
-      className={`overflow-visible text-accent ${className}`}
+      fill="none"
+      strokeLinejoin="round"
+      className={`overflow-visible *:[vector-effect:non-scaling-stroke] ${className}`}
     >
-      <path
-        d={lines + dots}
-        fill="none"
-        stroke="currentColor"
-        strokeWidth="1.25"
-        strokeLinecap="round"
-        strokeLinejoin="round"
-        vectorEffect="non-scaling-stroke"
-      />
+      <title>{label}</title>
+      <path d={gaps} strokeDasharray="1 3" className="stroke-control" />
+      <path d={area} className="fill-accent/10" />
+      <path d={line} strokeWidth="1.5" className="stroke-accent" />
+      <path d={dots} strokeWidth="4" strokeLinecap="round" className="stroke-accent" />
     </svg>
   );
 }
 
-/** Builds SVG paths: lines for consecutive values and dots for isolated ones. */
-function buildPaths(values: readonly (number | null)[], atLeast: number): { lines: string; dots: string } {
-  const known = values.filter((value) => value !== null);
-  const top = Math.max(atLeast, ...known) || 1;
-  let lines = '';
-  let dots = '';
-  for (const [index, value] of values.entries()) {
-    if (value === null) continue;
-    const point = `${index} ${(HEIGHT - (value / top) * (HEIGHT - 1)).toFixed(2)}`;
-    const [hasPrevious, hasNext] = [isKnown(values[index - 1]), isKnown(values[index + 1])];
-    if (hasPrevious || hasNext) lines += `${hasPrevious ? 'L' : 'M'}${point}`;
-    else dots += `M${point}h0.01`;
-  }
-  return { lines, dots };
-}
+type Paths = Record<'line' | 'area' | 'gaps' | 'dots', string>;
 
-const isKnown = (value: number | null | undefined): boolean => value !== null && value !== undefined;
+/** Consecutive values become a line, and isolated ones a dot. */
+function buildPaths(values: readonly (number | null)[], atLeast: number): Paths {
+  const top = Math.max(atLeast, ...values.filter((value) => value !== null));
+  const paths = { line: '', area: '', gaps: '', dots: '' };
+  for (const [x, value] of values.entries()) {
+    const [hasPrevious, hasNext] = [typeof values[x - 1] === 'number', typeof values[x + 1] === 'number'];
+    if (value === null) {
+      paths.gaps += `${x === 0 || hasPrevious ? 'M' : 'L'}${x} ${HEIGHT}`;
+      continue;
+    }
+    const point = `${x} ${(HEIGHT - (value / top) * HEIGHT).toFixed(2)}`;
+    if (!hasPrevious && !hasNext) paths.dots += `M${point}h0.01`;
+    paths.line += `${hasPrevious ? 'L' : 'M'}${point}`;
+    paths.area += `${hasPrevious ? '' : `M${x} ${HEIGHT}`}L${point}${hasNext ? '' : `V${HEIGHT}z`}`;
+  }
+  return paths;
+}

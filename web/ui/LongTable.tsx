@@ -28,7 +28,7 @@ type LongTableProps<Row, Name extends string> = {
   /** The current time. Omit it if no cell shows a relative time. */
   nowMs?: number;
   rowClassName?: (row: Row) => string;
-  extraCells?: (row: Row, columns: number) => ReactNode;
+  extraCells?: (row: Row) => ReactNode;
   /** The current sort order. Omit it if the table is not sortable. */
   sort?: Sort<Name | null>;
   onSort?: (column: Name) => void;

@@ -28,8 +28,8 @@ export type RowConfig<Row> = {
   columns: readonly RowColumn<Row>[];
   nowMs: number;
   rowClassName(row: Row): string;
-  /** Additional cells below or on top of the regular ones. `columns` is the number of regular cells. */
-  extraCells(row: Row, columns: number): ReactNode;
+  /** Additional cells on top of the regular ones. */
+  extraCells(row: Row): ReactNode;
 };
 
 export type TableRowProps<Row> = {
@@ -72,7 +72,7 @@ export const TableRow = memo(function TableRow<Row>({
           </td>
         );
       })}
-      {extraCells(row, columns.length)}
+      {extraCells(row)}
     </tr>
   );
 });

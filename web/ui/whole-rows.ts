@@ -10,7 +10,7 @@ function coverHeight(scroller: HTMLElement): number {
   const top = scroller.getBoundingClientRect().top + clientTop;
   const bottom = top + clientHeight;
   let cutAt = top;
-  for (const row of scroller.querySelectorAll(':scope > li, dl:scope > div, :scope > * > li, tbody > tr')) {
+  for (const row of scroller.querySelectorAll(':scope > li, :scope > * > li, tbody > tr')) {
     const rowBottom = row.getBoundingClientRect().bottom;
     const staysVisible = rowBottom <= bottom - LABEL_PX || cutAt <= top + TOLERANCE_PX;
     // The first visible row and the focused row are never covered, even if they do not fit.

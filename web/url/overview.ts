@@ -24,7 +24,16 @@ export const COLUMNS = [
 ] as const;
 export type Column = (typeof COLUMNS)[number];
 
-export const DEFAULT_COLUMNS: readonly Column[] = COLUMNS.slice(0, COLUMNS.indexOf('history') + 1);
+export const DEFAULT_COLUMNS: readonly Column[] = [
+  'name',
+  'status',
+  'database',
+  'load',
+  'memory',
+  'storage',
+  'instances',
+  'history',
+];
 
 /** Always include the name column, because it contains the row's link. */
 const withName = (columns: readonly string[]): Column[] =>

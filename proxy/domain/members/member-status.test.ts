@@ -4,7 +4,6 @@ import {
   POLL_INTERVAL_MS,
   MINUTE,
   NOW_MS,
-  SECOND,
   STILL_FRESH_MS,
   type SnapshotOverrides,
   TOO_OLD_MS,
@@ -20,7 +19,6 @@ import {
   wrong,
 } from '../testing/snapshots.ts';
 import {
-  describeStatusConflict,
   failureLabel,
   formatLatency,
   reportedStatusOf,
@@ -117,71 +115,6 @@ it.each([
   [null, 'LXD'],
 ] as const)('the product %s is called %s', (product, name) => {
   expect(productName({ product })).toBe(name);
-});
-
-describe('describeStatusConflict', () => {
-  const quiet = silent({ forMs: 12 * SECOND }, 'refused');
-  it.each<[string, Member, string | null]>([
-    ['online and reachable', online('a'), null],
-    ['offline and unreachable', offline('a'), null],
-    ['evacuated and reachable', evacuated('a'), null],
-    [
-      'online and unreachable',
-      online('a', [], { probe: quiet }),
-      'LXD reports Online; unreachable for 12 s (connection refused).',
-    ],
-    [
-      'evacuated and unreachable since before monitoring began',
-      evacuated('a', MINUTE, { probe: silent({ forMs: 12 * SECOND, witnessed: false }) }),
-      'LXD reports Evacuated; unreachable for at least 12 s (no response).',
-    ],
-    [
-      'offline and reachable',
-      offline('a', MINUTE, { probe: answering() }),
-      'LXD reports Offline, but it is reachable: its heartbeats do not arrive, or a clock is wrong.',
-    ],
-    [
-      'offline and reachable for 30 s',
-      offline('a', MINUTE, { probe: answering({ forMs: 30 * SECOND }) }),
-      'LXD reports Offline; it is back, waiting for its next heartbeat.',
-    ],
-    [
-      'offline and reachable for more than 30 s',
-      offline('a', MINUTE, { probe: answering({ forMs: 30 * SECOND + 1 }) }),
-      'LXD reports Offline, but it is reachable: its heartbeats do not arrive, or a clock is wrong.',
-    ],
-    [
-      'online with an unexpected response',
-      online('a', [], { probe: wrong('pin-mismatch') }),
-      'LXD reports Online; unexpected response: not the pinned certificate.',
-    ],
-    [
-      'offline with an unexpected response',
-      offline('a', MINUTE, { probe: wrong('not-clustered') }),
-      'LXD reports Offline; unexpected response: not part of a cluster.',
-    ],
-    [
-      'offline since its last response',
-      offline('a', SECOND, { probe: answering({ ageMs: 2 * SECOND }) }),
-      null,
-    ],
-    ['unknown and blocked', member('a', { status: 'Blocked' }), null],
-    ['online and not probed', online('a', [], { probe: notProbed() }), null],
-    ['online with a stale probe', online('a', [], { probe: silent({ ageMs: MINUTE }) }), null],
-  ])('%s', (_what, each, words) => {
-    expect(describeStatusConflict(each, live, NOW_MS)).toBe(words);
-  });
-
-  it('returns null while the member list is stale', () => {
-    expect(describeStatusConflict(online('a', [], { probe: quiet }), old, NOW_MS)).toBeNull();
-  });
-
-  it('names the product', () => {
-    const incus = snapshotOf({ cluster: { ...live.cluster, product: 'incus' } });
-    expect(describeStatusConflict(online('a', [], { probe: quiet }), incus, NOW_MS)).toMatch(
-      /^Incus reports Online;/,
-    );
-  });
 });
 
 describe('memberSeverity', () => {

@@ -1,7 +1,6 @@
 /**
  * Labels for the two sources of a member's state: the status that the cluster reports, and Rollcall's probe.
  */
-import { formatDuration } from '../text/duration.ts';
 import { isFresh, isProbeFresh } from '../freshness.ts';
 import { isStandalone, isStandaloneMember } from './standalone.ts';
 import type {
@@ -142,29 +141,6 @@ export const hasRespondedSinceStatus = ({ probe, statusSince }: Member): boolean
 /** Whether the member recovered so recently that the cluster may still report it as Offline. */
 export const awaitsHeartbeat = ({ state, since }: Probe, nowMs: number): boolean =>
   state === 'answering' && nowMs - since.atMs <= NEXT_HEARTBEAT_MS;
-
-/**
- * Describes a conflict between the reported status and the probe, or returns null if they agree. Evacuated
- * takes precedence over Offline, so only the probe shows whether an evacuated member is down.
- */
-export function describeStatusConflict(member: Member, frame: SnapshotFrame, nowMs: number): string | null {
-  const lxd = reportedStatusOf(member, frame, nowMs);
-  const probeStatus = probeStatusOf(member.probe, frame, nowMs);
-  if (isStandaloneMember(member, frame)) return null;
-  if (lxd.stale || probeStatus.state === 'unknown' || probeStatus.state === 'pending') return null;
-  const reported = `${productName(frame.cluster)} reports ${lxd.word}`;
-  if (probeStatus.state === 'wrong') return `${reported}; unexpected response: ${probeStatus.word}.`;
-  if (probeStatus.state === 'answering') {
-    if (lxd.shape !== 'offline' || !hasRespondedSinceStatus(member)) return null;
-    if (awaitsHeartbeat(member.probe, nowMs))
-      return `${reported}; it is back, waiting for its next heartbeat.`;
-    return `${reported}, but it is reachable: its heartbeats do not arrive, or a clock is wrong.`;
-  }
-  if (lxd.shape === 'offline') return null;
-  const { atMs, witnessed } = member.probe.since;
-  const duration = `${witnessed ? '' : 'at least '}${formatDuration(nowMs - atMs)}`;
-  return `${reported}; unreachable for ${duration} (${probeStatus.word}).`;
-}
 
 /** A score for sorting members worst first. Higher is worse. */
 export function memberSeverity(member: Member, frame: SnapshotFrame, nowMs: number): number {

@@ -13,30 +13,32 @@ export function AccessNotice({ snapshot }: { snapshot: ClusterSnapshot }) {
   const advice = accessAdvice(snapshot, useInvocation());
   if (advice === null) return null;
   return (
-    <div role="note" aria-label="Limited access" className="flex-1 basis-64 text-sm text-soft">
-      {advice.text}{' '}
-      {advice.steps.length === 0 ? (
-        <DocLink page="enrollment">Learn more</DocLink>
-      ) : (
-        <>
-          <Button look="link" popoverTarget={POPOVER_ID} className="underline underline-offset-3">
-            Get read access
-          </Button>
-          <Popover
-            id={POPOVER_ID}
-            label="Get read access"
-            align="end"
-            className="w-xl [position-try-fallbacks:flip-block]!"
-          >
-            <div className="flex flex-col gap-3 p-2.5">
-              {advice.steps.map((step) => (
-                <CommandLine key={step.description} {...step} />
-              ))}
-              <DocLink page="enrollment">Certificates and their permissions</DocLink>
-            </div>
-          </Popover>
-        </>
-      )}
-    </div>
+    <dd className="pt-1 text-sm text-soft">
+      <div role="note" aria-label="Limited access">
+        {advice.text}{' '}
+        {advice.steps.length === 0 ? (
+          <DocLink page="enrollment">Learn more</DocLink>
+        ) : (
+          <>
+            <Button look="link" popoverTarget={POPOVER_ID} className="underline underline-offset-3">
+              Get read access
+            </Button>
+            <Popover
+              id={POPOVER_ID}
+              label="Get read access"
+              align="end"
+              className="w-xl [position-try-fallbacks:flip-block]!"
+            >
+              <div className="flex flex-col gap-3 p-2.5">
+                {advice.steps.map((step) => (
+                  <CommandLine key={step.description} {...step} />
+                ))}
+                <DocLink page="enrollment">Certificates and their permissions</DocLink>
+              </div>
+            </Popover>
+          </>
+        )}
+      </div>
+    </dd>
   );
 }

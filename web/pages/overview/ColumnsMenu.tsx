@@ -2,7 +2,6 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Checkbox } from '../../ui/Field.tsx';
-import { Icon } from '../../ui/Icon.tsx';
 import { Popover } from '../../ui/Popover.tsx';
 import { COLUMNS, type Column } from '../../url/overview.ts';
 import { COLUMN_SOURCES, emptyColumns, pollOf } from './member-empty-columns.ts';
@@ -16,16 +15,15 @@ type ColumnsMenuProps = {
   nowMs: number;
 };
 
-/** Selects the visible columns. Hidden on narrow screens, where rows are stacked. */
+/** Selects the visible columns. */
 export function ColumnsMenu({ snapshot, columns, onChange, nowMs }: ColumnsMenuProps) {
   const empty = emptyColumns(snapshot);
   const topics = [...new Set(empty.flatMap((column) => COLUMN_SOURCES[column]?.topic ?? []))];
   const toggle = (column: Column, checked: boolean): void =>
     onChange(checked ? [...columns, column] : columns.filter((other) => other !== column));
   return (
-    <div className="max-md:hidden">
-      <Button look="tool" popoverTarget="columns">
-        <Icon name="columns" className="size-3.5" />
+    <>
+      <Button look="ghost" popoverTarget="columns" className="h-7">
         Columns
       </Button>
       <Popover id="columns" label="Columns" align="end" className="w-96">
@@ -63,6 +61,6 @@ export function ColumnsMenu({ snapshot, columns, onChange, nowMs }: ColumnsMenuP
           Reset columns
         </Button>
       </Popover>
-    </div>
+    </>
   );
 }

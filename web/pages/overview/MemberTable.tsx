@@ -1,18 +1,18 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
+import { totalInstances } from '~domain/instances/instance.ts';
+import { conclusionOf } from '~domain/members/conclusion.ts';
+import { probeStatusOf, reportedStatusOf } from '~domain/members/member-status.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { statusStripsQuery } from '../../api/status-strips.ts';
 import { LazyActions } from '../../components/LazyActions.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
 import type { Sort } from '../../lib/rows.ts';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { LongTable } from '../../ui/LongTable.tsx';
 import { useAt } from '../../url/at.tsx';
 import { type Column, SORT } from '../../url/overview.ts';
-import { LATENCY_ONLY_COLUMN_DEFS, MEMBER_COLUMN_DEFS, showsOnlyLatency } from './member-columns.tsx';
-import { isExactReadTime } from '../../lib/read-time.ts';
-import { type MemberRow, detailLinesOf, lastReadAtMs, toRow } from './member-rows.ts';
+import { columnDefsFor, nameOf } from './member-columns.tsx';
+import { type MemberRow, isUnreachable } from './member-rows.ts';
 
 type MemberTableProps = {
   snapshot: ClusterSnapshot;
@@ -27,6 +27,9 @@ type MemberTableProps = {
 /** How long a changed row stays highlighted. */
 const HIGHLIGHT_MS = 5000;
 
+/** A longer list would be too large to load again after every change. */
+const MAX_NAMED_INSTANCES = 500;
+
 export function MemberTable({ snapshot, members, changes, columns, sort, onSort, nowMs }: MemberTableProps) {
   const changed = new Set(
     changes.filter(({ atMs }) => nowMs - atMs < HIGHLIGHT_MS).map(({ member }) => member),
@@ -36,8 +39,19 @@ export function MemberTable({ snapshot, members, changes, columns, sort, onSort,
     enabled: columns.includes('history'),
   });
   const history = strips.data ?? (strips.isError ? null : undefined);
-  const rows = members.map((member) => ({
-    ...toRow(member, snapshot, nowMs, changed.has(member.server_name)),
+  const instances = snapshot.members
+    .flatMap(({ vitals }) => vitals.instances ?? [])
+    .reduce((sum, counts) => sum + totalInstances(counts), 0);
+  const rows = members.map((member): MemberRow => ({
+    member,
+    snapshot,
+    conclusion: conclusionOf(member, snapshot, nowMs),
+    lxd: reportedStatusOf(member, snapshot, nowMs),
+    probeStatus: probeStatusOf(member.probe, snapshot, nowMs),
+    hostsRollcall: snapshot.cluster.ownHost?.member === member.server_name,
+    unreachable: isUnreachable(member, snapshot, nowMs),
+    changed: changed.has(member.server_name),
+    namesInstances: instances <= MAX_NAMED_INSTANCES,
     history,
   }));
   return (
@@ -46,64 +60,21 @@ export function MemberTable({ snapshot, members, changes, columns, sort, onSort,
       rows={rows}
       keyOf={nameOf}
       columns={columns}
-      columnDefs={rows.every(showsOnlyLatency) ? LATENCY_ONLY_COLUMN_DEFS : MEMBER_COLUMN_DEFS}
+      columnDefs={columnDefsFor(rows)}
       head="name"
       nowMs={nowMs}
       rowClassName={rowClassOf}
-      extraCells={(row, count) => renderExtraCells(row, count, snapshot, nowMs)}
+      extraCells={actionsCell}
       sort={sort}
       onSort={(column) => onSort(SORT.next(sort, column))}
-      estimateHeightPx={estimateHeightPx}
+      estimateHeightPx={(_row, stacked) => (!stacked ? 35 : columns.includes('instances') ? 77 : 53)}
       linked
-      className="xl:max-h-dvh"
+      className="md:max-h-[max(26rem,100dvh-10rem)]"
     />
   );
 }
 
-const nameOf = ({ member }: MemberRow): string => member.server_name;
 const rowClassOf = ({ changed, unreachable }: MemberRow): string =>
   `compact-row ${changed ? 'just-changed' : ''} ${unreachable ? 'down-row' : ''}`;
 
-/** Assumes the default font size. An accurate estimate avoids a second measurement. */
-const estimateHeightPx = (row: MemberRow, stacked: boolean): number =>
-  (stacked ? 53 : 35) + 20 * Math.max(detailLinesOf(row).length, lastReadAtMs(row) === null ? 0 : 1);
-
-function renderExtraCells(
-  row: MemberRow,
-  columns: number,
-  snapshot: ClusterSnapshot,
-  nowMs: number,
-): ReactNode {
-  const lines = detailLinesOf(row);
-  const readAtMs = lastReadAtMs(row);
-  return (
-    <>
-      {(lines.length > 0 || readAtMs !== null) && (
-        <td
-          role="cell"
-          colSpan={columns}
-          className="evidence text-sm text-soft max-md:order-4 max-md:in-[.down-row]:hidden"
-        >
-          {lines.slice(0, -1).map((line) => (
-            <UntrustedText key={line} text={line} className="line-clamp-2" />
-          ))}
-          <div className="flex flex-wrap gap-x-3">
-            <UntrustedText text={lines.at(-1) ?? null} className="line-clamp-2" />
-            {readAtMs !== null && (
-              <span className="text-faint">
-                {isExactReadTime(readAtMs, snapshot) ? (
-                  <>
-                    Metrics read at <Timestamp atMs={readAtMs} nowMs={nowMs} />
-                  </>
-                ) : (
-                  'Last known metrics'
-                )}
-              </span>
-            )}
-          </div>
-        </td>
-      )}
-      <LazyActions member={nameOf(row)} />
-    </>
-  );
-}
+const actionsCell = (row: MemberRow): ReactNode => <LazyActions member={nameOf(row)} />;

@@ -3,19 +3,20 @@ import type { RecordedChange } from '~wire/change.ts';
 import { isReadingFresh } from '~domain/freshness.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
-import { reportedStatusOf, probeStatusOf } from '~domain/members/member-status.ts';
+import { reportedStatusOf, probeStatusOf, productName } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { LazyActions } from '../../components/LazyActions.tsx';
 import { TextFilter } from '../../components/TextFilter.tsx';
 import { isInAccessNotice } from '../../lib/access-topics.ts';
+import { compareNatural } from '../../lib/natural.ts';
 import type { PollTopic } from '../../lib/poll-messages.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Choice } from '../../ui/Choice.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
-import { Icon } from '../../ui/Icon.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { Popover } from '../../ui/Popover.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { FILTER } from '../../url/filters.ts';
 import {
   ARRANGEMENT,
@@ -62,22 +63,21 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
   const all = snapshot.members.length;
   const count = members.length === all ? String(all) : `${members.length} of ${all}`;
   const tools = (
-    <>
+    <div className="member-tools order-last flex min-w-0 flex-1 items-center justify-end gap-x-2 text-soft">
       <TextFilter
         label="Filter members"
         text={filter.text}
         onChange={(text) => setFilter({ ...filter, text })}
       />
-      <Button look="tool" popoverTarget="member-options" className="ml-auto shrink-0 md:hidden">
+      <Button look="ghost" popoverTarget="member-options" className="h-7 shrink-0">
         Options
-        <Icon name="chevron" className="size-3.5" />
+        {filter.statuses.length > 0 && <span className="text-accent">filtered</span>}
       </Button>
-      {/* A menu on narrow screens. On wide screens it has no box, so its controls are part of the toolbar. */}
       <Popover
         id="member-options"
         label="Member options"
         align="end"
-        className="w-80 flex-col gap-3 p-3! max-md:open:flex md:contents"
+        className="w-80 flex-col items-start gap-3 p-3! open:flex"
       >
         <StatusFilter
           members={snapshot.members}
@@ -90,19 +90,14 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
           filter={filter}
           onChange={setFilter}
         />
-        <div className="flex flex-wrap items-center gap-x-2 gap-y-3 md:ml-auto">
-          <Choice
-            label="Member view"
-            options={ARRANGEMENTS}
-            labels={ARRANGEMENT_LABELS}
-            selected={arrangement}
-            onSelect={setArrangement}
-          />
-          {arrangement === 'table' && (
-            <Suspense fallback={<div className="w-22 max-md:hidden" />}>
-              <ColumnsMenu snapshot={snapshot} nowMs={nowMs} columns={columns} onChange={setColumns} />
-            </Suspense>
-          )}
+        <Choice
+          label="Member view"
+          options={ARRANGEMENTS}
+          labels={ARRANGEMENT_LABELS}
+          selected={arrangement}
+          onSelect={setArrangement}
+        />
+        <div className="flex flex-wrap gap-2 md:hidden">
           {arrangement === 'table' && (
             <Suspense>
               <SortMenu columns={columns} sort={sort} onChange={setSort} />
@@ -111,14 +106,26 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
           <LazyActions />
         </div>
       </Popover>
-    </>
+      <div className="flex items-center gap-x-3 max-md:hidden">
+        {arrangement === 'table' && (
+          <Suspense fallback={<div className="w-17" />}>
+            <ColumnsMenu snapshot={snapshot} nowMs={nowMs} columns={columns} onChange={setColumns} />
+          </Suspense>
+        )}
+        <LazyActions />
+      </div>
+    </div>
   );
   return (
     <Panel
       title={standalone ? 'Server' : 'Members'}
       count={standalone ? 'standalone' : count}
-      tools={standalone ? undefined : tools}
-      className="xl:max-h-full"
+      tools={
+        <>
+          {!standalone && tools}
+          <Versions snapshot={snapshot} />
+        </>
+      }
     >
       {members.length === 0 ? (
         <EmptyState
@@ -156,9 +163,20 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
   );
 }
 
+/** The product and its versions, which differ during an upgrade. */
+function Versions({ snapshot: { cluster, members } }: { snapshot: ClusterSnapshot }) {
+  const probed = members.flatMap(({ probe }) => probe.version ?? []);
+  const versions = [...new Set(probed.length > 0 ? probed : [cluster.serverVersion ?? ''])];
+  if (cluster.product === null) return null;
+  return (
+    <p className="one-line max-w-64 text-sm text-faint max-md:hidden">
+      {productName(cluster)} <UntrustedText text={versions.toSorted(compareNatural).join(', ')} />
+    </p>
+  );
+}
+
 /** Columns whose values come from the member list, which a standalone server does not have. */
 const CLUSTER_COLUMNS: ReadonlySet<Column> = new Set([
-  'status',
   'database',
   'roles',
   'failure-domain',

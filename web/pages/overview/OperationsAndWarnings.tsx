@@ -18,7 +18,7 @@ export function OperationsAndWarnings({ snapshot, nowMs }: { snapshot: ClusterSn
         <Panel title="Operations" count={counts.filter(Boolean).join(', ')}>
           <div
             ref={hideCutRow}
-            className="max-h-96 min-h-0 overflow-y-auto xl:max-h-none"
+            className="max-h-96 min-h-0 overflow-y-auto"
             tabIndex={0}
             role="group"
             aria-label="Operations"
@@ -36,7 +36,7 @@ export function OperationsAndWarnings({ snapshot, nowMs }: { snapshot: ClusterSn
         <Panel title="Warnings" count={String(groupWarnings(warnings).length)}>
           <div
             ref={hideCutRow}
-            className="max-h-96 min-h-0 overflow-y-auto xl:max-h-none"
+            className="max-h-96 min-h-0 overflow-y-auto"
             tabIndex={0}
             role="group"
             aria-label="Warnings"

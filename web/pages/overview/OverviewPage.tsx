@@ -1,6 +1,6 @@
 import { lazy } from 'react';
 import { Link, useParams } from 'react-router';
-import { totalInstances } from '~domain/instances/instance.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
 import { Band } from '../../components/band/Band.tsx';
 import { useDashboard } from '../../components/useDashboard.ts';
 import { useLevelTitle } from '../../components/useLevelIcon.ts';
@@ -8,7 +8,7 @@ import { Suspense } from '../../ui/Suspense.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { ActivityPanel } from './ActivityPanel.tsx';
 import { MembersPanel } from './MembersPanel.tsx';
-import { Totals } from './Totals.tsx';
+import { Trends } from './Trends.tsx';
 
 /** These components are rendered conditionally, so they are loaded lazily. */
 const NoMembersNotice = lazy(async () => ({
@@ -20,7 +20,9 @@ const Unrecorded = lazy(async () => ({
 const ChangedCertificate = lazy(async () => ({
   default: (await import('./ChangedCertificate.tsx')).ChangedCertificate,
 }));
-const InstancesPanel = lazy(async () => ({ default: (await import('./InstancesPanel.tsx')).InstancesPanel }));
+const RecentIncidents = lazy(async () => ({
+  default: (await import('./RecentIncidents.tsx')).RecentIncidents,
+}));
 const ServicesPanel = lazy(async () => ({ default: (await import('./ServicesPanel.tsx')).ServicesPanel }));
 const OperationsAndWarnings = lazy(async () => ({
   default: (await import('./OperationsAndWarnings.tsx')).OperationsAndWarnings,
@@ -28,12 +30,6 @@ const OperationsAndWarnings = lazy(async () => ({
 
 /** The first major version of LXD and Incus that can have the features in `ServicesPanel`. */
 const MIN_SERVICES_VERSION = 6;
-
-/** A longer list would be too large to load again after every change. */
-const MAX_NAMED_INSTANCES = 500;
-
-/** With more members, the page scrolls and the instances get a row of their own. */
-const MAX_MEMBERS_ON_ONE_SCREEN = 7;
 
 /** Shows the health of a cluster, including the cause, affected members and duration of any problem. */
 export function OverviewPage() {
@@ -45,16 +41,8 @@ export function OverviewPage() {
   useLevelTitle(verdict.level, snapshot.cluster.name);
   const hasNoMembers = snapshot.members.length === 0;
   const hasOperationsOrWarnings = snapshot.operations.length > 0 || snapshot.warnings.length > 0;
-  const instances = snapshot.members
-    .flatMap(({ vitals }) => vitals.instances ?? [])
-    .reduce((sum, counts) => sum + totalInstances(counts), 0);
-  const isLarge = snapshot.members.length > MAX_MEMBERS_ON_ONE_SCREEN;
-  const instancesPanel = instances > 0 && instances <= MAX_NAMED_INSTANCES && (
-    <Suspense>
-      <InstancesPanel snapshot={snapshot} nowMs={nowMs} />
-    </Suspense>
-  );
-  const outlook = verdict.level === 'ok' && (
+  const hasFault = verdict.level === 'degraded' || verdict.level === 'critical';
+  const outlook = verdict.level === 'ok' && !isStandalone(snapshot) && (
     <Link to={paths.resilience(cluster)} className="text-accent hover:underline">
       What if a member fails?
     </Link>
@@ -67,7 +55,7 @@ export function OverviewPage() {
     );
   }
   return (
-    <main className="board flex flex-1 flex-col gap-3">
+    <main className="flex flex-1 flex-col gap-3">
       <Band board={board} level={verdict.level} items={briefing} tools={outlook} />
       {snapshot.trust.others.length > 0 && (
         <Suspense>
@@ -79,13 +67,15 @@ export function OverviewPage() {
           <NoMembersNotice snapshot={snapshot} verdict={verdict} />
         </Suspense>
       ) : (
-        <div className="board-body" data-large={isLarge || undefined}>
-          <div className="board-main">
-            <MembersPanel snapshot={snapshot} verdict={verdict} changes={changes} nowMs={nowMs} />
-            <Totals snapshot={snapshot} nowMs={nowMs} />
-          </div>
-          <div className="board-side">
-            {!isLarge && instancesPanel}
+        <>
+          <MembersPanel snapshot={snapshot} verdict={verdict} changes={changes} nowMs={nowMs} />
+          <Trends board={board} />
+          <div className="board-lists">
+            {!hasFault && (
+              <Suspense>
+                <RecentIncidents snapshot={snapshot} nowMs={nowMs} />
+              </Suspense>
+            )}
             <ActivityPanel view={view} nowMs={nowMs} />
             {hasOperationsOrWarnings && (
               <Suspense>
@@ -98,9 +88,8 @@ export function OverviewPage() {
               </Suspense>
             )}
           </div>
-        </div>
+        </>
       )}
-      {isLarge && instancesPanel}
     </main>
   );
 }

@@ -24,7 +24,7 @@ export function SortMenu({ columns, sort, onChange }: SortMenuProps) {
         const column = COLUMNS.find((candidate) => candidate === event.target.value);
         onChange(column === undefined ? { column: null, descending: false } : SORT.first(column));
       }}
-      className="w-40 md:hidden"
+      className="w-40"
     >
       <option value="">Worst first</option>
       {sortable.map((column) => (

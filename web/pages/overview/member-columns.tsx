@@ -1,5 +1,6 @@
 import { type ReactNode, lazy } from 'react';
 import { Link, useParams } from 'react-router';
+import { databaseRole } from '~domain/database/roles.ts';
 import { type StatusShapeKind, formatLatency } from '~domain/members/member-status.ts';
 import { ElapsedTime } from '../../components/Timestamp.tsx';
 import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
@@ -8,37 +9,41 @@ import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import type { TableColumn } from '../../ui/TableRow.tsx';
 import type { Column } from '../../url/overview.ts';
 import { usePaths } from '../../url/paths.ts';
-import { type MemberRow, otherRoles, probeLabelOf } from './member-rows.ts';
+import { type MemberRow, otherRoles } from './member-rows.ts';
 import { instancesCell, loadCell, memoryCell, storageCell, uptimeCell } from './metric-cells.tsx';
 
 const StatusStrip = lazy(async () => ({ default: (await import('./member-strip-cell.tsx')).StatusStrip }));
 
-/** Narrow screens have no column headers, so metrics are named. A failed probe takes their line. */
+/** Narrow screens have no column headers, so metrics are named. A member that is down omits them. */
 const NARROW_METRIC =
   'max-md:order-5 max-md:in-[.down-row]:hidden max-md:text-xs max-md:before:whitespace-pre max-md:before:text-faint';
 
-export const MEMBER_COLUMN_DEFS: Readonly<Record<Column, TableColumn<MemberRow>>> = {
+export const nameOf = ({ member }: MemberRow): string => member.server_name;
+
+type ColumnDefs = Readonly<Record<Column, TableColumn<MemberRow>>>;
+
+export const MEMBER_COLUMN_DEFS: ColumnDefs = {
   name: {
     label: 'Name',
-    track: 'minmax(6rem,1fr)',
-    narrow: 'max-md:flex-[1_1_4rem]',
-    nameOf: ({ member }) => member.server_name,
+    track: 'minmax(4rem,.5fr)',
+    narrow: 'max-md:flex-auto',
+    nameOf,
     cell: ({ member, hostsRollcall }) => (
       <>
         <RowLink name={member.server_name} />
-        {hostsRollcall && <span className="text-xs font-normal text-soft"> runs Rollcall</span>}
+        {hostsRollcall && <span className="ml-0.5 text-sm font-normal text-faint"> runs Rollcall</span>}
       </>
     ),
   },
   status: {
     label: 'Status',
-    track: 'minmax(9.5rem,1.1fr)',
+    track: 'minmax(9.5rem,.5fr)',
     narrow: 'max-md:order-2',
     cell: statusCell,
   },
   seen: {
     label: 'Reachable',
-    track: 'minmax(7.5rem,12rem)',
+    track: '5.5rem',
     narrow: 'max-md:order-3 max-md:min-w-11 max-md:in-[.down-row]:order-5',
     cell: reachableCell,
   },
@@ -46,39 +51,33 @@ export const MEMBER_COLUMN_DEFS: Readonly<Record<Column, TableColumn<MemberRow>>
     label: 'Database',
     track: '4.5rem',
     narrow: 'max-md:order-1 max-md:text-sm',
-    cell: ({ databaseRole, lxd, unreachable }) => (
-      <span
-        className={
-          databaseRole === 'leader' && !lxd.stale && !unreachable
-            ? 'font-semibold'
-            : databaseRole === 'spare' || unreachable
-              ? 'text-faint'
-              : ''
-        }
-      >
-        {databaseRole === 'leader' && unreachable ? 'was leader' : databaseRole}
-      </span>
-    ),
+    cell: databaseCell,
   },
   load: {
     label: 'Load',
-    track: '5.25rem',
+    track: 'minmax(5.25rem,.35fr)',
     narrow: `${NARROW_METRIC} max-md:before:content-['load_']`,
     cell: loadCell,
   },
   memory: {
     label: 'Memory',
-    track: '5.5rem',
+    track: 'minmax(5.75rem,.35fr)',
     narrow: `${NARROW_METRIC} max-md:before:content-['memory_']`,
     cell: memoryCell,
   },
   storage: {
     label: 'Storage',
-    track: 'minmax(7.5rem,1fr)',
+    track: 'minmax(5.75rem,.35fr)',
     narrow: `${NARROW_METRIC} max-md:before:content-['storage_']`,
     cell: storageCell,
   },
-  instances: { label: 'Instances', track: '6rem', cell: instancesCell },
+  instances: {
+    label: 'Instances',
+    track: 'minmax(8rem,1.7fr)',
+    narrow:
+      'max-md:order-7 max-md:mr-3 max-md:w-full max-md:text-sm max-md:leading-6 max-md:in-[.down-row]:order-5 max-md:in-[.down-row]:w-3/5 max-md:in-[.down-row]:grow',
+    cell: instancesCell,
+  },
   uptime: { label: 'Uptime', track: '5rem', cell: uptimeCell },
   version: {
     label: 'Version',
@@ -89,7 +88,7 @@ export const MEMBER_COLUMN_DEFS: Readonly<Record<Column, TableColumn<MemberRow>>
   },
   history: {
     label: 'Last 24 h',
-    track: 'minmax(6.5rem,1.6fr)',
+    track: 'minmax(4.5rem,.6fr)',
     narrow: 'max-md:order-6 max-md:mr-2 max-md:ml-auto max-md:h-4 max-md:w-14',
     sortable: false,
     cell: historyCell,
@@ -118,13 +117,19 @@ export const MEMBER_COLUMN_DEFS: Readonly<Record<Column, TableColumn<MemberRow>>
   url: { label: 'URL', track: 'minmax(12rem,1.2fr)', cell: ({ member }) => textCell([member.url]) },
 };
 
-/** Without a probe failure to describe, the Reachable column leaves its width to the other columns. */
-export const LATENCY_ONLY_COLUMN_DEFS: typeof MEMBER_COLUMN_DEFS = {
-  ...MEMBER_COLUMN_DEFS,
-  seen: { ...MEMBER_COLUMN_DEFS.seen, track: '5.5rem' },
-};
+/** Widens the columns in which some row has more to say than usual. */
+export function columnDefsFor(rows: readonly MemberRow[]): ColumnDefs {
+  const { name, status, seen } = MEMBER_COLUMN_DEFS;
+  const hasNote = rows.some(({ conclusion }) => conclusion.note !== null);
+  return {
+    ...MEMBER_COLUMN_DEFS,
+    name: rows.some(({ hostsRollcall }) => hostsRollcall) ? { ...name, besideNameRem: 5.25 } : name,
+    status: hasNote ? { ...status, track: 'minmax(13rem,1.2fr)' } : status,
+    seen: rows.every(showsOnlyLatency) ? seen : { ...seen, track: 'minmax(7.5rem,12rem)' },
+  };
+}
 
-export const showsOnlyLatency = ({ member, probeStatus }: MemberRow): boolean =>
+const showsOnlyLatency = ({ member, probeStatus }: MemberRow): boolean =>
   probeStatus.state === 'answering' && member.probe.slow === undefined;
 
 /** The link's click area covers the whole row. */
@@ -160,12 +165,20 @@ function historyCell(row: MemberRow, nowMs: number): ReactNode {
   );
 }
 
-function statusCell({ statusSince, lxd }: MemberRow, nowMs: number): ReactNode {
-  const { shape, word } = lxd;
+function statusCell({ conclusion: { shape, word, since, note } }: MemberRow, nowMs: number): ReactNode {
   return (
-    <StatusLabel shape={shape} word={word} strong={shape !== 'online' && !lxd.stale}>
-      {!lxd.stale && <ElapsedTime since={statusSince} nowMs={nowMs} />}
+    <StatusLabel shape={shape} word={word} strong={shape !== 'online' && shape !== 'unknown'}>
+      {note === null ? since && <ElapsedTime since={since} nowMs={nowMs} /> : <UntrustedText text={note} />}
     </StatusLabel>
+  );
+}
+
+function databaseCell({ member, lxd, unreachable }: MemberRow): ReactNode {
+  const role = databaseRole(member.roles);
+  return (
+    <span className={role === 'spare' || unreachable || lxd.stale ? 'text-faint' : undefined}>
+      {role === 'leader' && unreachable ? 'was leader' : role}
+    </span>
   );
 }
 
@@ -181,8 +194,7 @@ function reachableCell(row: MemberRow, nowMs: number): ReactNode {
   return (
     <StatusLabel
       shape={probeShape(probeStatus)}
-      word={probeLabelOf(row).word}
-      wrap
+      word={probeStatus.word}
       strong={showDuration || probeStatus.slow === true}
     >
       {showDuration && <ElapsedTime since={probe.since} nowMs={nowMs} />}
@@ -195,20 +207,18 @@ type StatusLabelProps = {
   shape: StatusShapeKind;
   word: string;
   strong: boolean;
-  /** Wraps the label instead of truncating it. */
-  wrap?: boolean;
   children: ReactNode;
 };
 
-function StatusLabel({ shape, word, strong, wrap = false, children }: StatusLabelProps) {
+function StatusLabel({ shape, word, strong, children }: StatusLabelProps) {
   return (
     <span className="flex gap-2">
       <span className="flex h-5 shrink-0 items-center">
         <StatusShape shape={shape} />
       </span>
-      <span className={`flex min-w-0 items-baseline gap-x-2 ${wrap ? 'flex-wrap whitespace-normal' : ''}`}>
-        <UntrustedText text={word} className={`${wrap ? '' : 'one-line'} ${strong ? 'font-semibold' : ''}`} />
-        <span className="shrink-0 text-sm text-faint">{children}</span>
+      <span className="flex min-w-0 flex-wrap items-baseline gap-x-2 whitespace-normal">
+        <UntrustedText text={word} className={`line-clamp-2 ${strong ? 'font-semibold' : ''}`} />
+        <span className="text-sm text-faint">{children}</span>
       </span>
     </span>
   );

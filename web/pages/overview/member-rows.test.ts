@@ -15,15 +15,7 @@ import {
   vitals,
 } from '~domain/testing/snapshots.ts';
 import { COLUMNS } from '../../url/overview.ts';
-import {
-  countStatuses,
-  detailLinesOf,
-  filterMembers,
-  visibleMembers,
-  sortMembers,
-  statusesOf,
-  toRow,
-} from './member-rows.ts';
+import { countStatuses, filterMembers, visibleMembers, sortMembers, statusesOf } from './member-rows.ts';
 
 const members = [
   online('node-10'),
@@ -53,6 +45,11 @@ describe('sorting', () => {
   it('by latency puts unreachable members last', () => {
     const sorted = sortMembers(members, { column: 'seen', descending: false }, snapshotOf(), NOW_MS);
     expect(names(sorted).slice(-2)).toEqual(['node-3', 'node-4']);
+  });
+
+  it('by status uses the status that the row shows', () => {
+    const sort = { column: 'status', descending: true } as const;
+    expect(names(sortMembers(members, sort, snapshotOf({ members }), NOW_MS))[0]).toBe('node-3');
   });
 
   it('by database role begins with the leader', () => {
@@ -99,16 +96,6 @@ describe('sorting', () => {
   });
 });
 
-describe('detail lines', () => {
-  it('appear for an unusual status or a conflicting probe, unless the data is stale', () => {
-    const snapshot = snapshotOf({ members });
-    const lines = members.map((member) => detailLinesOf(toRow(member, snapshot, NOW_MS)).length);
-    expect(lines).toEqual([0, 0, 1, 1, 1, 1]);
-    const old = snapshotOf({ members, parts: { members: ok(TOO_OLD_MS) } });
-    expect(members.flatMap((member) => detailLinesOf(toRow(member, old, NOW_MS)))).toEqual([]);
-  });
-});
-
 describe('filter', () => {
   it.each([
     ['NODE-1', ['node-10']],
@@ -148,9 +135,4 @@ describe('filter', () => {
     ]);
     expect(members.map((member) => statusesOf(member).length)).toEqual([1, 1, 1, 2, 1, 1]);
   });
-});
-
-it('dates the status of an Offline member from its first failed probe', () => {
-  const member = offline('node-3', 4000, { probe: silent({ forMs: 24_000 }) });
-  expect(toRow(member, snapshotOf(), NOW_MS).statusSince.atMs).toBe(NOW_MS - 24_000);
 });

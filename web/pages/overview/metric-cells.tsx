@@ -1,5 +1,5 @@
 /** Metric cells for the members table. Each shows the latest value, or a dash if it is unknown. */
-import type { ReactNode } from 'react';
+import { type ReactNode, lazy } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
 import { areInstancesLive } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
@@ -11,9 +11,13 @@ import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
 import { DatedValue } from '../../components/DatedValue.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { formatBytes, formatLoad, formatShare, formatUptime } from '../../lib/units.ts';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { Suspense } from '../../ui/Suspense.tsx';
 import { Meter } from '../../ui/Meter.tsx';
 import type { MemberRow } from './member-rows.ts';
+
+const MemberInstances = lazy(async () => ({
+  default: (await import('./MemberInstances.tsx')).MemberInstances,
+}));
 
 type MetricCellProps = {
   row: MemberRow;
@@ -26,13 +30,14 @@ type MetricCellProps = {
 };
 
 function MetricCell({ row, nowMs, ring, atMs, title, children }: MetricCellProps) {
+  const { rings } = row.snapshot;
   return (
     <span title={title} className="md:block">
       <DatedValue
         atMs={atMs}
-        ring={row.rings[ring]}
+        ring={rings[ring]}
         nowMs={nowMs}
-        stale={row.unreachable || (ring === 'instances' && !areInstancesLive(row.rings.instances, nowMs))}
+        stale={row.unreachable || (ring === 'instances' && !areInstancesLive(rings.instances, nowMs))}
         className="flex items-center gap-2 max-md:inline-flex"
       >
         {children}
@@ -44,7 +49,7 @@ function MetricCell({ row, nowMs, ring, atMs, title, children }: MetricCellProps
 const unknown = <span className="text-faint">–</span>;
 
 /** Bars are hidden on narrow screens to save space. */
-const BAR = 'w-8 shrink-0 max-md:hidden [&>span]:bg-soft';
+const BAR = 'w-8 xl:w-10 max-md:hidden [&>span]:bg-soft';
 
 export function loadCell(row: MemberRow, nowMs: number): ReactNode {
   const { vitals } = row.member;
@@ -56,7 +61,7 @@ export function loadCell(row: MemberRow, nowMs: number): ReactNode {
   return (
     <MetricCell row={row} nowMs={nowMs} ring="state" atMs={stateAtMs} title={title}>
       {perThread !== null && <Meter share={perThread} className={BAR} />}
-      <span>{formatLoad(load[0])}</span>
+      <span>{perThread === null ? formatLoad(load[0]) : formatShare(perThread)}</span>
     </MetricCell>
   );
 }
@@ -78,7 +83,7 @@ export function memoryCell(row: MemberRow, nowMs: number): ReactNode {
   return (
     <MetricCell row={row} nowMs={nowMs} ring="resources" atMs={resourcesAtMs} title={title}>
       <Meter share={used} className={BAR} />
-      <Share used={used} limits={memoryLimits(row)} />
+      <Share used={used} limits={memoryLimits(row.snapshot)} />
     </MetricCell>
   );
 }
@@ -102,15 +107,27 @@ export function storageCell(row: MemberRow, nowMs: number): ReactNode {
   return (
     <MetricCell row={row} nowMs={nowMs} ring="pools" atMs={poolsAtMs} title={title}>
       <Meter share={share(pool.usedBytes, pool.totalBytes)} className={BAR} />
-      <Share used={share(pool.usedBytes, pool.totalBytes)} limits={poolLimits(row, pool.name)} />
-      <UntrustedText text={pool.name} className="one-line min-w-0 text-sm text-faint max-md:hidden" />
+      <Share used={share(pool.usedBytes, pool.totalBytes)} limits={poolLimits(row.snapshot, pool.name)} />
     </MetricCell>
   );
 }
 
+/** Shows the counts until the names have loaded, and if they cannot be loaded. */
 export function instancesCell(row: MemberRow, nowMs: number): ReactNode {
   const { instances: counts } = row.member.vitals;
   if (counts === null) return unknown;
+  if (totalInstances(counts) === 0 && areInstancesLive(row.snapshot.rings.instances, nowMs))
+    return <span className="text-faint">No instances</span>;
+  const fallback = countsCell(row, counts, nowMs);
+  if (!row.namesInstances) return fallback;
+  return (
+    <Suspense fallback={fallback}>
+      <MemberInstances row={row} nowMs={nowMs} fallback={fallback} />
+    </Suspense>
+  );
+}
+
+function countsCell(row: MemberRow, counts: InstanceCounts, nowMs: number): ReactNode {
   if (counts.unknown !== undefined && counts.unknown > 0) {
     const { lastKnown } = counts;
     const title = lastKnown && `${lastKnown.running} running ${formatDuration(nowMs - lastKnown.atMs)} ago`;
@@ -125,11 +142,11 @@ export function instancesCell(row: MemberRow, nowMs: number): ReactNode {
       row={row}
       nowMs={nowMs}
       ring="instances"
-      atMs={row.rings.instances.observedAtMs}
+      atMs={row.snapshot.rings.instances.observedAtMs}
       title={describeCounts(counts)}
     >
       <span>
-        {counts.running} <span className="text-faint">of {totalInstances(counts)}</span>
+        {counts.running} <span className="text-faint">of {totalInstances(counts)} running</span>
       </span>
       {counts.error > 0 && (
         <span className="flex items-center gap-1 font-semibold">

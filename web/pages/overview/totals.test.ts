@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Member, PoolTotal } from '~wire/snapshot.ts';
+import type { Member } from '~wire/snapshot.ts';
 import { snapshots } from '~domain/testing/arbitraries.ts';
 import {
   GIB,
@@ -13,33 +13,29 @@ import {
   snapshotOf,
   vitals,
 } from '~domain/testing/snapshots.ts';
-import { totalsOf } from './totals.ts';
+import { NO_TOTALS, totalsOf } from './totals.ts';
 import type { MemberMetrics } from '~wire/member-metrics.ts';
 
 const having = (name: string, differs: Partial<MemberMetrics> = {}): Member =>
   online(name, undefined, { vitals: vitals(differs) });
 const old = NOW_MS - 31 * SECOND;
-const pool = (name: string, remote: boolean | null, usedGib: number): PoolTotal => ({
-  name,
-  driver: null,
-  remote,
-  usedBytes: usedGib * GIB,
-  totalBytes: 1000 * GIB,
-  members: 2,
-});
+const fullestPool = { name: 'data', usedBytes: 90, totalBytes: 100 };
 
 describe('cluster totals', () => {
-  it('sum the metrics of all members', () => {
-    const members = [having('node-1'), having('node-2', { load: [2.5, 1, 1] })];
-    const totals = totalsOf(snapshotOf({ members, pools: [pool('local', false, 400)] }), NOW_MS);
-    expect(totals).toEqual({
-      members: 2,
-      cpu: { threads: 16, of: 2 },
-      load: { load: 3, threads: 16, of: 2 },
-      memory: { usedBytes: 32 * GIB, totalBytes: 128 * GIB, of: 2 },
-      storage: { usedBytes: 400 * GIB, totalBytes: 1000 * GIB, of: 2 },
-      instances: { running: 6, error: 0, unknown: 0, total: 8, of: 2 },
+  it('sum the metrics of all members, and name the fullest pool', () => {
+    const members = [having('node-1'), having('node-2', { load: [2.5, 1, 1], fullestPool })];
+    expect(totalsOf(snapshotOf({ members }), NOW_MS)).toEqual({
+      load: { used: 3, total: 16, of: 2 },
+      memory: { used: 32 * GIB, total: 128 * GIB, of: 2 },
+      pool: { name: 'data', member: 'node-2', used: 90, total: 100, of: 2 },
+      instances: { running: 6, unknown: 0, total: 8, of: 2 },
     });
+  });
+
+  it('name no member for a remote pool', () => {
+    const pools = [{ ...fullestPool, driver: 'ceph', remote: true, members: 1 }];
+    const snapshot = snapshotOf({ members: [having('node-1', { fullestPool })], pools });
+    expect(totalsOf(snapshot, NOW_MS).pool).toMatchObject({ name: 'data', member: null });
   });
 
   it('exclude stale metrics and count the members included', () => {
@@ -48,23 +44,15 @@ describe('cluster totals', () => {
     });
     const totals = totalsOf(snapshotOf({ members: [having('node-1'), away] }), NOW_MS);
     expect(totals).toMatchObject({
-      members: 2,
-      cpu: { threads: 16, of: 2 },
-      load: { load: 0.5, threads: 8, of: 1 },
-      memory: { usedBytes: 16 * GIB, of: 1 },
+      load: { used: 0.5, total: 8, of: 1 },
+      memory: { used: 16 * GIB, of: 1 },
+      pool: { of: 1 },
       instances: { total: 4, of: 1 },
     });
   });
 
   it('are null, not zero, if no member has data', () => {
-    const silence = totalsOf(snapshotOf(), NOW_MS);
-    expect(silence).toMatchObject({
-      cpu: null,
-      load: null,
-      memory: null,
-      storage: null,
-      instances: null,
-    });
+    expect(totalsOf(snapshotOf(), NOW_MS)).toEqual(NO_TOTALS);
     const unread = { rings: { instances: ring(31 * SECOND) } };
     expect(totalsOf(snapshotOf({ members: [having('node-1')], ...unread }), NOW_MS).instances).toBeNull();
     const free = having('node-1', { memory: { totalBytes: GIB, usedBytes: null, freeBytes: 1 } });
@@ -80,11 +68,10 @@ it('excludes the recent load and memory of an unreachable member', () => {
 it('no total counts more members than the cluster has', () => {
   fc.assert(
     fc.property(snapshots, (snapshot) => {
-      const { members, load, memory, storage, instances } = totalsOf(snapshot, NOW_MS);
-      for (const total of [load, memory, storage, instances]) {
+      for (const total of Object.values(totalsOf(snapshot, NOW_MS))) {
         if (total === null) continue;
         expect(total.of).toBeGreaterThan(0);
-        expect(total.of).toBeLessThanOrEqual(members);
+        expect(total.of).toBeLessThanOrEqual(snapshot.members.length);
       }
     }),
   );
