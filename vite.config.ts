@@ -13,6 +13,9 @@ import { Installation } from './proxy/wire/installation.ts';
 const proxyAddress = process.env['ROLLCALL_DEV_PROXY'] ?? 'http://127.0.0.1:8484';
 const proxyPaths = ['/api', '/1.0', '/lxd', '/healthz', '/readyz', '/metrics'];
 
+/** Parts of the frame that a live page rarely shows, and that are useless without the proxy. */
+const ON_DEMAND = /\/(?:HistoryBanner|NoHistory|ReloadBanner|ActionRuns)\.tsx$/;
+
 export default defineConfig({
   plugins: [
     react(),
@@ -52,6 +55,7 @@ export default defineConfig({
           groups: [
             { name: 'start', tags: ['$initial'] },
             { debugName: 'common', name: (id, graph) => (commonModules(graph).has(id) ? 'common' : null) },
+            { name: 'on-demand', test: ON_DEMAND },
             { name: 'long-lists', test: /\/(?:VirtualRows|MemberGroups)\.tsx$/ },
             { debugName: 'shared', name: (id, graph) => (isShared(id, graph) ? 'shared' : null) },
             { debugName: 'chart', name: (id, graph) => (usesPackage(id, ['uplot'], graph) ? 'chart' : null) },
@@ -95,8 +99,8 @@ const LARGE_PACKAGES = ['@base-ui', '@tanstack/react-virtual', 'uplot'];
 let common: Set<string> | undefined;
 
 /**
- * Everything that the frame and the overview can import, except other pages and parts that need a large library. Every page loads these
- * modules right after it starts, so they are available if the proxy becomes unreachable.
+ * Everything that the frame and the overview can import, except other pages, `ON_DEMAND` and parts that need a large library. Every page
+ * loads these modules right after it starts, so they are available if the proxy becomes unreachable.
  */
 function commonModules(graph: ModuleGraph): ReadonlySet<string> {
   if (common !== undefined) return common;
@@ -105,7 +109,8 @@ function commonModules(graph: ModuleGraph): ReadonlySet<string> {
     const { importedIds = [], dynamicallyImportedIds = [] } = graph.getModuleInfo(module) ?? {};
     for (const id of importedIds) common.add(id);
     if (module.endsWith('/web/routes.tsx')) continue;
-    for (const id of dynamicallyImportedIds) if (!usesPackage(id, LARGE_PACKAGES, graph)) common.add(id);
+    for (const id of dynamicallyImportedIds)
+      if (!ON_DEMAND.test(id) && !usesPackage(id, LARGE_PACKAGES, graph)) common.add(id);
   }
   return common;
 }

@@ -109,6 +109,7 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
   return [
     {
       element: <RootFrame />,
+      errorElement: <NotLoadedPage />,
       hydrateFallbackElement: <></>,
       children: [
         {

@@ -92,6 +92,22 @@ test.describe('while the proxy is unreachable', { tag: '@slow' }, () => {
     await expect(board.title).toHaveText('Timeline');
   });
 
+  test('a banner whose code failed to load shows an error, and the page recovers', async ({
+    browser,
+    rollcall,
+  }) => {
+    // This page is not checked for errors, because the router logs the failed import.
+    const page = await browser.newPage();
+    await openUntilIdle(page, `${rollcall.url}/clusters/prod`);
+    await page.route('**/assets/on-demand-*.js', (route) => route.abort());
+    await page.evaluate(
+      `history.pushState(null, '', '?at=2026-01-01T12:00:00Z'); dispatchEvent(new PopStateEvent('popstate'))`,
+    );
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('could not be loaded');
+    await page.unrouteAll();
+    await expect(page.getByRole('region', { name: 'Selected time' })).toBeVisible();
+  });
+
   test('a page whose code failed to load opens with "Try again"', async ({ board, page }) => {
     await openUntilIdle(page, '/');
     await page.route('**/assets/timeline-*.js', (route) => route.abort());

@@ -5,8 +5,8 @@ import { usePageTitle } from '../ui/usePageTitle.ts';
 const TITLE = 'This page could not be loaded';
 
 /**
- * Replaces the wall or the login page if its script fails to load. Browsers cache a failed import for the life
- * of the document, so only a reload helps.
+ * Replaces the frame, the wall or the login page if its script fails to load. Browsers cache a failed import for
+ * the life of the document, so only a reload helps.
  */
 export function NotLoadedPage() {
   usePageTitle(TITLE);
