@@ -96,6 +96,10 @@ export const Delivery = z.object({
   state: z.enum(['queued', 'delivered', 'failed']),
   finishedAtMs: z.nullable(z.number()),
   error: z.nullable(z.string()),
+  /** The kind of the message, such as `began` or `reminder`. Deliveries of older versions lack it. */
+  kind: z.exactOptional(z.string()),
+  /** The keys of the problems whose changes the message reported. */
+  problems: z.exactOptional(z.array(z.string())),
 });
 export type Delivery = z.infer<typeof Delivery>;
 

@@ -77,8 +77,14 @@ export const ReviewBar = z.object({
 });
 export type ReviewBar = z.infer<typeof ReviewBar>;
 
-/** `label` sums up the lane, such as `offline, 46 s` or `kept running`. */
-export const ReviewLane = z.object({ subject: ProblemSubject, label: z.string(), bars: z.array(ReviewBar) });
+export const ReviewLane = z.object({
+  subject: ProblemSubject,
+  /** Sums up the lane, such as `46 s, offline` or `kept running`. */
+  label: z.string(),
+  bars: z.array(ReviewBar),
+  /** Set if the subject was down: the longest time, such as `46 s` or `at least 2 min`. Null while it is down. */
+  outage: z.exactOptional(z.nullable(z.string())),
+});
 export type ReviewLane = z.infer<typeof ReviewLane>;
 
 /** The start or the end of a problem. If `witnessed` is false, it may have been before `atMs`. */
@@ -90,8 +96,26 @@ export const ProblemTransition = z.object({
   /** `ok` for a recovery, and null for any other end. */
   level: z.nullable(z.enum(['ok', ...Severity.options])),
   text: z.string(),
+  /** The keys of the problems that began or ended. */
+  problems: z.array(z.string()),
 });
 export type ProblemTransition = z.infer<typeof ProblemTransition>;
+
+/** A transition, the return of instances, or an operator's action. `error` is why the action failed. */
+export const ReviewLogEntry = z.extend(ProblemTransition, { error: z.exactOptional(z.string()) });
+export type ReviewLogEntry = z.infer<typeof ReviewLogEntry>;
+
+/** `detail` can be empty. */
+const IncidentFact = z.object({ value: z.string(), detail: z.string() });
+export type IncidentFact = z.infer<typeof IncidentFact>;
+
+/** A fact is null if it is unknown. An open incident has no resolution. */
+export const IncidentFacts = z.object({
+  trigger: z.nullable(IncidentFact),
+  longestOutage: z.nullable(IncidentFact),
+  resolution: z.nullable(z.string()),
+});
+export type IncidentFacts = z.infer<typeof IncidentFacts>;
 
 export const ReviewResponse = z.object({
   fromMs: z.number(),
@@ -104,7 +128,11 @@ export const ReviewResponse = z.object({
   instances: z.array(AffectedInstance),
   /** The instances that Rollcall could see. Others may have been affected too. */
   instanceAccess: z.enum(['all', 'some-projects', 'none']),
+  /** The cluster first, then each member with what it hosts, longest downtime first. */
   lanes: z.array(ReviewLane),
+  /** Both are set for an incident, and not for a time range. The log is sorted oldest first. */
+  facts: z.exactOptional(IncidentFacts),
+  log: z.exactOptional(z.array(ReviewLogEntry)),
   /** Oldest first. */
   transitions: z.array(ProblemTransition),
   /** Finished operator actions, oldest first. */

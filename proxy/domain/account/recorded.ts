@@ -42,11 +42,12 @@ export function currentAccount(problems: readonly ProblemRecord[], situation: Si
   return accountOfRecords(current, situation);
 }
 
-/** `records` are all that were recorded during the episode. */
+/** `records` are all that were recorded during the episode. Pass `situation` only if it is still open. */
 export function accountOfEpisode(
   episode: Episode,
   records: readonly ProblemRecord[],
   affected: readonly AffectedInstance[],
+  situation: Situation | null = null,
 ): Account {
   const keys = new Set(episode.problems.map(({ key }) => key));
   const members = new Set(episode.problems.map(({ subject }) => subject.member));
@@ -61,5 +62,5 @@ export function accountOfEpisode(
   // An incident can list a workload that the history no longer has.
   const replaced = new Set(lists.map(({ key }) => key));
   const problems = [...episode.problems.filter(({ key }) => !replaced.has(key)), ...lists];
-  return accountOf(problems.map(fromRecord), { affected });
+  return accountOf(problems.map(fromRecord), { affected, situation });
 }

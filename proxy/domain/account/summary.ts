@@ -1,7 +1,7 @@
 /** Renders an account as the summary of a report: trigger, impact, resolution and what is uncertain. */
 import type { Account, AccountProblem, Span } from '../../wire/account.ts';
 import { predicateOf } from '../problems/describe.ts';
-import { did, is } from '../problems/kind.ts';
+import { type Predicate, did, is } from '../problems/kind.ts';
 import { nameList } from '../problems/phrases.ts';
 import type { FormatTime } from '../problems/situation.ts';
 import { type Clause, leading, words } from '../text/clause.ts';
@@ -41,20 +41,37 @@ function sentenceOf(clauses: readonly Clause[], separator: string): string {
   return first ? `${[leading(first), ...others.map(({ text }) => text)].join(separator)}.` : '';
 }
 
-const isHostOutage = (problem: AccountProblem): boolean =>
+export const isHostOutage = (problem: AccountProblem): boolean =>
   isMemberOutage(problem) || problem.code === 'rebooted';
 
 const lengthOf = (spans: readonly Span[]): string =>
   spans.some(isOpenSpan) ? '' : ` for ${formatLongest(spans)}`;
 
+/** Returns the problem with which the incident began, followed by the others of its kind. */
+export function triggersOf({ open, ended, trigger }: Account): Alike | null {
+  const all = [...open, ...ended];
+  const [first] = all.filter(({ key }) => key === trigger).toSorted((a, b) => a.startedAtMs - b.startedAtMs);
+  if (first === undefined) return null;
+  const same = all.filter(
+    (each) => each !== first && (isHostOutage(first) ? isHostOutage(each) : each.code === first.code),
+  );
+  return [first, ...same];
+}
+
+/** Words the start as an event. Returns null if it was not observed, or if the problem is a state. */
+export function startEventOf(problem: AccountProblem): Predicate | null {
+  const { code, witnessed, params } = problem;
+  if (!witnessed) return null;
+  if (code === 'instance-stopped') return 'cause' in params ? null : did('stopped');
+  return isHostOutage(problem) ? did(code === 'rebooted' ? 'went down' : 'became unavailable') : null;
+}
+
 function startClause(problems: Alike, first: AccountProblem, time: FormatTime): Clause {
-  const { code, witnessed, startedAtMs, subject, params } = first;
+  const { witnessed, startedAtMs, subject } = first;
   const place = subject.kind === 'instance' ? ` on ${nameList(membersOf(problems))}` : '';
-  const isEvent = isHostOutage(first) || (code === 'instance-stopped' && !('cause' in params));
-  const verb =
-    code === 'instance-stopped' ? 'stopped' : code === 'rebooted' ? 'went down' : 'became unavailable';
-  const clause = clauseOfAlike(problems, isEvent && witnessed ? did(verb) : predicateOf(first, 'past'));
-  const preposition = isEvent && witnessed ? (problems.length > 1 ? ', the first at' : ' at') : ' from';
+  const event = startEventOf(first);
+  const clause = clauseOfAlike(problems, event ?? predicateOf(first, 'past'));
+  const preposition = event ? (problems.length > 1 ? ', the first at' : ' at') : ' from';
   return {
     ...clause,
     text: `${clause.text}${place}${preposition} ${time(startedAtMs)}${witnessed ? '' : ' or earlier'}`,
@@ -64,14 +81,9 @@ function startClause(problems: Alike, first: AccountProblem, time: FormatTime): 
 /** Returns the problems that the sentence covers, too. */
 function describeTrigger(account: Account, { time, preceding }: SummaryContext): [string, AccountProblem[]] {
   const all = [...account.open, ...account.ended];
-  const [first] = all
-    .filter(({ key }) => key === account.trigger)
-    .toSorted((a, b) => a.startedAtMs - b.startedAtMs);
-  if (first === undefined) return ['', []];
-  const same = all.filter(
-    (each) => each !== first && (isHostOutage(first) ? isHostOutage(each) : each.code === first.code),
-  );
-  const problems: Alike = [first, ...same];
+  const problems = triggersOf(account);
+  if (problems === null) return ['', []];
+  const [first] = problems;
   const outage = clusterOutageOf(all.filter((each) => !problems.includes(each)));
   const start = startClause(problems, first, time);
   const cause = preceding === null ? '' : `, shortly after ${preceding}`;

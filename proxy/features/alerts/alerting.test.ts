@@ -50,7 +50,13 @@ describe('an incident', () => {
     const second = await test.start();
     expect(await onlyIncident(second)).toMatchObject({
       endedAtMs: expect.any(Number),
-      deliveries: test.received.map(({ id }) => ({ messageId: id, channel: 'webhook', state: 'delivered' })),
+      deliveries: test.received.map(({ id, kind }) => ({
+        messageId: id,
+        channel: 'webhook',
+        state: 'delivered',
+        kind,
+        problems: ['member-down/node-4'],
+      })),
     });
     expect(test.kinds()).toEqual(['began', 'ended']);
     expect(second.state().alerts).toMatchObject([{ members: ['node-4'], endedAtMs: expect.any(Number) }]);

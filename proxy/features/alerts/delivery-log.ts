@@ -1,6 +1,6 @@
 /** Records each notification on its incident. */
 import type { StoredMessage } from '../../history/stored/alert-records.ts';
-import { deliveryKind } from '../../history/stored/incident-records.ts';
+import { type StoredDelivery, deliveryKind } from '../../history/stored/incident-records.ts';
 import type { Attempt } from './outbox.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 import { aliasRecord, deleted, deliveryRecord } from './records.ts';
@@ -13,28 +13,37 @@ export type DeliveryLog = {
   redirect(duplicateId: string, keptId: string): void;
 };
 
+export function deliveryOf(
+  { channel, message, problems }: StoredMessage,
+  attempt: Attempt | null,
+  nowMs: number,
+): StoredDelivery {
+  const { id: messageId, kind, atMs, title, text } = message;
+  const state = attempt === null || attempt.state === 'retry' ? 'queued' : attempt.state;
+  const finishedAtMs = state === 'queued' ? null : nowMs;
+  const error = attempt !== null && 'reason' in attempt ? attempt.reason : null;
+  return {
+    messageId,
+    channel,
+    atMs,
+    title,
+    text,
+    state,
+    finishedAtMs,
+    error,
+    kind,
+    ...(problems && { problems }),
+  };
+}
+
 export function createDeliveryLog(buffer: RecordBuffer, now: () => number): DeliveryLog {
   const aliases = new Map<string, string>();
-  const recordsOf = ({ channel, incident, message }: StoredMessage, attempt: Attempt | null) => {
-    const { id: messageId, atMs, title, text, alert } = message;
+  const recordsOf = (queued: StoredMessage, attempt: Attempt | null) => {
     // An incident that was created from an older version's alert has the ID of that alert.
-    const id = incident ?? alert?.id;
-    if (id === undefined) return [];
-    const state = attempt === null || attempt.state === 'retry' ? 'queued' : attempt.state;
-    const finishedAtMs = state === 'queued' ? null : now();
-    const error = attempt !== null && 'reason' in attempt ? attempt.reason : null;
-    return [
-      deliveryRecord(aliases.get(id) ?? id, {
-        messageId,
-        channel,
-        atMs,
-        title,
-        text,
-        state,
-        finishedAtMs,
-        error,
-      }),
-    ];
+    const id = queued.incident ?? queued.message.alert?.id;
+    return id === undefined
+      ? []
+      : [deliveryRecord(aliases.get(id) ?? id, deliveryOf(queued, attempt, now()))];
   };
   return {
     record: (queued, attempt) => buffer.put(recordsOf(queued, attempt)),

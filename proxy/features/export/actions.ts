@@ -9,7 +9,7 @@ import type { Report } from './report-data.ts';
 
 const MAX_ACTIONS = 6;
 
-type ActionEvent = Extract<Occurrence, { kind: 'action' }>;
+export type ActionEvent = Extract<Occurrence, { kind: 'action' }>;
 
 /** Returns the actions that ended in the range, in the order in which they started. */
 export const actionsIn = ({ happenings, fromMs, toMs }: Report): ActionEvent[] =>

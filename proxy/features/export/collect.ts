@@ -1,6 +1,7 @@
 /** Loads the history of a time range for all export formats. */
 import { incidentsDuring } from '../../history/read/incidents.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
+import type { Situation } from '../../domain/problems/situation.ts';
 import { assessAtTime } from '../../domain/verdict/assess.ts';
 import type { HistoryReader } from '../../history/history.ts';
 import { catchStoreErrors, unwrap } from '../../history/read/store-reads.ts';
@@ -22,6 +23,7 @@ export async function collectExportData(
   range: Range,
   nowMs: number,
   incident: IncidentResponse | null = null,
+  situation: Situation | null = null,
 ): Promise<Result<ExportData, StoreFailure>> {
   const { fromMs, toMs } = range;
   const read = await history.trails(fromMs, toMs, nowMs);
@@ -41,7 +43,7 @@ export async function collectExportData(
       start,
       end,
       incident,
-      findings: await investigate(history, trails, range, nowMs, incident, incidents),
+      findings: await investigate(history, trails, range, nowMs, incident, incidents, situation),
     };
   });
 }

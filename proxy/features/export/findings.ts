@@ -2,11 +2,13 @@
 import { isLimitedToProjects } from '../../domain/access/grant.ts';
 import { accountOfEpisode } from '../../domain/account/recorded.ts';
 import { endOf, isMemberOutage, isReported, problemsWithin } from '../../domain/problems/interval.ts';
+import type { Situation } from '../../domain/problems/situation.ts';
 import { type Episode, episodeOfIncident, episodesOf } from '../../domain/summary/episodes.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import type { HistoryReader } from '../../history/history.ts';
 import { distinctInstances, readMemberImpact, readProblemImpact } from '../../history/read/impact.ts';
 import { unwrap } from '../../history/read/store-reads.ts';
+import type { Interruption } from '../../history/read/transitions.ts';
 import type { Range } from '../../http/request/range.ts';
 import type { Account } from '../../wire/account.ts';
 import type { Incident, IncidentSummary } from '../../wire/incident.ts';
@@ -21,6 +23,8 @@ export type Findings = {
   accounts: Account[];
   /** Every affected instance once, including those of the other episodes. */
   instances: AffectedInstance[];
+  /** The recorded interruptions of instances, if a member was down. */
+  interruptions: Interruption[];
   /** What may have caused the first episode, as a clause. */
   preceding: string | null;
   instanceAccess: ReviewResponse['instanceAccess'];
@@ -32,7 +36,10 @@ type Past = Pick<HistoryReader, 'view' | 'instances' | 'transitions' | 'changes'
 /** A reboot is detected within this time after the member's return. */
 const RESTART_DETECTION_MS = MINUTE_MS;
 
-/** Call within `catchStoreErrors`. `trails` must cover `range`, and `incidents` are those in it. */
+/**
+ * Call within `catchStoreErrors`. `trails` must cover `range`, and `incidents` are those in it. `situation` is the
+ * current state, for an open incident.
+ */
 export async function investigate(
   past: Past,
   trails: StatusHistory,
@@ -40,6 +47,7 @@ export async function investigate(
   nowMs: number,
   incident: Incident | null,
   incidents: readonly IncidentSummary[] = [],
+  situation: Situation | null = null,
 ): Promise<Findings> {
   const records = problemsWithin(trails, range.fromMs, range.toMs);
   const episodes =
@@ -62,17 +70,24 @@ export async function investigate(
     ...(await readProblemImpact(past, incident === null ? records.filter(isReported) : [])),
   ];
   const first = worst?.problems[0];
-  const accounts = episodes.map((each) => accountOfEpisode(each, records, each === worst ? ofWorst : []));
+  const accounts = episodes.map((each) =>
+    accountOfEpisode(each, records, each === worst ? ofWorst : [], situation),
+  );
   // A member without instances has no workload whose record would show its reboot.
   if (worst && accounts[0]) {
     const hosts = impacts.flatMap(({ member, hostRebooted }) => (hostRebooted === true ? member : []));
     const rebooted = [...accounts[0].rebooted, ...hosts, ...(await readReboots(past, worst, nowMs))];
     accounts[0] = { ...accounts[0], rebooted: [...new Set(rebooted)] };
   }
+  const recordedByMs = Math.min(nowMs, range.toMs + RESTART_DETECTION_MS);
+  const hasOutage = impacts.length + otherImpacts.length > 0;
   return {
     episodes,
     accounts,
     instances: distinctInstances(affected),
+    interruptions: hasOutage
+      ? (await unwrap(past.transitions(range.fromMs, recordedByMs))).interruptions
+      : [],
     preceding: first?.since.witnessed === true ? await readPreceding(past, first) : null,
     ...(await readAccess(
       past,

@@ -12,7 +12,9 @@ import { actionsIn } from './actions.ts';
 import { openingParagraph } from './opening.ts';
 import { incidentReport, summaryOf } from './report.ts';
 import type { Report } from './report-data.ts';
+import { factsOf } from './facts.ts';
 import { lanesOf } from './lanes.ts';
+import { logOf } from './log.ts';
 import { transitionsOf } from './transitions.ts';
 
 export type Format = 'md' | 'csv' | 'json';
@@ -92,29 +94,40 @@ export function toReviewResponse(report: Report): ReviewResponse {
   const {
     fromMs,
     toMs,
+    incident,
     findings,
     happenings: { trails },
     madeAtMs: nowMs,
   } = report;
   const problems = findings.episodes.flatMap((episode) => episode.problems);
   const records = problemsWithin(trails, fromMs, toMs);
+  const [account] = findings.accounts;
+  const actions = actionsIn(report);
+  const lanes = lanesOf({
+    problems,
+    records,
+    instances: findings.instances,
+    interruptions: findings.interruptions,
+    groups: account?.instances ?? [],
+    gaps: unrecordedIn(trails, fromMs, toMs),
+    nowMs,
+  });
   return {
     fromMs,
     toMs,
     opening: openingParagraph(report),
-    ...(findings.accounts[0] && { account: findings.accounts[0] }),
+    ...(account && { account }),
     summary: summaryOf(report),
     instances: findings.instances,
     instanceAccess: findings.instanceAccess,
-    lanes: lanesOf({
-      problems,
-      records,
-      instances: findings.instances,
-      gaps: unrecordedIn(trails, fromMs, toMs),
-      nowMs,
-    }),
+    lanes,
+    ...(incident &&
+      account && {
+        facts: factsOf(account, lanes, findings, nowMs),
+        log: logOf({ account, problems, records, actions }),
+      }),
     transitions: transitionsOf(problems, records),
-    actions: actionsIn(report).map(({ action }) => ({
+    actions: actions.map(({ action }) => ({
       startedAtMs: action.startedAtMs,
       text: describeAction(action),
       error: action.message,

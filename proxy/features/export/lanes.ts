@@ -1,4 +1,5 @@
 /** Builds the chart of a review: one lane for each affected subject. */
+import { isInstanceOutage } from '../../domain/account/instance-groups.ts';
 import { qualifiedName } from '../../domain/instances/instance-name.ts';
 import {
   endOf,
@@ -13,6 +14,9 @@ import { KINDS } from '../../domain/problems/registry.ts';
 import { isSensed } from '../../domain/problems/sensed.ts';
 import { type EpisodeProblem, worstFirst } from '../../domain/summary/episodes.ts';
 import { impactLabel } from '../../domain/summary/incident-impact.ts';
+import { formatPreciseDuration } from '../../domain/text/duration.ts';
+import { type Interruption, hostDowntimeOf } from '../../history/read/transitions.ts';
+import type { InstanceGroup } from '../../wire/account.ts';
 import type { ProblemSubject } from '../../wire/incident.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { AffectedInstance, ReviewBar, ReviewLane } from '../../wire/review.ts';
@@ -22,6 +26,9 @@ type LaneSources = {
   problems: readonly EpisodeProblem[];
   records: readonly ProblemRecord[];
   instances: readonly AffectedInstance[];
+  interruptions: readonly Interruption[];
+  /** Those of the account, which knows whether the instances of a member that is still away are down. */
+  groups: readonly InstanceGroup[];
   /** The periods without history, oldest first. */
   gaps: readonly { fromMs: number; toMs: number }[];
   nowMs: number;
@@ -60,6 +67,22 @@ function splitAtGaps({ state, fromMs, toMs }: ReviewBar, gaps: LaneSources['gaps
   );
 }
 
+const isCovered = ({ fromMs, toMs }: ReviewBar, bars: readonly ReviewBar[]): boolean =>
+  bars.some(
+    (each) => each.state === 'down' && each.fromMs <= fromMs && (each.toMs ?? Infinity) >= (toMs ?? Infinity),
+  );
+
+/** Joins the bars of one state that overlap, so that their time counts once. */
+function joinBars(bars: readonly ReviewBar[]): ReviewBar[] {
+  const result: ReviewBar[] = [];
+  for (const next of bars.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    const last = result.findLast(({ state }) => state === next.state);
+    if (last === undefined || (last.toMs ?? Infinity) <= next.fromMs) result.push({ ...next });
+    else last.toMs = last.toMs === null || next.toMs === null ? null : Math.max(last.toMs, next.toMs);
+  }
+  return result;
+}
+
 /** Returns the bars that an instance gets from the problems of its member. */
 function inheritedBars(
   { effect, outcome }: AffectedInstance,
@@ -90,17 +113,96 @@ function inheritedBars(
   ];
 }
 
-function labelOf(problems: readonly ProblemRecord[], nowMs: number): string {
-  const [worst] = problems.toSorted(worstFirst(nowMs));
-  if (worst === undefined) return '';
-  const { label } = KINDS[worst.code];
-  const count = problems.filter(({ key }) => key === worst.key).length;
-  if (count > 1) return `${label}, ${count} times`;
-  return worst.end === undefined ? label : `${label}, ${formatLength(worst, nowMs)}`;
+/** A lane without its subject. */
+type Course = Omit<ReviewLane, 'subject'>;
+
+const joined = (...parts: (string | null)[]): string => parts.filter(Boolean).join(', ');
+
+/** An instance that has recovered is described by who started it. */
+function wordOf({ code, params, end }: ProblemRecord): string {
+  if (!isInstanceOutage({ code }) || end?.outcome !== 'recovered') return KINDS[code].label;
+  if (typeof params['by'] === 'string') return `started by ${params['by']}`;
+  return code === 'instance-not-restarted' ? '' : KINDS[code].label;
 }
 
-/** Returns the cluster's lanes first, and then each member followed by what it hosts. */
-export function lanesOf({ problems, records, instances, gaps, nowMs }: LaneSources): ReviewLane[] {
+/** Returns null while the problem is open. The subject may have been healthy during a data gap. */
+function lengthOf(problem: ProblemRecord, { gaps, nowMs }: LaneSources): string | null {
+  const { since, end } = problem;
+  if (end === undefined) return null;
+  const isExact = since.witnessed && end.afterMs === undefined;
+  const hasGap = gaps.some(({ fromMs, toMs }) => overlaps(problem, fromMs, toMs));
+  return `${isExact && hasGap ? 'at most ' : ''}${formatLength(problem, nowMs)}`;
+}
+
+/** Returns undefined without problems. */
+function courseOfProblems(problems: readonly ProblemRecord[], sources: LaneSources): Course | undefined {
+  const { nowMs } = sources;
+  const [worst] = problems.toSorted(worstFirst(nowMs));
+  if (worst === undefined) return undefined;
+  const count = problems.filter(({ key }) => key === worst.key).length;
+  const [longest] = problems
+    .filter((each) => stateOf(each) === 'down')
+    .toSorted((a, b) => knownDuration(b, nowMs) - knownDuration(a, nowMs));
+  return {
+    label:
+      count > 1
+        ? `${KINDS[worst.code].label}, ${count} times`
+        : joined(lengthOf(worst, sources), wordOf(worst)),
+    bars: problems.flatMap((each) => barsOf(each)),
+    ...(longest && { outage: lengthOf(longest, sources) }),
+  };
+}
+
+/** Returns undefined unless the instance is known to have gone down with its host, and runs again. */
+function courseOfRestart(interruption: Interruption, nowMs: number): Course | undefined {
+  const { by, state } = interruption.record;
+  const [known] = hostDowntimeOf(interruption);
+  if (known === undefined || state.is !== 'running' || by?.kind !== 'outage' || !by.downSince)
+    return undefined;
+  const { atMs } = state.since;
+  const end = { atMs, ...(known.toMs < atMs && { afterMs: known.toMs }), outcome: 'recovered' } as const;
+  const outage = formatLength({ since: by.downSince, end }, nowMs);
+  return {
+    label: `${outage}, restarted${state.result === 'healed' ? ` on ${state.on}` : ''}`,
+    bars: [...bar('down', known.fromMs, known.toMs), ...bar('unknown', known.toMs, atMs)],
+    outage,
+  };
+}
+
+/** Without a record of its own, the downtime of an instance is bounded by that of its member's workload. */
+function courseOfMember(instance: AffectedInstance, bars: ReviewBar[], isDown: boolean): Course {
+  if (isDown)
+    return {
+      label: 'down',
+      bars: bars.map((each) => (each.toMs === null ? { ...each, state: 'down' } : each)),
+      outage: null,
+    };
+  const label = impactLabel(instance);
+  const index = bars.findIndex(({ state }) => state === 'down');
+  const [fromMs, toMs] = [bars[index]?.fromMs, bars.at(-1)?.toMs];
+  if (fromMs === undefined || toMs === undefined) return { label, bars };
+  if (toMs === null) return { label, bars, outage: null };
+  if (instance.outcome !== 'restarted' && instance.outcome !== 'healed')
+    return { label, bars, outage: 'an unknown time' };
+  const outage = `up to ${formatPreciseDuration(toMs - fromMs)}`;
+  return { label: `${outage}, ${label}`, bars, outage };
+}
+
+const timeIn = ({ bars }: Pick<ReviewLane, 'bars'>, state: ReviewBar['state'], nowMs: number): number =>
+  bars.reduce((sum, each) => sum + (each.state === state ? (each.toMs ?? nowMs) - each.fromMs : 0), 0);
+
+/** Sorts by the time down, then by the time in an unknown state, then by the time degraded. */
+export const byImpact =
+  (nowMs: number) =>
+  (a: Pick<ReviewLane, 'bars'>, b: Pick<ReviewLane, 'bars'>): number =>
+    (['down', 'unknown', 'degraded'] as const).reduce(
+      (order, state) => order || timeIn(b, state, nowMs) - timeIn(a, state, nowMs),
+      0,
+    );
+
+/** Returns the cluster's lanes first, and then each member followed by what it hosts, both sorted by impact. */
+export function lanesOf(sources: LaneSources): ReviewLane[] {
+  const { problems, records, instances, interruptions, groups, gaps, nowMs } = sources;
   const byKey = Map.groupBy(records, ({ key }) => key);
   // An incident joins the occurrences of a problem, and does not store when an open one was last observed.
   const occurrences = problems
@@ -111,35 +213,47 @@ export function lanesOf({ problems, records, instances, gaps, nowMs }: LaneSourc
       return own.length > (problem.end === undefined ? 0 : 1) ? own : [problem];
     });
   const lanes = new Map<string, ReviewLane>();
-  for (const [key, own] of Map.groupBy(occurrences, ({ subject }) => laneKey(subject)))
-    if (own[0] !== undefined)
-      lanes.set(key, {
-        subject: own[0].subject,
-        label: labelOf(own, nowMs),
-        bars: own.flatMap((each) => barsOf(each)),
-      });
+  for (const [key, own] of Map.groupBy(occurrences, ({ subject }) => laneKey(subject))) {
+    const course = courseOfProblems(own, sources);
+    if (own[0] && course) lanes.set(key, { subject: own[0].subject, ...course });
+  }
   const byMember = Map.groupBy(
     [...occurrences, ...records.filter(isWorkload)],
     ({ subject }) => subject.member,
   );
   // An instance that is not watched has records, but no problem in the incident.
   const recorded = Map.groupBy(records.filter(isReported), ({ subject }) => laneKey(subject));
+  const interrupted = Map.groupBy(interruptions, ({ record }) => `${record.member} ${qualifiedName(record)}`);
+  const lost = new Set(groups.flatMap((each) => (each.state === 'down' && !each.problem ? each.member : [])));
   for (const instance of instances) {
-    const { project, name, member } = instance;
+    const { project, name, member, outcome, effect } = instance;
     const subject: ProblemSubject = { kind: 'instance', project, name, member };
     const key = laneKey(subject);
-    const { label = impactLabel(instance), bars = recorded.get(key)?.flatMap((each) => barsOf(each)) ?? [] } =
-      lanes.get(key) ?? {};
-    lanes.set(key, {
-      subject,
-      label,
-      bars: [...inheritedBars(instance, byMember.get(member) ?? [], nowMs), ...bars],
-    });
+    const ofMember = byMember.get(member) ?? [];
+    const inherited = inheritedBars(instance, ofMember, nowMs);
+    const own = lanes.get(key) ?? courseOfProblems(recorded.get(key) ?? [], sources);
+    const [restart, ...others] = (interrupted.get(`${member} ${qualifiedName(instance)}`) ?? [])
+      .flatMap((each) => courseOfRestart(each, nowMs) ?? [])
+      .filter(({ bars }) =>
+        bars.some(({ fromMs, toMs }) => ofMember.some((each) => overlaps(each, fromMs, toMs ?? Infinity))),
+      )
+      .toSorted(byImpact(nowMs));
+    const isDown = lost.has(member) && outcome === undefined && effect !== 'dependent';
+    const course = own
+      ? { ...own, bars: [...inherited.filter((each) => !isCovered(each, own.bars)), ...own.bars] }
+      : restart
+        ? { ...restart, bars: [restart, ...others].flatMap(({ bars }) => bars) }
+        : courseOfMember(instance, inherited, isDown);
+    lanes.set(key, { ...course, subject });
   }
-  const rankOf = ({ subject }: ReviewLane): number =>
-    subject.member === null ? 0 : subject.kind === 'member' ? 1 : 2;
-  const sorted = [...lanes.values()].toSorted((a, b) => rankOf(a) - rankOf(b));
-  return [...Map.groupBy(sorted, ({ subject }) => subject.member).values()]
-    .flat()
-    .map((lane) => ({ ...lane, bars: lane.bars.flatMap((each) => splitAtGaps(each, gaps)) }));
+  const sorted = [...lanes.values()]
+    .map((lane) => ({ ...lane, bars: joinBars(lane.bars).flatMap((each) => splitAtGaps(each, gaps)) }))
+    .toSorted(
+      (a, b) =>
+        Number(b.subject.member === null) - Number(a.subject.member === null) || byImpact(nowMs)(a, b),
+    );
+  const isMember = ({ subject }: ReviewLane): number => Number(subject.kind === 'member');
+  return [...Map.groupBy(sorted, ({ subject }) => subject.member).values()].flatMap((own) =>
+    own.toSorted((a, b) => isMember(b) - isMember(a)),
+  );
 }

@@ -32,6 +32,7 @@ const troubled = snapshotOf({
 });
 
 const NO_FINDINGS: Findings = {
+  interruptions: [],
   episodes: [],
   accounts: [],
   instances: [],

@@ -150,6 +150,28 @@ describe('the review of an incident', () => {
     expect(account).toMatchObject({ trigger: 'member-down/node-2', open: [], rebooted: ['node-2'] });
   });
 
+  it('states its facts, and that the outage of the instances is unknown', async () => {
+    await start({ changes: [change(at(152), { kind: 'reboot', member: 'node-2' })] });
+    const { facts, log } = await review();
+    expect(facts).toEqual({
+      trigger: { value: 'node-2 and node-3 became unavailable', detail: 'node-2 rebooted' },
+      longestOutage: { value: 'node-2', detail: '2 min 30 s, unknown for instances' },
+      resolution: 'node-2 is back',
+    });
+    expect(log?.at(-1)).toMatchObject({
+      text: 'node-2 is back after a reboot',
+      problems: ['member-down/node-2'],
+    });
+  });
+
+  it('gives bounds in its facts if the start was not observed', async () => {
+    await start({ incident: { ...INCIDENT, problems: [{ ...down('node-2', 0, 150), witnessed: false }] } });
+    expect((await review()).facts).toMatchObject({
+      trigger: { detail: 'Rollcall did not see it begin' },
+      longestOutage: { detail: expect.stringMatching(/^At least 2 min 30 s/) },
+    });
+  });
+
   it('gives its times in the requested zone', async () => {
     await start();
     expect(await opening('incident=abc&zone=Europe/Berlin')).toContain('03:42:07 CET');

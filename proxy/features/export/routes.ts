@@ -9,6 +9,7 @@ import { historyUnavailable } from '../../http/request/at.ts';
 import { resolveCluster } from '../../http/request/cluster.ts';
 import { SingleParam, quoted } from '../../http/request/query.ts';
 import { type Range, parseRangeParams } from '../../http/request/range.ts';
+import { situationOf } from '../../domain/problems/situation.ts';
 import { formatRfc3339 } from '../../domain/text/rfc3339.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import { ApiError } from '../../wire/api.ts';
@@ -120,9 +121,10 @@ async function loadReport(
   const scope = await resolveScope(request, key, nowMs, deps);
   if (!scope.ok) return scope;
   const { range, incident } = scope.value;
-  const collected = await collectExportData(cluster.value, deps.store, range, nowMs, incident);
-  if (!collected.ok) return err({ status: 503, body: historyUnavailable(collected.error) });
   const { snapshot } = view();
+  const situation = incident?.endedAtMs === null ? situationOf(snapshot, nowMs) : null;
+  const collected = await collectExportData(cluster.value, deps.store, range, nowMs, incident, situation);
+  if (!collected.ok) return err({ status: 503, body: historyUnavailable(collected.error) });
   return ok({
     ...range,
     ...collected.value,

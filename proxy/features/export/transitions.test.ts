@@ -13,6 +13,16 @@ it('merges simultaneous transitions and sorts them by time', () => {
   ]);
 });
 
+it('merges instances that start one after another', () => {
+  const stops = Object.entries({ a: 60_000, b: 64_000, c: 200_000 }).map(([name, toMs]) =>
+    problemInterval('instance-stopped', { kind: 'instance', name, member: 'node-2' }, 0, toMs),
+  );
+  expect(transitionsOf(stops, []).slice(1)).toMatchObject([
+    { atMs: 64_000, problems: ['instance/a', 'instance/b'] },
+    { atMs: 200_000, problems: ['instance/c'] },
+  ]);
+});
+
 it('links a start to the time of its detection', () => {
   expect(transitionsOf([OUTAGE], [{ ...OUTAGE, seenAtMs: 3000 }])[0]).toMatchObject({
     atMs: 0,

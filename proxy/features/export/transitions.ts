@@ -1,15 +1,22 @@
 /** Describes the start and the end of each problem, for the log of a review. */
+import { needsRestore } from '../../domain/account/next-step.ts';
 import { clauseOf, predicateOf } from '../../domain/problems/describe.ts';
 import { endOf, isMemberOutage, isRetrospective, overlaps } from '../../domain/problems/interval.ts';
-import type { Predicate } from '../../domain/problems/kind.ts';
+import { type Predicate, is, textParam, was } from '../../domain/problems/kind.ts';
 import { OUTCOMES } from '../../domain/problems/outcomes.ts';
 import { SECOND_MS } from '../../domain/time.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { ProblemTransition } from '../../wire/review.ts';
 
-type Edge = Omit<ProblemTransition, 'text'> & { problem: ProblemRecord; predicate: Predicate };
+type Edge = Omit<ProblemTransition, 'text' | 'problems'> & { problem: ProblemRecord; predicate: Predicate };
 
-function edgesOf(problem: ProblemRecord, seenAtMs: number): Edge[] {
+function recoveryOf(problem: ProblemRecord, hasRebooted: boolean): Predicate {
+  const by = textParam(problem, 'by');
+  if (needsRestore(problem) && by !== '') return was(`restored by ${by}`);
+  return hasRebooted ? is('back after a reboot') : predicateOf(problem, 'resolved');
+}
+
+function edgesOf(problem: ProblemRecord, seenAtMs: number, hasRebooted: boolean): Edge[] {
   const { code, level, since, end } = problem;
   const edges: Edge[] = [];
   // A workload goes down with its member, so only its return is news.
@@ -28,7 +35,7 @@ function edgesOf(problem: ProblemRecord, seenAtMs: number): Edge[] {
       visibleAtMs: end.atMs,
       level: end.outcome === 'recovered' ? 'ok' : null,
       problem,
-      predicate: end.outcome === 'recovered' ? predicateOf(problem, 'resolved') : OUTCOMES[end.outcome],
+      predicate: end.outcome === 'recovered' ? recoveryOf(problem, hasRebooted) : OUTCOMES[end.outcome],
     });
   return edges;
 }
@@ -36,28 +43,47 @@ function edgesOf(problem: ProblemRecord, seenAtMs: number): Edge[] {
 /** A member's transition precedes the simultaneous ones that it causes. */
 const rankOf = ({ problem }: Edge): number => (isMemberOutage(problem) ? 0 : 1);
 
-/** Subjects with the same transition in the same second share an entry. `records` have the detection times. */
+/** A server starts instances one after another. */
+const START_SPREAD_MS = 30 * SECOND_MS;
+
+const isSameEntry = (first: Edge, { atMs, level, problem }: Edge): boolean =>
+  atMs - first.atMs < (level === 'ok' && problem.subject.kind === 'instance' ? START_SPREAD_MS : SECOND_MS);
+
+/**
+ * Subjects with the same transition share an entry, at the last of their times. `records` have the detection
+ * times, and `reboots` are the outages in which a host rebooted.
+ */
 export function transitionsOf(
   problems: readonly ProblemRecord[],
   records: readonly ProblemRecord[],
+  reboots: readonly ProblemRecord[] = [],
 ): ProblemTransition[] {
   const byKey = Map.groupBy(records, ({ key }) => key);
   const edges = problems.flatMap((problem) => {
     const record = byKey.get(problem.key)?.find((each) => overlaps(each, problem.since.atMs, endOf(problem)));
-    return edgesOf(problem, (record ?? problem).seenAtMs);
+    return edgesOf(problem, (record ?? problem).seenAtMs, reboots.includes(problem));
   });
-  const groups = Map.groupBy(
-    edges.toSorted((a, b) => a.atMs - b.atMs || rankOf(a) - rankOf(b)),
-    ({ atMs, witnessed, problem, predicate }) =>
-      [Math.floor(atMs / SECOND_MS), witnessed, problem.code, predicate[0]].join(' '),
-  );
-  return [...groups.values()].flatMap((group) =>
+  const groups: Edge[][] = [];
+  const latest = new Map<string, Edge[]>();
+  for (const edge of edges.toSorted((a, b) => a.atMs - b.atMs || rankOf(a) - rankOf(b))) {
+    const id = [edge.witnessed, edge.problem.code, edge.predicate[0]].join(' ');
+    const group = latest.get(id);
+    if (group?.[0] && isSameEntry(group[0], edge)) group.push(edge);
+    else {
+      const added = [edge];
+      groups.push(added);
+      latest.set(id, added);
+    }
+  }
+  const transitions = groups.flatMap((group) =>
     group.slice(-1).map(({ problem: _problem, predicate, ...last }) => ({
       ...last,
       text: clauseOf(
         group.map(({ problem }) => problem),
         predicate,
       ),
+      problems: group.map(({ problem }) => problem.key),
     })),
   );
+  return transitions.toSorted((a, b) => a.atMs - b.atMs);
 }

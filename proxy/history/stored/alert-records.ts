@@ -82,6 +82,8 @@ export const StoredMessage = z.object({
   channel: text,
   /** The incident that lists the delivery, which the message itself does not always name. */
   incident: z.exactOptional(text),
+  /** The keys of the problems that the message is sent for. */
+  problems: z.exactOptional(z.array(text)),
   message: z.object({
     id: text,
     kind: z.enum([

@@ -77,6 +77,8 @@ export const StoredDelivery = z.object({
   state: z.enum(['queued', 'delivered', 'failed']),
   finishedAtMs: numberOrNull,
   error: textOrNull,
+  kind: z.exactOptional(text),
+  problems: z.exactOptional(z.array(text)),
 });
 export type StoredDelivery = z.infer<typeof StoredDelivery>;
 

@@ -5,7 +5,8 @@ import { summaryOf } from './record.ts';
 import { type Recipient, concerns } from './routing.ts';
 import type { Report, Wording } from './wording.ts';
 
-export type Addressed = { channel: string; message: AlertMessage };
+/** `problems` has the keys of the problems that the message is sent for. */
+export type Addressed = { channel: string; message: AlertMessage; problems?: string[] };
 
 export type Dispatch = Report & {
   channels: readonly Recipient[];
@@ -53,7 +54,7 @@ export function reportFor(channel: Recipient, dispatch: Dispatch): Report {
 export function createMessage(
   channel: Recipient,
   { id, kind, alert }: Pick<AlertMessage, 'id' | 'kind'> & { alert: Alert },
-  { title, text, account }: Wording,
+  { title, text, account, news = new Set() }: Wording,
   { incident, publicUrl, nowMs }: Dispatch,
 ): Addressed {
   const link = publicUrl === null ? null : `${publicUrl}/incidents/${incident.id}`;
@@ -67,7 +68,8 @@ export function createMessage(
     alert,
     incident: summaryOf(incident),
   };
-  if (channel.type !== 'webhook') return { channel: channel.name, message };
+  const addressed = { channel: channel.name, message, problems: [...news].slice(0, MAX_ACCOUNT_ENTRIES) };
+  if (channel.type !== 'webhook') return addressed;
   // For webhooks, `link` is documented as the dashboard at the time of the message.
   const dashboard = `${publicUrl}/clusters/${encodeURIComponent(incident.cluster)}?at=${new Date(nowMs).toISOString()}`;
   const limited = {
@@ -77,14 +79,14 @@ export function createMessage(
     instances: account.instances.slice(0, MAX_ACCOUNT_ENTRIES),
   };
   const links = link === null ? {} : { link: dashboard, incidentLink: link };
-  return { channel: channel.name, message: { ...message, ...links, account: limited } };
+  return { ...addressed, message: { ...message, ...links, account: limited } };
 }
 
 /** Without `incident`, PagerDuty and Alertmanager identify the message by its alert. */
 export function createAlertMessage(...parts: Parameters<typeof createMessage>): Addressed {
-  const { channel, message } = createMessage(...parts);
+  const { message, ...addressed } = createMessage(...parts);
   const { incident: _incident, ...withoutIncident } = message;
-  return { channel, message: parts[0].type === 'webhook' ? message : withoutIncident };
+  return { ...addressed, message: parts[0].type === 'webhook' ? message : withoutIncident };
 }
 
 export const notifiedRevision = ({ notified }: TrackedProblem, { name }: Recipient): number =>

@@ -14,7 +14,13 @@ import type { Acknowledgment, Incident } from '../../../wire/incident.ts';
 import { accountOfTracked, asObserved, isSideEffect, toAccountProblem } from './tracked-account.ts';
 import type { EndedProblem } from './tracking.ts';
 
-export type Wording = { title: string; text: string; account: Account };
+/** `news` has the keys of the problems that the message is sent for. */
+export type Wording = {
+  title: string;
+  text: string;
+  account: Account;
+  news?: ReadonlySet<string> | undefined;
+};
 
 /** The incident after a change. `situation` is null if the change did not come from a snapshot. */
 export type Report = {
@@ -72,7 +78,7 @@ function word(report: Report, label: string | null, news: News, lead = ''): Word
   const account = accountFor(report);
   const [text, title] = titleFor(account, report, label, news);
   const body = paragraph(lead, describeAccount(account, contextOf(report, title, news)));
-  return { title: text, text: body || describeSpan(report.incident), account };
+  return { title: text, text: body || describeSpan(report.incident), account, news };
 }
 
 const describeSpan = (incident: Incident): string =>
@@ -126,9 +132,10 @@ export function wordPastOutages(
     .slice(0, MAX_TITLE_LENGTH)
     .toWellFormed();
   const [endTitle] = titleFor(account, report, null, undefined);
+  const news = new Set(outages.map(({ key }) => key));
   return [
-    { title, text, account },
-    { title: endTitle, text: describeEnded(account, contextOf(report)), account },
+    { title, text, account, news },
+    { title: endTitle, text: describeEnded(account, contextOf(report)), account, news },
   ];
 }
 
