@@ -44,8 +44,8 @@ export function dailyEvents(now: DemoClusterState, past: DemoTimeline, endMs: nu
       const instance = pickInstance(atMs);
       if (instance === undefined) continue;
       events.push(
-        eventOf('instance-stopped', instance, atMs),
-        eventOf('instance-started', instance, atMs + MINUTE_MS / 2),
+        occurrenceOf(eventOf('instance-stopped', instance, atMs)),
+        occurrenceOf(eventOf('instance-started', instance, atMs + MINUTE_MS / 2)),
       );
     }
     for (let count = 0; count < BACKUPS_A_DAY; count += 1) {
@@ -75,25 +75,35 @@ export function dailyEvents(now: DemoClusterState, past: DemoTimeline, endMs: nu
       operationOf(random, { ...work, atMs: backAtMs, description: 'Restoring cluster member' }),
     );
   }
-  const stopped = running.find(({ name }) => name === UNEXPECTED_STOP.name);
-  if (stopped !== undefined) {
-    events.push(
-      eventOf('instance-shutdown', stopped, past.unexpectedStop.fromMs, null),
-      eventOf('instance-started', stopped, past.unexpectedStop.toMs),
-    );
-  }
   const wasRecorded = ({ atMs }: NewOccurrence): boolean =>
     atMs < endMs && (atMs < past.stopped.fromMs || atMs >= past.stopped.toMs);
   return events.filter(wasRecorded).toSorted((a, b) => a.atMs - b.atMs);
 }
+
+/** The events from which Rollcall concludes that an instance has stopped without a request. */
+export function unexpectedStopEvents(now: DemoClusterState, past: DemoTimeline): LifecycleEvent[] {
+  return now.instances
+    .filter(({ project, name }) => project === 'default' && name === UNEXPECTED_STOP.name)
+    .flatMap((instance) => [
+      eventOf('instance-shutdown', instance, past.unexpectedStop.fromMs, null),
+      eventOf('instance-started', instance, past.unexpectedStop.toMs),
+    ]);
+}
+
+const occurrenceOf = (event: LifecycleEvent): NewOccurrence => ({
+  kind: 'lifecycle',
+  atMs: event.atMs,
+  member: event.location,
+  event,
+});
 
 function eventOf(
   action: string,
   { name, project, location }: Instance,
   atMs: number,
   requestor: LifecycleEvent['requestor'] = REQUESTOR,
-): NewOccurrence {
-  const event: LifecycleEvent = {
+): LifecycleEvent {
+  return {
     atMs,
     action,
     source: `/1.0/instances/${name}`,
@@ -102,7 +112,6 @@ function eventOf(
     location,
     requestor,
   };
-  return { kind: 'lifecycle', atMs, member: location, event };
 }
 
 function operationOf(random: Random, work: OperationSpec): NewOccurrence {

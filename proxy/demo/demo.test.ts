@@ -1,5 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { listResolvedIncidents } from '../history/read/incidents.ts';
+import { entryReportedBy } from '../domain/account/deliveries.ts';
+import { collectExportData } from '../features/export/collect.ts';
+import { toReviewResponse } from '../features/export/formats.ts';
+import { valueOf } from '../history/testing/store-suite.ts';
+import type { IncidentResponse, IncidentSummary } from '../wire/incident.ts';
+import type { ReviewResponse } from '../wire/review.ts';
+import { listResolvedIncidents, readIncident } from '../history/read/incidents.ts';
 import { createRecordParser } from '../history/read/record-parser.ts';
 import { createHistoryReader } from '../history/read/reader.ts';
 import { openSqlite } from '../history/sqlite.ts';
@@ -40,6 +46,52 @@ const pastOf = () =>
     now: () => endMs,
   });
 
+const parse = createRecordParser({ error: (details) => expect.fail(JSON.stringify(details)) });
+
+/** Newest first. */
+async function listIncidents(): Promise<IncidentSummary[]> {
+  const filter = { clusters: ['demo'], severities: [], fromMs: undefined, toMs: undefined };
+  return valueOf(await listResolvedIncidents(store, filter, { afterId: undefined, limit: 100 }, parse));
+}
+
+async function reviewOf(id: string): Promise<ReviewResponse & { incident: IncidentResponse }> {
+  const incident = valueOf(await readIncident(store, id, parse));
+  if (incident === null) throw new Error(`there is no incident ${id}`);
+  const range = { fromMs: incident.startedAtMs, toMs: (incident.endedAtMs ?? 0) + 3000 };
+  const data = valueOf(
+    await collectExportData({ key: 'demo', history: pastOf() }, store, range, endMs, incident),
+  );
+  const { cluster } = firstSnapshot({ key: 'demo', name: 'demo', demo: true, ...BEATS }, endMs);
+  const report = { ...range, ...data, ...BEATS, cluster, zone: 'UTC', links: [], madeAtMs: endMs };
+  return { ...toReviewResponse(report), incident };
+}
+
+describe('an incident of the demo', () => {
+  test('has a known outcome for each instance that its member was running', async () => {
+    const reviews = await Promise.all((await listIncidents()).map(({ id }) => reviewOf(id)));
+    const instances = reviews.flatMap((each) => each.instances).filter(({ effect }) => effect === 'unknown');
+    expect(new Set(instances.map(({ outcome }) => outcome))).toEqual(
+      new Set(['keptRunning', 'restarted', 'healed', 'failed']),
+    );
+  });
+
+  test('follows a failure through healing, an acknowledgment and a restore', async () => {
+    const [latest] = await listIncidents();
+    const { facts, log = [], lanes, incident } = await reviewOf(latest?.id ?? '');
+    expect(facts).toMatchObject({
+      trigger: { value: 'rowan became unavailable', detail: 'Its host rebooted' },
+      longestOutage: { value: expect.stringContaining(lanes[1]?.subject.name ?? '?') },
+      resolution: 'rowan was restored by ana',
+    });
+    expect(lanes.at(-1)?.label).toMatch(/^1 min \d+ s, restarted on /);
+    expect(incident.acknowledgment?.by).toBe('ana');
+    const changes = incident.deliveries.filter(({ kind }) => kind !== 'acknowledged');
+    const reported = changes.toSorted((a, b) => a.atMs - b.atMs).map((each) => entryReportedBy(each, log));
+    expect([reported[0], reported.at(-1)]).toEqual([log[0], log.at(-1)]);
+    expect(reported).not.toContain(undefined);
+  });
+});
+
 describe('the demo history', () => {
   test('has one quorum loss, with a matching verdict and a note', async () => {
     const past = pastOf();
@@ -59,15 +111,9 @@ describe('the demo history', () => {
   });
 
   test('has a resolved incident for each outage', async () => {
-    const incidents = await listResolvedIncidents(
-      store,
-      { clusters: ['demo'], severities: [], fromMs: undefined, toMs: undefined },
-      { afterId: undefined, limit: 100 },
-      createRecordParser({ error: (details) => expect.fail(JSON.stringify(details)) }),
-    );
-    if (!incidents.ok) throw new Error(incidents.error.message);
+    const incidents = await listIncidents();
     const minutesOf = (title: RegExp): number[] =>
-      incidents.value
+      incidents
         .filter((incident) => title.test(incident.title))
         .map(({ startedAtMs, endedAtMs }) => Math.round(((endedAtMs ?? 0) - startedAtMs) / 60_000));
     expect(minutesOf(/quorum/i)).toEqual([7]);
@@ -80,27 +126,32 @@ describe('the demo history', () => {
     if (!changes.ok) throw new Error(changes.error.message);
     const of = (kind: ChangeKind) => changes.value.items.filter((change) => change.kind === kind);
     const statuses = of('status').map(({ after }) => after);
-    expect(statuses.filter((status) => status === 'Evacuated')).toHaveLength(3);
+    expect(statuses.filter((status) => status === 'Evacuated')).toHaveLength(4);
     expect(statuses.filter((status) => status === 'Offline').length).toBeGreaterThan(5);
     expect(of('leader').map(({ after }) => after)).toEqual(['ash', 'cedar']);
     expect(of('verdict').map(({ note }) => note)).toContainEqual(expect.stringMatching(/96\s?% full/));
   });
 
   test.each([
-    ['instance-problem', 'instance-stopped', /git-4 stopped .*without a request.*out of memory/],
-    ['pool', 'pool-unavailable', /remote is unavailable on cedar\. 4 instances depend on it/],
-  ])('has one change of the kind %s that degrades the cluster', async (kind, code, sentence) => {
-    const changes = await pastOf().changes({ fromMs: endMs - 30 * DAY_MS, toMs: endMs, limit: 1000 });
-    if (!changes.ok) throw new Error(changes.error.message);
-    const [ended, began, ...others] = changes.value.items.filter((change) => change.kind === kind);
-    expect([ended?.after, others]).toEqual([expect.stringContaining('no longer'), []]);
-    const then = await pastOf().view((began?.atMs ?? 0) + 300_000);
-    if (!then.ok) throw new Error(then.error.message);
-    const { snapshot } = then.value.view;
-    const verdict = assess(snapshot, snapshot.observedAtMs);
-    expect(verdict).toMatchObject({ level: 'degraded', sentence: expect.stringMatching(sentence) });
-    expect(verdict.reasons[0]?.code).toBe(code);
-  });
+    ['instance-problem', 'ash', 'instance-stopped', /git-4 stopped .*without a request.*out of memory/],
+    ['pool', 'cedar', 'pool-unavailable', /remote is unavailable on cedar\. 4 instances depend on it/],
+  ])(
+    'has one change of the kind %s on %s that degrades the cluster',
+    async (kind, member, code, sentence) => {
+      const changes = await pastOf().changes({ fromMs: endMs - 30 * DAY_MS, toMs: endMs, limit: 1000 });
+      if (!changes.ok) throw new Error(changes.error.message);
+      const [ended, began, ...others] = changes.value.items.filter(
+        (change) => change.kind === kind && change.member === member,
+      );
+      expect([ended?.after, others]).toEqual([expect.stringContaining('no longer'), []]);
+      const then = await pastOf().view((began?.atMs ?? 0) + 300_000);
+      if (!then.ok) throw new Error(then.error.message);
+      const { snapshot } = then.value.view;
+      const verdict = assess(snapshot, snapshot.observedAtMs);
+      expect(verdict).toMatchObject({ level: 'degraded', sentence: expect.stringMatching(sentence) });
+      expect(verdict.reasons[0]?.code).toBe(code);
+    },
+  );
 
   test('ends healthy', async () => {
     const then = await pastOf().view(endMs);

@@ -1,32 +1,62 @@
-/** Derives the demo's past incidents by running the incident engine over the generated history. */
-import { createClusterViews } from '../cluster/state/cluster-views.ts';
+/** Derives the demo's past incidents and their notifications by running the incident engine over its history. */
 import { DEFAULT_ALERTS } from '../config/alerts.ts';
-import { SECOND_MS } from '../domain/time.ts';
-import { initialState, step } from '../features/alerts/model/engine.ts';
-import type { Incident } from '../wire/incident.ts';
+import { deliveryOf } from '../features/alerts/delivery-log.ts';
+import {
+  type Context,
+  type IncidentTransition,
+  acknowledge,
+  initialState,
+  step,
+} from '../features/alerts/model/engine.ts';
+import type { Recipient } from '../features/alerts/model/routing.ts';
+import { deliveryRecord } from '../features/alerts/records.ts';
+import { incidentRecords } from '../history/read/incidents.ts';
+import type { StoredRecord } from '../history/store.ts';
+import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { DemoTimeline } from './timeline.ts';
 
-/** The engine runs at these offsets from each change, which cover its delays and its flapping period. */
-const OFFSETS_S = [0, 10, 16, 26, 61, 77, 301, 601, 901, 1801];
+export type PastIncidents = {
+  records: readonly StoredRecord[];
+  /** Takes the snapshots in the order of time. */
+  add(snapshot: ClusterSnapshot): void;
+  hasProblems(): boolean;
+};
 
-export function pastIncidents(past: DemoTimeline, endMs: number): Incident[] {
-  const { snapshot: first } = past.at(past.firstMs);
-  const views = createClusterViews();
-  views.add(first);
-  let state = initialState(first.cluster.key);
-  const resolved: Incident[] = [];
-  const times = past.changeTimes.flatMap((atMs) => OFFSETS_S.map((seconds) => atMs + seconds * SECOND_MS));
-  for (const nowMs of new Set(times.filter((atMs) => atMs <= endMs).toSorted((a, b) => a - b))) {
-    const { snapshot } = views.publish(past.at(nowMs).snapshot).view;
-    const outcome = step(state, snapshot, {
-      nowMs,
-      silences: [],
-      settings: DEFAULT_ALERTS,
-      publicUrl: null,
-      timeZone: 'UTC',
-    });
-    ({ state } = outcome);
-    resolved.push(...outcome.incidents.filter(({ endedAtMs }) => endedAtMs !== null));
-  }
-  return resolved;
+/** It exists only in the history, so nothing is ever sent. */
+const CHANNEL: Recipient = {
+  name: 'Slack',
+  type: 'slack',
+  levels: null,
+  clusters: null,
+  members: null,
+  projects: null,
+  extraKinds: [],
+};
+const SETTINGS = { ...DEFAULT_ALERTS, remindMs: null, channels: [CHANNEL] };
+const DELIVERY_MS = 400;
+
+export function createPastIncidents(cluster: string, { acknowledgments }: DemoTimeline): PastIncidents {
+  const records: StoredRecord[] = [];
+  let state = initialState(cluster);
+  const apply = ({ state: next, incidents, messages }: IncidentTransition): void => {
+    state = next;
+    const id = (next.incident ?? incidents[0])?.id ?? '';
+    records.push(
+      ...incidents.filter(({ endedAtMs }) => endedAtMs !== null).flatMap(incidentRecords),
+      ...messages.map((sent) =>
+        deliveryRecord(id, deliveryOf(sent, { state: 'delivered' }, sent.message.atMs + DELIVERY_MS)),
+      ),
+    );
+  };
+  return {
+    records,
+    hasProblems: () => state.problems.length > 0,
+    add(snapshot) {
+      const { observedAtMs: nowMs } = snapshot;
+      const context: Context = { nowMs, silences: [], settings: SETTINGS, publicUrl: null, timeZone: 'UTC' };
+      apply(step(state, snapshot, context));
+      const acknowledgment = acknowledgments.find(({ atMs }) => atMs === nowMs);
+      if (acknowledgment) apply(acknowledge(state, acknowledgment, snapshot, context));
+    },
+  };
 }

@@ -23,7 +23,8 @@ export function* usageBatches(
       .filter((atMs) => atMs >= past.firstMs && (atMs < past.stopped.fromMs || atMs >= past.stopped.toMs))
       .flatMap((atMs) =>
         now.instances
-          .filter((instance) => past.instanceAt(instance, atMs).status === 'Running')
+          .map((instance) => past.instanceAt(instance, atMs))
+          .filter(({ status }) => status === 'Running')
           .map((instance) => ({ ...sampleOf(instance, atMs, stepMs, past, endMs), stepMs })),
       );
   const minutesFromMs = floorTo(endMs - HOUR_MS, HOUR_MS);

@@ -1,5 +1,5 @@
 /** The fictional incidents in the 30 days before the demo starts. */
-import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
+import { DAY_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
 
 export const STORY_MS = 30 * DAY_MS;
 
@@ -15,13 +15,13 @@ export function periodOf({ daysAgo, minutes }: StoryPeriod, endMs: number): Demo
 
 export const isIn = ({ fromMs, toMs }: DemoPeriod, atMs: number): boolean => fromMs <= atMs && atMs < toMs;
 
-/** A `silent` member is unreachable. An `evacuated` member is in maintenance. */
-export type MemberAbsence = StoryPeriod & { member: string; kind: 'silent' | 'evacuated' };
+/** An `unreachable` member has lost its network, a `rebooted` one its power. An `evacuated` one is in maintenance. */
+export type MemberAbsence = StoryPeriod & { member: string; kind: 'unreachable' | 'rebooted' | 'evacuated' };
 
 const flapping = (member: string, daysAgo: number, times: number): MemberAbsence[] =>
   Array.from({ length: times }, (_, index) => ({
     member,
-    kind: 'silent',
+    kind: 'unreachable',
     daysAgo: daysAgo - (index * 2.5 * MINUTE_MS) / DAY_MS,
     minutes: 1,
   }));
@@ -35,17 +35,48 @@ export const LOST_POOL = { member: 'cedar', pool: 'remote', daysAgo: 10.2, reboo
 /** The instance runs out of memory and stays stopped for `minutes`. It is in the default project. */
 export const UNEXPECTED_STOP = { name: 'git-4', daysAgo: 0.7, minutes: 23 };
 
+/** The member loses power for `minutes`. The cluster restarts its instances on `targets`, except the local ones. */
+export const HEALING = { member: 'rowan', targets: ['ash', 'birch'], daysAgo: 0.2, minutes: 3.25 };
+
+/** `enabled` is the time in which the cluster has healing turned on. */
+export type HealingTimes = { enabled: DemoPeriod; fromMs: number; healedAtMs: number; restore: DemoPeriod };
+
+export function healingOf(endMs: number): HealingTimes {
+  const { fromMs } = periodOf(HEALING, endMs);
+  const after = (seconds: number): number => fromMs + seconds * SECOND_MS;
+  return {
+    enabled: { fromMs: endMs - 2 * DAY_MS, toMs: endMs },
+    fromMs,
+    healedAtMs: after(64),
+    restore: { fromMs: after(772), toMs: after(806) },
+  };
+}
+
+/** Those of one member are sorted oldest first. */
 export const ABSENCES: readonly MemberAbsence[] = [
-  { member: 'birch', kind: 'silent', daysAgo: 25.3, minutes: 9 },
+  { member: 'birch', kind: 'rebooted', daysAgo: 25.3, minutes: 9 },
   { member: 'cedar', kind: 'evacuated', daysAgo: 21.6, minutes: 145 },
   ...flapping('rowan', 17.4, 5),
-  { member: 'birch', kind: 'silent', ...NO_QUORUM },
-  { member: 'cedar', kind: 'silent', ...NO_QUORUM },
-  { member: LOST_POOL.member, kind: 'silent', daysAgo: LOST_POOL.daysAgo, minutes: LOST_POOL.rebootMinutes },
+  { member: 'birch', kind: 'unreachable', ...NO_QUORUM },
+  { member: 'cedar', kind: 'unreachable', ...NO_QUORUM },
+  {
+    member: LOST_POOL.member,
+    kind: 'rebooted',
+    daysAgo: LOST_POOL.daysAgo,
+    minutes: LOST_POOL.rebootMinutes,
+  },
   { member: 'rowan', kind: 'evacuated', daysAgo: 8.9, minutes: 50 },
-  { member: 'elm', kind: 'silent', daysAgo: 4.2, minutes: 38 },
+  { member: 'elm', kind: 'rebooted', daysAgo: 4.2, minutes: 38 },
   { member: 'elm', kind: 'evacuated', daysAgo: 1.7, minutes: 35 },
-  { member: 'rowan', kind: 'silent', daysAgo: 0.2, minutes: 4 },
+  { ...HEALING, kind: 'rebooted' },
+];
+
+/** Each is given `minutes` after the start of its incident. */
+export const ACKNOWLEDGMENTS: readonly (StoryPeriod & { by: string; comment: string })[] = [
+  { daysAgo: NO_QUORUM.daysAgo, minutes: 1.5, by: 'ben', comment: 'Calling the network team' },
+  { daysAgo: LOST_POOL.daysAgo, minutes: 9.2, by: 'ana', comment: '' },
+  { daysAgo: 4.2, minutes: 4.4, by: 'ben', comment: 'On my way to hall A' },
+  { daysAgo: HEALING.daysAgo, minutes: 5.6, by: 'ana', comment: 'Checking the power supply first' },
 ];
 
 /** Each entry names the member that becomes database leader at that time. */

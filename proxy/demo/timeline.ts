@@ -2,11 +2,25 @@
 import { goDuration, goTime } from '../sim/go-format.ts';
 import { countByMember } from '../domain/instances/instance.ts';
 import type { PlacementFact } from '../history/stored/placement.ts';
+import type { ActionRun } from '../wire/action.ts';
+import type { Acknowledgment } from '../wire/incident.ts';
 import type { HardwareResponse, MemberDetail } from '../wire/detail.ts';
 import type { Instance } from '../wire/instance.ts';
 import type { ClusterSnapshot, Member, PartState, Probe, SlowPollState, Since } from '../wire/snapshot.ts';
 import { createInstanceStory } from './instance-story.ts';
-import { ABSENCES, POOL_USAGE, LEADERS, NO_QUORUM, STOPPED, STORY_MS, isIn, periodOf } from './story.ts';
+import {
+  ABSENCES,
+  ACKNOWLEDGMENTS,
+  HEALING,
+  POOL_USAGE,
+  LEADERS,
+  NO_QUORUM,
+  STOPPED,
+  STORY_MS,
+  healingOf,
+  isIn,
+  periodOf,
+} from './story.ts';
 import type { DemoPeriod } from './story.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
 
@@ -15,9 +29,13 @@ const QUARTER_MS = 15 * MINUTE_MS;
 /** LXD marks a member Offline after this long without a heartbeat, and Online again at the next heartbeat. */
 const OFFLINE_AFTER_MS = 20 * SECOND_MS;
 const HEARTBEAT_MS = 8 * SECOND_MS;
+/** The time from a boot to the daemon's first response. */
+const BOOT_MS = 25 * SECOND_MS;
 
 /** Formats times the same way as the live simulated cluster. */
 const EXACT = { rounded: false };
+
+const EVACUATED = { status: 'Evacuated', message: 'Unavailable due to maintenance' };
 
 const STORY_POOL = { member: 'elm', name: 'local' };
 
@@ -45,6 +63,7 @@ export type DemoTimeline = {
   /** The times of all changes, in ascending order. */
   changeTimes: readonly number[];
   unexpectedStop: DemoPeriod;
+  acknowledgments: readonly Acknowledgment[];
   at(atMs: number): DemoClusterState;
   instanceAt(instance: Instance, atMs: number): Instance;
   /**
@@ -65,10 +84,11 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
   const instanceStory = createInstanceStory(now.instances, endMs);
   const { members } = now.snapshot;
   const noQuorum = spanOf(NO_QUORUM);
-  const outages = ABSENCES.filter(({ kind }) => kind === 'silent').map((each) => ({
+  const outages = ABSENCES.filter(({ kind }) => kind !== 'evacuated').map((each) => ({
+    ...each,
     ...spanOf(each),
-    member: each.member,
   }));
+  const healing = healingOf(endMs);
   const outageAt = (name: string, atMs: number): DemoPeriod | undefined =>
     outages.find((span) => span.member === name && isIn(span, atMs));
 
@@ -77,7 +97,7 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
     const { fromMs, toMs } = spanOf(absence);
     if (kind === 'evacuated') {
       return [
-        { member, atMs: fromMs, status: 'Evacuated', message: 'Unavailable due to maintenance' },
+        { member, atMs: fromMs, ...EVACUATED },
         { member, atMs: toMs, status: 'Online' },
       ];
     }
@@ -95,7 +115,12 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
         status: 'Offline',
         message: `No heartbeat for ${goDuration(OFFLINE_AFTER_MS, EXACT)} (${goTime(fromMs, EXACT)})`,
       },
-      { member, atMs: toMs + HEARTBEAT_MS, status: 'Online' },
+      ...(fromMs === healing.fromMs
+        ? [
+            { member, atMs: healing.healedAtMs, ...EVACUATED },
+            { member, atMs: healing.restore.fromMs, status: 'Online' },
+          ]
+        : [{ member, atMs: toMs + HEARTBEAT_MS, status: 'Online' }]),
     ];
   }).toSorted((a, b) => a.atMs - b.atMs);
 
@@ -116,6 +141,21 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
       ? (fills.findLast((each) => each.atMs <= atMs)?.share ?? null)
       : null;
   const lastResponseMs = (name: string, atMs: number): number => outageAt(name, atMs)?.fromMs ?? atMs;
+  /** Before its first reboot in the story, a host has been up since before the history. */
+  const uptimeAt = (name: string, readAtMs: number): number => {
+    const reboot = outages.findLast(
+      ({ member, kind, toMs }) => member === name && kind === 'rebooted' && toMs <= readAtMs,
+    );
+    const liveS = members.find(({ server_name }) => server_name === name)?.vitals.uptimeS ?? 0;
+    const bootAtMs = reboot ? reboot.toMs - BOOT_MS : Math.min(endMs - liveS * SECOND_MS, firstMs - DAY_MS);
+    return Math.round((readAtMs - bootAtMs) / SECOND_MS);
+  };
+  const withHealing = now.placement && { ...now.placement, healingThresholdMs: MINUTE_MS };
+  const acknowledgments = ACKNOWLEDGMENTS.map(({ by, comment, ...period }) => ({
+    atMs: Math.round(spanOf(period).toMs),
+    by,
+    comment,
+  }));
 
   const memberAt = (member: Member, atMs: number, leader: string): Member => {
     const name = member.server_name;
@@ -142,7 +182,7 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
         stateAtMs: readAtMs,
         resourcesAtMs: readAtMs,
         poolsAtMs: readAtMs,
-        uptimeS: vitals.uptimeS === null ? null : pastUptime(vitals.uptimeS, endMs - readAtMs),
+        uptimeS: vitals.uptimeS === null ? null : uptimeAt(name, readAtMs),
         fullestPool:
           vitals.fullestPool === null || share === null
             ? vitals.fullestPool
@@ -156,8 +196,16 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
     stopped,
     noQuorum,
     unexpectedStop: instanceStory.unexpectedStop,
+    acknowledgments,
     instanceAt: instanceStory.instanceAt,
-    changeTimes: [...transitions, ...leaders, ...fills, ...instanceStory.changes]
+    changeTimes: [
+      ...transitions,
+      ...leaders,
+      ...fills,
+      ...instanceStory.changes,
+      ...acknowledgments,
+      { atMs: healing.restore.toMs },
+    ]
       .map(({ atMs }) => Math.max(atMs, firstMs))
       .toSorted((a, b) => a - b),
     fill,
@@ -199,15 +247,18 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
           ...member,
           vitals: { ...member.vitals, instances: counts.get(member.server_name) ?? member.vitals.instances },
         })),
-        ...instanceStory.snapshotFields(atMs),
+        actions: restoreAt(healing.restore, atMs),
         operations: [],
         warnings: [],
       };
       return {
         snapshot,
         instances,
-        placement: now.placement,
-        detail: (name) => pastDetail(now.detail(name), lastResponseMs(name, atMs), endMs),
+        placement: isIn(healing.enabled, atMs) ? withHealing : now.placement,
+        detail(name) {
+          const readAtMs = lastResponseMs(name, atMs);
+          return pastDetail(now.detail(name), readAtMs, uptimeAt(name, readAtMs));
+        },
         hardware(name) {
           const current = now.hardware(name);
           return (
@@ -221,12 +272,25 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
 
 const isNotLeaderRole = (role: string): boolean => role !== 'database-leader';
 
-/**
- * Returns the uptime in seconds at a past time. It is at least one day, because the current uptime may be
- * shorter than the generated history.
- */
-const pastUptime = (uptimeS: number, agoMs: number): number =>
-  Math.max(Math.round(uptimeS - agoMs / SECOND_MS), DAY_MS / SECOND_MS);
+/** Returns the operator's restore of the healed member, while it runs and shortly afterward. */
+function restoreAt({ fromMs, toMs }: DemoPeriod, atMs: number): ActionRun[] {
+  if (!isIn({ fromMs, toMs: toMs + MINUTE_MS }, atMs)) return [];
+  return [
+    {
+      id: 'demo-restore',
+      action: { kind: 'restore', member: HEALING.member, moveBack: true },
+      by: 'ana',
+      startedAtMs: fromMs,
+      ...(atMs < toMs ? { state: 'running', endedAtMs: null } : { state: 'done', endedAtMs: toMs }),
+      operation: 'demo-restore-operation',
+      progress: null,
+      moving: null,
+      instances: null,
+      stopped: [],
+      message: null,
+    },
+  ];
+}
 
 const probeAt = (now: Probe, answers: boolean, since: Since, atMs: number): Probe => ({
   ...now,
@@ -257,7 +321,7 @@ const pastPart = <T extends PartState>(part: T, listedAtMs: number, atMs: number
 function pastDetail(
   now: MemberDetail | undefined,
   readAtMs: number,
-  endMs: number,
+  uptimeS: number,
 ): MemberDetail | undefined {
   if (now === undefined) return undefined;
   const read = <T extends { part: PartState }>(section: T): T => ({
@@ -268,7 +332,7 @@ function pastDetail(
   const uptime = value?.sysinfo.uptime ?? null;
   const sysinfo = value && {
     ...value.sysinfo,
-    uptime: uptime === null ? null : pastUptime(uptime, endMs - readAtMs),
+    uptime: uptime === null ? null : uptimeS,
   };
   return {
     ...now,

@@ -3,21 +3,22 @@ import { createClusterViews } from '../cluster/state/cluster-views.ts';
 import { createRecordWriter } from '../history/write/new-records.ts';
 import { DEFAULT_RETENTION } from '../history/upkeep/retention.ts';
 import type { Fact, HistoryStore, NewOccurrence, Sample, UsageSample } from '../history/store.ts';
-import { incidentRecords } from '../history/read/incidents.ts';
+import type { ObservedSnapshot } from '../domain/instances/instance-evidence.ts';
+import type { LifecycleEvent } from '../wire/event.ts';
 import type { RecordedChange } from '../wire/change.ts';
-import { dailyEvents } from './daily-events.ts';
+import { dailyEvents, unexpectedStopEvents } from './daily-events.ts';
 import { type DemoClusterState, type DemoTimeline, createDemoTimeline } from './timeline.ts';
-import { pastIncidents } from './incidents.ts';
+import { type PastIncidents, createPastIncidents } from './incidents.ts';
+import { createReplay } from './replay.ts';
 import { usageBatches } from './instance-usage.ts';
 import { DEMO_RETENTION, samplesByDay } from './samples.ts';
 import { NOTES } from './story.ts';
-import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
+import { DAY_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
 
-/**
- * A snapshot is generated at each of these offsets from a change: before it as a baseline, at the change, and
- * after it for delayed effects such as a stale member list.
- */
-const VIEW_OFFSETS_MS = [-2000, 0, 10_000];
+/** A snapshot precedes each change by this time, unless the previous change was recent. */
+const BASELINE_MS = 2 * SECOND_MS;
+/** Snapshots follow a change while Rollcall waits: for evidence, to notify, or for the end of flapping. */
+const WAITING_OFFSETS_S = [10, 16, 26, 42, 77, 610];
 
 /** Extends the generated history until live recording has started, so that there is no gap between them. */
 const UNTIL_LIVE_MS = 3000;
@@ -43,15 +44,15 @@ export async function writeDemoHistory(
     const empty = { facts: [], changes: [], occurrences: [], samples: [] };
     return store.write({ cluster: key, run: RUN_ID, seq, atMs: endMs + UNTIL_LIVE_MS, ...empty, ...records });
   };
-  const { facts, changes, occurrences } = recordsOf(past, endMs);
+  const { facts, changes, occurrences, incidents } = recordsOf(now, past, endMs);
   const written = await write({
     facts: [...facts, ...watchFacts(past)].toSorted((a, b) => a.fromMs - b.fromMs),
     changes,
     occurrences: [...occurrences, ...dailyEvents(now, past, endMs)].toSorted((a, b) => a.atMs - b.atMs),
   });
   if (!written.ok) return written.error.message;
-  const incidents = await store.putRecords(pastIncidents(past, endMs).flatMap(incidentRecords), endMs);
-  if (!incidents.ok) return incidents.error.message;
+  const stored = await store.putRecords(incidents.records, endMs);
+  if (!stored.ok) return stored.error.message;
   for (const { daysAgo, minutes, text } of NOTES) {
     const fromMs = Math.round(endMs - daysAgo * DAY_MS);
     const toMs = fromMs + minutes * MINUTE_MS;
@@ -73,32 +74,59 @@ export async function writeDemoHistory(
 
 type Records = { facts: Fact[]; changes: RecordedChange[]; occurrences: NewOccurrence[] };
 
-function recordsOf(past: DemoTimeline, endMs: number): Records {
+function recordsOf(
+  now: DemoClusterState,
+  past: DemoTimeline,
+  endMs: number,
+): Records & { incidents: PastIncidents } {
   const records: Records = { facts: [], changes: [], occurrences: [] };
   let state = past.at(past.firstMs);
   const { key } = state.snapshot.cluster;
   const views = createClusterViews();
   views.add(state.snapshot);
+  const replay = createReplay(past);
+  const incidents = createPastIncidents(key, past);
   const writer = createRecordWriter({
     detail: (name) => state.detail(name),
     hardware: (name) => state.hardware(name),
     allInstances: () => state.instances,
+    instanceRecords: replay.records,
     placement: () => state.placement,
   });
-  const viewTimes = past.changeTimes.flatMap((turnMs) => VIEW_OFFSETS_MS.map((ms) => turnMs + ms));
-  const times = new Set([past.firstMs, ...viewTimes.toSorted((a, b) => a - b), endMs]);
-  for (const atMs of times) {
-    if (atMs < past.firstMs || atMs > endMs) continue;
-    state = past.at(atMs);
-    const { view, delta } = views.publish(state.snapshot);
+  const record = (
+    snapshot: ObservedSnapshot,
+    events: readonly LifecycleEvent[],
+    hasDetails: boolean,
+  ): void => {
+    const { view, delta } = views.publish(snapshot, events);
     const recorded = writer.recordView(view, delta);
-    const names = state.snapshot.members.map(({ server_name }) => server_name);
+    const names = hasDetails ? snapshot.members.map(({ server_name }) => server_name) : [];
     records.facts.push(...recorded.facts, ...writer.recordDetails(names, view.snapshot));
     records.changes.push(...delta.changes.toReversed());
     records.occurrences.push(...recorded.occurrences);
+    incidents.add(view.snapshot);
+  };
+  const events = unexpectedStopEvents(now, past);
+  const replayAt = (atMs: number, isChange = false): void => {
+    state = past.at(atMs);
+    const received = events.filter((event) => event.atMs === atMs);
+    record(replay.conclude(state, received), received, isChange);
+  };
+  const changeTimes = [...new Set([past.firstMs, ...past.changeTimes])];
+  for (const [index, changeMs] of changeTimes.entries()) {
+    if (changeMs - state.snapshot.observedAtMs > MINUTE_MS) replayAt(changeMs - BASELINE_MS);
+    replayAt(changeMs, true);
+    for (const seconds of WAITING_OFFSETS_S) {
+      const atMs = changeMs + seconds * SECOND_MS;
+      const isWaiting = incidents.hasProblems() || replay.records().length > 0;
+      if (isWaiting && atMs < (changeTimes[index + 1] ?? endMs) - BASELINE_MS) replayAt(atMs);
+    }
   }
+  // Live recording continues from here, and must not take the story's start times for restarts.
+  state = { ...past.at(endMs), instances: now.instances };
+  record(state.snapshot, [], true);
   views.remove(key);
-  return records;
+  return { ...records, incidents };
 }
 
 function watchFacts({ firstMs, stopped, noQuorum }: DemoTimeline): Fact[] {
