@@ -12,7 +12,7 @@ const QUIET_MS = 40_000;
 /** Causes an incident, then takes the screenshots for docs/incident-review.md. */
 export async function captureReview({ cluster, watch, page, url }: ScreenshotEnvironment): Promise<void> {
   const waitUntilHealthy = (): Promise<void> =>
-    page.getByRole('heading', { level: 1, name: 'All 3 members are online and reachable.' }).waitFor();
+    page.getByRole('heading', { level: 1, name: 'All 3 members are online' }).waitFor();
   await page.goto(`${url}/clusters/${CLUSTER}`);
   await waitUntilHealthy();
   const beganAtMs = Date.now();

@@ -56,6 +56,16 @@ test(
       expect(text).toContain('Quorum');
     });
 
+    await checkedStep(page, 'the latest incident has its outcome and its notifications', async () => {
+      await page.goto('/incidents');
+      await page.getByRole('link', { name: /after rowan failed/ }).click();
+      await expect(page.getByRole('region', { name: 'Summary' })).toContainText('rowan was restored by ana');
+      await expect(page.getByRole('region', { name: 'Impact' })).toContainText('restarted on');
+      const log = page.getByRole('region', { name: 'Log' }).getByRole('listitem');
+      await expect(log.first()).toHaveText(/rowan is unreachable · Slack notified at/);
+      await expectAccessible(page, 'a resolved incident');
+    });
+
     await checkedStep(page, 'the wall shows the DEMO label on a small screen', async () => {
       await page.setViewportSize({ width: 390, height: 844 });
       for (const address of ['/wall', '/wall?scale=2']) {

@@ -1,5 +1,5 @@
 /** The page of one incident, and its report. */
-import { expect, expectAccessible, expectNoSidewaysScroll, test as base } from '../fixtures.ts';
+import { expect, expectAccessible, expectNoSidewaysScroll, pasted, test as base } from '../fixtures.ts';
 import { waitForIncident } from '../fixtures/incident-review.ts';
 import { startChat } from '../fixtures/receivers.ts';
 
@@ -25,13 +25,26 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await page.goto(`/incidents/${await waitForIncident(rollcall)}?zone=Asia/Tokyo`);
   const panel = (name: string) => page.getByRole('region', { name, exact: true });
   await expect(panel('Summary')).toContainText(/node-3 became unavailable at \S+ GMT\+9 .*still open/);
-  await expect(panel('Problems')).toContainText('node-3');
+  await expect(page.getByRole('main')).toContainText('times in GMT+9');
+  const facts = panel('Summary').getByRole('definition');
+  await expect(facts).toContainText([
+    'node-3 became unavailable',
+    'Still down',
+    'Still open',
+    'Not acknowledged',
+  ]);
+  const downNow = page.getByRole('list', { name: 'Down now' });
+  await expect(downNow).toContainText(/(?:Start|Check) .*node-3/);
+  await expect(downNow.getByRole('link').first()).toHaveAttribute('href', /^\/clusters\/prod\/instances\//);
   const lanes = panel('Impact').getByRole('listitem').getByRole('link');
   await expect(lanes.first()).toHaveText('node-3');
   await expect(lanes.nth(1)).toHaveAttribute('href', /^\/clusters\/prod\/instances\//);
   const instance = await lanes.nth(1).innerText();
   const log = panel('Log').getByRole('listitem');
-  await expect(log).toContainText([/Problem.*node-3/, /Delivered to slack/]);
+  await expect(log).toHaveText([/node-3 is .* · slack notified at/]);
+  await page.getByRole('button', { name: 'Acknowledge' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Acknowledge' }).click();
+  await expect(log.last()).toHaveText(/Acknowledged.* · slack notified at/);
   await page.getByRole('button', { name: 'Add note' }).click();
   await page.getByLabel('Note text').fill('Replacing the **disk**');
   await page.getByRole('button', { name: 'Save' }).click();
@@ -42,14 +55,19 @@ test('follows an incident from its start to its report', async ({ board, page, r
 
   await sim.control.start('node-3');
   await expect(panel('Summary')).toContainText(/node-3 .* was back after .*incident ended/);
-  await expect(panel('Problems')).toHaveCount(0);
+  await expect(downNow).toHaveCount(0);
+  await expect(facts).toContainText([/(?:is|are) (?:back|running again)/, /^Acknowledged after/]);
+  await page.context().grantPermissions(['clipboard-write']);
+  await page.getByRole('button', { name: 'Copy summary' }).click();
+  await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
+  expect(await pasted(page)).toMatch(/^node-3 became unavailable/);
   const href = await page.getByRole('link', { name: 'Download report' }).getAttribute('href');
   const report = await (await page.request.get(href ?? '')).text();
   // The incident outlasts the outage if the cluster reports the member as Offline only after its return.
   expect(report).toMatch(/[Tt]he incident ended (?:at|between)/);
   expect(report).not.toMatch(/flapping|repeated/);
 
-  await expect(log).toContainText([/Problem/, /Note/, /Recovery.*node-3/]);
+  await expect(log).toContainText([/node-3 is/, /Note/, /node-3 is back/]);
   await log.first().getByRole('link').click();
   await expect(page).toHaveURL(/\/clusters\/prod\?at=/);
   await expect(page.getByRole('main')).toContainText('Degraded');
@@ -62,4 +80,39 @@ test('follows an incident from its start to its report', async ({ board, page, r
 
   await page.goto('/incidents/missing');
   await expect(page.getByRole('heading', { name: 'Incident not found' })).toBeVisible();
+});
+
+test.describe('with actions and a failing channel', () => {
+  test.use({
+    acting: true,
+    // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
+    async settings({}, use) {
+      const chat = await startChat();
+      chat.close();
+      await use({ alerts: { after: '1s', channels: [{ type: 'slack', url: chat.url }] } });
+    },
+  });
+
+  test(
+    'shows the undelivered message, and restores a healed member',
+    { tag: '@slow' },
+    async ({ board, page, rollcall, sim }) => {
+      await board.open();
+      await sim.control.cutPower('node-3');
+      await page.goto(`/incidents/${await waitForIncident(rollcall)}`);
+      const log = page.getByRole('region', { name: 'Log' }).getByRole('listitem');
+      await expect(log.first()).toHaveText(/node-3 is offline · slack not notified yet: ./);
+      await sim.control.heal('node-3');
+      await expect(log).toContainText([/evacuated by healing/]);
+      await sim.control.start('node-3');
+      await page.getByRole('button', { name: 'Restore node-3' }).click();
+      await page
+        .getByRole('dialog')
+        .getByRole('button', { name: /^Restore/ })
+        .click();
+      await expect(page.getByRole('region', { name: 'Summary' }).getByRole('definition')).toContainText([
+        /node-3 was restored/,
+      ]);
+    },
+  );
 });

@@ -2,6 +2,7 @@ import { Link, useParams } from 'react-router';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { usePaths } from '../url/paths.ts';
+import { useCluster } from './useCluster.tsx';
 
 /** `cluster` defaults to the cluster of the current page. */
 type InstanceLinkProps = {
@@ -13,7 +14,8 @@ type InstanceLinkProps = {
 
 /** Links to an instance's page. The label is plain text if `instance` is null. */
 export function InstanceLink({ instance, label, cluster, className = '' }: InstanceLinkProps) {
-  const { cluster: own = '' } = useParams();
+  const current = useCluster();
+  const { cluster: own = current ?? '' } = useParams();
   const paths = usePaths();
   if (instance === null) return <UntrustedText text={label} className={className} />;
   return (

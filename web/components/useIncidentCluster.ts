@@ -1,6 +1,6 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useCallback, useSyncExternalStore } from 'react';
-import { useMatch } from 'react-router';
+import { useMatch, useParams } from 'react-router';
 import type { IncidentResponse } from '~wire/incident.ts';
 import { incidentKey } from '../api/queries.ts';
 
@@ -18,4 +18,10 @@ export function useIncidentCluster(): string | null | undefined {
   const read = () =>
     id === undefined ? null : client.getQueryData<IncidentResponse>(incidentKey(id))?.cluster;
   return useSyncExternalStore(subscribe, read, read);
+}
+
+/** The cluster that the page is about. Unlike `useCluster`, it never falls back to another, so actions can use it. */
+export function usePageCluster(): string {
+  const ofIncident = useIncidentCluster();
+  return useParams().cluster ?? ofIncident ?? '';
 }

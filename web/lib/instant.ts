@@ -76,6 +76,15 @@ export function formatInstant(atMs: number, zone: Zone, nowMs: number): string {
   return day === null ? `${time} ${name}` : `${day}, ${time} ${name}`;
 }
 
+/** Formats a time as `03:12:07` on the day of `dayMs`, otherwise with its date. The zone appears only if it differs. */
+export function formatClockOn(atMs: number, zone: Zone, dayMs: number): string {
+  const day = formatDay(atMs, zone, dayMs);
+  const change = zoneName(atMs, zone) === zoneName(dayMs, zone) ? '' : ` ${zoneName(atMs, zone)}`;
+  return `${day === null ? '' : `${day}, `}${formatClock(atMs, zone)}${change}`;
+}
+
+export const formatDate = (atMs: number, zone: Zone): string => partsOf(atMs, zone).day;
+
 /** Always includes the date: `22 Nov 2026, 03:12:07 UTC`. */
 export function formatFull(atMs: number, zone: Zone): string {
   const { day, time, zone: name } = partsOf(atMs, zone);

@@ -10,11 +10,17 @@ type CopyButtonProps = {
   label: string;
   /** Visible text next to the icon. */
   caption?: string;
+  look?: 'small' | 'tool' | 'secondary';
 };
 
 const FEEDBACK_DURATION_MS = 2500;
 
-export function CopyButton({ text, label, caption }: CopyButtonProps) {
+export function CopyButton({
+  text,
+  label,
+  caption,
+  look = caption === undefined ? 'small' : 'tool',
+}: CopyButtonProps) {
   const [outcome, setOutcome] = useState<'copied' | 'refused' | null>(null);
   useEffect(() => {
     if (outcome === null) return undefined;
@@ -26,7 +32,7 @@ export function CopyButton({ text, label, caption }: CopyButtonProps) {
   return (
     <span className="inline-flex items-center">
       <Button
-        look={caption === undefined ? 'small' : 'tool'}
+        look={look}
         aria-label={label}
         title={label}
         onClick={() => void copy()}

@@ -1,5 +1,4 @@
 import { useState } from 'react';
-import { useParams } from 'react-router';
 import type { ActionRun } from '~wire/action.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { runPieces } from '../../lib/action-run.ts';
@@ -21,8 +20,7 @@ const sentenceOf = (run: ActionRun): string =>
 
 /** Running and recently ended actions, shown to every user.  */
 export function ActionRuns({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
-  const { cluster = '' } = useParams();
-  const { stale } = useDashboard(cluster);
+  const { stale } = useDashboard(snapshot.cluster.key);
   const { dismissed, dismiss } = useDismissedRuns();
   // The failures that the user had seen when collapsing the panel. A new failure expands it again.
   const [seenFailures, setSeenFailures] = useState<readonly string[] | null>(null);

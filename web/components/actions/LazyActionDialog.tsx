@@ -1,13 +1,13 @@
 import { Suspense, lazy } from 'react';
-import { useParams } from 'react-router';
 import { Loading } from '../../ui/Toast.tsx';
+import { usePageCluster } from '../useIncidentCluster.ts';
 import type { Offer } from './offers.ts';
 
 const ActionDialog = lazy(async () => ({ default: (await import('./ActionDialog.tsx')).ActionDialog }));
 
 /** Downloads the dialog's code when it is first opened. */
 export function LazyActionDialog({ offer, onClose }: { offer: Offer; onClose(): void }) {
-  const { cluster = '' } = useParams();
+  const cluster = usePageCluster();
   return (
     <Suspense fallback={<Loading />}>
       <ActionDialog cluster={cluster} offer={offer} onClose={onClose} />

@@ -1,5 +1,4 @@
 /** The next step is a button if the user can take it in Rollcall, and otherwise an instruction. */
-import { useParams } from 'react-router';
 import type { BriefingItem } from '~wire/briefing.ts';
 import { ButtonLink } from '../../ui/Button.tsx';
 import { Message } from '../../ui/Message.tsx';
@@ -29,10 +28,10 @@ function useOffer({ board: { view, verdict, nowMs }, item }: NextStepProps): Off
 }
 
 export function NextStepButton({ board, item, look }: NextStepProps & { look: 'primary' | 'small' }) {
-  const { cluster = '' } = useParams();
   const paths = usePaths();
   const offer = useOffer({ board, item });
   const { snapshot, moment } = board.view;
+  const cluster = snapshot.cluster.key;
   const action = item.nextStep?.action;
   const pool = item.subjects?.find(({ kind }) => kind === 'pool');
   const poolHost = item.members[0] ?? snapshot.members[0]?.server_name;

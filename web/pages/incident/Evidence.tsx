@@ -1,6 +1,6 @@
 import { Link } from 'react-router';
 import { formatSpan } from '~domain/summary/incident-span.ts';
-import type { Incident } from '~wire/incident.ts';
+import type { IncidentResponse } from '~wire/incident.ts';
 import type { SummaryEntry } from '~wire/review.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { formatInstant } from '../../lib/instant.ts';
@@ -8,7 +8,7 @@ import { useDisplay } from '../../url/display.tsx';
 import { pagePaths } from '../../url/paths.ts';
 import { reviewPaths } from '../../url/review-paths.ts';
 
-type EvidenceProps = { incident: Incident; summary: readonly SummaryEntry[]; nowMs: number };
+type EvidenceProps = { incident: IncidentResponse; summary: readonly SummaryEntry[]; nowMs: number };
 
 /** The records behind the rest of the page. */
 export function Evidence({ incident, summary, nowMs }: EvidenceProps) {
@@ -29,6 +29,9 @@ export function Evidence({ incident, summary, nowMs }: EvidenceProps) {
     'Recorded problems':
       omittedProblems === 0 ? problems : [...problems, `Not stored: ${omittedProblems} more`],
     'What Rollcall reported at the time': incident.history.map(({ atMs, text }) => `${time(atMs)}: ${text}`),
+    Messages: [
+      ...new Set(incident.deliveries.map(({ atMs, title, text }) => `${time(atMs)}: ${title}. ${text}`)),
+    ],
     'Also during the incident': summary.map(({ text }) => text),
   };
   return (

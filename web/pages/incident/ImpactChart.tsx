@@ -1,13 +1,11 @@
 import { Link } from 'react-router';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
-import { DAY_MS } from '~domain/time.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
-import type { ReviewBar, ReviewResponse } from '~wire/review.ts';
+import type { ReviewBar, ReviewLane } from '~wire/review.ts';
 import { InstanceLink } from '../../components/InstanceLink.tsx';
 import { MemberLink } from '../../components/MemberLink.tsx';
-import { formatClock, formatDay, formatFull } from '../../lib/instant.ts';
+import { formatFull } from '../../lib/instant.ts';
 import type { Bounds } from '../../lib/intervals.ts';
-import { timeTicks } from '../../lib/time-ticks.ts';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useZone } from '../../url/display.tsx';
@@ -20,25 +18,24 @@ const BARS: Readonly<Record<ReviewBar['state'], { label: string; look: string }>
   degraded: { label: 'Degraded', look: 'z-1 h-1.5 bg-attention-mark' },
   unknown: { label: 'Unknown', look: 'h-3 border border-dashed border-unknown-mark bg-sunken' },
 };
-const COLUMNS = 'grid items-center gap-x-4 md:grid-cols-[12rem_minmax(0,1fr)_13rem]';
 const MAX_LANES = 12;
 
-type ImpactChartProps = { cluster: string; review: ReviewResponse; range: Bounds; nowMs: number };
+type ImpactChartProps = { cluster: string; lanes: readonly ReviewLane[]; range: Bounds; nowMs: number };
 
-export function ImpactChart({ cluster, review: { lanes }, range, nowMs }: ImpactChartProps) {
+export function ImpactChart({ cluster, lanes, range, nowMs }: ImpactChartProps) {
   const zone = useZone();
-  const { stepMs, ticks } = timeTicks(range, 5, zone);
   const percentAt = (atMs: number): number =>
     Math.min(100, Math.max(0, (100 * (atMs - range.fromMs)) / (range.toMs - range.fromMs)));
   const states = new Set(lanes.flatMap(({ bars }) => bars.map(({ state }) => state)));
+  const legend = [...states].some((state) => state !== 'down') ? [...states] : [];
   const members = new Set(lanes.flatMap(({ subject }) => (subject.kind === 'member' ? [subject.name] : [])));
   // The instances of one member must not push the other members out of view.
   const first = lanes
     .toSorted((a, b) => Number(a.subject.kind === 'instance') - Number(b.subject.kind === 'instance'))
     .slice(0, MAX_LANES);
   const tools = (
-    <p className="ml-auto flex flex-wrap items-center gap-x-4 text-sm text-soft">
-      {[...states].map((state) => (
+    <p className="ml-auto flex flex-wrap items-center gap-x-4 text-soft">
+      {legend.map((state) => (
         <span key={state} className="isolate flex items-center gap-1.5">
           <span className={`w-4 rounded-sm forced-color-adjust-none ${BARS[state].look}`} />
           {BARS[state].label}
@@ -54,24 +51,13 @@ export function ImpactChart({ cluster, review: { lanes }, range, nowMs }: Impact
   );
   return (
     <Panel title="Impact" tools={tools}>
-      <div aria-hidden="true" className={`${COLUMNS} -mb-2 px-5 pt-2 text-xs text-faint`}>
-        <div className="relative h-4 md:col-start-2">
-          {ticks.map(({ atMs, midnight }) => (
-            <span
-              key={atMs}
-              style={{ left: `${percentAt(atMs)}%` }}
-              className="absolute -translate-x-1/2 whitespace-nowrap"
-            >
-              {midnight || stepMs >= DAY_MS
-                ? (formatDay(atMs, zone, nowMs) ?? 'Today')
-                : formatClock(atMs, zone)}
-            </span>
-          ))}
-        </div>
-      </div>
-      <Rows items={lanes} preview={lanes.filter((lane) => first.includes(lane))}>
+      <Rows
+        items={lanes}
+        preview={lanes.filter((lane) => first.includes(lane))}
+        className="grid grid-cols-[minmax(0,1fr)_auto] gap-x-4 md:grid-cols-[fit-content(30%)_minmax(0,1fr)_16rem]"
+      >
         {({ subject, label, bars }, index) => (
-          <li key={index} className={`${COLUMNS} grid-cols-2`}>
+          <li key={index} className="col-span-full grid grid-cols-subgrid items-center py-1">
             <LaneName cluster={cluster} subject={subject} hasMemberLane={members.has(subject.member)} />
             <div className="relative isolate flex h-3 items-center max-md:order-last max-md:col-span-2 max-md:mb-1">
               <span className="h-px w-full bg-line" />
@@ -85,7 +71,9 @@ export function ImpactChart({ cluster, review: { lanes }, range, nowMs }: Impact
                 />
               ))}
             </div>
-            <p className="text-sm text-soft first-letter:uppercase max-md:text-right">{label}</p>
+            <p className="text-soft wrap-anywhere max-md:max-w-44 max-md:text-right">
+              <UntrustedText text={label} />
+            </p>
           </li>
         )}
       </Rows>
@@ -100,12 +88,16 @@ function LaneName({
   subject: { kind, name, project = 'default', member },
   hasMemberLane,
 }: LaneNameProps) {
-  if (name === null) return <p className="leading-6.5 font-medium">Cluster</p>;
+  if (name === null) return <p className="leading-6.5 font-semibold md:min-w-42">Cluster</p>;
   if (kind === 'member')
-    return <MemberLink cluster={cluster} name={name} className="truncate leading-6.5 font-medium" />;
+    return (
+      <MemberLink cluster={cluster} name={name} className="truncate leading-6.5 font-semibold md:min-w-42" />
+    );
   const label = qualifiedName({ project, name });
   return (
-    <p className={`flex items-baseline gap-x-2 leading-6.5 *:truncate ${hasMemberLane ? 'pl-4' : ''}`}>
+    <p
+      className={`flex items-baseline gap-x-2 leading-6.5 *:truncate md:min-w-42 ${hasMemberLane ? 'pl-4' : ''}`}
+    >
       {kind === 'instance' ? (
         <InstanceLink cluster={cluster} instance={{ project, name }} label={label} />
       ) : (

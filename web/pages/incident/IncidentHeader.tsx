@@ -1,29 +1,26 @@
 import { Link } from 'react-router';
-import { formatSpan } from '~domain/summary/incident-span.ts';
 import type { Incident } from '~wire/incident.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
 import { AcknowledgeButton } from '../../components/incidents/AcknowledgeButton.tsx';
-import { AcknowledgedBy } from '../../components/incidents/AcknowledgedBy.tsx';
-import { SeverityBadge } from '../../components/incidents/SeverityBadge.tsx';
 import { SilenceButton } from '../../components/incidents/SilenceButton.tsx';
 import { SilenceNote } from '../../components/incidents/SilenceNote.tsx';
 import { useClusterName } from '../../components/incidents/useClusterName.ts';
+import { formatDate, zoneName } from '../../lib/instant.ts';
+import { keepUnits } from '../../lib/keep-units.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
-import { Badge } from '../../ui/Badge.tsx';
 import { ButtonAnchor } from '../../ui/Button.tsx';
+import { CopyButton } from '../../ui/CopyButton.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { useDisplay } from '../../url/display.tsx';
 import { pagePaths } from '../../url/paths.ts';
 import { reviewApiPaths } from '../../url/review-paths.ts';
 
-const CRUMB = 'hover:text-accent hover:underline';
-
-export function IncidentHeader({ incident, nowMs }: { incident: Incident; nowMs: number }) {
-  const { id, cluster, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment } = incident;
+/** `summary` is undefined until it has loaded. */
+export function IncidentHeader({ incident, summary }: { incident: Incident; summary: string | undefined }) {
+  const { id, cluster, severity, currentSeverity, startedAtMs, endedAtMs } = incident;
   const display = useDisplay();
-  const paths = pagePaths(display);
+  const { zone } = display;
   const name = useClusterName()(cluster);
   const isOpen = endedAtMs === null;
   const title = incident.pastTitle ?? incident.title;
@@ -38,65 +35,45 @@ export function IncidentHeader({ incident, nowMs }: { incident: Incident; nowMs:
       member,
       ...(kind === 'instance' && own !== null && { instance: { project, name: own } }),
     }));
+  const { shape, label } = LEVEL_STYLES[currentSeverity ?? severity];
+  const worst = LEVEL_STYLES[severity].label.toLowerCase();
   return (
-    <header className="flex flex-col gap-2">
-      <div className="flex flex-wrap items-end justify-between gap-x-6 gap-y-3">
-        <div className="min-w-0">
-          <p className="text-sm text-soft">
-            <Link to={paths.incidents} className={CRUMB}>
-              Incidents
-            </Link>
-            <span aria-hidden="true" className="px-1.5 text-faint">
-              /
+    <header>
+      <div className="flex flex-wrap items-center justify-between gap-x-6 gap-y-3">
+        <div className="min-w-0 flex-[1_1_28rem]">
+          <p className="text-soft">
+            <StatusShape shape={isOpen ? shape : 'online'} className="mr-1.5 inline size-3 align-[-0.06em]" />
+            <span role="status">
+              {isOpen ? `Open, ${label.toLowerCase()}` : 'Resolved'}
+              {currentSeverity !== severity && `, was ${worst}`}
             </span>
-            <Link to={paths.cluster(cluster)} className={CRUMB}>
+            {' · '}
+            <Link
+              to={pagePaths(display).cluster(cluster)}
+              className="underline decoration-edge hover:text-accent"
+            >
               <UntrustedText text={name} />
             </Link>
+            {` · ${formatDate(startedAtMs, zone)}, times in ${zoneName(startedAtMs, zone)}`}
           </p>
-          <h1 className="text-verdict font-medium tracking-[-0.012em] wrap-anywhere">
-            <UntrustedText text={title} />
+          <h1 className="text-[length:min(var(--text-verdict),1.875rem)] leading-tight font-medium tracking-[-0.012em] wrap-anywhere">
+            <UntrustedText text={keepUnits(title)} />
           </h1>
         </div>
-        <div className="flex flex-wrap items-center gap-2">
-          <AcknowledgeButton incident={incident} />
+        <div className="flex flex-wrap items-center gap-2 font-medium">
+          <AcknowledgeButton incident={incident} look="secondary" className="bg-surface" />
           {isOpen && <SilenceButton cluster={cluster} members={[...new Set(members)]} />}
-          <ButtonAnchor href={reviewApiPaths.export(cluster, { incident: id }, 'md', display.zone)} download>
+          {summary !== undefined && (
+            <CopyButton look="secondary" label="Copy summary" caption="Copy summary" text={summary} />
+          )}
+          <ButtonAnchor
+            href={reviewApiPaths.export(cluster, { incident: id }, 'md', zone)}
+            download
+            className="bg-surface"
+          >
             Download report
           </ButtonAnchor>
         </div>
-      </div>
-      <div className="flex flex-wrap items-center gap-x-4 gap-y-1.5 text-soft">
-        <p role="status" className="flex items-center gap-1.5">
-          <Badge>
-            {!isOpen && <StatusShape shape="online" className="size-3" />}
-            {isOpen ? 'Open' : 'Resolved'}
-          </Badge>
-          <SeverityBadge severity={currentSeverity ?? severity} past={!isOpen} />
-          {currentSeverity !== null && currentSeverity !== severity && (
-            <span className="text-sm">was {LEVEL_STYLES[severity].label.toLowerCase()}</span>
-          )}
-        </p>
-        <p>
-          {isOpen && 'Since '}
-          <Timestamp atMs={startedAtMs} nowMs={nowMs} />
-          {!isOpen && (
-            <>
-              {' to '}
-              <Timestamp atMs={endedAtMs} nowMs={nowMs} />
-              {incident.endedAfterMs !== undefined && ' or earlier'}
-            </>
-          )}
-          , <span className="font-medium whitespace-nowrap text-ink">{formatSpan(incident, nowMs)}</span>
-        </p>
-        {isOpen && (
-          <p className="min-w-0">
-            {acknowledgment === null ? (
-              'Not acknowledged'
-            ) : (
-              <AcknowledgedBy acknowledgment={acknowledgment} nowMs={nowMs} />
-            )}
-          </p>
-        )}
       </div>
       {isOpen && silenced.length > 0 && <SilenceNote cluster={cluster} member={null} others={silenced} />}
     </header>

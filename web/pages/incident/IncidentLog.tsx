@@ -4,8 +4,10 @@ import { Link } from 'react-router';
 import type { IncidentResponse } from '~wire/incident.ts';
 import { addNote } from '../../api/actions.ts';
 import { notesQuery } from '../../api/notes.ts';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { StatusShape } from '../../components/StatusShape.tsx';
 import { useIsOperator } from '../../components/incidents/useIsOperator.ts';
+import { formatClockOn } from '../../lib/instant.ts';
+import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { useAt } from '../../url/at.tsx';
@@ -16,15 +18,10 @@ import { NoteEditor } from '../../components/notes/NoteEditor.tsx';
 import { readDraft } from '../../components/notes/draft.ts';
 import { notesRangeOf, notesWithin } from '../../components/notes/notes-range.ts';
 import { pinsOf } from '../../components/notes/pins.ts';
+import { Deliveries, isUndelivered } from './Deliveries.tsx';
 import { Rows } from './Rows.tsx';
 import { rangeOf, withMargin } from './incident-range.ts';
-import {
-  actionEntry,
-  historyEntry,
-  noteEntry,
-  notificationEntries,
-  transitionEntry,
-} from './log-entries.tsx';
+import { changeEntry, historyEntry, noteEntry, withDeliveries } from './log-entries.tsx';
 import type { LoadedReview } from './useReview.ts';
 
 const MAX_ENTRIES = 100;
@@ -32,7 +29,7 @@ const MAX_ENTRIES = 100;
 type IncidentLogProps = { incident: IncidentResponse; review: LoadedReview; nowMs: number };
 
 export function IncidentLog({ incident, review: { data, error }, nowMs }: IncidentLogProps) {
-  const { id, cluster, history, deliveries } = incident;
+  const { id, cluster, history, deliveries, startedAtMs, endedAtMs } = incident;
   const [display, at, isOperator] = [useDisplay(), useAt(), useIsOperator()];
   const range = rangeOf(incident, nowMs);
   const bounds = withMargin(range, nowMs);
@@ -40,18 +37,25 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
   const adding = useMutation(addNote(cluster));
   const [isWriting, setWriting] = useState(() => readDraft(id) !== null);
   // An open incident's own history is available even if the store is not.
-  const transitions = error === null ? data?.transitions : [];
-  const entries = [
-    ...(transitions ?? []).map(transitionEntry),
-    ...history
-      .filter(({ kind }) => transitions?.length === 0 || kind === 'acknowledged' || kind === 'flapping')
-      .map(historyEntry),
-    ...(data?.actions ?? []).map(actionEntry),
-    ...notificationEntries(deliveries),
-    ...notesWithin(notes.data ?? [], bounds).map((note) =>
-      noteEntry(note, reviewPaths.timelineOf(cluster, bounds)),
-    ),
-  ].toSorted((a, b) => a.atMs - b.atMs);
+  const changes = error === null ? data?.log : undefined;
+  const isLoading = data === undefined && error === null;
+  const entries = withDeliveries(
+    [
+      ...(changes ?? []).map(changeEntry),
+      ...history
+        .filter(({ kind }) => (!changes && !isLoading) || kind === 'acknowledged' || kind === 'flapping')
+        .map(historyEntry),
+      ...notesWithin(notes.data ?? [], bounds).map((note) =>
+        noteEntry(note, reviewPaths.timelineOf(cluster, bounds)),
+      ),
+    ],
+    isLoading ? [] : deliveries,
+  );
+  const marked = entries.filter(({ level }) => level !== null);
+  const emphasized = [marked[0], endedAtMs === null ? undefined : marked.at(-1)];
+  const preview = entries.filter(
+    (each, index) => index < MAX_ENTRIES || each.deliveries?.some(isUndelivered),
+  );
   const tools = (
     <p className="ml-auto flex items-center gap-4 text-sm text-soft">
       {deliveries.length === 0 && 'No notifications were sent'}
@@ -94,20 +98,38 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
         </div>
       )}
       {notes.error !== null && <p className="px-5 pt-3">Could not load notes: {notes.error.message}</p>}
-      <Rows items={entries} preview={entries.slice(0, MAX_ENTRIES)}>
-        {({ atMs, visibleAtMs = atMs, label, body }, index) => (
-          <li key={index} className="flex flex-wrap items-baseline gap-x-4 py-1">
-            <Link
-              to={pagePaths(display, Math.ceil(visibleAtMs)).cluster(cluster)}
-              className="min-w-22 text-sm leading-6 text-accent hover:underline"
-            >
-              <span className="sr-only">Dashboard at </span>
-              <Timestamp atMs={atMs} nowMs={nowMs} />
-            </Link>
-            <span className="w-22 text-sm text-faint">{label}</span>
-            <div className="min-w-0 basis-full wrap-anywhere sm:flex-1">{body}</div>
-          </li>
-        )}
+      <Rows
+        items={entries}
+        preview={preview}
+        className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-4 md:gap-x-9"
+      >
+        {(entry, index) => {
+          const { atMs, visibleAtMs = atMs, level, body } = entry;
+          return (
+            <li key={index} className="col-span-full grid grid-cols-subgrid items-baseline py-1.25 leading-6">
+              <Link
+                to={pagePaths(display, Math.ceil(visibleAtMs)).cluster(cluster)}
+                className="text-faint hover:text-accent hover:underline max-md:max-w-24"
+              >
+                <span className="sr-only">Dashboard at </span>
+                {formatClockOn(atMs, display.zone, startedAtMs)}
+              </Link>
+              <div className="wrap-anywhere">
+                {level !== null && (
+                  <StatusShape
+                    shape={LEVEL_STYLES[level].shape}
+                    className="mr-1.5 inline size-3 align-[-0.06em]"
+                  />
+                )}
+                {emphasized.includes(entry) ? <strong className="font-semibold">{body}</strong> : body}
+                <Deliveries
+                  deliveries={entry.deliveries ?? []}
+                  time={(ms) => formatClockOn(ms, display.zone, atMs)}
+                />
+              </div>
+            </li>
+          );
+        }}
       </Rows>
     </Panel>
   );

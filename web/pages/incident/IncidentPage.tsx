@@ -5,15 +5,18 @@ import { ProxyFailure } from '../../api/client.ts';
 import { incidentQuery } from '../../api/incidents.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { Timestamp } from '../../components/Timestamp.tsx';
+import { keepUnits } from '../../lib/keep-units.ts';
+import { stripBidiControls } from '../../lib/untrusted-text.ts';
 import { Prose } from '../../ui/Prose.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { usePaths } from '../../url/paths.ts';
 import { Evidence } from './Evidence.tsx';
 import { ImpactChart } from './ImpactChart.tsx';
+import { IncidentFacts } from './IncidentFacts.tsx';
 import { IncidentHeader } from './IncidentHeader.tsx';
 import { IncidentSteps } from './IncidentSteps.tsx';
 import { IncidentLog } from './IncidentLog.tsx';
-import { OpeningPanel } from './OpeningPanel.tsx';
 import { rangeOf } from './incident-range.ts';
 import { useReview } from './useReview.ts';
 
@@ -67,23 +70,40 @@ function IncidentReview({ incident, staleSinceMs }: IncidentReviewProps) {
   const isStale = staleSinceMs !== null && isOpen;
   // The duration of an open problem is known only up to the last update.
   const seenMs = isStale ? staleSinceMs : nowMs;
+  const summary = review.data?.opening.map(({ lead = '', text }) => lead + text).join(' ');
   return (
     <main
       data-stale={isStale || undefined}
-      className="mx-auto flex w-full max-w-[80rem] flex-col gap-4 px-3 py-4 md:px-6 md:py-5"
+      className="mx-auto flex w-full max-w-[78rem] flex-col gap-3 px-3 py-4 md:px-6 md:py-5"
     >
-      <IncidentHeader incident={incident} nowMs={seenMs} />
+      <IncidentHeader incident={incident} summary={summary} />
       {isStale && (
         <p role="alert" className="rounded-md border-2 border-unknown bg-surface px-5 py-2.5 font-semibold">
           Stale data: last update <Timestamp atMs={staleSinceMs} nowMs={nowMs} />. Retrying automatically.
         </p>
       )}
-      <OpeningPanel review={review} />
-      {isOpen && !isStale && <IncidentSteps cluster={incident.cluster} />}
-      {review.data !== undefined && (
+      <section aria-label="Summary" className="panel rounded-md border border-line bg-surface">
+        <IncidentFacts incident={incident} review={review} nowMs={seenMs} />
+        {isOpen && !isStale && <IncidentSteps cluster={incident.cluster} />}
+        <div className="flex flex-col gap-2 border-t border-line px-5 py-3.5 *:max-w-[100ch]">
+          {review.error !== null && (
+            <p role="alert" className="font-semibold">
+              The summary could not be {summary === undefined ? 'loaded' : 'updated'}:{' '}
+              <bdi>{review.error.message}</bdi>
+            </p>
+          )}
+          <p className="text-[0.9375rem] leading-6 text-pretty wrap-anywhere empty:hidden">
+            <UntrustedText
+              text={keepUnits(stripBidiControls(summary ?? (review.error === null ? 'Loading …' : '')))}
+              full
+            />
+          </p>
+        </div>
+      </section>
+      {review.data !== undefined && review.data.lanes.length > 0 && (
         <ImpactChart
           cluster={incident.cluster}
-          review={review.data}
+          lanes={review.data.lanes}
           range={rangeOf(incident, review.data.toMs)}
           nowMs={nowMs}
         />

@@ -1,94 +1,60 @@
 /** Turns the records of an incident into the entries of its log. */
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
+import { type Reportable, entryReportedBy } from '~domain/account/deliveries.ts';
 import type { Note } from '~wire/history.ts';
 import type { Delivery, IncidentEntry } from '~wire/incident.ts';
-import type { ProblemTransition, ReviewResponse } from '~wire/review.ts';
-import { StatusShape } from '../../components/StatusShape.tsx';
-import { LEVEL_STYLES } from '../../lib/levels.ts';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import type { ReviewLogEntry } from '~wire/review.ts';
 import { Markdown } from '../../components/notes/Markdown.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 
 /** The entry links to the dashboard at `visibleAtMs`, which defaults to `atMs`. */
-export type LogEntry = { atMs: number; visibleAtMs?: number; label: string; body: ReactNode };
+export type LogEntry = Reportable & { visibleAtMs?: number; body: ReactNode; deliveries?: Delivery[] };
 
-export const transitionEntry = ({ level, text, witnessed, ...times }: ProblemTransition): LogEntry => ({
-  ...times,
-  label: level === null ? 'Ended' : level === 'ok' ? 'Recovery' : 'Problem',
+const entryOf = (atMs: number, body: ReactNode): LogEntry => ({ atMs, level: null, problems: [], body });
+
+export const changeEntry = ({ text, witnessed, error, ...change }: ReviewLogEntry): LogEntry => ({
+  ...change,
   body: (
     <>
-      {level !== null && (
-        <StatusShape shape={LEVEL_STYLES[level].shape} className="mr-1.5 inline size-3.5 align-[-0.15em]" />
-      )}
-      <UntrustedText text={text} className="font-medium" />
-      {!witnessed && <span className="text-soft"> (at this time or earlier)</span>}
+      <UntrustedText text={text} full />
+      <span className="font-normal text-soft">
+        {!witnessed && ' (at this time or earlier)'}
+        <UntrustedText prefix=" · " text={error ?? null} full />
+      </span>
     </>
   ),
 });
 
 export const historyEntry = ({ atMs, kind, text }: IncidentEntry): LogEntry => ({
-  atMs,
-  label: kind === 'acknowledged' ? 'Action' : 'Update',
-  body: <UntrustedText text={text} full />,
+  ...entryOf(atMs, <UntrustedText text={text} full />),
+  kind,
 });
 
-export const actionEntry = ({ startedAtMs, text, error }: ReviewResponse['actions'][number]): LogEntry => ({
-  atMs: startedAtMs,
-  label: 'Action',
-  body: (
-    <>
-      <UntrustedText text={text} full />
-      <UntrustedText text={error} className="block text-sm text-soft" full />
-    </>
-  ),
-});
-
-export const noteEntry = ({ fromMs, text, author }: Note, path: string): LogEntry => ({
-  atMs: fromMs,
-  label: 'Note',
-  body: (
+export const noteEntry = ({ fromMs, text, author }: Note, path: string): LogEntry =>
+  entryOf(
+    fromMs,
     <>
       <Markdown text={text} />
-      <p className="flex gap-x-3 text-sm text-soft">
-        <UntrustedText text={author} />
-        <Link to={path} className="underline decoration-edge">
-          Open in timeline
-        </Link>
-      </p>
-    </>
-  ),
-});
-
-const DELIVERY_LABELS = {
-  delivered: 'Delivered to',
-  queued: 'Queued for',
-  failed: 'Not delivered to',
-} as const;
-
-/** Deliveries of the same text share an entry. The text is collapsed, because it repeats other entries. */
-export const notificationEntries = (deliveries: readonly Delivery[]): LogEntry[] =>
-  [...Map.groupBy(deliveries, ({ atMs, title, text }) => `${atMs} ${title} ${text}`).values()].flatMap(
-    (copies) =>
-      copies.slice(0, 1).map(({ atMs, title, text }) => ({
-        atMs,
-        label: 'Notification',
-        body: (
-          <details className="text-soft">
-            <summary className="cursor-pointer marker:text-faint">
-              {copies.map(({ channel, state, error }, index) => (
-                <span key={index} className={state === 'delivered' ? '' : 'font-medium text-ink'}>
-                  {index > 0 && ' · '}
-                  {DELIVERY_LABELS[state]} <UntrustedText text={channel ?? 'a channel'} />
-                  <UntrustedText prefix=": " text={error} full />
-                </span>
-              ))}
-            </summary>
-            <UntrustedText
-              text={`${title}\n${text}`}
-              className="block py-1 text-sm whitespace-pre-line"
-              full
-            />
-          </details>
-        ),
-      })),
+      <Link to={path} className="text-faint underline decoration-edge">
+        Note
+        <UntrustedText prefix=" by " text={author} />
+      </Link>
+    </>,
   );
+
+/** Sorts the entries and attaches the deliveries. A message that reported none of them gets an entry of its own. */
+export function withDeliveries(unsorted: readonly LogEntry[], deliveries: readonly Delivery[]): LogEntry[] {
+  const entries = unsorted.toSorted((a, b) => a.atMs - b.atMs);
+  const byEntry = Map.groupBy(deliveries, (each) => entryReportedBy(each, entries));
+  const messages = Map.groupBy(byEntry.get(undefined) ?? [], ({ atMs, title }) => `${atMs} ${title}`);
+  return [
+    ...entries.map((entry) => ({ ...entry, deliveries: byEntry.get(entry) ?? [] })),
+    ...[...messages.values()].flatMap((copies) =>
+      copies.slice(0, 1).map(({ atMs, title }) => ({
+        ...entryOf(atMs, <UntrustedText prefix="Message: " text={title} />),
+        deliveries: copies,
+      })),
+    ),
+  ].toSorted((a, b) => a.atMs - b.atMs);
+}

@@ -1,5 +1,4 @@
 import { useState } from 'react';
-import { useParams } from 'react-router';
 import { memberOfAction } from '~domain/activity/action.ts';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
 import type { ActionRun } from '~wire/action.ts';
@@ -8,6 +7,7 @@ import { GatedButton } from '../../../ui/GatedButton.tsx';
 import { ErrorDetails } from '../../../ui/ErrorDetails.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useDashboard } from '../../useDashboard.ts';
+import { usePageCluster } from '../../useIncidentCluster.ts';
 import { LazyActionDialog } from '../LazyActionDialog.tsx';
 import type { Offer } from '../offers.ts';
 import { lastMaintenance } from '../offers/maintenance-history.ts';
@@ -25,7 +25,7 @@ type RunFailureProps = {
 
 /** Shows the state in which a failed action left the instances, how to recover, and the error. */
 export function RunFailure({ run, inMaintenance = false }: RunFailureProps) {
-  const { cluster = '' } = useParams();
+  const cluster = usePageCluster();
   const { view, verdict, nowMs } = useDashboard(cluster);
   const mayAct = useCanAct(cluster);
   // The dialog must outlive its button: a late report that the operation is running briefly removes the offers.
