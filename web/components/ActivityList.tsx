@@ -18,7 +18,7 @@ export const ActivityLines = ({ className, children }: { className: string; chil
     ref={hideCutRow}
     tabIndex={0}
     aria-label="Activity, newest first"
-    className={`activity overflow-y-auto py-1 -outline-offset-2 ${className}`}
+    className={`activity overflow-y-auto pt-1 -outline-offset-2 ${className}`}
   >
     {children}
   </ol>
