@@ -162,7 +162,7 @@ async function checkVerdicts(board: Board): Promise<void> {
   await page.setViewportSize(WIDE);
   await board.open();
   await expect(board.title).toContainText('xxx');
-  await expect(board.activity).toContainText('unreachable');
+  await expect(board.activity).toContainText('stopped responding');
   await expectInside(board.title, board.verdict);
   await expectOnlyText(board, 'a name without end in the verdict');
 

@@ -39,6 +39,5 @@ test("a member's hang and recovery appear automatically", async ({ board, sim })
     .getByRole('listitem')
     .filter({ has: board.page.getByRole('link', { name: 'node-6', exact: true }) });
   await expect(story).toHaveText([/node-6 is responding again$/, /node-6 stopped responding$/]);
-  // The overview loads its last incident again after a recovery.
-  expect(requests.filter((path) => path !== '/api/incidents?limit=1&cluster=prod')).toEqual([]);
+  expect(requests).toEqual([]);
 });

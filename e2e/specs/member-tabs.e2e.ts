@@ -168,7 +168,7 @@ test.describe('with full read access', () => {
         await expect(region(page, 'Warnings').getByRole('listitem')).toContainText(['AppArmor is away']);
         await expect(region(page, 'Warnings')).not.toContainText('Not ours');
         const activity = page.getByRole('list', { name: 'Activity, newest first' });
-        await expect(activity).toContainText('created here');
+        await expect(activity).toContainText('here created');
         await expect(activity).not.toContainText('there');
         await expectAccessible(page, 'operations and warnings');
       },
