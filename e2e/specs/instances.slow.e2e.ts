@@ -88,7 +88,7 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
   await test.step('a past time shows the instances at that time', async () => {
     await sim.control.evacuate('node-5');
     await page.goto(`/clusters/prod/instances?q=${one.name}`);
-    const found = rows.filter({ has: page.getByRole('rowheader', { name: one.name, exact: true }) }).first();
+    const found = rows.filter({ has: page.getByRole('link', { name: one.name, exact: true }) }).first();
     await expect(found).not.toContainText(/node-5.*Running/);
     await page.goto(
       `/clusters/prod/instances?q=${one.name}&status=Running&at=${new Date(healthyMs).toISOString()}`,

@@ -377,32 +377,6 @@ describe.skipIf(whyNot !== undefined)(
         await eventually(() => expect(all.leader()).toBeUndefined());
       };
 
-      it('every proxy matches user keys and applies a watch choice that a follower received', async () => {
-        const ledger = { project: 'default', name: 'ledger' };
-        const config = { 'user.token': 'hunter2' };
-        await all.sim.control.createInstance({ ...ledger, member: MEMBER, config });
-        for (const { watch } of all.proxies)
-          await eventually(async () => {
-            const { matches } = InstanceMatches.parse(
-              await watch.ask('/instance-matches?filter=user.token%3Dhunter2'),
-            );
-            expect(matches).toEqual(['default/ledger']);
-          });
-        expect(JSON.stringify(await sql('select body from rollcall.live'))).not.toContain('hunter2');
-
-        const follower = all.proxies.find((proxy) => proxy !== all.leader());
-        await fetch(`${follower?.watch.url}/api/clusters/${KEY}/instance-watch`, {
-          method: 'PUT',
-          headers: { 'x-rollcall': '1', 'content-type': 'application/json' },
-          body: JSON.stringify({ instances: [ledger], watched: true }),
-        });
-        for (const { watch } of all.proxies)
-          await eventually(async () => {
-            const found = InstanceHistory.parse(await watch.ask('/projects/default/instances/ledger'));
-            expect(found).toMatchObject({ watched: true, decidedBy: 'operator' });
-          });
-      });
-
       it('only the polling proxy sends requests to the cluster', async () => {
         await takeLease();
         for (const { watch } of all.proxies) await watch.stop();
@@ -474,6 +448,40 @@ describe.skipIf(whyNot !== undefined)(
     });
 
     // These have their own proxies, because an incident that another test causes would absorb their alerts.
+    it('every proxy matches user keys and applies a watch choice that a follower received', async () => {
+      const all = await startSharedProxies(server, {
+        count: 2,
+        beatMs: 500,
+        certificate: 'restrictedWithProjects',
+      });
+      onTestFinished(() => all.close());
+      const ledger = { project: 'default', name: 'ledger' };
+      const config = { 'user.token': 'hunter2' };
+      await all.sim.control.createInstance({ ...ledger, member: MEMBER, config });
+      for (const { watch } of all.proxies)
+        await eventually(async () => {
+          const { matches } = InstanceMatches.parse(
+            await watch.ask('/instance-matches?filter=user.token%3Dhunter2'),
+          );
+          expect(matches).toEqual(['default/ledger']);
+        });
+      expect(JSON.stringify(await server.query(all.place, 'select body from rollcall.live'))).not.toContain(
+        'hunter2',
+      );
+
+      const follower = all.proxies.find((proxy) => proxy !== all.leader());
+      await fetch(`${follower?.watch.url}/api/clusters/${KEY}/instance-watch`, {
+        method: 'PUT',
+        headers: { 'x-rollcall': '1', 'content-type': 'application/json' },
+        body: JSON.stringify({ instances: [ledger], watched: true }),
+      });
+      for (const { watch } of all.proxies)
+        await eventually(async () => {
+          const found = InstanceHistory.parse(await watch.ask('/projects/default/instances/ledger'));
+          expect(found).toMatchObject({ watched: true, decidedBy: 'operator' });
+        });
+    });
+
     describe('alerts', () => {
       let all: SharedProxies;
       let hook: Receiver;

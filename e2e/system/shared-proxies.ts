@@ -5,7 +5,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Sim, type SimOptions, startSim } from '../../proxy/sim/sim.ts';
-import { writeConfig } from '../fixtures/clusters.ts';
+import { type Certificate, writeConfig } from '../fixtures/clusters.ts';
 import { type Relay, startRelay } from '../fixtures/relay.ts';
 import { PASSWORD, type PostgresServer, type TestDatabase } from './postgres-server.ts';
 import { type RestartableProxy, startRestartableProxy } from './restartable-proxy.ts';
@@ -37,6 +37,8 @@ export type SharedProxiesOptions = {
   /** Defaults to 3. */
   count?: 2 | 3;
   beatMs: number;
+  /** Defaults to `restricted`. */
+  certificate?: Certificate;
   /** Enables actions without login. */
   acting?: boolean;
   /** Extra configuration for every proxy. */
@@ -48,7 +50,15 @@ export type SharedProxiesOptions = {
 
 export async function startSharedProxies(
   server: PostgresServer,
-  { count = 3, beatMs, acting = false, more = {}, cluster = {}, others = [] }: SharedProxiesOptions,
+  {
+    count = 3,
+    beatMs,
+    certificate = 'restricted',
+    acting = false,
+    more = {},
+    cluster = {},
+    others = [],
+  }: SharedProxiesOptions,
 ): Promise<SharedProxies> {
   const undo: (() => Promise<unknown>)[] = [];
   const close = async (): Promise<void> => {
@@ -87,7 +97,7 @@ export async function startSharedProxies(
       await writeConfig(dir, dir, {
         clusters: sims,
         beatMs,
-        certificate: 'restricted',
+        certificate,
         acting,
         more: { store, ...more },
       });
