@@ -103,7 +103,9 @@ export function stepsOf(account: Account, situation: Situation | null): Step[] {
     const { code, subject } = problem;
     if (isMemberOutage(problem)) return outageStep(problem, hosts);
     if (code === 'quorum-lost') return quorumStep(voters, account);
-    if (needsRestore(problem)) return restoreStep(subject.member ?? '', account);
+    // Nobody would retry an evacuation that the cluster began by itself.
+    const isUnfinished = code === 'evacuation-incomplete' && evacuated.has(subject.member ?? '');
+    if (needsRestore(problem) || isUnfinished) return restoreStep(subject.member ?? '', account);
     if (!isStartable(problem) || problem.state !== 'present') return null;
     // The server starts no instance on an evacuated member.
     if (situation?.memberNamed(subject.member)?.status === 'Evacuated')

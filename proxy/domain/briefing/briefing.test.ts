@@ -62,6 +62,12 @@ it('lists the instances that healing left down under the member, and offers its 
   ]);
 });
 
+it('offers to restore a healed member whose evacuation is incomplete', () => {
+  const problems = [problemOf('evacuation-incomplete'), problemOf('healed')];
+  const [headline] = briefingOf({ members: [one, evacuated('node-2'), three], problems });
+  expect(headline?.nextStep?.action).toEqual({ kind: 'restore', member: 'node-2' });
+});
+
 it('states a loss of quorum and its members as one item', () => {
   const [headline, ...others] = briefingOf(listFailing('timeout', 1, MINUTE));
   expect(headline).toMatchObject({ level: 'critical', members: ['node-2', 'node-3'] });

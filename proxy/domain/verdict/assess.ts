@@ -44,7 +44,7 @@ const MAINTENANCE_CODES: ReadonlySet<ReasonCode> = new Set([
   'down-for-maintenance',
 ]);
 
-export const isMaintenanceNotice = ({ code }: Reason): boolean => MAINTENANCE_CODES.has(code);
+const isMaintenanceNotice = ({ code }: Reason): boolean => MAINTENANCE_CODES.has(code);
 
 /** Returns the reason with which the summary sentence begins, unless the cluster is simply healthy. */
 export function leadingReason(reasons: readonly Reason[]): Reason | undefined {
