@@ -6,6 +6,7 @@ import { openSqlite } from '../history/sqlite.ts';
 import { type Sim, startSim } from '../sim/sim.ts';
 import { clusterOf, startService } from '../testing/service.ts';
 import { ClusterResponse } from '../wire/api.ts';
+import { AuditResponse } from '../wire/audit.ts';
 import { InstanceHistory } from '../wire/instance-history.ts';
 import { InstanceMatches } from '../wire/instance-matches.ts';
 import type { Service } from './serve.ts';
@@ -81,6 +82,16 @@ it('ends the fault of a stopped instance as unmonitored, and reopens it with the
 
   expect(await choose(null)).toMatchObject({ instances: [{ watched: true, decidedBy: 'boot.autostart' }] });
   expect(await level()).toBe('degraded');
+});
+
+it('records a choice in the audit log', async () => {
+  await choose(false);
+  await expect
+    .poll(
+      async () => AuditResponse.parse(await (await fetch(`${service.url}/api/audit`)).json()).entries,
+      POLL,
+    )
+    .toMatchObject([{ kind: 'instance-watch-changed', detail: 'default/ledger of prod: not watched' }]);
 });
 
 it('follows a rename during a restart, and ignores a new instance with the old name', async () => {

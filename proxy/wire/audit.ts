@@ -18,6 +18,7 @@ export const AuditKind = z.enum([
   'action-begun',
   'action-ended',
   'problem-dismissed',
+  'instance-watch-changed',
   'incident-acknowledged',
   'silence-created',
   'silence-ended',

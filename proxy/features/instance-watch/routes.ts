@@ -3,6 +3,7 @@ import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';
 import { decideWatch } from '../../domain/instances/instance-watch.ts';
 import { instanceId } from '../../domain/instances/instance.ts';
+import type { Audit } from '../../http/audit.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ClusterParams, resolveCluster } from '../../http/request/cluster.ts';
@@ -14,9 +15,9 @@ import type { WatchChoices } from './choices.ts';
 /** Large enough for the most instances with the longest names. */
 const BODY_LIMIT = 128 * 1024;
 
-export type WatchRouteDeps = { clusters: Clusters; choices: WatchChoices };
+export type WatchRouteDeps = { clusters: Clusters; choices: WatchChoices; audit: Audit };
 
-export function registerWatchRoute(app: FastifyInstance, { clusters, choices }: WatchRouteDeps): void {
+export function registerWatchRoute(app: FastifyInstance, { clusters, choices, audit }: WatchRouteDeps): void {
   app.put(
     '/api/clusters/:cluster/instance-watch',
     {
@@ -55,6 +56,9 @@ export function registerWatchRoute(app: FastifyInstance, { clusters, choices }: 
         const message = `The choice could not be saved: ${written.error.message}`;
         return reply.code(503).send(apiError('history-unavailable', message, 'Try again later.'));
       }
+      const change = watched === null ? 'default' : watched ? 'watched' : 'not watched';
+      for (const id of instances.map(instanceId))
+        audit.add('instance-watch-changed', viewer, request.raw, `${id} of ${cluster.key}: ${change}`);
       const decisions = instances.map((instance) => ({
         project: instance.project,
         name: instance.name,

@@ -16,6 +16,7 @@ export const StoredAuditKind = z.enum([
   'action-begun',
   'action-ended',
   'problem-dismissed',
+  'instance-watch-changed',
   'incident-acknowledged',
   'silence-created',
   'silence-ended',

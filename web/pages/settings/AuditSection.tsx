@@ -38,6 +38,7 @@ const KIND_LABELS: Readonly<Record<AuditKind, string>> = {
   'action-begun': 'started an action',
   'action-ended': 'action ended',
   'problem-dismissed': 'dismissed an instance problem',
+  'instance-watch-changed': 'watched or unwatched an instance',
   'incident-acknowledged': 'acknowledged an incident',
   'silence-created': 'created a silence',
   'silence-ended': 'ended a silence',
