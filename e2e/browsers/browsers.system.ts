@@ -33,6 +33,7 @@ function deferUntilAfterAll(): Launch['defer'] {
 async function expectLoaded(browser: Browser, { title, shows = 'h1' }: ExpectedPage): Promise<void> {
   const state = async () => ({
     title: await browser.evaluate('document.title'),
+    started: await browser.evaluate(`!document.getElementById('controls').disabled`),
     missing: (await browser.texts(shows)).length === 0 ? shows : null,
     busy: await browser.texts('[aria-busy=true]'),
     alerts: (await browser.texts('[role=alert]')).filter((text) => text !== ''),
@@ -40,6 +41,7 @@ async function expectLoaded(browser: Browser, { title, shows = 'h1' }: ExpectedP
   });
   const loaded = {
     title: expect.stringContaining(title),
+    started: true,
     missing: null,
     busy: [],
     alerts: [],
@@ -134,6 +136,20 @@ describe.for(ENGINES)('$name', (engine) => {
         await expect.poll(dialogs, WAIT).toEqual([]);
       },
     );
+  });
+
+  test('follows a link while the controls are disabled, as before the app starts', async () => {
+    await visit(`${site.url}/help`, pageOf('/help'), async () => {
+      // The copy has no event handlers, so only the browser can follow it.
+      await browser.evaluate(`(() => {
+        const link = document.querySelector('nav a[href="/incidents"]').cloneNode(true);
+        link.id = 'plain';
+        document.getElementById('controls').prepend(link);
+        document.getElementById('controls').disabled = true;
+      })()`);
+      await browser.click('#plain');
+      await expectLoaded(browser, pageOf('/incidents'));
+    });
   });
 
   // An update of the browser could otherwise make the tests above blind.
