@@ -1,8 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { totalInstances } from '~domain/instances/instance.ts';
-import { conclusionOf } from '~domain/members/conclusion.ts';
-import { probeStatusOf, reportedStatusOf } from '~domain/members/member-status.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { statusStripsQuery } from '../../api/status-strips.ts';
@@ -12,7 +10,7 @@ import { LongTable } from '../../ui/LongTable.tsx';
 import { useAt } from '../../url/at.tsx';
 import { type Column, SORT } from '../../url/overview.ts';
 import { columnDefsFor, nameOf } from './member-columns.tsx';
-import { type MemberRow, isUnreachable } from './member-rows.ts';
+import { type MemberRow, toRow } from './member-rows.ts';
 
 type MemberTableProps = {
   snapshot: ClusterSnapshot;
@@ -43,13 +41,7 @@ export function MemberTable({ snapshot, members, changes, columns, sort, onSort,
     .flatMap(({ vitals }) => vitals.instances ?? [])
     .reduce((sum, counts) => sum + totalInstances(counts), 0);
   const rows = members.map((member): MemberRow => ({
-    member,
-    snapshot,
-    conclusion: conclusionOf(member, snapshot, nowMs),
-    lxd: reportedStatusOf(member, snapshot, nowMs),
-    probeStatus: probeStatusOf(member.probe, snapshot, nowMs),
-    hostsRollcall: snapshot.cluster.ownHost?.member === member.server_name,
-    unreachable: isUnreachable(member, snapshot, nowMs),
+    ...toRow(member, snapshot, nowMs),
     changed: changed.has(member.server_name),
     namesInstances: instances <= MAX_NAMED_INSTANCES,
     history,

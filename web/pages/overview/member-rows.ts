@@ -26,6 +26,21 @@ export type MemberRow = {
   history: StatusHistory | null | undefined;
 };
 
+/** Returns the fields that depend only on the snapshot. */
+export const toRow = (
+  member: Member,
+  snapshot: ClusterSnapshot,
+  nowMs: number,
+): Omit<MemberRow, 'changed' | 'namesInstances' | 'history'> => ({
+  member,
+  snapshot,
+  conclusion: conclusionOf(member, snapshot, nowMs),
+  lxd: reportedStatusOf(member, snapshot, nowMs),
+  probeStatus: probeStatusOf(member.probe, snapshot, nowMs),
+  hostsRollcall: snapshot.cluster.ownHost?.member === member.server_name,
+  unreachable: isUnreachable(member, snapshot, nowMs),
+});
+
 export function isUnreachable(member: Member, frame: SnapshotFrame, nowMs: number): boolean {
   const { state } = probeStatusOf(member.probe, frame, nowMs);
   if (state === 'silent' || state === 'wrong') return true;

@@ -10,6 +10,7 @@ import type { InstanceCounts } from '~wire/member-metrics.ts';
 import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
 import { DatedValue } from '../../components/DatedValue.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
+import { isExactReadTime } from '../../lib/read-time.ts';
 import { formatBytes, formatLoad, formatShare, formatUptime } from '../../lib/units.ts';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { Meter } from '../../ui/Meter.tsx';
@@ -29,8 +30,17 @@ type MetricCellProps = {
   children: ReactNode;
 };
 
+const LINE = 'flex items-center gap-2 max-md:inline-flex';
+
 function MetricCell({ row, nowMs, ring, atMs, title, children }: MetricCellProps) {
   const { rings } = row.snapshot;
+  if (row.unreachable && atMs !== null && !isExactReadTime(atMs, row.snapshot))
+    return (
+      <span title="last known" className={`reading-old ${LINE}`}>
+        {children}
+        <span className="sr-only">, last known</span>
+      </span>
+    );
   return (
     <span title={title} className="md:block">
       <DatedValue
@@ -38,7 +48,7 @@ function MetricCell({ row, nowMs, ring, atMs, title, children }: MetricCellProps
         ring={rings[ring]}
         nowMs={nowMs}
         stale={row.unreachable || (ring === 'instances' && !areInstancesLive(rings.instances, nowMs))}
-        className="flex items-center gap-2 max-md:inline-flex"
+        className={LINE}
       >
         {children}
       </DatedValue>
