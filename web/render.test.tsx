@@ -60,7 +60,8 @@ describe('server-side rendering', () => {
     const page = firstPage(url, [online('a'), offline('b')]);
     const { html } = await renderPage(page, '');
     expect(attributesOf(page)).toEqual({ 'data-theme': 'light', 'data-contrast': 'normal' });
-    expect(html.match(/<li aria-label="[ab]: /g)).toHaveLength(2);
+    expect(textOf(html)).toContain('b is offline');
+    expect(html).toContain('<li aria-label="a: Online"');
     expect(textOf(html)).toContain('as of 04:12:07 CET');
   });
 

@@ -10,7 +10,7 @@ import {
   test,
 } from '../fixtures.ts';
 import { startKiosk } from '../fixtures/kiosk.ts';
-import { wallOf } from '../fixtures/wall.ts';
+import { expectBriefingFromSnapshot, wallOf } from '../fixtures/wall.ts';
 
 test.use({
   plans: { prod: { members: 3, speed: 10 }, lab: { members: 2, speed: 10 } },
@@ -19,7 +19,7 @@ test.use({
   failedRequestsExpected: true,
 });
 
-const HEALTHY = /^(Both|All \d) members are online and reachable\. Instances are not monitored\.$/;
+const HEALTHY = /^(Both|All \d) members are online$/;
 
 const displaysOf = (page: Page) => {
   const section = page.getByRole('region', { name: 'Display links' });
@@ -145,6 +145,39 @@ test(
     await expect(screen.getByText('prod', { exact: true })).toHaveCount(0);
   },
 );
+
+test.describe('with access to instances', () => {
+  test.use({ certificate: 'admin', plans: { prod: { members: 3, instances: 0, speed: 10 } } });
+
+  test(
+    'a display shows an outage from nothing but the snapshot',
+    { tag: '@slow' },
+    async ({ page, newVisitor, rollcall, sim }) => {
+      const db = { project: 'default', name: 'db-1', status: 'Running' } as const;
+      await sim.control.createInstance({ ...db, member: 'node-2' });
+      const { page: screen } = await newVisitor();
+      const { tiles, title, verdict, acknowledgment } = wallOf(screen);
+      const read = (path: string): Promise<unknown> =>
+        screen.evaluate(`fetch('/api/clusters/prod${path}').then((response) => response.json())`);
+      await screen.goto(await makeLink(page));
+      await expect(tiles.nth(1)).toContainText('1 running');
+      // A display can read this response, so it must have no other fields.
+      expect(await read('/instance-states')).toHaveProperty('value', [{ ...db, location: 'node-2' }]);
+
+      await sim.control.cutPower('node-2');
+      await expect(title).toContainText('node-2 is offline');
+      await expect(verdict).toContainText('db-1');
+      await page.goto(`${rollcall.url}/clusters/prod`);
+      await awaitKeyboard(page);
+      await page.getByRole('button', { name: 'Acknowledge' }).click();
+      await page.getByRole('dialog').getByRole('textbox').fill('On my way');
+      await page.getByRole('dialog').getByRole('button', { name: 'Acknowledge' }).click();
+      await expect(acknowledgment).toHaveText(/^Acknowledged by ana at \d\d:\d\d: “On my way”$/);
+
+      expectBriefingFromSnapshot(await read(''));
+    },
+  );
+});
 
 test(
   'a display link is shown once, fits a phone and is revoked after confirmation',

@@ -22,11 +22,11 @@ test.describe('several clusters', () => {
     await clusters.get('gamma')?.control.kill('node-3');
     await expect(verdict).toContainText('gamma');
     await expect(title).toContainText('node-3');
-    await expect(tiles).toHaveCount(3);
+    await expect(tiles).toHaveCount(2);
     await expect(others.getByRole('heading')).toHaveText(['alpha', 'beta']);
     for (const screen of SCREENS) {
       await page.setViewportSize(screen);
-      await expectApart(page.getByRole('list').or(title), `${screen.width} wide`);
+      await expectApart(wallOf(page).members.or(verdict).or(others), `${screen.width} wide`);
       await expect.poll(() => cutOff(others.locator('p')), `cut off, ${screen.width} wide`).toEqual([]);
     }
 
@@ -39,7 +39,7 @@ test.describe('several clusters', () => {
     await expect(page.locator('main[data-stale]')).toBeVisible();
     await expect(others.locator('.hatched')).toHaveCount(2);
     // The same cluster stays in the main area, with all its details.
-    await expect(verdict).toContainText(/No fresh data\s*since \d\d:\d\d:\d\d UTC/);
+    await expect(verdict).toContainText(/No fresh data.*since \d\d:\d\d/);
     await expect(verdict).toContainText('gamma');
     await expect(tiles.filter({ hasText: 'was Offline' })).toHaveCount(1);
     await expect(clock.or(age)).toHaveCount(2);
@@ -87,7 +87,7 @@ test.describe('cluster rotation', () => {
     await expectAccessible(page, 'in turns');
     for (const screen of SCREENS) {
       await page.setViewportSize(screen);
-      await expectApart(page.getByRole('list').or(wallOf(page).title), `${screen.width} wide`);
+      await expectApart(page.getByRole('list').or(verdict), `${screen.width} wide`);
       const least = async (): Promise<number> => Math.min(...(await fontPx(entries)));
       await expect.poll(least).toBeGreaterThanOrEqual(screen.height / 45);
       expect(await cutOff(entries), `cut off, ${screen.width} wide`).toEqual([]);
@@ -112,7 +112,7 @@ test.describe('cluster rotation', () => {
     await expect(entries.first()).toContainText(other);
     await expect(page).toHaveTitle(/Degraded/);
     await clusters.get(other)?.control.start('node-3');
-    await expect(title).toHaveText(/online and reachable/);
+    await expect(title).toHaveText(/members are online/);
     await expect(entries).toHaveText(['alpha', 'beta', 'gamma']);
   });
 

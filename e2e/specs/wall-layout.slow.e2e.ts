@@ -1,5 +1,5 @@
 /** The wall fits its screen for any number of members and clusters, any names and any scale. */
-import type { Locator } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { expect, expectAccessible, keyboardOf, expectInside } from '../fixtures.ts';
 import {
   TOO_OLD_MS,
@@ -28,6 +28,8 @@ import {
 } from '../fixtures/wall.ts';
 import { fakeFleet } from '../fixtures/fake-fleet.ts';
 
+const WIDE = { width: 1920, height: 1080 };
+
 const rolesOf = (number: number): string[] =>
   number === 1 ? ['database-leader', 'database'] : number <= 3 ? ['database'] : [];
 
@@ -49,41 +51,43 @@ const membersWithProblems = (count: number) =>
   });
 
 const timedOut = failed('timeout', TOO_OLD_MS);
-/** One member count for each layout that shows text. An unhealthy cluster also has healthy tiles. */
-const FOR_AXE: readonly number[] = [12, 60, 200];
 
-for (const count of [1, 12, 60, 200, 1000]) {
+/** Counts the members that have a tile or are part of an "and N more" below the tiles. */
+async function countMembers(page: Page): Promise<number> {
+  const { tiles, apart } = wallOf(page);
+  const rests = await page.locator('div:has(> [data-form]) + p').allInnerTexts();
+  return rests.reduce((sum, text) => sum + restIn(text), await tiles.or(apart).count());
+}
+
+for (const count of [1, 3, 20, 200, 1000]) {
   test(`${count} members fit every screen, healthy or unhealthy`, async ({ page, serve }) => {
     const boards = await serve([{ key: 'prod', members: healthyMembers(count) }]);
-    const { title, tiles, members, problems } = wallOf(page);
-    await page.goto(`${boards.url}/wall?shift=off`);
-    await expect(title).toHaveText(/online and reachable/);
-    await expect(tiles).toHaveCount(count);
+    const { title, tiles, apart } = wallOf(page);
+    await page.setViewportSize(WIDE);
+    await page.goto(`${boards.url}/wall?shift=off&theme=${count === 20 ? 'light' : 'dark'}`);
+    await expect(title).toContainText('online');
+    if (count <= 200) await expect(tiles).toHaveCount(count);
     // Sizes scale with the screen height, so one member count is enough for the other sizes.
-    const screens = count === 12 ? [...ALL_SCREENS, LARGEST_SCREEN] : SCREENS;
+    const screens = count === 20 ? [...ALL_SCREENS, LARGEST_SCREEN] : SCREENS;
     for (const screen of screens) {
       await resizeWall(page, screen);
       await expectReadableLayout(page, screen, `well, ${screen.width} wide`);
+      await expect.poll(() => countMembers(page)).toBe(count);
     }
-    await expect(problems).toHaveCount(0);
+    await expect(apart).toHaveCount(0);
 
     // If the only member is down, all requests to the cluster fail.
     const parts = count === 1 ? { server: timedOut, members: timedOut } : {};
     boards.show([{ key: 'prod', members: membersWithProblems(count), parts }]);
     await expect(page).toHaveTitle(count === 1 ? /Unknown/ : /Degraded/);
-    await expect(title).toContainText(
-      count === 1 ? 'respond' : new RegExp(`node-${count} (is offline|are unreachable)`),
-    );
+    await expect(title).toContainText(count === 1 ? 'The cluster is unreachable' : `node-${count}`);
     for (const screen of screens) {
       await resizeWall(page, screen);
       await expectReadableLayout(page, screen, `broken, ${screen.width} wide`);
     }
-    if (count >= 200) {
-      await expect(problems).toContainText(`node-${count - 1}Evacuated`);
-      await expect(problems).toContainText(`node-${count - 2}Blocked`);
-    }
-    if (count === 1000) await expect(members).toHaveAttribute('data-form', 'heat');
-    if (FOR_AXE.includes(count)) await expectAccessible(page, 'broken');
+    if (count >= 200)
+      await expect(apart).toContainText([`node-${count - 2}Blocked`, `node-${count - 1}Evacuated`]);
+    if (count === 20 || count === 200) await expectAccessible(page, 'broken');
   });
 }
 
@@ -112,21 +116,16 @@ test.describe('with all members unhealthy', () => {
   ] as const) {
     test(`${count} members with ${length}-character names are named or counted`, async ({ page, serve }) => {
       const boards = await serve([{ key: 'prod-eu-central-1', members: allBroken(count, length) }]);
-      const { title, members, tiles, problems } = wallOf(page);
-      await page.setViewportSize({ width: 1920, height: 1080 });
+      const { title, tiles, apart } = wallOf(page);
+      await page.setViewportSize(WIDE);
       await page.goto(`${boards.url}/wall?shift=off`);
       await expect(title).toContainText(/unreachable|offline/);
-      await expect(tiles).toHaveCount(count);
       for (const screen of SCREENS) {
         await resizeWall(page, screen);
         await expectReadableLayout(page, screen, `${screen.width} wide`);
-        const listed = await problems.getByRole('listitem').allTextContents();
-        const rest = listed.at(-1)?.match(/^and (\d+) more( affected)?$/)?.[1];
-        if (listed.length > 0)
-          expect(listed.length + (rest === undefined ? 0 : Number(rest) - 1)).toBe(count);
+        await expect.poll(() => countMembers(page)).toBe(count);
         // Truncated names must remain distinct.
-        const all = (await members.getAttribute('data-form')) === 'heat' ? problems : members;
-        const names = await all.locator('bdi.font-semibold').allTextContents();
+        const names = await tiles.or(apart).locator('bdi.font-semibold').allTextContents();
         expect(names.length).toBeGreaterThan(0);
         expect(new Set(names).size).toBe(names.length);
       }
@@ -171,7 +170,7 @@ test('the quorum summary fits every screen with 5 to 51 voters', async ({ page, 
   for (const voters of VOTERS) {
     await page.goto(`${boards.url}/wall/voters-${voters}?shift=off`);
     await expect(title).toContainText('node-3 is offline');
-    await expect(database).toContainText(`${voters - 1} of ${voters} voters up`);
+    await expect(database).toContainText(`${voters - 1} of ${voters} voters`);
     for (const screen of SCREENS) {
       await resizeWall(page, screen);
       await expectReadableLayout(page, screen, `${voters} voters, ${screen.width} wide`);
@@ -184,8 +183,7 @@ test('the layout fits every screen with different scale and show settings', asyn
   const { title, tiles, changes, database, clock, age } = wallOf(page);
   await page.setViewportSize({ width: 1920, height: 1080 });
   await page.goto(`${boards.url}/wall`);
-  await expect(tiles.first()).toContainText(/load\d+\.\d+mem\d+%/);
-  // Add changes, because the list of changes also needs space.
+  await expect(tiles.first()).toContainText('3 runningmemory 25% · storage 20%');
   boards.show([{ key: 'prod', members: membersWithProblems(12) }]);
   for (const query of ['scale=0.5', 'scale=3', 'show=none', 'show=clock,numbers']) {
     await page.goto(`${boards.url}/wall?${query}`);
@@ -194,47 +192,35 @@ test('the layout fits every screen with different scale and show settings', asyn
     for (const screen of [PHONE, ...SCREENS]) {
       await resizeWall(page, screen, scale);
       await expectValidLayout(page, screen, `${query}, ${screen.width} wide`);
-      await expect(tiles).toHaveCount(12);
+      // The title names the two members that are down.
+      await expect.poll(() => countMembers(page)).toBe(10);
       await expect(age).toContainText('live');
     }
     if (query.startsWith('show')) {
       await expect(changes.or(database)).toHaveCount(0);
       await expect(clock).toHaveCount(query.includes('clock') ? 1 : 0);
       await resizeWall(page, { width: 1920, height: 1080 });
-      await expect(tiles.first().filter({ hasText: 'load' })).toHaveCount(query.includes('numbers') ? 1 : 0);
+      await expect(tiles.first().filter({ hasText: 'memory' })).toHaveCount(
+        query.includes('numbers') ? 1 : 0,
+      );
     }
   }
 });
 
-test('tiles show instances as marks or counts, and as unknown on a dead member', async ({ page, serve }) => {
-  const instances = {
-    running: 900,
-    stopped: 40,
-    frozen: 3,
-    error: 2,
-    other: 1,
-    containers: 946,
-    virtualMachines: 0,
-  };
-  const members = [
-    online('node-1', rolesOf(2), { vitals: vitals() }),
-    online('node-2', rolesOf(2), { vitals: vitals({ instances }) }),
-    online('node-3', rolesOf(1), { vitals: vitals(), probe: silent() }),
-  ];
+test('several problems share the area, worst first', async ({ page, serve }) => {
+  const fullestPool = { name: 'local', usedBytes: 97, totalBytes: 100 };
+  const members = healthyMembers(6)
+    .with(3, online('node-4', [], { vitals: vitals({ fullestPool }) }))
+    .with(4, blocked('node-5', 'waiting for other members'))
+    .with(5, offline('node-6'));
   const boards = await serve([{ key: 'prod', members }]);
-  const { tiles } = wallOf(page);
-  const marksOn = (index: number) => tiles.nth(index).locator('[data-instance-marks] svg');
-  await page.setViewportSize({ width: 1920, height: 1080 });
+  const { problems } = wallOf(page);
+  await page.setViewportSize(WIDE);
   await page.goto(`${boards.url}/wall?shift=off`);
-  await expect(tiles.nth(0)).toContainText('3 running, 1 stopped');
-  await expect(marksOn(0)).toHaveCount(4);
-  await expect(tiles.nth(1)).toContainText('900');
-  await expect(marksOn(1)).toHaveCount(0);
-  await expect(tiles.nth(2)).toContainText('4 unknown, 3 were running');
-  await expect(tiles.nth(2)).not.toContainText(/leader|mem|load/);
+  await expect(problems.getByRole('heading')).toHaveText([/node-6 is offline/, /node-5/, /full on node-4/]);
   for (const screen of SCREENS) {
     await resizeWall(page, screen);
-    await expectReadableLayout(page, screen, `instances, ${screen.width} wide`);
+    await expectReadableLayout(page, screen, `${screen.width} wide`);
   }
 });
 
@@ -253,22 +239,21 @@ test('clusters without data do not displace a degraded cluster', async ({ page, 
   await expect(others).toContainText(/and (\d+) more: \1 Unknown/);
 });
 
-test('long names omit their common domain', async ({ page, serve }) => {
+test('long names are shortened where they are alike', async ({ page, serve }) => {
   const named = (index: number): string => `rack${index}-node-07.dc2.example.net`;
-  const members = memberRow(12, (_name, number) =>
-    number === 12 ? offline(named(12)) : online(named(number), rolesOf(number)),
+  const members = memberRow(20, (_name, number) =>
+    number === 20 ? offline(named(20)) : online(named(number), rolesOf(number)),
   );
   const boards = await serve([{ key: 'prod', members }]);
   const { title, tiles } = wallOf(page);
   await page.goto(`${boards.url}/wall?shift=off`);
-  await expect(title).toContainText('rack12-node-07.dc2.example.net is offline');
-  await expect(tiles.last().locator('bdi').first()).toHaveText('rack12-node-07');
-  await expect(
-    page.getByRole('listitem', { name: /^rack12-node-07\.dc2\.example\.net: Offline/ }),
-  ).toBeVisible();
+  await resizeWall(page, WIDE);
+  await expect(title).toContainText('rack20-node-07.dc2.example.net is offline');
+  await expect(tiles.last().locator('bdi').first()).toHaveText(/^rack19-node-07[.\w]*…$/);
+  await expect(tiles.last()).toHaveAccessibleName('rack19-node-07.dc2.example.net: Online');
   for (const screen of SCREENS) {
     await resizeWall(page, screen);
-    await expect(tiles).toHaveCount(12);
+    await expect.poll(() => countMembers(page)).toBe(19);
     await expectReadableLayout(page, screen, `long names, ${screen.width} wide`);
   }
 });
@@ -295,7 +280,7 @@ test.describe('with the proxy down', () => {
     await keyboard.arrived();
     await boards.close();
     await page.clock.fastForward('30:00:00');
-    await expect(verdict).toContainText(/No fresh data\s*since \d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC/);
+    await expect(verdict).toContainText(/No fresh data.*since \d+ \w+ \d{4}, \d\d:\d\d/);
     for (const screen of [...SCREENS, PHONE]) {
       await resizeWall(page, screen);
       await expectInside(verdict.locator('time').or(verdict.locator('p')), verdict);
@@ -306,12 +291,7 @@ test.describe('with the proxy down', () => {
     }
   });
 
-  for (const [count, form] of [
-    [12, 'tile'],
-    [60, 'line'],
-
-    [1000, 'heat'],
-  ] as const) {
+  for (const count of [12, 200]) {
     test(`the last known state of ${count} members is shown as stale`, async ({ page, serve }) => {
       const was = new Map([
         ['node-3', offline('node-3')],
@@ -320,8 +300,8 @@ test.describe('with the proxy down', () => {
       ]);
       const members = memberRow(count, (name) => was.get(name) ?? online(name));
       const boards = await serve([{ key: 'prod', members }]);
-      const { title, tiles, problems, members: list } = wallOf(page);
-      await page.setViewportSize({ width: 1920, height: 1080 });
+      const { title, tiles, apart } = wallOf(page);
+      await page.setViewportSize(WIDE);
       await page.clock.install();
       const keyboard = keyboardOf(page);
       await page.goto(`${boards.url}/wall?shift=off`);
@@ -330,26 +310,18 @@ test.describe('with the proxy down', () => {
       // Let the lazy chunks load before stopping the proxy.
       await keyboard.arrived();
       await boards.close();
-      await page.clock.fastForward('30:00');
+      await page.clock.fastForward('31:00');
       await expect(page.locator('main[data-stale]')).toBeVisible();
-      await expect(list).toHaveAttribute('data-form', form);
       for (const screen of SCREENS) {
         await resizeWall(page, screen);
-        await expectValidLayout(page, screen, `old, ${screen.width} wide`);
-        // Members that were healthy share one icon. The others keep their icon's shape but lose its color.
-        const drawn = (name: string) =>
-          tiles
-            .nth(Number(name.slice(5)) - 1)
-            .locator('path')
-            .first();
-        const well = await drawn('node-1').getAttribute('d');
-        expect(well).not.toBeNull();
-        for (const name of ['node-3', 'node-9']) expect(await drawn(name).getAttribute('d')).not.toBe(well);
-        expect(await drawn('node-12').getAttribute('d')).toBe(well);
+        await expectReadableLayout(page, screen, `stale, ${screen.width} wide`);
         await expect(page.locator('.loud, .tone-online, .tone-offline, .tone-evacuated')).toHaveCount(0);
-        const words = (await problems.count()) > 0 ? problems : list;
-        await expect(words).toContainText(/node-3.*node-9/s);
-        if (screen.width > screen.height) await expect(words).toContainText('was Offline');
+        await expect(tiles.or(apart)).toContainText([
+          'node-3was Offline',
+          'node-7was Unreachable',
+          'node-9was Evacuated',
+        ]);
+        await expect.poll(() => countMembers(page)).toBe(count);
       }
     });
   }
@@ -388,15 +360,16 @@ const textLeft = (text: Locator): Promise<number> =>
   );
 
 /** Parses the count from "and N more" or "+N". */
-const restIn = (words: string): number => Number(/(?:and |\+)(\d+)( more|$)/.exec(words)?.[1] ?? 0);
+const restIn = (words: string): number =>
+  Number(/(?:and |\+)([\d,]+)( more|$)/.exec(words)?.[1]?.replace(',', '') ?? 0);
 
 test('right-to-left names do not reverse sentences or lists', async ({ page, serve }) => {
   const boards = await serve([
     { key: 'alpha', members: rtlMembers(2) },
     { key: 'beta', members: rtlMembers(2) },
   ]);
-  const { title, problems } = wallOf(page);
-  await page.setViewportSize({ width: 1920, height: 1080 });
+  const { title, tiles } = wallOf(page);
+  await page.setViewportSize(WIDE);
   await page.goto(`${boards.url}/wall?shift=off`);
   const panel = page.getByRole('complementary').locator('p');
   await expect(title).toContainText(`${HEBREW.join(' and ')} are offline`);
@@ -408,23 +381,25 @@ test('right-to-left names do not reverse sentences or lists', async ({ page, ser
       expect(await textLeft(sentence.locator('bdi').first())).toBeCloseTo(await textLeft(sentence), 0);
     }).toPass();
   }
-  // Both names are on one line, in left-to-right order.
+  // At this size both names are on one line, in left-to-right order.
+  await page.goto(`${boards.url}/wall/alpha?shift=off&scale=0.5`);
+  await resizeWall(page, WIDE, 0.5);
   const [first, second] = [title.locator('bdi').first(), title.locator('bdi').last()];
   expect(await textLeft(first)).toBeLessThan(await textLeft(second));
 
-  boards.show([{ key: 'alpha', members: rtlMembers(1) }]);
-  await page.goto(`${boards.url}/wall/alpha?shift=off&scale=1.5`);
-  await resizeWall(page, UPRIGHT, 1.5);
-  await expect(problems).toHaveText(/Offline 4 min$/);
-  const [name, words] = [problems.locator('bdi').first(), problems.locator('bdi').last()];
-  expect(await textLeft(name)).toBeCloseTo(await textLeft(words), 0);
+  boards.show([{ key: 'alpha', members: rtlMembers(0) }]);
+  await page.goto(`${boards.url}/wall/alpha?shift=off`);
+  const tile = tiles.filter({ hasText: HEBREW[0] ?? '' });
+  const [name, icon] = [tile.locator('bdi').first(), await tile.locator('svg').boundingBox()];
+  // The name follows its icon, like any other.
+  expect(await textLeft(name)).toBeLessThan((icon?.x ?? 0) + 2 * (icon?.width ?? 0));
 });
 
 test('every unhealthy member is named or counted at any font size', async ({ page, serve }) => {
   const broken = [2, 3, 7, 10, 12, 17, 22, 24, 27];
   const long = brokenRow(30, broken, 'hypervisor-rack-production-frankfurt-', 4 * DAY_MS);
   const boards = await serve([{ key: 'prod', members: long }]);
-  const { title, verdict, problems } = wallOf(page);
+  const { title, verdict, apart } = wallOf(page);
   for (const scale of [1, 3]) {
     await page.goto(`${boards.url}/wall?shift=off&scale=${scale}`);
     await expect(title).toContainText('9 members are offline');
@@ -433,10 +408,8 @@ test('every unhealthy member is named or counted at any font size', async ({ pag
       await resizeWall(page, screen, scale);
       await expectValidLayout(page, screen, state);
       await expectInside(verdict.locator('time'), verdict);
-      const listed = await problems.getByRole('listitem').allInnerTexts();
-      const names = listed.filter((words) => words.includes('…'));
-      expect(names.length, state).toBeGreaterThan(0);
-      expect(names.length + restIn(listed.at(-1) ?? ''), `${state}: ${listed.join(' | ')}`).toBe(9);
+      await expect(apart.first(), state).toContainText('Offline');
+      await expect.poll(() => countMembers(page), state).toBe(30);
     }
   }
 });

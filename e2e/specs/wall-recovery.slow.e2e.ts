@@ -75,7 +75,7 @@ test.describe('a newer build', () => {
   });
 });
 
-const ALL_WELL = /^All \d members are online and reachable\. Instances are not monitored\.$/;
+const ALL_WELL = /^All \d members are online$/;
 
 test.describe('a newer build, with several clusters', () => {
   test.use({ plans: THREE_CLUSTERS });
@@ -116,7 +116,7 @@ test.describe('a newer build, with several clusters', () => {
     const seen = await recordText(age);
     await expect.poll(async () => (await seen()).length).toBeGreaterThan(5);
     expect(await isMarked(page)).toBe(true);
-    await expect(title).toContainText('cannot reach Rollcall');
+    await expect(wallOf(page).verdict).toContainText('cannot reach Rollcall');
   });
 });
 
@@ -222,7 +222,7 @@ test.describe('wall error screens', () => {
     await expectReadable(page);
     await expectAccessible(page, 'no such cluster');
     await link.click();
-    await expect(wallOf(page).title).toHaveText(/online and reachable/);
+    await expect(wallOf(page).title).toHaveText(/members are online/);
     await expect(page).toHaveURL(/\/wall\/prod\?theme=light&show=none&shift=off$/);
   });
 

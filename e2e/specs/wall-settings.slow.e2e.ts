@@ -76,7 +76,7 @@ fullBrowserTest('the wall can fill the screen, and keeps it awake', async ({ pag
   await checkedStep(page, 'renders without the Wake Lock API', async () => {
     await page.addInitScript('delete Navigator.prototype.wakeLock');
     await page.goto('/wall');
-    await expect(wallOf(page).title).toHaveText(/online and reachable/);
+    await expect(wallOf(page).title).toHaveText(/members are online/);
   });
 });
 
@@ -203,7 +203,7 @@ const contrastUnder = (page: Page, colour: string): Promise<number> =>
 test('invalid settings are listed on the wall and ignored', async ({ page }) => {
   const problems = page.getByRole('alert', { name: 'Invalid settings' });
   await page.goto(`/wall?rotate=30x&scale=9&theme=${encodeURIComponent('<b>'.repeat(50))}`);
-  await expect(wallOf(page).title).toHaveText(/online and reachable/);
+  await expect(wallOf(page).title).toHaveText(/members are online/);
   await expect(problems.getByRole('listitem')).toHaveCount(3);
   await expect(problems).toContainText('rotate=30x is not valid: use a duration from 5s to 1h, such as 30s.');
   await expect(problems).toContainText('scale=9 is not valid: use a number from 0.5 to 3, such as 1.2.');
@@ -227,7 +227,7 @@ test('invalid settings are listed on the wall and ignored', async ({ page }) => 
   await page.setViewportSize({ width: 1920, height: 1080 });
   // A single cluster fills the screen, whatever the rotation setting.
   await page.goto('/wall?scale=1.2&rotate=5s');
-  await expect(wallOf(page).title).toHaveText(/online and reachable/);
+  await expect(wallOf(page).title).toHaveText(/members are online/);
   await expect(page.getByRole('list', { name: 'Clusters' })).toHaveCount(0);
   await expect(problems).toHaveCount(0);
   await expect(page.getByRole('main')).toHaveCSS('font-size', `${Math.ceil((1080 / 45) * 1.2)}px`);
@@ -330,7 +330,7 @@ test.describe('the setup page', () => {
       await expect(page).toHaveTitle('Set up a wall display · Rollcall');
       await expect(preview).toHaveAttribute('inert');
       await expect(
-        page.getByRole('region', { name: 'Preview' }).getByText(/\boutline\b.*\bbar\b/s),
+        page.getByRole('region', { name: 'Preview' }).getByText(/\bproblem\b.*\bbar\b/s),
       ).toBeVisible();
       expect(await page.evaluate('locks')).toBe(0);
       await expect(page.locator('[data-watchdog]')).toHaveCount(0);

@@ -27,7 +27,7 @@ const STALE_WITHIN_MS = 3 * BEAT_MS + 1000;
 
 async function expectStale(page: Page): Promise<void> {
   const { verdict, tiles, age } = wallOf(page);
-  await expect(verdict).toContainText(/No fresh data\s*since \d\d:\d\d:\d\d UTC/);
+  await expect(verdict).toContainText(/No fresh data.*since \d\d:\d\d/);
   await expect(tiles.first()).toContainText('was Online');
   await expect(page.locator('main > .wall-hatched')).toBeVisible();
   await expect(age).toContainText('not live');
@@ -111,17 +111,16 @@ test(
     await expect(verdict).toContainText('Critical');
     await expect(age).toContainText('probes live · member list');
     await expect(coverOf(page)).toHaveCSS('opacity', '0');
-    // The two unreachable members have a current status. The third has only its last known status.
-    await expect(tiles.filter({ hasText: 'unreachable' })).toHaveCount(2);
-    await expect(tiles.and(page.locator('.loud'))).toHaveCount(2);
+    // The title names the two unreachable members. The status of the third is not known.
+    await expect(title).toContainText(/node-\d and node-\d are unreachable/);
+    await expect(tiles).toHaveText([/Unknown but reachable$/]);
     await expect(title).toContainText('Quorum is lost');
     await expect(database).toHaveCount(0);
     // Without the proxy, problems also become last known states.
     await rollcall.kill();
-    await expect(verdict).toContainText(/No fresh data\s*since \d\d:\d\d:\d\d UTC/);
+    await expect(verdict).toContainText(/No fresh data.*since \d\d:\d\d/);
     await expect(page.locator('.loud')).toHaveCount(0);
-    await expect(tiles.filter({ hasText: 'was unreachable' })).toHaveCount(2);
-    await expect(database).toContainText('unknown');
+    await expect(tiles.filter({ hasText: /was (Unreachable|Offline)/ })).toHaveCount(2);
   },
 );
 
@@ -134,11 +133,11 @@ fakeClustersTest(
     const old = page.getByRole('region', { name: 'Stale data' });
     await page.clock.install();
     await page.goto(`${boards.url}/clusters/prod`);
-    await expect(title).toContainText('LXD lists no members at all.');
+    await expect(title).toContainText('LXD lists no members at all');
     await expect(old).toHaveCount(0);
     const keyboard = keyboardOf(page);
     await page.goto(`${boards.url}/wall/prod`);
-    await expect(title).toHaveText('LXD lists no members at all.');
+    await expect(title).toContainText('LXD lists no members at all');
     await expect(verdict).toContainText('Unknown');
     await expect(verdict).not.toContainText('No fresh data');
     await expect(age).toContainText(/^live · /);
@@ -147,7 +146,7 @@ fakeClustersTest(
     await keyboard.arrived();
     await boards.close();
     await page.clock.fastForward('40:00');
-    await expect(verdict).toContainText(/No fresh data\s*since/);
+    await expect(verdict).toContainText(/No fresh data.*since/);
     await expect(age).toContainText('not live');
     await expect(page.getByText('No member data yet.')).toBeVisible();
   },
@@ -171,17 +170,21 @@ test(
 test.describe('with instances on the tiles', () => {
   test.use({ certificate: 'viewer', viewport: { width: 1920, height: 1080 } });
 
-  test('a last known status is not truncated', { tag: '@slow' }, async ({ page, rollcall, sim }) => {
-    const tile = wallOf(page).tiles.filter({ hasText: 'node-3' });
-    await page.goto('/wall');
-    await expect(tile).toContainText('running');
-    await sim.control.kill('node-3');
-    await expect(tile).toContainText('Offline');
-    await rollcall.kill();
-    await expectStale(page);
-    await expect(tile).toContainText('was Offline');
-    await expect(tile).toHaveAccessibleName(/was unreachable/);
-  });
+  test(
+    'a stale wall has a tile for every member, without numbers',
+    { tag: '@slow' },
+    async ({ page, rollcall, sim }) => {
+      const tile = wallOf(page).tiles.filter({ hasText: 'node-3' });
+      await page.goto('/wall');
+      await expect(tile).toContainText('running');
+      await sim.control.kill('node-3');
+      await expect(wallOf(page).title).toContainText('node-3 is offline');
+      await rollcall.kill();
+      await expectStale(page);
+      await expect(tile).toContainText('was Offline');
+      await expect(wallOf(page).members).not.toContainText(/running|memory/);
+    },
+  );
 });
 
 /** The wrong clocks differ by hours. */
@@ -416,7 +419,7 @@ test.describe('the watchdog', { tag: '@slow' }, () => {
     await expect(coverOf(page)).toContainText(/No fresh data since/);
     await expect(coverOf(page)).toHaveAttribute('data-covers');
     await page.clock.fastForward(RECOVER_AFTER_MS);
-    await expect(title).toContainText('node-3 is in maintenance');
+    await expect(title).toHaveText('2 of 3 members are online');
     expect(await isMarked(page)).toBe(false);
     await expect(coverOf(page)).toHaveCSS('opacity', '0');
   });

@@ -1,117 +1,68 @@
-/** What the wall of one cluster shows, and how it draws attention to a change. */
-import type { Page } from '@playwright/test';
+/** What the wall of one cluster shows, and how it draws attention to a problem. */
+import type { Locator, Page } from '@playwright/test';
 import { expect, expectAccessible, test, awaitKeyboard } from '../fixtures.ts';
-import { expectReadableLayout, resizeWall, wallOf, awaitSettled } from '../fixtures/wall.ts';
+import { expectReadableLayout, resizeWall, wallOf } from '../fixtures/wall.ts';
 import { HEALTHY } from '../fixtures/healthy.ts';
 import { fakeClustersTest, memberRow, offline, online } from '../fixtures/fake-clusters.ts';
 
-test('shows changes, fault tolerance, the time and the data age', async ({ page, sim }) => {
-  const { title, tiles, changes, database, clock, age } = wallOf(page);
+const WIDE = { width: 1920, height: 1080 };
+
+const areaShareOf = async (part: Locator): Promise<number> => {
+  const { width = 0, height = 0 } = (await part.boundingBox()) ?? {};
+  return (width * height) / (WIDE.width * WIDE.height);
+};
+
+test('members fill a healthy wall, also in maintenance, and a problem takes over', async ({ page, sim }) => {
+  const { title, verdict, members, tiles, changes, database, clock, age } = wallOf(page);
+  await page.setViewportSize(WIDE);
   await page.goto('/wall/prod');
   await expect(title).toHaveText(HEALTHY);
+  await expect(verdict).toContainText('Instances are not monitored.');
   await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
   await expect(page.getByRole('banner')).toHaveCount(0);
   await expect(page.locator('a, button, input, select, [tabindex]')).toHaveCount(0);
   await expect(changes).toContainText('No changes yet.');
-  await expect(database).toContainText('can lose 1 more');
-  await expect(clock).toContainText(/^\d\d:\d\d:\d\d.*\d{4} · UTC$/);
+  await expect(database).toHaveCount(0);
+  await expect(clock).toHaveText(/^\d\d:\d\d:\d\d UTC$/);
   await expect(age).toContainText(/live · \d s old/);
+  expect(await areaShareOf(members)).toBeGreaterThan(0.65);
 
   await sim.control.evacuate('node-3');
+  await expect(title).toHaveText('2 of 3 members are online');
   await expect(tiles.filter({ hasText: 'node-3' })).toContainText('Evacuated');
   await expect(changes.getByRole('listitem').first()).toHaveText(
     /^\d\d:\d\d:\d\d node-3 Online → Evacuated$/,
   );
+  await expect(page.locator('.loud')).toHaveCount(0);
+
   await sim.control.kill('node-2');
   await expect(title).toContainText('node-2 is offline');
-  await expect(database).toContainText('none to spare');
-  expect(await changes.getByRole('listitem').count()).toBe(3);
+  await expect(verdict).toContainText(/^prod·Degraded.*for \d+\ss, since \d\d:\d\d/);
+  await expect(tiles).toHaveText([/node-1/, /node-3.*Evacuated/]);
+  await expect(database).toHaveText('2 of 3 voters: no other may fail');
+  expect(await areaShareOf(verdict)).toBeGreaterThan(0.5);
 });
 
 test.describe('with access to instances', () => {
   test.use({ certificate: 'admin', plans: { prod: { members: 3, instances: 0, speed: 10 } } });
 
-  test(
-    'names the instances of a dead host on its tile, or else in the banner',
-    { tag: '@slow' },
-    async ({ page, sim }) => {
-      const { tiles, verdict } = wallOf(page);
-      const db = { project: 'default', name: 'db-1', status: 'Running' } as const;
-      const screen = { width: 1920, height: 1080 };
-      await sim.control.createInstance({ ...db, member: 'node-2' });
-      await page.goto('/wall/prod?shift=off');
-      await resizeWall(page, screen);
-      await expect(tiles.nth(1)).toContainText(/1 running.*db-1/);
-      // Display links can read this response, so it must have no other fields.
-      const response = await page.request.get('/api/clusters/prod/instance-states');
-      expect(await response.json()).toHaveProperty('value', [{ ...db, location: 'node-2' }]);
-
-      await sim.control.cutPower('node-2');
-      await expect(verdict).toContainText('1 instance affected');
-      await expect(tiles.nth(1)).toContainText(/1 was running.*db-1/);
-      await expect(verdict.getByText('db-1')).toBeHidden();
-      await expectReadableLayout(page, screen, 'a dead host');
-      await page.goto('/wall/prod?show=none');
-      await expect(verdict.getByText('db-1')).toBeVisible();
-    },
-  );
-
-  test('counts an ephemeral instance as affected', { tag: '@slow' }, async ({ board, page, sim }) => {
-    const { tiles, verdict } = wallOf(page);
+  test('names the instances of a dead host', { tag: '@slow' }, async ({ page, sim }) => {
+    const { tiles, title, verdict } = wallOf(page);
     const running = { project: 'default', member: 'node-2', status: 'Running' } as const;
     await sim.control.createInstance({ ...running, name: 'db-1' });
     await sim.control.createInstance({ ...running, name: 'job', ephemeral: true });
     await page.goto('/wall/prod?shift=off');
-    await expect(tiles.nth(1)).toContainText('2 running');
-    await sim.control.cutPower('node-2');
-    await expect(verdict).toContainText('2 instances affected');
-    await expect(tiles.nth(1)).toContainText('2 were running');
+    await resizeWall(page, WIDE);
+    await expect(tiles.nth(1)).toHaveText(/^node-22 runningmemory \d+% · storage \d+%$/);
 
-    await board.open();
-    await expect(board.problems).toContainText('Affects db-1 and 1 other.');
-    await expect(board.problems.getByRole('link', { name: 'db-1' })).toHaveAttribute('href', /db-1/);
+    await sim.control.cutPower('node-2');
+    await expect(title).toContainText('2 instances affected');
+    await expect(verdict.getByRole('group', { name: 'Last seen running' })).toContainText('db-1');
+    await expect(tiles).toHaveText([/^node-1/, /^node-3/]);
+    await expectReadableLayout(page, WIDE, 'a dead host');
+    await expectAccessible(page, 'a dead host');
   });
 });
-
-const tileOf = (page: Page, name: string) => wallOf(page).tiles.filter({ hasText: name });
-
-test(
-  'a changed tile stays highlighted across a reload until it recovers',
-  { tag: '@slow' },
-  async ({ page, sim }) => {
-    const { title, changes } = wallOf(page);
-    await page.emulateMedia({ reducedMotion: 'no-preference' });
-    await page.goto('/wall');
-    await expect(title).toHaveText(HEALTHY);
-    await expect(page.locator('[data-mark]')).toHaveCount(0);
-    await sim.control.evacuate('node-3');
-    const tile = tileOf(page, 'node-3');
-    await expect(tile).toHaveAttribute('data-mark', 'fresh');
-    await expect(tile).not.toHaveCSS('box-shadow', 'none');
-    await expect(tile).toHaveCSS('animation-name', 'wall-fresh');
-    await expect(tile).toHaveAttribute('aria-label', /changed recently$/);
-    await expect(changes.getByRole('listitem').first()).toContainText('Evacuated');
-    await expect(page.locator('[data-mark]')).toHaveCount(1);
-    // The animation plays once and does not restart with each poll.
-    await awaitSettled(tile);
-    await expectAccessible(page, 'marked');
-    await page.reload();
-    await expect(tile).toHaveAttribute('data-mark', 'fresh');
-
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await expect(tile).toHaveCSS('animation-name', 'none');
-    await expect(tile).not.toHaveCSS('box-shadow', 'none');
-
-    // A recovery is listed as a change but is not highlighted.
-    await sim.control.restore('node-3');
-    await expect(title).toHaveText(HEALTHY);
-    await expect(tile).toHaveAttribute('aria-label', /changed recently$/);
-    await expect(page.locator('[data-mark]')).toHaveCount(0);
-    await expect(tile).toHaveCSS('box-shadow', 'none');
-    await expect(changes.getByRole('listitem').first()).toContainText('node-3');
-    await expect(changes.getByRole('listitem').first()).toHaveCSS('box-shadow', 'none');
-  },
-);
 
 fakeClustersTest(
   'many flapping members are labeled per tile and grouped in one line',
@@ -123,23 +74,24 @@ fakeClustersTest(
     const well = memberRow(60, (name, number) => online(name, roles(number)));
     const away = well.map((each, index) => (index < 20 ? each : offline(each.server_name, 0)));
     const boards = await serve([{ key: 'prod', members: well }]);
-    const { title, changes, tiles } = wallOf(page);
-    await page.setViewportSize({ width: 1920, height: 1080 });
+    const { title, changes, tiles, apart } = wallOf(page);
+    const flapping = tiles.or(apart).filter({ hasText: 'flapped 6x' });
+    await page.setViewportSize(WIDE);
     await page.goto(`${boards.url}/wall?shift=off`);
-    await expect(title).toHaveText('All 60 members are online and reachable.');
+    await expect(title).toHaveText('All 60 members are online');
     for (let time = 1; time <= 6; time += 1) {
       for (const members of [away, well]) boards.show([{ key: 'prod', members }]);
     }
-    await expect(tiles.filter({ hasText: 'flapped 6x' })).toHaveCount(40);
+    await expect(flapping).toHaveCount(40);
     await expect(changes.getByRole('listitem').filter({ hasText: 'flapped' })).toHaveText([
       /node-\d+ and 39 others flapped 6x in 10 min$/,
     ]);
-    await expect(tiles.filter({ hasText: 'flapped 6x' }).first()).toHaveClass(/tone-attention/);
-    await expectReadableLayout(page, { width: 1920, height: 1080 }, 'flapping');
+    await expect(flapping.first()).toHaveClass(/tone-attention/);
+    await expectReadableLayout(page, WIDE, 'flapping');
     await expectAccessible(page, 'flapping');
     // The flap count survives a reload.
     await page.reload();
-    await expect(tiles.filter({ hasText: 'flapped 6x' })).toHaveCount(40);
+    await expect(flapping).toHaveCount(40);
   },
 );
 

@@ -1,4 +1,4 @@
-/** The part of the instance list that the wall shows, and therefore all that a display link may read. */
+/** The part of the instance list that a display link may read. */
 import * as z from 'zod/mini';
 import { InstancesResponse } from './detail.ts';
 import { Instance } from './instance.ts';
@@ -10,6 +10,5 @@ const InstanceState = z.pick(Instance, {
   status: true,
   lastKnown: true,
 });
-export type InstanceState = z.infer<typeof InstanceState>;
 
 export const InstanceStates = z.extend(InstancesResponse, { value: z.nullable(z.array(InstanceState)) });

@@ -4,7 +4,6 @@
  */
 import { queryOptions } from '@tanstack/react-query';
 import { HardwareResponse, InstancesResponse, MemberDetail } from '~wire/detail.ts';
-import { InstanceStates } from '~wire/instance-states.ts';
 import { Series, type SeriesRange, StatusHistory } from '~wire/series.ts';
 import type { At } from '../url/at.tsx';
 import { memberApiPaths } from '../url/member-paths.ts';
@@ -43,13 +42,6 @@ export const clusterInstancesQuery = (cluster: string, at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'instances'),
     queryFn: ({ signal }) => get(InstancesResponse, memberApiPaths.allInstances(cluster, at), signal),
-    ...CACHE_OPTIONS,
-  });
-
-export const instanceStatesQuery = (cluster: string) =>
-  queryOptions({
-    queryKey: keyOf('live', 'cluster', cluster, 'instances', null, 'states'),
-    queryFn: ({ signal }) => get(InstanceStates, memberApiPaths.instanceStates(cluster), signal),
     ...CACHE_OPTIONS,
   });
 

@@ -22,7 +22,6 @@ export const memberApiPaths = {
   problem: (cluster: string, member: string): string => `${memberPath(cluster, member)}/problem`,
   allInstances: (cluster: string, at: At = 'live'): string =>
     `${apiPaths.cluster(cluster)}/instances${atSuffix(at)}`,
-  instanceStates: (cluster: string): string => `${apiPaths.cluster(cluster)}/instance-states`,
   series: (cluster: string, member: string, range: SeriesRange, at: At = 'live'): string =>
     `${memberPath(cluster, member)}/series${suffixOf(withAt(new URLSearchParams({ range }), at))}`,
   /** These endpoints are forwarded to the cluster and return its response. */

@@ -23,7 +23,7 @@ const STATE_ORDER: readonly ListedMember['state'][] = [
 const nameOrder = new Intl.Collator('en', { numeric: true });
 
 /** Returns the unplanned faults on members. Outages are left out, because a member's condition shows them. */
-export const memberFaults = (snapshot: ClusterSnapshot, nowMs: number): Detected[] =>
+const memberFaults = (snapshot: ClusterSnapshot, nowMs: number): Detected[] =>
   openProblems(situationOf(snapshot, nowMs)).filter(
     ({ key, level, planned, awaitsEvidence, subject: { member } }) =>
       member !== null &&

@@ -13,7 +13,6 @@ import { type Connection, createLive } from '../../api/live.ts';
 import { createUpdates } from '../../api/updates.ts';
 import { SilenceNote } from '../../components/incidents/SilenceNote.tsx';
 import { createProxyClock } from '../../lib/clock.ts';
-import { WallResponder } from '../wall/WallResponder.tsx';
 import { IncidentsPage } from './IncidentsPage.tsx';
 
 const OPEN: IncidentSummary = {
@@ -180,14 +179,4 @@ describe('silences', () => {
     const shown = [memberNote, instanceNote].map((note) => textOf({ silences }, note).includes('Silenced'));
     expect(shown).toEqual(expected);
   });
-});
-
-it('shows on the wall who acknowledged an incident', () => {
-  const wallOf = (incident: IncidentSummary) =>
-    textOf({}, <WallResponder incident={incident} nowMs={NOW_MS} />);
-  expect(wallOf(OPEN)).toBe('');
-  expect(wallOf(ACKNOWLEDGED)).toBe('ana is on it since 03:11:07 UTC: new &lt;b&gt;disk');
-  expect(wallOf({ ...OPEN, acknowledgment: { atMs: NOW_MS, by: null, comment: '' } })).toBe(
-    'Acknowledged since 03:12:07 UTC',
-  );
 });

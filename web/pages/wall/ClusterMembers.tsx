@@ -4,8 +4,11 @@ import { compareNatural } from '../../lib/natural.ts';
 import { formatCount } from '../../lib/units.ts';
 import { FittingText } from './FittingText.tsx';
 import { type MemberShape, toMemberShape } from './wall-members.ts';
-import { commonDomain, shortName } from './wall-names.ts';
+import { nameShortener } from './wall-names.ts';
 import type { WallSummary } from './wall-summary.ts';
+
+/** The width that a column has for a name. */
+const NAME_EM = 4.5;
 
 type CardMember = { name: string; icon: MemberShape; label: string };
 
@@ -29,7 +32,10 @@ export function ClusterMembers({ summary, named }: { summary: WallSummary; named
   if (members.length === 0) return null;
   const unlisted = summary.memberCount - members.length;
   const labels = [...members.map(({ label }) => label), ...(unlisted > 0 ? [`${unlisted} more`] : [])];
-  const domain = commonDomain(members.map(({ name }) => name));
+  const shorten = nameShortener(
+    members.map(({ name }) => name),
+    NAME_EM,
+  );
   return (
     <div
       role="img"
@@ -45,7 +51,7 @@ export function ClusterMembers({ summary, named }: { summary: WallSummary; named
           <StatusShape {...icon} className={named ? 'size-[0.9em]' : 'size-[0.65em]'} />
           {named && (
             <FittingText
-              texts={[shortName(name, domain)]}
+              texts={[shorten(name)]}
               className={`flex-1 ${icon.shape === 'online' || icon.shape === 'unknown' ? 'text-soft' : 'font-semibold'}`}
             />
           )}

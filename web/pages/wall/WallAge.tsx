@@ -44,20 +44,14 @@ export function WallAge({ board: { view, stale, nowMs, proxyLost } }: { board: C
       : `probes live · ${isStandalone(snapshot) ? 'data' : 'member list'} `;
   const age = isFromFuture ? 'age unknown' : `${formatDuration(ageMs)} old`;
   return (
-    <p
-      aria-label="Data age"
-      style={{ height: '1.7em' }}
-      className="relative flex shrink-0 items-center overflow-hidden bg-sunken px-[0.75em] whitespace-nowrap"
-    >
+    <p aria-label="Data age" className={`min-w-0 text-[1.2em] ${fresh ? 'text-soft' : 'font-semibold'}`}>
+      {isOpening ? `as of ${formatInstant(observedAtMs, zone, nowMs)}` : state + age}
       <span
         key={`${observedAtMs} ${isFromFuture}`}
         aria-hidden="true"
         style={drainStyle}
-        className="wall-drain absolute inset-0 bg-accent/30"
+        className="wall-drain mt-[0.1em] block h-[0.12em] bg-accent forced-color-adjust-none"
       />
-      <span className="relative leading-none text-ink">
-        {isOpening ? `as of ${formatInstant(observedAtMs, zone, nowMs)}` : state + age}
-      </span>
     </p>
   );
 }

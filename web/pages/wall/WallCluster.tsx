@@ -28,7 +28,7 @@ export function WallCluster({ summary, namesMembers = false }: WallClusterProps)
     <section
       aria-label={`${summary.name}: ${look.word}`}
       style={{ padding: '0.4em' }}
-      className={`${TONES[look.past ? 'unknown' : look.shape]} ${summary.level === 'critical' ? 'loud' : 'tint-tone'} flex min-w-0 flex-1 flex-col border-l-[0.35em] border-l-(--glow) ${summary.level === 'ok' ? '[--tint:6%]' : '[--tint:12%]'} ${summary.level === 'unknown' ? 'hatched text-soft' : ''}`}
+      className={`${TONES[look.past ? 'unknown' : look.shape]} ${summary.level === 'critical' ? 'loud' : 'tint-tone'} flex min-w-0 flex-1 flex-col rounded-md border-l-[0.35em] border-l-(--glow) ${summary.level === 'ok' ? '[--tint:6%]' : '[--tint:12%]'} ${summary.level === 'unknown' ? 'hatched text-soft' : ''}`}
     >
       <header
         style={{ fontSize: `min(${namesMembers ? 1.25 : 1}em, ${unit} * ${nameScale})` }}

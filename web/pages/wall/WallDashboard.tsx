@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { isFaultItem } from '~domain/briefing/statement.ts';
 import type { ActionRun } from '~wire/action.ts';
 import { type ClusterDashboard, useDashboard } from '../../components/useDashboard.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
@@ -6,7 +7,7 @@ import { useLevelTitle } from '../../components/useLevelIcon.ts';
 import { WallFooter } from './WallFooter.tsx';
 import { WallMaintenance } from './WallMaintenance.tsx';
 import { WallMembers } from './WallMembers.tsx';
-import { WallResponder } from './WallResponder.tsx';
+import { WallProblems } from './WallProblems.tsx';
 import { WallVerdict } from './WallVerdict.tsx';
 import { useWatchdog } from './useWatchdog.ts';
 import { progressPieces, runPieces } from '../../lib/action-run.ts';
@@ -15,12 +16,15 @@ import { FittingText } from './FittingText.tsx';
 import { clustersQuery } from '../../api/queries.ts';
 import { isDimmed } from './night.ts';
 import { wallRuns } from './wall-runs.ts';
-import { useWallDisplay } from './wall-display.ts';
+import { isPortrait, useWallDisplay } from './wall-display.ts';
 
 /** A cluster's dashboard, sized to be read from across a room. It fills its container. */
 export function WallDashboard({ cluster }: { cluster: string }) {
   const board = useDashboard(cluster);
-  const { view, verdict, stale } = board;
+  const { view, verdict, briefing, stale } = board;
+  const [headline] = briefing;
+  const isBroken = headline !== undefined && isFaultItem(headline);
+  const portrait = isPortrait(useWallDisplay());
   const { name } = view.snapshot.cluster;
   const { maintenanceRun: run, actions = [] } = view.snapshot;
   // The line of the maintenance run stands for its actions.
@@ -32,17 +36,20 @@ export function WallDashboard({ cluster }: { cluster: string }) {
       <main
         data-stale={stale || undefined}
         style={{ container: 'board / size' }}
-        className="absolute inset-0 flex flex-col"
+        className="absolute inset-0"
       >
         <p role="status" className="sr-only">
           {`Cluster ${name}: ${LEVEL_STYLES[verdict.level].label}`}
         </p>
-        <WallVerdict board={board} />
-        <WallResponder incident={view.snapshot.incident} nowMs={board.nowMs} />
-        {run !== undefined && <WallMaintenance run={run} />}
-        <WallActions runs={wallRuns(otherActions, board.nowMs)} />
-        <WallMembers board={board} />
-        <WallFooter board={board} />
+        <div className="wall-board flex h-full flex-col">
+          <div className={`flex min-h-0 flex-1 gap-[inherit] ${portrait || !isBroken ? 'flex-col' : ''}`}>
+            {isBroken ? <WallProblems board={board} /> : headline && <WallVerdict {...{ board, headline }} />}
+            <WallMembers board={board} isBesideProblems={isBroken} />
+          </div>
+          {run !== undefined && <WallMaintenance run={run} />}
+          <WallActions runs={wallRuns(otherActions, board.nowMs)} />
+          <WallFooter board={board} />
+        </div>
         {stale && <div aria-hidden="true" className="wall-hatched pointer-events-none absolute inset-0" />}
       </main>
       <WallNight board={board} />
@@ -62,11 +69,7 @@ function WallActions({ runs }: { runs: readonly ActionRun[] }) {
   const more =
     others.length === 0 ? '' : `, and ${others.length} more ${others.length === 1 ? 'action' : 'actions'}`;
   return (
-    <section
-      aria-label="Actions"
-      style={{ padding: '0.3em min(0.75em, 5cqw) 0' }}
-      className="flex shrink-0 font-semibold"
-    >
+    <section aria-label="Actions" className="wall-label flex shrink-0 px-[0.2em] font-semibold">
       <FittingText texts={[`${text}${more}`, text, shorter]} />
     </section>
   );

@@ -1,48 +1,50 @@
 import { isStandalone } from '~domain/members/standalone.ts';
 import type { Quorum } from '~wire/verdict.ts';
+import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import { formatClock, formatDay, zoneName } from '../../lib/instant.ts';
+import { formatClock, zoneName } from '../../lib/instant.ts';
 import { useZone } from '../../url/display.tsx';
+import { FittingText } from './FittingText.tsx';
 import { WallAge } from './WallAge.tsx';
 import { WallChanges } from './WallChanges.tsx';
 import { useWallDisplay } from './wall-display.ts';
 
-const FOOTER_STYLE = { gap: '0.6em 1.5em', padding: '0.5em min(0.75em, 5cqw)' } as const;
-
-/** Shows recent changes, the quorum status, the clock and the age of the data, as space allows. */
+/** Shows the quorum if a voter is missing and otherwise the latest changes, then the data age and the clock. */
 export function WallFooter({ board }: { board: ClusterDashboard }) {
-  const { view, verdict, nowMs } = board;
+  const { view, verdict, stale, nowMs } = board;
   const { show } = useWallDisplay();
+  const { state, present, voters } = verdict.quorum;
   const isHeadline = ['quorum-lost', 'electing'].includes(verdict.reasons[0]?.code ?? '');
-  const needsQuorum = !isHeadline && !isStandalone(view.snapshot);
+  const isAtRisk = state !== 'holds' || present < voters;
+  const showsQuorum =
+    show.includes('quorum') && isAtRisk && !isHeadline && !stale && !isStandalone(view.snapshot);
   return (
-    <footer className="relative shrink-0 border-t border-line bg-surface">
-      {show.some((part) => part !== 'numbers') && (
-        <div style={FOOTER_STYLE} className="wall-foot flex flex-wrap items-center justify-between">
-          {show.includes('activity') && <WallChanges view={view} nowMs={nowMs} />}
-          {show.includes('quorum') && needsQuorum && <Headroom quorum={verdict.quorum} />}
-          {show.includes('clock') && <Clock nowMs={nowMs} />}
-        </div>
-      )}
+    <footer className="wall-small flex shrink-0 flex-wrap items-center justify-end gap-x-[1.5em] px-[0.3em]">
+      {showsQuorum && <QuorumNote quorum={verdict.quorum} />}
+      {!showsQuorum && show.includes('activity') && <WallChanges view={view} nowMs={nowMs} />}
       <WallAge board={board} />
+      {show.includes('clock') && <Clock nowMs={nowMs} />}
     </footer>
   );
 }
 
-function Headroom({ quorum }: { quorum: Quorum }) {
-  const { state, present, voters } = quorum;
-  const count = `${voters} ${voters === 1 ? 'voter' : 'voters'}`;
+function QuorumNote({ quorum: { state, present, voters, headroom } }: { quorum: Quorum }) {
+  const shape = state === 'unknown' ? 'unknown' : 'attention';
+  const count = `${present} of ${voters} ${voters === 1 ? 'voter' : 'voters'}`;
+  const outlook = headroom === 0 ? 'no other may fail' : `${headroom} more may fail`;
   return (
-    <section aria-label="Cluster database" className="wall-quorum whitespace-nowrap">
-      <p className="text-soft">Quorum: {state === 'holds' ? `${present} of ${count} up` : count}</p>
-      <p className="text-[1.5em] font-semibold">{headroomLabel(quorum)}</p>
+    <section
+      aria-label="Cluster database"
+      className={`flex min-w-0 flex-[1_1_16em] items-center gap-[0.3em] text-[1.4em] text-tone ${TONES[shape]}`}
+    >
+      <StatusShape shape={shape} className="size-[0.9em]" />
+      <FittingText
+        plain
+        texts={state === 'holds' ? [`${count}: ${outlook}`, count] : [`Quorum: ${state}`]}
+        className="flex-1"
+      />
     </section>
   );
-}
-
-function headroomLabel({ state, headroom }: Quorum): string {
-  if (state !== 'holds') return state;
-  return headroom === 0 ? 'none to spare' : `can lose ${headroom} more`;
 }
 
 function Clock({ nowMs }: { nowMs: number }) {
@@ -50,15 +52,10 @@ function Clock({ nowMs }: { nowMs: number }) {
   return (
     <time
       dateTime={new Date(nowMs).toISOString()}
-      className="flex flex-col whitespace-nowrap not-first:ml-auto not-first:items-end"
+      className="flex items-center gap-[0.6em] whitespace-nowrap"
     >
-      <span className="text-[2.4em] leading-none font-semibold tracking-tight">
-        {formatClock(nowMs, zone)}
-      </span>
-      <span className="mt-[0.2em] text-soft">
-        {/* Passing the epoch as "now" forces the date to be shown. */}
-        {formatDay(nowMs, zone, 0)} · {zoneName(nowMs, zone)}
-      </span>
+      <span className="text-[2.4em] font-semibold tracking-tight">{formatClock(nowMs, zone)}</span>{' '}
+      <span className="text-[1.2em] text-soft">{zoneName(nowMs, zone)}</span>
     </time>
   );
 }

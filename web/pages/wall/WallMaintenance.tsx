@@ -20,8 +20,7 @@ export function WallMaintenance({ run, onCard = false }: WallMaintenanceProps) {
     <div
       role="group"
       aria-label="Maintenance"
-      style={{ padding: onCard ? '0.2em 0 0' : '0.3em min(0.75em, 5cqw) 0' }}
-      className="shrink-0 leading-[1.3]"
+      className={`shrink-0 leading-[1.3] ${onCard ? 'pt-[0.2em]' : 'wall-label px-[0.2em]'}`}
     >
       <div className="flex items-center gap-[0.4em] font-semibold">
         <StatusShape shape={warning === null ? 'evacuated' : 'attention'} className="size-[0.8em]" />

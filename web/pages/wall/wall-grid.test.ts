@@ -1,95 +1,54 @@
-import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
-import { markCapacity, memberGrid, nameColumns, nameSize } from './wall-grid.ts';
+import { expect, it } from 'vitest';
+import { FORMS, tileGrid } from './wall-grid.ts';
 
-/** The member area and the smallest readable font size on a landscape and a portrait screen. */
-const WIDE = { area: { widthPx: 1884, heightPx: 590 }, unitPx: 24 };
-const UPRIGHT = { area: { widthPx: 1016, heightPx: 860 }, unitPx: 43 };
-const gridFor = (count: number, { area, unitPx } = WIDE, metricCount = 3, hasInstances = true) =>
-  memberGrid(count, `node-${count}`.length * 0.58, area, unitPx, { metricCount, hasInstances });
+/** The areas on a 16:9 screen. */
+const FULL = { width: 78, height: 34 };
+const BESIDE_PROBLEMS = { width: 28, height: 39 };
+const SHORT_NAME_EM = 4.6;
 
-describe('the member grid', () => {
-  it('fits any number of members into the area', () => {
-    const sizes = fc.integer({ min: 200, max: 4000 });
-    fc.assert(
-      fc.property(
-        fc.integer({ min: 1, max: 2000 }),
-        fc.double({ min: 0.3, max: 200, noNaN: true }),
-        fc.record({ widthPx: sizes, heightPx: sizes }),
-        fc.integer({ min: 8, max: 120 }),
-        fc.record({ metricCount: fc.integer({ min: 0, max: 3 }), hasInstances: fc.boolean() }),
-        (count, nameEm, area, unitPx, content) => {
-          const { columns, rows, fontPx, gapPx, widthEm, heightEm, form, minFontUnits } = memberGrid(
-            count,
-            nameEm,
-            area,
-            unitPx,
-            content,
-          );
-          expect(columns * rows).toBeGreaterThanOrEqual(count);
-          expect(columns * (fontPx * widthEm + gapPx) - gapPx).toBeLessThanOrEqual(area.widthPx + 1e-6);
-          expect(rows * (fontPx * heightEm + gapPx) - gapPx).toBeLessThanOrEqual(area.heightPx + 1e-6);
-          if (form === 'tile' || form === 'pair')
-            expect(fontPx).toBeGreaterThanOrEqual(unitPx * minFontUnits);
-        },
-      ),
-    );
-  });
+it.each([
+  [1, 'numbers'],
+  [3, 'numbers'],
+  [20, 'numbers'],
+  [50, 'status'],
+  [200, 'name'],
+])('gives each of %i members a tile with its %s', (count, shows) => {
+  const grid = tileGrid(count, SHORT_NAME_EM, FULL, FORMS.withNumbers);
+  expect(grid).toMatchObject({ shows, shown: count });
+  expect(grid.columns * grid.rows).toBeGreaterThanOrEqual(count);
+});
 
-  it('uses the most detailed layout that is legible', () => {
-    const forms = [1, 3, 12, 60, 200, 1000].map((count) => gridFor(count).form);
-    expect(forms).toEqual(['tile', 'tile', 'tile', 'line', 'line', 'heat']);
-    expect(gridFor(12, UPRIGHT).form).toBe('pair');
-  });
-
-  it('shows metrics only if they are available and legible', () => {
-    expect([1, 3, 12, 16].filter((count) => gridFor(count).metrics !== 'none')).toEqual([1, 3, 12]);
-    expect(gridFor(12, WIDE, 0).metrics).toBe('none');
-    expect(gridFor(12, WIDE, 0).fontPx).toBeGreaterThan(gridFor(12).fontPx);
-  });
-
-  it('reduces instance detail as the member count grows', () => {
-    expect([3, 7, 12, 16, 30, 60].map((count) => gridFor(count).instances)).toEqual([
-      'block',
-      'block',
-      'line',
-      'line',
-      'line',
-      'none',
-    ]);
-  });
-
-  it('uses larger text if there are no instances to show', () => {
-    expect(gridFor(7, WIDE, 1, false).instances).toBe('none');
-    expect(gridFor(7, WIDE, 1, false).fontPx).toBeGreaterThan(gridFor(7).fontPx);
-  });
-
-  it('shows problems inline, except in very large clusters', () => {
-    expect([1, 12, 24, 60, 200, 1000].filter((count) => gridFor(count).showsProblem)).toEqual([
-      1, 12, 24, 60,
-    ]);
-  });
-
-  it('uses larger text for fewer members in each layout', () => {
-    for (const few of [
-      [1, 3, 12],
-      [24, 60, 200],
-    ]) {
-      const sizes = few.map((count) => gridFor(count).fontPx);
-      expect(sizes).toEqual(sizes.toSorted((a, b) => b - a));
-    }
-    expect(gridFor(3).columns).toBe(3);
-    expect(gridFor(3, UPRIGHT).columns).toBe(1);
+it('stacks a few members beside a problem', () => {
+  expect(tileGrid(4, SHORT_NAME_EM, BESIDE_PROBLEMS, FORMS.withNumbers)).toMatchObject({
+    shows: 'numbers',
+    columns: 1,
   });
 });
 
-it('shrinks instance names to fit, then falls back to marks and then counts', () => {
-  const grid = gridFor(3);
-  const all = Array.from({ length: 60 }, () => ({ name: 'web-10', note: '' }));
-  const [few, many] = [all.slice(0, 5), all.slice(0, 24)];
-  expect(nameColumns(grid, few, nameSize(grid, [few]))).toBe(1);
-  expect(nameSize(grid, [few, many])).toBeLessThan(nameSize(grid, [few]));
-  expect(nameSize(grid, [few, all])).toBe(nameSize(grid, [few]));
-  expect(nameColumns(grid, all, nameSize(grid, [all]))).toBe(0);
-  expect([3, 30].map((count) => markCapacity(gridFor(count)) >= all.length)).toEqual([true, false]);
+it('never exceeds the area, and keeps the text below a name readable', () => {
+  for (const area of [FULL, BESIDE_PROBLEMS])
+    for (const nameEm of [2, 12, 36])
+      for (let count = 1; count <= 300; count += 1) {
+        const grid = tileGrid(count, nameEm, area, FORMS.withNumbers);
+        expect(grid.columns * grid.widthEm * grid.fontUnits).toBeLessThan(area.width + 0.01);
+        expect(grid.rows * grid.heightEm * grid.fontUnits).toBeLessThan(area.height + 0.01);
+        expect(grid.shows === 'name' || grid.fontUnits * grid.secondaryEm >= 1).toBe(true);
+      }
+});
+
+it('shows long names in full if there is room, and otherwise shortens them before it drops numbers', () => {
+  expect(tileGrid(3, 36, FULL, FORMS.withNumbers).widthEm).toBeGreaterThan(36);
+  const crowded = tileGrid(20, 36, FULL, FORMS.withNumbers);
+  expect(crowded.shows).toBe('numbers');
+  expect(crowded.widthEm).toBeLessThan(36);
+});
+
+it('leaves members out instead of making their names unreadable', () => {
+  const { shown, columns, rows, fontUnits } = tileGrid(1000, SHORT_NAME_EM, FULL, FORMS.withNumbers);
+  expect(shown).toBeLessThan(1000);
+  expect([shown, fontUnits]).toEqual([columns * rows, 1]);
+});
+
+it('shows one member with a problem in an area that is too small for any', () => {
+  expect(tileGrid(5, SHORT_NAME_EM, { width: 2, height: 1 }, FORMS.labeled).shown).toBe(1);
 });

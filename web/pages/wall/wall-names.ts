@@ -1,20 +1,20 @@
-/**
- * Returns the domain suffix that all names share, such as `.dc2.example.net`. Returns an empty string if
- * there is none or there is only one name.
- */
-export function commonDomain(names: readonly string[]): string {
-  const [first, ...others] = names;
-  if (first === undefined || others.length === 0) return '';
-  let domain = first.includes('.') ? first.slice(first.indexOf('.')) : '';
-  for (const name of others) {
-    while (domain !== '' && !name.endsWith(domain)) {
-      const next = domain.indexOf('.', 1);
-      domain = next === -1 ? '' : domain.slice(next);
-    }
-  }
-  // Stripping the suffix must not leave any name empty.
-  return names.some((name) => name.length === domain.length) ? '' : domain;
-}
+/** Applies the shortening of names to the wall, whose sizes are relative to the font. */
+import { shortenNames, textWidthRem } from '../../lib/short-names.ts';
 
-export const shortName = (name: string, domain: string): string =>
-  domain === '' ? name : name.slice(0, -domain.length);
+/** The font size that `textWidthRem` assumes. */
+const BASE_FONT_REM = 0.875;
+/** A name that just fits must not be shortened because of rounding. */
+const TOLERANCE_EM = 0.01;
+
+export const longestNameEm = (names: readonly string[]): number =>
+  Math.max(...names.map(textWidthRem)) / BASE_FONT_REM;
+
+/** Returns a function that shortens each of `names` where it is like the others. */
+export function nameShortener(names: readonly string[], maxEm: number): (name: string) => string {
+  const shortened = shortenNames(names, (maxEm + TOLERANCE_EM) * BASE_FONT_REM);
+  return (name) =>
+    shortened
+      .get(name)
+      ?.map(({ text, isHidden }) => (isHidden ? '…' : text))
+      .join('') ?? name;
+}

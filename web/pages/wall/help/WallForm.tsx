@@ -24,9 +24,9 @@ const THEMES = { dark: 'Dark', light: 'Light', system: 'System' } as const;
 const CONTRASTS = { normal: 'Normal', high: 'High' } as const;
 const PART_LABELS: Readonly<Record<WallPart, string>> = {
   activity: 'Recent changes',
-  quorum: 'Database voters and fault tolerance',
+  quorum: 'Quorum while a voter is missing',
   clock: 'Clock',
-  numbers: 'Instances, load, memory and storage on tiles',
+  numbers: 'Running instances, memory and storage on tiles',
 };
 const ROTATIONS_S = [10, 15, 30, 60, 120, 300] as const;
 const ALL = 'all';

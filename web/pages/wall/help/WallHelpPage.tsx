@@ -76,8 +76,7 @@ export function WallHelpPage() {
               <WallPreview choice={choice} orientation={orientation} />
             </div>
             <p className="text-sm text-soft">
-              A bright outline marks a problem less than a minute old. The bar at the bottom shrinks when data
-              is late.
+              A problem takes most of the screen. The bar at the bottom shrinks when data is late.
             </p>
             <p className="sr-only">Visual preview of the wall with these settings.</p>
           </section>
