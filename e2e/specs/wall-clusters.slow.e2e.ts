@@ -41,7 +41,7 @@ test.describe('several clusters', () => {
     // The same cluster stays in the main area, with all its details.
     await expect(verdict).toContainText(/No fresh data.*since \d\d:\d\d/);
     await expect(verdict).toContainText('gamma');
-    await expect(tiles.filter({ hasText: 'was Offline' })).toHaveCount(1);
+    await expect(wallOf(page).apart.or(tiles).filter({ hasText: 'was Offline' })).toHaveCount(1);
     await expect(clock.or(age)).toHaveCount(2);
     await expect(page).toHaveTitle(/^\? Unknown · gamma/);
     await expect(others.getByRole('heading')).toHaveText(['beta', 'alpha']);

@@ -24,7 +24,8 @@ fullBrowserTest('the wall can fill the screen, and keeps it awake', async ({ pag
   await checkedStep(page, 'f toggles full screen only on the wall', async () => {
     const full = () => page.evaluate<boolean>('document.fullscreenElement !== null');
     await page.goto('/wall');
-    await expect(wallOf(page).title).toBeVisible();
+    await expect(wallOf(page).age).toContainText(/^live/);
+    await awaitKeyboard(page);
     await page.keyboard.press('f');
     await expect.poll(full).toBe(true);
     await page.keyboard.press('f');
@@ -33,6 +34,7 @@ fullBrowserTest('the wall can fill the screen, and keeps it awake', async ({ pag
     await expect(page.getByRole('dialog')).toContainText('Toggle full screen');
     await page.goto('/');
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+    await awaitKeyboard(page);
     await page.keyboard.press('f');
     await page.keyboard.press('?');
     await expect(page.getByRole('dialog')).toBeVisible();

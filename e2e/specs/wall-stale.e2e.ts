@@ -129,15 +129,15 @@ fakeClustersTest(
   { tag: '@slow' },
   async ({ page, serve }) => {
     const boards = await serve([{ key: 'prod', members: [] }]);
-    const { title, verdict, age } = wallOf(page);
+    const { verdict, age } = wallOf(page);
     const old = page.getByRole('region', { name: 'Stale data' });
     await page.clock.install();
     await page.goto(`${boards.url}/clusters/prod`);
-    await expect(title).toContainText('LXD lists no members at all');
+    await expect(verdict).toContainText('LXD lists no members at all.');
     await expect(old).toHaveCount(0);
     const keyboard = keyboardOf(page);
     await page.goto(`${boards.url}/wall/prod`);
-    await expect(title).toContainText('LXD lists no members at all');
+    await expect(verdict).toContainText('LXD lists no members at all.');
     await expect(verdict).toContainText('Unknown');
     await expect(verdict).not.toContainText('No fresh data');
     await expect(age).toContainText(/^live · /);
@@ -410,9 +410,9 @@ test.describe('the watchdog', { tag: '@slow' }, () => {
     await expect(title).toHaveText(HEALTHY);
     await expect(wallOf(page).age).toContainText(/^live/);
     await mark(page);
-    // Make the next render throw.
+    // Make the next render throw, but not the handling of the stream.
     await page.evaluate(
-      'Array.prototype.flatMap = Array.prototype.toSorted = () => { throw new Error("broken") }',
+      'OffscreenCanvasRenderingContext2D.prototype.measureText = () => { throw new Error("broken") }',
     );
     await sim.control.evacuate('node-3');
     await expect(coverOf(page)).toHaveCSS('opacity', '1');
