@@ -183,7 +183,10 @@ export function createLive(deps: LiveDeps): Live {
       opened.addEventListener(name, (event) => {
         if (source !== opened) return;
         try {
-          if (!apply(parseFrame<Name>(event.data))) return start();
+          const frame: StreamEvents[Name] = JSON.parse(event.data);
+          // Only the time is checked, because an invalid one would corrupt the clock that detects stale data.
+          if (!Number.isFinite(frame.nowMs)) throw new TypeError('the frame has no time');
+          if (!apply(frame)) return start();
         } catch (error) {
           console.error(`Cannot read the stream frame "${name}"`, error);
           if (isOutdated) onOutdated(true);
@@ -286,11 +289,4 @@ export function createLive(deps: LiveDeps): Live {
     },
     close: stop,
   };
-}
-
-/** Checks only the time, which every frame has: an invalid one would corrupt the clock that detects stale data. */
-function parseFrame<Name extends StreamEventName>(data: string): StreamEvents[Name] {
-  const frame: StreamEvents[Name] = JSON.parse(data);
-  if (!Number.isFinite(frame.nowMs)) throw new TypeError('the frame has no time');
-  return frame;
 }
