@@ -4,7 +4,7 @@ import type { Page, Request } from '@playwright/test';
 import { awaitKeyboard, expect, test } from '../fixtures.ts';
 
 /** A regression guard, about 15% above the size in docs/performance.md. */
-const MAX_OVERVIEW_KB = 280;
+const MAX_OVERVIEW_KB = 235;
 
 /** With two round trips of 300 ms, this loads in less than 3 s at 50 kB/s. */
 const MAX_READABLE_KB = 100;
@@ -47,6 +47,12 @@ test('a first visit to the overview stays within the size limit', async ({ board
   const totalKb = await kilobytesOf(urls);
   const files = requests.map((request) => new URL(request.url()).pathname).join(', ');
   process.stdout.write(`The overview loads ${totalKb.toFixed(1)} kB (gzip): ${files}\n`);
+  // One import can bring back Zod or the problem registry, and either would fit in the limit's headroom.
+  for (const url of urls)
+    expect(
+      (await (await page.request.get(url)).text()).match(/ZodObject|groups-failing/)?.[0],
+      url,
+    ).toBeUndefined();
   expect(totalKb).toBeGreaterThan(0);
   expect(totalKb).toBeLessThanOrEqual(MAX_OVERVIEW_KB);
 });

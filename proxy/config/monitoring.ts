@@ -2,7 +2,8 @@
 import { isUserKey } from '../domain/instances/user-filter.ts';
 import { SENSED_CODES, type SensedCode } from '../domain/problems/sensed.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
-import { DEFAULT_THRESHOLDS, type Thresholds, type UsageLimits } from '../wire/thresholds.ts';
+import type { Thresholds, UsageLimits } from '../wire/thresholds.ts';
+import { DEFAULT_THRESHOLDS } from '../domain/resources/thresholds.ts';
 import type { ClusterConfig, RunsOn } from './config.ts';
 import type { Settings } from './file-schema.ts';
 import type { Files } from './files.ts';

@@ -1,9 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MAX_CHANGES, type RecordedChange } from '../wire/change.ts';
+import type { RecordedChange } from '../wire/change.ts';
+import { MAX_CHANGES, MAX_EVENTS } from './activity/limits.ts';
 import { type ClusterView, Delta } from '../wire/delta.ts';
 import { applyDelta, deltaOf } from './delta.ts';
-import { MAX_EVENTS, type RecordedEvent } from '../wire/event.ts';
+import type { RecordedEvent } from '../wire/event.ts';
 import type { Flapping } from '../wire/flapping.ts';
 import { snapshots } from './testing/arbitraries.ts';
 import { one, three, two } from './testing/reasons.ts';

@@ -57,5 +57,3 @@ export type Change = z.infer<typeof Change>;
 /** `id` increases monotonically, even across proxy restarts. */
 export const RecordedChange = z.extend(Change, { id: z.number() });
 export type RecordedChange = z.infer<typeof RecordedChange>;
-
-export const MAX_CHANGES = 200;

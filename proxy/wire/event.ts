@@ -31,5 +31,3 @@ export type LifecycleEvent = z.infer<typeof LifecycleEvent>;
 /** `id` increments with each event that this proxy process records. */
 export const RecordedEvent = z.extend(LifecycleEvent, { id: z.number() });
 export type RecordedEvent = z.infer<typeof RecordedEvent>;
-
-export const MAX_EVENTS = 200;

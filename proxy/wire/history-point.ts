@@ -10,15 +10,6 @@ import * as z from 'zod/mini';
 export const DataGapCause = z.enum(['not-running', 'unanswered', 'asleep', 'not-recorded', 'reloading']);
 export type DataGapCause = z.infer<typeof DataGapCause>;
 
-/** A description of each cause, without final punctuation so that it can be embedded in a sentence. */
-export const DATA_GAP_LABELS: Readonly<Record<DataGapCause, string>> = {
-  'not-running': 'Rollcall was stopped',
-  reloading: 'Rollcall was reloading its configuration',
-  unanswered: 'the cluster returned no member list',
-  asleep: "Rollcall's machine was asleep",
-  'not-recorded': 'the history could not be written',
-};
-
 /** A period in which changes could not be observed. `toMs` is null while it is ongoing. */
 export const DataGap = z.object({ fromMs: z.number(), toMs: z.nullable(z.number()), cause: DataGapCause });
 export type DataGap = z.infer<typeof DataGap>;

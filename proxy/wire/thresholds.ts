@@ -17,11 +17,3 @@ export const Thresholds = z.object({
   evacuatedMs: z.number(),
 });
 export type Thresholds = z.infer<typeof Thresholds>;
-
-export const DEFAULT_THRESHOLDS: Thresholds = {
-  pool: { notice: 0.9, degraded: 0.95 },
-  pools: [],
-  // Higher than for pools, because a host can run with little free memory.
-  memory: { notice: 0.9, degraded: 0.97 },
-  evacuatedMs: 86_400_000,
-};

@@ -8,16 +8,7 @@ import { notesKey } from './notes.ts';
 /** CSRF protection: a cross-site form cannot set a custom header. */
 const CSRF_HEADERS = { 'X-Rollcall': '1' };
 
-type Write = [method: string, path: string, body?: unknown, timeoutMs?: number | undefined];
-
-export function send<T>(...write: Write): Promise<T>;
-/** @deprecated The schema is ignored. Pass its type instead. */
-export function send<T>(schema: { _zod: { output: T } }, ...write: Write): Promise<T>;
-export function send<T>(...args: Write | [object, ...Write]): Promise<T> {
-  return write(...((typeof args[0] === 'string' ? args : args.slice(1)) as Write));
-}
-
-const write = <T>(method: string, path: string, body?: unknown, timeoutMs?: number): Promise<T> =>
+export const send = <T>(method: string, path: string, body?: unknown, timeoutMs?: number): Promise<T> =>
   request(path, {
     method,
     ...(timeoutMs !== undefined && { timeoutMs }),

@@ -46,12 +46,7 @@ type RequestOptions = Omit<RequestInit, 'headers'> & {
   timeoutMs?: number;
 };
 
-export function get<T>(path: string, signal: AbortSignal): Promise<T>;
-/** @deprecated The schema is ignored. Pass its type instead. */
-export function get<T>(schema: { _zod: { output: T } }, path: string, signal: AbortSignal): Promise<T>;
-export function get<T>(...args: [string, AbortSignal] | [object, string, AbortSignal]): Promise<T> {
-  return args.length === 2 ? request(args[0], { signal: args[1] }) : request(args[1], { signal: args[2] });
-}
+export const get = <T>(path: string, signal: AbortSignal): Promise<T> => request(path, { signal });
 
 export async function request<T>(path: string, options: RequestOptions): Promise<T> {
   const { signal } = options;

@@ -3,8 +3,8 @@
  * stream shows newer data. Inactive queries are not refetched.
  */
 import { queryOptions } from '@tanstack/react-query';
-import { HardwareResponse, InstancesResponse, MemberDetail } from '~wire/detail.ts';
-import { Series, type SeriesRange, StatusHistory } from '~wire/series.ts';
+import type { HardwareResponse, InstancesResponse, MemberDetail } from '~wire/detail.ts';
+import type { Series, SeriesRange, StatusHistory } from '~wire/series.ts';
 import type { At } from '../url/at.tsx';
 import { memberApiPaths } from '../url/member-paths.ts';
 import { historyApiPaths } from '../url/history-paths.ts';
@@ -20,28 +20,28 @@ export const CACHE_OPTIONS = { staleTime: Infinity, gcTime: GC_TIME_MS, refetchO
 export const detailQuery = (cluster: string, member: string, at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'detail', member),
-    queryFn: ({ signal }) => get(MemberDetail, memberApiPaths.member(cluster, member, at), signal),
+    queryFn: ({ signal }) => get<MemberDetail>(memberApiPaths.member(cluster, member, at), signal),
     ...CACHE_OPTIONS,
   });
 
 export const hardwareQuery = (cluster: string, member: string, at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'hardware', member),
-    queryFn: ({ signal }) => get(HardwareResponse, memberApiPaths.hardware(cluster, member, at), signal),
+    queryFn: ({ signal }) => get<HardwareResponse>(memberApiPaths.hardware(cluster, member, at), signal),
     ...CACHE_OPTIONS,
   });
 
 export const instancesQuery = (cluster: string, member: string, at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'instances', member),
-    queryFn: ({ signal }) => get(InstancesResponse, memberApiPaths.instances(cluster, member, at), signal),
+    queryFn: ({ signal }) => get<InstancesResponse>(memberApiPaths.instances(cluster, member, at), signal),
     ...CACHE_OPTIONS,
   });
 
 export const clusterInstancesQuery = (cluster: string, at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'instances'),
-    queryFn: ({ signal }) => get(InstancesResponse, memberApiPaths.allInstances(cluster, at), signal),
+    queryFn: ({ signal }) => get<InstancesResponse>(memberApiPaths.allInstances(cluster, at), signal),
     ...CACHE_OPTIONS,
   });
 
@@ -49,7 +49,7 @@ export const clusterInstancesQuery = (cluster: string, at: At = 'live') =>
 export const seriesQuery = (cluster: string, member: string, range: SeriesRange, at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'series', member, range),
-    queryFn: ({ signal }) => get(Series, memberApiPaths.series(cluster, member, range, at), signal),
+    queryFn: ({ signal }) => get<Series>(memberApiPaths.series(cluster, member, range, at), signal),
     ...CACHE_OPTIONS,
   });
 
@@ -60,7 +60,7 @@ export function fetchStatusHistory(
   signal: AbortSignal,
 ): Promise<StatusHistory> {
   const range = at === 'live' ? undefined : { fromMs: at - DAY_MS, toMs: at };
-  return get(StatusHistory, historyApiPaths.trails(cluster, member, range), signal);
+  return get<StatusHistory>(historyApiPaths.trails(cluster, member, range), signal);
 }
 
 /** The status history for the 24 hours before `at`. Covers all members if `member` is omitted. */

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { formatShare } from '~domain/summary/availability.ts';
+import { formatShare } from '~domain/text/share.ts';
 import { predatesOutage } from '~domain/summary/outdated.ts';
 import { DAY_MS } from '~domain/time.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';

@@ -4,7 +4,8 @@ import { stoppingOperations } from '../../domain/instances/instance-requests.ts'
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { type Clock, isWithin } from '../../util/clock.ts';
 import { staleAfterMs } from '../../domain/freshness.ts';
-import { type LifecycleEvent, MAX_EVENTS } from '../../wire/event.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
+import { MAX_EVENTS } from '../../domain/activity/limits.ts';
 import type { ClusterSnapshot, Member, Probe } from '../../wire/snapshot.ts';
 import type { CurrentSnapshot } from '../state/current-snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { MAX_CHANGES } from '../../wire/change.ts';
+import { MAX_CHANGES } from '../../domain/activity/limits.ts';
 import type { ClusterView, Delta } from '../../wire/delta.ts';
 import { applyDelta } from '../../domain/delta.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';

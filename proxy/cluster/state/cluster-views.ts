@@ -1,10 +1,10 @@
 /**
  * Stores the current view of every cluster, computes the changes between snapshots and notifies listeners.
  */
-import { MAX_CHANGES } from '../../wire/change.ts';
+import { MAX_CHANGES, MAX_EVENTS } from '../../domain/activity/limits.ts';
 import type { ClusterView, Delta } from '../../wire/delta.ts';
 import { deltaOf } from '../../domain/delta.ts';
-import { type LifecycleEvent, MAX_EVENTS, type RecordedEvent } from '../../wire/event.ts';
+import type { LifecycleEvent, RecordedEvent } from '../../wire/event.ts';
 import { type TimedVerdict, diff, timedVerdictOf } from '../../domain/activity/diff.ts';
 import { flappingOf } from '../../domain/problems/flapping.ts';
 import { trackProblems } from '../problems/tracker.ts';

@@ -3,7 +3,8 @@
  * target.
  */
 import { MIGRATED, instanceKey, instanceOf, isMoveCopy } from '../../domain/instances/instance-events.ts';
-import { type LifecycleEvent, MAX_EVENTS } from '../../wire/event.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
+import { MAX_EVENTS } from '../../domain/activity/limits.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 

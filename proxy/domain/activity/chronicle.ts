@@ -13,7 +13,8 @@ import {
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Note } from '../../wire/history.ts';
-import { DATA_GAP_LABELS, type DataGap } from '../../wire/history-point.ts';
+import type { DataGap } from '../../wire/history-point.ts';
+import { DATA_GAP_LABELS } from '../text/data-gap.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
 import type { RangeHistory } from '../summary/summary.ts';
 import { problemOfChange } from './problem-changes.ts';

@@ -1,5 +1,6 @@
 /** Counts repeated outages and leader changes, so that the UI can show one line instead of many changes. */
-import { MAX_CHANGES, type RecordedChange } from '../../wire/change.ts';
+import type { RecordedChange } from '../../wire/change.ts';
+import { MAX_CHANGES } from '../activity/limits.ts';
 import type { Flapping } from '../../wire/flapping.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { STABLE_MS, isFlapping, memberDownKey } from './record.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import { DEFAULT_THRESHOLDS } from '../../wire/thresholds.ts';
+import { DEFAULT_THRESHOLDS } from './thresholds.ts';
 import { assess } from '../verdict/assess.ts';
 import { poolMetricsOf } from './pools.ts';
 import { trackProblems } from '../../cluster/problems/tracker.ts';

@@ -1,5 +1,13 @@
 /** Looks up the limits that the health rules and the meters share. */
-import { DEFAULT_THRESHOLDS, type Thresholds, type UsageLimits } from '../../wire/thresholds.ts';
+import type { Thresholds, UsageLimits } from '../../wire/thresholds.ts';
+
+export const DEFAULT_THRESHOLDS: Thresholds = {
+  pool: { notice: 0.9, degraded: 0.95 },
+  pools: [],
+  // Higher than for pools, because a host can run with little free memory.
+  memory: { notice: 0.9, degraded: 0.97 },
+  evacuatedMs: 86_400_000,
+};
 
 type Configured = { thresholds?: Thresholds | undefined };
 

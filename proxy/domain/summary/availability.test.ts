@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { availability, availabilityByDay, formatShare } from './availability.ts';
+import { availability, availabilityByDay } from './availability.ts';
+import { formatShare } from '../text/share.ts';
 import type { StatusHistory } from '../../wire/series.ts';
 import { CLUSTER } from '../problems/kind.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';

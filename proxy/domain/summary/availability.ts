@@ -3,6 +3,7 @@
  * unless the uptimes show an outage in it.
  */
 import { formatPreciseDuration } from '../text/duration.ts';
+import { formatShare } from '../text/share.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { StatusHistory, StatusSpan } from '../../wire/series.ts';
 import { type TimeInterval, intervalsOf } from './intervals.ts';
@@ -335,14 +336,6 @@ function firstEndingAfter(lane: readonly { toMs: number }[], atMs: number): numb
     else low = middle + 1;
   }
   return low;
-}
-
-/** Formats a fraction from 0 to 1 as a percentage. Rounds down, so that only exactly 1 is shown as `100%`. */
-export function formatShare(part: number | null): string {
-  if (part === null) return '–';
-  if (part === 0 || part === 1) return `${part * 100}%`;
-  const hundredths = Math.floor(part * 10_000 + 1e-6);
-  return hundredths === 0 ? 'under 0.01%' : `${Math.min(99.99, hundredths / 100).toFixed(2)}%`;
 }
 
 /** Formats a duration and its percentage of a total, such as `3 min (10.00%)`. */

@@ -1,6 +1,6 @@
 /** Summary lines for data gaps and leader changes. */
 import type { RecordedChange } from '../../wire/change.ts';
-import { DATA_GAP_LABELS } from '../../wire/history-point.ts';
+import { DATA_GAP_LABELS } from '../text/data-gap.ts';
 import type { SummaryEntry } from '../../wire/review.ts';
 import type { StatusHistory } from '../../wire/series.ts';
 import { formatPreciseDuration } from '../text/duration.ts';

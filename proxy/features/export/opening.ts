@@ -19,7 +19,7 @@ import { formatPreciseDuration } from '../../domain/text/duration.ts';
 import { createParagraphClock } from '../../domain/text/local-time.ts';
 import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
 import type { Account } from '../../wire/account.ts';
-import { DATA_GAP_LABELS } from '../../wire/history-point.ts';
+import { DATA_GAP_LABELS } from '../../domain/text/data-gap.ts';
 import type { Passage } from '../../wire/review.ts';
 import { describeActions } from './actions.ts';
 import type { Report } from './report-data.ts';

@@ -1,11 +1,7 @@
 /** Renders a time range as a Markdown incident report. All text from the cluster is escaped. */
 import { formatUtc } from '../../domain/text/utc.ts';
-import {
-  type Availability,
-  availability,
-  formatDurationShare,
-  formatShare,
-} from '../../domain/summary/availability.ts';
+import { type Availability, availability, formatDurationShare } from '../../domain/summary/availability.ts';
+import { formatShare } from '../../domain/text/share.ts';
 import { type ChronicleEntry, chronicle } from '../../domain/activity/chronicle.ts';
 import { distinctChanges } from '../../domain/activity/distinct.ts';
 import { withOutcome } from '../../domain/activity/problem-changes.ts';

@@ -1,9 +1,9 @@
 import type { Result } from '../../util/result.ts';
 import { assess } from '../../domain/verdict/assess.ts';
-import { MAX_CHANGES } from '../../wire/change.ts';
+import { MAX_CHANGES, MAX_EVENTS } from '../../domain/activity/limits.ts';
 import type { ClusterView } from '../../wire/delta.ts';
 import { flappingOf } from '../../domain/problems/flapping.ts';
-import { MAX_EVENTS, type RecordedEvent } from '../../wire/event.ts';
+import type { RecordedEvent } from '../../wire/event.ts';
 import type { DataGap, HistoryPoint } from '../../wire/history-point.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
 import type { Operation } from '../../wire/operation.ts';

@@ -1,8 +1,9 @@
 import { asUnobserved } from '../../domain/problems/record.ts';
 import { setTimeout as pause } from 'node:timers/promises';
-import { MAX_CHANGES, type RecordedChange } from '../../wire/change.ts';
+import type { RecordedChange } from '../../wire/change.ts';
+import { MAX_CHANGES, MAX_EVENTS } from '../../domain/activity/limits.ts';
 import type { TimedVerdict } from '../../domain/activity/diff.ts';
-import { MAX_EVENTS, type RecordedEvent } from '../../wire/event.ts';
+import type { RecordedEvent } from '../../wire/event.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { NO_METRICS } from '../../wire/member-metrics.ts';
 import { MINUTE_MS } from '../../domain/time.ts';

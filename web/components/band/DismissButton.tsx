@@ -1,5 +1,4 @@
 import { useMutation } from '@tanstack/react-query';
-import * as z from 'zod/mini';
 import { send } from '../../api/actions.ts';
 import { Failure } from '../../ui/Failure.tsx';
 import { GatedButton } from '../../ui/GatedButton.tsx';
@@ -11,7 +10,7 @@ type DismissButtonProps = { cluster: string; member: string; look: 'primary' | '
 /** Lets an operator declare that a member which was evacuated unseen is down for maintenance. */
 export function DismissButton({ cluster, member, look }: DismissButtonProps) {
   const dismissal = useMutation({
-    mutationFn: () => send(z.unknown(), 'DELETE', memberApiPaths.problem(cluster, member)),
+    mutationFn: () => send('DELETE', memberApiPaths.problem(cluster, member)),
   });
   return (
     <>

@@ -1,6 +1,7 @@
 import { Link, useSearchParams } from 'react-router';
 import { formatDuration } from '~domain/text/duration.ts';
-import { DATA_GAP_LABELS, type DataGap, type HistoryPoint as MomentState } from '~wire/history-point.ts';
+import type { DataGap, HistoryPoint as MomentState } from '~wire/history-point.ts';
+import { DATA_GAP_LABELS } from '~domain/text/data-gap.ts';
 import type { ClusterResponse } from '~wire/api.ts';
 import { withAt } from '../../url/at.tsx';
 import { Timestamp } from '../Timestamp.tsx';

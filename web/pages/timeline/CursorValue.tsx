@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
-import { DATA_GAP_LABELS } from '~wire/history-point.ts';
+import { DATA_GAP_LABELS } from '~domain/text/data-gap.ts';
 import { intervalAt } from '../../components/lanes/member-lanes.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { type Zone, formatClock, formatDay, formatInstant } from '../../lib/instant.ts';

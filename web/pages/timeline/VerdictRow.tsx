@@ -2,7 +2,7 @@ import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { type Bounds, indexAt, toSegments, within } from '../../lib/intervals.ts';
 import { Chips } from '../../components/lanes/Chips.tsx';
 import { Track } from '../../components/lanes/Track.tsx';
-import { DATA_GAP_LABELS } from '~wire/history-point.ts';
+import { DATA_GAP_LABELS } from '~domain/text/data-gap.ts';
 import { minWidthPx, statusBands } from '../../components/lanes/bands.ts';
 import { HEAD_ROW_PX } from './geometry.ts';
 import { levelShape } from '../../components/lanes/member-lanes.ts';

@@ -2,7 +2,7 @@
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { type Bounds, type ValueInterval, within } from '../../lib/intervals.ts';
 import type { TimelineFilter, TimelineKind } from '../../url/timeline-filter.ts';
-import { DATA_GAP_LABELS } from '~wire/history-point.ts';
+import { DATA_GAP_LABELS } from '~domain/text/data-gap.ts';
 import { type TimelineEvent, eventFromInterval, eventsWithin } from './timeline-event.ts';
 import {
   levelShape,

@@ -2,7 +2,8 @@
  * Summarizes recent changes for the wall. Flapping and failovers are collapsed into one line each, so that
  * they do not displace other changes.
  */
-import { type ChangeKind, MAX_CHANGES, type RecordedChange } from '~wire/change.ts';
+import type { ChangeKind, RecordedChange } from '~wire/change.ts';
+import { MAX_CHANGES } from '~domain/activity/limits.ts';
 import { describeChange, roleClauses } from '~domain/activity/change.ts';
 import { withOutcome } from '~domain/activity/problem-changes.ts';
 import type { ClusterView } from '~wire/delta.ts';

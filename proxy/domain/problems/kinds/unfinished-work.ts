@@ -1,6 +1,6 @@
 /** Evacuations that failed, or that no restore has followed. */
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
-import { DEFAULT_THRESHOLDS } from '../../../wire/thresholds.ts';
+import { DEFAULT_THRESHOLDS } from '../../resources/thresholds.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { isReadingFresh } from '../../freshness.ts';
 import { allowsDowntime, isWorkingOnMember } from '../../maintenance/maintenance-run.ts';

@@ -11,7 +11,7 @@ import {
 } from '../../../testing/maintenance-harness.ts';
 import { waitFor } from '../../../testing/wait-for.ts';
 import { MaintenancePlan } from '../../../wire/maintenance-run.ts';
-import { DEFAULT_THRESHOLDS } from '../../../wire/thresholds.ts';
+import { DEFAULT_THRESHOLDS } from '../../../domain/resources/thresholds.ts';
 
 useHarness();
 

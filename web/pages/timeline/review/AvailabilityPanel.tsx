@@ -1,4 +1,5 @@
-import { type ClusterAvailability, availability, formatShare } from '~domain/summary/availability.ts';
+import { type ClusterAvailability, availability } from '~domain/summary/availability.ts';
+import { formatShare } from '~domain/text/share.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import { Suspense, lazy, useMemo } from 'react';

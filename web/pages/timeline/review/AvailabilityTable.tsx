@@ -1,5 +1,6 @@
 import { type ReactNode, useMemo } from 'react';
-import { type MemberAvailability, formatShare } from '~domain/summary/availability.ts';
+import type { MemberAvailability } from '~domain/summary/availability.ts';
+import { formatShare } from '~domain/text/share.ts';
 import { MemberLink } from '../../../components/MemberLink.tsx';
 import { TONES } from '../../../components/StatusShape.tsx';
 import type { Sort } from '../../../lib/rows.ts';

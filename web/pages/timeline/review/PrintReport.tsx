@@ -1,6 +1,7 @@
 import { type ReactNode, useSyncExternalStore } from 'react';
 import { createPortal } from 'react-dom';
-import { type MemberAvailability, availability, formatShare } from '~domain/summary/availability.ts';
+import { type MemberAvailability, availability } from '~domain/summary/availability.ts';
+import { formatShare } from '~domain/text/share.ts';
 import { type ChronicleEntry, chronicle } from '~domain/activity/chronicle.ts';
 import { distinctChanges } from '~domain/activity/distinct.ts';
 import { withOutcome } from '~domain/activity/problem-changes.ts';

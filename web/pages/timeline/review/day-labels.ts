@@ -1,9 +1,6 @@
 /** Status icons and labels for one day in the availability calendar. */
-import {
-  type ClusterAvailability,
-  type MemberAvailability,
-  formatShare,
-} from '~domain/summary/availability.ts';
+import type { ClusterAvailability, MemberAvailability } from '~domain/summary/availability.ts';
+import { formatShare } from '~domain/text/share.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { LEVEL_STYLES } from '../../../lib/levels.ts';
