@@ -54,7 +54,7 @@ test.describe('at 10x simulation speed', () => {
     await expect(board.title).toContainText('Quorum is lost');
     for (const name of killed) await expect(board.title.getByRole('link', { name })).toBeVisible();
     await expect(board.verdict).toContainText('1 of 3 voters reachable, 2 needed.');
-    await expect(board.verdict.getByText('Quorum is lost')).toHaveCount(1);
+    await expect(board.verdict.getByText('Quorum is lost').filter({ visible: true })).toHaveCount(1);
     await board.showEvidence();
     const help = board.verdict.getByRole('group').first();
     await expect(help).toContainText('2 of 3 voters');

@@ -201,9 +201,7 @@ test.describe('with access to instances', () => {
       const [{ name } = { name: 'none' }] = running;
       await menuOf(page).getByRole('link', { name: 'Instances' }).click();
       await page.getByRole('searchbox', { name: 'Filter instances' }).fill(name);
-      const found = table
-        .getByRole('row')
-        .filter({ has: page.getByRole('link', { name, exact: true }) });
+      const found = table.getByRole('row').filter({ has: page.getByRole('link', { name, exact: true }) });
       await expect(rows.first()).toContainText(name);
       await found.getByRole('link', { name: 'node-3' }).click();
       await expect(board.title).toHaveText('node-3');
