@@ -47,7 +47,7 @@ test.describe('with access to operations', () => {
       await board.open();
       await sim.control.setDescription('node-1', 'spare parts');
       await sim.control.stop('node-3');
-      await expect(board.activity).toContainText('Offline');
+      await expect(board.statusCell('node-3')).toContainText('Offline');
       // Hold the clock so that the operation stays visible during the test.
       clock.hold();
       const evacuated = sim.control.evacuate('node-2');
@@ -75,33 +75,29 @@ test.describe('with access to operations', () => {
           'Help',
         ],
       ];
-      const totals = [/Rollcall’s certificate: /];
-      const arrangements = [/Table/, /Failure domains/, /Groups/];
-      const tools = [
-        /Filter members/,
-        /Evacuated 1/,
-        /Online 1/,
-        /Unreachable 1/,
-        ...arrangements,
-        /Columns/,
-      ];
-      const numbers = [/Load/, /Memory/, /Storage/, /Instances/, /Uptime/];
-      const heads = [/Name/, /Status/, /Reachable/, /Database/, ...numbers, /Version/];
-      const rows = ['node-3', 'node-2', 'node-1'];
-      const lists = ['Timeline', /"All"/, /"Changes"/, /"Events"/, /Activity, newest first/, /node-/];
-      const below = [...tools, ...heads, ...rows, ...totals];
+      const tools = [/Filter members/, /Options/, /Columns/];
+      const heads = [/Name/, /Status/, /Database/, /Load/, /Memory/, /Storage/, /Instances/];
+      const below = [...tools, ...heads, 'node-3'];
+      const lists = ['All activity', /Activity, newest first/, /node-/];
       const stops = await tabThrough(page);
       expectStops(stops.slice(0, header.length), header);
       // The number of links in the verdict and the activity list varies with member state and events.
       const first = stops.findIndex((stop) => stop.includes('Filter members'));
       const named = stops.slice(header.length, first);
       expect(named).toEqual(expect.arrayContaining([expect.stringContaining('link "node-3"')]));
-      expect(named.filter((stop) => !/^link|Copy command|Start the daemon|more notice/.test(stop))).toEqual(
-        [],
-      );
+      expect(
+        named.filter((stop) => !/^link|Copy command|Evidence|What to do|Acknowledge|notice/.test(stop)),
+      ).toEqual([]);
       expectStops(stops.slice(first, first + below.length), below);
       // The links to the instances come in between.
-      const activity = stops.findLastIndex((stop) => stop.includes('"Timeline"'));
+      expectStops(
+        stops
+          .slice(first)
+          .filter((stop) => /^link "node-\d"/.test(stop))
+          .slice(0, 3),
+        ['node-3', 'node-2', 'node-1'],
+      );
+      const activity = stops.findLastIndex((stop) => stop.includes('"All activity"'));
       expectStops(stops.slice(activity, activity + lists.length), lists);
       expect(stops).toContainEqual(expect.stringContaining('group "Operations"'));
       clock.go();

@@ -66,9 +66,7 @@ test.describe('a cluster whose certificate is renewed', () => {
     await expect(board.activity).toContainText('pinned certificate changed');
     await expect(board.title).toHaveText(WELL);
     await expect(page.getByRole('region', { name: 'Certificate changed' })).toHaveCount(0);
-    await board.totals.getByRole('button', { name: 'restricted' }).click();
-    await expect(page.getByRole('dialog', { name: 'Certificates' })).toContainText(after);
-    await page.keyboard.press('Escape');
+    expect((await rollcall.cluster('prod')).snapshot.trust.pin).toBe(after);
     // New connections must also accept the renewed certificate.
     await sim.control.kill('node-3');
     await expect(board.title).toContainText('node-3 is offline');

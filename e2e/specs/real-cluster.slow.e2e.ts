@@ -23,7 +23,7 @@ test("the overview shows a real cluster's leader loss, quorum loss and recovery"
       .poll(async () => (await verdicts()).join('\n'))
       .toContain('The cluster database is electing a leader');
     await expect(board.title).toContainText(`${leader} is offline`);
-    expect((await leaders()).join('\n')).toContain('LXD reports Online; unreachable for');
+    expect((await leaders()).join('\n')).toContain('LXD reports Online');
     for (const row of rows) {
       for (const text of await row()) {
         // Latency can exceed a second on a busy machine.

@@ -5,16 +5,15 @@ test.use({ plans: { prod: { members: 6, speed: 10, failureDomains: 2 } } });
 
 async function expectSelectedView(board: Board): Promise<void> {
   await expect(board.names).toHaveText(['node-5', 'node-3', 'node-1']);
-  await expect(board.table.getByRole('columnheader')).toHaveText(['Name', 'Status', 'Reachable', 'URL']);
+  await expect(board.table.getByRole('columnheader')).toHaveText(['Name', 'Status', 'URL']);
   await expect(board.table.getByRole('columnheader', { name: 'Name' })).toHaveAttribute(
     'aria-sort',
     'descending',
   );
   await expect(board.textFilter).toHaveValue('rack-1');
-  await expect(board.statusFilter.getByRole('button', { name: 'Online' })).toHaveAttribute(
-    'aria-pressed',
-    'true',
-  );
+  await board.page.getByRole('button', { name: 'Options filtered' }).click();
+  await expect(board.statusFilter.getByRole('button', { name: 'Online', pressed: true })).toBeVisible();
+  await board.page.keyboard.press('Escape');
 }
 
 async function expectDisplay(
@@ -42,10 +41,11 @@ test.describe('a user in Tokyo', () => {
       await expect(page).toHaveURL(/[?&]sort=-name$/);
       await board.textFilter.fill('rack-1');
       await expect(page).toHaveURL(/[?&]q=rack-1\b/);
+      await page.getByRole('button', { name: 'Options' }).click();
       await board.statusFilter.getByRole('button', { name: 'Online' }).click();
       await expect(page).toHaveURL(/[?&]status=Online\b/);
       await page.getByRole('button', { name: 'Columns' }).click();
-      for (const column of ['Database', 'Load', 'Memory', 'Storage', 'Uptime', 'Version', 'Last 24 h']) {
+      for (const column of ['Database', 'Load', 'Memory', 'Storage', 'Last 24 h']) {
         // The checkbox follows the URL, so it updates asynchronously and `uncheck()` would fail.
         await page.getByRole('checkbox', { name: column }).click();
         await expect(page.getByRole('checkbox', { name: column })).not.toBeChecked();
