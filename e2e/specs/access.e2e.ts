@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import {
   checkedStep,
   accessSettings,
+  awaitKeyboard,
   expect,
   expectAccessible,
   expectNoSidewaysScroll,
@@ -182,6 +183,7 @@ test.describe('with accounts', () => {
         await expect(board.names.first()).toBeVisible();
         await expectNoSidewaysScroll(page, 'logged in');
         await expect(sessionOf(page).button).toBeVisible();
+        await awaitKeyboard(page);
         await pressAll(page, 'Control+k');
         await page.getByRole('combobox', { name: /^Find/ }).fill('log out');
         await page.keyboard.press('Enter');

@@ -48,6 +48,7 @@ test(
       await page.goto('/clusters/prod/members/node-2');
       await expect(board.title).toHaveText('node-2');
       const copied = page.getByRole('status').filter({ hasText: 'Copied' });
+      await board.started();
       await page.getByRole('button', { name: 'Copy name' }).press('Enter');
       await expect(copied).toHaveCount(1);
       expect(await pasted(page)).toBe('node-2');

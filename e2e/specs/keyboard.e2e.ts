@@ -113,12 +113,13 @@ test('the member page and the member table work by keyboard', { tag: '@slow' }, 
     await expect(page.getByRole('figure').locator('canvas')).toHaveCount(4);
     const stops = await tabThrough(page);
     const head = [
-      /prod, all members/,
+      'Members',
       /Previous member: node-1/,
       /Next member: node-3/,
       /Copy name/,
       /Copy URL/,
       'Silence',
+      /Evidence/,
     ];
     const tabs = [/Overview/, /Hardware/, /Instances/, /Storage/, /Events/, /Raw/];
     const past = [/Show as table: status over time/, /Status over time/];
@@ -126,8 +127,8 @@ test('the member page and the member table work by keyboard', { tag: '@slow' }, 
       new RegExp(`Show as table: ${title}`),
       new RegExp(`${title} over time`),
     ]);
-    const own = [...head, ...tabs, ...past, '1h', '24h', '7d', '30d', ...charts];
-    const first = stops.findIndex((stop) => stop.includes('all members'));
+    const own = [...head, ...tabs, '1h', '24h', '7d', '30d', ...charts, ...past];
+    const first = stops.findIndex((stop) => stop.includes('"Members"'));
     expectStops(stops.slice(first, first + own.length), own);
 
     // Collapsed lists can also be expanded with the keyboard.

@@ -36,7 +36,9 @@ test('a time zone is found by city and applies to every page', { tag: '@slow' },
 
   await board.row('node-1').getByRole('link').click();
   await expect(page).toHaveURL('/clusters/prod/members/node-1');
-  await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText(/GMT-[45]/);
+  await expect(board.title).toHaveText('node-1');
+  await board.showEvidence();
+  await expect(page.getByRole('group', { name: 'Rollcall’s probe' })).toContainText(/GMT-[45]/);
 
   await pressAll(page, 'g z');
   await expect(dialog.getByRole('combobox')).toBeFocused();

@@ -18,7 +18,7 @@ export type AffectedList = {
 /** Worst first. */
 const LISTS: readonly Pick<AffectedList, 'state' | 'label' | 'shape'>[] = [
   { state: 'down', label: 'Down', shape: 'offline' },
-  { state: 'unknown', label: 'Last seen running', shape: 'unknown' },
+  { state: 'unknown', label: 'State unknown', shape: 'unknown' },
   { state: 'dependent', label: 'Used by', shape: 'attention' },
   { state: 'probably-running', label: 'Probably running', shape: 'unknown' },
   { state: 'moved', label: 'Restarted elsewhere', shape: 'online' },

@@ -110,13 +110,16 @@ function ownItem(
     nextStep: maintenanceStep(group, situation) ?? (first.awaitsEvidence ? null : account.nextStep),
     evidence: describeEvacuation(group),
   };
-  if (problem === undefined || first.awaitsEvidence || (reason.level === 'notice' && !isHeadline))
-    return { ...item, title: reason.text, detail: '' };
+  const figure = KINDS[first.code].title?.(group);
+  if (problem === undefined || first.awaitsEvidence) return { ...item, title: reason.text, detail: '' };
+  // The sentence of a notice has its duration where that matters.
+  if (reason.level === 'notice' && !isHeadline)
+    return { ...item, detail: '', ...(figure ? { title: figure } : { title: reason.text, sinceMs: null }) };
   const down = inState(account, 'down');
   const clause =
     (down.length > 0 ? titleOf(account, { maxInstanceNames: 1 }) : null) ??
     clauseOfAlike([problem, ...others], undefined, nameList);
-  const title = KINDS[first.code].title?.(group) ?? leading(clause);
+  const title = figure ?? leading(clause);
   if (reason.level === 'notice' || reason.level === 'unknown' || first.subject.kind === 'cluster')
     return { ...item, title, detail: reason.text };
   const isOneInstance = isInstanceOutage(first) && tally(down).total === 1;

@@ -11,7 +11,10 @@ import { paragraph } from '../text/clause.ts';
 
 type Host = NonNullable<AccountProblem['host']>;
 
-const DAEMON_DOWN = ['is up, but its daemon is not', 'are up, but their daemons are not'] as const;
+const DAEMON_DOWN = [
+  'refuses connections, so the daemon is not running',
+  'refuse connections, so the daemons are not running',
+] as const;
 
 const HOST_STATES: Readonly<Record<Host, readonly [one: string, many: string]>> = {
   'daemon-down': DAEMON_DOWN,

@@ -46,7 +46,10 @@ export function Band(props: BandProps) {
           <Heading className="line-clamp-4 text-verdict font-medium tracking-[-0.012em] text-pretty">
             <Sentence text={title} {...names} />
           </Heading>
-          <p className="text-pretty text-soft md:text-lg">
+          {/* The padding leaves room for the link to the evidence. */}
+          <p
+            className={`text-pretty text-soft md:text-lg ${problems.length > 0 || evidence ? 'md:pr-44' : ''}`}
+          >
             <StatusShape shape={shape} className="mr-1.5 inline size-3.5 align-[-0.06em]" />
             <span className="font-semibold text-tone">{label}</span>
             {sinceMs !== null && sinceMs <= board.nowMs && headline.level !== 'notice' && (

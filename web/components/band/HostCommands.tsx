@@ -10,10 +10,10 @@ import { DocLink } from '../../ui/DocLink.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { CommandLine } from '../CommandLine.tsx';
 
-type HostCommandsProps = { cluster: ClusterIdentity; diagnosis: Diagnosis };
+type HostCommandsProps = { cluster: ClusterIdentity; diagnosis: Diagnosis; onlyStart?: boolean };
 
 /** Shows commands for the shell of unreachable members, unless the host was last seen running IncusOS. */
-export function HostCommands({ cluster, diagnosis }: HostCommandsProps) {
+export function HostCommands({ cluster, diagnosis, onlyStart = false }: HostCommandsProps) {
   const [installation, setInstallation] = useState<string | null>(null);
   const { data } = useQuery({
     ...detailQuery(cluster.key, diagnosis.members[0]?.server_name ?? ''),
@@ -29,6 +29,15 @@ export function HostCommands({ cluster, diagnosis }: HostCommandsProps) {
         See <DocLink page="problems#incusos">IncusOS</DocLink>.
       </p>
     );
+  if (onlyStart)
+    return services.map(({ installation: kind, start }) => (
+      <CommandLine
+        key={start}
+        description={kind === null ? 'Start the daemon' : `Installed as ${kind}`}
+        command={start}
+        isBare={kind === null}
+      />
+    ));
   if (service === undefined) return null;
   return (
     <div className="flex flex-col gap-2 text-ink">

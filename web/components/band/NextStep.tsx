@@ -1,4 +1,5 @@
 /** The next step is a button if the user can take it in Rollcall, and otherwise an instruction. */
+import { isHostUp } from '~domain/members/unreachable.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import { ButtonLink } from '../../ui/Button.tsx';
 import { Message } from '../../ui/Message.tsx';
@@ -11,7 +12,8 @@ import type { Offer } from '../actions/offers/offer.ts';
 import { useCanAct } from '../actions/useCanAct.ts';
 import type { ClusterDashboard } from '../useDashboard.ts';
 import { DismissButton } from './DismissButton.tsx';
-import { stepCommands } from './problem-commands.ts';
+import { HostCommands } from './HostCommands.tsx';
+import { commandsFor, stepCommands } from './problem-commands.ts';
 
 type NextStepProps = { board: ClusterDashboard; item: BriefingItem };
 
@@ -58,11 +60,14 @@ export function NextStepText({ board, item }: NextStepProps) {
   const { snapshot, moment } = board.view;
   if (item.nextStep === null || offer !== null || moment !== null) return null;
   const { text, action } = item.nextStep;
+  const [host, other] = commandsFor(item, snapshot, board.nowMs).hosts;
+  const needsDaemon = host !== undefined && other === undefined && isHostUp(host) && host.cause !== 'booting';
   return (
-    <div className="flex flex-wrap items-baseline gap-x-6 leading-6">
+    <div className="flex flex-wrap items-end gap-x-6 leading-6">
       <p className="min-w-0 font-medium">
         <Message text={text} />
       </p>
+      {needsDaemon && <HostCommands cluster={snapshot.cluster} diagnosis={host} onlyStart />}
       {stepCommands(action, snapshot).map((each) => (
         <CommandLine key={each.description} {...each} isBare />
       ))}

@@ -16,7 +16,8 @@ import { OpenIncident } from './OpenIncident.tsx';
 
 /** Further rows are collapsed, to keep the members in view. */
 const MAX_FAULTS = 3;
-const MAX_NOTICES = 2;
+/** Notices are shown only to fill this many rows. */
+const MIN_ROWS = 2;
 
 type ItemProps = { board: ClusterDashboard; item: BriefingItem; member: string | undefined };
 
@@ -74,7 +75,7 @@ export function Problems({ board, items: [headline, ...others], member, evidence
   const [showsAll, setShowsAll] = useState(false);
   if (headline === undefined) return null;
   const faults = others.filter(isFaultItem).length;
-  const kept = faults > 0 ? Math.min(faults, MAX_FAULTS) : isFaultItem(headline) ? 0 : MAX_NOTICES;
+  const kept = Math.max(Math.min(faults, MAX_FAULTS), MIN_ROWS);
   const more = others.length - kept;
   return (
     <>
@@ -98,7 +99,7 @@ export function Problems({ board, items: [headline, ...others], member, evidence
           >
             {showsAll
               ? 'Show fewer'
-              : `Show ${more}${kept > 0 ? ' more' : ''} ${faults > kept ? 'problem' : 'notice'}${more === 1 ? '' : 's'}`}
+              : `Show ${more} more ${faults > kept ? 'problem' : 'notice'}${more === 1 ? '' : 's'}`}
           </Button>
         </p>
       )}

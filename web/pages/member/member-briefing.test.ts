@@ -25,7 +25,7 @@ function briefingFor(member: Member, differs: SnapshotOverrides = {}) {
 
 it.each([
   ['ok', 'node-3 is online', three],
-  ['ok', 'node-3 is evacuated', evacuated('node-3')],
+  ['ok', 'node-3 has been evacuated for 4 min.', evacuated('node-3')],
   ['degraded', 'node-3 is offline', offline('node-3')],
   ['degraded', 'node-3 is unreachable', online('node-3', undefined, silentNow)],
   ['degraded', 'node-3 is blocked', blocked('node-3', 'Too old')],

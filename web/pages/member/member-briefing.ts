@@ -35,7 +35,7 @@ export function memberBriefing(
     return { level: 'unknown', items: [statementOf('unknown', title, headline?.title), ...own] };
   }
   // Maintenance is the headline of its member, as it is of the cluster.
-  if (headline !== undefined && own.includes(headline)) return { level: 'ok', items: own };
+  if (own.length > 0 && (shape === 'evacuated' || own[0] === headline)) return { level: 'ok', items: own };
   const isUnprobed =
     probeStatusOf(member.probe, snapshot, nowMs).state === 'pending' && !hasNoRoute(member.probe);
   const detail = [
