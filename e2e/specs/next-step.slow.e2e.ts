@@ -1,6 +1,5 @@
 /** The next step in the band: a button if actions are enabled, and otherwise a command. */
-import type { Sim } from '../../proxy/sim/sim.ts';
-import { type Board, expect, expectAccessible, test } from '../fixtures.ts';
+import { type Board, type Sim, expect, expectAccessible, test } from '../fixtures.ts';
 import { actionDialog } from '../fixtures/action-dialog.ts';
 import { HEALTHY } from '../fixtures/healthy.ts';
 

@@ -57,7 +57,7 @@ test.describe('with access to instances', () => {
 
     await sim.control.cutPower('node-2');
     await expect(title).toContainText('2 instances affected');
-    await expect(verdict.getByRole('group', { name: 'Last seen running' })).toContainText('db-1');
+    await expect(verdict.getByRole('group', { name: 'State unknown' })).toContainText('db-1');
     await expect(tiles).toHaveText([/^node-1/, /^node-3/]);
     await expectReadableLayout(page, WIDE, 'a dead host');
     await expectAccessible(page, 'a dead host');

@@ -146,7 +146,7 @@ export const awaitsHeartbeat = ({ state, since }: Probe, nowMs: number): boolean
 export function memberSeverity(member: Member, frame: SnapshotFrame, nowMs: number): number {
   const { state, slow } = probeStatusOf(member.probe, frame, nowMs);
   return Math.max(
-    severityOf(reportedStatusOf(member, frame, nowMs).shape, state),
+    STATUS_SEVERITY[reportedStatusOf(member, frame, nowMs).shape] + PROBE_SEVERITY[state],
     slow === true ? SLOW_SEVERITY : 0,
   );
 }
@@ -167,7 +167,3 @@ const PROBE_SEVERITY: Readonly<Record<ProbeStatus['state'], number>> = {
   pending: 0,
   answering: 0,
 };
-
-/** Like `memberSeverity`, but takes the two states directly, so it also works for historical data. */
-export const severityOf = (lxd: StatusShapeKind, probeStatus: ProbeStatus['state']): number =>
-  STATUS_SEVERITY[lxd] + PROBE_SEVERITY[probeStatus];

@@ -69,7 +69,7 @@ it('gives a lower bound for a start that was not observed', () => {
 });
 
 it('names the affected instances', () => {
-  expect(textOf(outageOf(['web', 'db']))).toContain('Last seen runningdbweb');
+  expect(textOf(outageOf(['web', 'db']))).toContain('State unknowndbweb');
 });
 
 it('counts the affected instances that it does not name', () => {
