@@ -185,7 +185,7 @@ test.describe('with login', () => {
     await incident.getByRole('link', { name: 'View incident' }).click();
     await expect(page).toHaveURL(/\/incidents\/./);
     await page.goto('/wall');
-    await expect(panelOf(page, 'Acknowledgment')).toContainText('ana is on it');
+    await expect(panelOf(page, 'Acknowledgment')).toContainText('Acknowledged by ana');
   });
 });
 

@@ -60,11 +60,12 @@ const rolesOf = (number: number): string[] => (number === 1 ? ['database-leader'
 const lostRow = memberRow(3, (name, number) =>
   online(name, rolesOf(number), number === 1 ? {} : { probe: silent() }),
 );
-const prodRow = memberRow(5, (name, number) => {
+const prodRow = memberRow(8, (name, number) => {
   if (name === MEMBERS.attention)
     return blocked(name, 'waiting for other members', { roles: rolesOf(number) });
   if (name === MEMBERS.evacuated) return evacuated(name, undefined, { roles: [] });
-  if (name === MEMBERS.offline) return offline(name, undefined, { roles: [] });
+  // With four members down, the wall's title counts them, so each has a tile.
+  if (number >= 5) return offline(name, undefined, { roles: [] });
   return online(name, rolesOf(number), { vitals: vitals() });
 });
 const timedOut = failed('timeout', TOO_OLD_MS);
@@ -92,7 +93,7 @@ async function openProdWall(page: Page, url: string): Promise<Record<keyof typeo
   const { tiles, age } = wallOf(page);
   await expect(age).toContainText(/^live/);
   const tile = (name: string): Locator => tiles.filter({ hasText: name });
-  await expect(tile(MEMBERS.offline)).toContainText(/Offline.*unreachable/);
+  await expect(tile(MEMBERS.offline)).toContainText('Offline');
   await expect(tile(MEMBERS.evacuated)).toContainText('Evacuated');
   await expect(tile(MEMBERS.attention)).toContainText('Blocked');
   return {
@@ -108,9 +109,8 @@ async function openLostWall(page: Page, url: string): Promise<Locator> {
   await page.goto(url);
   const { tiles, verdict } = wallOf(page);
   await expect(verdict).toContainText('Critical');
-  // An unreachable member's tile has the icon of its probe result, so only this status is unknown.
   const tile = tiles.filter({ hasText: 'node-1' });
-  await expect(tile).toContainText('was Online');
+  await expect(tile).toContainText('Unknown');
   return tile;
 }
 

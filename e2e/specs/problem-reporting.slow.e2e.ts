@@ -39,9 +39,7 @@ test('reports a pool that is unavailable after a reboot', async ({ board, page, 
   await expectNoSidewaysScroll(page, 'unavailable pool');
 
   await page.goto('/wall/prod');
-  await expect(wallOf(page).tiles.filter({ hasText: 'node-3' })).toHaveAccessibleName(
-    /pool local unavailable/,
-  );
+  await expect(wallOf(page).title).toContainText('pool local on node-3 is unavailable');
   await page.goto('/clusters/prod/timeline?range=all');
   await expect(page.getByRole('region', { name: 'Summary' })).toContainText(
     'pool local was unavailable on node-3',
@@ -68,5 +66,5 @@ test('reports a watched instance that stops without a request', async ({ board, 
   expect(report).toMatch(new RegExp(`${name} was stopped on node-\\d`));
   expect(report).not.toContain('No outage was recorded');
   await page.goto('/wall/prod');
-  await expect(wallOf(page).members.getByRole('listitem', { name: `${name} stopped` })).toBeVisible();
+  await expect(wallOf(page).title).toContainText(`${name} stopped`);
 });

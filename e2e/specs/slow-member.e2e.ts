@@ -29,7 +29,7 @@ test(
     await page.goto('/clusters/prod/timeline?range=15m&as=table');
     await expect(page.getByRole('table', { name: 'Timeline' })).toContainText('reachable, slow');
     await page.goto('/wall/prod');
-    await expect(page.getByRole('main')).toContainText(/slow: \d\.\d s|latency .*, slow/);
+    await expect(page.getByRole('main')).toContainText(/but slow \(\d\.\d s\)/);
 
     await sim.control.slow('node-3', 0);
     await expect(page.getByRole('main')).not.toContainText('slow');
