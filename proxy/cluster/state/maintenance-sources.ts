@@ -41,7 +41,8 @@ export function reportOfRun(run: ActionRun): MaintenanceReport | null {
     id,
     state,
     operation,
-    by,
+    // Without a login, the server's reports would name Rollcall's own certificate.
+    by: by ?? 'an operator',
     startedAtMs,
     endedAtMs,
     error,

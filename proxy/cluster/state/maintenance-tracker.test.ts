@@ -120,6 +120,11 @@ it('counts the instances that a restore brings back', () => {
   expect(member?.maintenance).toMatchObject({ kind: 'restore', progress: { total: 2, moved: 1 } });
 });
 
+it("does not name Rollcall's certificate as the user of a run without a login", () => {
+  const operations = [{ ...running, requestor: 'a'.repeat(64) }];
+  expect(setUp().step({ runs: [{ ...run, by: null }], operations })?.maintenance?.by).toBe('an operator');
+});
+
 it("treats Rollcall's run and its operation as one evacuation", () => {
   const { step, changes } = setUp();
   step({ runs: [run] });
