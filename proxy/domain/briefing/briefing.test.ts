@@ -75,6 +75,17 @@ it('states a loss of quorum and its members as one item', () => {
   expect(others.filter(isFaultItem)).toEqual([]);
 });
 
+it('dates a loss of quorum from its own start, not from that of the first outage', () => {
+  const earlier = { ...outage, since: { atMs: NOW_MS - 9 * MINUTE, witnessed: true } };
+  const lost = {
+    ...problemOf('quorum-lost', 'cluster'),
+    key: 'cluster/database',
+    level: 'critical' as const,
+  };
+  const [headline] = briefingOf({ members: [one, dead, three], problems: [earlier, lost] });
+  expect(headline).toMatchObject({ level: 'critical', sinceMs: NOW_MS });
+});
+
 it('blames no member if none responds', () => {
   expect(briefingOf(cutOff)[0]).toMatchObject({ level: 'unknown', instances: [] });
 });

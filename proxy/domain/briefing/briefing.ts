@@ -31,7 +31,8 @@ function factsOf(groups: Groups): Omit<BriefingItem, 'key' | 'title' | 'detail' 
   const [{ reason: worst }] = groups;
   const reasons = groups.map(({ reason }) => reason);
   const problems = groups.flatMap((group) => group.problems);
-  const since = earliest(problems.flatMap((each) => each.since ?? []));
+  // Quorum is lost later than the first member.
+  const since = earliest(problems.flatMap((each) => (each.level === worst.level && each.since) || []));
   return {
     level: worst.level,
     members: [...new Set(reasons.flatMap(({ members }) => members))],

@@ -34,7 +34,9 @@ export function AffectedInstances({ groups, member }: AffectedInstancesProps) {
                   className={`one-line ${shape === 'online' ? '' : 'font-semibold'}`}
                 />
                 {each.to !== undefined && (
-                  <UntrustedText prefix="on " text={each.to} className="one-line text-faint" />
+                  <span className="one-line text-faint">
+                    <UntrustedText prefix="on " text={each.to} />
+                  </span>
                 )}
               </span>
             ))}

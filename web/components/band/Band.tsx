@@ -54,7 +54,7 @@ export function Band(props: BandProps) {
             <span className="font-semibold text-tone">{label}</span>
             {sinceMs !== null && sinceMs <= board.nowMs && headline.level !== 'notice' && (
               <>
-                {' '}
+                {' · '}
                 <SinceWhen of={headline} nowMs={board.nowMs} /> ({formatDuration(board.nowMs - sinceMs)})
               </>
             )}
