@@ -127,7 +127,7 @@ test('the member page and the member table work by keyboard', { tag: '@slow' }, 
       new RegExp(`Show as table: ${title}`),
       new RegExp(`${title} over time`),
     ]);
-    const own = [...head, ...tabs, '1h', '24h', '7d', '30d', ...charts, ...past];
+    const own = [...head, ...tabs, 'How to grant access', '1h', '24h', '7d', '30d', ...charts, ...past];
     const first = stops.findIndex((stop) => stop.includes('"Members"'));
     expectStops(stops.slice(first, first + own.length), own);
 
