@@ -94,7 +94,8 @@ async function startApp(container: HTMLElement, page: FirstPage | null): Promise
       router={router}
       onReady={() => {
         isReady = true;
-        document.getElementById('controls')?.removeAttribute('disabled');
+        // For web/fallback/fallback.js.
+        document.documentElement.dataset['started'] = '';
       }}
     />
   );

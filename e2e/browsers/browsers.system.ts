@@ -33,7 +33,7 @@ function deferUntilAfterAll(): Launch['defer'] {
 async function expectLoaded(browser: Browser, { title, shows = 'h1' }: ExpectedPage): Promise<void> {
   const state = async () => ({
     title: await browser.evaluate('document.title'),
-    started: await browser.evaluate(`!document.getElementById('controls').disabled`),
+    started: await browser.evaluate(`document.documentElement.hasAttribute('data-started')`),
     missing: (await browser.texts(shows)).length === 0 ? shows : null,
     busy: await browser.texts('[aria-busy=true]'),
     alerts: (await browser.texts('[role=alert]')).filter((text) => text !== ''),

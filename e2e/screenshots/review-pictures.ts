@@ -50,7 +50,7 @@ export async function captureIncident(page: Page, url: string, incident: Inciden
 
 /** The scripts load after the first frame, so the network is briefly idle before hydration. */
 async function waitUntilLoaded(page: Page): Promise<void> {
-  await page.locator('#controls:enabled').waitFor({ state: 'attached' });
+  await page.locator('html[data-started]').waitFor({ state: 'attached' });
   await page.waitForTimeout(QUERIES_MS);
 }
 

@@ -14,8 +14,7 @@
   if (!isSupported) page.className = 'stuck too-old';
 
   function hasStarted() {
-    var controls = document.getElementById('controls');
-    return controls && !controls.disabled;
+    return page.hasAttribute('data-started');
   }
 
   function setStale(isStale) {

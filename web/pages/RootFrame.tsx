@@ -1,4 +1,4 @@
-import { lazy, useLayoutEffect, useMemo } from 'react';
+import { type ReactNode, lazy, useLayoutEffect, useMemo } from 'react';
 import { Outlet, ScrollRestoration, useMatch, useNavigation, useSearchParams } from 'react-router';
 import { useReloadProblemAtMs, useStream, useViewer } from '../api/live-context.tsx';
 import { AppHeader } from '../components/AppHeader.tsx';
@@ -9,7 +9,7 @@ import { ClusterProvider } from '../components/useCluster.tsx';
 import { formatFull } from '../lib/instant.ts';
 import { Button } from '../ui/Button.tsx';
 import { focusMain } from '../lib/focus-main.ts';
-import { Suspense } from '../ui/Suspense.tsx';
+import { Suspense, useHydrating } from '../ui/Suspense.tsx';
 import { Loading } from '../ui/Toast.tsx';
 import { TitleContext } from '../ui/usePageTitle.ts';
 import { AtProvider, useAt } from '../url/at.tsx';
@@ -32,13 +32,22 @@ export function RootFrame() {
       <AtProvider>
         <Theme />
         <ClusterProvider>
-          <Page />
+          <Controls>
+            <Page />
+          </Controls>
           <Shortcuts />
         </ClusterProvider>
       </AtProvider>
     </DisplayProvider>
   );
 }
+
+/** The controls of a server-rendered page need the app. Links work at once. */
+const Controls = ({ children }: { children: ReactNode }) => (
+  <fieldset id="controls" role="none" disabled={useHydrating()}>
+    {children}
+  </fieldset>
+);
 
 function Page() {
   const at = useAt();
