@@ -1,5 +1,6 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
+import type { Level } from '~wire/verdict.ts';
 import { useConnection, useNow, useUpdates } from '../../api/live-context.tsx';
 import { cachedView, clustersQuery } from '../../api/queries.ts';
 import { shouldReload } from './should-reload.ts';
@@ -15,14 +16,16 @@ export function WallUpdate() {
   const nowMs = useNow();
   const live = useConnection().state !== 'lost';
   const { data } = useQuery({ ...clustersQuery(), enabled: false });
-  const lastLevelChange = useRef({ levels: '', atMs: -Infinity });
+  const lastLevelChange = useRef({ levels: new Map<string, Level>(), atMs: -Infinity });
   useEffect(() => {
     const clusters = data?.clusters ?? [];
-    const levels = clusters.map(({ key, level }) => `${key} ${level}`).join('\n');
-    const { levels: before } = lastLevelChange.current;
+    const { levels } = lastLevelChange.current;
     // For clusters whose dashboard has not been shown, a change in health level is the only available sign of
-    // activity.
-    if (levels !== before) lastLevelChange.current = { levels, atMs: before === '' ? -Infinity : nowMs };
+    // activity. Every level is unknown just after the restart that brings a new build.
+    for (const { key, level } of clusters.filter((each) => each.level !== 'unknown')) {
+      if ((levels.get(key) ?? level) !== level) lastLevelChange.current.atMs = nowMs;
+      levels.set(key, level);
+    }
     const sinceMs = updates.waitingSinceMs();
     if (sinceMs === null || !live) return;
     const changes = clusters.map(({ key }) => cachedView(client, key)?.changes[0]?.atMs ?? -Infinity);

@@ -23,7 +23,7 @@ export function largestFitting(min: number, max: number, fits: (value: number) =
 let canvasContext: OffscreenCanvasRenderingContext2D | null = null;
 
 /** Returns a function that measures text width in pixels, using the element's font. */
-export function createTextMeasurer(element: Element): (text: string) => number {
+function createTextMeasurer(element: Element): (text: string) => number {
   const { fontWeight, fontSize, fontFamily } = getComputedStyle(element);
   const font = `${fontWeight} ${fontSize} ${fontFamily}`;
   return (text) => {
