@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { problemOf } from '../testing/problem-records.ts';
 import { one, silentNow, three, two } from '../testing/reasons.ts';
 import {
   MINUTE,
@@ -34,6 +35,13 @@ it.each([
   ],
 ])('concludes for a member that is %s', (_state, member, conclusion) => {
   expect(conclusionOf(member, snapshotOf({ members: [one, two, member] }), NOW_MS)).toMatchObject(conclusion);
+});
+
+it('does not call a member back whose last response predates its recorded outage', () => {
+  const member = offline('node-2', SECOND, { probe: answering({ forMs: 9 * SECOND }) });
+  const problems = [{ ...problemOf('offline'), key: 'member-down/node-2' }];
+  const snapshot = snapshotOf({ members: [one, member, three], problems });
+  expect(conclusionOf(member, snapshot, NOW_MS)).toMatchObject({ word: 'Offline', note: null });
 });
 
 it('is unknown while the member list is stale', () => {

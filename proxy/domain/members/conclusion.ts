@@ -3,6 +3,7 @@ import type { ListedMember } from '../../wire/api.ts';
 import type { Since } from '../../wire/since.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { memberCondition } from '../conditions.ts';
+import { isOpenProblem, memberDownKey } from '../problems/record.ts';
 import {
   type StatusShapeKind,
   awaitsHeartbeat,
@@ -44,6 +45,13 @@ function conclusionOfEvacuated({ disruption, statusSince }: Member, word: string
   return healed ? { ...conclusion, shape: 'attention', note: 'after its failure' } : conclusion;
 }
 
+/** History does not store the time of each probe, so the recorded problem decides if there is one. */
+function respondsWhileOffline(member: Member, { problems }: ClusterSnapshot): boolean {
+  const key = memberDownKey(member.server_name);
+  const outage = problems?.find((each) => each.key === key && isOpenProblem(each));
+  return outage === undefined ? hasRespondedSinceStatus(member) : outage.code === 'offline-yet-answering';
+}
+
 export function conclusionOf(member: Member, snapshot: ClusterSnapshot, nowMs: number): MemberConclusion {
   const { probe, statusSince, disruption } = member;
   const shape = memberState(member, snapshot, nowMs, false);
@@ -59,7 +67,7 @@ export function conclusionOf(member: Member, snapshot: ClusterSnapshot, nowMs: n
     const note = reported.shape === 'evacuated' ? 'and evacuated' : otherSource;
     return { word: 'Unreachable', shape, since: probe.since, note };
   }
-  if (shape === 'offline' && state === 'answering' && hasRespondedSinceStatus(member))
+  if (shape === 'offline' && state === 'answering' && respondsWhileOffline(member, snapshot))
     return awaitsHeartbeat(probe, nowMs)
       ? { word: 'Back', shape: 'attention', since: probe.since, note: otherSource }
       : { word: reported.word, shape, since: statusSince, note: 'but reachable' };
