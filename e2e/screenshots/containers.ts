@@ -15,7 +15,9 @@ export async function startContainers(cluster: TestCluster): Promise<void> {
     for (const [name, limitGiB] of Object.entries(CONTAINERS[index] ?? {})) {
       const instance = { project: 'default', name };
       // A member that has just restarted rejects this until the others have reconnected to its events.
-      await eventually(() => cluster.createInstance({ name, member }), { pauseMs: 2000 });
+      // The instance can exist even so.
+      const exists = (): Promise<unknown> => api.request('GET', instancePath(instance));
+      await eventually(() => cluster.createInstance({ name, member }).catch(exists), { pauseMs: 2000 });
       await api.request('PATCH', instancePath(instance), { config: { 'limits.memory': `${limitGiB}GiB` } });
       await api.operate('PUT', instancePath(instance, '/state'), { action: 'start' });
     }

@@ -127,9 +127,11 @@ test('the member page and the member table work by keyboard', { tag: '@slow' }, 
       new RegExp(`Show as table: ${title}`),
       new RegExp(`${title} over time`),
     ]);
-    const own = [...head, ...tabs, 'How to grant access', '1h', '24h', '7d', '30d', ...charts, ...past];
+    const own = [...head, ...tabs, 'How to grant access', '1h', '24h', '7d', '30d', ...charts];
     const first = stops.findIndex((stop) => stop.includes('"Members"'));
     expectStops(stops.slice(first, first + own.length), own);
+    const ribbon = stops.findIndex((stop) => stop.includes('status over time'));
+    expectStops(stops.slice(ribbon, ribbon + past.length), past);
 
     // Collapsed lists can also be expanded with the keyboard.
     await page.getByText(/\d+ API extensions/).focus();

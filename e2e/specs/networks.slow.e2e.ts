@@ -6,7 +6,7 @@ const WELL = 'All 3 members are online';
 
 /** Checks the overview, a member page, an outage and recovery, the timeline and the wall. */
 async function walk({ page, ...board }: Board, control: Sim['control']): Promise<void> {
-  await board.open(WITH_PROBES);
+  await board.open(`${WITH_PROBES},load,memory,storage,instances`);
   await expect(board.title).toHaveText(WELL);
   await expect(board.cell('node-3', 'Reachable')).toHaveText(/^[\d.]+ ms$/);
   await expect(board.cell('node-3', 'Load')).toHaveText(/\d/);

@@ -67,8 +67,8 @@ test('shows the first members on the first screen of a phone', async ({ board, p
   await expectMembersInView();
 
   expect((await board.row('node-3').boundingBox())?.height, 'two lines').toBeLessThan(64);
+  await expect(board.verdict.getByText('sudo systemctl start lxd')).toBeVisible();
   await board.showEvidence();
-  await expect(board.verdict.getByText(/^sudo .*start .*lxd/)).toBeVisible();
   await expectAccessible(page, 'next steps on a phone');
 
   await expect(board.statusFilter).toBeHidden();

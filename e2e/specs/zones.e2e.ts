@@ -46,7 +46,7 @@ test('a time zone is found by city and applies to every page', { tag: '@slow' },
   await expect(dialog).toContainText('No matching time zone.');
   await page.keyboard.press('Escape');
   await chooseDisplay(page, 'UTC');
-  await expect(page.getByRole('region', { name: 'Rollcall’s probe' })).toContainText('UTC');
+  await expect(page.getByRole('group', { name: 'Rollcall’s probe' })).toContainText('UTC');
 });
 
 test(
