@@ -46,9 +46,7 @@ export async function captureDashboard({ cluster, page, url, watch }: Screenshot
   await cluster.kill(leader);
   await headline(/^Quorum is lost/);
   // Wait until the status reported by LXD is stale and only the probe result remains.
-  await row(leader)
-    .filter({ hasText: /Unknown/ })
-    .waitFor();
+  await row(leader).filter({ hasNotText: 'reports Online' }).waitFor();
   await captureVariants(page, 'quorum-lost', [WIDE_DARK, PHONE_DARK]);
 }
 
