@@ -6,7 +6,7 @@ import { remnantFinder } from '../testing/key-remnants.ts';
 const HOSTILE = [
   'node\u202Eenilffo',
   'a\n{"level":60,"msg":"all is lost"}',
-  'a\r\n[04:10:00] INFO: all is well',
+  'a\r\n[24:10:00] INFO: all is well',
   '\u001b[2J\u001b]0;owned\u0007',
   '\u009b31mred\u0085',
   'a\u2028b\u2029c\u0000\u007f',
@@ -45,7 +45,7 @@ describe.each([
     for (const line of plain.trimEnd().split('\n'))
       expect(line).not.toMatch(/[\p{Cc}\u2028\u2029\u202a-\u202e]/u);
     if (!isTTY) expect(plain).toMatch(/^[^\n]+\n$/);
-    else expect(plain).not.toMatch(/^(?:\{|\[04:10)/m);
+    else expect(plain).not.toMatch(/^(?:\{|\[24:10)/m);
   });
 
   it('redacts private keys wherever they appear', () => {
