@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ClusterResponse, ClustersResponse, STREAM_EVENTS } from './api.ts';
+import { assessmentOf } from '../domain/briefing/assessment.ts';
 import { assess } from '../domain/verdict/assess.ts';
 import { ClusterView } from './delta.ts';
 import { deltaOf } from '../domain/delta.ts';
@@ -21,7 +22,7 @@ describe('JSON round trip', () => {
     fc.assert(
       fc.property(views, (view) => {
         expect(ClusterView.parse(overTheWire(view))).toEqual(view);
-        const event = { nowMs: NOW_MS, cluster: 'prod', view };
+        const event = { nowMs: NOW_MS, cluster: 'prod', view, assessment: assessmentOf(view.snapshot) };
         expect(STREAM_EVENTS.view.parse(overTheWire(event))).toEqual(event);
       }),
     );
@@ -39,7 +40,7 @@ describe('JSON round trip', () => {
   it('preserves a cluster response with its verdict', () => {
     fc.assert(
       fc.property(views, (view) => {
-        const answer = { ...view, verdict: assess(view.snapshot, NOW_MS), moment: null };
+        const answer = { ...view, ...assessmentOf(view.snapshot), moment: null };
         expect(ClusterResponse.parse(overTheWire(answer))).toEqual(answer);
       }),
     );
