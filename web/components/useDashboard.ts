@@ -1,11 +1,10 @@
 import { useSuspenseQuery } from '@tanstack/react-query';
 import { isMemberListCurrent } from '~domain/database/reachability.ts';
-import { isInDataGap } from '~domain/verdict/recording-gap.ts';
 import type { Assessment } from '~wire/briefing.ts';
 import type { ClusterResponse } from '~wire/api.ts';
 import { useConnection, useNow } from '../api/live-context.tsx';
 import { clusterQuery } from '../api/queries.ts';
-import { type MissingDataCause, pageAssessment } from '../lib/page-assessment.ts';
+import { pageAssessment } from '../lib/page-assessment.ts';
 import { type At, useAt } from '../url/at.tsx';
 
 /** A cluster's state and verdict, either live or at the selected time. */
@@ -19,7 +18,6 @@ export type ClusterDashboard = Assessment & {
   stale: boolean;
   nowMs: number;
   proxyLost: boolean;
-  missing: MissingDataCause;
 };
 
 /** Must be used below a route that has loaded the cluster. `atOverride` replaces the selected time. */
@@ -30,8 +28,7 @@ export function useDashboard(cluster: string, atOverride?: At): ClusterDashboard
   // The current connection state does not affect historical data.
   const proxyLost = useConnection().state === 'lost' && at === 'live';
   const nowMs = useNow(at);
-  const missing = proxyLost ? 'proxy' : isInDataGap(view.moment) ? 'witness' : null;
   const { verdict, briefing } = pageAssessment(view, nowMs, proxyLost);
   const stale = verdict.level === 'unknown' && !isMemberListCurrent(view.snapshot, nowMs);
-  return { view, verdict, briefing, stale, nowMs, proxyLost, missing };
+  return { view, verdict, briefing, stale, nowMs, proxyLost };
 }

@@ -6,12 +6,6 @@ import { dataGapMs, noDataFor } from '~domain/verdict/recording-gap.ts';
 import type { ClusterResponse, ClusterSummary } from '~wire/api.ts';
 import type { Assessment } from '~wire/briefing.ts';
 
-/**
- * Why data is missing: `proxy` if the page cannot reach the proxy, `witness` if Rollcall was not monitoring
- * at the selected time.
- */
-export type MissingDataCause = 'proxy' | 'witness' | null;
-
 const QUORUM_UNKNOWN = 'Quorum unknown.';
 
 function whyNoData(

@@ -20,7 +20,7 @@ function textOf(scene: SnapshotOverrides, nowMs = NOW_MS): string {
   const view = responseOf(snapshotOf(scene));
   const stale = nowMs > NOW_MS;
   const { verdict, briefing } = pageAssessment(view, nowMs, stale);
-  const board = { view, verdict, briefing, stale, nowMs, proxyLost: stale, missing: null };
+  const board = { view, verdict, briefing, stale, nowMs, proxyLost: stale };
   return renderToStaticMarkup(<WallProblems board={board} />)
     .replaceAll(/<[^>]*>/g, '')
     .replaceAll('\u00a0', ' ');
