@@ -13,7 +13,7 @@ function whyNoData(
   ageMs: number,
   proxyLost: boolean,
 ): string {
-  if (!proxyLost) return 'Rollcall has sent no update about this cluster.';
+  if (!proxyLost) return 'This page has no current data about the cluster.';
   const host = ownHostInMaintenance(maintenanceRun, ageMs);
   return host === null
     ? 'This page cannot reach Rollcall.'
