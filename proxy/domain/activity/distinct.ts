@@ -34,7 +34,7 @@ const isNear = (a: Change, b: Change): boolean => Math.abs(a.atMs - b.atMs) <= C
 const isFailure = ({ kind, after }: Change): boolean => kind === 'answering' && after !== 'answering';
 const isReturn = ({ kind, after }: Change): boolean => kind === 'answering' && after === 'answering';
 
-/** Whether another of the member's changes, which are sorted oldest first, says what this status does. */
+/** Whether another change of the member already reports the same event. `own` is sorted oldest first. */
 function isExplained(status: Change, own: readonly Change[]): boolean {
   const states = own.filter(({ kind }) => kind === 'status' || kind === 'answering');
   const index = states.indexOf(status);

@@ -70,7 +70,7 @@ function longestOutageOf(
     outage === null || outage === undefined
       ? `still down${others > 0 ? `, like ${counted(others, 'other')}` : ''}`
       : outage;
-  // Instances keep running in most outages of the cluster, so its label says what was lost.
+  // Name the kind of cluster outage, such as a loss of quorum, because instances usually keep running.
   const detail = capitalize(subject.kind === 'cluster' ? label : length);
   return {
     value: nameOf(longest),
