@@ -7,7 +7,7 @@ import { STATE_LABELS, memberCounts } from '../lib/member-counts.ts';
 import { formatCount } from '../lib/units.ts';
 import { usePaths } from '../url/paths.ts';
 import { UntrustedText } from '../ui/UntrustedText.tsx';
-import { RelativeTime } from './RelativeTime.tsx';
+import { RelativeTime } from './time/RelativeTime.tsx';
 import { StatusShape, TONES } from './StatusShape.tsx';
 
 type ClusterCardProps = { summary: ClusterSummary; nowMs: number; heading: 'h2' | 'h3' };

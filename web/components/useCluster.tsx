@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
 import { CLUSTER_RANK } from '~domain/verdict/cluster-order.ts';
 import { clustersQuery } from '../api/queries.ts';
-import { useIncidentCluster } from './useIncidentCluster.ts';
+import { useIncidentCluster } from './incidents/useIncidentCluster.ts';
 
 const ClusterContext = createContext<string | undefined>(undefined);
 

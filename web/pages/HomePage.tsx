@@ -4,7 +4,7 @@ import { clustersSentence } from '../lib/clusters-sentence.ts';
 import { Button } from '../ui/Button.tsx';
 import { Select } from '../ui/Field.tsx';
 import { Icon } from '../ui/Icon.tsx';
-import { useLevelIcon } from '../components/useLevelIcon.ts';
+import { useLevelIcon } from '../components/frame/useLevelIcon.ts';
 import { usePageTitle } from '../ui/usePageTitle.ts';
 import { useAt } from '../url/at.tsx';
 import { useGrouping } from '../url/fleet.ts';

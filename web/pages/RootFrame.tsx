@@ -1,10 +1,10 @@
 import { type ReactNode, lazy, useLayoutEffect, useMemo } from 'react';
 import { Outlet, ScrollRestoration, useMatch, useNavigation, useSearchParams } from 'react-router';
 import { useReloadProblemAtMs, useStream, useViewer } from '../api/live-context.tsx';
-import { AppHeader } from '../components/AppHeader.tsx';
-import { LoginNotice } from '../components/LoginNotice.tsx';
-import { Menu } from '../components/Menu.tsx';
-import { Shortcuts } from '../components/Shortcuts.tsx';
+import { AppHeader } from '../components/frame/AppHeader.tsx';
+import { LoginNotice } from '../components/frame/LoginNotice.tsx';
+import { Menu } from '../components/frame/Menu.tsx';
+import { Shortcuts } from '../components/keyboard/Shortcuts.tsx';
 import { ClusterProvider } from '../components/useCluster.tsx';
 import { formatFull } from '../lib/instant.ts';
 import { Button } from '../ui/Button.tsx';
@@ -21,7 +21,7 @@ const MomentBanner = lazy(async () => ({
 }));
 
 const ReloadBanner = lazy(async () => ({
-  default: (await import('../components/ReloadBanner.tsx')).ReloadBanner,
+  default: (await import('../components/frame/ReloadBanner.tsx')).ReloadBanner,
 }));
 
 /** Layout for all pages. Renders the header and provides the appearance and the time selected in the URL. */

@@ -1,6 +1,6 @@
 import { Suspense, lazy } from 'react';
 import { Loading } from '../../ui/Toast.tsx';
-import { usePageCluster } from '../useIncidentCluster.ts';
+import { usePageCluster } from '../incidents/useIncidentCluster.ts';
 import type { Offer } from './offers.ts';
 
 const ActionDialog = lazy(async () => ({ default: (await import('./ActionDialog.tsx')).ActionDialog }));

@@ -6,7 +6,7 @@ import { actionsQuery } from '../../api/cluster-actions.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { runPieces } from '../../lib/action-run.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { RelativeTime } from '../RelativeTime.tsx';
+import { RelativeTime } from '../time/RelativeTime.tsx';
 import { useDashboard } from '../useDashboard.ts';
 import { ActionsMenu } from './ActionsMenu.tsx';
 import { clusterOffers, groupOffers, memberOffers } from './offers.ts';

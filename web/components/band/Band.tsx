@@ -6,7 +6,7 @@ import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { Sentence } from '../Sentence.tsx';
 import { StatusShape, TONES } from '../StatusShape.tsx';
-import { SinceWhen } from '../Timestamp.tsx';
+import { SinceWhen } from '../time/Timestamp.tsx';
 import type { ClusterDashboard } from '../useDashboard.ts';
 
 /** A healthy cluster needs none of these. */

@@ -6,7 +6,7 @@ import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Sentence } from '../Sentence.tsx';
 import { StatusShape } from '../StatusShape.tsx';
-import { SinceWhen } from '../Timestamp.tsx';
+import { SinceWhen } from '../time/Timestamp.tsx';
 import type { ClusterDashboard } from '../useDashboard.ts';
 import { AffectedInstances } from './AffectedInstances.tsx';
 import type { BandProps } from './Band.tsx';

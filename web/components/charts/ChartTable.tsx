@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { Timestamp } from '../Timestamp.tsx';
+import { Timestamp } from '../time/Timestamp.tsx';
 import { DataTable } from '../../ui/DataTable.tsx';
 import { type ChartData, valueAt } from './chart-data.ts';
 

@@ -1,6 +1,6 @@
 import type { Acknowledgment } from '~wire/incident.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { Timestamp } from '../Timestamp.tsx';
+import { Timestamp } from '../time/Timestamp.tsx';
 
 type AcknowledgedByProps = { acknowledgment: Acknowledgment; nowMs: number };
 

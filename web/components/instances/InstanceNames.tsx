@@ -8,7 +8,7 @@ import { compareNatural } from '../../lib/natural.ts';
 import { shortenNames, textWidthRem } from '../../lib/short-names.ts';
 import { ShortNamesContext, UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePaths } from '../../url/paths.ts';
-import { InstanceLink } from '../InstanceLink.tsx';
+import { InstanceLink } from './InstanceLink.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 import { useDashboard } from '../useDashboard.ts';
 import { InstanceShape } from './InstanceStatus.tsx';

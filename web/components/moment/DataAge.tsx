@@ -4,7 +4,7 @@ import type { DataGap, HistoryPoint as MomentState } from '~wire/history-point.t
 import { DATA_GAP_LABELS } from '~domain/text/data-gap.ts';
 import type { ClusterResponse } from '~wire/api.ts';
 import { withAt } from '../../url/at.tsx';
-import { Timestamp } from '../Timestamp.tsx';
+import { Timestamp } from '../time/Timestamp.tsx';
 
 type DataAgeProps = { view: Pick<ClusterResponse, 'snapshot' | 'moment'>; atMs: number };
 

@@ -1,4 +1,4 @@
-import { Timestamp } from '../Timestamp.tsx';
+import { Timestamp } from '../time/Timestamp.tsx';
 import type { NotePin } from './pins.ts';
 
 export function PinnedTo({ pin: { fromMs, toMs }, nowMs }: { pin: NotePin; nowMs: number }) {

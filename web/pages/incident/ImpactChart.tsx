@@ -2,7 +2,7 @@ import { Link } from 'react-router';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
 import type { ReviewBar, ReviewLane } from '~wire/review.ts';
-import { InstanceLink } from '../../components/InstanceLink.tsx';
+import { InstanceLink } from '../../components/instances/InstanceLink.tsx';
 import { MemberLink } from '../../components/MemberLink.tsx';
 import { formatFull } from '../../lib/instant.ts';
 import type { Bounds } from '../../lib/intervals.ts';

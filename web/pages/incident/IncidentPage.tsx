@@ -4,7 +4,7 @@ import type { IncidentResponse } from '~wire/incident.ts';
 import { ProxyFailure } from '../../api/client.ts';
 import { incidentQuery } from '../../api/incidents.ts';
 import { useNow } from '../../api/live-context.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { keepUnits } from '../../lib/keep-units.ts';
 import { stripBidiControls } from '../../lib/untrusted-text.ts';
 import { Prose } from '../../ui/Prose.tsx';

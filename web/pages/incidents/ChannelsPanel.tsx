@@ -4,7 +4,7 @@ import { alertsQuery, testChannel } from '../../api/alerts.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { useIsOperator } from '../../components/incidents/useIsOperator.ts';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { formatCount } from '../../lib/units.ts';
 import { Badge } from '../../ui/Badge.tsx';
 import { Button } from '../../ui/Button.tsx';

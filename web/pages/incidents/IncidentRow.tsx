@@ -7,7 +7,7 @@ import { AcknowledgedBy } from '../../components/incidents/AcknowledgedBy.tsx';
 import { SeverityBadge } from '../../components/incidents/SeverityBadge.tsx';
 import { SilenceButton } from '../../components/incidents/SilenceButton.tsx';
 import { useClusterName } from '../../components/incidents/useClusterName.ts';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePaths } from '../../url/paths.ts';

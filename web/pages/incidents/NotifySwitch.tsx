@@ -1,4 +1,4 @@
-import { setNotificationsEnabled, useNotificationState } from '../../components/useNotifications.ts';
+import { setNotificationsEnabled, useNotificationState } from '../../components/frame/useNotifications.ts';
 import { Checkbox } from '../../ui/Field.tsx';
 
 const UNAVAILABLE_MESSAGES = {

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useConnection, useNow } from '../../api/live-context.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 
 /** Three poll intervals. It catches requests that hang and tabs that were suspended. */
 const STALE_AFTER_MS = 15_000;

@@ -1,7 +1,7 @@
 import { instanceId } from '~domain/instances/instance.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
-import { ActivityFeed } from '../../components/ActivityFeed.tsx';
+import { ActivityFeed } from '../../components/activity/ActivityFeed.tsx';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 import { instanceOfChange } from '../../lib/instance-of-change.ts';
 import { Panel } from '../../ui/Panel.tsx';

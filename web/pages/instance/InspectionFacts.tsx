@@ -3,8 +3,8 @@ import { addressesOf } from '~domain/instances/instance.ts';
 import type { SnapshotSummary } from '~wire/inspection.ts';
 import type { Instance } from '~wire/instance.ts';
 import { Fact, Unknown } from '../../components/FactList.tsx';
-import { RelativeTime } from '../../components/RelativeTime.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { RelativeTime } from '../../components/time/RelativeTime.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 
 const REASONS: Readonly<Record<NonNullable<SnapshotSummary['unmonitored']>, string>> = {

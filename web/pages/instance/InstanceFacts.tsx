@@ -5,7 +5,7 @@ import { Fact, FactList, TextFact } from '../../components/FactList.tsx';
 import { UsageValue } from '../../components/instances/UsageValue.tsx';
 import { kindOf } from '../../components/instances/instance-rows.ts';
 import { MemberLink } from '../../components/MemberLink.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useAt } from '../../url/at.tsx';

@@ -10,7 +10,7 @@ import { NoHistory } from '../../components/moment/NoHistory.tsx';
 import { ParamLinks } from '../../components/ParamLinks.tsx';
 import { QueryStatusNote } from '../../components/QueryStatusNote.tsx';
 import { useDashboard } from '../../components/useDashboard.ts';
-import { useLevelTitle } from '../../components/useLevelIcon.ts';
+import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
 import { Failure } from '../../ui/Failure.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useAt } from '../../url/at.tsx';

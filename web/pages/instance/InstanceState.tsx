@@ -4,7 +4,7 @@ import type { Instance } from '~wire/instance.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import { isUp } from '../../components/instances/instance-rows.ts';
 import { MemberLink } from '../../components/MemberLink.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useAt, withAt } from '../../url/at.tsx';
 import { lastObserved } from './instance-spans.ts';

@@ -6,7 +6,7 @@ import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { dismissProblem } from '../../api/instance-queries.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Failure } from '../../ui/Failure.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';

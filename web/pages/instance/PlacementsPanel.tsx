@@ -2,7 +2,7 @@ import { formatDuration } from '~domain/text/duration.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import { Unknown } from '../../components/FactList.tsx';
 import { MemberLink } from '../../components/MemberLink.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { DataTable } from '../../ui/DataTable.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { useAt } from '../../url/at.tsx';

@@ -2,7 +2,7 @@ import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
 import { KINDS } from '~domain/problems/registry.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 
 type QuietFailureProps = { problem: ProblemRecord; stale: boolean; nowMs: number };

@@ -6,7 +6,7 @@ import { Chips } from '../../components/lanes/Chips.tsx';
 import { RIBBON_PX, Ribbon } from '../../components/lanes/Ribbon.tsx';
 import { Track } from '../../components/lanes/Track.tsx';
 import { MIN_TICK_GAP_PX, minWidthPx, statusBands } from '../../components/lanes/bands.ts';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { groupByPixel, toSegments } from '../../lib/intervals.ts';
 import { formatShare } from '../../lib/units.ts';
 import { DataTable } from '../../ui/DataTable.tsx';

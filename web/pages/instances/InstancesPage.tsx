@@ -6,7 +6,7 @@ import { clusterInstancesQuery } from '../../api/member-queries.ts';
 import { ClusterTitle } from '../../components/ClusterTitle.tsx';
 import { InstanceList } from '../../components/instances/InstanceList.tsx';
 import { useDashboard } from '../../components/useDashboard.ts';
-import { useLevelTitle } from '../../components/useLevelIcon.ts';
+import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
 import { useAt } from '../../url/at.tsx';
 import { INSTANCE_COLUMNS } from '../../url/instances.ts';
 

@@ -1,7 +1,7 @@
 import { Link, useSearchParams } from 'react-router';
 import type { RecordedChange } from '~wire/change.ts';
-import { ActivityFeed } from '../../components/ActivityFeed.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { ActivityFeed } from '../../components/activity/ActivityFeed.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { NoHistory } from '../../components/moment/NoHistory.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';

@@ -1,6 +1,6 @@
 import { Outlet, useParams } from 'react-router';
 import { useDashboard } from '../../components/useDashboard.ts';
-import { useLevelTitle } from '../../components/useLevelIcon.ts';
+import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
 import { useAt } from '../../url/at.tsx';
 import { MemberNotFound } from './MemberNotFound.tsx';
 import { MemberHeader } from './MemberHeader.tsx';

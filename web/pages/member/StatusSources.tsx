@@ -8,7 +8,7 @@ import {
 import { isStandalone } from '~domain/members/standalone.ts';
 import type { Since } from '~wire/since.ts';
 import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
-import { SinceWhen, Timestamp } from '../../components/Timestamp.tsx';
+import { SinceWhen, Timestamp } from '../../components/time/Timestamp.tsx';
 import { LongText } from '../../ui/LongText.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useMember } from './member-context.tsx';

@@ -2,9 +2,9 @@
 import type { ReactNode } from 'react';
 import { isDown } from '~domain/conditions.ts';
 import type { SlowPolls } from '~wire/snapshot.ts';
-import { DatedValue } from '../../components/DatedValue.tsx';
+import { DatedValue } from '../../components/time/DatedValue.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { isExactReadTime } from '../../lib/read-time.ts';
 import { useMember } from './member-context.tsx';
 

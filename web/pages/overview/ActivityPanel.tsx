@@ -2,7 +2,7 @@ import { lazy } from 'react';
 import { Link } from 'react-router';
 import { productName } from '~domain/members/member-status.ts';
 import type { ClusterView } from '~wire/delta.ts';
-import { RecordedSince } from '../../components/RecordedSince.tsx';
+import { RecordedSince } from '../../components/time/RecordedSince.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { Choice } from '../../ui/Choice.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';
@@ -12,7 +12,7 @@ import { usePaths } from '../../url/paths.ts';
 
 /** Loaded lazily to keep the activity messages out of the initial bundle. */
 const ActivityFeed = lazy(async () => ({
-  default: (await import('../../components/ActivityFeed.tsx')).ActivityFeed,
+  default: (await import('../../components/activity/ActivityFeed.tsx')).ActivityFeed,
 }));
 const SourceNotes = lazy(async () => ({ default: (await import('./ActivityNotes.tsx')).SourceNotes }));
 

@@ -4,7 +4,7 @@ import type { OtherCertificate } from '~wire/trust.ts';
 import { changedCertificate } from '~domain/access/trust.ts';
 import { useInvocation } from '../../api/installation.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { shellQuote } from '~domain/text/shell.ts';
 import { Panel } from '../../ui/Panel.tsx';
 

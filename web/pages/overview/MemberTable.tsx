@@ -4,7 +4,7 @@ import { totalInstances } from '~domain/instances/instance.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { statusStripsQuery } from '../../api/status-strips.ts';
-import { LazyActions } from '../../components/LazyActions.tsx';
+import { LazyActions } from '../../components/actions/LazyActions.tsx';
 import type { Sort } from '../../lib/rows.ts';
 import { LongTable } from '../../ui/LongTable.tsx';
 import { useAt } from '../../url/at.tsx';

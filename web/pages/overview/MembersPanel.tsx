@@ -5,7 +5,7 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { reportedStatusOf, probeStatusOf, productName } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
-import { LazyActions } from '../../components/LazyActions.tsx';
+import { LazyActions } from '../../components/actions/LazyActions.tsx';
 import { TextFilter } from '../../components/TextFilter.tsx';
 import { isInAccessNotice } from '../../lib/access-topics.ts';
 import { compareNatural } from '../../lib/natural.ts';

@@ -1,8 +1,8 @@
 import { countRunningOperations, isFinal } from '~domain/activity/operation.ts';
 import { groupWarnings } from '~domain/activity/warning.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { OperationList } from '../../components/OperationList.tsx';
-import { WarningList } from '../../components/WarningList.tsx';
+import { OperationList } from '../../components/activity/OperationList.tsx';
+import { WarningList } from '../../components/activity/WarningList.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { hideCutRow } from '../../ui/whole-rows.ts';
 

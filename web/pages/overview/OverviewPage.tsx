@@ -3,7 +3,7 @@ import { Link, useParams } from 'react-router';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { Band } from '../../components/band/Band.tsx';
 import { useDashboard } from '../../components/useDashboard.ts';
-import { useLevelTitle } from '../../components/useLevelIcon.ts';
+import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { ActivityPanel } from './ActivityPanel.tsx';

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { Trends } from '~wire/trends.ts';
 import { trendsQuery } from '../../api/overview.ts';
-import { Sparkline } from '../../components/Sparkline.tsx';
+import { Sparkline } from '../../components/charts/Sparkline.tsx';
 import { formatCount, formatShare } from '../../lib/units.ts';
 import { useAt } from '../../url/at.tsx';
 

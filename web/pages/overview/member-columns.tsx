@@ -2,7 +2,7 @@ import { type ReactNode, lazy } from 'react';
 import { Link, useParams } from 'react-router';
 import { databaseRole } from '~domain/database/roles.ts';
 import { type StatusShapeKind, formatLatency } from '~domain/members/member-status.ts';
-import { ElapsedTime } from '../../components/Timestamp.tsx';
+import { ElapsedTime } from '../../components/time/Timestamp.tsx';
 import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';

@@ -8,7 +8,7 @@ import type { UsageLimits } from '~wire/thresholds.ts';
 import type { SlowPolls } from '~wire/snapshot.ts';
 import type { InstanceCounts } from '~wire/member-metrics.ts';
 import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
-import { DatedValue } from '../../components/DatedValue.tsx';
+import { DatedValue } from '../../components/time/DatedValue.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { isExactReadTime } from '../../lib/read-time.ts';
 import { formatBytes, formatLoad, formatShare, formatUptime } from '../../lib/units.ts';

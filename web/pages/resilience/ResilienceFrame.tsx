@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
 import { ClusterTitle } from '../../components/ClusterTitle.tsx';
 import { useDashboard } from '../../components/useDashboard.ts';
-import { useLevelTitle } from '../../components/useLevelIcon.ts';
+import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { useAt, withAt } from '../../url/at.tsx';
 

@@ -1,6 +1,6 @@
 import { formatDuration } from '~domain/text/duration.ts';
 import type { AccessSettings, LoginSettings } from '~wire/settings.ts';
-import { CertificateValidity } from '../../components/CertificateValidity.tsx';
+import { CertificateValidity } from '../../components/access/CertificateValidity.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { formatCount } from '../../lib/units.ts';
 import { ButtonLink } from '../../ui/Button.tsx';

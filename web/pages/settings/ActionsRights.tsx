@@ -1,7 +1,7 @@
 import type { Grant } from '~wire/grant.ts';
 import type { ActionsSettings } from '~wire/settings.ts';
 import { DocLink } from '../../ui/DocLink.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { describeGrant } from '../../lib/certificate-labels.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { NameList } from './NameList.tsx';

@@ -8,7 +8,7 @@ import { auditQuery } from '../../api/audit.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { isOperatorOnlyError } from '../../api/settings.ts';
 import { DocLink } from '../../ui/DocLink.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { TextFilter } from '../../components/TextFilter.tsx';
 import { formatCount } from '../../lib/units.ts';
 import { Button } from '../../ui/Button.tsx';

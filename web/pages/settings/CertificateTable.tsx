@@ -4,7 +4,7 @@ import type { ClusterSettings } from '~wire/settings.ts';
 import { useInvocation } from '../../api/installation.ts';
 import { clusterQuery } from '../../api/queries.ts';
 import { DocLink } from '../../ui/DocLink.tsx';
-import { GrantNote } from '../../components/GrantNote.tsx';
+import { GrantNote } from '../../components/access/GrantNote.tsx';
 import { StackedTable } from '../../components/StackedTable.tsx';
 import { accessAdvice } from '../../lib/access-notice.ts';
 import { expiryWarning } from '../../lib/certificate-labels.ts';

@@ -1,6 +1,6 @@
 import { Link } from 'react-router';
 import type { SettingsResponse } from '~wire/settings.ts';
-import { ReloadNote } from '../../components/ReloadNote.tsx';
+import { ReloadNote } from '../../components/frame/ReloadNote.tsx';
 import { settingsPath } from '../../url/settings-paths.ts';
 import { concernsOf } from './concerns.ts';
 import { StatusLine } from './parts.tsx';

@@ -4,7 +4,7 @@ import type { SettingsResponse } from '~wire/settings.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { isOperatorOnlyError, settingsQuery } from '../../api/settings.ts';
 import { DocLink } from '../../ui/DocLink.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { shellQuote } from '~domain/text/shell.ts';
 import { ButtonLink } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';

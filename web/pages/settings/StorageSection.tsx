@@ -2,7 +2,7 @@ import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterSettings } from '~wire/settings.ts';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { StackedTable } from '../../components/StackedTable.tsx';
-import { SinceWhen, Timestamp } from '../../components/Timestamp.tsx';
+import { SinceWhen, Timestamp } from '../../components/time/Timestamp.tsx';
 import { formatBytes } from '../../lib/units.ts';
 import { LongText } from '../../ui/LongText.tsx';
 import { Meter } from '../../ui/Meter.tsx';

@@ -1,4 +1,4 @@
-import { DisplayList } from '../../components/DisplayList.tsx';
+import { DisplayList } from '../../components/access/DisplayList.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { ButtonLink } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';

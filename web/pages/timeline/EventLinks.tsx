@@ -1,6 +1,6 @@
 import { Link } from 'react-router';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePaths } from '../../url/paths.ts';
 import type { TimelineEvent } from './timeline-event.ts';

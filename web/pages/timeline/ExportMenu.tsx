@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import type { Bounds } from '../../lib/intervals.ts';
 import { Button, ButtonAnchor } from '../../ui/Button.tsx';
 import { Icon } from '../../ui/Icon.tsx';

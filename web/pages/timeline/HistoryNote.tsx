@@ -1,4 +1,4 @@
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import type { Bounds } from '../../lib/intervals.ts';
 import type { HistoryExtent } from './bounds.ts';
 import type { LoadedHistory } from './useTimelineHistory.ts';

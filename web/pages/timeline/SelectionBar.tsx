@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { Button, ButtonLink } from '../../ui/Button.tsx';
 import { Icon } from '../../ui/Icon.tsx';
 import type { At } from '../../url/at.tsx';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
 import { MemberLink } from '../../components/MemberLink.tsx';
-import { Timestamp } from '../../components/Timestamp.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import type { Bounds } from '../../lib/intervals.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';

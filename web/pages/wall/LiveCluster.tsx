@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useFollow } from '../../api/live-context.tsx';
 import { clusterQuery } from '../../api/queries.ts';
-import { useLevelTitle } from '../../components/useLevelIcon.ts';
+import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
 import { WallDashboard } from './WallDashboard.tsx';
 import { WallCluster } from './WallCluster.tsx';
 import { useSummaryWatchdog } from './useWatchdog.ts';

@@ -3,7 +3,7 @@ import { isFaultItem } from '~domain/briefing/statement.ts';
 import type { ActionRun } from '~wire/action.ts';
 import { type ClusterDashboard, useDashboard } from '../../components/useDashboard.ts';
 import { LEVEL_STYLES } from '../../lib/levels.ts';
-import { useLevelTitle } from '../../components/useLevelIcon.ts';
+import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
 import { WallFooter } from './WallFooter.tsx';
 import { WallMaintenance } from './WallMaintenance.tsx';
 import { WallMembers } from './WallMembers.tsx';

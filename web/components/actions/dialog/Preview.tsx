@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import type { ActionPreview } from '~wire/action.ts';
 import { Message } from '../../../ui/Message.tsx';
-import { Timestamp } from '../../Timestamp.tsx';
+import { Timestamp } from '../../time/Timestamp.tsx';
 import { StatusShape } from '../../StatusShape.tsx';
 import { InstancePlanTable } from './InstancePlanTable.tsx';
 

@@ -3,7 +3,7 @@ import { joinTokensQuery, startAction } from '../../../api/cluster-actions.ts';
 import { newId } from '../../../lib/new-id.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { Timestamp } from '../../Timestamp.tsx';
+import { Timestamp } from '../../time/Timestamp.tsx';
 
 export function UnusedTokens({ cluster, nowMs }: { cluster: string; nowMs: number }) {
   const { data, refetch } = useQuery(joinTokensQuery(cluster));

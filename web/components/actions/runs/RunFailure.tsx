@@ -7,7 +7,7 @@ import { GatedButton } from '../../../ui/GatedButton.tsx';
 import { ErrorDetails } from '../../../ui/ErrorDetails.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useDashboard } from '../../useDashboard.ts';
-import { usePageCluster } from '../../useIncidentCluster.ts';
+import { usePageCluster } from '../../incidents/useIncidentCluster.ts';
 import { LazyActionDialog } from '../LazyActionDialog.tsx';
 import type { Offer } from '../offers.ts';
 import { lastMaintenance } from '../offers/maintenance-history.ts';

@@ -2,7 +2,7 @@ import type { ActionRun } from '~wire/action.ts';
 import { progressPieces, runPieces } from '../../../lib/action-run.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Meter } from '../../../ui/Meter.tsx';
-import { Timestamp } from '../../Timestamp.tsx';
+import { Timestamp } from '../../time/Timestamp.tsx';
 import { StatusShape } from '../../StatusShape.tsx';
 
 const SHAPES = { running: null, done: 'online', failed: 'offline', unknown: 'unknown' } as const;

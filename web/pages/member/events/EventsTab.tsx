@@ -1,9 +1,9 @@
 import { Link } from 'react-router';
-import { ActivityFeed } from '../../../components/ActivityFeed.tsx';
-import { OperationList } from '../../../components/OperationList.tsx';
-import { RecordedSince } from '../../../components/RecordedSince.tsx';
+import { ActivityFeed } from '../../../components/activity/ActivityFeed.tsx';
+import { OperationList } from '../../../components/activity/OperationList.tsx';
+import { RecordedSince } from '../../../components/time/RecordedSince.tsx';
 import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
-import { WarningList } from '../../../components/WarningList.tsx';
+import { WarningList } from '../../../components/activity/WarningList.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { reviewPaths } from '../../../url/review-paths.ts';
 import { useMember } from '../member-context.tsx';

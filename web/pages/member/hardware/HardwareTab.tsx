@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { hardwareQuery } from '../../../api/member-queries.ts';
-import { Timestamp } from '../../../components/Timestamp.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { prefetchLoader } from '../../../api/prefetch-loader.ts';
 import { useMember } from '../member-context.tsx';

@@ -3,7 +3,7 @@ import { Link } from 'react-router';
 import { lastKnownRunning } from '~domain/members/unreachable.ts';
 import { instancesQuery } from '../../../api/member-queries.ts';
 import { InstanceNames } from '../../../components/instances/InstanceNames.tsx';
-import { Timestamp } from '../../../components/Timestamp.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { formatCount } from '../../../lib/units.ts';
 import { Panel } from '../../../ui/Panel.tsx';
 import { useDisplay } from '../../../url/display.tsx';

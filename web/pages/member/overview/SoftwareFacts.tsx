@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ServerFacts } from '~wire/detail.ts';
 import { probeStatusOf } from '~domain/members/member-status.ts';
 import { detailQuery } from '../../../api/member-queries.ts';
-import { Timestamp } from '../../../components/Timestamp.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';

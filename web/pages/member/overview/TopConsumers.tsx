@@ -3,7 +3,7 @@ import { Link } from 'react-router';
 import { instanceLabel } from '~domain/instances/instance.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import { usageQuery } from '../../../api/instance-queries.ts';
-import { InstanceLink } from '../../../components/InstanceLink.tsx';
+import { InstanceLink } from '../../../components/instances/InstanceLink.tsx';
 import { whyNoUsage } from '../../../components/instances/UsageNote.tsx';
 import { type UsageMetric, UsageValue, usageOf } from '../../../components/instances/UsageValue.tsx';
 import { Meter } from '../../../ui/Meter.tsx';

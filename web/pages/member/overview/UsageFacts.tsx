@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { MemberState } from '~wire/detail.ts';
 import { share } from '~domain/resources/usage.ts';
 import { detailQuery } from '../../../api/member-queries.ts';
-import { Timestamp } from '../../../components/Timestamp.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { formatBytes, formatCount, formatLoad, formatShare, formatUptime } from '../../../lib/units.ts';
 import { Panel } from '../../../ui/Panel.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { detailQuery, hardwareQuery, instancesQuery } from '../../../api/member-queries.ts';
-import { Timestamp } from '../../../components/Timestamp.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';

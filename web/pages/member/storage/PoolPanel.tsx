@@ -5,7 +5,7 @@ import type { UsageLimits } from '~wire/thresholds.ts';
 import { isNearlyFull, poolLimits } from '~domain/resources/thresholds.ts';
 import { currentUnavailable } from '~domain/resources/unavailable.ts';
 import { share } from '~domain/resources/usage.ts';
-import { Timestamp } from '../../../components/Timestamp.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
 import { formatBytes, formatCount, formatShare } from '../../../lib/units.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';

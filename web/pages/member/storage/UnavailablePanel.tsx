@@ -3,7 +3,7 @@ import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { RESOURCE_LABELS, currentUnavailable, resourceKey } from '~domain/resources/unavailable.ts';
 import type { UnavailableResource } from '~wire/unavailable.ts';
 import { StatusShape } from '../../../components/StatusShape.tsx';
-import { Timestamp } from '../../../components/Timestamp.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { formatCount } from '../../../lib/units.ts';
 import { Panel } from '../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';

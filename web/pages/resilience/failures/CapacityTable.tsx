@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { MemberCapacity } from '~wire/resilience.ts';
-import { InstanceLink } from '../../../components/InstanceLink.tsx';
+import { InstanceLink } from '../../../components/instances/InstanceLink.tsx';
 import { MemberLink } from '../../../components/MemberLink.tsx';
 import { formatBytes } from '../../../lib/units.ts';
 import { type DataColumn, DataTable } from '../../../ui/DataTable.tsx';

@@ -5,7 +5,7 @@ import { prefetchLoader } from '../../../api/prefetch-loader.ts';
 import { resilienceQuery } from '../../../api/resilience.ts';
 import { Notice } from '../../../components/actions/dialog/Notice.tsx';
 import { NoHistory } from '../../../components/moment/NoHistory.tsx';
-import { Timestamp } from '../../../components/Timestamp.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { useDashboard } from '../../../components/useDashboard.ts';
 import { Badge } from '../../../ui/Badge.tsx';
 import { ButtonLink } from '../../../ui/Button.tsx';

@@ -4,7 +4,7 @@ import { useParams } from 'react-router';
 import { nameList } from '~domain/problems/phrases.ts';
 import type { FailureScenario, InstanceImpact } from '~wire/resilience.ts';
 import { scenarioQuery } from '../../../api/resilience.ts';
-import { InstanceLink } from '../../../components/InstanceLink.tsx';
+import { InstanceLink } from '../../../components/instances/InstanceLink.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
 import { LongTable } from '../../../ui/LongTable.tsx';
 import type { TableColumn } from '../../../ui/TableRow.tsx';

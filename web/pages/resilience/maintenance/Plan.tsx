@@ -9,7 +9,7 @@ import { ErrorNotice, Notice, RefusalNotice } from '../../../components/actions/
 import { OutcomeLabel } from '../../../components/actions/dialog/OutcomeLabel.tsx';
 import { Preview } from '../../../components/actions/dialog/Preview.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
-import { Timestamp } from '../../../components/Timestamp.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { formatCount } from '../../../lib/units.ts';
 import { Message } from '../../../ui/Message.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';

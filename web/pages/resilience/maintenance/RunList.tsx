@@ -4,7 +4,7 @@ import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import { StackedTable } from '../../../components/StackedTable.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
-import { Timestamp } from '../../../components/Timestamp.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';

@@ -1,5 +1,5 @@
 import type { InstanceDowntime, MaintenanceReport } from '~wire/maintenance-run.ts';
-import { InstanceLink } from '../../../components/InstanceLink.tsx';
+import { InstanceLink } from '../../../components/instances/InstanceLink.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
 import { formatCount } from '../../../lib/units.ts';
 import { EmptyState } from '../../../ui/EmptyState.tsx';

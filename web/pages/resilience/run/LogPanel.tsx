@@ -1,5 +1,5 @@
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
-import { Timestamp } from '../../../components/Timestamp.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { ErrorDetails } from '../../../ui/ErrorDetails.tsx';
 import { Message } from '../../../ui/Message.tsx';
 import { Panel } from '../../../ui/Panel.tsx';

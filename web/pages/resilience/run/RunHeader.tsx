@@ -7,7 +7,7 @@ import { latestActionOf } from '../../../components/actions/runs/maintenance-act
 import { RunFailure } from '../../../components/actions/runs/RunFailure.tsx';
 import { Sentence } from '../../../components/Sentence.tsx';
 import { StatusShape, TONES } from '../../../components/StatusShape.tsx';
-import { Timestamp } from '../../../components/Timestamp.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { useDashboard } from '../../../components/useDashboard.ts';
 import { ErrorDetails } from '../../../ui/ErrorDetails.tsx';
 import { Message } from '../../../ui/Message.tsx';

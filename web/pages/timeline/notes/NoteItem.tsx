@@ -4,7 +4,7 @@ import { Link } from 'react-router';
 import type { Note } from '~wire/history.ts';
 import { deleteNote, editNote } from '../../../api/actions.ts';
 import { useViewer } from '../../../api/live-context.tsx';
-import { RelativeTime } from '../../../components/RelativeTime.tsx';
+import { RelativeTime } from '../../../components/time/RelativeTime.tsx';
 import type { Bounds } from '../../../lib/intervals.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { revisionsQuery } from '../../../api/notes.ts';
-import { Timestamp } from '../../../components/Timestamp.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Markdown } from '../../../components/notes/Markdown.tsx';
 import { PinnedTo } from '../../../components/notes/PinnedTo.tsx';

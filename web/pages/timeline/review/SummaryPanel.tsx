@@ -6,7 +6,7 @@ import type { SummaryEntry, SummaryLineKind } from '~wire/review.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { ProblemPeriod } from '~wire/problem-period.ts';
 import type { ReasonSubject } from '~wire/verdict.ts';
-import { Timestamp } from '../../../components/Timestamp.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { Sentence } from '../../../components/Sentence.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
 import { formatFull } from '../../../lib/instant.ts';

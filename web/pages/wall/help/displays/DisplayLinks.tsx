@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { ClusterSummary } from '~wire/api.ts';
 import { MAX_DISPLAY_NAME } from '~wire/display.ts';
 import { createDisplay } from '../../../../api/displays.ts';
-import { ClusterScope, DisplayList } from '../../../../components/DisplayList.tsx';
+import { ClusterScope, DisplayList } from '../../../../components/access/DisplayList.tsx';
 import { Button } from '../../../../ui/Button.tsx';
 import { EmptyState } from '../../../../ui/EmptyState.tsx';
 import { Failure } from '../../../../ui/Failure.tsx';
