@@ -7,7 +7,7 @@ import type { FirstPage } from '~wire/first-page.ts';
 import { LiveContext, type LiveSources } from './api/live-context.tsx';
 import { installationQuery } from './api/installation.ts';
 import { clusterQuery, clustersQuery } from './api/queries.ts';
-import { setLocalZone } from './lib/instant.ts';
+import { setLocalZone } from './lib/time/instant.ts';
 import { parseAt } from './url/at.tsx';
 import { type Appearance, DisplayOverride } from './url/display.tsx';
 

@@ -2,7 +2,7 @@
 import type { QueryClient } from '@tanstack/react-query';
 import type { ClusterResponse, StreamEvents } from '~wire/api.ts';
 import { applyDelta } from '~domain/delta.ts';
-import type { ProxyClock } from '../lib/clock.ts';
+import type { ProxyClock } from '../lib/time/clock.ts';
 import { markOutdated } from './outdated.ts';
 import { cachedView, clusterQuery, clustersQuery } from './queries.ts';
 

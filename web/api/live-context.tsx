@@ -1,7 +1,7 @@
 /** React bindings for the stream and the clock. */
 import { createContext, use, useEffect, useSyncExternalStore } from 'react';
 import type { SessionViewer } from '~wire/session.ts';
-import type { ProxyClock } from '../lib/clock.ts';
+import type { ProxyClock } from '../lib/time/clock.ts';
 import { type At, useAt } from '../url/at.tsx';
 import type { Connection, Live } from './live.ts';
 import type { Updates } from './updates.ts';

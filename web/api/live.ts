@@ -8,7 +8,7 @@ import type { SessionViewer } from '~wire/session.ts';
 import { apiPaths } from '../url/paths.ts';
 import { backOffMs } from './back-off.ts';
 import { type FrameSinks, applyClustersFrame, applyDeltaFrame, applyViewFrame } from './frames.ts';
-import type { ProxyClock } from '../lib/clock.ts';
+import type { ProxyClock } from '../lib/time/clock.ts';
 
 /**
  * The state of the connection to the proxy. Timestamps are the proxy's time at the last stream message, or

@@ -1,6 +1,6 @@
 import type { ClusterIdentity, PartState } from '~wire/snapshot.ts';
 import { useInvocation } from '../api/installation.ts';
-import { type PollTopic, pollStatusMessage } from '../lib/poll-messages.ts';
+import { type PollTopic, pollStatusMessage } from '../lib/status/poll-messages.ts';
 import { DocLink } from '../ui/DocLink.tsx';
 import { Timestamp } from './time/Timestamp.tsx';
 

@@ -1,4 +1,4 @@
-import { compareNatural } from './natural.ts';
+import { compareNatural } from './text/natural.ts';
 
 /** A null `column` selects the table's default order, such as worst first. */
 export type Sort<Column extends string | null> = { column: Column; descending: boolean };

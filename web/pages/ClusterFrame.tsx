@@ -1,7 +1,7 @@
 import { lazy } from 'react';
 import { Outlet, useParams } from 'react-router';
 import { useFollow } from '../api/live-context.tsx';
-import { LEVEL_STYLES } from '../lib/levels.ts';
+import { LEVEL_STYLES } from '../lib/status/levels.ts';
 import { MaintenanceRunLine } from '../components/frame/MaintenanceRunLine.tsx';
 import { RecordingNote } from '../components/frame/RecordingNote.tsx';
 import { StaleBanner } from '../components/frame/StaleBanner.tsx';

@@ -1,6 +1,6 @@
-import { formatCount } from '../lib/units.ts';
-import { LEVEL_STYLES } from '../lib/levels.ts';
-import { clustersSentence } from '../lib/clusters-sentence.ts';
+import { formatCount } from '../lib/text/units.ts';
+import { LEVEL_STYLES } from '../lib/status/levels.ts';
+import { clustersSentence } from '../lib/status/clusters-sentence.ts';
 import { Button } from '../ui/Button.tsx';
 import { Select } from '../ui/Field.tsx';
 import { Icon } from '../ui/Icon.tsx';

@@ -6,7 +6,7 @@ import { LoginNotice } from '../components/frame/LoginNotice.tsx';
 import { Menu } from '../components/frame/Menu.tsx';
 import { Shortcuts } from '../components/keyboard/Shortcuts.tsx';
 import { ClusterProvider } from '../components/useCluster.tsx';
-import { formatFull } from '../lib/instant.ts';
+import { formatFull } from '../lib/time/instant.ts';
 import { Button } from '../ui/Button.tsx';
 import { focusMain } from '../lib/focus-main.ts';
 import { Suspense, useHydrating } from '../ui/Suspense.tsx';

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useRef } from 'react';
 import uPlot from 'uplot';
-import { type Zone, formatClock, formatDay, zoneName } from '../lib/instant.ts';
-import { timeTicks } from '../lib/time-ticks.ts';
+import { type Zone, formatClock, formatDay, zoneName } from '../lib/time/instant.ts';
+import { timeTicks } from '../lib/time/time-ticks.ts';
 
 export type ChartValue = number | null | undefined;
 

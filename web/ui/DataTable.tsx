@@ -1,6 +1,6 @@
 /** A compact table for a few rows, with horizontal scrolling. Use `LongTable` for lists that can grow. */
 import { type ReactNode, useState } from 'react';
-import { formatCount } from '../lib/units.ts';
+import { formatCount } from '../lib/text/units.ts';
 import { Button } from './Button.tsx';
 import { UntrustedText } from './UntrustedText.tsx';
 

@@ -1,5 +1,5 @@
-import type { Zone } from '../lib/instant.ts';
-import { zoneLabel } from '../lib/zone-labels.ts';
+import type { Zone } from '../lib/time/instant.ts';
+import { zoneLabel } from '../lib/time/zone-labels.ts';
 import { Field, Input } from './Field.tsx';
 
 type DateTimeFieldProps = {

@@ -1,5 +1,5 @@
 import { type ReactNode, memo } from 'react';
-import type { ShortNames } from '../lib/short-names.ts';
+import type { ShortNames } from '../lib/text/short-names.ts';
 import { ShortNamesContext } from './UntrustedText.tsx';
 
 export type TableColumn<Row> = {

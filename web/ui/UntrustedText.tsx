@@ -1,6 +1,6 @@
 import { createContext, use } from 'react';
-import type { ShortNames } from '../lib/short-names.ts';
-import { clip } from '../lib/untrusted-text.ts';
+import type { ShortNames } from '../lib/text/short-names.ts';
+import { clip } from '../lib/text/untrusted-text.ts';
 
 /**
  * Text is truncated to this length, which is more than fits on one line. The member page shows the full text.

@@ -1,5 +1,5 @@
 import { createContext, use, useEffect } from 'react';
-import { stripBidiControls } from '../lib/untrusted-text.ts';
+import { stripBidiControls } from '../lib/text/untrusted-text.ts';
 
 /**
  * The prefix of the document title. Null prevents descendants from setting the title, as in an embedded

@@ -3,7 +3,7 @@
  * links that do include them affect only the current tab.
  */
 import { type ReactNode, createContext, use, useMemo, useSyncExternalStore } from 'react';
-import { type Zone, toZone } from '../lib/instant.ts';
+import { type Zone, toZone } from '../lib/time/instant.ts';
 import { type Param, withParam } from './param.ts';
 import { BASE_PATH, pagePath } from './base-path.ts';
 

@@ -1,5 +1,5 @@
 /** Incident review URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
-import type { Zone } from '../lib/instant.ts';
+import type { Zone } from '../lib/time/instant.ts';
 import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import { apiPaths } from './paths.ts';
 import { type At, withAt } from './at.tsx';

@@ -1,4 +1,4 @@
-import { expiryWarning } from '../../lib/certificate-labels.ts';
+import { expiryWarning } from '../../lib/access/certificate-labels.ts';
 import { Timestamp } from '../time/Timestamp.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 

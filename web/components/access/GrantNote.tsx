@@ -1,7 +1,7 @@
 import type { Grant } from '~wire/grant.ts';
 import { useInvocation } from '../../api/installation.ts';
-import { describeGrant } from '../../lib/certificate-labels.ts';
-import { type GrantServer, explainGrant } from '../../lib/explain-grant.ts';
+import { describeGrant } from '../../lib/access/certificate-labels.ts';
+import { type GrantServer, explainGrant } from '../../lib/access/explain-grant.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { StatusShape } from '../StatusShape.tsx';

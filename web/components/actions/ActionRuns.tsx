@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { ActionRun } from '~wire/action.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { runPieces } from '../../lib/action-run.ts';
+import { runPieces } from '../../lib/activity/action-run.ts';
 import { Button } from '../../ui/Button.tsx';
 import { ToastPanel } from '../../ui/ToastPanel.tsx';
 import { useDashboard } from '../useDashboard.ts';

@@ -4,7 +4,7 @@ import { memberOfAction } from '~domain/activity/action.ts';
 import { productName } from '~domain/members/member-status.ts';
 import { actionsQuery } from '../../api/cluster-actions.ts';
 import { useNow } from '../../api/live-context.tsx';
-import { runPieces } from '../../lib/action-run.ts';
+import { runPieces } from '../../lib/activity/action-run.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { RelativeTime } from '../time/RelativeTime.tsx';
 import { useDashboard } from '../useDashboard.ts';

@@ -8,10 +8,10 @@ import { foldMoves, instanceOf, instancesIn } from '~domain/instances/instance-e
 import { parseQualifiedName } from '~domain/instances/instance-name.ts';
 import { nameList } from '~domain/problems/phrases.ts';
 import { MINUTE_MS } from '~domain/time.ts';
-import type { Healing } from '../../lib/activity-healing.ts';
-import { type Activity, mergeActivity, rendersSame } from '../../lib/activity.ts';
-import { FAILOVER_TITLE, type RoleMove, describeMove } from '../../lib/failovers.ts';
-import { type NearbyInstances, describeEvents, nameOf } from '../../lib/format-event.ts';
+import type { Healing } from '../../lib/activity/activity-healing.ts';
+import { type Activity, mergeActivity, rendersSame } from '../../lib/activity/activity.ts';
+import { FAILOVER_TITLE, type RoleMove, describeMove } from '../../lib/activity/failovers.ts';
+import { type NearbyInstances, describeEvents, nameOf } from '../../lib/activity/format-event.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { ActivityLine, ActivityLines, ChangeDescription } from './ActivityList.tsx';

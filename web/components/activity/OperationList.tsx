@@ -3,7 +3,7 @@ import type { ActionRun } from '~wire/action.ts';
 import type { Operation } from '~wire/operation.ts';
 import { isFinal, moveTarget } from '~domain/activity/operation.ts';
 import { requestorLabel } from '~domain/activity/operator.ts';
-import { progressShare, subjectLabels } from '../../lib/progress.ts';
+import { progressShare, subjectLabels } from '../../lib/activity/progress.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Meter } from '../../ui/Meter.tsx';
 import { ActionButton } from '../actions/ActionButton.tsx';

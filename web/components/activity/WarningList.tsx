@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { Warning } from '~wire/warning.ts';
-import { subjectName } from '../../lib/progress.ts';
-import { formatCount } from '../../lib/units.ts';
+import { subjectName } from '../../lib/activity/progress.ts';
+import { formatCount } from '../../lib/text/units.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Icon } from '../../ui/Icon.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';

@@ -2,7 +2,7 @@ import { type ReactNode, lazy } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import type { Level } from '~wire/verdict.ts';
-import { LEVEL_STYLES } from '../../lib/levels.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { Sentence } from '../Sentence.tsx';
 import { StatusShape, TONES } from '../StatusShape.tsx';

@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from 'react';
 import { isFaultItem } from '~domain/briefing/statement.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
-import { LEVEL_STYLES } from '../../lib/levels.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Sentence } from '../Sentence.tsx';
 import { StatusShape } from '../StatusShape.tsx';

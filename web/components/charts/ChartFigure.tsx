@@ -1,5 +1,5 @@
 import { type ReactNode, Suspense, lazy, useState } from 'react';
-import { formatInstant } from '../../lib/instant.ts';
+import { formatInstant } from '../../lib/time/instant.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useZone } from '../../url/display.tsx';
 import { Input } from '../../ui/Field.tsx';

@@ -1,6 +1,6 @@
 import type { ClusterSummary } from '~wire/api.ts';
 import { useInstallation } from '../../api/installation.ts';
-import { LEVEL_STYLES } from '../../lib/levels.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { usePaths } from '../../url/paths.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Button, ButtonLink } from '../../ui/Button.tsx';

@@ -1,4 +1,4 @@
-import { zoneLabel } from '../../lib/zone-labels.ts';
+import { zoneLabel } from '../../lib/time/zone-labels.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Choice } from '../../ui/Choice.tsx';
 import { closePopover } from '../../ui/Popover.tsx';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { SessionViewer } from '~wire/session.ts';
-import { canLogOut } from '../../lib/can-log-out.ts';
+import { canLogOut } from '../../lib/access/can-log-out.ts';
 import { logOut } from '../../api/login.ts';
 import { Button, ButtonLink } from '../../ui/Button.tsx';
 import { closePopover } from '../../ui/Popover.tsx';

@@ -4,7 +4,7 @@ import critical from '../../ui/mark-critical.svg';
 import degraded from '../../ui/mark-degraded.svg';
 import ok from '../../ui/mark.svg';
 import unknown from '../../ui/mark-unknown.svg';
-import { LEVEL_STYLES } from '../../lib/levels.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { TitleContext, usePageTitle } from '../../ui/usePageTitle.ts';
 
 const ICONS: Readonly<Record<Level, string>> = { ok, degraded, critical, unknown };

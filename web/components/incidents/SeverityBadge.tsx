@@ -1,5 +1,5 @@
 import type { Severity } from '~wire/incident.ts';
-import { LEVEL_STYLES } from '../../lib/levels.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { Badge } from '../../ui/Badge.tsx';
 import { StatusShape, TONES } from '../StatusShape.tsx';
 

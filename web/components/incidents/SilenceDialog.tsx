@@ -4,7 +4,7 @@ import { HOUR_MS } from '~domain/time.ts';
 import { addSilence } from '../../api/alerts.ts';
 import { useNow, useReadClock } from '../../api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '../../api/queries.ts';
-import { formatDateTimeValue } from '../../lib/date-time-value.ts';
+import { formatDateTimeValue } from '../../lib/time/date-time-value.ts';
 import { DateTimeField } from '../../ui/DateTimeField.tsx';
 import { Field, Input, Select } from '../../ui/Field.tsx';
 import { FormDialog } from '../../ui/FormDialog.tsx';

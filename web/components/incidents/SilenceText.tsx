@@ -1,6 +1,6 @@
 import { describeRecurrence } from '~domain/text/recurrence.ts';
 import type { Silence, SilenceDraft } from '~wire/alerts.ts';
-import { formatInstant } from '../../lib/instant.ts';
+import { formatInstant } from '../../lib/time/instant.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useZone } from '../../url/display.tsx';
 import { useClusterName } from './useClusterName.ts';

@@ -2,8 +2,8 @@
 import { formatDuration } from '~domain/text/duration.ts';
 import { formatSpan } from '~domain/summary/incident-span.ts';
 import type { Incident, IncidentSummary } from '~wire/incident.ts';
-import { type Zone, formatInstant } from '../../lib/instant.ts';
-import { LEVEL_STYLES } from '../../lib/levels.ts';
+import { type Zone, formatInstant } from '../../lib/time/instant.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 
 /** Notifications show only a few lines. */
 const MAX_LISTED_PROBLEMS = 3;

@@ -1,7 +1,7 @@
 /** The states that replace the instance table. */
 import type { ClusterIdentity } from '~wire/snapshot.ts';
 import { useInvocation } from '../../api/installation.ts';
-import { accessAdvice } from '../../lib/access-notice.ts';
+import { accessAdvice } from '../../lib/access/access-notice.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { useAt } from '../../url/at.tsx';
 import { CommandLine } from '../CommandLine.tsx';

@@ -3,7 +3,7 @@ import type { Instance } from '~wire/instance.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
-import { compareNatural } from '../../lib/natural.ts';
+import { compareNatural } from '../../lib/text/natural.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../lib/rows.ts';
 import type { InstanceColumn } from '../../url/instances.ts';
 import { quietFailuresOf } from './quiet-failures.ts';

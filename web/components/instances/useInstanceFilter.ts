@@ -4,7 +4,7 @@ import { instanceId } from '~domain/instances/instance.ts';
 import { splitUserTerms } from '~domain/instances/user-filter.ts';
 import { instanceMatchesQuery } from '../../api/instance-queries.ts';
 import type { Filter } from '../../lib/rows.ts';
-import { formatCount } from '../../lib/units.ts';
+import { formatCount } from '../../lib/text/units.ts';
 import { useAt } from '../../url/at.tsx';
 import { type InstanceRow, filterInstances } from './instance-rows.ts';
 

@@ -1,5 +1,5 @@
 import { memo, useMemo } from 'react';
-import { type Bounds, groupByPixel, toSegments } from '../../lib/intervals.ts';
+import { type Bounds, groupByPixel, toSegments } from '../../lib/time/intervals.ts';
 import { Chips } from './Chips.tsx';
 import { Track } from './Track.tsx';
 import { MIN_TICK_GAP_PX, minWidthPx, probeBands, statusBands } from './bands.ts';

@@ -1,5 +1,5 @@
-import { type Bounds, toPx } from '../../lib/intervals.ts';
-import type { Tick } from '../../lib/time-ticks.ts';
+import { type Bounds, toPx } from '../../lib/time/intervals.ts';
+import type { Tick } from '../../lib/time/time-ticks.ts';
 
 type GridProps = { ticks: readonly Tick[]; firstMs: number; bounds: Bounds; widthPx: number };
 

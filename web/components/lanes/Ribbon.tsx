@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
-import { formatInstant } from '../../lib/instant.ts';
-import { type Bounds, indexAt, toMs, toPx } from '../../lib/intervals.ts';
+import { formatInstant } from '../../lib/time/instant.ts';
+import { type Bounds, indexAt, toMs, toPx } from '../../lib/time/intervals.ts';
 import { Input } from '../../ui/Field.tsx';
 import { useSize } from '../../ui/useSize.ts';
 import { useAt } from '../../url/at.tsx';

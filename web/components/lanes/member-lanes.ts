@@ -11,7 +11,7 @@ import {
   probeStatusOf,
   shapeOf,
 } from '~domain/members/member-status.ts';
-import { LEVEL_STYLES } from '../../lib/levels.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import {
   type Bounds,
   type ValueInterval,
@@ -19,7 +19,7 @@ import {
   indexAt,
   toIntervals,
   within,
-} from '../../lib/intervals.ts';
+} from '../../lib/time/intervals.ts';
 
 /** `unknown` means that Rollcall was not probing. `absent` means that the member was not in the cluster. */
 export type LaneProbeState = StatusSpan['ours'] | 'slow';

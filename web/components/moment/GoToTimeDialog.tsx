@@ -1,6 +1,6 @@
 import { useLocation, useNavigate, useSearchParams } from 'react-router';
 import { useNow, useReadClock } from '../../api/live-context.tsx';
-import { formatFull } from '../../lib/instant.ts';
+import { formatFull } from '../../lib/time/instant.ts';
 import { Button } from '../../ui/Button.tsx';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Modal } from '../../ui/Modal.tsx';

@@ -1,8 +1,8 @@
 import { type FormEvent, useId, useRef, useState } from 'react';
 import { useNow } from '../../api/live-context.tsx';
-import { formatFull, zoneName } from '../../lib/instant.ts';
-import { type ParsedTime, parseTimeInput, formatTimeInput } from '../../lib/time-input.ts';
-import { zoneLabel } from '../../lib/zone-labels.ts';
+import { formatFull, zoneName } from '../../lib/time/instant.ts';
+import { type ParsedTime, parseTimeInput, formatTimeInput } from '../../lib/time/time-input.ts';
+import { zoneLabel } from '../../lib/time/zone-labels.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DateTimeField } from '../../ui/DateTimeField.tsx';
 import { Input } from '../../ui/Field.tsx';

@@ -6,7 +6,7 @@ import { describeChange } from '~domain/activity/change.ts';
 import type { ClusterResponse } from '~wire/api.ts';
 import { nextChangeQuery } from '../../api/next-change.ts';
 import { clusterQuery } from '../../api/queries.ts';
-import { formatInstant } from '../../lib/instant.ts';
+import { formatInstant } from '../../lib/time/instant.ts';
 import { withAt } from '../../url/at.tsx';
 import { useZone } from '../../url/display.tsx';
 import { Icon } from '../../ui/Icon.tsx';

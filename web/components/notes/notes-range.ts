@@ -1,5 +1,5 @@
 import type { Note } from '~wire/history.ts';
-import type { Bounds } from '../../lib/intervals.ts';
+import type { Bounds } from '../../lib/time/intervals.ts';
 import { DAY_MS, HOUR_MS } from '~domain/time.ts';
 
 /** The longest range that the proxy accepts. */

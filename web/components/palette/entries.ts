@@ -2,9 +2,9 @@ import type { InstanceMatch } from '~wire/search.ts';
 import { type RankTarget, rankOf, toRankTarget } from '~domain/activity/rank.ts';
 import type { Offer } from '../actions/offers.ts';
 import type { PaletteAction } from './palette-actions.ts';
-import { compareNatural } from '../../lib/natural.ts';
+import { compareNatural } from '../../lib/text/natural.ts';
 import type { Theme } from '../../url/display.tsx';
-import type { Zone } from '../../lib/instant.ts';
+import type { Zone } from '../../lib/time/instant.ts';
 import { MEMBER_TABS, type PagePaths } from '../../url/paths.ts';
 import { reviewPaths } from '../../url/review-paths.ts';
 

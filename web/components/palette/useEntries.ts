@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { useParams } from 'react-router';
-import { canLogOut } from '../../lib/can-log-out.ts';
+import { canLogOut } from '../../lib/access/can-log-out.ts';
 import { actionsQuery } from '../../api/cluster-actions.ts';
 import { useInstallation } from '../../api/installation.ts';
 import { useNow, useViewer } from '../../api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '../../api/queries.ts';
 import { clusterInstancesQuery } from '../../api/member-queries.ts';
 import { searchQuery } from '../../api/search.ts';
-import { pageAssessment } from '../../lib/page-assessment.ts';
+import { pageAssessment } from '../../lib/status/page-assessment.ts';
 import { useStableValue } from '../../ui/useStableValue.ts';
 import { useAt } from '../../url/at.tsx';
 import { usePaths } from '../../url/paths.ts';

@@ -1,5 +1,5 @@
-import { formatInstant } from '../../lib/instant.ts';
-import { formatRelative } from '../../lib/relative.ts';
+import { formatInstant } from '../../lib/time/instant.ts';
+import { formatRelative } from '../../lib/time/relative.ts';
 import { useZone } from '../../url/display.tsx';
 
 type RelativeTimeProps = {

@@ -1,6 +1,6 @@
 import { formatDuration } from '~domain/text/duration.ts';
 import type { Since } from '~wire/snapshot.ts';
-import { formatInstant } from '../../lib/instant.ts';
+import { formatInstant } from '../../lib/time/instant.ts';
 import { useZone } from '../../url/display.tsx';
 
 type TimestampProps = { atMs: number; nowMs: number };

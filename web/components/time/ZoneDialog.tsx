@@ -1,7 +1,7 @@
 import { Autocomplete } from '@base-ui/react/autocomplete';
 import { useMemo, useState } from 'react';
 import { useNow } from '../../api/live-context.tsx';
-import { type Zone, formatClock, zoneName } from '../../lib/instant.ts';
+import { type Zone, formatClock, zoneName } from '../../lib/time/instant.ts';
 import { type RankTarget, rankOf, toRankTarget } from '~domain/activity/rank.ts';
 import { Icon } from '../../ui/Icon.tsx';
 import { Modal, ModalClose } from '../../ui/Modal.tsx';

@@ -7,7 +7,7 @@ import { suspendLoginRedirect } from '../../api/session.ts';
 import { Alert } from '../../components/Alert.tsx';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
-import { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN } from '../../lib/read-only-certificate.ts';
+import { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN } from '../../lib/access/read-only-certificate.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Field, Input, Textarea } from '../../ui/Field.tsx';
 import { Message } from '../../ui/Message.tsx';

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import type { Enrollment } from '~wire/enrollment.ts';
 import { Fact, FactList } from '../../components/FactList.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { describeGrant } from '../../lib/certificate-labels.ts';
+import { describeGrant } from '../../lib/access/certificate-labels.ts';
 import { Message } from '../../ui/Message.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { RestartInstructions } from './RestartInstructions.tsx';

@@ -1,6 +1,6 @@
 import type { ClusterSummary } from '~wire/api.ts';
-import { LEVEL_STYLES } from '../../lib/levels.ts';
-import { compareNatural } from '../../lib/natural.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
+import { compareNatural } from '../../lib/text/natural.ts';
 import type { FleetFilter } from '../../url/fleet.ts';
 import { Select } from '../../ui/Field.tsx';
 import { labelsOf } from './labels.ts';

@@ -10,8 +10,8 @@ import { ActivityLine, ActivityLines, ChangeDescription } from '../../components
 import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { useLevelIcon } from '../../components/frame/useLevelIcon.ts';
-import { LEVEL_STYLES } from '../../lib/levels.ts';
-import { formatCount } from '../../lib/units.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
+import { formatCount } from '../../lib/text/units.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';

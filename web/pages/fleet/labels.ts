@@ -1,6 +1,6 @@
 /** Groups clusters by their configured labels. */
 import type { ClusterSummary } from '~wire/api.ts';
-import { compareNatural } from '../../lib/natural.ts';
+import { compareNatural } from '../../lib/text/natural.ts';
 
 type Labeled = Pick<ClusterSummary, 'labels'>;
 

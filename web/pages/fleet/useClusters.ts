@@ -3,7 +3,7 @@ import type { ClusterSummary } from '~wire/api.ts';
 import { knownProblemsFirst } from '~domain/verdict/cluster-order.ts';
 import { useConnection, useNow } from '../../api/live-context.tsx';
 import { clustersQuery } from '../../api/queries.ts';
-import { pageSummary } from '../../lib/page-assessment.ts';
+import { pageSummary } from '../../lib/status/page-assessment.ts';
 import type { At } from '../../url/at.tsx';
 
 type Clusters = {

@@ -3,7 +3,7 @@ import { formatSpan } from '~domain/summary/incident-span.ts';
 import type { IncidentResponse } from '~wire/incident.ts';
 import type { SummaryEntry } from '~wire/review.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { formatInstant } from '../../lib/instant.ts';
+import { formatInstant } from '../../lib/time/instant.ts';
 import { useDisplay } from '../../url/display.tsx';
 import { pagePaths } from '../../url/paths.ts';
 import { reviewPaths } from '../../url/review-paths.ts';

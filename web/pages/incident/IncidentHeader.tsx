@@ -5,9 +5,9 @@ import { AcknowledgeButton } from '../../components/incidents/AcknowledgeButton.
 import { SilenceButton } from '../../components/incidents/SilenceButton.tsx';
 import { SilenceNote } from '../../components/incidents/SilenceNote.tsx';
 import { useClusterName } from '../../components/incidents/useClusterName.ts';
-import { formatDate, zoneName } from '../../lib/instant.ts';
-import { keepUnits } from '../../lib/keep-units.ts';
-import { LEVEL_STYLES } from '../../lib/levels.ts';
+import { formatDate, zoneName } from '../../lib/time/instant.ts';
+import { keepUnits } from '../../lib/text/keep-units.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { ButtonAnchor } from '../../ui/Button.tsx';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';

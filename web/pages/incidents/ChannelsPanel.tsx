@@ -5,7 +5,7 @@ import { useNow } from '../../api/live-context.tsx';
 import { useIsOperator } from '../../components/incidents/useIsOperator.ts';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
-import { formatCount } from '../../lib/units.ts';
+import { formatCount } from '../../lib/text/units.ts';
 import { Badge } from '../../ui/Badge.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';

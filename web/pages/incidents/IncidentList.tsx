@@ -2,7 +2,7 @@ import { useInfiniteQuery } from '@tanstack/react-query';
 import { LEVEL_RANK } from '~domain/problems/record.ts';
 import { type IncidentSelection, incidentsQuery } from '../../api/incidents.ts';
 import { useNow } from '../../api/live-context.tsx';
-import { formatCount } from '../../lib/units.ts';
+import { formatCount } from '../../lib/text/units.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Panel } from '../../ui/Panel.tsx';

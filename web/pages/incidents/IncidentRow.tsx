@@ -8,7 +8,7 @@ import { SeverityBadge } from '../../components/incidents/SeverityBadge.tsx';
 import { SilenceButton } from '../../components/incidents/SilenceButton.tsx';
 import { useClusterName } from '../../components/incidents/useClusterName.ts';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
-import { LEVEL_STYLES } from '../../lib/levels.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePaths } from '../../url/paths.ts';
 

@@ -12,7 +12,7 @@ import { LiveContext, type LiveSources } from '../../api/live-context.tsx';
 import { type Connection, createLive } from '../../api/live.ts';
 import { createUpdates } from '../../api/updates.ts';
 import { SilenceNote } from '../../components/incidents/SilenceNote.tsx';
-import { createProxyClock } from '../../lib/clock.ts';
+import { createProxyClock } from '../../lib/time/clock.ts';
 import { IncidentsPage } from './IncidentsPage.tsx';
 
 const OPEN: IncidentSummary = {

@@ -3,7 +3,7 @@ import { MAX_MISSED_POLLS } from '~domain/freshness.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { InstanceSeries } from '~wire/instance-usage.ts';
 import { BINARY_STEPS, type ChartData, bridgeGaps } from '../../components/charts/chart-data.ts';
-import { formatBytes, formatCpu } from '../../lib/units.ts';
+import { formatBytes, formatCpu } from '../../lib/text/units.ts';
 
 const MIN_CPU_SCALE_CORES = 0.05;
 

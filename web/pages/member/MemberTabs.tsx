@@ -1,6 +1,6 @@
 import { useLocation } from 'react-router';
 import { totalInstances } from '~domain/instances/instance.ts';
-import { formatCount } from '../../lib/units.ts';
+import { formatCount } from '../../lib/text/units.ts';
 import { Tab, Tabs } from '../../ui/Tabs.tsx';
 import { type MemberTab, MEMBER_TABS, memberTabOf, usePaths } from '../../url/paths.ts';
 import { useMember } from './member-context.tsx';

@@ -1,6 +1,6 @@
 import { useLocation } from 'react-router';
 import type { Member } from '~wire/snapshot.ts';
-import { compareNatural } from '../../lib/natural.ts';
+import { compareNatural } from '../../lib/text/natural.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Icon } from '../../ui/Icon.tsx';
 import { memberTabOf, usePaths } from '../../url/paths.ts';

@@ -5,7 +5,7 @@ import type { SlowPolls } from '~wire/snapshot.ts';
 import { DatedValue } from '../../components/time/DatedValue.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
-import { isExactReadTime } from '../../lib/read-time.ts';
+import { isExactReadTime } from '../../lib/time/read-time.ts';
 import { useMember } from './member-context.tsx';
 
 export function useIsDown(): boolean {

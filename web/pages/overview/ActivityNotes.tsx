@@ -1,6 +1,6 @@
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
-import { isInAccessNotice } from '../../lib/access-topics.ts';
+import { isInAccessNotice } from '../../lib/access/access-topics.ts';
 
 const TOPICS = ['events', 'operations', 'warnings'] as const;
 

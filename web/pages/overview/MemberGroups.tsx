@@ -5,7 +5,7 @@ import { type DomainLossEffect, type VoterSpread, voterSpread } from '~domain/da
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { GroupActions } from '../../components/actions/MemberActions.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { formatCount } from '../../lib/units.ts';
+import { formatCount } from '../../lib/text/units.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useVirtualRows } from '../../ui/useVirtualRows.ts';
 import { useStableValue } from '../../ui/useStableValue.ts';

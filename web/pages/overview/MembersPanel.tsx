@@ -7,9 +7,9 @@ import { reportedStatusOf, probeStatusOf, productName } from '~domain/members/me
 import { isStandalone } from '~domain/members/standalone.ts';
 import { LazyActions } from '../../components/actions/LazyActions.tsx';
 import { TextFilter } from '../../components/TextFilter.tsx';
-import { isInAccessNotice } from '../../lib/access-topics.ts';
-import { compareNatural } from '../../lib/natural.ts';
-import type { PollTopic } from '../../lib/poll-messages.ts';
+import { isInAccessNotice } from '../../lib/access/access-topics.ts';
+import { compareNatural } from '../../lib/text/natural.ts';
+import type { PollTopic } from '../../lib/status/poll-messages.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Choice } from '../../ui/Choice.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';

@@ -3,7 +3,7 @@ import { Link } from 'react-router';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { recentIncidentsQuery } from '../../api/overview.ts';
 import { UptimeSummary } from '../../components/UptimeSummary.tsx';
-import { formatDay, formatFull } from '../../lib/instant.ts';
+import { formatDay, formatFull } from '../../lib/time/instant.ts';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useAt } from '../../url/at.tsx';

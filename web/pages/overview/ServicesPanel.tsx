@@ -5,7 +5,7 @@ import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { ClusterLink, Services } from '~wire/services.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { servicesQuery } from '../../api/services.ts';
-import { keepUnits } from '../../lib/keep-units.ts';
+import { keepUnits } from '../../lib/text/keep-units.ts';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { Trends } from '~wire/trends.ts';
 import { trendsQuery } from '../../api/overview.ts';
 import { Sparkline } from '../../components/charts/Sparkline.tsx';
-import { formatCount, formatShare } from '../../lib/units.ts';
+import { formatCount, formatShare } from '../../lib/text/units.ts';
 import { useAt } from '../../url/at.tsx';
 
 export type TrendLineProps = {

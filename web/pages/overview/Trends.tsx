@@ -1,8 +1,8 @@
 import { type ReactNode, lazy } from 'react';
 import { share } from '~domain/resources/usage.ts';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import { isInAccessNotice } from '../../lib/access-topics.ts';
-import { formatBytes, formatCount, formatShare } from '../../lib/units.ts';
+import { isInAccessNotice } from '../../lib/access/access-topics.ts';
+import { formatBytes, formatCount, formatShare } from '../../lib/text/units.ts';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import type { TrendLineProps } from './TrendLine.tsx';

@@ -3,7 +3,7 @@ import { databaseRole } from '~domain/database/roles.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { DomainSpread, DomainLossEffect } from '~domain/database/voter-spread.ts';
 import { memberSeverity } from '~domain/members/member-status.ts';
-import { compareNatural } from '../../lib/natural.ts';
+import { compareNatural } from '../../lib/text/natural.ts';
 
 export type MemberGroup = {
   key: string;

@@ -5,7 +5,7 @@ import type { StatusHistory } from '~wire/series.ts';
 import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
 import { type MemberConclusion, conclusionOf } from '~domain/members/conclusion.ts';
 import { reportedStatusOf, probeStatusOf, memberSeverity } from '~domain/members/member-status.ts';
-import { compareNatural } from '../../lib/natural.ts';
+import { compareNatural } from '../../lib/text/natural.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../lib/rows.ts';
 import type { Column } from '../../url/overview.ts';
 

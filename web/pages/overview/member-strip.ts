@@ -3,7 +3,7 @@ import { formatDuration } from '~domain/text/duration.ts';
 import { type StatusShapeKind, shapeOf } from '~domain/members/member-status.ts';
 import { DAY_MS } from '~domain/time.ts';
 import type { StatusHistory, StatusSpan } from '~wire/series.ts';
-import { type PixelSegment, toSegments } from '../../lib/intervals.ts';
+import { type PixelSegment, toSegments } from '../../lib/time/intervals.ts';
 
 export const STRIP_PX = 96;
 

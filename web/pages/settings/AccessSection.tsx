@@ -2,7 +2,7 @@ import { formatDuration } from '~domain/text/duration.ts';
 import type { AccessSettings, LoginSettings } from '~wire/settings.ts';
 import { CertificateValidity } from '../../components/access/CertificateValidity.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
-import { formatCount } from '../../lib/units.ts';
+import { formatCount } from '../../lib/text/units.ts';
 import { ButtonLink } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Panel } from '../../ui/Panel.tsx';

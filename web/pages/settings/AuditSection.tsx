@@ -10,7 +10,7 @@ import { isOperatorOnlyError } from '../../api/settings.ts';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { TextFilter } from '../../components/TextFilter.tsx';
-import { formatCount } from '../../lib/units.ts';
+import { formatCount } from '../../lib/text/units.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DataTable } from '../../ui/DataTable.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';

@@ -4,7 +4,7 @@ import type { ClusterSettings } from '~wire/settings.ts';
 import { useInstallation } from '../../api/installation.ts';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { formatCount } from '../../lib/units.ts';
+import { formatCount } from '../../lib/text/units.ts';
 import { Badge } from '../../ui/Badge.tsx';
 import { ButtonLink } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';

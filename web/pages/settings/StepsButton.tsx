@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
-import type { CommandStep } from '../../lib/read-only-certificate.ts';
+import type { CommandStep } from '../../lib/access/read-only-certificate.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
 

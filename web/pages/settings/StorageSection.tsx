@@ -3,7 +3,7 @@ import type { ClusterSettings } from '~wire/settings.ts';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { StackedTable } from '../../components/StackedTable.tsx';
 import { SinceWhen, Timestamp } from '../../components/time/Timestamp.tsx';
-import { formatBytes } from '../../lib/units.ts';
+import { formatBytes } from '../../lib/text/units.ts';
 import { LongText } from '../../ui/LongText.tsx';
 import { Meter } from '../../ui/Meter.tsx';
 import { Panel } from '../../ui/Panel.tsx';

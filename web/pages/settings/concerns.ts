@@ -1,7 +1,7 @@
 /** Detects configuration problems to show on the settings page. */
 import { nameList } from '~domain/problems/phrases.ts';
 import type { ClusterSettings, SettingsResponse } from '~wire/settings.ts';
-import { expiryWarning, describeGrant } from '../../lib/certificate-labels.ts';
+import { expiryWarning, describeGrant } from '../../lib/access/certificate-labels.ts';
 import type { SettingsSection } from '../../url/settings-paths.ts';
 
 export type Concern = {

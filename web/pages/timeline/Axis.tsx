@@ -1,6 +1,6 @@
-import { formatClock, formatDay } from '../../lib/instant.ts';
-import { type Bounds, toPx } from '../../lib/intervals.ts';
-import type { Tick } from '../../lib/time-ticks.ts';
+import { formatClock, formatDay } from '../../lib/time/instant.ts';
+import { type Bounds, toPx } from '../../lib/time/intervals.ts';
+import type { Tick } from '../../lib/time/time-ticks.ts';
 import { useZone } from '../../url/display.tsx';
 import { AXIS_PX } from './geometry.ts';
 import { MINUTE_MS } from '~domain/time.ts';

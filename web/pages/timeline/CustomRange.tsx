@@ -1,6 +1,6 @@
 import { type FormEvent, useState } from 'react';
-import { formatDateTimeValue } from '../../lib/date-time-value.ts';
-import type { Bounds } from '../../lib/intervals.ts';
+import { formatDateTimeValue } from '../../lib/time/date-time-value.ts';
+import type { Bounds } from '../../lib/time/intervals.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DateTimeField } from '../../ui/DateTimeField.tsx';
 import { Icon } from '../../ui/Icon.tsx';

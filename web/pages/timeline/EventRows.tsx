@@ -1,4 +1,4 @@
-import { type Bounds, groupByPixel, toPx } from '../../lib/intervals.ts';
+import { type Bounds, groupByPixel, toPx } from '../../lib/time/intervals.ts';
 import { MIN_TICK_GAP_PX } from '../../components/lanes/bands.ts';
 import { HEAD_ROW_PX } from './geometry.ts';
 import type { TimelineEvent } from './timeline-event.ts';

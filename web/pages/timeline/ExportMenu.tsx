@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
-import type { Bounds } from '../../lib/intervals.ts';
+import type { Bounds } from '../../lib/time/intervals.ts';
 import { Button, ButtonAnchor } from '../../ui/Button.tsx';
 import { Icon } from '../../ui/Icon.tsx';
 import { Popover, closePopover } from '../../ui/Popover.tsx';

@@ -1,6 +1,6 @@
 import { type ReactNode, memo } from 'react';
-import { zoneName } from '../../lib/instant.ts';
-import type { Tick } from '../../lib/time-ticks.ts';
+import { zoneName } from '../../lib/time/instant.ts';
+import type { Tick } from '../../lib/time/time-ticks.ts';
 import { useZone } from '../../url/display.tsx';
 import { Axis } from './Axis.tsx';
 import { EventRow } from './EventRows.tsx';

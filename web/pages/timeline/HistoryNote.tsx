@@ -1,5 +1,5 @@
 import { Timestamp } from '../../components/time/Timestamp.tsx';
-import type { Bounds } from '../../lib/intervals.ts';
+import type { Bounds } from '../../lib/time/intervals.ts';
 import type { HistoryExtent } from './bounds.ts';
 import type { LoadedHistory } from './useTimelineHistory.ts';
 

@@ -1,6 +1,6 @@
 import { type PointerEvent, type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
 import { useNavigate } from 'react-router';
-import { type Bounds, toMs, toPx } from '../../lib/intervals.ts';
+import { type Bounds, toMs, toPx } from '../../lib/time/intervals.ts';
 import { useVirtualRows } from '../../ui/useVirtualRows.ts';
 import { useSize } from '../../ui/useSize.ts';
 import type { At } from '../../url/at.tsx';

@@ -1,6 +1,6 @@
 import { counted, formatNameList } from '~domain/summary/phrases.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { compareNatural } from '../../lib/natural.ts';
+import { compareNatural } from '../../lib/text/natural.ts';
 import { Icon } from '../../ui/Icon.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { type WarningGroup, groupWarnings } from './lasting-warnings.ts';

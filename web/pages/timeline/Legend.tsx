@@ -3,7 +3,7 @@ import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { Track } from '../../components/lanes/Track.tsx';
 import { statusBands } from '../../components/lanes/bands.ts';
 import { levelShape } from '../../components/lanes/member-lanes.ts';
-import { type Bounds, within } from '../../lib/intervals.ts';
+import { type Bounds, within } from '../../lib/time/intervals.ts';
 import type { TimelineData } from './timeline-data.ts';
 import { eventsWithin } from './timeline-event.ts';
 

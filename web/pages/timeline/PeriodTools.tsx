@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { ParamLinks } from '../../components/ParamLinks.tsx';
-import type { Bounds } from '../../lib/intervals.ts';
+import type { Bounds } from '../../lib/time/intervals.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Icon } from '../../ui/Icon.tsx';
 import { PERIOD, type Period, type Range, type TimelineView } from '../../url/period.ts';

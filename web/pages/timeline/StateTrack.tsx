@@ -1,7 +1,7 @@
 import { Chips } from '../../components/lanes/Chips.tsx';
 import { Track } from '../../components/lanes/Track.tsx';
 import { MIN_TICK_GAP_PX, minWidthPx, statusBands } from '../../components/lanes/bands.ts';
-import { groupByPixel, toSegments } from '../../lib/intervals.ts';
+import { groupByPixel, toSegments } from '../../lib/time/intervals.ts';
 import type { TimelineScale } from './slide.ts';
 import type { SubjectLane } from './subject-lanes.ts';
 

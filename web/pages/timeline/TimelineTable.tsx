@@ -3,7 +3,7 @@ import { formatDuration } from '~domain/text/duration.ts';
 import { MemberLink } from '../../components/MemberLink.tsx';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import type { Bounds } from '../../lib/intervals.ts';
+import type { Bounds } from '../../lib/time/intervals.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { LongTable } from '../../ui/LongTable.tsx';
 import type { TableColumn } from '../../ui/TableRow.tsx';

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import type { Tick } from '../../lib/time-ticks.ts';
+import type { Tick } from '../../lib/time/time-ticks.ts';
 import { Leadership } from '../../components/lanes/Leadership.tsx';
 import { Grid } from '../../components/lanes/Overlays.tsx';
 import { StateTrack } from './StateTrack.tsx';

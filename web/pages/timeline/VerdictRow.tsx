@@ -1,5 +1,5 @@
-import { LEVEL_STYLES } from '../../lib/levels.ts';
-import { type Bounds, indexAt, toSegments, within } from '../../lib/intervals.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
+import { type Bounds, indexAt, toSegments, within } from '../../lib/time/intervals.ts';
 import { Chips } from '../../components/lanes/Chips.tsx';
 import { Track } from '../../components/lanes/Track.tsx';
 import { DATA_GAP_LABELS } from '~domain/text/data-gap.ts';

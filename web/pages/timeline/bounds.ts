@@ -1,5 +1,5 @@
 /** Converts the time range in the URL to start and end timestamps, and computes pan and zoom steps. */
-import type { Bounds } from '../../lib/intervals.ts';
+import type { Bounds } from '../../lib/time/intervals.ts';
 import type { Period, Range } from '../../url/period.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '~domain/time.ts';
 

@@ -10,7 +10,7 @@ import { isMemberOutage, isReported, occurrenceId } from '~domain/problems/inter
 import { atWorst, isWithdrawn } from '~domain/problems/record.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { levelShape } from '../../components/lanes/member-lanes.ts';
-import { type NearbyInstances, eventWording } from '../../lib/format-event.ts';
+import { type NearbyInstances, eventWording } from '../../lib/activity/format-event.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
 import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
 import { foldRuns } from './maintenance-runs.ts';

@@ -7,7 +7,7 @@ import {
   toMs,
   toPx,
   within,
-} from '../../lib/intervals.ts';
+} from '../../lib/time/intervals.ts';
 import { type TimelineEvent, bySeverity, eventFromInterval } from './timeline-event.ts';
 
 /**

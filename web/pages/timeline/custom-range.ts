@@ -1,6 +1,6 @@
 import { MINUTE_MS } from '~domain/time.ts';
-import { parseDateTimeValue } from '../../lib/date-time-value.ts';
-import type { Zone } from '../../lib/instant.ts';
+import { parseDateTimeValue } from '../../lib/time/date-time-value.ts';
+import type { Zone } from '../../lib/time/instant.ts';
 import type { Period } from '../../url/period.ts';
 import { type HistoryExtent, periodBetween } from './bounds.ts';
 

@@ -1,5 +1,5 @@
 /** Computes the history range to request: the visible range plus a margin on each side. */
-import type { Bounds } from '../../lib/intervals.ts';
+import type { Bounds } from '../../lib/time/intervals.ts';
 import type { HistoryExtent } from './bounds.ts';
 import { HOUR_MS } from '~domain/time.ts';
 

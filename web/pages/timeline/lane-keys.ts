@@ -1,5 +1,5 @@
 /** Maps key presses on the timeline to actions. */
-import type { Bounds } from '../../lib/intervals.ts';
+import type { Bounds } from '../../lib/time/intervals.ts';
 import type { Period } from '../../url/period.ts';
 import { type HistoryExtent, zoomIn, shiftPeriod, zoomOut } from './bounds.ts';
 import { nextStop, stopsOf } from './cursor.ts';

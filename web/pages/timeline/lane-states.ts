@@ -11,7 +11,7 @@ import {
   laneStatusLabel,
   statusKind,
 } from '../../components/lanes/member-lanes.ts';
-import { type Bounds, type ValueInterval, indexAt } from '../../lib/intervals.ts';
+import { type Bounds, type ValueInterval, indexAt } from '../../lib/time/intervals.ts';
 
 /** A state without a shape is not drawn. */
 type LaneState = { shape: StatusShapeKind | null; label: string };

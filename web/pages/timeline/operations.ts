@@ -9,7 +9,7 @@ import type { ActionRun } from '~wire/action.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { Operation } from '~wire/operation.ts';
 import { isFinal } from '~domain/activity/operation.ts';
-import { subjectLabels } from '../../lib/progress.ts';
+import { subjectLabels } from '../../lib/activity/progress.ts';
 import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
 
 const FAILURE = 400;

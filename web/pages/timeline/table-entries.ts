@@ -1,6 +1,6 @@
 /** Flattens the timeline into filtered table entries, newest first. */
-import { LEVEL_STYLES } from '../../lib/levels.ts';
-import { type Bounds, type ValueInterval, within } from '../../lib/intervals.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
+import { type Bounds, type ValueInterval, within } from '../../lib/time/intervals.ts';
 import type { TimelineFilter, TimelineKind } from '../../url/timeline-filter.ts';
 import { DATA_GAP_LABELS } from '~domain/text/data-gap.ts';
 import { type TimelineEvent, eventFromInterval, eventsWithin } from './timeline-event.ts';

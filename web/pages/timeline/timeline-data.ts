@@ -8,7 +8,7 @@ import { isRetrospective } from '~domain/problems/interval.ts';
 import { levelsOf } from '~domain/summary/availability.ts';
 import { isUnrecordedGap } from '~domain/verdict/recording-gap.ts';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
-import { type Bounds, type ValueInterval, endedAt, toIntervals } from '../../lib/intervals.ts';
+import { type Bounds, type ValueInterval, endedAt, toIntervals } from '../../lib/time/intervals.ts';
 import { type TimelineFilter, includesKind } from '../../url/timeline-filter.ts';
 import { HEAD_ROWS, type HeadRow } from './geometry.ts';
 import type { TimelineEvent } from './timeline-event.ts';

@@ -1,6 +1,6 @@
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
-import type { Bounds } from '../../lib/intervals.ts';
+import type { Bounds } from '../../lib/time/intervals.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
 
 export type TimelineEvent = {

@@ -1,5 +1,5 @@
 import { type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { Bounds } from '../../lib/intervals.ts';
+import type { Bounds } from '../../lib/time/intervals.ts';
 import type { Period } from '../../url/period.ts';
 import {
   type RenderedScale,

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { type Ticks, timeTicks } from '../../lib/time-ticks.ts';
+import { type Ticks, timeTicks } from '../../lib/time/time-ticks.ts';
 import { useZone } from '../../url/display.tsx';
 import type { TimelineScale } from './slide.ts';
 

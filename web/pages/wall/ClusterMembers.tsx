@@ -1,7 +1,7 @@
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { STATE_LABELS } from '../../lib/member-counts.ts';
-import { compareNatural } from '../../lib/natural.ts';
-import { formatCount } from '../../lib/units.ts';
+import { STATE_LABELS } from '../../lib/status/member-counts.ts';
+import { compareNatural } from '../../lib/text/natural.ts';
+import { formatCount } from '../../lib/text/units.ts';
 import { FittingText } from './FittingText.tsx';
 import { type MemberShape, toMemberShape } from './wall-members.ts';
 import { nameShortener } from './wall-names.ts';

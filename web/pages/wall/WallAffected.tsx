@@ -1,7 +1,7 @@
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import type { InstanceGroup } from '~wire/account.ts';
-import { affectedLists } from '../../lib/affected-instances.ts';
-import { formatCount } from '../../lib/units.ts';
+import { affectedLists } from '../../lib/status/affected-instances.ts';
+import { formatCount } from '../../lib/text/units.ts';
 import { FittingText } from './FittingText.tsx';
 
 /** A column is as wide as the longest name, within these limits. */

@@ -4,7 +4,7 @@ import { isFresh, staleAfterMs } from '~domain/freshness.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { useConnection } from '../../api/live-context.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import { formatInstant } from '../../lib/instant.ts';
+import { formatInstant } from '../../lib/time/instant.ts';
 import { useZone } from '../../url/display.tsx';
 
 /** The member list is overdue after this many poll intervals. */

@@ -1,5 +1,5 @@
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
-import { keepUnits } from '../../lib/keep-units.ts';
+import { keepUnits } from '../../lib/text/keep-units.ts';
 import { ClusterMembers } from './ClusterMembers.tsx';
 import { FittingText } from './FittingText.tsx';
 import { WallMaintenance } from './WallMaintenance.tsx';

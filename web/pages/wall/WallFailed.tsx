@@ -1,7 +1,7 @@
 import { useReloadAfter } from '../../api/reload.ts';
 import { isNotLoggedIn } from '../../api/session.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { LEVEL_STYLES } from '../../lib/levels.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { usePageFailure } from '../usePageFailure.ts';
 import { WallClusterLinks } from './WallClusterLinks.tsx';
 import { WallLoggedOut } from './WallLoggedOut.tsx';

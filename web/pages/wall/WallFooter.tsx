@@ -2,7 +2,7 @@ import { isStandalone } from '~domain/members/standalone.ts';
 import type { Quorum } from '~wire/verdict.ts';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import { formatClock, zoneName } from '../../lib/instant.ts';
+import { formatClock, zoneName } from '../../lib/time/instant.ts';
 import { useZone } from '../../url/display.tsx';
 import { FittingText } from './FittingText.tsx';
 import { WallAge } from './WallAge.tsx';

@@ -1,7 +1,7 @@
 import { isMemberListCurrent } from '~domain/database/reachability.ts';
 import { productName } from '~domain/members/member-status.ts';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import { formatCount } from '../../lib/units.ts';
+import { formatCount } from '../../lib/text/units.ts';
 import { useSize } from '../../ui/useSize.ts';
 import { FittingText } from './FittingText.tsx';
 import { WallTile } from './WallTile.tsx';

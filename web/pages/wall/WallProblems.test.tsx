@@ -13,7 +13,7 @@ import {
   vitals,
 } from '~domain/testing/snapshots.ts';
 import type { Acknowledgment, IncidentSummary } from '~wire/incident.ts';
-import { pageAssessment } from '../../lib/page-assessment.ts';
+import { pageAssessment } from '../../lib/status/page-assessment.ts';
 import { WallProblems } from './WallProblems.tsx';
 
 function textOf(scene: SnapshotOverrides, nowMs = NOW_MS): string {

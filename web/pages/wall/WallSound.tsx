@@ -4,7 +4,7 @@ import { useParams } from 'react-router';
 import { LEVEL_RANK } from '~domain/problems/record.ts';
 import { useConnection, useNow } from '../../api/live-context.tsx';
 import { clustersQuery } from '../../api/queries.ts';
-import { pageSummary } from '../../lib/page-assessment.ts';
+import { pageSummary } from '../../lib/status/page-assessment.ts';
 import { type ChimePlayer, createChimePlayer } from './chime.ts';
 import { type ChimeState, chimeFor } from './chime-for.ts';
 

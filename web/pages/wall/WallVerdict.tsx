@@ -3,8 +3,8 @@ import { shapeOf } from '~domain/members/member-status.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import { keepUnits } from '../../lib/keep-units.ts';
-import { LEVEL_STYLES } from '../../lib/levels.ts';
+import { keepUnits } from '../../lib/text/keep-units.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { FittingText } from './FittingText.tsx';
 import { WallSentence } from './WallSentence.tsx';
 

@@ -1,5 +1,5 @@
 import type { Level } from '~wire/verdict.ts';
-import { type Zone, formatClock } from '../../lib/instant.ts';
+import { type Zone, formatClock } from '../../lib/time/instant.ts';
 import type { NightHours } from '../../url/wall-settings.ts';
 
 /** The screen stays bright for this long after a change. */

@@ -9,8 +9,13 @@ import { withOutcome } from '~domain/activity/problem-changes.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { Flapping } from '~wire/flapping.ts';
 import { flapCount } from '~domain/problems/flapping.ts';
-import { FAILOVER_TITLE, type Failover, describeMove, failoversByChange } from '../../lib/failovers.ts';
-import { type Zone, formatClock, formatDay } from '../../lib/instant.ts';
+import {
+  FAILOVER_TITLE,
+  type Failover,
+  describeMove,
+  failoversByChange,
+} from '../../lib/activity/failovers.ts';
+import { type Zone, formatClock, formatDay } from '../../lib/time/instant.ts';
 
 /**
  * `others` counts the additional members with the same change. If `atLeast` is set, that count is a lower

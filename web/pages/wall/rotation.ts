@@ -4,7 +4,7 @@
  */
 import { LEVEL_RANK } from '~domain/problems/record.ts';
 import type { Level } from '~wire/verdict.ts';
-import { compareNatural } from '../../lib/natural.ts';
+import { compareNatural } from '../../lib/text/natural.ts';
 import type { WallSummary } from './wall-summary.ts';
 
 /** `progress` is the elapsed share of the period, from 0 to 1. */

@@ -8,9 +8,9 @@ import { memoryShare, share } from '~domain/resources/usage.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import { compareNatural } from '../../lib/natural.ts';
-import { formatCount, formatShare } from '../../lib/units.ts';
-import { splitAtNames } from '../../lib/untrusted-text.ts';
+import { compareNatural } from '../../lib/text/natural.ts';
+import { formatCount, formatShare } from '../../lib/text/units.ts';
+import { splitAtNames } from '../../lib/text/untrusted-text.ts';
 
 /** A status icon. `past` marks a last known status, which is drawn without color. */
 export type MemberShape = { shape: StatusShapeKind; past: boolean };

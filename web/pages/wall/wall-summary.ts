@@ -2,8 +2,8 @@
 import type { ClusterSummary, ClustersResponse } from '~wire/api.ts';
 import { knownProblemsFirst } from '~domain/verdict/cluster-order.ts';
 import { staleAfterMs } from '~domain/freshness.ts';
-import { LEVEL_STYLES } from '../../lib/levels.ts';
-import { pageSummary } from '../../lib/page-assessment.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
+import { pageSummary } from '../../lib/status/page-assessment.ts';
 import type { MemberShape } from './wall-members.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { nameList } from '~domain/problems/phrases.ts';
 import { INSTANCE_OUTCOMES, type InstanceOutcome, type InstancePlan } from '~wire/instance-plan.ts';
-import { formatCount } from '../../../lib/units.ts';
+import { formatCount } from '../../../lib/text/units.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { OutcomeLabel } from './OutcomeLabel.tsx';

@@ -1,5 +1,5 @@
 import type { ActionRun } from '~wire/action.ts';
-import { progressPieces, runPieces } from '../../../lib/action-run.ts';
+import { progressPieces, runPieces } from '../../../lib/activity/action-run.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Meter } from '../../../ui/Meter.tsx';
 import { Timestamp } from '../../time/Timestamp.tsx';

@@ -1,7 +1,7 @@
 /** The USB and PCI device lists are long and rarely needed, so they start collapsed. */
 import { type ReactNode, useState } from 'react';
 import type { Hardware } from '~wire/hardware.ts';
-import { formatCount, formatMegabits } from '../../../lib/units.ts';
+import { formatCount, formatMegabits } from '../../../lib/text/units.ts';
 import { DataTable } from '../../../ui/DataTable.tsx';
 import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
 import { CellLines, CellText } from '../CellText.tsx';

@@ -1,5 +1,5 @@
 import type { Hardware } from '~wire/hardware.ts';
-import { formatBytes, formatCount, formatMegahertz } from '../../../lib/units.ts';
+import { formatBytes, formatCount, formatMegahertz } from '../../../lib/text/units.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { Fact, FactList, TextFact, Unknown } from '../../../components/FactList.tsx';

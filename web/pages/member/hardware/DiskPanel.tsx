@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Hardware } from '~wire/hardware.ts';
-import { formatBytes, formatCount } from '../../../lib/units.ts';
+import { formatBytes, formatCount } from '../../../lib/text/units.ts';
 import { DataTable } from '../../../ui/DataTable.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';

@@ -1,5 +1,5 @@
 import type { Hardware } from '~wire/hardware.ts';
-import { formatCount } from '../../../lib/units.ts';
+import { formatCount } from '../../../lib/text/units.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { DataTable } from '../../../ui/DataTable.tsx';
 import { Panel } from '../../../ui/Panel.tsx';

@@ -1,6 +1,6 @@
 import type { Hardware } from '~wire/hardware.ts';
 import { share } from '~domain/resources/usage.ts';
-import { formatBytes, formatCount, formatShare } from '../../../lib/units.ts';
+import { formatBytes, formatCount, formatShare } from '../../../lib/text/units.ts';
 import { DataTable } from '../../../ui/DataTable.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { Fact, FactList, Unknown } from '../../../components/FactList.tsx';

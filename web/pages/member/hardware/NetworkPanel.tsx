@@ -1,6 +1,6 @@
 import type { Hardware } from '~wire/hardware.ts';
 import { StatusShape } from '../../../components/StatusShape.tsx';
-import { formatCount, formatMegabits } from '../../../lib/units.ts';
+import { formatCount, formatMegabits } from '../../../lib/text/units.ts';
 import { DataTable } from '../../../ui/DataTable.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { CellLines, CellText } from '../CellText.tsx';

@@ -1,5 +1,5 @@
-import { clip } from '../../../lib/untrusted-text.ts';
-import { compareNatural } from '../../../lib/natural.ts';
+import { clip } from '../../../lib/text/untrusted-text.ts';
+import { compareNatural } from '../../../lib/text/natural.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { LongText } from '../../../ui/LongText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';

@@ -4,7 +4,7 @@ import { lastKnownRunning } from '~domain/members/unreachable.ts';
 import { instancesQuery } from '../../../api/member-queries.ts';
 import { InstanceNames } from '../../../components/instances/InstanceNames.tsx';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
-import { formatCount } from '../../../lib/units.ts';
+import { formatCount } from '../../../lib/text/units.ts';
 import { Panel } from '../../../ui/Panel.tsx';
 import { useDisplay } from '../../../url/display.tsx';
 import { pagePaths } from '../../../url/paths.ts';

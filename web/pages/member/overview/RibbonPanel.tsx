@@ -8,7 +8,7 @@ import { statusHistoryQuery } from '../../../api/member-queries.ts';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { RecordedSince } from '../../../components/time/RecordedSince.tsx';
 import { UptimeSummary } from '../../../components/UptimeSummary.tsx';
-import { type ValueInterval, endedAt, toIntervals } from '../../../lib/intervals.ts';
+import { type ValueInterval, endedAt, toIntervals } from '../../../lib/time/intervals.ts';
 import { DataTable } from '../../../ui/DataTable.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';

@@ -4,7 +4,13 @@ import { Leadership } from '../../../components/lanes/Leadership.tsx';
 import { MemberLane } from '../../../components/lanes/MemberLane.tsx';
 import { RIBBON_PX, Ribbon } from '../../../components/lanes/Ribbon.tsx';
 import { lanesOf, probeStateOf, laneProbeLabel } from '../../../components/lanes/member-lanes.ts';
-import { type Bounds, type ValueInterval, endedAt, toIntervals, within } from '../../../lib/intervals.ts';
+import {
+  type Bounds,
+  type ValueInterval,
+  endedAt,
+  toIntervals,
+  within,
+} from '../../../lib/time/intervals.ts';
 
 type StatusRibbonProps = {
   name: string;

@@ -4,7 +4,7 @@ import type { MemberState } from '~wire/detail.ts';
 import { share } from '~domain/resources/usage.ts';
 import { detailQuery } from '../../../api/member-queries.ts';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
-import { formatBytes, formatCount, formatLoad, formatShare, formatUptime } from '../../../lib/units.ts';
+import { formatBytes, formatCount, formatLoad, formatShare, formatUptime } from '../../../lib/text/units.ts';
 import { Panel } from '../../../ui/Panel.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { Fact, FactList, Unknown } from '../../../components/FactList.tsx';

@@ -2,7 +2,7 @@
 import { MAX_MISSED_POLLS } from '~domain/freshness.ts';
 import type { Series } from '~wire/series.ts';
 import { formatLatency } from '~domain/members/member-status.ts';
-import { formatBytes, formatCount, formatLoad, formatShare } from '../../../lib/units.ts';
+import { formatBytes, formatCount, formatLoad, formatShare } from '../../../lib/text/units.ts';
 import {
   BINARY_STEPS,
   type ChartData,

@@ -7,7 +7,7 @@ import { currentUnavailable } from '~domain/resources/unavailable.ts';
 import { share } from '~domain/resources/usage.ts';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
-import { formatBytes, formatCount, formatShare } from '../../../lib/units.ts';
+import { formatBytes, formatCount, formatShare } from '../../../lib/text/units.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';

@@ -4,7 +4,7 @@ import { RESOURCE_LABELS, currentUnavailable, resourceKey } from '~domain/resour
 import type { UnavailableResource } from '~wire/unavailable.ts';
 import { StatusShape } from '../../../components/StatusShape.tsx';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
-import { formatCount } from '../../../lib/units.ts';
+import { formatCount } from '../../../lib/text/units.ts';
 import { Panel } from '../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { usePaths } from '../../../url/paths.ts';

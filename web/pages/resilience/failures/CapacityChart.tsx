@@ -2,7 +2,7 @@ import { memo, useState } from 'react';
 import type { MemberCapacity } from '~wire/resilience.ts';
 import { MemberLink } from '../../../components/MemberLink.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
-import { formatBytes, formatCount, formatShare } from '../../../lib/units.ts';
+import { formatBytes, formatCount, formatShare } from '../../../lib/text/units.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { type Block, blocksOf, scaleOf } from './capacity-blocks.ts';
 

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { MemberCapacity } from '~wire/resilience.ts';
 import { InstanceLink } from '../../../components/instances/InstanceLink.tsx';
 import { MemberLink } from '../../../components/MemberLink.tsx';
-import { formatBytes } from '../../../lib/units.ts';
+import { formatBytes } from '../../../lib/text/units.ts';
 import { type DataColumn, DataTable } from '../../../ui/DataTable.tsx';
 import { LongTable } from '../../../ui/LongTable.tsx';
 import type { TableColumn } from '../../../ui/TableRow.tsx';

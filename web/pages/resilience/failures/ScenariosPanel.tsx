@@ -4,7 +4,7 @@ import { useParams } from 'react-router';
 import type { FailureScenario } from '~wire/resilience.ts';
 import { scenarioQuery } from '../../../api/resilience.ts';
 import { StatusShape } from '../../../components/StatusShape.tsx';
-import { formatCount } from '../../../lib/units.ts';
+import { formatCount } from '../../../lib/text/units.ts';
 import { Button, ButtonLink } from '../../../ui/Button.tsx';
 import { DocLink } from '../../../ui/DocLink.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';

@@ -4,7 +4,7 @@ import { isStandalone } from '~domain/members/standalone.ts';
 import { runPagesQuery } from '../../../api/maintenance.ts';
 import { prefetchLoader } from '../../../api/prefetch-loader.ts';
 import { useDashboard } from '../../../components/useDashboard.ts';
-import { compareNatural } from '../../../lib/natural.ts';
+import { compareNatural } from '../../../lib/text/natural.ts';
 import { Button, ButtonLink } from '../../../ui/Button.tsx';
 import { DocLink } from '../../../ui/DocLink.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';

@@ -10,7 +10,7 @@ import { OutcomeLabel } from '../../../components/actions/dialog/OutcomeLabel.ts
 import { Preview } from '../../../components/actions/dialog/Preview.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
-import { formatCount } from '../../../lib/units.ts';
+import { formatCount } from '../../../lib/text/units.ts';
 import { Message } from '../../../ui/Message.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Disclosure } from '../Disclosure.tsx';

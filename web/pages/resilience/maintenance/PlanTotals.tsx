@@ -1,7 +1,7 @@
 import { INSTANCE_OUTCOMES } from '~wire/instance-plan.ts';
 import type { MaintenancePlan } from '~wire/maintenance-run.ts';
 import { OutcomeLabel } from '../../../components/actions/dialog/OutcomeLabel.tsx';
-import { formatCount } from '../../../lib/units.ts';
+import { formatCount } from '../../../lib/text/units.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 
 /** Counts the predicted outcomes of all evacuations, and names the members that have no prediction. */

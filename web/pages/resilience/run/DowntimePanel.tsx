@@ -1,7 +1,7 @@
 import type { InstanceDowntime, MaintenanceReport } from '~wire/maintenance-run.ts';
 import { InstanceLink } from '../../../components/instances/InstanceLink.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
-import { formatCount } from '../../../lib/units.ts';
+import { formatCount } from '../../../lib/text/units.ts';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { LongTable } from '../../../ui/LongTable.tsx';
 import { Panel } from '../../../ui/Panel.tsx';

@@ -5,7 +5,7 @@ import type { Note } from '~wire/history.ts';
 import { deleteNote, editNote } from '../../../api/actions.ts';
 import { useViewer } from '../../../api/live-context.tsx';
 import { RelativeTime } from '../../../components/time/RelativeTime.tsx';
-import type { Bounds } from '../../../lib/intervals.ts';
+import type { Bounds } from '../../../lib/time/intervals.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { reviewPaths } from '../../../url/review-paths.ts';

@@ -6,7 +6,7 @@ import { keepPreviousForCluster } from '../../../api/keep-previous.ts';
 import { notesQuery } from '../../../api/notes.ts';
 import type { Note } from '~wire/history.ts';
 import { DocLink } from '../../../ui/DocLink.tsx';
-import type { Bounds } from '../../../lib/intervals.ts';
+import type { Bounds } from '../../../lib/time/intervals.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { Panel } from '../../../ui/Panel.tsx';

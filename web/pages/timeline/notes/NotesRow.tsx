@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { notesQuery } from '../../../api/notes.ts';
-import { type Bounds, toPx } from '../../../lib/intervals.ts';
+import { type Bounds, toPx } from '../../../lib/time/intervals.ts';
 import { HEAD_ROW_PX } from '../geometry.ts';
 import { notesRangeOf, notesWithin } from '../../../components/notes/notes-range.ts';
 

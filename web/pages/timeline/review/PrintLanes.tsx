@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import type { StatusHistory } from '~wire/series.ts';
 import { isUnrecordedGap } from '~domain/verdict/recording-gap.ts';
-import { compareNatural } from '../../../lib/natural.ts';
-import { type Bounds, endedAt } from '../../../lib/intervals.ts';
+import { compareNatural } from '../../../lib/text/natural.ts';
+import { type Bounds, endedAt } from '../../../lib/time/intervals.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Axis } from '../Axis.tsx';
 import { Gaps } from '../Gaps.tsx';

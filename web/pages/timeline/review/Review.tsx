@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { notesQuery } from '../../../api/notes.ts';
-import { formatFull } from '../../../lib/instant.ts';
-import type { Bounds } from '../../../lib/intervals.ts';
+import { formatFull } from '../../../lib/time/instant.ts';
+import type { Bounds } from '../../../lib/time/intervals.ts';
 import { useZone } from '../../../url/display.tsx';
 import { CopyMenuItem } from '../CopyMenuItem.tsx';
 import { NotesPanel } from '../notes/NotesPanel.tsx';

@@ -3,7 +3,7 @@ import type { ClusterAvailability, MemberAvailability } from '~domain/summary/av
 import { formatShare } from '~domain/text/share.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
-import { LEVEL_STYLES } from '../../../lib/levels.ts';
+import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { downtimeMs } from './availability-rows.ts';
 
 /** A day with at least this share of downtime (about 14 min) is drawn as offline. */

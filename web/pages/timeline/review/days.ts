@@ -1,6 +1,6 @@
 /** Calendar day boundaries in any time zone. */
-import { type Zone, zoneOffsetMs } from '../../../lib/instant.ts';
-import { instantsOf } from '../../../lib/zone-clock.ts';
+import { type Zone, zoneOffsetMs } from '../../../lib/time/instant.ts';
+import { instantsOf } from '../../../lib/time/zone-clock.ts';
 import { DAY_MS } from '~domain/time.ts';
 
 /** Shifts a timestamp so that its UTC fields equal the local time in `zone`. */

@@ -5,7 +5,7 @@ import { MINUTE_MS } from '~domain/time.ts';
 import type { Note } from '~wire/history.ts';
 import type { SummaryEntry } from '~wire/review.ts';
 import { reviewQuery } from '../../../api/review.ts';
-import type { Bounds } from '../../../lib/intervals.ts';
+import type { Bounds } from '../../../lib/time/intervals.ts';
 import { useZone } from '../../../url/display.tsx';
 
 /** How often the proxy recounts a range that follows the current time. */

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { ClusterSummary } from '~wire/api.ts';
-import { compareNatural } from '../../../lib/natural.ts';
+import { compareNatural } from '../../../lib/text/natural.ts';
 import { Checkbox, Field, Input, Select } from '../../../ui/Field.tsx';
 import type { WallChoice } from '../../../url/wall-link.ts';
 import {

@@ -1,6 +1,6 @@
 /** Parts of the wall settings form. */
 import type { ComponentProps, ReactNode } from 'react';
-import { stripBidiControls } from '../../../lib/untrusted-text.ts';
+import { stripBidiControls } from '../../../lib/text/untrusted-text.ts';
 import { Field, Select } from '../../../ui/Field.tsx';
 import type { SettingProblem } from '../../../url/wall-settings.ts';
 

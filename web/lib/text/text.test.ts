@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clip, splitAtNames } from './untrusted-text.ts';
-import { formatDay, formatInstant } from './instant.ts';
+import { formatDay, formatInstant } from '../time/instant.ts';
 import { compareNatural } from './natural.ts';
 
 describe('clip', () => {

@@ -4,7 +4,7 @@ import { shortFingerprint } from '~domain/access/trust.ts';
 import { instanceLabel } from '~domain/instances/instance.ts';
 import { MIGRATED, describeMove } from '~domain/instances/instance-events.ts';
 import type { Instance } from '~wire/instance.ts';
-import { decodePathSegment } from './untrusted-text.ts';
+import { decodePathSegment } from '../text/untrusted-text.ts';
 import { actorOf, isFingerprint } from '~domain/activity/operator.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { type StatusShapeKind, shapeOf } from '~domain/members/member-status.ts';
 import type { ClusterSummary, ListedMember } from '~wire/api.ts';
-import { compareNatural } from './natural.ts';
+import { compareNatural } from '../text/natural.ts';
 
 export const STATE_LABELS: Readonly<Record<ListedMember['state'], string>> = {
   online: 'online',

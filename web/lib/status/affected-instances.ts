@@ -3,7 +3,7 @@ import { qualifiedName } from '~domain/instances/instance-name.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { InstanceGroup } from '~wire/account.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
-import { compareNatural } from './natural.ts';
+import { compareNatural } from '../text/natural.ts';
 
 export type AffectedList = {
   state: InstanceGroup['state'];

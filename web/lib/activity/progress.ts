@@ -2,7 +2,7 @@
 import { instanceLabel } from '~domain/instances/instance.ts';
 import { isMoveCopy } from '~domain/instances/instance-events.ts';
 import type { Operation } from '~wire/operation.ts';
-import { decodePathSegment } from './untrusted-text.ts';
+import { decodePathSegment } from '../text/untrusted-text.ts';
 
 const PERCENT = /(\d{1,3}(?:\.\d+)?)\s?%/;
 
