@@ -233,7 +233,9 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
             {
               index: true,
               loader: loadWalls,
-              lazy: async () => ({ Component: (await import('./pages/wall/WallClusters.tsx')).WallClusters }),
+              lazy: async () => ({
+                Component: (await import('./pages/wall/clusters/WallClusters.tsx')).WallClusters,
+              }),
             },
             {
               path: ':cluster',

@@ -22,7 +22,7 @@ import { useAt } from '../../url/at.tsx';
 import { useFleetFilter } from '../../url/fleet.ts';
 import { usePaths } from '../../url/paths.ts';
 import { useTimelineView } from '../../url/period.ts';
-import { PeriodTools } from '../timeline/PeriodTools.tsx';
+import { PeriodTools } from '../timeline/toolbar/PeriodTools.tsx';
 import { boundsOf } from '../timeline/bounds.ts';
 import { FleetFilterTools } from './FleetFilterTools.tsx';
 import { useClusters } from './useClusters.ts';

@@ -16,21 +16,21 @@ import { useAt } from '../../url/at.tsx';
 import { useTimelineView } from '../../url/period.ts';
 import { withBasePath } from '../../url/base-path.ts';
 import { reviewPaths } from '../../url/review-paths.ts';
-import { ExportMenu } from './ExportMenu.tsx';
-import { NoLanes } from './NoLanes.tsx';
-import { SelectionBar } from './SelectionBar.tsx';
-import { FilterTools } from './FilterTools.tsx';
-import { Lanes } from './Lanes.tsx';
-import { Legend } from './Legend.tsx';
-import { PeriodTools } from './PeriodTools.tsx';
+import { ExportMenu } from './toolbar/ExportMenu.tsx';
+import { NoLanes } from './lanes/NoLanes.tsx';
+import { SelectionBar } from './toolbar/SelectionBar.tsx';
+import { FilterTools } from './toolbar/FilterTools.tsx';
+import { Lanes } from './lanes/Lanes.tsx';
+import { Legend } from './lanes/Legend.tsx';
+import { PeriodTools } from './toolbar/PeriodTools.tsx';
 import { HistoryNote } from './HistoryNote.tsx';
 import { TimelineTable } from './TimelineTable.tsx';
 import { TrackTextures } from '../../components/lanes/Track.tsx';
-import { ViewTools } from './ViewTools.tsx';
-import { laneHeightPx } from './geometry.ts';
-import type { DragMode } from './gesture.ts';
+import { ViewTools } from './toolbar/ViewTools.tsx';
+import { laneHeightPx } from './lanes/geometry.ts';
+import type { DragMode } from './navigation/gesture.ts';
 import { NotesRow } from './notes/NotesRow.tsx';
-import { useLanes } from './useLanes.ts';
+import { useLanes } from './lanes/useLanes.ts';
 
 export const loadTimeline =
   (queryClient: QueryClient): LoaderFunction =>

@@ -8,9 +8,9 @@ import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { LongTable } from '../../ui/LongTable.tsx';
 import type { TableColumn } from '../../ui/TableRow.tsx';
 import type { TimelineFilter } from '../../url/timeline-filter.ts';
-import type { TimelineEvent } from './timeline-event.ts';
+import type { TimelineEvent } from './events/timeline-event.ts';
 import type { TimelineHistory, TimelineData } from './timeline-data.ts';
-import { EventText } from './EventLinks.tsx';
+import { EventText } from './events/EventLinks.tsx';
 import { entriesOf } from './table-entries.ts';
 
 type TimelineTableProps = {

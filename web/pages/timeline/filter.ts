@@ -1,6 +1,6 @@
 import { hasWords } from '../../lib/rows.ts';
 import { type TimelineFilter, includesKind } from '../../url/timeline-filter.ts';
-import type { TimelineEvent } from './timeline-event.ts';
+import type { TimelineEvent } from './events/timeline-event.ts';
 
 export const matchesMember = ({ member }: TimelineFilter, name: string): boolean => hasWords(name, member);
 

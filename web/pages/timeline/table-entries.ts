@@ -3,7 +3,7 @@ import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { type Bounds, type ValueInterval, within } from '../../lib/time/intervals.ts';
 import type { TimelineFilter, TimelineKind } from '../../url/timeline-filter.ts';
 import { DATA_GAP_LABELS } from '~domain/text/data-gap.ts';
-import { type TimelineEvent, eventFromInterval, eventsWithin } from './timeline-event.ts';
+import { type TimelineEvent, eventFromInterval, eventsWithin } from './events/timeline-event.ts';
 import {
   levelShape,
   laneProbeShape,

@@ -12,8 +12,8 @@ import {
 } from '~domain/testing/snapshots.ts';
 import type { TimelineFilter } from '../../url/timeline-filter.ts';
 import type { HistoryExtent } from './bounds.ts';
-import { type LanePosition, actionForKey } from './lane-keys.ts';
-import { cursorMs, eventsNear, stateAt, nextStop, stopsOf } from './cursor.ts';
+import { type LanePosition, actionForKey } from './navigation/lane-keys.ts';
+import { cursorMs, eventsNear, stateAt, nextStop, stopsOf } from './navigation/cursor.ts';
 import { type LiveClusterState, buildHistory, buildTimelineData } from './timeline-data.ts';
 import { entriesOf } from './table-entries.ts';
 

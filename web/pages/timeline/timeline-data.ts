@@ -10,14 +10,14 @@ import { isUnrecordedGap } from '~domain/verdict/recording-gap.ts';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
 import { type Bounds, type ValueInterval, endedAt, toIntervals } from '../../lib/time/intervals.ts';
 import { type TimelineFilter, includesKind } from '../../url/timeline-filter.ts';
-import { HEAD_ROWS, type HeadRow } from './geometry.ts';
-import type { TimelineEvent } from './timeline-event.ts';
+import { HEAD_ROWS, type HeadRow } from './lanes/geometry.ts';
+import type { TimelineEvent } from './events/timeline-event.ts';
 import { type Lane, endLane, lastSeen, lanesOf } from '../../components/lanes/member-lanes.ts';
-import { collectEvents, latestProblems } from './collect-events.ts';
-import { memberStates, problemsByMember, resourceStates } from './lane-states.ts';
-import { type SubjectLane, evidenceLanes, resourceLanes } from './subject-lanes.ts';
+import { collectEvents, latestProblems } from './events/collect-events.ts';
+import { memberStates, problemsByMember, resourceStates } from './lanes/lane-states.ts';
+import { type SubjectLane, evidenceLanes, resourceLanes } from './lanes/subject-lanes.ts';
 import { matchesEvent } from './filter.ts';
-import type { EventSources } from './event-sources.ts';
+import type { EventSources } from './events/event-sources.ts';
 
 /** The part of the timeline data that does not change on each clock tick. */
 export type TimelineHistory = {

@@ -17,7 +17,7 @@ import { runsQuery } from '../../api/maintenance.ts';
 import { useThrottledValue } from '../../ui/useThrottledValue.ts';
 import type { FetchRange } from './fetch-range.ts';
 import { joinStatusHistory } from './review/join-status-history.ts';
-import type { EventSources } from './event-sources.ts';
+import type { EventSources } from './events/event-sources.ts';
 
 export type LoadedHistory = {
   trails: StatusHistory | null;

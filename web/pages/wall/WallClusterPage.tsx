@@ -1,6 +1,6 @@
 import { useParams } from 'react-router';
 import { useFollow } from '../../api/live-context.tsx';
-import { WallDashboard } from './WallDashboard.tsx';
+import { WallDashboard } from './dashboard/WallDashboard.tsx';
 
 export function WallClusterPage() {
   const { cluster = '' } = useParams();

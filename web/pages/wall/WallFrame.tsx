@@ -10,13 +10,13 @@ import { ClusterProvider } from '../../components/useCluster.tsx';
 import { DisplayOverride } from '../../url/display.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { type SettingProblem, parseWallSettings } from '../../url/wall-settings.ts';
-import { WallSound } from './WallSound.tsx';
-import { WallScreen } from './WallScreen.tsx';
-import { WallUpdate } from './WallUpdate.tsx';
-import { useIdle } from './useIdle.ts';
+import { WallSound } from './sound/WallSound.tsx';
+import { WallScreen } from './screen/WallScreen.tsx';
+import { WallUpdate } from './recovery/WallUpdate.tsx';
+import { useIdle } from './screen/useIdle.ts';
 import './wall.css';
 
-export { WallFailed } from './WallFailed.tsx';
+export { WallFailed } from './recovery/WallFailed.tsx';
 
 /** Full-screen layout without controls, configured by URL parameters. Keyboard shortcuts still work. */
 export function WallFrame() {

@@ -4,7 +4,7 @@ import { knownProblemsFirst } from '~domain/verdict/cluster-order.ts';
 import { staleAfterMs } from '~domain/freshness.ts';
 import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { pageSummary } from '../../lib/status/page-assessment.ts';
-import type { MemberShape } from './wall-members.ts';
+import type { MemberShape } from './members/wall-members.ts';
 
 /**
  * `reported` is the proxy's last report, regardless of its age. It determines the sort order and the

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { notesQuery } from '../../../api/notes.ts';
 import { type Bounds, toPx } from '../../../lib/time/intervals.ts';
-import { HEAD_ROW_PX } from '../geometry.ts';
+import { HEAD_ROW_PX } from '../lanes/geometry.ts';
 import { notesRangeOf, notesWithin } from '../../../components/notes/notes-range.ts';
 
 type NotesRowProps = {

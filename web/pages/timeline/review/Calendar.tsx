@@ -12,7 +12,7 @@ import { useSize } from '../../../ui/useSize.ts';
 import { useZone } from '../../../url/display.tsx';
 import { reviewPaths } from '../../../url/review-paths.ts';
 import { Track } from '../../../components/lanes/Track.tsx';
-import { StatusEntry } from '../Legend.tsx';
+import { StatusEntry } from '../lanes/Legend.tsx';
 import { statusBands } from '../../../components/lanes/bands.ts';
 import { type CalendarPosition, stepDay } from './calendar-keys.ts';
 import { clusterDayShape, clusterDayLabel, memberDayShape, memberDayLabel } from './day-labels.ts';

@@ -4,18 +4,18 @@ import { isUnrecordedGap } from '~domain/verdict/recording-gap.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import { type Bounds, endedAt } from '../../../lib/time/intervals.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { Axis } from '../Axis.tsx';
-import { Gaps } from '../Gaps.tsx';
+import { Axis } from '../lanes/Axis.tsx';
+import { Gaps } from '../lanes/Gaps.tsx';
 import { Leadership } from '../../../components/lanes/Leadership.tsx';
-import { StateTrack } from '../StateTrack.tsx';
-import { memberStates } from '../lane-states.ts';
+import { StateTrack } from '../lanes/StateTrack.tsx';
+import { memberStates } from '../lanes/lane-states.ts';
 import { buildHistory } from '../timeline-data.ts';
 import { Grid } from '../../../components/lanes/Overlays.tsx';
 import { PatternScope, TrackTextures } from '../../../components/lanes/Track.tsx';
-import { VerdictRow } from '../VerdictRow.tsx';
-import { HEAD_ROW_PX } from '../geometry.ts';
+import { VerdictRow } from '../lanes/VerdictRow.tsx';
+import { HEAD_ROW_PX } from '../lanes/geometry.ts';
 import { wasMember } from '../../../components/lanes/member-lanes.ts';
-import { useTicks } from '../useTicks.ts';
+import { useTicks } from '../lanes/useTicks.ts';
 
 /** These two widths fill an A4 page between its margins at 96 px per inch. */
 const LABEL_PX = 110;

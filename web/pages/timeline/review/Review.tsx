@@ -3,7 +3,7 @@ import { notesQuery } from '../../../api/notes.ts';
 import { formatFull } from '../../../lib/time/instant.ts';
 import type { Bounds } from '../../../lib/time/intervals.ts';
 import { useZone } from '../../../url/display.tsx';
-import { CopyMenuItem } from '../CopyMenuItem.tsx';
+import { CopyMenuItem } from '../toolbar/CopyMenuItem.tsx';
 import { NotesPanel } from '../notes/NotesPanel.tsx';
 import { notesRangeOf, notesWithin } from '../../../components/notes/notes-range.ts';
 import { AvailabilityPanel } from './AvailabilityPanel.tsx';

@@ -7,7 +7,7 @@ import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { DocLink } from '../../../ui/DocLink.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
 import { type WallChoice, parseWallLink, wallPath, withWallLink } from '../../../url/wall-link.ts';
-import { useSummaries } from '../useSummaries.ts';
+import { useSummaries } from '../clusters/useSummaries.ts';
 import { QrCode } from './QrCode.tsx';
 import { WallForm } from './WallForm.tsx';
 import { SCREENS, type ScreenOrientation, WallPreview } from './WallPreview.tsx';

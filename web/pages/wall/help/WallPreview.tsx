@@ -3,9 +3,9 @@ import { DisplayOverride } from '../../../url/display.tsx';
 import type { WallChoice } from '../../../url/wall-link.ts';
 import { TitleContext } from '../../../ui/usePageTitle.ts';
 import { type Size, useSize } from '../../../ui/useSize.ts';
-import { LiveCluster } from '../LiveCluster.tsx';
-import { WallClusters } from '../WallClusters.tsx';
-import { useSummaries } from '../useSummaries.ts';
+import { LiveCluster } from '../clusters/LiveCluster.tsx';
+import { WallClusters } from '../clusters/WallClusters.tsx';
+import { useSummaries } from '../clusters/useSummaries.ts';
 import { WallDisplayContext, readablePx } from '../wall-display.ts';
 import '../wall.css';
 

@@ -1,0 +1,115 @@
+import { describe, expect, it } from 'vitest';
+import { responseOf } from '~domain/testing/assessed.ts';
+import {
+  type SnapshotOverrides,
+  MINUTE,
+  NOW_MS,
+  blocked,
+  evacuated,
+  failed,
+  memberRow,
+  offline,
+  online,
+  silent,
+  snapshotOf,
+  threeHealthy,
+  vitals,
+} from '~domain/testing/snapshots.ts';
+import type { Flapping } from '~wire/flapping.ts';
+import type { Member } from '~wire/snapshot.ts';
+import { pageAssessment } from '../../../lib/status/page-assessment.ts';
+import { membersWithProblems, wallMembers } from './wall-members.ts';
+
+function tilesOf(scene: SnapshotOverrides, { nowMs = NOW_MS, flapping = [] as Flapping[] } = {}) {
+  const view = { ...responseOf(snapshotOf(scene)), flapping };
+  const { verdict, briefing } = pageAssessment(view, nowMs, false);
+  return wallMembers({ view, briefing, stale: verdict.level === 'unknown', nowMs });
+}
+
+const withFourth = (member: Member) => ({ members: [...threeHealthy(), member] });
+const host = (overrides: Parameters<typeof vitals>[0] = {}) =>
+  online('node-4', [], { vitals: vitals(overrides) });
+
+describe('a current tile', () => {
+  it('has the running count, memory and storage', () => {
+    const tile = tilesOf(withFourth(host())).at(-1);
+    expect(tile).toMatchObject({ isCalm: true, running: ['3 running'] });
+    expect(tile?.usage[0]).toBe('memory 25% · storage 20%');
+  });
+
+  it('omits a reading that is too old', () => {
+    const tile = tilesOf(withFourth(host({ poolsAtMs: NOW_MS - 10 * MINUTE }))).at(-1);
+    expect(tile?.usage[0]).toBe('memory 25%');
+  });
+
+  it('omits the count while the instance list fails', () => {
+    const rings = { instances: { ...failed('timeout', 0), everyMs: MINUTE } };
+    expect(tilesOf({ ...withFourth(host()), rings }).at(-1)?.running).toEqual([]);
+  });
+
+  it('mentions instances in error', () => {
+    const counts = { running: 1, stopped: 0, frozen: 0, error: 1, other: 0 };
+    const instances = { ...counts, containers: 2, virtualMachines: 0 };
+    expect(tilesOf(withFourth(host({ instances }))).at(-1)?.running[0]).toBe('1 running, 1 in error');
+  });
+
+  it('states planned maintenance and its duration', () => {
+    expect(tilesOf(withFourth(evacuated('node-4'))).at(-1)).toMatchObject({
+      icon: { shape: 'evacuated', past: false },
+      status: ['Evacuated for 4 min', 'Evacuated'],
+    });
+  });
+
+  it('flags a flapping member while it is online', () => {
+    const flapping = [{ member: 'node-4', times: 6, atLeast: false, lastAtMs: NOW_MS }];
+    expect(tilesOf(withFourth(host()), { flapping }).at(-1)).toMatchObject({
+      icon: { shape: 'attention' },
+      status: ['Online, flapped 6x', 'flapped 6x'],
+    });
+  });
+});
+
+describe('a dead member', () => {
+  it('has no tile if the headline names it', () => {
+    const members = memberRow(12, (name, number) => (number === 12 ? offline(name) : online(name)));
+    expect(tilesOf({ members }).map(({ name }) => name)).toEqual(
+      members.slice(0, 11).map(({ server_name }) => server_name),
+    );
+  });
+
+  it('never reads Online or shows numbers if the headline only counts it', () => {
+    const dead = memberRow(4, (name) => online(`dead-${name}`, [], { probe: silent(), vitals: vitals() }));
+    const tiles = membersWithProblems(tilesOf({ members: [...threeHealthy(), ...dead] }));
+    expect(tiles).toHaveLength(4);
+    for (const { status, running, usage } of tiles) {
+      expect(status.join()).toMatch(/^Unreachable/);
+      expect(status.join()).not.toContain('Online');
+      expect([...running, ...usage]).toEqual([]);
+    }
+  });
+});
+
+describe('stale data', () => {
+  it('shows each last known status without numbers', () => {
+    const members = [host(), offline('node-5'), online('node-6', [], { probe: silent() })];
+    const tiles = tilesOf({ members }, { nowMs: NOW_MS + 10 * MINUTE });
+    expect(tiles.map(({ status, icon }) => [status, icon])).toEqual([
+      [['was Online'], { shape: 'unknown', past: true }],
+      [['was Offline'], { shape: 'offline', past: true }],
+      [['was Unreachable'], { shape: 'offline', past: true }],
+    ]);
+    expect(tiles.flatMap(({ running, usage }) => [...running, ...usage])).toEqual([]);
+  });
+
+  it('does not blame the members if none of them responds', () => {
+    const members = memberRow(2, (name) => online(name, [], { probe: silent() }));
+    const parts = { members: failed('timeout', MINUTE), server: failed('timeout', MINUTE) };
+    expect(tilesOf({ members, parts }).map(({ status }) => status)).toEqual([['was Online'], ['was Online']]);
+  });
+});
+
+it('orders the members with problems worst first', () => {
+  const members = [...threeHealthy(), evacuated('a'), blocked('b', 'waiting'), offline('c')];
+  const tiles = tilesOf({ members }, { nowMs: NOW_MS + 10 * MINUTE });
+  expect(membersWithProblems(tiles).map(({ name }) => name)).toEqual(['c', 'b', 'a']);
+});

@@ -1,0 +1,20 @@
+/** Applies the shortening of names to the wall, whose sizes are relative to the font. */
+import { shortenNames, textWidthRem } from '../../../lib/text/short-names.ts';
+
+/** The font size that `textWidthRem` assumes. */
+const BASE_FONT_REM = 0.875;
+/** A name that just fits must not be shortened because of rounding. */
+const TOLERANCE_EM = 0.01;
+
+export const longestNameEm = (names: readonly string[]): number =>
+  Math.max(...names.map(textWidthRem)) / BASE_FONT_REM;
+
+/** Returns a function that shortens each of `names` where it is like the others. */
+export function nameShortener(names: readonly string[], maxEm: number): (name: string) => string {
+  const shortened = shortenNames(names, (maxEm + TOLERANCE_EM) * BASE_FONT_REM);
+  return (name) =>
+    shortened
+      .get(name)
+      ?.map(({ text, isHidden }) => (isHidden ? '…' : text))
+      .join('') ?? name;
+}

@@ -1,0 +1,28 @@
+import { splitAtNames } from '../../../lib/text/untrusted-text.ts';
+import { findRtlTokens } from '../../../lib/text/rtl-tokens.ts';
+
+/** Matches the end of a name such as "prod-node-4", which some browsers break before the digit. */
+const NUMBERED = /([^\s-]+(?:-\d[^\s-]*)+-?)/;
+
+/**
+ * Renders a sentence without links. Right-to-left names are isolated so that they do not reorder the
+ * surrounding text.
+ */
+export function WallSentence({ text }: { text: string }) {
+  return splitAtNames(text, findRtlTokens(text)).map((piece, index) =>
+    piece.name ? <bdi key={index}>{piece.text}</bdi> : <Plain key={index} text={piece.text} />,
+  );
+}
+
+/** Prevents a line break inside a name such as "node-4", if the name fits on one line. */
+function Plain({ text }: { text: string }) {
+  return text.split(NUMBERED).map((part, index) =>
+    index % 2 === 0 ? (
+      part
+    ) : (
+      <span key={index} className="inline-block max-w-full">
+        {part}
+      </span>
+    ),
+  );
+}
