@@ -15,7 +15,7 @@ import {
 } from 'vitest';
 import * as z from 'zod/mini';
 import { makePair } from '../../proxy/config/testing/certificates.ts';
-import { WRITE_LOCK } from '../../proxy/history/sql/postgres-format.ts';
+import { WRITE_LOCK } from '../../proxy/history/sql/postgres/format.ts';
 import { AlertMessage, AlertsResponse, Silence } from '../../proxy/wire/alerts.ts';
 import { AuditResponse } from '../../proxy/wire/audit.ts';
 import { CreateDisplayResponse } from '../../proxy/wire/display.ts';

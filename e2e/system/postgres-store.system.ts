@@ -18,7 +18,7 @@ import { systemFiles } from '../../proxy/config/files.ts';
 import { ConfigDiagnostics } from '../../proxy/config/problems.ts';
 import { readPostgresUrl } from '../../proxy/config/store.ts';
 import { inspectConnection } from '../../proxy/history/upkeep/postgres-inspect.ts';
-import { connectClient } from '../../proxy/history/sql/postgres-connect.ts';
+import { connectClient } from '../../proxy/history/sql/postgres/connect.ts';
 import { checkHistory } from '../../proxy/history/upkeep/check.ts';
 import { exportHistory } from '../../proxy/history/transfer/export.ts';
 import { importHistory } from '../../proxy/history/transfer/import.ts';
@@ -41,7 +41,7 @@ import { expectNothingLost } from '../../proxy/history/testing/killed-writers.ts
 import { type Scratch, makeScratch } from '../../proxy/history/testing/scratch.ts';
 import { historyStoreTests, valueOf } from '../../proxy/history/testing/store-suite.ts';
 import { openPeerDatabase } from '../../proxy/peers/database.ts';
-import { POLLING_LEASE } from '../../proxy/history/sql/postgres-peers.ts';
+import { POLLING_LEASE } from '../../proxy/history/sql/postgres/peers.ts';
 import { readReleased } from '../../proxy/testing/released.ts';
 import { eventually } from '../contract/eventually.ts';
 import { startRelay } from '../fixtures/relay.ts';

@@ -4,10 +4,10 @@
  * `proxy/peers`.
  */
 import type { PostgresLocation } from './location/location.ts';
-import { connectPostgres } from './sql/postgres.ts';
-import { prepare } from './sql/postgres-format.ts';
-import { requireLease } from './sql/postgres-peers.ts';
-import { bytesOf, exceeds } from './sql/postgres-size.ts';
+import { connectPostgres } from './sql/postgres/postgres.ts';
+import { prepare } from './sql/postgres/format.ts';
+import { requireLease } from './sql/postgres/peers.ts';
+import { bytesOf, exceeds } from './sql/postgres/size.ts';
 import { createSqlStore } from './sql/store.ts';
 import { StoreError } from './sql/store-error.ts';
 import type { HistoryStore } from './store.ts';

@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import { readHistory } from './open.ts';
 import type { PostgresLocation } from './location/location.ts';
-import { POLLING_LEASE } from './sql/postgres-peers.ts';
+import { POLLING_LEASE } from './sql/postgres/peers.ts';
 import { attempt } from './sql/store-error.ts';
 import type { StoreResult } from './store.ts';
 

@@ -9,7 +9,7 @@ import type { FastifyBaseLogger } from 'fastify';
 import type { ManagedClusters } from '../cluster/clusters.ts';
 import type { PostgresLocation } from '../history/location/location.ts';
 import { POOLING_PROBLEM, POOLING_REMEDY, inspectConnection } from '../history/upkeep/postgres-inspect.ts';
-import { POLLING_LEASE } from '../history/sql/postgres-peers.ts';
+import { POLLING_LEASE } from '../history/sql/postgres/peers.ts';
 import { ok } from '../util/result.ts';
 import { steadyMs } from '../util/steady-clock.ts';
 import { type Claims, createClaims } from './claims.ts';

@@ -12,12 +12,12 @@ import { factsAt, factsOver } from './facts.ts';
 import { listChanges, listOccurrences, operationsUnderWay } from './lists.ts';
 import { addNote, listNotes, listRevisions, reviseNote } from './notes.ts';
 import { listRecords, putRecords } from './records.ts';
-import { readSamples, readSamplesAt } from './sample-reads.ts';
+import { readSamples, readSamplesAt } from './samples/sample-reads.ts';
 import { sizeOf } from './size.ts';
 import { attempt } from './store-error.ts';
 import type { Sql } from './tables.ts';
-import { type StoreSpace, createUpkeep } from './upkeep.ts';
-import { readUsage } from './usage-reads.ts';
+import { type StoreSpace, createUpkeep } from './upkeep/upkeep.ts';
+import { readUsage } from './samples/usage-reads.ts';
 import { writeBatch } from './write.ts';
 
 export type StoreBackend = StoreSpace & {

@@ -13,8 +13,8 @@ import {
   isExportedTable,
 } from '../sql/exported.ts';
 import { SCHEMA_VERSION } from '../sql/migrations.ts';
-import { resetSequences } from '../sql/postgres-format.ts';
-import { createRowValidator } from '../sql/row-validator.ts';
+import { resetSequences } from '../sql/postgres/format.ts';
+import { createRowValidator } from '../sql/check/row-validator.ts';
 import { slices } from '../sql/slices.ts';
 import { StoreError, attempt } from '../sql/store-error.ts';
 import type { TableRow } from '../sql/table-pages.ts';

@@ -2,9 +2,9 @@
 import { sql } from 'kysely';
 import { readHistory } from '../open.ts';
 import type { StoreLocation } from '../location/location.ts';
-import { checkLists } from '../sql/check-lists.ts';
-import { checkRows } from '../sql/check-rows.ts';
-import { checkSamples } from '../sql/check-samples.ts';
+import { checkLists } from '../sql/check/check-lists.ts';
+import { checkRows } from '../sql/check/check-rows.ts';
+import { checkSamples } from '../sql/check/check-samples.ts';
 import { attempt } from '../sql/store-error.ts';
 import type { StoreResult } from '../store.ts';
 

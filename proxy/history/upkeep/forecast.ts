@@ -1,7 +1,7 @@
 /** Estimates the size of the history once every retention period is full. */
 import { USAGE_ROWS, samplesName } from '../sql/size.ts';
-import { USAGE_TIERS } from '../sql/usage-format.ts';
-import { MINUTE, QUARTER, RAW, type Tier } from '../sql/tiers.ts';
+import { USAGE_TIERS } from '../sql/samples/usage-format.ts';
+import { MINUTE, QUARTER, RAW, type Tier } from '../sql/samples/tiers.ts';
 import type { Retention, StoreSize } from '../store.ts';
 import { DAY_MS } from '../../domain/time.ts';
 

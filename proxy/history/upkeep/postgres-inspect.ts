@@ -4,7 +4,7 @@
  */
 import type { Client } from 'pg';
 import type { PostgresLocation, PostgresServer } from '../location/location.ts';
-import { connectClient } from '../sql/postgres-connect.ts';
+import { connectClient } from '../sql/postgres/connect.ts';
 import { attempt } from '../sql/store-error.ts';
 import { PRIMARY_KEYS } from '../sql/tables.ts';
 import type { StoreResult } from '../store.ts';

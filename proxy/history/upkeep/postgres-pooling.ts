@@ -1,6 +1,6 @@
 /** Detects a pooler that shares server sessions between clients, without changing any session. */
 import type { Client } from 'pg';
-import { codeOf } from '../sql/postgres-errors.ts';
+import { codeOf } from '../sql/postgres/errors.ts';
 
 /** The server process that ran a query, and its count of transactions. Null if the count is not readable. */
 export type Backend = { pid: number; transactions: number | null };

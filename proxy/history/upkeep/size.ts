@@ -1,6 +1,6 @@
 import { readHistory } from '../open.ts';
 import { type StoreLocation, bytesOnDisk } from '../location/location.ts';
-import { bytesOf } from '../sql/postgres-size.ts';
+import { bytesOf } from '../sql/postgres/size.ts';
 import { sizeOf } from '../sql/size.ts';
 import { attempt } from '../sql/store-error.ts';
 import type { StoreResult, StoreSize } from '../store.ts';

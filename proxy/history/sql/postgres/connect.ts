@@ -1,8 +1,8 @@
 /** Opens one connection as libpq does: it tries each server until one matches `target_session_attrs`. */
 import type { Client } from 'pg';
-import { type PostgresLocation, type PostgresServer, formatServer } from '../location/location.ts';
-import { NO_TLS, TIMEOUT, codeOf, describeError, noConnection } from './postgres-errors.ts';
-import { tlsAttempts } from './postgres-tls.ts';
+import { type PostgresLocation, type PostgresServer, formatServer } from '../../location/location.ts';
+import { NO_TLS, TIMEOUT, codeOf, describeError, noConnection } from './errors.ts';
+import { tlsAttempts } from './tls.ts';
 
 export type ClientOptions = {
   /** Skips read-only servers, even if `target_session_attrs` allows them. */

@@ -2,7 +2,7 @@
  * Samples are stored at three resolutions, called tiers: the raw measurements and two aggregates of them
  * (rollups).
  */
-import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../domain/time.ts';
 
 /**
  * One sample resolution. `stepMs` is the time between points, and `chunkMs` is the time span of one database

@@ -5,10 +5,10 @@
  */
 import { crc32, deflateRawSync, inflateRawSync } from 'node:zlib';
 import * as z from 'zod/mini';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { Retention } from '../store.ts';
-import { StoredUsageTrack } from '../stored/usage.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../domain/time.ts';
+import type { InstanceRef } from '../../../wire/instance-problem.ts';
+import type { Retention } from '../../store.ts';
+import { StoredUsageTrack } from '../../stored/usage.ts';
 import type { Tier } from './tiers.ts';
 
 export type UsageTier = Tier & { retentionMs(retention: Retention): number };

@@ -4,10 +4,10 @@
  */
 import { sql } from 'kysely';
 import type { ClientBase } from 'pg';
-import { MIGRATIONS, SCHEMA_VERSION } from './migrations.ts';
-import { createPeerTables } from './postgres-peers.ts';
-import { StoreError } from './store-error.ts';
-import type { Sql } from './tables.ts';
+import { MIGRATIONS, SCHEMA_VERSION } from '../migrations.ts';
+import { createPeerTables } from './peers.ts';
+import { StoreError } from '../store-error.ts';
+import type { Sql } from '../tables.ts';
 
 /** Advisory lock keys are shared by all applications. The first number is "roll" in ASCII. */
 const USAGE_LOCK = '1919904876, 1';

@@ -1,4 +1,4 @@
-import type { Sql } from './tables.ts';
+import type { Sql } from '../tables.ts';
 
 const DELETE_BATCH_SIZE = 1000;
 

@@ -3,8 +3,8 @@
  * later ones. Entities that were deleted before the cutoff are removed entirely.
  */
 import { sql } from 'kysely';
-import { expireRecords } from './records.ts';
-import type { Sql } from './tables.ts';
+import { expireRecords } from '../records.ts';
+import type { Sql } from '../tables.ts';
 
 const BATCH_SIZE = 300;
 const INTERVAL_MS = 60 * 60 * 1000;

@@ -1,8 +1,8 @@
 /** Checks that each rollup matches the finer samples it was built from. */
-import { type Point, rollUp } from './points.ts';
-import { readTierCutoffs, readChunks } from './sample-chunks.ts';
-import type { Sql } from './tables.ts';
-import { TIERS, type Tier, finerThan, floorTo } from './tiers.ts';
+import { type Point, rollUp } from '../samples/points.ts';
+import { readTierCutoffs, readChunks } from '../samples/sample-chunks.ts';
+import type { Sql } from '../tables.ts';
+import { TIERS, type Tier, finerThan, floorTo } from '../samples/tiers.ts';
 
 type Series = { id: number; cluster: string; member: string; metric: string };
 

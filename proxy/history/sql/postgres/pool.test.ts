@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createPool } from './postgres-pool.ts';
+import { createPool } from './pool.ts';
 
 function setUp(waitTimeoutMs = 60_000) {
   const server = { isDown: false };

@@ -1,5 +1,5 @@
 /** Classifies and describes the errors of the `pg` library. */
-import { StoreError, isSqlState } from './store-error.ts';
+import { StoreError, isSqlState } from '../store-error.ts';
 
 export const codeOf = (error: unknown): string =>
   error instanceof Error && 'code' in error ? String(error.code) : '';

@@ -1,5 +1,5 @@
 import { type RawBuilder, sql } from 'kysely';
-import type { Sql } from './tables.ts';
+import type { Sql } from '../tables.ts';
 
 const LARGE_TABLES = {
   facts: ['value'],

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import type { Sql } from './tables.ts';
+import type { Sql } from '../tables.ts';
 
 /** Each query returns the rows that violate the rule, identified by the `what` column. */
 const RULES: readonly { problem: string; rows: ReturnType<typeof sql<{ what: string }>> }[] = [

@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import type { ClientBase } from 'pg';
-import { StoreError } from './store-error.ts';
-import type { Sql } from './tables.ts';
+import { StoreError } from '../store-error.ts';
+import type { Sql } from '../tables.ts';
 
 /** The lease held by the proxy that polls and records the clusters. */
 export const POLLING_LEASE = 'polling';

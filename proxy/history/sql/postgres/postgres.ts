@@ -12,12 +12,12 @@ import {
   PostgresQueryCompiler,
 } from 'kysely';
 import type { Client } from 'pg';
-import type { PostgresLocation, PostgresServer } from '../location/location.ts';
-import { type ClientOptions, connectClient } from './postgres-connect.ts';
-import { codeOf, connectionError, isServerError } from './postgres-errors.ts';
-import { BEGIN, requireSupportedVersion } from './postgres-format.ts';
-import { createPool } from './postgres-pool.ts';
-import type { Sql, Tables } from './tables.ts';
+import type { PostgresLocation, PostgresServer } from '../../location/location.ts';
+import { type ClientOptions, connectClient } from './connect.ts';
+import { codeOf, connectionError, isServerError } from './errors.ts';
+import { BEGIN, requireSupportedVersion } from './format.ts';
+import { createPool } from './pool.ts';
+import type { Sql, Tables } from '../tables.ts';
 
 export type PostgresOptions = ClientOptions & {
   maxConnections: number;
