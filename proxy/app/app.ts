@@ -4,6 +4,7 @@ import type { ServerOptions } from 'node:https';
 import swagger from '@fastify/swagger';
 import fastify, { type FastifyInstance, LogController } from 'fastify';
 import { createJsonSchemaTransform, serializerCompiler, validatorCompiler } from 'fastify-type-provider-zod';
+import { createActions } from '../actions/actions.ts';
 import { stripBasePath } from '../auth/base-path.ts';
 import { createAudit } from '../http/audit.ts';
 import type { Feature, FeatureDeps, FeatureLifecycle } from '../http/feature.ts';
@@ -57,9 +58,10 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
     gauges: [],
     acceptUpgrades: (matches) => void upgradeMatchers.push(matches),
   };
+  const actions = createActions(featureDeps);
   const lifecycles: FeatureLifecycle[] = [];
   const features = deps.demoFeature === undefined ? FEATURES : [deps.demoFeature, ...FEATURES];
-  for (const feature of features) lifecycles.push((await feature(app, featureDeps)) ?? {});
+  for (const feature of features) lifecycles.push((await feature(app, { ...featureDeps, actions })) ?? {});
   await registerStatic(app, {
     staticDir,
     root: access.root,

@@ -1,3 +1,4 @@
+import type { Actions } from '../actions/actions.ts';
 import { actionsFeature } from '../features/actions/feature.ts';
 import { alertsFeature } from '../features/alerts/feature.ts';
 import { auditFeature } from '../features/audit/feature.ts';
@@ -10,6 +11,7 @@ import { historyFeature } from '../features/history/feature.ts';
 import { installationFeature } from '../features/installation/feature.ts';
 import { instanceProblemsFeature } from '../features/instance-problems/feature.ts';
 import { instanceWatchFeature } from '../features/instance-watch/feature.ts';
+import { maintenanceFeature } from '../features/maintenance/feature.ts';
 import { metricsFeature } from '../features/metrics/feature.ts';
 import { notesFeature } from '../features/notes/feature.ts';
 import { resilienceFeature } from '../features/resilience/feature.ts';
@@ -20,7 +22,7 @@ import { streamFeature } from '../features/stream/feature.ts';
 import type { Feature } from '../http/feature.ts';
 
 /** Features are registered, started and stopped in this order. It is also the order of the OpenAPI document. */
-export const FEATURES: readonly Feature[] = [
+export const FEATURES: readonly Feature<{ actions: Actions }>[] = [
   clustersFeature,
   searchFeature,
   servicesFeature,
@@ -31,6 +33,8 @@ export const FEATURES: readonly Feature[] = [
   instanceWatchFeature,
   authFeature,
   actionsFeature,
+  // A resumed run looks up its action, so the stored actions must be loaded first.
+  maintenanceFeature,
   alertsFeature,
   enrollFeature,
   auditFeature,

@@ -15,10 +15,13 @@ import type { Audit } from './audit.ts';
 import type { Enroller } from './enroller.ts';
 import type { TlsServer } from './tls/server.ts';
 
-/** Registers the routes of one feature. `app/features.ts` lists all features. */
-export type Feature = (
+/**
+ * Registers the routes of one feature. `app/features.ts` lists all features. `Services` are dependencies from a layer
+ * above this one.
+ */
+export type Feature<Services = unknown> = (
   app: FastifyInstance,
-  deps: FeatureDeps,
+  deps: FeatureDeps & Services,
 ) => FeatureLifecycle | void | Promise<FeatureLifecycle | void>;
 
 export type FeatureLifecycle = {

@@ -8,8 +8,8 @@ import { openMemory } from '../history/testing/memory-store.ts';
 import { type Sim, type SimOptions, startSim } from '../sim/sim.ts';
 import { clusterOf } from './service.ts';
 import { waitFor } from './wait-for.ts';
-import { takeBaseline } from '../features/actions/maintenance/checks/baseline.ts';
-import type { Baseline } from '../features/actions/maintenance/checks/types.ts';
+import { takeBaseline } from '../features/maintenance/checks/baseline.ts';
+import type { Baseline } from '../features/maintenance/checks/types.ts';
 
 type Options = SimOptions & {
   /** The monitoring certificate. The restricted one cannot see instances or their events. */

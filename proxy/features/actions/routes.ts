@@ -15,10 +15,17 @@ import {
   PreviewRequest,
 } from '../../wire/action.ts';
 import { ApiError } from '../../wire/api.ts';
-import { CSRF_NOTE, ERROR_RESPONSES, actionsDenied, refusalFor, requesterOf, unreachable } from './access.ts';
-import { actAs } from './acting.ts';
-import type { Actions } from './actions.ts';
-import { assessAction, refusedPreview } from './preview/preview.ts';
+import {
+  CSRF_NOTE,
+  ERROR_RESPONSES,
+  actionsDenied,
+  refusalFor,
+  requesterOf,
+  unreachable,
+} from '../../actions/access.ts';
+import { actAs } from '../../actions/acting.ts';
+import type { Actions } from '../../actions/actions.ts';
+import { assessAction, refusedPreview } from '../../actions/preview/preview.ts';
 
 export type ActionRoutesDeps = { actions: Actions; clusters: Clusters; access: Authenticator; now(): number };
 

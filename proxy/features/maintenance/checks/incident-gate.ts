@@ -1,0 +1,112 @@
+/** The gate that requires a healthy cluster. */
+import { isParked } from '../../../domain/maintenance/maintenance.ts';
+import { namesWithBe } from '../../../domain/problems/phrases.ts';
+import { openProblems, reasonsOf } from '../../../domain/problems/reasons.ts';
+import { situationOf } from '../../../domain/problems/situation.ts';
+import { shapeOf } from '../../../domain/members/member-status.ts';
+import type { ClusterSnapshot, Failure, Member } from '../../../wire/snapshot.ts';
+import type { Reason, ReasonCode } from '../../../wire/verdict.ts';
+import { absenceOf } from './causes.ts';
+import { notResponding } from './member-reads.ts';
+import type { GateResult } from './types.ts';
+
+const GATE = { id: 'incident', label: 'No open incident' };
+const MAX_PROBLEMS = 3;
+/** A failed evacuation causes these problems, so they must not prevent a second attempt on the same member. */
+const OWN_EVACUATION: ReadonlySet<ReasonCode> = new Set(['evacuation-incomplete', 'few-voters']);
+
+/** The text of a reason cannot identify it, because it contains durations and measurements. */
+function causesOf({ code, level, members, subjects }: Reason): string[] {
+  const names = subjects?.map(({ member, project, name }) => [member, project, name].join('/')) ?? members;
+  const causes = names.length === 0 ? [code] : names.map((name) => `${code} ${name}`);
+  // Accepting a problem does not accept that it becomes critical.
+  return level === 'critical' ? causes.flatMap((cause) => [cause, `critical ${cause}`]) : causes;
+}
+
+const summarize = (problems: readonly string[]): string =>
+  problems.slice(0, MAX_PROBLEMS).join(' ') +
+  (problems.length > MAX_PROBLEMS ? ' The overview lists more problems.' : '');
+
+/**
+ * An incident opens only after a delay, so the gate also considers the verdict and the results of its own
+ * requests: the current `members`, and the failures of those that did not respond.
+ */
+export function incidentGate(
+  member: string,
+  polled: ClusterSnapshot,
+  members: readonly Member[],
+  failures: ReadonlyMap<string, Failure>,
+  nowMs: number,
+): GateResult {
+  // The quorum gate accounts for the votes of parked members.
+  const parked = members.filter(
+    ({ server_name: name, status }) => name !== member && status === 'Evacuated' && isParked(name, polled),
+  );
+  const isExempt = (name: string | null): boolean => parked.some(({ server_name }) => server_name === name);
+  const down = members.flatMap(({ server_name: name, status, evacuatedBy }) => {
+    // A member that an operator evacuated may be down. The quorum gate accounts for its vote.
+    if (shapeOf(status) === 'evacuated' && evacuatedBy === undefined) return [];
+    const failure = failures.get(name);
+    return failure === undefined || isExempt(name) ? [] : notResponding(name, failure);
+  });
+  const absences = members
+    .filter(
+      ({ server_name, status }) =>
+        failures.has(server_name) || (status !== 'Online' && shapeOf(status) !== 'evacuated'),
+    )
+    .map(absenceOf);
+  if (down.length > 0)
+    return {
+      ...GATE,
+      causes: absences,
+      state: 'failed',
+      message: `${summarize(down)} Bring every member back before another one goes down.`,
+    };
+
+  const situation = situationOf(polled, nowMs);
+  const open = openProblems(situation).filter(
+    ({ code, subject }) =>
+      !isExempt(subject.member) && !(OWN_EVACUATION.has(code) && subject.member === member),
+  );
+  const reasons = reasonsOf(open, situation);
+  const causes = [...absences, ...reasons.filter(({ level }) => level !== 'notice').flatMap(causesOf)];
+  // Every member responds, so the remaining problems may be left over from the previous member's turn.
+  const pending = { ...GATE, causes, isTransient: true } as const;
+  const textsOf = (...levels: string[]): string[] =>
+    reasons.flatMap(({ level, text }) => (levels.includes(level) ? text : []));
+  const problems = textsOf('critical', 'degraded');
+  const isExplained = polled.parked?.explainIncident === true && polled.parked.names.every(isExempt);
+  if (polled.incident !== undefined && !isExplained) {
+    const remedy = problems.length === 0 ? 'Wait until it is resolved.' : 'Resolve it first.';
+    return {
+      ...pending,
+      ...(causes.length === 0 && { causes: [`incident ${polled.incident.id}`] }),
+      state: 'failed',
+      message: `An incident is open: ${polled.incident.title}. ${remedy}`,
+    };
+  }
+  const listed = members.flatMap(({ server_name, status }) =>
+    status === 'Online' || shapeOf(status) === 'evacuated' ? [] : `${server_name} is ${status}.`,
+  );
+  if (problems.length > 0 || listed.length > 0)
+    return {
+      ...pending,
+      state: 'failed',
+      message: `${summarize(problems.length > 0 ? problems : listed)} Resolve this first.`,
+    };
+  const doubts = textsOf('unknown');
+  return doubts.length > 0
+    ? {
+        ...pending,
+        state: 'unknown',
+        message: `${summarize(doubts)} Wait until the cluster's health is known.`,
+      }
+    : {
+        ...GATE,
+        state: 'passed',
+        message:
+          parked.length === 0
+            ? 'The cluster has no open incident or current problem.'
+            : `${namesWithBe(parked)} parked (evacuated and silenced). The cluster has no other problem.`,
+      };
+}

@@ -1,0 +1,26 @@
+/** Detects a package upgrade that blocks the cluster until every member has it. */
+import type { Cluster } from '../../../cluster/cluster.ts';
+import { isFresh } from '../../../domain/freshness.ts';
+import { productName } from '../../../domain/members/member-status.ts';
+import { upgradeOf } from '../../../domain/members/upgrade.ts';
+import type { Member } from '../../../wire/snapshot.ts';
+import { listNames } from '../../../actions/preview/findings.ts';
+
+const namesOf = (members: readonly Member[]): string =>
+  listNames(members.map(({ server_name }) => server_name));
+
+/** Returns the explanation for the operator, or null if no member is blocked. */
+export function detectBlockingUpgrade(cluster: Pick<Cluster, 'view'>, now: () => number): string | null {
+  const { snapshot } = cluster.view();
+  const blocked = snapshot.members.filter(({ status }) => status === 'Blocked');
+  if (blocked.length === 0 || !isFresh(snapshot.parts.members, snapshot, now())) return null;
+  const { waiting, left } = upgradeOf(snapshot) ?? { waiting: [], left: [] };
+  if (waiting.length === snapshot.members.length) return null;
+  const product = productName(snapshot.cluster);
+  const cause =
+    waiting.length === 0
+      ? `${namesOf(blocked)} ${blocked.length === 1 ? 'is' : 'are'} Blocked, because the members run different versions of ${product}.`
+      : `${product} was upgraded on ${namesOf(waiting)}, and stays blocked there until every member has the same version.`;
+  const targets = left.length === 0 ? 'the other members' : namesOf(left);
+  return `${cause} All members must be upgraded now: upgrade the ${product} package on ${targets} without rebooting, then resume the run.`;
+}

@@ -1,0 +1,109 @@
+import { cpSync } from 'node:fs';
+import { expect, it, onTestFinished } from 'vitest';
+import type { IssuedToken } from '../../auth/tokens.ts';
+import type { AccessConfig } from '../../config/config.ts';
+import { DAY_MS, MINUTE_MS } from '../../domain/time.ts';
+import { makeScratch } from '../../history/testing/scratch.ts';
+import type { Requester } from '../../actions/stored-run.ts';
+import { type ConsentDeps, describeAbsence, describeLostRole, withConsent } from './consent.ts';
+import { createRevisionMarks } from './revision-marks.ts';
+import { newRun } from './run.ts';
+
+const ana = (by: Requester['by']): Requester => ({ name: 'ana', by, address: '::1' });
+const RUN = newRun('prod', { id: 'run', members: ['a'], waitFor: 'reboot' }, ana('account'), 100);
+const ACCOUNT = { name: 'ana', password: '', role: 'operator' } as const;
+const HEADER = {
+  name: 'x-user',
+  groups: 'x-groups',
+  from: [],
+  operators: [],
+  operatorGroups: ['ops'],
+  viewers: [],
+  viewerGroups: [],
+  everyone: false,
+};
+const TOKEN: IssuedToken = {
+  id: 't',
+  name: 'ana',
+  role: 'operator',
+  clusters: 'all',
+  madeAtMs: 0,
+  madeBy: null,
+  expiresAtMs: null,
+  revokedAtMs: null,
+  firstUsedAtMs: null,
+  lastSeenAtMs: null,
+};
+
+const depsWith = (access: Partial<AccessConfig>, token: Partial<IssuedToken> = {}): ConsentDeps => ({
+  config: {
+    access: {
+      sessions: { idleMs: 1, longestMs: 1 },
+      accounts: [ACCOUNT],
+      oidc: null,
+      header: HEADER,
+      ...access,
+    },
+  },
+  tokens: { list: () => [{ ...TOKEN, ...token }] },
+  reloadProblem: () => null,
+  now: () => 100,
+});
+
+it.each([
+  ['account', 'is removed', depsWith({ accounts: [] })],
+  ['account', 'becomes a viewer', depsWith({ accounts: [{ ...ACCOUNT, role: 'viewer' }] })],
+  ['account', 'loses the cluster', depsWith({ accounts: [{ ...ACCOUNT, clusters: ['lab'] }] })],
+  [
+    'account',
+    'may be locked',
+    { ...depsWith({}), reloadProblem: () => ({ atMs: 101, suspendedAccounts: 1 }) },
+  ],
+  ['token', 'is revoked', depsWith({}, { revokedAtMs: 100 })],
+  ['token', 'expires', depsWith({}, { expiresAtMs: 100 })],
+  ['token', 'is replaced', depsWith({}, { madeAtMs: 101 })],
+  ['header', 'rules change', depsWith({ header: { ...HEADER, operatorGroups: [] } })],
+] as const)('consent ends when the %s %s', (by, _change, after) => {
+  const run = withConsent(RUN, ana(by), depsWith({}));
+  expect(describeLostRole(run, false, depsWith({}))).toBeNull();
+  expect(describeLostRole(run, false, after)).toContain('ana');
+});
+
+it('anonymous consent ends when login is turned on', () => {
+  expect(describeLostRole({ ...RUN, requester: ana('open') }, true, depsWith({}))).toContain('login');
+});
+
+it.each([100, null])('consent outlasts a reboot but not a long absence (drivenAtMs: %s)', (drivenAtMs) => {
+  const latest = { run: { ...RUN, drivenAtMs }, revision: 100 };
+  expect(describeAbsence(latest, 20 * MINUTE_MS)).toBeNull();
+  expect(describeAbsence(latest, 100 + 9 * DAY_MS)).toMatch(/9\sd/);
+});
+
+it('distinguishes a restart from an older or moved store and a copied data directory', async () => {
+  const scratch = await makeScratch();
+  onTestFinished(() => scratch.dispose());
+  const open = (name: string) =>
+    createRevisionMarks({
+      config: { dataDir: scratch.path(name) },
+      storeLocation: 'rollcall.db',
+      log: { warn: () => {} },
+    });
+  const stored = { run: RUN, revision: 5 };
+  open('data').note('prod', stored);
+  expect(open('data').isRestored('prod', stored)).toBe(false);
+  expect(open('data').isRestored('prod', { ...stored, revision: 4 })).toBe(true);
+  expect(open('empty').isRestored('prod', stored)).toBe(true);
+  expect(open('empty').isRestored('prod', { ...stored, run: { ...RUN, drivenAtMs: null } })).toBe(false);
+  // File times advance in steps of a few milliseconds.
+  await expect
+    .poll(() => {
+      cpSync(scratch.path('data'), scratch.path('copy'), { recursive: true, preserveTimestamps: true });
+      return open('copy').isRestored('prod', stored);
+    })
+    .toBe(true);
+
+  open('data').note('prod', stored, true);
+  cpSync(scratch.path('data'), scratch.path('migrated'), { recursive: true });
+  expect(open('migrated').isRestored('prod', stored)).toBe(false);
+  expect(open('migrated').isRestored('prod', { ...stored, revision: 4 })).toBe(true);
+});
