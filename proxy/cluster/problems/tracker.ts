@@ -1,8 +1,8 @@
 /** Records every problem as an interval. No later step decides whether something is wrong. */
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { detectPastProblems, detectProblems } from '../../domain/problems/detect.ts';
+import type { Detected } from '../../domain/problems/finding.ts';
 import { isRetrospective } from '../../domain/problems/interval.ts';
-import type { Detected } from '../../domain/problems/kind.ts';
 import {
   LEVEL_RANK,
   STABLE_MS,

@@ -2,7 +2,7 @@ import type { MonitoringConfig } from '../../config/config.ts';
 import { areInstancesLive } from '../../domain/freshness.ts';
 import { isWatched } from '../../domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
-import type { Recovery } from '../../domain/problems/kind.ts';
+import type { Recovery } from '../../domain/problems/finding.ts';
 import { RECOVERED } from '../../domain/problems/recovery.ts';
 import type { Symptom } from '../../domain/problems/sensed.ts';
 import { HOUR_MS } from '../../domain/time.ts';

@@ -8,7 +8,7 @@ import { clauseOfAlike, inState } from '../account/topics.ts';
 import { runWarning } from '../maintenance/maintenance-run.ts';
 import { evacuationBehind } from '../maintenance/maintenance.ts';
 import { diagnoseUnreachable } from '../members/unreachable.ts';
-import type { Detected } from '../problems/kind.ts';
+import type { Detected } from '../problems/finding.ts';
 import { earliest, instanceCount, nameList } from '../problems/phrases.ts';
 import { type ReasonGroup, currentRecords, openProblems, reasonGroups } from '../problems/reasons.ts';
 import { KINDS } from '../problems/registry.ts';

@@ -2,9 +2,9 @@
 import type { ListedMember } from '../../wire/api.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { Verdict } from '../../wire/verdict.ts';
+import type { Detected } from '../problems/finding.ts';
 import { memberState } from './conclusion.ts';
 import { reportedStatusOf } from './member-status.ts';
-import type { Detected } from '../problems/kind.ts';
 import { openProblems } from '../problems/reasons.ts';
 import { memberDownKey } from '../problems/record.ts';
 import { situationOf } from '../problems/situation.ts';

@@ -2,7 +2,8 @@
 import type { ProblemSubject } from '../../wire/incident.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { type Clause, leading, words } from '../text/clause.ts';
-import type { Described, Predicate, Tense } from './kind.ts';
+import type { Described } from './finding.ts';
+import type { Predicate, Tense } from './kind.ts';
 import { nameList } from './phrases.ts';
 import { KINDS } from './registry.ts';
 

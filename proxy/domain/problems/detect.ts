@@ -2,7 +2,7 @@
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { ReasonCode } from '../../wire/verdict.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
-import type { Described, Detected, Finding } from './kind.ts';
+import type { Described, Detected, Finding } from './finding.ts';
 import { CODES, KINDS } from './registry.ts';
 import type { Situation } from './situation.ts';
 

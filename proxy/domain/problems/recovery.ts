@@ -5,7 +5,8 @@ import { isDatabaseFailing, isMemberListCurrent } from '../database/reachability
 import { isReadingFresh } from '../freshness.ts';
 import { namesIn } from '../instances/instance-lists.ts';
 import { shapeOf } from '../members/member-status.ts';
-import type { Detected, ProblemKind, Recovery } from './kind.ts';
+import type { Detected, Recovery } from './finding.ts';
+import type { ProblemKind } from './kind.ts';
 import type { Situation } from './situation.ts';
 
 export const RECOVERED: Recovery = { outcome: 'recovered' };

@@ -2,9 +2,7 @@
  * Kinds of problem whose evidence is too large for a snapshot, or builds up over time. A sensor in
  * `cluster/sensors/` collects it.
  */
-import { qualifiedName } from '../instances/instance-name.ts';
-import type { Described, Finding, ProblemKind, Recovery } from './kind.ts';
-import { isOpenProblem } from './record.ts';
+import type { Described, Finding, Recovery } from './finding.ts';
 
 /** The codes that a cluster's `ignore` option can turn off. */
 export const SENSED_CODES = [
@@ -33,34 +31,3 @@ export type SensorReading = {
 };
 
 export type SensorReadings = Partial<Record<SensedCode, SensorReading>>;
-
-/** `params.id` separates several problems of one subject. An instance keeps its key when it moves. */
-export function sensed(code: SensedCode): Pick<ProblemKind, 'detect' | 'recovery' | 'key'> {
-  const key = ({
-    subject: { name, project = 'default' },
-    params,
-  }: Pick<Finding, 'subject' | 'params'>): string =>
-    [code, name && qualifiedName({ name, project }), params?.['id']].filter(Boolean).join('/');
-  return {
-    key,
-    detect({ snapshot: { readings, problems = [] } }) {
-      const open = problems.filter((problem) => problem.code === code && isOpenProblem(problem));
-      // A snapshot that is published again has no readings, so its records still apply.
-      if (readings === undefined)
-        return open.flatMap((each) =>
-          each.awaitsEvidence ? [] : { ...each, isPlanned: each.planned === true },
-        );
-      const keys = new Set(open.map(key));
-      return readings[code]?.symptoms.filter((each) => each.isConfirmed || keys.has(key(each))) ?? [];
-    },
-    recovery(problem, { snapshot: { readings } }) {
-      if (readings === undefined) return problem.state === 'recovering' ? 'recovering' : 'unobserved';
-      const reading = readings[code];
-      if (reading === undefined) return { outcome: 'unmonitored' };
-      // A notice has its own record, so a change of the level ends the previous one.
-      const symptom = reading.symptoms.find((each) => key(each) === key(problem));
-      if (symptom === undefined) return reading.recovery(problem);
-      return { outcome: symptom.level === 'notice' ? 'unmonitored' : 'superseded' };
-    },
-  };
-}

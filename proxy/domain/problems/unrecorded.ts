@@ -1,6 +1,6 @@
 /** Adapts snapshots from store formats 3 and 4, which have the start times in `began` but no problems. */
 import { detectProblems } from './detect.ts';
-import type { Described, Detected } from './kind.ts';
+import type { Described, Detected } from './finding.ts';
 import type { Situation } from './situation.ts';
 
 /** The keys of a problem in `snapshot.began`. Store format 3 has no pool names. */

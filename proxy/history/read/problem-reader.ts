@@ -1,7 +1,7 @@
 /** Reads the problem intervals of a time range. */
 import { PROBLEM_CHANGES } from '../../domain/activity/problem-changes.ts';
+import type { Detected } from '../../domain/problems/finding.ts';
 import { byStart, endOf, occurrenceId, overlaps } from '../../domain/problems/interval.ts';
-import type { Detected } from '../../domain/problems/kind.ts';
 import { isWithdrawn } from '../../domain/problems/record.ts';
 import { situationOf } from '../../domain/problems/situation.ts';
 import { detectUnrecorded } from '../../domain/problems/unrecorded.ts';

@@ -1,9 +1,9 @@
 /** Derives problem records from the lanes and changes of store formats 3 and 4, which recorded none. */
+import type { Detected } from '../../domain/problems/finding.ts';
 import { intervalsOf } from '../../domain/summary/intervals.ts';
 import { INSTANCE_PROBLEM_PHASES, RESOURCE_PHASES } from '../../domain/activity/problem-changes.ts';
 import { identify } from '../../domain/problems/detect.ts';
 import { type Timed, endOf, knownDuration, overlaps } from '../../domain/problems/interval.ts';
-import type { Detected } from '../../domain/problems/kind.ts';
 import { CODES } from '../../domain/problems/registry.ts';
 import type { Change } from '../../wire/change.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';

@@ -1,30 +1,22 @@
 import { type ReactNode, lazy } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
-import type { BriefingItem } from '~wire/briefing.ts';
 import type { Level } from '~wire/verdict.ts';
 import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { Sentence } from '../Sentence.tsx';
 import { StatusShape, TONES } from '../StatusShape.tsx';
 import { SinceWhen } from '../time/Timestamp.tsx';
-import type { ClusterDashboard } from '../useDashboard.ts';
+import type { ProblemsProps } from './Problems.tsx';
 
 /** A healthy cluster needs none of these. */
 const load = () => import('./Problems.tsx');
 const HeadlineButtons = lazy(async () => ({ default: (await load()).HeadlineButtons }));
 const Problems = lazy(async () => ({ default: (await load()).Problems }));
 
-export type BandProps = {
-  board: ClusterDashboard;
+type BandProps = ProblemsProps & {
   level: Level;
-  /** The first item is the headline. */
-  items: readonly BriefingItem[];
-  /** The member whose page this is. Its name is then the page's heading. */
-  member?: string;
   /** Shown beside the headline. */
   tools?: ReactNode;
-  /** Added to the evidence of the headline. */
-  evidence?: ReactNode;
 };
 
 /** States what is down and what to do about it, at the top of the overview and of a member's page. */

@@ -9,7 +9,6 @@ import { StatusShape } from '../StatusShape.tsx';
 import { SinceWhen } from '../time/Timestamp.tsx';
 import type { ClusterDashboard } from '../useDashboard.ts';
 import { AffectedInstances } from './AffectedInstances.tsx';
-import type { BandProps } from './Band.tsx';
 import { Evidence } from './Evidence.tsx';
 import { NextStepButton, NextStepText } from './NextStep.tsx';
 import { OpenIncident } from './OpenIncident.tsx';
@@ -71,7 +70,17 @@ function ProblemRow({ board, item, member }: ItemProps) {
   );
 }
 
-export function Problems({ board, items: [headline, ...others], member, evidence }: BandProps) {
+export type ProblemsProps = {
+  board: ClusterDashboard;
+  /** The first item is the headline. */
+  items: readonly BriefingItem[];
+  /** The member whose page this is. Its name is then the page's heading. */
+  member?: string;
+  /** Added to the evidence of the headline. */
+  evidence?: ReactNode;
+};
+
+export function Problems({ board, items: [headline, ...others], member, evidence }: ProblemsProps) {
   const [showsAll, setShowsAll] = useState(false);
   if (headline === undefined) return null;
   const faults = others.filter(isFaultItem).length;

@@ -4,16 +4,8 @@ import { isMemberListCurrent } from '../../database/reachability.ts';
 import { isStandalone } from '../../members/standalone.ts';
 import { DAY_MS, MINUTE_MS } from '../../time.ts';
 import { changedCertificate, shortFingerprint } from '../../access/trust.ts';
-import {
-  CLUSTER,
-  type Described,
-  type Finding,
-  type ProblemKind,
-  is,
-  seenAt,
-  textParam,
-  was,
-} from '../kind.ts';
+import type { Described, Finding } from '../finding.ts';
+import { CLUSTER, type ProblemKind, is, seenAt, textParam, was } from '../kind.ts';
 import { byMemberList } from '../recovery.ts';
 import { accessFailure } from './access.ts';
 import { capitalize } from '../../text/clause.ts';

@@ -1,6 +1,7 @@
 import { capitalize } from '../../text/clause.ts';
-import { type Described, type ProblemKind, is, textParam, was } from '../kind.ts';
-import { sensed } from '../sensed.ts';
+import type { Described } from '../finding.ts';
+import { sensed } from '../from-sensor.ts';
+import { type ProblemKind, is, textParam, was } from '../kind.ts';
 
 const nameOf = (problem: Described): string =>
   `the check ${textParam(problem, 'id')}${problem.subject.member === null ? '' : ` on ${problem.subject.member}`}`;

@@ -1,8 +1,8 @@
 import { formatDuration } from '../../text/duration.ts';
 import { SECOND_MS } from '../../time.ts';
+import { sensed } from '../from-sensor.ts';
 import { type ProblemKind, did, has } from '../kind.ts';
 import { namesOf } from '../phrases.ts';
-import { sensed } from '../sensed.ts';
 
 export const clockSkew: ProblemKind = {
   ...sensed('clock-skew'),

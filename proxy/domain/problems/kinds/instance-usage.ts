@@ -1,17 +1,9 @@
 /** Running instances that lack memory or disk space. */
 import { qualifiedName } from '../../instances/instance-name.ts';
-import {
-  type Described,
-  type ProblemGroup,
-  type ProblemKind,
-  did,
-  has,
-  is,
-  textParam,
-  was,
-} from '../kind.ts';
+import type { Described } from '../finding.ts';
+import { sensed } from '../from-sensor.ts';
+import { type ProblemGroup, type ProblemKind, did, has, is, textParam, was } from '../kind.ts';
 import { nameList } from '../phrases.ts';
-import { sensed } from '../sensed.ts';
 
 const nameOf = ({ subject: { name, project = 'default' } }: Described): string =>
   qualifiedName({ name: name ?? '', project });

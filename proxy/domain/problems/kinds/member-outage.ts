@@ -23,7 +23,8 @@ import { isMemberListCurrent } from '../../database/reachability.ts';
 import { isStandalone } from '../../members/standalone.ts';
 import { changedCertificate } from '../../access/trust.ts';
 import { upgradeOf } from '../../members/upgrade.ts';
-import { type Finding, type ProblemKind, is, subjectOf, textParam, was } from '../kind.ts';
+import type { Finding } from '../finding.ts';
+import { type ProblemKind, is, subjectOf, textParam, was } from '../kind.ts';
 import {
   downSince,
   earliest,

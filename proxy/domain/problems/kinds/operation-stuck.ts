@@ -1,9 +1,9 @@
 import { qualifiedName } from '../../instances/instance-name.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { MINUTE_MS } from '../../time.ts';
+import { sensed } from '../from-sensor.ts';
 import { type ProblemKind, did, has, textParam } from '../kind.ts';
 import { nameList } from '../phrases.ts';
-import { sensed } from '../sensed.ts';
 
 export const STALLED_AFTER_MS = 30 * MINUTE_MS;
 

@@ -10,7 +10,8 @@ import {
   isEvacuationIncomplete,
   runningMaintenance,
 } from '../../maintenance/maintenance.ts';
-import { type Finding, type ProblemKind, is, seenAt, subjectOf, was } from '../kind.ts';
+import type { Finding } from '../finding.ts';
+import { type ProblemKind, is, seenAt, subjectOf, was } from '../kind.ts';
 import { durationSuffix, instanceCount, namesOf, namesWithBe, namesWithHave } from '../phrases.ts';
 import { byMember, byMemberList, byRestore, hasStatuses } from '../recovery.ts';
 import { type Situation, membersWhere } from '../situation.ts';

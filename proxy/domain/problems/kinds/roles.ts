@@ -8,11 +8,10 @@ import { isMemberListCurrent } from '../../database/reachability.ts';
 import { isLeader, isVoter, mayVote } from '../../database/roles.ts';
 import { isStandalone } from '../../members/standalone.ts';
 import { failureDomains, isSinglePointOfFailure } from '../../database/voter-spread.ts';
+import type { Described, Finding } from '../finding.ts';
 import { isHandoverOfRun, precedingOutage } from '../handover.ts';
 import {
   CLUSTER,
-  type Described,
-  type Finding,
   type Predicate,
   type ProblemKind,
   did,

@@ -1,7 +1,7 @@
 import { qualifiedName } from '../../instances/instance-name.ts';
+import { sensed } from '../from-sensor.ts';
 import { type ProblemKind, did, has } from '../kind.ts';
 import { nameList } from '../phrases.ts';
-import { sensed } from '../sensed.ts';
 
 export const snapshotOverdue: ProblemKind = {
   ...sensed('snapshot-overdue'),

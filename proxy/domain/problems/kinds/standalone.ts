@@ -2,7 +2,8 @@
 import { formatDuration } from '../../text/duration.ts';
 import { failureLabel } from '../../members/member-status.ts';
 import { isStandalone } from '../../members/standalone.ts';
-import { type Finding, type ProblemGroup, subjectOf } from '../kind.ts';
+import type { Finding } from '../finding.ts';
+import { type ProblemGroup, subjectOf } from '../kind.ts';
 import type { Situation } from '../situation.ts';
 
 /** Rollcall switches to another endpoint of the server within this time. */

@@ -5,17 +5,8 @@ import { formatDuration } from '../../text/duration.ts';
 import { isReadingFresh } from '../../freshness.ts';
 import { allowsDowntime, isWorkingOnMember } from '../../maintenance/maintenance-run.ts';
 import { isEvacuationIncomplete, runningMaintenance } from '../../maintenance/maintenance.ts';
-import {
-  type Described,
-  type Finding,
-  type Predicate,
-  type ProblemKind,
-  is,
-  seenAt,
-  subjectOf,
-  textParam,
-  was,
-} from '../kind.ts';
+import type { Described, Finding } from '../finding.ts';
+import { type Predicate, type ProblemKind, is, seenAt, subjectOf, textParam, was } from '../kind.ts';
 import { durationSuffix, instanceCount, namesOf, namesWithHave, singularOrPlural } from '../phrases.ts';
 import { memberDownKey } from '../record.ts';
 import { byMemberList, byRestore } from '../recovery.ts';

@@ -1,6 +1,7 @@
 import { countOf, listParams, namesIn } from '../../instances/instance-lists.ts';
 import { MINUTE_MS } from '../../time.ts';
-import { CLUSTER, type Described, type ProblemKind, is, was } from '../kind.ts';
+import type { Described } from '../finding.ts';
+import { CLUSTER, type ProblemKind, is, was } from '../kind.ts';
 import { nameList } from '../phrases.ts';
 import { isOpenProblem } from '../record.ts';
 import { byMemberList, hasUnwatched, isListReadable } from '../recovery.ts';

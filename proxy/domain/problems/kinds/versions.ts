@@ -4,19 +4,8 @@ import { formatDuration } from '../../text/duration.ts';
 import { isFresh, isProbeFresh } from '../../freshness.ts';
 import { HOUR_MS } from '../../time.ts';
 import { type Upgrade, upgradeOf } from '../../members/upgrade.ts';
-import {
-  CLUSTER,
-  type Described,
-  type Finding,
-  type ProblemKind,
-  did,
-  has,
-  is,
-  seenAt,
-  subjectOf,
-  textParam,
-  was,
-} from '../kind.ts';
+import type { Described, Finding } from '../finding.ts';
+import { CLUSTER, type ProblemKind, did, has, is, seenAt, subjectOf, textParam, was } from '../kind.ts';
 import { earliestSince, namesOf, namesWithBe, namesWithHave, singularOrPlural } from '../phrases.ts';
 import { byMemberList, isListReadable } from '../recovery.ts';
 import { type Situation, membersWhere } from '../situation.ts';

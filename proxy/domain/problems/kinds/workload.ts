@@ -4,7 +4,8 @@ import { formatDuration } from '../../text/duration.ts';
 import { isHidden } from '../../database/cut-off.ts';
 import { areInstancesLive } from '../../freshness.ts';
 import { countOf, namesIn } from '../../instances/instance-lists.ts';
-import { type Described, type Finding, type Predicate, type ProblemKind, did } from '../kind.ts';
+import type { Described, Finding } from '../finding.ts';
+import { type Predicate, type ProblemKind, did } from '../kind.ts';
 import { instanceCount, nameList } from '../phrases.ts';
 import {
   DATABASE_KEY,

@@ -1,6 +1,6 @@
 /** Copies what a notification needs from a problem's record. */
 import { causeOf } from '../../../domain/problems/describe.ts';
-import type { Described } from '../../../domain/problems/kind.ts';
+import type { Described } from '../../../domain/problems/finding.ts';
 import { KINDS } from '../../../domain/problems/registry.ts';
 import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { Severity } from '../../../wire/incident.ts';

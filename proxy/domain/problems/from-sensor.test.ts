@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import { NOW_MS, snapshotOf } from '../testing/snapshots.ts';
 import { identify } from './detect.ts';
-import { type SensorReadings, type Symptom, sensed } from './sensed.ts';
+import { sensed } from './from-sensor.ts';
+import type { SensorReadings, Symptom } from './sensed.ts';
 import { type Situation, situationOf } from './situation.ts';
 
 const kind = sensed('oom-kills');
