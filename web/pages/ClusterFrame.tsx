@@ -1,12 +1,15 @@
 import { lazy } from 'react';
 import { Outlet, useParams } from 'react-router';
+import type { Recording } from '~wire/history-point.ts';
 import { useFollow } from '../api/live-context.tsx';
+import { StatusShape } from '../components/StatusShape.tsx';
+import { SinceWhen } from '../components/time/Timestamp.tsx';
 import { LEVEL_STYLES } from '../lib/status/levels.ts';
 import { MaintenanceRunLine } from '../components/frame/MaintenanceRunLine.tsx';
-import { RecordingNote } from '../components/frame/RecordingNote.tsx';
 import { StaleBanner } from '../components/frame/StaleBanner.tsx';
 import { useDashboard } from '../components/useDashboard.ts';
 import { Suspense } from '../ui/Suspense.tsx';
+import { UntrustedText } from '../ui/UntrustedText.tsx';
 import { useAt } from '../url/at.tsx';
 
 const ActionRuns = lazy(async () => ({
@@ -46,5 +49,23 @@ export function ClusterFrame() {
         </Suspense>
       )}
     </div>
+  );
+}
+
+/** Warns that history is not being recorded and shows the reason. */
+function RecordingNote({ recording, nowMs }: { recording: Recording; nowMs: number }) {
+  const { sinceMs, reason } = recording;
+  return (
+    <section
+      aria-label="Recording"
+      className="tone-attention tint-tone flex flex-wrap items-center gap-x-3 gap-y-1 rounded-md border border-line border-l-[6px] border-l-(--glow) px-4 py-2.5"
+    >
+      <StatusShape shape="attention" className="size-4" />
+      <p className="font-semibold">
+        History is not being recorded <SinceWhen of={{ sinceMs }} nowMs={nowMs} />
+        <UntrustedText prefix=": " text={reason} full />
+      </p>
+      <p className="text-soft">Live data is not affected. Recording resumes automatically.</p>
+    </section>
   );
 }

@@ -1,15 +1,18 @@
+import { useInstallation } from '../api/installation.ts';
+import { CommandLine } from '../components/CommandLine.tsx';
 import { formatCount } from '../lib/text/units.ts';
 import { LEVEL_STYLES } from '../lib/status/levels.ts';
 import { clustersSentence } from '../lib/status/clusters-sentence.ts';
-import { Button } from '../ui/Button.tsx';
+import { Button, ButtonLink } from '../ui/Button.tsx';
+import { DocLink } from '../ui/DocLink.tsx';
 import { Select } from '../ui/Field.tsx';
 import { Icon } from '../ui/Icon.tsx';
 import { useLevelIcon } from '../components/frame/useLevelIcon.ts';
 import { usePageTitle } from '../ui/usePageTitle.ts';
 import { useAt } from '../url/at.tsx';
 import { useGrouping } from '../url/fleet.ts';
+import { usePaths } from '../url/paths.ts';
 import { ClusterGroups } from './fleet/ClusterGroups.tsx';
-import { NoClusters } from './fleet/NoClusters.tsx';
 import { labelNames } from './fleet/labels.ts';
 import { useClusters } from './fleet/useClusters.ts';
 
@@ -61,6 +64,27 @@ export function HomePage() {
         )}
       </header>
       <ClusterGroups clusters={clusters} label={label} proxyLost={proxyLost} nowMs={nowMs} />
+    </main>
+  );
+}
+
+function NoClusters() {
+  const paths = usePaths();
+  const { canAddCluster, command } = useInstallation();
+  return (
+    <main className="mx-auto flex w-full max-w-[44rem] flex-col gap-4 px-5 py-16">
+      <h1 className="text-verdict font-medium">No clusters yet</h1>
+      <p className="text-lg text-soft">
+        Rollcall connects to a cluster with a trust token.{' '}
+        <DocLink page="enrollment">How to add a cluster</DocLink>
+      </p>
+      {canAddCluster ? (
+        <ButtonLink look="primary" to={paths.enrol} className="self-start">
+          Add a cluster
+        </ButtonLink>
+      ) : (
+        <CommandLine description="Run on the Rollcall host" command={`${command} enroll TOKEN`} />
+      )}
     </main>
   );
 }

@@ -1,7 +1,8 @@
 /** Assembles the preview of an action from the state of the cluster. */
 import { instanceLabel } from '../../domain/instances/instance.ts';
 import type { Plan } from '../../domain/placement/types.ts';
-import type { Action, ActionPreview } from '../../wire/action.ts';
+import type { Action, ActionPreview, Risks } from '../../wire/action.ts';
+import { INSTANCE_OUTCOMES, type InstancePlan } from '../../wire/instance-plan.ts';
 import { blockingMaintenance, describeMaintenance, operationsOnInstances } from './conflicts.ts';
 import type { Blocker, Context, Effect, Findings } from './findings.ts';
 import { previewInstanceAction } from './instance-actions.ts';
@@ -9,8 +10,10 @@ import { previewMaintenance } from './maintenance.ts';
 import { ownHostEffect } from './own-host.ts';
 import { effectsOfPlan, rowsOf } from './plan-effects.ts';
 import { previewRemoval } from './removal.ts';
-import { risksOf } from './risks.ts';
 import { previewSettings } from './settings.ts';
+
+/** `INSTANCE_OUTCOMES` is sorted by severity. Outcomes from this index on do not interrupt the instance. */
+const FIRST_HARMLESS = INSTANCE_OUTCOMES.indexOf('live-migrates');
 
 /** `plan` is the prediction behind the preview, if the action affects instances. */
 export type Assessment = {
@@ -88,4 +91,15 @@ function confirmationText(action: Action, { state }: Context): string | null {
   return only !== undefined && second === undefined
     ? instanceLabel(only, state.instances)
     : `${action.instances.length} instances`;
+}
+
+/** Collects the risks by which two previews of the same action are compared. */
+function risksOf(effects: readonly Effect[], instances: readonly InstancePlan[]): Risks {
+  const risks: Risks = {};
+  for (const effect of effects) Object.assign(risks, effect.risks);
+  for (const { project, name, outcome } of instances) {
+    const severity = FIRST_HARMLESS - INSTANCE_OUTCOMES.indexOf(outcome);
+    if (severity > 0) risks[`instance ${project}/${name}`] = severity;
+  }
+  return risks;
 }

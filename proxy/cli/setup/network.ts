@@ -1,9 +1,10 @@
 /** Plans the address, the URL and HTTPS. */
 import { once } from 'node:events';
 import { createServer } from 'node:net';
+import { hostname } from 'node:os';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { parseHostName, parsePublicUrl } from '../../config/addresses.ts';
+import { parseHostName, parsePublicUrl, hostNameOf } from '../../config/addresses.ts';
 import type { Config, ListenAddress } from '../../config/config.ts';
 import { contentOf, saveConfigText } from '../../config/edit-file.ts';
 import { read } from '../../config/environment.ts';
@@ -17,13 +18,13 @@ import {
   parseListen,
 } from '../../config/values.ts';
 import { reasonOf } from '../../features/enroll/failure.ts';
+import { readOptionalFile } from '../service/optional-file.ts';
 import { ownAddresses } from '../service/urls.ts';
 import { givenCertificate, planSelfSigned, usesSelfSigned } from './certificate.ts';
 import type { Change } from './changes.ts';
 import { type Setup, configText, editConfig, readConfig } from './context.ts';
 import { ask, parseAnswer } from './dialog.ts';
 import { SetupError, usageError } from './error.ts';
-import { ownNames } from './host-names.ts';
 import { restartService } from './service.ts';
 
 type NetworkSettings = { listen?: string; publicUrl?: string; hosts?: string[]; tls?: object };
@@ -148,4 +149,19 @@ function changeSettings(setup: Setup, settings: readonly [string, unknown][], se
       throw new SetupError(`the change of ${keys.join(', ')} was undone, because ${failure}`);
     },
   };
+}
+
+/** The host name, its aliases in /etc/hosts, and its forms in the DNS search domains. */
+function ownNames(): string[] {
+  const full = hostname();
+  const short = full.replace(/\..*/, '');
+  const aliases = rowsOf('/etc/hosts').flatMap(([, ...names]) => (names.includes(full) ? names : []));
+  const domains = rowsOf('/etc/resolv.conf').flatMap(([key, ...rest]) => (key === 'search' ? rest : []));
+  return [full, short, ...aliases, ...domains.map((domain) => `${short}.${domain}`)].flatMap(hostNameOf);
+}
+
+function rowsOf(path: string): string[][] {
+  return readOptionalFile(path)
+    .split('\n')
+    .map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
 }

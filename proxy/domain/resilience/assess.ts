@@ -1,12 +1,14 @@
 /** Predicts the failure of each member and failure domain, and derives advice from the results. */
-import type { FailureScenario } from '../../wire/resilience.ts';
-import { capacityOf } from './capacity.ts';
-import { indexCluster } from './cluster.ts';
+import type { FailureScenario, MemberCapacity } from '../../wire/resilience.ts';
+import { UNKNOWN } from '../instances/instance.ts';
+import { isRunning } from '../placement/instance.ts';
+import { memoryNeedOf } from '../placement/memory.ts';
+import { indexCluster, type IndexedCluster } from './cluster.ts';
 import { predictScenario, quorumAfter } from './failure.ts';
 import { listFindings } from './findings.ts';
 import { listLimits } from './limits.ts';
 import { describeWorstFailure } from './sentences.ts';
-import type { Assessment, Prediction, ResilienceInput } from './types.ts';
+import type { Assessment, Prediction, ResilienceInput, ResilienceMember } from './types.ts';
 
 const withoutInstances = (prediction: Prediction): FailureScenario => ({
   ...prediction,
@@ -46,4 +48,26 @@ export function assessResilience(input: ResilienceInput): Assessment {
     findings,
     limits: listLimits(cluster, capacity),
   };
+}
+
+/** Compares each member's memory with the memory that its running instances may use. */
+function capacityOf(
+  { server_name: member, memory, isDown }: ResilienceMember,
+  cluster: IndexedCluster,
+): MemberCapacity {
+  const totalBytes = memory?.totalBytes ?? null;
+  if (isDown) return { member, totalBytes, usedBytes: null, committedBytes: null, instances: [] };
+  const instances = cluster
+    .instancesOn(member)
+    .filter(isRunning)
+    .map((instance): MemberCapacity['instances'][number] => {
+      const need = instance.status === UNKNOWN ? null : memoryNeedOf(instance, totalBytes);
+      const { project, name } = instance;
+      return { project, name, bytes: need?.bytes ?? null, basis: need?.basis ?? 'unknown' };
+    })
+    .toSorted((a, b) => (b.bytes ?? -1) - (a.bytes ?? -1));
+  // A partial sum is a useful lower bound, but a sum of nothing would read as an idle member.
+  const isKnown = cluster.instancesReadable && instances[0]?.bytes !== null;
+  const committedBytes = isKnown ? instances.reduce((total, { bytes }) => total + (bytes ?? 0), 0) : null;
+  return { member, totalBytes, usedBytes: memory?.usedBytes ?? null, committedBytes, instances };
 }

@@ -1,6 +1,5 @@
 /** The sections of a report that list an incident's problems, history, notifications and instances. */
 import { instanceLabel } from '../../domain/instances/instance.ts';
-import { effectLabel } from '../../domain/summary/effects.ts';
 import { counted } from '../../domain/summary/phrases.ts';
 import type { IncidentResponse } from '../../wire/incident.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
@@ -8,6 +7,23 @@ import { type Clock, section, table } from './layout.ts';
 import { markdownText } from './markdown-text.ts';
 import { formatLength, pastClause } from '../../domain/problems/interval.ts';
 import type { EpisodeProblem } from '../../domain/summary/episodes.ts';
+
+const EFFECT_LABELS: Readonly<Record<AffectedInstance['effect'], string>> = {
+  unknown: 'Last seen running; state unknown while the member was down',
+  'probably-running': 'Last seen running; probably kept running without the daemon',
+  stopped: 'Stopped shortly before the member went down',
+  dependent: 'Depended on an unavailable pool or network',
+  problem: 'Stopped or failed',
+  degraded: 'Had a problem other than downtime',
+};
+
+const OUTCOME_LABELS: Readonly<Record<NonNullable<AffectedInstance['outcome']>, string>> = {
+  keptRunning: 'Kept running',
+  restarted: 'Went down with its member and restarted',
+  healed: 'Restarted on another member',
+  failed: 'Went down with its member and did not restart by itself',
+  removed: 'Lost when its member was removed',
+};
 
 export const incidentSections = (incident: IncidentResponse, clock: Clock): string[] => [
   section('Acknowledgment', acknowledgment(incident, clock)),
@@ -74,3 +90,7 @@ export function instanceTable(instances: readonly AffectedInstance[]): string {
   ]);
   return rows.length === 0 ? '' : table(['Instance', 'Member', 'Impact'], rows);
 }
+
+/** Describes how an instance was affected, for the report. */
+const effectLabel = ({ effect, outcome }: AffectedInstance): string =>
+  outcome === undefined ? EFFECT_LABELS[effect] : OUTCOME_LABELS[outcome];

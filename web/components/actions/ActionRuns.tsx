@@ -6,10 +6,11 @@ import { Button } from '../../ui/Button.tsx';
 import { ToastPanel } from '../../ui/ToastPanel.tsx';
 import { useDashboard } from '../useDashboard.ts';
 import { separateActions } from './runs/maintenance-actions.ts';
-import { RunCounts } from './runs/RunCounts.tsx';
 import { RunFailure } from './runs/RunFailure.tsx';
 import { RunSummary } from './runs/RunSummary.tsx';
 import { useDismissedRuns } from './runs/useDismissedRuns.ts';
+
+const STATES = ['failed', 'unknown', 'running', 'done'] as const;
 
 const needsAttention = ({ state }: ActionRun): boolean => state === 'failed' || state === 'unknown';
 
@@ -52,5 +53,24 @@ export function ActionRuns({ snapshot, nowMs }: { snapshot: ClusterSnapshot; now
         ))}
       </ul>
     </ToastPanel>
+  );
+}
+
+/** The number of runs in each state, worst first. */
+function RunCounts({ runs, stale }: { runs: readonly ActionRun[]; stale: boolean }) {
+  return (
+    <>
+      {STATES.map((state) => {
+        const count = runs.filter((run) => run.state === state).length;
+        return (
+          count > 0 && (
+            <span key={state} className={state === 'failed' ? 'font-semibold text-offline' : ''}>
+              {count} {state}{' '}
+            </span>
+          )
+        );
+      })}
+      {stale && <strong className="font-semibold text-ink">not live</strong>}
+    </>
   );
 }

@@ -1,8 +1,7 @@
 import { Fragment, memo, useDeferredValue, useMemo } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
-import type { RecordedEvent } from '~wire/event.ts';
+import type { RecordedEvent, LifecycleEvent } from '~wire/event.ts';
 import { distinctActivity } from '~domain/activity/distinct.ts';
-import { involvesMember } from '~domain/activity/event.ts';
 import { actorOf } from '~domain/activity/operator.ts';
 import { foldMoves, instanceOf, instancesIn } from '~domain/instances/instance-events.ts';
 import { parseQualifiedName } from '~domain/instances/instance-name.ts';
@@ -196,3 +195,10 @@ const INITIAL_LINES = 25;
  */
 const useDeferredList = <T,>(list: readonly T[]): readonly T[] =>
   useDeferredValue(true, false) ? list : list.slice(0, INITIAL_LINES);
+
+/** Whether the member is the source or the target of the event. */
+const involvesMember = (event: LifecycleEvent, member: string): boolean =>
+  event.location === member ||
+  event.movedTo === member ||
+  event.maintenanceOf === member ||
+  event.source === `/1.0/cluster/members/${encodeURIComponent(member)}`;

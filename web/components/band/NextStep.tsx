@@ -1,8 +1,13 @@
 /** The next step is a button if the user can take it in Rollcall, and otherwise an instruction. */
+import { useMutation } from '@tanstack/react-query';
 import { isHostUp } from '~domain/members/unreachable.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
+import { send } from '../../api/actions.ts';
 import { ButtonLink } from '../../ui/Button.tsx';
+import { Failure } from '../../ui/Failure.tsx';
+import { GatedButton } from '../../ui/GatedButton.tsx';
 import { Message } from '../../ui/Message.tsx';
+import { memberApiPaths } from '../../url/member-paths.ts';
 import { usePaths } from '../../url/paths.ts';
 import { CommandLine } from '../CommandLine.tsx';
 import { ActionButton } from '../actions/ActionButton.tsx';
@@ -10,8 +15,8 @@ import { startOffer } from '../actions/offers/instances.ts';
 import { evacuateOrRestoreOffer } from '../actions/offers/maintenance.ts';
 import type { Offer } from '../actions/offers/offer.ts';
 import { useCanAct } from '../actions/useCanAct.ts';
+import { useIsOperator } from '../incidents/useIsOperator.ts';
 import type { ClusterDashboard } from '../useDashboard.ts';
-import { DismissButton } from './DismissButton.tsx';
 import { HostCommands } from './HostCommands.tsx';
 import { commandsFor, stepCommands } from './problem-commands.ts';
 
@@ -72,5 +77,27 @@ export function NextStepText({ board, item }: NextStepProps) {
         <CommandLine key={each.description} {...each} isBare />
       ))}
     </div>
+  );
+}
+
+type DismissButtonProps = { cluster: string; member: string; look: 'primary' | 'small' };
+
+/** Lets an operator declare that a member which was evacuated unseen is down for maintenance. */
+function DismissButton({ cluster, member, look }: DismissButtonProps) {
+  const dismissal = useMutation({
+    mutationFn: () => send('DELETE', memberApiPaths.problem(cluster, member)),
+  });
+  return (
+    <>
+      <GatedButton
+        look={look === 'small' ? look : 'secondary'}
+        disabledReason={useIsOperator() ? null : 'Only operators can dismiss problems.'}
+        disabled={dismissal.isPending || dismissal.isSuccess}
+        onClick={() => dismissal.mutate()}
+      >
+        Dismiss as maintenance
+      </GatedButton>
+      <Failure of={dismissal.error} className="w-full" />
+    </>
   );
 }

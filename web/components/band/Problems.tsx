@@ -1,9 +1,14 @@
 /** The parts of the band below and beside its headline. */
 import { type ReactNode, useState } from 'react';
+import { Link } from 'react-router';
 import { isFaultItem } from '~domain/briefing/statement.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
+import type { IncidentSummary } from '~wire/incident.ts';
 import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { Button } from '../../ui/Button.tsx';
+import { usePaths } from '../../url/paths.ts';
+import { AcknowledgeButton } from '../incidents/AcknowledgeButton.tsx';
+import { AcknowledgedBy } from '../incidents/AcknowledgedBy.tsx';
 import { Sentence } from '../Sentence.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 import { SinceWhen } from '../time/Timestamp.tsx';
@@ -11,7 +16,6 @@ import type { ClusterDashboard } from '../useDashboard.ts';
 import { AffectedInstances } from './AffectedInstances.tsx';
 import { Evidence } from './Evidence.tsx';
 import { NextStepButton, NextStepText } from './NextStep.tsx';
-import { OpenIncident } from './OpenIncident.tsx';
 
 /** Further rows are collapsed, to keep the members in view. */
 const MAX_FAULTS = 3;
@@ -113,5 +117,26 @@ export function Problems({ board, items: [headline, ...others], member, evidence
         </p>
       )}
     </>
+  );
+}
+
+type OpenIncidentProps = { incident: IncidentSummary; stale: boolean; nowMs: number };
+
+/** Links to the cluster's open incident and shows who is working on it. */
+function OpenIncident({ incident, stale, nowMs }: OpenIncidentProps) {
+  const { id, acknowledgment } = incident;
+  return (
+    <div role="group" aria-label="Incident" className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-1">
+      <Link to={usePaths().incident(id)} className="text-accent hover:underline">
+        View incident
+      </Link>
+      {acknowledgment !== null && (
+        <p className="max-w-sm min-w-0 text-sm text-soft">
+          {stale && 'Last known: '}
+          <AcknowledgedBy acknowledgment={acknowledgment} nowMs={nowMs} />
+        </p>
+      )}
+      <AcknowledgeButton incident={incident} look="secondary" className="font-medium" />
+    </div>
   );
 }

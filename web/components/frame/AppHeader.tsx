@@ -1,11 +1,13 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link, useLocation, useParams } from 'react-router';
 import { isFresh } from '~domain/freshness.ts';
-import { useConnection, useNow } from '../../api/live-context.tsx';
+import { useConnection, useNow, useViewer } from '../../api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '../../api/queries.ts';
 import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { pageAssessment, pageSummary } from '../../lib/status/page-assessment.ts';
 import { Button } from '../../ui/Button.tsx';
+import { Popover } from '../../ui/Popover.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useAt } from '../../url/at.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { ClusterMenu } from './ClusterMenu.tsx';
@@ -13,7 +15,8 @@ import { ConnectionNote } from './ConnectionNote.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 import { useCluster } from '../useCluster.tsx';
 import { useIncidentCluster } from '../incidents/useIncidentCluster.ts';
-import { UserMenu } from './UserMenu.tsx';
+import { DisplaySwitches } from './DisplaySwitches.tsx';
+import { SessionItems } from './SessionItems.tsx';
 import { Icon } from '../../ui/Icon.tsx';
 
 /** Shows the current cluster, its live status and the age of the data. */
@@ -139,5 +142,26 @@ function Logo() {
         <rect x="7" y="10.7" width="5.6" height="1.4" rx=".7" opacity=".5" />
       </g>
     </svg>
+  );
+}
+
+/** The theme, the time zone and, if the user is logged in, the session. */
+function UserMenu() {
+  const viewer = useViewer();
+  return (
+    <>
+      <Button look="tool" popoverTarget="user-menu" title="Theme, time zone and session">
+        <Icon name="user" className="size-3.5" />
+        <span className="sr-only">{viewer === null ? 'User menu' : 'User menu, logged in: '}</span>
+        {viewer !== null && (
+          <UntrustedText text={viewer.name ?? viewer.by} className="one-line max-w-40 max-md:sr-only" />
+        )}
+        <Icon name="chevron" className="-mr-0.5 size-3.5 text-faint max-md:hidden" />
+      </Button>
+      <Popover id="user-menu" label="User menu" align="end" className="w-72">
+        {viewer !== null && <SessionItems viewer={viewer} />}
+        <DisplaySwitches />
+      </Popover>
+    </>
   );
 }

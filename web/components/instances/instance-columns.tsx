@@ -1,19 +1,28 @@
 import type { ReactNode } from 'react';
 import { addressesOf } from '~domain/instances/instance.ts';
+import { KINDS } from '~domain/problems/registry.ts';
 import { MINUTE_MS } from '~domain/time.ts';
+import type { InstanceProblemKind } from '~wire/instance-problem.ts';
 import type { Instance } from '~wire/instance.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import type { TableColumn } from '../../ui/TableRow.tsx';
 import type { InstanceColumn } from '../../url/instances.ts';
 import { Unknown } from '../FactList.tsx';
+import { StatusShape } from '../StatusShape.tsx';
 import { InstanceLink } from './InstanceLink.tsx';
 import { MemberLink } from '../MemberLink.tsx';
 import { RelativeTime } from '../time/RelativeTime.tsx';
 import { Timestamp } from '../time/Timestamp.tsx';
-import { ProblemMark } from './ProblemMark.tsx';
 import { UsageValue, usageOf } from './UsageValue.tsx';
 import { InstanceStatus } from './InstanceStatus.tsx';
 import { type InstanceRow, isUp, kindOf } from './instance-rows.ts';
+
+const PROBLEM_LABELS: Readonly<Record<InstanceProblemKind, string>> = {
+  stopped: 'Unexpected stop',
+  'not-restarted': 'Did not come back',
+  error: 'Failed',
+  'restart-loop': 'Restart loop',
+};
 
 /** A value on the second line of a narrow row. It is omitted there if it is empty. */
 const SECOND_LINE =
@@ -177,4 +186,19 @@ function Description({ instance: { description, ephemeral, stateful } }: { insta
       <UntrustedText prefix=" · " text={description} />
     </>
   );
+}
+
+/** A short label for each open problem. It is gray if the problem does not affect the cluster status. */
+function ProblemMark({ problem, quiet = [] }: Pick<InstanceRow, 'problem' | 'quiet'>) {
+  const marks = new Map(problem && [[PROBLEM_LABELS[problem.kind], problem.watched]]);
+  for (const { code, level } of quiet) marks.set(KINDS[code].label, level !== 'notice');
+  return [...marks].map(([label, watched]) => (
+    <span
+      key={label}
+      className={`flex items-center gap-2 text-sm ${watched ? 'font-semibold' : 'text-soft'}`}
+    >
+      <StatusShape shape="attention" past={!watched} className="size-3" />
+      <span className="first-letter:uppercase">{label}</span>
+    </span>
+  ));
 }

@@ -1,7 +1,7 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { Link } from 'react-router';
-import type { IncidentResponse } from '~wire/incident.ts';
+import type { IncidentResponse, Delivery } from '~wire/incident.ts';
 import { addNote } from '../../api/actions.ts';
 import { notesQuery } from '../../api/notes.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
@@ -10,6 +10,7 @@ import { formatClockOn } from '../../lib/time/instant.ts';
 import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Panel } from '../../ui/Panel.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useAt } from '../../url/at.tsx';
 import { useDisplay } from '../../url/display.tsx';
 import { pagePaths } from '../../url/paths.ts';
@@ -18,7 +19,6 @@ import { NoteEditor } from '../../components/notes/NoteEditor.tsx';
 import { readDraft } from '../../components/notes/draft.ts';
 import { notesRangeOf, notesWithin } from '../../components/notes/notes-range.ts';
 import { pinsOf } from '../../components/notes/pins.ts';
-import { Deliveries, isUndelivered } from './Deliveries.tsx';
 import { Rows } from './Rows.tsx';
 import { rangeOf, withMargin } from './incident-range.ts';
 import { changeEntry, historyEntry, noteEntry, withDeliveries } from './log-entries.tsx';
@@ -133,4 +133,25 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
       </Rows>
     </Panel>
   );
+}
+
+const isUndelivered = ({ state }: Delivery): boolean => state !== 'delivered';
+
+type DeliveriesProps = { deliveries: readonly Delivery[]; time(atMs: number): string };
+
+/** Follows an entry of the log. Channels with the same result are listed together. */
+function Deliveries({ deliveries, time }: DeliveriesProps) {
+  const resultOf = ({ state, atMs, finishedAtMs, error }: Delivery): string =>
+    state === 'delivered'
+      ? `notified at ${time(finishedAtMs ?? atMs)}`
+      : `${state === 'failed' ? 'not notified' : 'not notified yet'}${error === null ? '' : `: ${error}`}`;
+  return [...Map.groupBy(deliveries, resultOf)].map(([result, same]) => (
+    <span key={result} className={same.some(isUndelivered) ? 'font-medium text-attention' : 'text-faint'}>
+      <UntrustedText
+        prefix=" · "
+        text={[...new Set(same.map(({ channel }) => channel ?? 'a channel'))].join(', ')}
+      />{' '}
+      <UntrustedText text={result} full />
+    </span>
+  ));
 }

@@ -2,6 +2,7 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import type { ChannelState } from '~wire/alerts.ts';
 import { alertsQuery, testChannel } from '../../api/alerts.ts';
 import { useNow } from '../../api/live-context.tsx';
+import { setNotificationsEnabled, useNotificationState } from '../../components/frame/useNotifications.ts';
 import { useIsOperator } from '../../components/incidents/useIsOperator.ts';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
@@ -10,11 +11,16 @@ import { Badge } from '../../ui/Badge.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Failure } from '../../ui/Failure.tsx';
+import { Checkbox } from '../../ui/Field.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
-import { NotifySwitch } from './NotifySwitch.tsx';
 import { useStaleness } from './useStaleness.tsx';
+
+const UNAVAILABLE_MESSAGES = {
+  blocked: 'Browser notifications are blocked for this site. Allow them in your browser settings.',
+  impossible: 'Browser notifications require HTTPS or localhost, and are not supported on Android.',
+};
 
 export function ChannelsPanel() {
   const nowMs = useNow('live');
@@ -126,5 +132,22 @@ function ChannelRow({ channel, stale, nowMs }: { channel: ChannelState; stale: b
       </p>
       <Failure of={test.error} className="text-sm" />
     </li>
+  );
+}
+
+/**
+ * Toggles browser notifications for incidents. Available to all users, regardless of the configured channels.
+ */
+function NotifySwitch() {
+  const notifying = useNotificationState();
+  if (notifying === 'blocked' || notifying === 'impossible')
+    return <p className="text-soft">{UNAVAILABLE_MESSAGES[notifying]}</p>;
+  return (
+    <Checkbox
+      checked={notifying === 'on'}
+      onChange={({ target }) => void setNotificationsEnabled(target.checked)}
+    >
+      Notify me in this browser while Rollcall is open
+    </Checkbox>
   );
 }

@@ -1,14 +1,15 @@
 import { Link } from 'react-router';
 import { formatDuration } from '~domain/text/duration.ts';
 import { formatSpan } from '~domain/summary/incident-span.ts';
-import type { ListedIncident } from '~wire/incident.ts';
+import type { ListedIncident, Severity } from '~wire/incident.ts';
 import { AcknowledgeButton } from '../../components/incidents/AcknowledgeButton.tsx';
 import { AcknowledgedBy } from '../../components/incidents/AcknowledgedBy.tsx';
-import { SeverityBadge } from '../../components/incidents/SeverityBadge.tsx';
 import { SilenceButton } from '../../components/incidents/SilenceButton.tsx';
 import { useClusterName } from '../../components/incidents/useClusterName.ts';
+import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { LEVEL_STYLES } from '../../lib/status/levels.ts';
+import { Badge } from '../../ui/Badge.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePaths } from '../../url/paths.ts';
 
@@ -52,5 +53,16 @@ export function IncidentRow({ incident, stale, asOfMs, nowMs }: IncidentRowProps
         </div>
       )}
     </li>
+  );
+}
+
+/** `past` removes the color, for a severity that no longer applies or may be out of date. */
+function SeverityBadge({ severity, past = false }: { severity: Severity; past?: boolean }) {
+  const { shape, label } = LEVEL_STYLES[severity];
+  return (
+    <Badge {...(!past && { tone: TONES[shape] })}>
+      <StatusShape shape={shape} past={past} className="size-3" />
+      {label}
+    </Badge>
   );
 }

@@ -1,8 +1,11 @@
 import { areInstancesLive } from '~domain/freshness.ts';
 import { instanceId } from '~domain/instances/instance.ts';
 import { type StatusShapeKind, productName } from '~domain/members/member-status.ts';
+import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
+import { KINDS } from '~domain/problems/registry.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
 import { useViewer } from '../../api/live-context.tsx';
 import { ActionButton } from '../../components/actions/ActionButton.tsx';
 import { ActionsMenu } from '../../components/actions/ActionsMenu.tsx';
@@ -14,7 +17,9 @@ import { InstanceShape } from '../../components/instances/InstanceStatus.tsx';
 import { WatchMenu } from '../../components/instances/WatchMenu.tsx';
 import { quietFailuresOf } from '../../components/instances/quiet-failures.ts';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
+import { StatusShape } from '../../components/StatusShape.tsx';
 import { SubjectHeader } from '../../components/SubjectHeader.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
@@ -23,7 +28,6 @@ import { serverUiInstanceUrl } from '../../url/instance-paths.ts';
 import { usePaths } from '../../url/paths.ts';
 import { InstanceState } from './InstanceState.tsx';
 import { OpenProblem } from './OpenProblem.tsx';
-import { QuietFailure } from './QuietFailure.tsx';
 
 type InstanceHeaderProps = {
   history: InstanceHistory;
@@ -126,5 +130,27 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
       ))}
       <SilenceNote cluster={cluster.key} member={value?.location ?? null} instance={{ project, name }} />
     </SubjectHeader>
+  );
+}
+
+type QuietFailureProps = { problem: ProblemRecord; stale: boolean; nowMs: number };
+
+function QuietFailure({ problem, stale, nowMs }: QuietFailureProps) {
+  const { code, level, state, since } = problem;
+  const isPresent = state === 'present' && !stale;
+  return (
+    <div className="mt-1.5 flex gap-2.5 border-t border-line pt-3">
+      <StatusShape shape="attention" past={level === 'notice' || !isPresent} className="mt-[3px] size-3.5" />
+      <p className="min-w-0">
+        <span className="font-medium">
+          <UntrustedText text={clauseOf([problem], predicateOf(problem, isPresent ? 'present' : 'past'))} />
+          {!isPresent && ' when last observed'}.
+        </span>
+        <span className="block text-sm text-soft">
+          Since <Timestamp atMs={since.atMs} nowMs={nowMs} />
+          {!since.witnessed && ' or earlier'}. <UntrustedText text={KINDS[code].nextStep?.(problem) ?? ''} />
+        </span>
+      </p>
+    </div>
   );
 }

@@ -1,6 +1,8 @@
 import { formatDuration } from '~domain/text/duration.ts';
 import type { AccessSettings, LoginSettings } from '~wire/settings.ts';
-import { CertificateValidity } from '../../components/access/CertificateValidity.tsx';
+import { StatusShape } from '../../components/StatusShape.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
+import { expiryWarning } from '../../lib/access/certificate-labels.ts';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { formatCount } from '../../lib/text/units.ts';
 import { ButtonLink } from '../../ui/Button.tsx';
@@ -128,3 +130,18 @@ const Off = ({ page, what }: { page: string; what: string }) => (
 
 const pluralize = (count: number, noun: string): string =>
   `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`;
+
+/** A certificate's expiry date, with a warning if it is near or has passed. */
+function CertificateValidity({ notAfterMs, nowMs }: { notAfterMs: number | null; nowMs: number }) {
+  const warning = expiryWarning(notAfterMs, nowMs);
+  if (notAfterMs === null) return <p className="text-soft">Expiry date unknown.</p>;
+  return (
+    <p className="flex items-baseline gap-2">
+      {warning !== null && <StatusShape shape="attention" className="size-3.5 shrink-0 translate-y-0.5" />}
+      <span>
+        Valid until <Timestamp atMs={notAfterMs} nowMs={nowMs} />
+        {warning !== null && ` (${warning})`}
+      </span>
+    </p>
+  );
+}

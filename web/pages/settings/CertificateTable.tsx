@@ -1,16 +1,19 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
+import type { Grant } from '~wire/grant.ts';
 import type { ClusterSettings } from '~wire/settings.ts';
 import { useInvocation } from '../../api/installation.ts';
 import { clusterQuery } from '../../api/queries.ts';
+import { StatusShape } from '../../components/StatusShape.tsx';
+import { type GrantServer, explainGrant } from '../../lib/access/explain-grant.ts';
 import { DocLink } from '../../ui/DocLink.tsx';
-import { GrantNote } from '../../components/access/GrantNote.tsx';
 import { StackedTable } from '../../components/StackedTable.tsx';
 import { accessAdvice } from '../../lib/access/access-notice.ts';
-import { expiryWarning } from '../../lib/access/certificate-labels.ts';
+import { expiryWarning, describeGrant } from '../../lib/access/certificate-labels.ts';
 import { shellQuote } from '~domain/text/shell.ts';
 import { formatDay, formatFull } from '../../lib/time/instant.ts';
 import { readOnlyCertificateSteps } from '../../lib/access/read-only-certificate.ts';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useZone } from '../../url/display.tsx';
 import { ActionsRights } from './ActionsRights.tsx';
 import { StepsButton } from './StepsButton.tsx';
@@ -206,5 +209,21 @@ function Expiry({ notAfterMs, nowMs }: { notAfterMs: number | null; nowMs: numbe
       </time>
       {warning !== null && <StatusLine shape="attention">{warning}</StatusLine>}
     </>
+  );
+}
+
+/** Describes the permissions of Rollcall's certificate, with a warning icon if they need attention. */
+function GrantNote({ grant, server }: { grant: Grant | null; server: GrantServer }) {
+  const { label, needsAttention } = describeGrant(grant, server.allowWriteAccess);
+  const rollcall = useInvocation();
+  return (
+    <p className="flex items-baseline gap-2">
+      {needsAttention && <StatusShape shape="attention" className="size-3.5 shrink-0 translate-y-0.5" />}
+      <span className="min-w-0 break-words">
+        <UntrustedText text={label} className="font-medium" />.{' '}
+        <span className="text-soft">{explainGrant(grant, server, rollcall)}</span>{' '}
+        <DocLink page="enrollment#which-token">Compare permissions</DocLink>
+      </span>
+    </p>
   );
 }

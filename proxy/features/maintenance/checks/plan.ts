@@ -1,15 +1,15 @@
 /** Builds the plan that an operator reviews before starting a run. */
 import type { Cluster } from '../../../cluster/cluster.ts';
+import type { MaintenanceCheck } from '../../../config/config.ts';
 import { shapeOf } from '../../../domain/members/member-status.ts';
 import { namesWithBe } from '../../../domain/problems/phrases.ts';
 import { isLeader } from '../../../domain/database/roles.ts';
 import { isStandalone } from '../../../domain/members/standalone.ts';
 import { type Result, err, ok } from '../../../util/result.ts';
 import type { MaintenancePlan } from '../../../wire/maintenance-run.ts';
-import type { Failure, LxdMember, Member } from '../../../wire/snapshot.ts';
+import type { Failure, LxdMember, Member, PoolTotal } from '../../../wire/snapshot.ts';
 import { listNames } from '../../../actions/preview/findings.ts';
 import { clearsByItself, surveyCluster } from './gates.ts';
-import { storageWarnings } from './storage-warnings.ts';
 
 type Roles = Pick<LxdMember, 'server_name' | 'roles'>;
 
@@ -64,4 +64,16 @@ function validateSelection(names: readonly string[], members: readonly Member[])
   if (evacuated.length === 0) return null;
   const pronoun = evacuated.length === 1 ? 'it' : 'them';
   return `${namesWithBe(evacuated)} already evacuated. Restore ${pronoun} first, or leave ${pronoun} out of the run.`;
+}
+
+/** Rollcall cannot tell what a check tests, so any check of the whole cluster counts. */
+export function storageWarnings(
+  pools: readonly Pick<PoolTotal, 'name' | 'driver'>[],
+  checks: readonly Pick<MaintenanceCheck, 'member'>[] = [],
+): string[] {
+  const names = pools.filter(({ driver }) => driver?.startsWith('ceph')).map(({ name }) => name);
+  if (names.length === 0 || checks.some(({ member }) => member === undefined)) return [];
+  return [
+    `No check covers the Ceph ${names.length === 1 ? 'pool' : 'pools'} ${listNames(names)}, so the run does not wait for Ceph to recover between members. Add one to maintenance.checks.`,
+  ];
 }

@@ -8,11 +8,13 @@ import { ErrorNotice } from '../../../components/actions/dialog/Notice.tsx';
 import { useDashboard } from '../../../components/useDashboard.ts';
 import { ButtonLink } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
+import { FormDialog } from '../../../ui/FormDialog.tsx';
 import { Message } from '../../../ui/Message.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { usePaths } from '../../../url/paths.ts';
+import { GateList } from '../GateList.tsx';
 import { Pending } from '../Pending.tsx';
 import { ResilienceFrame } from '../ResilienceFrame.tsx';
-import { CommandDialog } from './CommandDialog.tsx';
 import { type Confirmation, confirmationOf } from './confirmation.ts';
 import { DowntimePanel } from './DowntimePanel.tsx';
 import { LogPanel } from './LogPanel.tsx';
@@ -108,5 +110,26 @@ function Run({ run, refreshError }: { run: MaintenanceReport; refreshError: Erro
         />
       )}
     </div>
+  );
+}
+
+type CommandDialogProps = {
+  confirmation: Confirmation;
+  request: { isPending: boolean; error: Error | null };
+  onSubmit(): void;
+  onClose(): void;
+};
+
+function CommandDialog({ confirmation, ...form }: CommandDialogProps) {
+  const { command, title, submitLabel, effects, gates } = confirmation;
+  return (
+    <FormDialog title={title} submitLabel={submitLabel} isDestructive={command.command !== 'skip'} {...form}>
+      {gates.length > 0 && <GateList gates={gates} />}
+      {effects.map((effect) => (
+        <p key={effect}>
+          <UntrustedText text={effect} full />
+        </p>
+      ))}
+    </FormDialog>
   );
 }

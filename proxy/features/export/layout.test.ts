@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatUtc } from '../../domain/text/utc.ts';
-import { zonedFormatter } from './format-time.ts';
+import { zonedFormatter } from './layout.ts';
 
 describe('a formatted timestamp', () => {
   const AUTUMN_MS = Date.UTC(2026, 9, 25, 0, 30);

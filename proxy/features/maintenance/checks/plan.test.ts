@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { storageWarnings } from './storage-warnings.ts';
+import { storageWarnings } from './plan.ts';
 
 it('warns about a Ceph pool unless the whole cluster has a check', () => {
   const local = { name: 'local', driver: 'zfs' };
