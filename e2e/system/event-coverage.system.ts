@@ -69,14 +69,14 @@ for (const software of [await findLxd(), await findIncus(7)]) {
 
       const observes = (running: number): Promise<void> =>
         eventually(async () => {
-          const { members, parts, rings } = (await proxy.cluster()).snapshot;
+          const { members, parts, rings: slowPolls } = (await proxy.cluster()).snapshot;
           expect(parts.members.status).toBe('ok');
           for (const member of members)
             expect(member).toMatchObject({ status: 'Online', probe: { state: 'answering' } });
           expect(members.find(({ server_name }) => server_name === second)?.vitals.instances?.running).toBe(
             running,
           );
-          expect(rings.events).toMatchObject({ status: 'ok', failure: null });
+          expect(slowPolls.events).toMatchObject({ status: 'ok', failure: null });
         }, WAIT);
       const killAndExpectEvent = async (project: string, name: string): Promise<void> => {
         await cluster.killInit({ project, name });

@@ -30,9 +30,9 @@ export async function readOnce(
   const client = createLxdClient(config);
   const details = createMemberDetails();
   const { promise: complete, resolve } = Promise.withResolvers<ClusterSnapshot>();
-  const isComplete = ({ members, rings }: ClusterSnapshot): boolean =>
+  const isComplete = ({ members, rings: slowPolls }: ClusterSnapshot): boolean =>
     members.length > 0 &&
-    rings.instances.observedAtMs !== null &&
+    slowPolls.instances.observedAtMs !== null &&
     details.placementSettings() !== null &&
     members.every(
       ({ server_name: name, probe }) =>

@@ -217,7 +217,7 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
       const pastMembers = members.map((member) => memberAt(member, atMs, leader.member));
       const instances = now.instances.map((instance) => instanceStory.instanceAt(instance, atMs));
       const counts = countByMember(instances);
-      const { parts, rings } = now.snapshot;
+      const { parts, rings: slowPolls } = now.snapshot;
       const list = <T extends PartState>(part: T): T => pastPart(part, listedAtMs, atMs);
       const snapshot: ClusterSnapshot = {
         ...now.snapshot,
@@ -230,13 +230,13 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
           groups: list(parts.groups),
         },
         rings: {
-          state: pastSlowPoll(rings.state, atMs),
-          resources: pastSlowPoll(rings.resources, atMs),
-          pools: pastSlowPoll(rings.pools, atMs),
-          instances: pastSlowPoll(rings.instances, listedAtMs),
-          operations: pastSlowPoll(rings.operations, listedAtMs),
-          warnings: pastSlowPoll(rings.warnings, listedAtMs),
-          events: pastSlowPoll(rings.events, atMs),
+          state: pastSlowPoll(slowPolls.state, atMs),
+          resources: pastSlowPoll(slowPolls.resources, atMs),
+          pools: pastSlowPoll(slowPolls.pools, atMs),
+          instances: pastSlowPoll(slowPolls.instances, listedAtMs),
+          operations: pastSlowPoll(slowPolls.operations, listedAtMs),
+          warnings: pastSlowPoll(slowPolls.warnings, listedAtMs),
+          events: pastSlowPoll(slowPolls.events, atMs),
         },
         leadership: {
           member: leader.member,
@@ -301,9 +301,9 @@ const probeAt = (now: Probe, answers: boolean, since: Since, atMs: number): Prob
   since,
 });
 
-const pastSlowPoll = (ring: SlowPollState, atMs: number): SlowPollState => ({
-  ...ring,
-  observedAtMs: ring.observedAtMs === null ? null : atMs,
+const pastSlowPoll = (poll: SlowPollState, atMs: number): SlowPollState => ({
+  ...poll,
+  observedAtMs: poll.observedAtMs === null ? null : atMs,
   failingSinceMs: null,
 });
 

@@ -6,7 +6,7 @@ import {
   failed,
   member,
   ok,
-  ring,
+  pollState,
   silent,
   snapshotOf,
   vitals,
@@ -134,7 +134,7 @@ export class Scenario {
         server: this.#names.every(this.isDown) ? failing : fresh,
         ...this.overrides.parts,
       },
-      rings: { instances: { ...ring(), observedAtMs: nowMs } },
+      rings: { instances: { ...pollState(), observedAtMs: nowMs } },
     });
   }
 

@@ -52,9 +52,9 @@ export async function startCluster({
   const cluster = clusters.get('prod');
   if (cluster === undefined) throw new Error('the cluster was not opened');
   await waitFor(async () => {
-    const { members, rings } = cluster.view().snapshot;
+    const { members, rings: slowPolls } = cluster.view().snapshot;
     expect(new Set(members.map(({ probe }) => probe.state))).toEqual(new Set(['answering']));
-    if (reader === 'admin') expect(rings.events.status).toBe('ok');
+    if (reader === 'admin') expect(slowPolls.events.status).toBe('ok');
   });
   return { sim, cluster };
 }

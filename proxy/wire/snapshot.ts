@@ -244,6 +244,7 @@ export const SnapshotFrame = z.object({
   rollCallIntervalMs: z.number(),
   probeIntervalMs: z.number(),
   parts: z.object({ server: PartState, cluster: PartState, members: PartState, groups: PartState }),
+  /** The state of each slow poll. The name is part of the API. */
   rings: SlowPolls,
   groups: z.array(ClusterGroup),
   /** Sorted by name. */

@@ -10,7 +10,7 @@ import {
   notProbed,
   ok,
   online,
-  ring,
+  pollState,
   snapshotOf,
   vitals,
 } from '~domain/testing/snapshots.ts';
@@ -76,7 +76,7 @@ it('lets a slow refetch finish while the data keeps changing, then refetches onc
   const observer = new QueryObserver(client, { queryKey, queryFn, staleTime: Infinity });
   const unsubscribe = observer.subscribe(() => {});
   for (const ageMs of [1, 2, 3])
-    markOutdated(client, viewOf({ rings: { instances: ring(ageMs) } }), viewOf());
+    markOutdated(client, viewOf({ rings: { instances: pollState(ageMs) } }), viewOf());
   expect(requests).toBe(1);
   responses[0]?.resolve('during the changes');
   await expect.poll(() => observer.getCurrentResult().data).toBe('during the changes');
@@ -109,15 +109,15 @@ describe('a new view', () => {
   });
 
   it('invalidates all instance lists after an instance poll', () => {
-    expect(outdated(viewOf({ rings: { instances: ring(1) } }), viewOf())).toEqual([
+    expect(outdated(viewOf({ rings: { instances: pollState(1) } }), viewOf())).toEqual([
       'instances node-1',
       'instances node-2',
     ]);
   });
 
   it('invalidates data whose poll becomes denied or unsupported', () => {
-    const turned = (status: 'refused' | 'unsupported') => ({ ...ring(), status });
-    const pending = { ...ring(), status: 'pending' as const };
+    const turned = (status: 'refused' | 'unsupported') => ({ ...pollState(), status });
+    const pending = { ...pollState(), status: 'pending' as const };
     expect(
       outdated(
         viewOf({ rings: { instances: pending } }),

@@ -64,13 +64,16 @@ const maintenanceStepOf = ({ snapshot: { maintenanceRun: run } }: ClusterView): 
  * Comparing two views misses a change between the list's response and the first view, and does not repeat a
  * failed request. The next change can be minutes away.
  */
-function invalidateOlderInstances(queryClient: QueryClient, { cluster, rings }: ClusterSnapshot): void {
+function invalidateOlderInstances(
+  queryClient: QueryClient,
+  { cluster, rings: slowPolls }: ClusterSnapshot,
+): void {
   const lists = queryClient.getQueriesData<Partial<InstancesResponse>>({
     queryKey: ['cluster', cluster.key, 'instances'],
     fetchStatus: 'idle',
   });
   for (const [queryKey, list] of lists) {
-    if ((list?.part?.observedAtMs ?? Infinity) < (rings.instances.observedAtMs ?? 0))
+    if ((list?.part?.observedAtMs ?? Infinity) < (slowPolls.instances.observedAtMs ?? 0))
       void queryClient.invalidateQueries({ queryKey, exact: true });
   }
 }

@@ -11,9 +11,9 @@ it.each<[PartState['status'][], number]>([
 ])('counts the changes of access in %j', (statuses, expected) => {
   let count = 0;
   const check = detectAccessChange(() => (count += 1));
-  const { rings, ...rest } = snapshotOf();
+  const { rings: slowPolls, ...rest } = snapshotOf();
   for (const status of statuses)
-    check({ ...rest, rings: { ...rings, instances: { ...rings.instances, status } } });
+    check({ ...rest, rings: { ...slowPolls, instances: { ...slowPolls.instances, status } } });
   expect(count).toBe(expected);
 });
 

@@ -9,8 +9,8 @@ import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 /** Returns a function to call with each snapshot. */
 export function detectAccessChange(onChange: () => void): (snapshot: ClusterSnapshot) => void {
   let previous: 'ok' | 'refused' | null = null;
-  return ({ rings }) => {
-    const { status } = rings.instances;
+  return ({ rings: slowPolls }) => {
+    const { status } = slowPolls.instances;
     if (status !== 'ok' && status !== 'refused') return;
     const hasChanged = previous !== null && previous !== status;
     previous = status;

@@ -262,13 +262,13 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     refreshInstancesNow,
     refreshUnknown: () => polls.instances.refreshSoon(),
     markOutdated(before) {
-      const { outdated = false, ...ring } = before.rings.instances;
+      const { outdated = false, ...poll } = before.rings.instances;
       const sinceMs = Math.min(missed?.firstMs ?? Infinity, follower.behindSinceMs() ?? Infinity);
-      const isOutdated = ring.status === 'ok' && now() - sinceMs > OUTDATED_AFTER_MS;
+      const isOutdated = poll.status === 'ok' && now() - sinceMs > OUTDATED_AFTER_MS;
       if (isOutdated === outdated) return before;
       return {
         ...before,
-        rings: { ...before.rings, instances: isOutdated ? { ...ring, outdated: true } : ring },
+        rings: { ...before.rings, instances: isOutdated ? { ...poll, outdated: true } : poll },
       };
     },
     reload() {
@@ -300,9 +300,9 @@ export function withDeniedLists(
   const { status, failure } = snapshot.rings.instances;
   if (status !== 'refused' || failure === null) return snapshot;
   const refused = (before: ClusterSnapshot, name: 'operations' | 'events'): ClusterSnapshot => {
-    const ring = before.rings[name];
-    if (ring.status !== 'ok') return before;
-    return withSlowPollState(before, name, { ...failedAt(ring, failure, nowMs), everyMs: ring.everyMs });
+    const poll = before.rings[name];
+    if (poll.status !== 'ok') return before;
+    return withSlowPollState(before, name, { ...failedAt(poll, failure, nowMs), everyMs: poll.everyMs });
   };
   return extensions?.has(LISTS_BY_PROJECT) === true
     ? refused(refused(snapshot, 'operations'), 'events')

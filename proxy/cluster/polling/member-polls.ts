@@ -42,7 +42,7 @@ export type MemberPollsDeps = {
   /** Counts the members of all clusters that this proxy polls. */
   countMembers(): number;
   /** Called after each response to update the status of the named poll. */
-  onPollState(ring: SlowPollName, step: (was: SlowPollState) => SlowPollState): void;
+  onPollState(poll: SlowPollName, step: (was: SlowPollState) => SlowPollState): void;
   /** API extensions of the member at this URL. Undefined before its first response. */
   extensionsOf(url: string): ReadonlySet<string> | undefined;
   /** Names of the cluster's pools, for members whose state does not include them. */
@@ -57,19 +57,19 @@ export function createMemberPolls(deps: MemberPollsDeps): PollEach<ListedMember>
   const now = clock.nowMs;
   const options = { deadlineMs: DEADLINE_MS, signal };
 
-  const everyMs = (ring: SlowPollName): number =>
-    Math.max(SCHEDULES[ring].everyMs, (1000 * deps.countMembers()) / SCHEDULES[ring].maxPerSecond);
+  const everyMs = (poll: SlowPollName): number =>
+    Math.max(SCHEDULES[poll].everyMs, (1000 * deps.countMembers()) / SCHEDULES[poll].maxPerSecond);
   /** Records a result. The status of a poll is the result of its latest request to any member. */
-  const recordResult = (ring: SlowPollName, result: Result<unknown, Failure>): void =>
-    onPollState(ring, (was) => {
+  const recordResult = (poll: SlowPollName, result: Result<unknown, Failure>): void =>
+    onPollState(poll, (was) => {
       const part = result.ok ? succeededAt(now()) : failedAt(was, result.error, now());
-      return { ...part, everyMs: everyMs(ring) };
+      return { ...part, everyMs: everyMs(poll) };
     });
   const supports = (extension: string) => (member: ListedMember) =>
     extensionsOf(member.url)?.has(extension) === true;
 
   const createQuery = (
-    ring: SlowPollName,
+    poll: SlowPollName,
     isSupported: (member: ListedMember) => boolean,
     fetch: (member: ListedMember, origin: string) => Promise<Result<unknown, Failure>>,
   ): MemberQuery<ListedMember> => ({
@@ -78,10 +78,10 @@ export function createMemberPolls(deps: MemberPollsDeps): PollEach<ListedMember>
       const origin = endpoints.originFor(member);
       if (origin === null) return false;
       const result = await fetch(member, origin);
-      if (!signal.aborted) recordResult(ring, result);
+      if (!signal.aborted) recordResult(poll, result);
       return result.ok;
     },
-    everyMs: () => everyMs(ring),
+    everyMs: () => everyMs(poll),
   });
 
   const hasState = supports(STATE_EXTENSION);
@@ -147,21 +147,21 @@ export function withUnsupportedPolls(
   extensionsOf: (url: string) => ReadonlySet<string> | undefined,
   nowMs: number,
 ): ClusterSnapshot {
-  const { members, rings } = snapshot;
+  const { members, rings: slowPolls } = snapshot;
   if (members.every(({ url }) => extensionsOf(url) === undefined)) return snapshot;
   const missing = (extension: string): boolean =>
     !members.some(({ url }) => extensionsOf(url)?.has(extension) === true);
-  const unsupported = (ring: SlowPollState, extension: string): SlowPollState =>
-    ring.status === 'unsupported'
-      ? ring
-      : { ...failedAt(PENDING, missingExtension(extension), nowMs), everyMs: ring.everyMs };
+  const unsupported = (poll: SlowPollState, extension: string): SlowPollState =>
+    poll.status === 'unsupported'
+      ? poll
+      : { ...failedAt(PENDING, missingExtension(extension), nowMs), everyMs: poll.everyMs };
   return {
     ...snapshot,
     rings: {
-      ...rings,
-      state: missing(STATE_EXTENSION) ? unsupported(rings.state, STATE_EXTENSION) : rings.state,
-      resources: missing('resources') ? unsupported(rings.resources, 'resources') : rings.resources,
-      pools: missing(STATE_EXTENSION) ? rings.pools : rings.state,
+      ...slowPolls,
+      state: missing(STATE_EXTENSION) ? unsupported(slowPolls.state, STATE_EXTENSION) : slowPolls.state,
+      resources: missing('resources') ? unsupported(slowPolls.resources, 'resources') : slowPolls.resources,
+      pools: missing(STATE_EXTENSION) ? slowPolls.pools : slowPolls.state,
     },
   };
 }

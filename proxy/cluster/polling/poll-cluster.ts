@@ -237,7 +237,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const detailPolls = createMemberPolls({
     ...shared,
     onPollState(name, step) {
-      current.setRing(name, step);
+      current.setPollState(name, step);
       publisher.publishWithin(PUBLISH_DELAY_MS.routine);
     },
     probeIntervalMs: cluster.probeIntervalMs,

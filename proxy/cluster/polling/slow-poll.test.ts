@@ -13,7 +13,7 @@ function begin(differs: Partial<SlowPollDeps> & { tookMs?: () => number | null }
   const askedMs: number[] = [];
   const pausesMs: number[] = [];
   const { tookMs = () => 5, ...deps } = differs;
-  const ring: SlowPoll = startSlowPoll({
+  const poll: SlowPoll = startSlowPoll({
     everyMs: () => EVERY_MS,
     maxMs: () => 90_000,
     costShare: 0.01,
@@ -28,7 +28,7 @@ function begin(differs: Partial<SlowPollDeps> & { tookMs?: () => number | null }
     signal: stop.signal,
     ...deps,
   });
-  return { ring, askedMs, pausesMs, stop };
+  return { poll, askedMs, pausesMs, stop };
 }
 
 beforeEach(() => vi.useFakeTimers());
@@ -43,14 +43,14 @@ describe('a slow poll', () => {
   it('marks a request routine unless it is the first, a retry or triggered early', async () => {
     const answers = [5, 5, null, 5, 5, 5];
     const routine: boolean[] = [];
-    const { ring } = begin({
+    const { poll } = begin({
       async run(isRoutine) {
         routine.push(isRoutine);
         return answers.shift() ?? null;
       },
     });
     await vi.advanceTimersByTimeAsync(35_000);
-    ring.refreshSoon();
+    poll.refreshSoon();
     await vi.advanceTimersByTimeAsync(12_000);
     expect(routine).toEqual([false, true, true, false, false, true]);
   });
@@ -72,19 +72,19 @@ describe('a slow poll', () => {
   });
 
   it('runs immediately when triggered, regardless of cost', async () => {
-    const { askedMs, ring } = begin({ tookMs: () => 10_000 });
+    const { askedMs, poll } = begin({ tookMs: () => 10_000 });
     await vi.advanceTimersByTimeAsync(20_000);
     for (let told = 0; told < 3; told += 1) {
-      ring.refreshSoon();
+      poll.refreshSoon();
       await vi.advanceTimersByTimeAsync(2000);
     }
     expect(askedMs).toEqual([0, 10_000, 20_000, 22_000, 24_000]);
   });
 
   it('is rate-limited when triggered continuously', async () => {
-    const { askedMs, ring } = begin({ tookMs: () => 30 });
+    const { askedMs, poll } = begin({ tookMs: () => 30 });
     for (let second = 0; second < 300; second += 1) {
-      ring.refreshSoon();
+      poll.refreshSoon();
       await vi.advanceTimersByTimeAsync(1000);
     }
     // 30 ms at 1% of a core allows one request every 3 s.
@@ -95,9 +95,9 @@ describe('a slow poll', () => {
   it('runs again if triggered during a request', async () => {
     const answers = [Promise.withResolvers<number>(), Promise.withResolvers<number>()];
     let asked = 0;
-    const { ring } = begin({ run: () => answers[asked++]?.promise ?? Promise.resolve(1) });
+    const { poll } = begin({ run: () => answers[asked++]?.promise ?? Promise.resolve(1) });
     await vi.advanceTimersByTimeAsync(10);
-    ring.refreshSoon();
+    poll.refreshSoon();
     answers[0]?.resolve(5);
     await vi.advanceTimersByTimeAsync(1500);
     expect(asked).toBe(2);
@@ -132,9 +132,9 @@ describe('a slow poll', () => {
     ['refreshSoon', 60_000],
     ['refreshNow', 10_000],
   ] as const)('limits repeated %s calls to one poll every %i ms', async (method, gapMs) => {
-    const { askedMs, ring } = begin({ tookMs: () => 2000 });
+    const { askedMs, poll } = begin({ tookMs: () => 2000 });
     for (let second = 0; second < 400; second += 1) {
-      ring[method]();
+      poll[method]();
       await vi.advanceTimersByTimeAsync(1000);
     }
     expect(Number(askedMs.at(-1)) - Number(askedMs.at(-2))).toBe(gapMs);
@@ -151,10 +151,10 @@ describe('a slow poll', () => {
   });
 
   it('stops on abort, triggered or not', async () => {
-    const { askedMs, ring, stop } = begin();
+    const { askedMs, poll, stop } = begin();
     await vi.advanceTimersByTimeAsync(100);
     stop.abort();
-    ring.refreshSoon();
+    poll.refreshSoon();
     await vi.advanceTimersByTimeAsync(100_000);
     expect(askedMs).toEqual([0]);
   });

@@ -21,8 +21,8 @@ async function begin({ alter = (_path, body) => body, ...options }: Options = {}
     holds: cluster.until,
   };
 }
-const statusesOf = ({ rings }: ClusterSnapshot): Record<string, string> =>
-  Object.fromEntries(Object.entries(rings).map(([name, { status }]) => [name, status]));
+const statusesOf = ({ rings: slowPolls }: ClusterSnapshot): Record<string, string> =>
+  Object.fromEntries(Object.entries(slowPolls).map(([name, { status }]) => [name, status]));
 const allAre = (
   status: string,
   except: Partial<Record<keyof SlowPolls, string>> = {},
@@ -107,7 +107,11 @@ describe('slow polls', () => {
     async (version) => {
       const { until } = await begin({ version, who: 'restricted' });
       await until(
-        ({ rings }) => [rings.instances.status, rings.operations.status, rings.events.status],
+        ({ rings: slowPolls }) => [
+          slowPolls.instances.status,
+          slowPolls.operations.status,
+          slowPolls.events.status,
+        ],
         ['refused', 'refused', 'refused'],
       );
     },
@@ -118,7 +122,7 @@ describe('slow polls', () => {
     { tags: 'slow' },
     async (version) => {
       const { watching, until } = await begin({ version });
-      await until(({ rings }) => rings.instances.status, 'ok');
+      await until(({ rings: slowPolls }) => slowPolls.instances.status, 'ok');
       await until(
         all(({ instances }) => instances !== null),
         true,
@@ -133,7 +137,10 @@ describe('slow polls', () => {
 
   it('update single instances from events without reloading the list each time', async () => {
     const { sim, watching, until, holds } = await begin({ who: 'admin' });
-    await until(({ rings }) => [rings.instances.status, rings.events.status], ['ok', 'ok']);
+    await until(
+      ({ rings: slowPolls }) => [slowPolls.instances.status, slowPolls.events.status],
+      ['ok', 'ok'],
+    );
     const lists = (): number =>
       watching.asked.filter(({ path }) => path.startsWith('/1.0/instances?')).length;
     const listed = lists();
@@ -159,7 +166,10 @@ describe('slow polls', () => {
     { tags: 'slow' },
     async (version) => {
       const { sim, watching, during, until, holds } = await begin({ who: 'admin', version, instances: 40 });
-      await until(({ rings }) => [rings.instances.status, rings.events.status], ['ok', 'ok']);
+      await until(
+        ({ rings: slowPolls }) => [slowPolls.instances.status, slowPolls.events.status],
+        ['ok', 'ok'],
+      );
       const counted = () =>
         watching
           .latest()
@@ -183,7 +193,7 @@ describe('slow polls', () => {
 
   it('report each instance move and its target in an LXD 6 evacuation', { tags: 'slow' }, async () => {
     const { sim, watching, during, until } = await begin({ who: 'admin', version: 'lxd-6', instances: 40 });
-    await until(({ rings }) => rings.events.status, 'ok');
+    await until(({ rings: slowPolls }) => slowPolls.events.status, 'ok');
     await sim.control.startOperation({
       member: 'node-3',
       description: 'Downloading image',
@@ -211,7 +221,7 @@ describe('slow polls', () => {
 
   it('report operation progress and briefly retain finished operations', async () => {
     const { sim, until } = await begin();
-    await until(({ rings }) => rings.events.status, 'ok');
+    await until(({ rings: slowPolls }) => slowPolls.events.status, 'ok');
     await sim.control.startOperation({
       member: 'node-3',
       project: 'default',
@@ -235,7 +245,10 @@ describe('slow polls', () => {
 
   it('retain no token secrets', async () => {
     const { sim, watching, until } = await begin({ version: 'lxd-5.0', who: 'restricted' });
-    await until(({ rings }) => [rings.events.status, rings.operations.status], ['ok', 'ok']);
+    await until(
+      ({ rings: slowPolls }) => [slowPolls.events.status, slowPolls.operations.status],
+      ['ok', 'ok'],
+    );
     const secret = await makeToken(sim);
     await until(({ operations }) => operations.some(({ class: kind }) => kind === 'token'), true);
     expect(JSON.stringify(watching.snapshots)).not.toContain(secret);
@@ -281,7 +294,7 @@ describe('slow polls', () => {
       all(({ fullestPool }) => fullestPool !== null),
       true,
     );
-    await until(({ rings }) => rings.state.failure?.message.includes('ceph df'), true);
+    await until(({ rings: slowPolls }) => slowPolls.state.failure?.message.includes('ceph df'), true);
   });
 
   it.each(['not-json', 'wrong-shape', 'html-502', 'reset'] as const)(

@@ -26,11 +26,14 @@ const isBehind = (target: Target): boolean =>
   target.pausedSinceMs === null &&
   isMonitorable(target);
 
-function recoveryOf(target: Target | undefined, { rings, observedAtMs: nowMs }: ClusterSnapshot): Recovery {
+function recoveryOf(
+  target: Target | undefined,
+  { rings: slowPolls, observedAtMs: nowMs }: ClusterSnapshot,
+): Recovery {
   const wait = (sinceMs: number | null, limitMs = MAX_UNOBSERVED_MS): Recovery =>
     nowMs - (sinceMs ?? nowMs) > limitMs ? UNMONITORED : 'unobserved';
-  if (rings.instances.status === 'refused') return UNMONITORED;
-  if (!areInstancesLive(rings.instances, nowMs)) return wait(rings.instances.failingSinceMs);
+  if (slowPolls.instances.status === 'refused') return UNMONITORED;
+  if (!areInstancesLive(slowPolls.instances, nowMs)) return wait(slowPolls.instances.failingSinceMs);
   if (target === undefined) return { outcome: 'removed' };
   if (target.instance.status === UNKNOWN) return wait(target.pausedSinceMs);
   if (!isMonitorable(target)) return UNMONITORED;

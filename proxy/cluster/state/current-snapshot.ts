@@ -12,7 +12,7 @@ export type CurrentSnapshot = {
   /** `snapshot` must be derived from the latest result of `get`. */
   set(snapshot: ClusterSnapshot): void;
   /** Updates the status of one low-frequency poll without merging pending probe results. */
-  setRing(ring: keyof SlowPolls, step: (was: SlowPollState) => SlowPollState): void;
+  setPollState(poll: keyof SlowPolls, step: (was: SlowPollState) => SlowPollState): void;
   /** Undefined if the member was removed or renamed, or its URL changed. */
   member(listed: ListedMember): Member | undefined;
   /** Queues a probe result. It is ignored if no member has this URL anymore. */
@@ -37,10 +37,10 @@ export function createCurrentSnapshot(first: ClusterSnapshot): CurrentSnapshot {
     set(next) {
       snapshot = next;
     },
-    setRing(ring, step) {
+    setPollState(poll, step) {
       // Call `step` first, because it may call `get`, which replaces the snapshot.
-      const state = step(snapshot.rings[ring]);
-      snapshot = withSlowPollState(snapshot, ring, state);
+      const state = step(snapshot.rings[poll]);
+      snapshot = withSlowPollState(snapshot, poll, state);
     },
     member({ server_name, url }) {
       const { members } = pending.has(url) ? get() : snapshot;

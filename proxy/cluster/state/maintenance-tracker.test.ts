@@ -10,7 +10,7 @@ import {
   online,
   operation,
   pendingPart,
-  ring,
+  pollState,
   snapshotOf,
   threeHealthy,
 } from '../../domain/testing/snapshots.ts';
@@ -67,13 +67,13 @@ function setUp(remembered: Member[] = []) {
     runs = [],
     instances = [web, db],
     instancesRequestedAtMs = NOW_MS - SECOND,
-    rings,
+    rings: slowPolls,
   }: Step): Member | undefined => {
     const elapsedMs = snapshots.length * SECOND;
     const snapshot = snapshotOf({
       observedAtMs: NOW_MS + elapsedMs,
       parts: { members: ok(-elapsedMs) },
-      rings: { operations: ring(-elapsedMs), ...rings },
+      rings: { operations: pollState(-elapsedMs), ...slowPolls },
       members: [...threeHealthy().slice(0, 2), member],
       operations,
     });

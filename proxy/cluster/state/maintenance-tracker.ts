@@ -98,11 +98,13 @@ export function createMaintenanceTracker(deps: MaintenanceTrackerDeps): Maintena
     reports: readonly MaintenanceReport[],
     { snapshot, instances }: MaintenanceInput,
   ): Maintenance => {
-    const { rings, parts, observedAtMs: nowMs } = snapshot;
+    const { rings: slowPolls, parts, observedAtMs: nowMs } = snapshot;
     const own = reportsFor(record, reports, handled);
     for (const { id } of own) handled.add(id);
     const isLive =
-      rings.instances.status === 'ok' && rings.events.status === 'ok' && rings.events.failure === null;
+      slowPolls.instances.status === 'ok' &&
+      slowPolls.events.status === 'ok' &&
+      slowPolls.events.failure === null;
     const next: Maintenance = {
       ...record,
       operation: own.find((each) => each.operation !== null)?.operation ?? record.operation,
@@ -115,7 +117,7 @@ export function createMaintenanceTracker(deps: MaintenanceTrackerDeps): Maintena
     // After a restart, the operation may be running although it has not been read yet.
     if (
       own.some(({ state }) => state === 'running') ||
-      (own.length === 0 && rings.operations.status === 'pending')
+      (own.length === 0 && slowPolls.operations.status === 'pending')
     ) {
       entry.idleSinceMs = undefined;
       return next;
@@ -222,8 +224,8 @@ function countLeftRunning(
   { snapshot, instances, instancesRequestedAtMs }: MaintenanceInput,
 ): number | undefined {
   if (status !== 'Evacuated' || record?.state === 'running') return undefined;
-  const { rings, watchedSinceMs } = snapshot;
-  if (rings.instances.status === 'refused') return undefined;
+  const { rings: slowPolls, watchedSinceMs } = snapshot;
+  if (slowPolls.instances.status === 'refused') return undefined;
   const endedAtMs = Math.max(
     record?.endedAtMs ?? 0,
     statusSince.witnessed ? statusSince.atMs : watchedSinceMs,
@@ -232,8 +234,8 @@ function countLeftRunning(
   // An operation may be running that has not been read yet.
   const isUnchecked =
     record === undefined &&
-    (rings.operations.status === 'pending' ||
-      (rings.operations.status === 'ok' && (rings.operations.observedAtMs ?? 0) < endedAtMs));
+    (slowPolls.operations.status === 'pending' ||
+      (slowPolls.operations.status === 'ok' && (slowPolls.operations.observedAtMs ?? 0) < endedAtMs));
   if (!isListed || isUnchecked) return leftRunning;
   const remaining = instances.filter(({ location }) => location === name);
   const running = remaining.filter(isActive).length;

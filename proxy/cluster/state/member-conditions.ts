@@ -63,10 +63,10 @@ export function createMemberConditions(
     return true;
   };
 
-  const refresh = (resource: UnavailableResource, member: Member, { rings }: ClusterSnapshot) => {
+  const refresh = (resource: UnavailableResource, member: Member, { rings: slowPolls }: ClusterSnapshot) => {
     // The server lists the instances of an unreachable member without their devices.
     if (member.probe.state !== 'answering') return markStale(resource);
-    if (rings.instances.status === 'refused') return { ...resource, instances: null };
+    if (slowPolls.instances.status === 'refused') return { ...resource, instances: null };
     if (details.instances.list() === null) return resource;
     return { ...resource, instances: dependentsOf(resource, details.instances.on(member.server_name)) };
   };

@@ -6,7 +6,7 @@ import {
   member,
   notProbed,
   pendingPart,
-  ring,
+  pollState,
   silent,
   snapshotOf,
 } from '../../domain/testing/snapshots.ts';
@@ -29,7 +29,7 @@ function clusterWith(h1: Partial<Member> = {}, ownHost?: OwnHost): ClusterSnapsh
       member('h1', { url: 'https://192.0.2.1:8443', ...h1 }),
       member('h2', { url: 'https://[2001:db8:0::2]:8443' }),
     ],
-    rings: { instances: ring() },
+    rings: { instances: pollState() },
   });
   return { ...snapshot, cluster: { ...snapshot.cluster, ...(ownHost && { ownHost }) } };
 }
@@ -119,7 +119,10 @@ describe('runsOn', () => {
   ])('warns once about %j, after the cluster has responded', (runsOn) => {
     const { locate, warn } = setUp({}, runsOn);
     locate(
-      snapshotOf({ parts: { members: pendingPart }, rings: { instances: { ...ring(), ...pendingPart } } }),
+      snapshotOf({
+        parts: { members: pendingPart },
+        rings: { instances: { ...pollState(), ...pendingPart } },
+      }),
     );
     expect(warn).not.toHaveBeenCalled();
     expect([locate(), locate()]).toEqual([undefined, undefined]);

@@ -96,10 +96,13 @@ function configuredHost(runsOn: RunsOn, instances: readonly Candidate[]): OwnHos
 }
 
 /** Returns null until the cluster has responded to the request for the list that would contain the name. */
-function describeMissing(runsOn: RunsOn | undefined, { parts, rings }: ClusterSnapshot): string | null {
+function describeMissing(
+  runsOn: RunsOn | undefined,
+  { parts, rings: slowPolls }: ClusterSnapshot,
+): string | null {
   if (runsOn?.kind === 'member' && parts.members.status === 'ok')
     return `runsOn: there is no member ${runsOn.name}; use the name of a member, PROJECT/INSTANCE or none`;
-  if (runsOn?.kind === 'instance' && ['ok', 'refused'].includes(rings.instances.status))
+  if (runsOn?.kind === 'instance' && ['ok', 'refused'].includes(slowPolls.instances.status))
     return `runsOn: instance ${instanceId(runsOn)} was not found; correct the name, or let Rollcall read its project`;
   return null;
 }

@@ -19,11 +19,11 @@ export const withMovedTimes = <T>(value: T, move: MoveTime): T =>
   );
 
 export function shiftTimestamps(snapshot: ClusterSnapshot, byMs: number, nowMs: number): ClusterSnapshot {
-  const { watchedSinceMs, parts, rings, leadership, began } = snapshot;
+  const { watchedSinceMs, parts, rings: slowPolls, leadership, began } = snapshot;
   const move = afterJump(watchedSinceMs, byMs, nowMs);
   return {
     ...snapshot,
-    ...withMovedTimes({ parts, rings, leadership, began }, move),
+    ...withMovedTimes({ parts, rings: slowPolls, leadership, began }, move),
     observedAtMs: move(snapshot.observedAtMs),
     watchedSinceMs: watchedSinceMs + byMs,
     ...(snapshot.problems && {

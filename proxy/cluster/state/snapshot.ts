@@ -97,9 +97,9 @@ export function withFailure(
 
 export const withSlowPollState = (
   snapshot: ClusterSnapshot,
-  ring: keyof SlowPolls,
+  poll: keyof SlowPolls,
   state: SlowPollState,
-): ClusterSnapshot => ({ ...snapshot, rings: { ...snapshot.rings, [ring]: state } });
+): ClusterSnapshot => ({ ...snapshot, rings: { ...snapshot.rings, [poll]: state } });
 
 export function withServer(snapshot: ClusterSnapshot, server: ServerInfo, nowMs: number): ClusterSnapshot {
   const { product, version, clustered, apiExtensions } = server;

@@ -6,7 +6,7 @@ import {
   answering,
   ok,
   online,
-  ring,
+  pollState,
   snapshotOf,
   vitals,
 } from '../../domain/testing/snapshots.ts';
@@ -22,7 +22,7 @@ const stored = online('node-1', [], {
 
 /** Returns the changes that the first readings after a restart of Rollcall reveal. */
 function changesAfterDowntime(pid: number, uptimeMs: number | null) {
-  const frame = snapshotOf({ watchedSinceMs: NOW_MS - 1000, rings: { state: ring() } });
+  const frame = snapshotOf({ watchedSinceMs: NOW_MS - 1000, rings: { state: pollState() } });
   const member = {
     ...stored,
     probe: answering(),

@@ -29,12 +29,12 @@ type Tracked = { input?: Member; output: Member; seenAtMs: number; known: HostRe
 /** LXD 5.0 reports no uptime, but Rollcall knows that of the machine that it runs on. */
 function bootOf(
   { server_name, vitals: { stateAtMs, uptimeS } }: Member,
-  { cluster: { ownHost }, rings, observedAtMs }: ClusterSnapshot,
+  { cluster: { ownHost }, rings: slowPolls, observedAtMs }: ClusterSnapshot,
 ): { atMs: number; readAtMs: number } | undefined {
   if (stateAtMs !== null && uptimeS !== null)
     return { atMs: Math.round(stateAtMs - uptimeS * 1000), readAtMs: stateAtMs };
   const isLocal = ownHost?.member === server_name && ownHost.instance === undefined;
-  return isLocal && rings.state.status === 'unsupported'
+  return isLocal && slowPolls.state.status === 'unsupported'
     ? { atMs: Math.round(observedAtMs - os.uptime() * 1000), readAtMs: observedAtMs }
     : undefined;
 }

@@ -85,8 +85,8 @@ function workloadsOf(
 
 /** Returns the instances that have not been read for too long, although no outage explains it. */
 function unreadOf({ instances, states }: InstanceFindingsDeps, snapshot: ClusterSnapshot): Instance[] {
-  const { rings, members, observedAtMs, watchedSinceMs } = snapshot;
-  const isFailing = rings.instances.status === 'failed';
+  const { rings: slowPolls, members, observedAtMs, watchedSinceMs } = snapshot;
+  const isFailing = slowPolls.instances.status === 'failed';
   if (!isFailing && instances.outdatedMembers().length === 0) return [];
   const away = members.flatMap(({ server_name, disruption }) =>
     disruption?.phase === 'away' ? server_name : [],

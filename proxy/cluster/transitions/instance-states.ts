@@ -109,7 +109,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
   let hasAccess = true;
 
   const observer = (snapshot: ClusterSnapshot, previous: Readings): Observe => {
-    const { observedAtMs: nowMs, parts, rings, cluster } = snapshot;
+    const { observedAtMs: nowMs, parts, rings: slowPolls, cluster } = snapshot;
     const members = new Map<string | undefined, ClusterSnapshot['members'][number]>(
       records.size + loops.problems.size === 0
         ? []
@@ -127,7 +127,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
         previousReadAtMs: instance ? previous.readAtMs(id) : (unlistedAtMs.get(id) ?? nowMs),
         host: members.get(instance?.location),
         disruptionOf,
-        canDecide: instance ? isFresh(parts.members, snapshot, nowMs) : rings.instances.failure === null,
+        canDecide: instance ? isFresh(parts.members, snapshot, nowMs) : slowPolls.instances.failure === null,
         hidesGuestReboots: cluster.product !== 'incus',
         isLooping: loops.problems.has(id),
       };

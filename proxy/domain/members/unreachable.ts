@@ -97,12 +97,12 @@ export const diagnoseUnreachable = (
 /** Returns how many instances were running when they were last observed, or null if that is unknown. */
 export function lastKnownRunning(
   { vitals: { instances } }: Member,
-  { rings }: Pick<ClusterSnapshot, 'rings'>,
+  { rings: slowPolls }: Pick<ClusterSnapshot, 'rings'>,
 ): { running: number; atMs: number } | null {
   if (instances === null) return null;
   if (instances.unknown !== undefined) return instances.lastKnown ?? null;
   // Without quorum the instance list cannot be read, so the counts still date from before the outage.
-  const { observedAtMs } = rings.instances;
+  const { observedAtMs } = slowPolls.instances;
   return observedAtMs === null || instances.running === 0
     ? null
     : { running: instances.running, atMs: observedAtMs };

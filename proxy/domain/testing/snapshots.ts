@@ -228,19 +228,19 @@ export const memberRow = (count: number, create: (name: string, number: number) 
   Array.from({ length: count }, (_, index) => create(`node-${index + 1}`, index + 1));
 
 /** A slow poll with a 10 s interval that last succeeded `ageMs` ago. */
-export const ring = (ageMs = 0): SlowPollState => ({ ...ok(ageMs), everyMs: 10 * SECOND });
+export const pollState = (ageMs = 0): SlowPollState => ({ ...ok(ageMs), everyMs: 10 * SECOND });
 
 type Parts = Partial<ClusterSnapshot['parts']>;
-type Rings = Partial<ClusterSnapshot['rings']>;
+type SlowPollOverrides = Partial<ClusterSnapshot['rings']>;
 export type SnapshotOverrides = Partial<Omit<ClusterSnapshot, 'parts' | 'rings'>> & {
   parts?: Parts;
-  rings?: Rings;
+  rings?: SlowPollOverrides;
 };
 
 /** Creates a healthy snapshot with the given overrides. */
 export function snapshotOf({
   parts = {},
-  rings = {},
+  rings: slowPolls = {},
   ...overrides
 }: SnapshotOverrides = {}): ClusterSnapshot {
   return {
@@ -259,14 +259,14 @@ export function snapshotOf({
     probeIntervalMs: POLL_INTERVAL_MS,
     parts: { server: ok(), cluster: ok(), members: ok(), groups: ok(), ...parts },
     rings: {
-      state: ring(),
-      resources: ring(),
-      pools: ring(),
-      instances: ring(),
-      operations: ring(),
-      warnings: ring(),
-      events: ring(),
-      ...rings,
+      state: pollState(),
+      resources: pollState(),
+      pools: pollState(),
+      instances: pollState(),
+      operations: pollState(),
+      warnings: pollState(),
+      events: pollState(),
+      ...slowPolls,
     },
     groups: [{ name: 'default', description: '', members: [] }],
     pools: [],

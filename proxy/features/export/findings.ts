@@ -115,13 +115,13 @@ async function readAccess(
 ): Promise<Pick<Findings, 'instanceAccess' | 'hasEvents'>> {
   const before = await unwrap(past.view(atMs));
   const isKnown = before.view.snapshot.rings.instances.status !== 'pending';
-  const { rings, trust } = (isKnown ? before : await unwrap(past.view(endMs))).view.snapshot;
+  const { rings: slowPolls, trust } = (isKnown ? before : await unwrap(past.view(endMs))).view.snapshot;
   const isDenied = ({ status }: { status: string }): boolean =>
     status === 'refused' || status === 'unsupported';
-  const isUnread = rings.instances.status === 'failed' && rings.instances.observedAtMs === null;
+  const isUnread = slowPolls.instances.status === 'failed' && slowPolls.instances.observedAtMs === null;
   const visible = isLimitedToProjects(trust.grant) ? 'some-projects' : 'all';
   return {
-    instanceAccess: isDenied(rings.instances) || isUnread ? 'none' : visible,
-    hasEvents: !isDenied(rings.events),
+    instanceAccess: isDenied(slowPolls.instances) || isUnread ? 'none' : visible,
+    hasEvents: !isDenied(slowPolls.events),
   };
 }

@@ -246,10 +246,10 @@ describe('the review of an incident', () => {
   it('says that Rollcall had no access to instances and events', async () => {
     const snapshot = snapshotOf();
     const refused = { ...snapshot.rings.instances, status: 'refused' } as const;
-    const rings = { ...snapshot.rings, instances: refused, events: refused };
+    const slowPolls = { ...snapshot.rings, instances: refused, events: refused };
     const view: HistoryReader['view'] = async (atMs) =>
       ok({
-        view: { seq: 0, snapshot: { ...snapshot, rings }, changes: [], events: [], flapping: [] },
+        view: { seq: 0, snapshot: { ...snapshot, rings: slowPolls }, changes: [], events: [], flapping: [] },
         moment: { atMs, state: 'recorded', blind: null, firstMs: FIRST_MS, unreadable: 0 },
       });
     await start({ reader: { view, instances: listing(() => []) } });

@@ -10,7 +10,7 @@ import {
   failed,
   offline,
   online,
-  ring,
+  pollState,
   snapshotOf,
   vitals,
 } from '../../domain/testing/snapshots.ts';
@@ -66,7 +66,12 @@ it('omits stale values', () => {
   const old = {
     members,
     parts: { members: failed('timeout', TOO_OLD_MS) },
-    rings: { state: ring(60_000), instances: ring(60_000), pools: ring(60_000), warnings: ring(60_000) },
+    rings: {
+      state: pollState(60_000),
+      instances: pollState(60_000),
+      pools: pollState(60_000),
+      warnings: pollState(60_000),
+    },
   };
   const stale = told(old, /_(?:status|online|leader|role|warnings|instances|used_bytes|size_bytes)\{/);
   expect(stale.filter((line) => !line.includes('memory'))).toEqual([]);

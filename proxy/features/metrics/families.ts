@@ -90,11 +90,11 @@ const memberPools = (name: string, help: string, of: 'usedBytes' | 'totalBytes')
   name,
   help,
   labels: ['member', 'pool'],
-  of: ({ snapshot: { members, rings }, nowMs }) =>
+  of: ({ snapshot: { members, rings: slowPolls }, nowMs }) =>
     members
       .filter(({ vitals }) =>
-        [rings.pools.observedAtMs, vitals.poolsAtMs].every((atMs) =>
-          isReadingFresh(atMs, rings.pools, nowMs),
+        [slowPolls.pools.observedAtMs, vitals.poolsAtMs].every((atMs) =>
+          isReadingFresh(atMs, slowPolls.pools, nowMs),
         ),
       )
       .flatMap(({ server_name: member, vitals }) =>
@@ -111,8 +111,8 @@ const unavailableSamples = ({ snapshot, nowMs }: MetricsContext, kind: 'pool' | 
       value: 1,
     }));
 
-const hasInstances = ({ snapshot: { rings }, nowMs }: MetricsContext): boolean =>
-  isReadingFresh(rings.instances.observedAtMs, rings.instances, nowMs);
+const hasInstances = ({ snapshot: { rings: slowPolls }, nowMs }: MetricsContext): boolean =>
+  isReadingFresh(slowPolls.instances.observedAtMs, slowPolls.instances, nowMs);
 
 /** Limits the number of series that have an instance's name as a label. */
 const MAX_INSTANCE_SERIES = 100;
@@ -179,8 +179,10 @@ export const METRIC_FAMILIES: readonly MetricFamily[] = [
     name: 'rollcall_cluster_warnings',
     help: 'Number of unresolved cluster warnings.',
     labels: [],
-    of: ({ snapshot: { rings, warnings }, nowMs }) =>
-      isReadingFresh(rings.warnings.observedAtMs, rings.warnings, nowMs) ? [{ value: warnings.length }] : [],
+    of: ({ snapshot: { rings: slowPolls, warnings }, nowMs }) =>
+      isReadingFresh(slowPolls.warnings.observedAtMs, slowPolls.warnings, nowMs)
+        ? [{ value: warnings.length }]
+        : [],
   },
   {
     name: 'rollcall_cluster_recording',

@@ -14,11 +14,11 @@ export type Coverage = {
 
 export function coverageOf(observation: Observation): Coverage {
   const { snapshot, instances, atMs } = observation;
-  const [{ members }, { instances: ring }] = [snapshot.parts, snapshot.rings];
+  const [{ members }, { instances: poll }] = [snapshot.parts, snapshot.rings];
   const areMembersCurrent = isFresh(members, snapshot, atMs);
   const isListStale =
     instances !== null &&
-    (ring.status !== 'ok' || ring.outdated === true || !isReadingFresh(ring.observedAtMs, ring, atMs));
+    (poll.status !== 'ok' || poll.outdated === true || !isReadingFresh(poll.observedAtMs, poll, atMs));
   // The instances of a member that is down are not part of any prediction.
   const unreachable = snapshot.members.flatMap((member) =>
     member.vitals.instances?.unknown && !isHostDown(member, snapshot, atMs) ? member.server_name : [],
@@ -34,7 +34,7 @@ export function coverageOf(observation: Observation): Coverage {
   return {
     observedAtMs:
       isListStale && members.observedAtMs !== null
-        ? Math.min(members.observedAtMs, ring.observedAtMs ?? Infinity)
+        ? Math.min(members.observedAtMs, poll.observedAtMs ?? Infinity)
         : members.observedAtMs,
     areMembersCurrent,
     areInstancesCurrent: areMembersCurrent && instances !== null && !isListStale && unreachable.length === 0,

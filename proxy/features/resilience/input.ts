@@ -38,8 +38,8 @@ function lastKnownVote(member: Member, snapshot: ClusterSnapshot, atMs: number):
  * Readings are compared with the time of the member list. If all data is stale, the prediction then describes
  * the last known state, but one member's old readings are never mixed with current ones.
  */
-const hasReading = (atMs: number | null, ring: 'resources' | 'pools', snapshot: ClusterSnapshot): boolean =>
-  isReadingFresh(atMs, snapshot.rings[ring], snapshot.parts.members.observedAtMs ?? snapshot.observedAtMs);
+const hasReading = (atMs: number | null, poll: 'resources' | 'pools', snapshot: ClusterSnapshot): boolean =>
+  isReadingFresh(atMs, snapshot.rings[poll], snapshot.parts.members.observedAtMs ?? snapshot.observedAtMs);
 
 export function membersOf({ snapshot, atMs }: Pick<Observation, 'snapshot' | 'atMs'>): ResilienceMember[] {
   return snapshot.members.map((member) => {

@@ -26,8 +26,8 @@ export type Observation = {
 /** The list from before the certificate lost its access is not used. */
 const readable = (
   list: readonly MonitoredInstance[] | null,
-  { rings }: ClusterSnapshot,
-): Observation['instances'] => (rings.instances.status === 'refused' ? null : list);
+  { rings: slowPolls }: ClusterSnapshot,
+): Observation['instances'] => (slowPolls.instances.status === 'refused' ? null : list);
 
 /** Lists each pool once. Unlike `snapshot.pools`, it includes pools whose usage is unknown. */
 function distinctPools(reported: PlacementState['pools']): PlacementState['pools'] {
@@ -70,10 +70,10 @@ export async function observePast(
   const growth = await readGrowthRates(history, snapshot, atMs);
   if (!growth.ok) return growth;
   // The status of the list also reports rows that could not be parsed.
-  const rings = { ...snapshot.rings, instances: { ...snapshot.rings.instances, ...instances.part } };
+  const slowPolls = { ...snapshot.rings, instances: { ...snapshot.rings.instances, ...instances.part } };
   return ok({
     atMs,
-    snapshot: { ...snapshot, rings },
+    snapshot: { ...snapshot, rings: slowPolls },
     instances: readable(instances.value, snapshot),
     usage: () => usage.value.value ?? [],
     pools: distinctPools(pools),

@@ -21,7 +21,7 @@ import { WarningFact } from '../stored/warning.ts';
  */
 export type DecodedFacts = {
   frame: FrameFact | undefined;
-  rings: SlowPollsFact | undefined;
+  slowPolls: SlowPollsFact | undefined;
   members: Map<string, MemberFact>;
   hosts: Map<string, HostFact>;
   pools: Map<string, PoolsFact>;
@@ -51,7 +51,7 @@ export function decodeFacts(facts: readonly Fact[]): DecodedFacts {
     });
   return {
     frame: new Map(read('frame', FrameFact)).get(''),
-    rings: new Map(read('rings', SlowPollsFact)).get(''),
+    slowPolls: new Map(read('rings', SlowPollsFact)).get(''),
     members: new Map(read('member', MemberFact)),
     hosts: new Map(read('host', HostFact)),
     pools: new Map(read('pools', PoolsFact)),

@@ -4,15 +4,15 @@ import { instanceSpans } from './instance-spans.ts';
 import type { Fact } from '../store.ts';
 
 function list(fromMs: number, isFresh = true): Fact {
-  const ring = { status: 'ok', failure: null, failingSinceMs: null, observed: 'fresh', everyMs: 1 };
-  const instances = isFresh ? ring : { ...ring, status: 'failed', observed: fromMs };
+  const poll = { status: 'ok', failure: null, failingSinceMs: null, observed: 'fresh', everyMs: 1 };
+  const instances = isFresh ? poll : { ...poll, status: 'failed', observed: fromMs };
   const others = {
-    state: ring,
-    resources: ring,
-    pools: ring,
-    operations: ring,
-    warnings: ring,
-    events: ring,
+    state: poll,
+    resources: poll,
+    pools: poll,
+    operations: poll,
+    warnings: poll,
+    events: poll,
   };
   return { kind: 'rings', name: '', fromMs, value: { ...others, instances } };
 }

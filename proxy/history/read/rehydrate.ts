@@ -38,9 +38,9 @@ const partAt = ({ status, failure, failingSinceMs, observed }: SteadyPart, time:
   failingSinceMs,
 });
 
-const slowPollAt = (ring: SteadySlowPoll, time: PastTime): SlowPollState => ({
-  ...partAt(ring, time),
-  everyMs: ring.everyMs,
+const slowPollAt = (poll: SteadySlowPoll, time: PastTime): SlowPollState => ({
+  ...partAt(poll, time),
+  everyMs: poll.everyMs,
 });
 
 const NEVER_OBSERVED: SteadyPart = { status: 'pending', failure: null, failingSinceMs: null, observed: null };
@@ -55,17 +55,17 @@ const UNREADABLE: SteadyPart = {
 const missingPart = (kind: string, { unreadable }: Pick<DecodedFacts, 'unreadable'>): SteadyPart =>
   unreadable.some((row) => row.kind === kind) ? UNREADABLE : NEVER_OBSERVED;
 
-const slowPollsAt = (facts: Pick<DecodedFacts, 'rings' | 'unreadable'>, time: PastTime): SlowPolls => {
+const slowPollsAt = (facts: Pick<DecodedFacts, 'slowPolls' | 'unreadable'>, time: PastTime): SlowPolls => {
   const missing: SteadySlowPoll = { ...missingPart('rings', facts), everyMs: 0 };
-  const ring = (name: keyof SlowPolls): SlowPollState => slowPollAt(facts.rings?.[name] ?? missing, time);
+  const poll = (name: keyof SlowPolls): SlowPollState => slowPollAt(facts.slowPolls?.[name] ?? missing, time);
   return {
-    state: ring('state'),
-    resources: ring('resources'),
-    pools: ring('pools'),
-    instances: ring('instances'),
-    operations: ring('operations'),
-    warnings: ring('warnings'),
-    events: ring('events'),
+    state: poll('state'),
+    resources: poll('resources'),
+    pools: poll('pools'),
+    instances: poll('instances'),
+    operations: poll('operations'),
+    warnings: poll('warnings'),
+    events: poll('events'),
   };
 };
 
@@ -275,6 +275,6 @@ export function hardwareAt(
 export function instancesAt(facts: DecodedFacts, time: PastTime): InstancesResponse {
   const value = facts.counts.size > 0 ? facts.instances.toSorted(compareInstances) : null;
   const isComplete = facts.unreadable.every(({ kind }) => kind === 'member');
-  const part = isComplete ? (facts.rings?.instances ?? NEVER_OBSERVED) : UNREADABLE;
+  const part = isComplete ? (facts.slowPolls?.instances ?? NEVER_OBSERVED) : UNREADABLE;
   return { part: partAt(part, time), value };
 }

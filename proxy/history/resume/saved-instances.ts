@@ -18,14 +18,14 @@ export type SavedInstances = {
 export function savedInstances(resumeState: ResumeState): SavedInstances | null {
   if (resumeState === null) return null;
   const { facts, last } = resumeState;
-  const { instances: list, records, absences, rings } = decodeFacts(facts);
+  const { instances: list, records, absences, slowPolls } = decodeFacts(facts);
   if (list.length === 0) return null;
   const writtenAtMs = facts
     .filter(({ kind }) => memberOfInstanceKind(kind) !== null)
     .reduce((latestMs, { fromMs }) => Math.max(latestMs, fromMs), 0);
-  const { observed = null, everyMs = 0 } = rings?.instances ?? {};
+  const { observed = null, everyMs = 0 } = slowPolls?.instances ?? {};
   // Without events, a fresh list can be one poll interval old.
   const freshAtMs =
-    last.atMs - (rings?.events.status === 'ok' && rings.events.failure === null ? 0 : everyMs);
+    last.atMs - (slowPolls?.events.status === 'ok' && slowPolls.events.failure === null ? 0 : everyMs);
   return { list, readAtMs: observed === 'fresh' ? freshAtMs : (observed ?? writtenAtMs), records, absences };
 }

@@ -74,31 +74,31 @@ export function frameFact(snapshot: ClusterSnapshot, previous: FrameFact | undef
 /** The demo certificate expires at Infinity, which JSON cannot represent. */
 const finite = (atMs: number | null): number | null => (Number.isFinite(atMs) ? atMs : null);
 
-export function ringsFact(
-  { rings, observedAtMs }: ClusterSnapshot,
+export function slowPollsFact(
+  { rings: slowPolls, observedAtMs }: ClusterSnapshot,
   previous: SlowPollsFact | undefined,
 ): SlowPollsFact {
-  const ring = (name: keyof SlowPolls): SteadySlowPoll =>
-    steadySlowPoll(previous?.[name], rings[name], observedAtMs);
+  const poll = (name: keyof SlowPolls): SteadySlowPoll =>
+    steadySlowPoll(previous?.[name], slowPolls[name], observedAtMs);
   return {
-    state: ring('state'),
-    resources: ring('resources'),
-    pools: ring('pools'),
-    instances: ring('instances'),
-    operations: ring('operations'),
-    warnings: ring('warnings'),
+    state: poll('state'),
+    resources: poll('resources'),
+    pools: poll('pools'),
+    instances: poll('instances'),
+    operations: poll('operations'),
+    warnings: poll('warnings'),
     // Events are pushed, not polled, so they are fresh as long as the socket is open.
-    events: { ...steadyPart(previous?.events, rings.events, true), everyMs: rings.events.everyMs },
+    events: { ...steadyPart(previous?.events, slowPolls.events, true), everyMs: slowPolls.events.everyMs },
   };
 }
 
 const steadySlowPoll = (
   previous: SteadySlowPoll | undefined,
-  ring: SlowPollState,
+  poll: SlowPollState,
   nowMs: number,
 ): SteadySlowPoll => ({
-  ...steadyPart(previous, ring, isReadingFresh(ring.observedAtMs, ring, nowMs)),
-  everyMs: steadyNumber(previous?.everyMs, ring.everyMs, INTERVAL_TOLERANCE * (previous?.everyMs ?? 0)),
+  ...steadyPart(previous, poll, isReadingFresh(poll.observedAtMs, poll, nowMs)),
+  everyMs: steadyNumber(previous?.everyMs, poll.everyMs, INTERVAL_TOLERANCE * (previous?.everyMs ?? 0)),
 });
 
 export function memberFact(
@@ -149,8 +149,8 @@ export const warningFact = (warning: Warning, previous: Warning | undefined): Wa
         last_message: steadyText(previous.last_message, warning.last_message),
       };
 
-const isPartFresh = (part: PartState, ring: SlowPollState, nowMs: number): boolean =>
-  isReadingFresh(part.observedAtMs, ring, nowMs);
+const isPartFresh = (part: PartState, poll: SlowPollState, nowMs: number): boolean =>
+  isReadingFresh(part.observedAtMs, poll, nowMs);
 
 export function serverFact(
   { part, value }: MemberDetail['server'],
@@ -166,13 +166,13 @@ export function hostFact(
   hardware: HardwareResponse,
   usage: Member['vitals']['memory'],
   previous: HostFact | undefined,
-  { rings }: Pick<SnapshotFrame, 'rings'>,
+  { rings: slowPolls }: Pick<SnapshotFrame, 'rings'>,
   nowMs: number,
 ): HostFact {
   const { cpu, memory } = hardware.value ?? {};
   const sysinfo = state.value?.sysinfo;
   return {
-    state: steadyPart(previous?.state, state.part, isPartFresh(state.part, rings.state, nowMs)),
+    state: steadyPart(previous?.state, state.part, isPartFresh(state.part, slowPolls.state, nowMs)),
     sysinfo:
       sysinfo === undefined
         ? null
@@ -180,7 +180,7 @@ export function hostFact(
     resources: steadyPart(
       previous?.resources,
       hardware.part,
-      isPartFresh(hardware.part, rings.resources, nowMs),
+      isPartFresh(hardware.part, slowPolls.resources, nowMs),
     ),
     cpuThreads: cpu?.total ?? sysinfo?.logical_cpus ?? null,
     ...(usage?.guestRam && { guestRam: usage.guestRam }),
@@ -222,12 +222,12 @@ function steadySysinfo(
 export function poolsFact(
   { pools: { part, value } }: MemberDetail,
   previous: PoolsFact | undefined,
-  { rings }: Pick<SnapshotFrame, 'rings'>,
+  { rings: slowPolls }: Pick<SnapshotFrame, 'rings'>,
   nowMs: number,
 ): PoolsFact {
   const known = new Map(previous?.value?.map((pool) => [pool.name, pool]));
   return {
-    part: steadyPart(previous?.part, part, isPartFresh(part, rings.pools, nowMs)),
+    part: steadyPart(previous?.part, part, isPartFresh(part, slowPolls.pools, nowMs)),
     value:
       value?.map(({ space, inodes, ...pool }) => {
         const before = known.get(pool.name);
@@ -252,11 +252,11 @@ export function poolsFact(
 export function hardwareFact(
   { part, value }: HardwareResponse,
   previous: HardwareFact | undefined,
-  { rings }: Pick<SnapshotFrame, 'rings'>,
+  { rings: slowPolls }: Pick<SnapshotFrame, 'rings'>,
   nowMs: number,
 ): HardwareFact {
   return {
-    part: steadyPart(previous?.part, part, isPartFresh(part, rings.resources, nowMs)),
+    part: steadyPart(previous?.part, part, isPartFresh(part, slowPolls.resources, nowMs)),
     value: value === null ? null : cachedStaticHardware(value),
   };
 }

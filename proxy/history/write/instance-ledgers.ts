@@ -37,8 +37,8 @@ export function createInstanceLedgers(emit: (fact: Fact) => void): InstanceLedge
     return ledger;
   };
   return {
-    update({ rings: { instances: ring }, observedAtMs: nowMs }, listInstances) {
-      const list = ring.observedAtMs === null ? null : listInstances();
+    update({ rings: { instances: poll }, observedAtMs: nowMs }, listInstances) {
+      const list = poll.observedAtMs === null ? null : listInstances();
       if (list === null || list === written) return;
       written = list;
       const namesByMember = new Map<string, Set<string>>();

@@ -17,7 +17,7 @@ import {
   memberFact,
   memberLaneOf,
   poolsFact,
-  ringsFact,
+  slowPollsFact,
   serverFact,
   warningFact,
 } from './encode.ts';
@@ -105,7 +105,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
     return all;
   };
   const frames = createLedger('frame', FrameFact, emit);
-  const rings = createLedger('rings', SlowPollsFact, emit);
+  const slowPolls = createLedger('rings', SlowPollsFact, emit);
   const members = createLedger('member', MemberFact, emit);
   const hosts = createLedger('host', HostFact, emit);
   const pools = createLedger('pools', PoolsFact, emit);
@@ -124,7 +124,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
   const all = [
     ...memberLedgers,
     frames,
-    rings,
+    slowPolls,
     warnings,
     lanes,
     problems,
@@ -139,7 +139,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
 
   let isFirst = true;
   let hasWarningList = false;
-  let ringsAtMs = Number.NEGATIVE_INFINITY;
+  let slowPollsAtMs = Number.NEGATIVE_INFINITY;
   /**
    * The last recorded status of each member. It can become stale without any new data, so it is checked on
    * every view.
@@ -191,11 +191,11 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
   const recordWarnings = ({
     warnings: list,
     members: listed,
-    rings: { warnings: ring },
+    rings: { warnings: poll },
     observedAtMs: nowMs,
   }: ClusterSnapshot) => {
     const events: NewOccurrence[] = [];
-    if (ring.status === 'pending' || ring.observedAtMs === null) return events;
+    if (poll.status === 'pending' || poll.observedAtMs === null) return events;
     const addEvent = (phase: 'began' | 'ended', warning: Warning, atMs: number): void => {
       events.push({ kind: 'warning', phase, atMs, member: memberOfWarning(warning, listed), warning });
     };
@@ -225,10 +225,10 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
     if (settings !== null) placement.put('', nowMs, settings);
     if (
       isFirst ||
-      hasUrgentChange(rings.get(''), snapshot.rings) ||
-      nowMs - ringsAtMs >= SLOW_POLL_FACT_INTERVAL_MS
+      hasUrgentChange(slowPolls.get(''), snapshot.rings) ||
+      nowMs - slowPollsAtMs >= SLOW_POLL_FACT_INTERVAL_MS
     ) {
-      if (rings.put('', nowMs, ringsFact(snapshot, rings.get('')))) ringsAtMs = nowMs;
+      if (slowPolls.put('', nowMs, slowPollsFact(snapshot, slowPolls.get('')))) slowPollsAtMs = nowMs;
     }
     const leader = isFresh(parts.members, snapshot, nowMs) ? (leadership?.member ?? null) : null;
     lanes.put(LEADER_LANE, nowMs, { member: leader });
@@ -243,7 +243,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
       const byKind = new Map(all.map((ledger) => [ledger.kind, ledger]));
       for (const fact of storedFacts) byKind.get(fact.kind)?.restore(fact);
       instances.restore(storedFacts);
-      hasWarningList = (rings.get('')?.warnings.observed ?? null) !== null;
+      hasWarningList = (slowPolls.get('')?.warnings.observed ?? null) !== null;
       lastSeen.clear();
       isFirst = true;
     },

@@ -13,7 +13,7 @@ import {
   heartbeatWarning,
   lifecycle,
   operation,
-  ring,
+  pollState,
   snapshotOf,
   threeHealthy,
   warning,
@@ -285,7 +285,10 @@ describe('member history', () => {
 
 describe('instances', () => {
   it('are read back as they were on each member', async () => {
-    const at = (atMs: number) => ({ ...snapshotOf().rings, instances: { ...ring(), observedAtMs: atMs } });
+    const at = (atMs: number) => ({
+      ...snapshotOf().rings,
+      instances: { ...pollState(), observedAtMs: atMs },
+    });
     register.instances.replace([instance('web-1'), instance('web-2')]);
     const firstMs = see({ rings: at(Date.now()) });
     await pass(60_000);
@@ -404,12 +407,12 @@ describe('a recorder', () => {
     expect(turns).toEqual(['failing']);
     // Exceeds the journal's queue limit.
     register.instances.replace(Array.from({ length: 60_000 }, (_, index) => instance(`i-${index}`)));
-    const rings = { ...snapshotOf().rings, instances: { ...ring(), observedAtMs: Date.now() } };
-    see({ rings });
+    const slowPolls = { ...snapshotOf().rings, instances: { ...pollState(), observedAtMs: Date.now() } };
+    see({ rings: slowPolls });
     await pass(2000);
     register.instances.replace([instance('web-1')]);
     store.fail(null);
-    const later = { ...snapshotOf().rings, instances: { ...ring(), observedAtMs: Date.now() } };
+    const later = { ...snapshotOf().rings, instances: { ...pollState(), observedAtMs: Date.now() } };
     await watchFor(20_000, { rings: later });
     expect(turns).toEqual(['failing', 'recording']);
     const moment = await momentAt(beforeMs + 16_000);

@@ -22,7 +22,7 @@ export function UsageValue({ usage, metric, nowMs }: UsageValueProps) {
   const value = usage === undefined ? null : usageOf(usage, metric);
   if (usage === undefined || value === null) return <Unknown />;
   return (
-    <DatedValue atMs={usage.observedAtMs} ring={live ? LIVE : STORED} nowMs={nowMs}>
+    <DatedValue atMs={usage.observedAtMs} poll={live ? LIVE : STORED} nowMs={nowMs}>
       {metric === 'cpu' ? formatCpu(value) : formatBytes(value)}
     </DatedValue>
   );

@@ -6,7 +6,7 @@ import type { SlowPollState } from '~wire/snapshot.ts';
 type DatedValueProps = {
   /** When the value was polled. */
   atMs: number | null;
-  ring: Pick<SlowPollState, 'everyMs'>;
+  poll: Pick<SlowPollState, 'everyMs'>;
   nowMs: number;
   /** Shows the value as stale whatever its age, because its source is unreachable. */
   stale?: boolean;
@@ -15,8 +15,8 @@ type DatedValueProps = {
 };
 
 /** A polled value. Once it is stale, it is dimmed and its tooltip shows its age. */
-export function DatedValue({ atMs, ring, nowMs, stale = false, className = '', children }: DatedValueProps) {
-  if (atMs === null || (!stale && isReadingFresh(atMs, ring, nowMs)))
+export function DatedValue({ atMs, poll, nowMs, stale = false, className = '', children }: DatedValueProps) {
+  if (atMs === null || (!stale && isReadingFresh(atMs, poll, nowMs)))
     return <span className={className}>{children}</span>;
   const age = `updated ${formatDuration(Math.max(0, nowMs - atMs))} ago`;
   return (

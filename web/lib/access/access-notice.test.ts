@@ -10,9 +10,10 @@ function denying(
   kind: Failure['kind'] = 'forbidden',
 ): ClusterSnapshot {
   const snapshot = snapshotOf();
-  const rings = { ...snapshot.rings };
-  for (const topic of topics) rings[topic] = { ...rings[topic], ...failed(kind, null), status: 'refused' };
-  return { ...snapshot, rings, cluster: { ...snapshot.cluster, key: 'prod', ...server } };
+  const slowPolls = { ...snapshot.rings };
+  for (const topic of topics)
+    slowPolls[topic] = { ...slowPolls[topic], ...failed(kind, null), status: 'refused' };
+  return { ...snapshot, rings: slowPolls, cluster: { ...snapshot.cluster, key: 'prod', ...server } };
 }
 const commandsFor = (snapshot: ClusterSnapshot) =>
   accessAdvice(snapshot, 'sudo rollcall')?.steps.map(({ command }) => command);

@@ -17,10 +17,10 @@ const EITHER = new Intl.ListFormat('en-GB', { type: 'disjunction' });
 
 /** Returns null if the certificate can read everything. */
 export function accessAdvice(
-  { cluster, rings, certificates, trust }: ClusterSnapshot,
+  { cluster, rings: slowPolls, certificates, trust }: ClusterSnapshot,
   rollcall: string,
 ): AccessAdvice | null {
-  const denied = ACCESS_TOPICS.filter((topic) => isInAccessNotice(topic, rings[topic]));
+  const denied = ACCESS_TOPICS.filter((topic) => isInAccessNotice(topic, slowPolls[topic]));
   if (denied.length === 0) return null;
   const text = `Rollcall's certificate cannot read ${EITHER.format(denied)}.`;
   const method = readOnlyMethod(cluster);

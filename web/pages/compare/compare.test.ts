@@ -20,7 +20,7 @@ import {
   offline,
   ok,
   online,
-  ring,
+  pollState,
   silent,
   snapshotOf,
   vitals,
@@ -232,8 +232,8 @@ describe('cluster comparison', () => {
       parts: { groups: failed('forbidden', 0) },
       // The operations poll is still pending, which is not a difference.
       rings: {
-        instances: { ...ring(), status: 'refused' },
-        operations: { ...ring(), status: 'pending' },
+        instances: { ...pollState(), status: 'refused' },
+        operations: { ...pollState(), status: 'pending' },
       },
       certificates: { clientNotAfterMs: null, serverNotAfterMs: NOW_MS + 400 * DAY },
     });

@@ -69,7 +69,7 @@ const SLOW_POLLS = [
 ] as const;
 
 function clusterFacts(snapshot: ClusterSnapshot): Fact[] {
-  const { cluster, leadership, rings, trust, certificates } = snapshot;
+  const { cluster, leadership, rings: slowPolls, trust, certificates } = snapshot;
   const { clientNotAfterMs, serverNotAfterMs } = certificates;
   const fact = (path: string, label: string, text: string | null): Fact => ({
     path: path.split('.'),
@@ -91,9 +91,9 @@ function clusterFacts(snapshot: ClusterSnapshot): Fact[] {
     fact('leadership', 'leader', leadership?.member ?? null),
     ...PARTS.map(([part, label]) => fact(`parts.${part}`, label, partStatusLabel(snapshot, part))),
     // A pending poll, for example just after the proxy starts, is not a difference.
-    ...SLOW_POLLS.map(([ring, label]) => {
-      const { status } = rings[ring];
-      return measured(`rings.${ring}`, label, status === 'pending' ? null : status);
+    ...SLOW_POLLS.map(([poll, label]) => {
+      const { status } = slowPolls[poll];
+      return measured(`rings.${poll}`, label, status === 'pending' ? null : status);
     }),
     measured('trust.pin', 'pinned certificate', trust.pin),
     measured('trust.presented', 'presented certificate', presented),

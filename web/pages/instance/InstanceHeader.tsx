@@ -44,7 +44,7 @@ const STATUS_TONES: ReadonlyMap<string, StatusShapeKind> = new Map([
 export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProps) {
   const { project, name, value, part } = history;
   const { view, verdict, nowMs } = dashboard;
-  const { cluster, rings, instanceProblems, problems } = view.snapshot;
+  const { cluster, rings: slowPolls, instanceProblems, problems } = view.snapshot;
   const paths = usePaths();
   const live = useAt() === 'live';
   const canAct = useCanAct(cluster.key);
@@ -53,7 +53,7 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
   const quiet = quietFailuresOf(problems).get(instanceId(history)) ?? [];
   const isDegraded = problem?.watched === true || quiet.some(({ level }) => level !== 'notice');
   const stale =
-    dashboard.stale || !areInstancesLive({ ...rings.instances, observedAtMs: part.observedAtMs }, nowMs);
+    dashboard.stale || !areInstancesLive({ ...slowPolls.instances, observedAtMs: part.observedAtMs }, nowMs);
   const status = value === null || stale ? 'Unknown' : value.status;
   const tone = isDegraded && status !== 'Error' ? 'attention' : (STATUS_TONES.get(status) ?? 'unknown');
   const offers =

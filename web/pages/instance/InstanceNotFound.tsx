@@ -11,7 +11,7 @@ type InstanceNotFoundProps = { instance: InstanceRef; snapshot: ClusterSnapshot;
 
 export function InstanceNotFound({
   instance: { project, name },
-  snapshot: { cluster, rings },
+  snapshot: { cluster, rings: slowPolls },
   nowMs,
 }: InstanceNotFoundProps) {
   const paths = usePaths();
@@ -23,7 +23,13 @@ export function InstanceNotFound({
         Rollcall has no record of <UntrustedText text={name} className="font-medium text-ink" /> in project{' '}
         <UntrustedText text={project} /> of <UntrustedText text={cluster.name} />.
       </p>
-      <PollStatusNote topic="instances" part={rings.instances} cluster={cluster} nowMs={nowMs} className="" />
+      <PollStatusNote
+        topic="instances"
+        part={slowPolls.instances}
+        cluster={cluster}
+        nowMs={nowMs}
+        className=""
+      />
       <p className="flex flex-wrap gap-x-5">
         <Link to={paths.instances(cluster.key, name)}>Search all projects</Link>
         <Link to={paths.instances(cluster.key)}>All instances</Link>

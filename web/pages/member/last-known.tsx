@@ -18,9 +18,9 @@ type MemberValueProps = { atMs: number | null; poll: keyof SlowPolls; children: 
 /** A polled value of the member. It is dimmed if it is old or the member is down. */
 export function MemberValue({ atMs, poll, children }: MemberValueProps) {
   const { view, nowMs } = useMember();
-  const ring = useIsDown() ? { everyMs: 0 } : view.snapshot.rings[poll];
+  const schedule = useIsDown() ? { everyMs: 0 } : view.snapshot.rings[poll];
   return (
-    <DatedValue atMs={atMs} ring={ring} nowMs={nowMs}>
+    <DatedValue atMs={atMs} poll={schedule} nowMs={nowMs}>
       {children}
     </DatedValue>
   );

@@ -36,7 +36,7 @@ import { visibleMembers } from './member-rows.ts';
 /** Load the menus lazily so that they do not delay the member rows. */
 const SortMenu = lazy(async () => ({ default: (await import('./SortMenu.tsx')).SortMenu }));
 const ColumnsMenu = lazy(async () => ({ default: (await import('./ColumnsMenu.tsx')).ColumnsMenu }));
-const RingNote = lazy(async () => ({
+const PollStatusNote = lazy(async () => ({
   default: (await import('../../components/PollStatusNote.tsx')).PollStatusNote,
 }));
 const MemberGroups = lazy(async () => ({ default: (await import('./MemberGroups.tsx')).MemberGroups }));
@@ -197,7 +197,7 @@ type MissingNotesProps = { snapshot: ClusterSnapshot; topics: readonly PollTopic
 
 /** Explains why some data is unavailable. Sources that are still loading get no note. */
 function MissingNotes({ snapshot, topics, nowMs }: MissingNotesProps) {
-  const { cluster, rings } = snapshot;
+  const { cluster, rings: slowPolls } = snapshot;
   const missing = topics
     .map((topic) => ({ topic, part: pollOf(snapshot, topic) }))
     .filter(({ part }) => part.status !== 'pending' && (part.status !== 'ok' || part.failure !== null))
@@ -205,14 +205,16 @@ function MissingNotes({ snapshot, topics, nowMs }: MissingNotesProps) {
     // Skip the note if only some members failed and the others have fresh metrics.
     .filter(
       ({ topic, part }) =>
-        topic === 'groups' || part.status === 'ok' || !isReadingFresh(part.observedAtMs, rings[topic], nowMs),
+        topic === 'groups' ||
+        part.status === 'ok' ||
+        !isReadingFresh(part.observedAtMs, slowPolls[topic], nowMs),
     );
   if (missing.length === 0) return null;
   return (
     <div className="panel-notes shrink-0 border-t border-line px-5 py-2">
       <Suspense fallback={<p>&nbsp;</p>}>
         {missing.map(({ topic, part }) => (
-          <RingNote key={topic} topic={topic} part={part} cluster={cluster} nowMs={nowMs} />
+          <PollStatusNote key={topic} topic={topic} part={part} cluster={cluster} nowMs={nowMs} />
         ))}
       </Suspense>
     </div>

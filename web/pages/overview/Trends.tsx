@@ -14,7 +14,7 @@ const AccessNotice = lazy(async () => ({ default: (await import('./AccessNotice.
 /** Four cluster-wide figures and their last 24 hours. A figure that excludes members says how many it covers. */
 export function Trends({ board: { view, stale, nowMs } }: { board: ClusterDashboard }) {
   const { snapshot } = view;
-  const { cluster, members, rings } = snapshot;
+  const { cluster, members, rings: slowPolls } = snapshot;
   const { load, memory, pool, instances } = stale ? NO_TOTALS : totalsOf(snapshot, nowMs);
   const card = (label: string, trend: TrendLineProps['trend'], figure: Figure | null): ReactNode => (
     <Card
@@ -28,7 +28,7 @@ export function Trends({ board: { view, stale, nowMs } }: { board: ClusterDashbo
       <dd className="line-clamp-3 text-soft">
         <span className="mr-0.5 text-xl font-semibold text-ink">{figure?.text ?? '–'}</span>{' '}
         {figure?.detail ??
-          (trend === 'load' && rings.state.status === 'unsupported' ? 'not reported' : 'no data')}
+          (trend === 'load' && slowPolls.state.status === 'unsupported' ? 'not reported' : 'no data')}
       </dd>
       <dd className="mt-auto h-12 pt-2">
         <Suspense>
@@ -47,7 +47,7 @@ export function Trends({ board: { view, stale, nowMs } }: { board: ClusterDashbo
           memory && shareFigure(memory, `${formatBytes(memory.total - memory.used)} free`),
         )}
         {card('Fullest pool', 'fullestPool', pool && shareFigure(pool, <PoolName pool={pool} />))}
-        {isInAccessNotice('instances', rings.instances) ? (
+        {isInAccessNotice('instances', slowPolls.instances) ? (
           <Card label="Instances running">
             <Suspense>
               <AccessNotice snapshot={snapshot} />

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { failed, online, ring, snapshotOf, vitals } from '~domain/testing/snapshots.ts';
+import { failed, online, pollState, snapshotOf, vitals } from '~domain/testing/snapshots.ts';
 import type { PartState } from '~wire/snapshot.ts';
 import { emptyColumns } from './member-empty-columns.ts';
 
@@ -7,7 +7,7 @@ const emptyWith = (state: Partial<PartState>, uptimeS: number | null = null) =>
   emptyColumns(
     snapshotOf({
       members: [online('a', [], { vitals: vitals({ load: null, uptimeS }) })],
-      rings: { state: { ...ring(), ...state } },
+      rings: { state: { ...pollState(), ...state } },
     }),
   );
 

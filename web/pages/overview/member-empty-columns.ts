@@ -14,8 +14,8 @@ export const COLUMN_SOURCES: Partial<Record<Column, ColumnSource>> = {
   groups: { topic: 'groups', hasValue: ({ groups }) => groups.length > 0 },
 };
 
-export const pollOf = ({ parts, rings }: ClusterSnapshot, topic: PollTopic): PartState =>
-  topic === 'groups' ? parts.groups : rings[topic];
+export const pollOf = ({ parts, rings: slowPolls }: ClusterSnapshot, topic: PollTopic): PartState =>
+  topic === 'groups' ? parts.groups : slowPolls[topic];
 
 /** A failed poll or an untrusted certificate is a fault, which must stay visible in the table. */
 const isPermanent = ({ status, failure }: PartState): boolean =>

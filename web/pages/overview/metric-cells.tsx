@@ -23,7 +23,7 @@ const MemberInstances = lazy(async () => ({
 type MetricCellProps = {
   row: MemberRow;
   nowMs: number;
-  ring: keyof SlowPolls;
+  poll: keyof SlowPolls;
   atMs: number | null;
   /** Tooltip with more detail. */
   title?: string;
@@ -32,8 +32,8 @@ type MetricCellProps = {
 
 const LINE = 'flex items-center gap-2 max-md:inline-flex';
 
-function MetricCell({ row, nowMs, ring, atMs, title, children }: MetricCellProps) {
-  const { rings } = row.snapshot;
+function MetricCell({ row, nowMs, poll, atMs, title, children }: MetricCellProps) {
+  const { rings: slowPolls } = row.snapshot;
   if (row.unreachable && atMs !== null && !isExactReadTime(atMs, row.snapshot))
     return (
       <span title="last known" className={`reading-old ${LINE}`}>
@@ -45,9 +45,9 @@ function MetricCell({ row, nowMs, ring, atMs, title, children }: MetricCellProps
     <span title={title} className="md:block">
       <DatedValue
         atMs={atMs}
-        ring={rings[ring]}
+        poll={slowPolls[poll]}
         nowMs={nowMs}
-        stale={row.unreachable || (ring === 'instances' && !areInstancesLive(rings.instances, nowMs))}
+        stale={row.unreachable || (poll === 'instances' && !areInstancesLive(slowPolls.instances, nowMs))}
         className={LINE}
       >
         {children}
@@ -69,7 +69,7 @@ export function loadCell(row: MemberRow, nowMs: number): ReactNode {
   const threads = cpuThreads === null ? '' : `, on ${cpuThreads} logical CPUs`;
   const title = `${load.map(formatLoad).join(', ')} over 1, 5 and 15 min${threads}`;
   return (
-    <MetricCell row={row} nowMs={nowMs} ring="state" atMs={stateAtMs} title={title}>
+    <MetricCell row={row} nowMs={nowMs} poll="state" atMs={stateAtMs} title={title}>
       {perThread !== null && <Meter share={perThread} className={BAR} />}
       <span>{perThread === null ? formatLoad(load[0]) : formatShare(perThread)}</span>
     </MetricCell>
@@ -84,14 +84,14 @@ export function memoryCell(row: MemberRow, nowMs: number): ReactNode {
   if (used === null) {
     if (memory.freeBytes === null) return unknown;
     return (
-      <MetricCell row={row} nowMs={nowMs} ring="state" atMs={stateAtMs}>
+      <MetricCell row={row} nowMs={nowMs} poll="state" atMs={stateAtMs}>
         {formatBytes(memory.freeBytes)} free
       </MetricCell>
     );
   }
   const title = `${formatBytes(used * memory.totalBytes)} of ${formatBytes(memory.totalBytes)} used`;
   return (
-    <MetricCell row={row} nowMs={nowMs} ring="resources" atMs={resourcesAtMs} title={title}>
+    <MetricCell row={row} nowMs={nowMs} poll="resources" atMs={resourcesAtMs} title={title}>
       <Meter share={used} className={BAR} />
       <Share used={used} limits={memoryLimits(row.snapshot)} />
     </MetricCell>
@@ -115,7 +115,7 @@ export function storageCell(row: MemberRow, nowMs: number): ReactNode {
   if (pool === null) return unknown;
   const title = `${pool.name}: ${formatBytes(pool.usedBytes)} of ${formatBytes(pool.totalBytes)} used`;
   return (
-    <MetricCell row={row} nowMs={nowMs} ring="pools" atMs={poolsAtMs} title={title}>
+    <MetricCell row={row} nowMs={nowMs} poll="pools" atMs={poolsAtMs} title={title}>
       <Meter share={share(pool.usedBytes, pool.totalBytes)} className={BAR} />
       <Share used={share(pool.usedBytes, pool.totalBytes)} limits={poolLimits(row.snapshot, pool.name)} />
     </MetricCell>
@@ -151,7 +151,7 @@ function countsCell(row: MemberRow, counts: InstanceCounts, nowMs: number): Reac
     <MetricCell
       row={row}
       nowMs={nowMs}
-      ring="instances"
+      poll="instances"
       atMs={row.snapshot.rings.instances.observedAtMs}
       title={describeCounts(counts)}
     >
@@ -187,7 +187,7 @@ export function uptimeCell(row: MemberRow, nowMs: number): ReactNode {
   const { uptimeS, stateAtMs } = row.member.vitals;
   if (uptimeS === null || row.unreachable) return unknown;
   return (
-    <MetricCell row={row} nowMs={nowMs} ring="state" atMs={stateAtMs}>
+    <MetricCell row={row} nowMs={nowMs} poll="state" atMs={stateAtMs}>
       {formatUptime(uptimeS)}
     </MetricCell>
   );

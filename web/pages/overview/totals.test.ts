@@ -8,7 +8,7 @@ import {
   SECOND,
   offline,
   online,
-  ring,
+  pollState,
   silent,
   snapshotOf,
   vitals,
@@ -53,7 +53,7 @@ describe('cluster totals', () => {
 
   it('are null, not zero, if no member has data', () => {
     expect(totalsOf(snapshotOf(), NOW_MS)).toEqual(NO_TOTALS);
-    const unread = { rings: { instances: ring(31 * SECOND) } };
+    const unread = { rings: { instances: pollState(31 * SECOND) } };
     expect(totalsOf(snapshotOf({ members: [having('node-1')], ...unread }), NOW_MS).instances).toBeNull();
     const free = having('node-1', { memory: { totalBytes: GIB, usedBytes: null, freeBytes: 1 } });
     expect(totalsOf(snapshotOf({ members: [free] }), NOW_MS).memory).toBeNull();

@@ -51,27 +51,29 @@ const usageOf = (reported: readonly { used: number; total: number }[]): Usage | 
         of: reported.length,
       };
 
-const loadOf = ({ members, rings }: ClusterSnapshot, nowMs: number): Usage | null =>
+const loadOf = ({ members, rings: slowPolls }: ClusterSnapshot, nowMs: number): Usage | null =>
   usageOf(
     members.flatMap(({ vitals: { load, cpuThreads, stateAtMs } }) =>
-      load !== null && cpuThreads !== null && isReadingFresh(stateAtMs, rings.state, nowMs)
+      load !== null && cpuThreads !== null && isReadingFresh(stateAtMs, slowPolls.state, nowMs)
         ? [{ used: load[0], total: cpuThreads }]
         : [],
     ),
   );
 
-const memoryOf = ({ members, rings }: ClusterSnapshot, nowMs: number): Usage | null =>
+const memoryOf = ({ members, rings: slowPolls }: ClusterSnapshot, nowMs: number): Usage | null =>
   usageOf(
     members.flatMap(({ vitals: { memory, resourcesAtMs } }) =>
-      memory !== null && memory.usedBytes !== null && isReadingFresh(resourcesAtMs, rings.resources, nowMs)
+      memory !== null &&
+      memory.usedBytes !== null &&
+      isReadingFresh(resourcesAtMs, slowPolls.resources, nowMs)
         ? [{ used: memory.usedBytes, total: memory.totalBytes }]
         : [],
     ),
   );
 
-function poolOf({ members, rings, pools }: ClusterSnapshot, nowMs: number): ClusterTotals['pool'] {
+function poolOf({ members, rings: slowPolls, pools }: ClusterSnapshot, nowMs: number): ClusterTotals['pool'] {
   const reported = members.flatMap(({ server_name: member, vitals: { fullestPool: pool, poolsAtMs } }) =>
-    pool !== null && isReadingFresh(poolsAtMs, rings.pools, nowMs)
+    pool !== null && isReadingFresh(poolsAtMs, slowPolls.pools, nowMs)
       ? [{ member, name: pool.name, used: pool.usedBytes, total: pool.totalBytes }]
       : [],
   );
@@ -81,8 +83,11 @@ function poolOf({ members, rings, pools }: ClusterSnapshot, nowMs: number): Clus
   return { ...fullest, member: isRemote ? null : fullest.member, of: reported.length };
 }
 
-function instancesOf({ members, rings }: ClusterSnapshot, nowMs: number): ClusterTotals['instances'] {
-  if (!areInstancesLive(rings.instances, nowMs)) return null;
+function instancesOf(
+  { members, rings: slowPolls }: ClusterSnapshot,
+  nowMs: number,
+): ClusterTotals['instances'] {
+  if (!areInstancesLive(slowPolls.instances, nowMs)) return null;
   const reported = members.flatMap(({ vitals }) => vitals.instances ?? []);
   if (reported.length === 0) return null;
   return {

@@ -5,7 +5,7 @@ import {
   SECOND,
   type SnapshotOverrides,
   ok,
-  ring,
+  pollState,
   snapshotOf,
 } from '../../../domain/testing/snapshots.ts';
 import type { ProblemRecord } from '../../../wire/problem.ts';
@@ -37,7 +37,7 @@ export class TrackedSensor {
     for (const endMs = this.nowMs + ms; this.nowMs < endMs;) {
       this.nowMs += 10 * SECOND;
       const ageMs = NOW_MS - this.nowMs;
-      const fresh = { parts: { members: ok(ageMs) }, rings: { operations: ring(ageMs) } };
+      const fresh = { parts: { members: ok(ageMs) }, rings: { operations: pollState(ageMs) } };
       const next = snapshotOf({ observedAtMs: this.nowMs, ...fresh, ...scene });
       const readings = { [this.#code]: this.#sensor(next, this.config) };
       this.snapshot = trackProblems(this.snapshot, { ...next, readings });

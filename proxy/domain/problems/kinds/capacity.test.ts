@@ -9,7 +9,7 @@ import {
   type SnapshotOverrides,
   memberRow,
   online,
-  ring,
+  pollState,
   vitals,
 } from '../../testing/snapshots.ts';
 import type { Member, PoolTotal } from '../../../wire/snapshot.ts';
@@ -89,7 +89,7 @@ testReasons(
         'an old reading within a slow polling interval',
         {
           ...with3({ ...pool(910), poolsAtMs: old }),
-          rings: { pools: { ...ring(), everyMs: MINUTE } },
+          rings: { pools: { ...pollState(), everyMs: MINUTE } },
         },
         'notice',
         'Storage pool local is 91% full on node-1.',

@@ -105,10 +105,10 @@ export const poolFull: ProblemKind = {
     }),
   recovery(problem, situation) {
     if (problem.subject.member !== null) return byPoolReading(problem, situation);
-    const { members, rings } = situation.snapshot;
+    const { members, rings: slowPolls } = situation.snapshot;
     return byReading(
       Math.max(...members.map(({ vitals }) => vitals.poolsAtMs ?? 0)),
-      rings.pools,
+      slowPolls.pools,
       situation.nowMs,
     );
   },

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { InstanceProblem } from '../../../wire/instance-problem.ts';
 import { verdictOf } from '../../testing/reasons.ts';
-import { DAY, MINUTE, NOW_MS, failed, ring, snapshotOf } from '../../testing/snapshots.ts';
+import { DAY, MINUTE, NOW_MS, failed, pollState, snapshotOf } from '../../testing/snapshots.ts';
 import { assess } from '../../verdict/assess.ts';
 
 const since = { atMs: NOW_MS - 3000, witnessed: true };
@@ -63,9 +63,9 @@ it('formats times with the function of the caller', () => {
 });
 
 it.each([
-  ['access is denied', { ...ring(), status: 'refused' }, true],
-  ['the list is stale', { ...ring(), ...failed('timeout', 10 * MINUTE) }, true],
-  ['one request failed', { ...ring(), ...failed('timeout', 1000) }, false],
+  ['access is denied', { ...pollState(), status: 'refused' }, true],
+  ['the list is stale', { ...pollState(), ...failed('timeout', 10 * MINUTE) }, true],
+  ['one request failed', { ...pollState(), ...failed('timeout', 1000) }, false],
 ] as const)('says whether instances are monitored when %s', (_, instances, isMentioned) => {
   expect(verdictOf({ rings: { instances } }).sentence.endsWith('Instances are not monitored.')).toBe(
     isMentioned,

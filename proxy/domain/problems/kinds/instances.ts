@@ -138,8 +138,8 @@ function bootParamsOf(problem: InstanceProblem, { snapshot }: Situation): Proble
   return noAutostart === true ? { noAutostart } : {};
 }
 
-const byList = byMember((_member, { snapshot: { rings }, nowMs }) =>
-  byReading(rings.instances.observedAtMs, rings.instances, nowMs),
+const byList = byMember((_member, { snapshot: { rings: slowPolls }, nowMs }) =>
+  byReading(slowPolls.instances.observedAtMs, slowPolls.instances, nowMs),
 );
 
 const recovery: ProblemKind['recovery'] = (problem, situation) => {

@@ -13,8 +13,9 @@ import { byMemberList, byRestore } from '../recovery.ts';
 import { type Situation, membersWhere } from '../situation.ts';
 
 /** Evacuations belong to no project, so a certificate that is restricted to projects may not see them. */
-const seesAllOperations = ({ rings, trust }: ClusterSnapshot): boolean =>
-  rings.operations.status === 'ok' && (trust.grant?.kind !== 'restricted' || trust.grant.scriptlet === true);
+const seesAllOperations = ({ rings: slowPolls, trust }: ClusterSnapshot): boolean =>
+  slowPolls.operations.status === 'ok' &&
+  (trust.grant?.kind !== 'restricted' || trust.grant.scriptlet === true);
 
 function describeIncomplete(member: Member, { snapshot, nowMs }: Situation): string {
   const { server_name: name, maintenance, leftRunning, probe } = member;

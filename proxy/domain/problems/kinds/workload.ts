@@ -122,14 +122,14 @@ export const workloadDown: ProblemKind = {
   recovery(problem, situation) {
     const { key, subject } = problem;
     const { snapshot, nowMs } = situation;
-    const { instanceEvidence, rings, problems } = snapshot;
+    const { instanceEvidence, rings: slowPolls, problems } = snapshot;
     if (hasLostItsCause(recordsOf(situation).get(key), situation))
       return { outcome: 'superseded', params: WITHDRAWN };
-    if (rings.instances.status === 'refused') return { outcome: 'unmonitored' };
+    if (slowPolls.instances.status === 'refused') return { outcome: 'unmonitored' };
     if (!instanceEvidence?.workloads) {
       // After a crash, an incident can list a problem whose record was never stored.
       const isRecorded = problems?.some((each) => each.key === key && isOpenProblem(each));
-      return isRecorded || !areInstancesLive(rings.instances, nowMs)
+      return isRecorded || !areInstancesLive(slowPolls.instances, nowMs)
         ? 'unobserved'
         : { outcome: 'superseded' };
     }

@@ -13,7 +13,7 @@ import {
   instance,
   ok,
   online,
-  ring,
+  pollState,
   snapshotOf,
   vitals,
 } from '../../../domain/testing/snapshots.ts';
@@ -68,7 +68,7 @@ class Hosts extends Scenario {
         vitals: vitals({ stateAtMs: this.nowMs, uptimeS }),
       };
     });
-    const state = { ...ring(), status: this.hasUptime ? 'ok' : 'unsupported' } as const;
+    const state = { ...pollState(), status: this.hasUptime ? 'ok' : 'unsupported' } as const;
     return {
       ...snapshot,
       rings: { ...snapshot.rings, state },

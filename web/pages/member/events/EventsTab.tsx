@@ -13,14 +13,14 @@ import { changesOf, operationsOn, warningsOn } from './member-filters.ts';
 export function EventsTab() {
   const { cluster, member, at, view, nowMs } = useMember();
   const { snapshot } = view;
-  const { rings, cluster: identity } = snapshot;
+  const { rings: slowPolls, cluster: identity } = snapshot;
   const name = member.server_name;
   const operations = operationsOn(snapshot.operations, name);
   const warnings = warningsOn(snapshot.warnings, snapshot.members, name);
   const note = (topic: 'operations' | 'warnings' | 'events') => (
     <PollStatusNote
       topic={topic}
-      part={rings[topic]}
+      part={slowPolls[topic]}
       cluster={identity}
       nowMs={nowMs}
       className="border-t border-line px-5 py-2.5 text-sm text-soft first-of-type:border-t-0"
@@ -59,7 +59,9 @@ export function EventsTab() {
               member={name}
             />
           ) : (
-            rings.operations.status === 'ok' && <p className="px-5 py-3 text-soft">No running operations.</p>
+            slowPolls.operations.status === 'ok' && (
+              <p className="px-5 py-3 text-soft">No running operations.</p>
+            )
           )}
           {note('operations')}
         </Panel>
@@ -73,7 +75,7 @@ export function EventsTab() {
               member={name}
             />
           ) : (
-            rings.warnings.status === 'ok' && <p className="px-5 py-3 text-soft">No warnings.</p>
+            slowPolls.warnings.status === 'ok' && <p className="px-5 py-3 text-soft">No warnings.</p>
           )}
           {note('warnings')}
         </Panel>

@@ -34,8 +34,12 @@ export function ChartsPanel() {
     () => (query.data === undefined ? undefined : trimLeadingGap(query.data)),
     [query.data],
   );
-  const { rings } = view.snapshot;
-  const [state, resources, pools] = [rings.state.everyMs, rings.resources.everyMs, rings.pools.everyMs];
+  const { rings: slowPolls } = view.snapshot;
+  const [state, resources, pools] = [
+    slowPolls.state.everyMs,
+    slowPolls.resources.everyMs,
+    slowPolls.pools.everyMs,
+  ];
   const memoryTotalBytes = memory?.totalBytes ?? null;
   const timesMs = useMemo(() => (series === undefined ? [] : timesOf(series)), [series]);
   const charts = useMemo(
@@ -77,10 +81,10 @@ const SUBJECTS = { load: 'load', memory: 'memory', storage: 'storage pools' } as
 /** Explains why a chart has no data. */
 function EmptyChart({ chart: { key } }: { chart: MemberChart }) {
   const { view, nowMs } = useMember();
-  const { rings, cluster } = view.snapshot;
+  const { rings: slowPolls, cluster } = view.snapshot;
   if (key === 'latency')
     return <p className="py-2 text-soft">The member was unreachable in this time range.</p>;
-  const part = rings[TOPICS[key]];
+  const part = slowPolls[TOPICS[key]];
   if (part.status === 'ok') return <p className="py-2 text-soft">No data for this time range.</p>;
   return (
     <PollStatusNote

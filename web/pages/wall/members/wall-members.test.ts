@@ -43,8 +43,8 @@ describe('a current tile', () => {
   });
 
   it('omits the count while the instance list fails', () => {
-    const rings = { instances: { ...failed('timeout', 0), everyMs: MINUTE } };
-    expect(tilesOf({ ...withFourth(host()), rings }).at(-1)?.running).toEqual([]);
+    const slowPolls = { instances: { ...failed('timeout', 0), everyMs: MINUTE } };
+    expect(tilesOf({ ...withFourth(host()), rings: slowPolls }).at(-1)?.running).toEqual([]);
   });
 
   it('mentions instances in error', () => {

@@ -102,9 +102,11 @@ function runningLabels({ vitals: { instances } }: Member, frame: ClusterSnapshot
   return running === 0 && isLimitedToProjects(frame.trust.grant) ? [] : [label];
 }
 
-function usageLabels({ vitals }: Member, { rings }: ClusterSnapshot, nowMs: number): string[] {
-  const memory = isReadingFresh(vitals.resourcesAtMs, rings.resources, nowMs) ? memoryShare(vitals) : null;
-  const pool = isReadingFresh(vitals.poolsAtMs, rings.pools, nowMs) ? vitals.fullestPool : null;
+function usageLabels({ vitals }: Member, { rings: slowPolls }: ClusterSnapshot, nowMs: number): string[] {
+  const memory = isReadingFresh(vitals.resourcesAtMs, slowPolls.resources, nowMs)
+    ? memoryShare(vitals)
+    : null;
+  const pool = isReadingFresh(vitals.poolsAtMs, slowPolls.pools, nowMs) ? vitals.fullestPool : null;
   const storage = pool === null ? null : share(pool.usedBytes, pool.totalBytes);
   if (memory === null && storage === null) return [];
   const labelWith = (memoryName: string, storageName: string): string =>
