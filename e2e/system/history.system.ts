@@ -170,8 +170,8 @@ describe('history recording', () => {
         expect(recorded.at(-1)?.after).toBe(after);
         expect(recorded.map((each) => each.after)).toContain(before);
       });
-      const blind = await trails(watch);
-      expect(blind.blind.map(({ cause }) => cause)).toContain('not-running');
+      const dataGaps = await trails(watch);
+      expect(dataGaps.blind.map(({ cause }) => cause)).toContain('not-running');
     });
   });
 

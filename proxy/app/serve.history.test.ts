@@ -110,9 +110,9 @@ it('reports changes missed during a restart once, marked as such', async () => {
   expect(then.moment?.state).toBe('recorded');
   expect(descriptionOf(then, 'node-2')).toBe('before');
   expect(then.verdict.level).toBe('ok');
-  const blind = await trailsOf(two);
-  expect(blind.blind).toMatchObject([{ cause: 'not-running', toMs: expect.any(Number) }]);
-  expect(Object.keys(blind.members)).toEqual(['node-1', 'node-2', 'node-3']);
+  const dataGaps = await trailsOf(two);
+  expect(dataGaps.blind).toMatchObject([{ cause: 'not-running', toMs: expect.any(Number) }]);
+  expect(Object.keys(dataGaps.members)).toEqual(['node-1', 'node-2', 'node-3']);
 });
 
 /** Wraps a store so that its writes can be made to fail. */

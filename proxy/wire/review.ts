@@ -16,6 +16,7 @@ export const SummaryLineKind = z.enum([
   'unavailable',
   'instance-problem',
   'restarts',
+  // A data gap.
   'blind',
   'unrecorded',
   'leader',

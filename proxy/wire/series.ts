@@ -60,7 +60,7 @@ export const StatusHistory = z.object({
   firstMs: z.nullable(z.number()),
   /** Keyed by member name. Includes members that left during the range. */
   members: z.record(z.string(), z.array(StatusSpan)),
-  /** The periods for which history is missing, oldest first. */
+  /** The data gaps: the periods for which history is missing, oldest first. */
   blind: z.array(DataGap),
   /** The problems that overlap the range, with their full duration. Omitted for a single member. */
   problems: z.exactOptional(z.array(ProblemRecord)),

@@ -44,12 +44,12 @@ describe('availability of a member', () => {
   });
 
   it('counts unrecorded time as neither up nor down', () => {
-    const blind: StatusHistory['blind'] = [
+    const dataGaps: StatusHistory['blind'] = [
       { fromMs: 100, toMs: 300, cause: 'not-running' },
       { fromMs: 200, toMs: 400, cause: 'not-recorded' },
       { fromMs: 900, toMs: null, cause: 'asleep' },
     ];
-    expect(ofNode({ members: { a: [span(-50)] }, blind })).toMatchObject({
+    expect(ofNode({ members: { a: [span(-50)] }, blind: dataGaps })).toMatchObject({
       ours: { answering: 600, unknown: 400 },
       upShare: 1,
       recordedShare: 0.6,
@@ -97,8 +97,8 @@ it('computes cluster availability from the verdict', () => {
     { fromMs: 600, level: 'degraded' },
     { fromMs: 800, level: 'unknown' },
   ];
-  const blind: StatusHistory['blind'] = [{ fromMs: 0, toMs: 100, cause: 'asleep' }];
-  expect(availability(statusHistoryOf({ levels, blind }), 0, 1000).cluster).toEqual({
+  const dataGaps: StatusHistory['blind'] = [{ fromMs: 0, toMs: 100, cause: 'asleep' }];
+  expect(availability(statusHistoryOf({ levels, blind: dataGaps }), 0, 1000).cluster).toEqual({
     levels: { ok: 400, critical: 100, degraded: 200, unknown: 200 },
     unrecordedMs: 100,
     availableShare: 600 / 700,
@@ -156,10 +156,10 @@ describe('availability by day', () => {
   });
 });
 
-const isRecorded = ({ blind, firstMs }: StatusHistory, atMs: number): boolean =>
+const isRecorded = ({ blind: dataGaps, firstMs }: StatusHistory, atMs: number): boolean =>
   firstMs !== null &&
   atMs >= firstMs &&
-  !blind.some(
+  !dataGaps.some(
     ({ fromMs, toMs, cause }) => cause !== 'unanswered' && fromMs <= atMs && atMs < (toMs ?? Infinity),
   );
 

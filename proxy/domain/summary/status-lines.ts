@@ -12,14 +12,14 @@ import { times, uniqueOf } from './phrases.ts';
 const MIN_REPORTED_MS = 1000;
 
 export function dataGapLines(trails: StatusHistory, fromMs: number, toMs: number): SummaryEntry[] {
-  const { firstMs, blind } = trails;
+  const { firstMs, blind: dataGaps } = trails;
   const gaps = unrecordedIn(trails, fromMs, toMs);
   const ms = gaps.reduce((sum, gap) => sum + gap.toMs - gap.fromMs, 0);
   const endMs = Math.min(toMs, trails.nowMs);
   const beforeMs = Math.max(0, Math.min(firstMs ?? Infinity, endMs) - fromMs);
   const lines: SummaryEntry[] = [];
   const startMs = Math.max(fromMs, firstMs ?? Infinity);
-  const touched = blind
+  const touched = dataGaps
     .filter(isUnrecordedGap)
     .filter((gap) => gap.fromMs < endMs && (gap.toMs ?? Infinity) > startMs);
   if (ms > beforeMs && touched.length > 0) {

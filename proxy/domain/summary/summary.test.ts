@@ -106,12 +106,12 @@ describe('problems', () => {
 
 describe('data gaps', () => {
   it('are reported with their causes, counting overlaps once', () => {
-    const blind: StatusHistory['blind'] = [
+    const dataGaps: StatusHistory['blind'] = [
       { fromMs: 0, toMs: 2 * MINUTE, cause: 'not-recorded' },
       { fromMs: MINUTE, toMs: 3 * MINUTE, cause: 'asleep' },
       { fromMs: 59 * MINUTE, toMs: null, cause: 'not-recorded' },
     ];
-    expect(summary({ blind })).toEqual([
+    expect(summary({ blind: dataGaps })).toEqual([
       {
         kind: 'blind',
         text: "no data for 4 min: the history could not be written; Rollcall's machine was asleep",

@@ -43,7 +43,7 @@ const words = fc.record({
   ours: fc.constantFrom<StatusSpan['ours']>('pending', 'answering', 'silent', 'wrong', 'unknown', 'absent'),
 });
 
-const blindLists: fc.Arbitrary<DataGap[]> = fc
+const gapLists: fc.Arbitrary<DataGap[]> = fc
   .array(
     fc.record({
       fromMs: timestamps,
@@ -66,7 +66,7 @@ export const statusHistories: fc.Arbitrary<StatusHistory> = fc.record({
   toMs: fc.constant(100),
   firstMs: fc.option(timestamps),
   members: fc.dictionary(fc.constantFrom('node-1', 'node-2', 'node-3'), rising(words)),
-  blind: blindLists,
+  blind: gapLists,
   leaders: rising(fc.record({ member: fc.constantFrom(null, 'node-1', 'node-2') })),
   levels: rising(
     fc.record({

@@ -15,7 +15,7 @@ const CHANGES = [
   change(START_MS, { id: 1, member: 'node-1', note: '=1+1' }),
   change(START_MS + MINUTE, { id: 2, member: '| x', before: 'Offline', after: 'Online' }),
 ];
-const BLIND = { fromMs: START_MS + 2 * MINUTE, toMs: START_MS + 3 * MINUTE, cause: 'asleep' } as const;
+const GAP = { fromMs: START_MS + 2 * MINUTE, toMs: START_MS + 3 * MINUTE, cause: 'asleep' } as const;
 
 let history: TestHistory;
 let app: FastifyInstance;
@@ -30,7 +30,7 @@ beforeEach(async () => {
           firstMs: FIRST_MS,
           members: { 'node-1': [span(FIRST_MS)] },
           levels: [{ fromMs: FIRST_MS, level: 'ok' }],
-          blind: [BLIND],
+          blind: [GAP],
         }),
       ),
   });
@@ -99,7 +99,7 @@ describe('an export', () => {
       changes: CHANGES,
       events: [{ kind: 'warning' }, { kind: 'lifecycle' }],
       notes: [{ text: '# @me\n"why"' }],
-      trails: { blind: [BLIND] },
+      trails: { blind: [GAP] },
     });
     expect(answer.summary).toContain("no data for 1 min: Rollcall's machine was asleep");
   });

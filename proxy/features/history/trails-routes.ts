@@ -53,7 +53,7 @@ export function registerTrails(app: FastifyInstance, { clusters, now }: HistoryR
       return sendPage(
         request,
         reply,
-        { fromMs, toMs, format: as.value, next: null, nowMs, blind: trails.blind },
+        { fromMs, toMs, format: as.value, next: null, nowMs, dataGaps: trails.blind },
         {
           json: () => trails,
           csv: () => csvOfTrails(trails),

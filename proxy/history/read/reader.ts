@@ -101,10 +101,10 @@ export function createHistoryReader({
       };
     }
     const gaps = [...dataGapsOf(facts, unreadable), ...trailingGap(last.atMs)];
-    const blind = gaps.find((gap) => gap.fromMs <= atMs && (gap.toMs === null || atMs < gap.toMs)) ?? null;
-    const seenMs = blind !== null && isUnrecordedGap(blind) ? blind.fromMs - 1 : atMs;
-    const state = blind === null ? 'recorded' : 'blind';
-    return { moment: { atMs, state, blind, firstMs }, when: { atMs, seenMs }, facts };
+    const dataGap = gaps.find((gap) => gap.fromMs <= atMs && (gap.toMs === null || atMs < gap.toMs)) ?? null;
+    const seenMs = dataGap !== null && isUnrecordedGap(dataGap) ? dataGap.fromMs - 1 : atMs;
+    const state = dataGap === null ? 'recorded' : 'blind';
+    return { moment: { atMs, state, blind: dataGap, firstMs }, when: { atMs, seenMs }, facts };
   };
   const withGapEnd = async (gap: DataGap | null): Promise<DataGap | null> => {
     if (gap === null) return null;
@@ -219,10 +219,10 @@ export function createHistoryReader({
         before === null || after === null ? [] : [{ atMs, before, after }],
       );
     const tail = last === null ? [] : trailingGap(last.atMs);
-    const blind = [...dataGapsOf(facts, unreadable), ...tail].filter((gap) => gap.fromMs < toMs);
+    const dataGaps = [...dataGapsOf(facts, unreadable), ...tail].filter((gap) => gap.fromMs < toMs);
     const firstMs = last?.firstMs ?? null;
     const range = { fromMs, toMs };
-    return buildStatusHistory({ facts, renamings, blind, firstMs, range, nowMs, unreadable });
+    return buildStatusHistory({ facts, renamings, dataGaps, firstMs, range, nowMs, unreadable });
   };
   const readProblems = createProblemReader({
     store,

@@ -69,7 +69,7 @@ describe('status history', () => {
       watch(300, 'not-running'),
       watch(500, null),
     ];
-    const { members, leaders, levels, blind } = historyOf(facts, { firstMs: 100 });
+    const { members, leaders, levels, blind: dataGaps } = historyOf(facts, { firstMs: 100 });
     expect(members['a']).toEqual([
       { fromMs: 0, status: null, ours: 'unknown' },
       { fromMs: 100, status: 'Online', ours: 'answering' },
@@ -78,17 +78,17 @@ describe('status history', () => {
     ]);
     expect(leaders.map((stretch) => stretch.member)).toEqual([null, 'a', null, 'a']);
     expect(levels.map(({ level }) => level)).toEqual(['unknown', 'ok', 'unknown', 'ok']);
-    expect(blind).toEqual([{ fromMs: 300, toMs: 500, cause: 'not-running' }]);
+    expect(dataGaps).toEqual([{ fromMs: 300, toMs: 500, cause: 'not-running' }]);
   });
 
   it('keeps probe results while the member list is unavailable', () => {
-    const { members, blind } = historyOf([
+    const { members, blind: dataGaps } = historyOf([
       member('a', 0, 'Online'),
       watch(200, 'unanswered'),
       member('a', 206, null, 'answering'),
     ]);
     expect(members['a']?.at(-1)).toEqual({ fromMs: 206, status: null, ours: 'answering' });
-    expect(blind).toEqual([{ fromMs: 200, toMs: null, cause: 'unanswered' }]);
+    expect(dataGaps).toEqual([{ fromMs: 200, toMs: null, cause: 'unanswered' }]);
   });
 
   it('tracks a renamed member, even if its old name is reused', () => {
@@ -199,8 +199,8 @@ it('intervals masked by data gaps match a naive model', () => {
         toMs: 30,
       });
       for (let atMs = 0; atMs < 30; atMs += 1) {
-        const blind = spots.some((spot) => spot.fromMs <= atMs && atMs < (spot.toMs ?? 100));
-        const word = blind ? '?' : (stretches.findLast(({ fromMs }) => fromMs <= atMs)?.word ?? '?');
+        const dataGaps = spots.some((spot) => spot.fromMs <= atMs && atMs < (spot.toMs ?? 100));
+        const word = dataGaps ? '?' : (stretches.findLast(({ fromMs }) => fromMs <= atMs)?.word ?? '?');
         expect(found.findLast(({ fromMs }) => fromMs <= atMs)?.word).toBe(word);
       }
       expect(found.every(({ word }, index) => word !== found[index - 1]?.word)).toBe(true);

@@ -63,8 +63,8 @@ export function overlayGaps<T extends Interval>(
       next += 1;
       interval = intervals[next];
     }
-    const blind = gaps.some((gap) => gap.fromMs <= atMs && (gap.toMs === null || atMs < gap.toMs));
-    return blind || current === undefined ? unknown(atMs) : { ...current, fromMs: atMs };
+    const isInGap = gaps.some((gap) => gap.fromMs <= atMs && (gap.toMs === null || atMs < gap.toMs));
+    return isInGap || current === undefined ? unknown(atMs) : { ...current, fromMs: atMs };
   });
   return mergeIntervals(result);
 }
@@ -79,7 +79,7 @@ export type StatusHistoryInput = {
   facts: readonly Fact[];
   /** Member renames, oldest first. */
   renamings: readonly MemberRename[];
-  blind: readonly DataGap[];
+  dataGaps: readonly DataGap[];
   firstMs: number | null;
   range: Range;
   nowMs: number;
@@ -90,7 +90,7 @@ export type StatusHistoryInput = {
 export function buildStatusHistory({
   facts,
   renamings,
-  blind,
+  dataGaps,
   firstMs,
   range,
   nowMs,
@@ -111,7 +111,7 @@ export function buildStatusHistory({
   }
   for (const [atMs, simultaneous] of Map.groupBy(renamings, (each) => each.atMs))
     applyRenames(members, atMs, simultaneous);
-  const unobserved = blind.filter(isUnrecordedGap);
+  const unobserved = dataGaps.filter(isUnrecordedGap);
   // The time before the first record is also a gap.
   const gaps =
     firstMs === null
@@ -129,7 +129,7 @@ export function buildStatusHistory({
     members: Object.fromEntries(
       [...members].map(([name, spans]) => [name, withGaps([absent, ...spans], unknownSpan)]),
     ),
-    blind: blind.map((gap) => ({ ...gap })),
+    blind: dataGaps.map((gap) => ({ ...gap })),
     leaders: withGaps(
       laneOf(LEADER_LANE, (fact) => ({
         fromMs: fact.fromMs,

@@ -89,6 +89,7 @@ export type SlowPollsFact = z.infer<typeof SlowPollsFact>;
 
 /**
  * The history record that marks the start or end of a data gap, stored with kind `watch` and an empty name.
+ * The state `blind` starts the gap.
  */
 export const WatchFact = z.union([
   z.object({ state: z.literal('watching') }),

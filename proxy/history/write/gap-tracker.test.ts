@@ -36,13 +36,13 @@ const factsFor = (
     .map(({ fromMs, value }) => [fromMs, value]);
 
 const WATCHING = { state: 'watching' };
-const blind = (cause: string) => ({ state: 'blind', cause });
+const dataGaps = (cause: string) => ({ state: 'blind', cause });
 
 it('starts a data gap at the last member list, but tolerates a late poll', () => {
   const watch = createGapTracker();
   expect(factsFor(watch, NOW_MS, NOW_MS)).toEqual([[NOW_MS, WATCHING]]);
   expect(factsFor(watch, NOW_MS + POLL_INTERVAL_MS, NOW_MS)).toEqual([]);
-  expect(factsFor(watch, NOW_MS + TOO_OLD_MS, NOW_MS)).toEqual([[NOW_MS + 1, blind('unanswered')]]);
+  expect(factsFor(watch, NOW_MS + TOO_OLD_MS, NOW_MS)).toEqual([[NOW_MS + 1, dataGaps('unanswered')]]);
   const backMs = NOW_MS + 2 * TOO_OLD_MS;
   expect(factsFor(watch, backMs, backMs)).toEqual([[backMs, WATCHING]]);
 });
@@ -58,7 +58,7 @@ it('records a sleep gap when views are far apart', () => {
   factsFor(watch, NOW_MS, NOW_MS);
   const backMs = NOW_MS + 60 * MINUTE;
   expect(factsFor(watch, backMs, backMs)).toEqual([
-    [NOW_MS + 1, blind('asleep')],
+    [NOW_MS + 1, dataGaps('asleep')],
     [backMs, WATCHING],
   ]);
 });
@@ -69,17 +69,17 @@ it('waits for the first member list before recording the cluster as unresponsive
   expect(factsFor(watch, NOW_MS, 'pending', NOW_MS)).toEqual([]);
   const heardMs = NOW_MS + POLL_INTERVAL_MS;
   expect(factsFor(watch, heardMs, null, NOW_MS)).toEqual([]);
-  expect(factsFor(watch, NOW_MS + TOO_OLD_MS, null, NOW_MS)).toEqual([[heardMs, blind('unanswered')]]);
+  expect(factsFor(watch, NOW_MS + TOO_OLD_MS, null, NOW_MS)).toEqual([[heardMs, dataGaps('unanswered')]]);
 });
 
 it('applies the startup grace period again after a sleep', () => {
   const watch = createGapTracker();
   factsFor(watch, NOW_MS, NOW_MS);
   const wokeMs = NOW_MS + 60 * MINUTE;
-  expect(factsFor(watch, wokeMs, NOW_MS)).toEqual([[NOW_MS + 1, blind('asleep')]]);
+  expect(factsFor(watch, wokeMs, NOW_MS)).toEqual([[NOW_MS + 1, dataGaps('asleep')]]);
   expect(factsFor(watch, wokeMs + POLL_INTERVAL_MS, NOW_MS)).toEqual([]);
   expect(factsFor(watch, wokeMs + 2 * POLL_INTERVAL_MS, NOW_MS)).toEqual([]);
-  expect(factsFor(watch, wokeMs + TOO_OLD_MS, NOW_MS)).toEqual([[wokeMs, blind('unanswered')]]);
+  expect(factsFor(watch, wokeMs + TOO_OLD_MS, NOW_MS)).toEqual([[wokeMs, dataGaps('unanswered')]]);
 });
 
 it('starts at the time of the first view, not of its member list', () => {
@@ -100,5 +100,5 @@ it('starts a data gap at the corrected time after the clock was ahead', () => {
   const aheadMs = NOW_MS + 3 * 24 * 60 * MINUTE;
   factsFor(watch, aheadMs, null, aheadMs);
   const rightMs = NOW_MS + 5000;
-  expect(factsFor(watch, rightMs, null)).toEqual([[rightMs, blind('unanswered')]]);
+  expect(factsFor(watch, rightMs, null)).toEqual([[rightMs, dataGaps('unanswered')]]);
 });

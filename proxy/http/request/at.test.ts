@@ -191,11 +191,12 @@ it('returns 404 for a member that did not exist at that time', async () => {
 it.each(['/api/clusters', '/api/clusters/prod'])(
   '%s is not cached while its data may still be recorded',
   async (url) => {
-    const blind = { fromMs: FIRST_MS, toMs: null, cause: 'not-recorded' as const };
+    const dataGaps = { fromMs: FIRST_MS, toMs: null, cause: 'not-recorded' as const };
     const view = await history.past('prod').view(AT_MS);
     if (!view.ok) throw new Error('no view');
     const failing = await makeHistory({
-      view: async () => ok({ ...view.value, moment: { ...view.value.moment, state: 'blind', blind } }),
+      view: async () =>
+        ok({ ...view.value, moment: { ...view.value.moment, state: 'blind', blind: dataGaps } }),
     });
     const late = await makeApp({ history: failing });
     const answer = await late.inject(`${url}?at=${AT}`);

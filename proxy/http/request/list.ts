@@ -125,19 +125,19 @@ type PageParams = Range & {
   format: 'json' | 'csv';
   next: string | null;
   nowMs: number;
-  blind?: readonly DataGap[];
+  dataGaps?: readonly DataGap[];
 };
 
 export function sendPage(
   request: FastifyRequest,
   reply: FastifyReply,
-  { format, next, nowMs, blind, ...range }: PageParams,
+  { format, next, nowMs, dataGaps, ...range }: PageParams,
   render: { json(): unknown; csv(): Csv },
 ): FastifyReply {
   const link = linkNext(request, range, next);
   if (link !== undefined) void reply.header('link', link);
   void reply.header('vary', 'accept');
-  const caching = cacheControlFor(range.toMs, nowMs, blind);
+  const caching = cacheControlFor(range.toMs, nowMs, dataGaps);
   const body: Body =
     format === 'json'
       ? jsonBody(render.json(), caching)

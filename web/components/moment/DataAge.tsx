@@ -41,7 +41,7 @@ export function UnreadableNote({ count }: { count: number }) {
 }
 
 /** Explains the data gap that contains the selected time. */
-export function DataGapNote({ blind: { fromMs, toMs, cause }, atMs }: { blind: DataGap; atMs: number }) {
+export function DataGapNote({ gap: { fromMs, toMs, cause }, atMs }: { gap: DataGap; atMs: number }) {
   return (
     <p className="basis-full font-medium first-letter:uppercase">
       {DATA_GAP_LABELS[cause]} {toMs === null ? 'since' : 'from'} <Timestamp atMs={fromMs} nowMs={atMs} />

@@ -49,11 +49,11 @@ function SelectedTimeBanner({ atMs }: { atMs: number }) {
   const [params] = useSearchParams();
   const { cluster } = useParams();
   const { data: view } = useQuery({ ...clusterQuery(cluster ?? '', atMs), enabled: false });
-  const blind = view?.moment?.blind ?? null;
+  const gap = view?.moment?.blind ?? null;
   const unreadable = view?.moment?.unreadable ?? 0;
   const range = { fromMs: atMs - TIMELINE_MARGIN_MS, toMs: Math.min(atMs + TIMELINE_MARGIN_MS, presentMs) };
   return (
-    <BannerFrame blind={blind !== null}>
+    <BannerFrame isInGap={gap !== null}>
       <div className="flex min-w-0 flex-1 basis-72 flex-wrap items-baseline gap-x-2">
         <h2 className="text-lg">
           <Icon name="clock" className="mr-2 -mt-0.5" />
@@ -84,7 +84,7 @@ function SelectedTimeBanner({ atMs }: { atMs: number }) {
           Return to live
         </Link>
       </p>
-      {blind !== null && <DataGapNote blind={blind} atMs={atMs} />}
+      {gap !== null && <DataGapNote gap={gap} atMs={atMs} />}
       {unreadable > 0 && <UnreadableNote count={unreadable} />}
     </BannerFrame>
   );
@@ -99,12 +99,12 @@ function GoToTime({ atMs }: { atMs?: number }) {
   return <TimeField key={atMs} onGo={go} {...(atMs !== undefined && { atMs })} />;
 }
 
-/** `blind` is true if the selected time is in a data gap. */
-function BannerFrame({ blind = false, children }: { blind?: boolean; children: ReactNode }) {
+/** `isInGap` is true if the selected time is in a data gap. */
+function BannerFrame({ isInGap = false, children }: { isInGap?: boolean; children: ReactNode }) {
   return (
     <section
       aria-label="Selected time"
-      className={`moment-band flex flex-wrap items-center gap-x-5 gap-y-2 px-4 py-2 md:px-6 ${blind ? 'moment-blind' : ''}`}
+      className={`moment-band flex flex-wrap items-center gap-x-5 gap-y-2 px-4 py-2 md:px-6 ${isInGap ? 'moment-gap' : ''}`}
     >
       {children}
     </section>

@@ -15,7 +15,7 @@ import type { TimelineData } from './timeline-data.ts';
 import { matchesEvent, matchesText } from './filter.ts';
 
 export function entriesOf(timeline: TimelineData, bounds: Bounds, filter: TimelineFilter): TimelineEvent[] {
-  const { rows, levels, leaders, blind, events } = timeline;
+  const { rows, levels, leaders, dataGaps, events } = timeline;
   const toEntries = <T>(
     kind: TimelineKind,
     intervals: readonly ValueInterval<T>[],
@@ -56,7 +56,7 @@ export function entriesOf(timeline: TimelineData, bounds: Bounds, filter: Timeli
   ];
   // Data gaps ignore the type and member filters. Otherwise, missing data would look like a period without
   // changes.
-  const gapEntries = toEntries('verdict', blind, (cause) => ({
+  const gapEntries = toEntries('verdict', dataGaps, (cause) => ({
     text: DATA_GAP_LABELS[cause],
     shape: 'unknown',
   }));

@@ -64,13 +64,13 @@ const extent: HistoryExtent = { firstMs: ago(10 * MINUTE), nowMs: NOW_MS };
 
 describe('a period without a member list', () => {
   it('does not mask probe results, unlike a period when Rollcall was stopped', () => {
-    const blind = [
+    const dataGaps = [
       { fromMs: ago(90_000), toMs: ago(60_000), cause: 'unanswered' as const },
       { fromMs: ago(50_000), toMs: ago(40_000), cause: 'not-running' as const },
     ];
     const { blind: spots, gaps } = buildTimelineData(
       names,
-      buildHistory({ ...trails, blind }, true, { changes: [], occurrences: [], live }, ALL),
+      buildHistory({ ...trails, blind: dataGaps }, true, { changes: [], occurrences: [], live }, ALL),
       { view, verdict: verdictOf({ members }), nowMs: NOW_MS },
       ALL,
     );

@@ -30,7 +30,7 @@ export type TimelineHistory = {
   problemsOf(member: string): readonly ProblemRecord[];
   levels: readonly ValueInterval<Level>[];
   leaders: readonly ValueInterval<string | null>[];
-  blind: readonly DataGap[];
+  dataGaps: readonly DataGap[];
   events: readonly TimelineEvent[];
   /** Cluster-wide events and problems are stored under the null key. */
   byMember: ReadonlyMap<string | null, TimelineEvent[]>;
@@ -59,7 +59,7 @@ export function buildHistory(
   sources: EventSources,
   filter: TimelineFilter,
 ): TimelineHistory {
-  const { toMs, members, leaders, blind } = trails ?? EMPTY_HISTORY;
+  const { toMs, members, leaders, blind: dataGaps } = trails ?? EMPTY_HISTORY;
   const problems = latestProblems(sources);
   // The recorded levels lack the outages that were discovered afterwards.
   const levels = trails === null ? [] : levelsOf({ ...trails, problems: problems.filter(isRetrospective) });
@@ -74,7 +74,7 @@ export function buildHistory(
     problemsOf: problemsByMember(problems),
     levels: toIntervals(levels, ({ level }) => level),
     leaders: toIntervals(leaders, ({ member }) => member),
-    blind,
+    dataGaps,
     events,
     ...groupEvents(events),
     lasting: [],
@@ -107,9 +107,9 @@ export type TimelineData = {
   headRows: readonly HeadRow[];
   levels: readonly ValueInterval<Level>[];
   leaders: readonly ValueInterval<string | null>[];
-  blind: readonly ValueInterval<DataGap['cause']>[];
+  dataGaps: readonly ValueInterval<DataGap['cause']>[];
   /** The data gaps in which Rollcall collected no data at all. They are drawn over the lanes. */
-  gaps: TimelineData['blind'];
+  gaps: TimelineData['dataGaps'];
   events: readonly TimelineEvent[];
   lasting: TimelineHistory['lasting'];
   nowMs: number;
@@ -166,12 +166,12 @@ export function buildTimelineData(
   const listMs = snapshot.parts.members.observedAtMs ?? snapshot.observedAtMs;
   const stale = snapshot.members.some((member) => reportedStatusOf(member, snapshot, nowMs).stale);
   const untilMs = (lost: boolean): number => (live ? (lost ? listMs : nowMs) : knownToMs);
-  const blind = history.blind.map(({ fromMs, toMs, cause }) => ({
+  const dataGaps = history.dataGaps.map(({ fromMs, toMs, cause }) => ({
     fromMs,
     toMs: toMs ?? endMs,
     value: cause,
   }));
-  const unobserved = [...blind, { fromMs: untilMs(stale), toMs: endMs }];
+  const unobserved = [...dataGaps, { fromMs: untilMs(stale), toMs: endMs }];
   const recorded = { fromMs: history.levels[0]?.fromMs ?? endMs, toMs: endMs };
   const problems = history.byRow.get('lanes')?.flatMap(({ problem }) => problem ?? []) ?? [];
   const others = resourceLanes(problems, bounds, (own) => resourceStates(own, unobserved, recorded));
@@ -181,8 +181,8 @@ export function buildTimelineData(
     headRows: headRowsOf(filter, history),
     levels: endedAt(history.levels, 'unknown', untilMs(verdict.level === 'unknown'), endMs),
     leaders: endedAt(includesKind(filter, 'leader') ? history.leaders : [], null, untilMs(stale), endMs),
-    blind,
-    gaps: blind.filter(({ value }) => isUnrecordedGap({ cause: value })),
+    dataGaps,
+    gaps: dataGaps.filter(({ value }) => isUnrecordedGap({ cause: value })),
     events: history.events,
     lasting: history.lasting,
     nowMs,

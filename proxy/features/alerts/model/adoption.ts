@@ -30,8 +30,8 @@ function legacyKeyOf({ key, code: cause, subject, level: severity }: ProblemReco
   if (cause.endsWith('-unavailable')) return `hosted/${key.replace('-unavailable', '')}`;
   const group = SEPARATE_CAUSES.test(cause) ? cause : 'outage';
   if (subject.member !== null) return `${group}/member/${subject.member}`;
-  const isBlind = key === DATABASE_KEY || severity === 'unknown' || cause === 'all-offline';
-  return `${group}/cluster/${isBlind ? `blind ${severity === 'critical'}` : cause}`;
+  const isClusterUnreadable = key === DATABASE_KEY || severity === 'unknown' || cause === 'all-offline';
+  return `${group}/cluster/${isClusterUnreadable ? `blind ${severity === 'critical'}` : cause}`;
 }
 
 /** Older versions stored only the cause. If several kinds share it, use the most general one. */

@@ -65,7 +65,7 @@ export function CursorValue({ cursor, timeline, bounds, widthPx, extent, selecti
             <Row row={cursor.row} atMs={atMs} near={near} timeline={timeline} />
           )}
           <EntryList
-            entries={stateAt(timeline.blind, atMs, timeline.endMs, (cause) => ({
+            entries={stateAt(timeline.dataGaps, atMs, timeline.endMs, (cause) => ({
               text: DATA_GAP_LABELS[cause],
               shape: 'unknown',
             })).map((gap) => ({ ...gap, atLeast: false }))}

@@ -55,8 +55,8 @@ const concatIntervals = <S extends { fromMs: number }>(
 /** Merges data gaps that continue from one time range into the next. */
 function joinGaps(parts: readonly StatusHistory[]): DataGap[] {
   const gaps: DataGap[] = [];
-  for (const { blind, fromMs: partMs } of parts) {
-    for (const gap of blind) {
+  for (const { blind: dataGaps, fromMs: partMs } of parts) {
+    for (const gap of dataGaps) {
       const before = gaps.at(-1);
       const continues =
         before !== undefined &&

@@ -21,7 +21,7 @@ it('plays different chimes for worse, better and unknown', () => {
     null,
     'worse',
     'worse',
-    'blind',
+    'unknown',
     'better',
   ]);
 });
@@ -44,7 +44,7 @@ it('plays at most one chime per 10 s, for the net change', () => {
 });
 
 it('plays "better" when data returns, unless the level is worse than before', () => {
-  expect(hear([0, 'ok'], [20, 'unknown'], [40, 'degraded'])).toEqual([null, 'blind', 'worse']);
-  expect(hear([0, 'critical'], [20, 'unknown'], [40, 'critical'])).toEqual([null, 'blind', 'better']);
+  expect(hear([0, 'ok'], [20, 'unknown'], [40, 'degraded'])).toEqual([null, 'unknown', 'worse']);
+  expect(hear([0, 'critical'], [20, 'unknown'], [40, 'critical'])).toEqual([null, 'unknown', 'better']);
   expect(hear([0, 'unknown'], [20, 'degraded'])).toEqual([null, 'better']);
 });

@@ -24,7 +24,7 @@ export function chimeFor(
   if (state.level === level || nowMs - state.atMs < MIN_INTERVAL_MS) return { chime: null, state };
   const known = knownOf(level);
   const next: ChimeState = { level, lastKnown: known ?? state.lastKnown, atMs: nowMs };
-  if (known === null) return { chime: 'blind', state: next };
+  if (known === null) return { chime: 'unknown', state: next };
   // When data arrives again after an outage, play the `better` chime unless the health level is worse than
   // the last known one.
   const worse = LEVEL_RANK[level] > LEVEL_RANK[state.lastKnown ?? level];

@@ -1,13 +1,13 @@
 /** Synthesizes the wall's two-tone chimes. */
 
-/** `worse` falls in pitch and `better` rises. `blind` repeats one tone and means that there is no data. */
-export type Chime = 'worse' | 'better' | 'blind';
+/** `worse` falls in pitch and `better` rises. `unknown` repeats one tone and means that there is no data. */
+export type Chime = 'worse' | 'better' | 'unknown';
 
 /** Frequencies in Hz. */
 const TONES: Readonly<Record<Chime, readonly [number, number]>> = {
   worse: [660, 440],
   better: [440, 660],
-  blind: [330, 330],
+  unknown: [330, 330],
 };
 const TONE_S = 0.35;
 const TONE_INTERVAL_S = 0.4;
