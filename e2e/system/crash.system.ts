@@ -200,10 +200,10 @@ describe('a proxy killed while recording', () => {
     const fromMs = watchedFromMs;
     const toMs = Date.now();
     const iso = (atMs: number): string => encodeURIComponent(new Date(atMs).toISOString());
-    const trails = StatusHistory.parse(await watch.ask(`/trails?from=${iso(fromMs)}&to=${iso(toMs)}`));
+    const statusHistory = StatusHistory.parse(await watch.ask(`/trails?from=${iso(fromMs)}&to=${iso(toMs)}`));
     for (const name of Object.keys(initial)) {
       const known = intervalsOf(
-        (trails.members[name] ?? []).filter(({ status }) => status !== null),
+        (statusHistory.members[name] ?? []).filter(({ status }) => status !== null),
         ({ status }) => status,
         toMs,
       );
@@ -213,7 +213,7 @@ describe('a proxy killed while recording', () => {
         name,
       ).toEqual(['Online', ...mine.map(({ after }) => after)]);
     }
-    const absences = trails.blind.filter(({ cause }) => cause === 'not-running');
+    const absences = statusHistory.blind.filter(({ cause }) => cause === 'not-running');
     // Two gaps merge if the process was killed again before its first poll.
     for (const death of downtimes) {
       const halfMs = (death.fromMs + death.toMs) / 2;
@@ -230,7 +230,7 @@ describe('a proxy killed while recording', () => {
       const spot = absences.find(
         ({ fromMs: since, toMs: untilMs }) => untilMs !== null && (sinceMs ?? 0) <= untilMs && since < atMs,
       );
-      expect(spot, `${sinceMs} to ${atMs}\n${JSON.stringify(trails.blind)}`).toBeDefined();
+      expect(spot, `${sinceMs} to ${atMs}\n${JSON.stringify(statusHistory.blind)}`).toBeDefined();
     }
   });
 

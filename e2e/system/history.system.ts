@@ -81,10 +81,10 @@ describe('history recording', () => {
     const { changes } = ChangesResponse.parse(await watch.ask('/changes?kind=description&limit=1000'));
     return changes.toReversed();
   };
-  const trails = async (watch: RestartableProxy): Promise<StatusHistory> =>
+  const statusHistory = async (watch: RestartableProxy): Promise<StatusHistory> =>
     StatusHistory.parse(await watch.ask('/trails'));
   const gapsOf = async (watch: RestartableProxy, cause: DataGap['cause']): Promise<DataGap[]> =>
-    (await trails(watch)).blind.filter((spot) => spot.cause === cause);
+    (await statusHistory(watch)).blind.filter((spot) => spot.cause === cause);
 
   describe('on a dedicated disk', () => {
     if (noDisk !== undefined) {
@@ -170,7 +170,7 @@ describe('history recording', () => {
         expect(recorded.at(-1)?.after).toBe(after);
         expect(recorded.map((each) => each.after)).toContain(before);
       });
-      const dataGaps = await trails(watch);
+      const dataGaps = await statusHistory(watch);
       expect(dataGaps.blind.map(({ cause }) => cause)).toContain('not-running');
     });
   });

@@ -76,7 +76,7 @@ async function recordedIn({ store }: Run) {
 }
 const kindsOf = async (run: Run): Promise<string[]> =>
   (await recordedIn(run)).map(({ kind, after }) => `${kind} ${after}`);
-async function trailsOf({ service }: Run): Promise<StatusHistory> {
+async function statusHistoryFor({ service }: Run): Promise<StatusHistory> {
   const fromMs = Date.now() - 3_600_000;
   const answer = await fetch(
     `${service.url}/api/clusters/prod/trails?from=${new Date(fromMs).toISOString()}&to=${new Date().toISOString()}`,
@@ -110,7 +110,7 @@ it('reports changes missed during a restart once, marked as such', async () => {
   expect(then.moment?.state).toBe('recorded');
   expect(descriptionOf(then, 'node-2')).toBe('before');
   expect(then.verdict.level).toBe('ok');
-  const dataGaps = await trailsOf(two);
+  const dataGaps = await statusHistoryFor(two);
   expect(dataGaps.blind).toMatchObject([{ cause: 'not-running', toMs: expect.any(Number) }]);
   expect(Object.keys(dataGaps.members)).toEqual(['node-1', 'node-2', 'node-3']);
 });
@@ -172,9 +172,9 @@ it('detects a member rename and removal during a data gap', { tags: 'slow' }, as
     { kind: 'member-removed', member: 'node-2', sinceMs: expect.any(Number) },
   ]);
   await expect.poll(async () => (await recordedFrame(two))?.length).toBe(2);
-  const trails = await trailsOf(two);
-  expect(Object.keys(trails.members).toSorted()).toEqual(['node-1', 'node-2', 'node-three']);
-  expect(trails.members['node-2']?.at(-1)).toMatchObject({ ours: 'absent' });
+  const statusHistory = await statusHistoryFor(two);
+  expect(Object.keys(statusHistory.members).toSorted()).toEqual(['node-1', 'node-2', 'node-three']);
+  expect(statusHistory.members['node-2']?.at(-1)).toMatchObject({ ours: 'absent' });
 });
 
 /** Returns the most recently recorded member names. */

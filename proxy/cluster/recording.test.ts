@@ -46,7 +46,7 @@ const READERS: Record<string, (past: HistoryReader, atMs: number) => Promise<unk
   hardware: (past, atMs) => past.hardware('node-1', atMs),
   instances: (past, atMs) => past.instances('node-1', atMs),
   allInstances: (past, atMs) => past.allInstances(atMs),
-  trails: (past, atMs) => past.trails(0, atMs, NOW_MS),
+  statusHistory: (past, atMs) => past.statusHistory(0, atMs, NOW_MS),
   changes: (past, toMs) => past.changes({ fromMs: 0, toMs, limit: 10 }),
   occurrences: (past, toMs) => past.occurrences({ fromMs: 0, toMs, limit: 10 }),
 };

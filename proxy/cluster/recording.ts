@@ -87,8 +87,8 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
       instance: async (instance, range, atMs) => (await flushUpTo(atMs)).instance(instance, range, atMs),
       placement: async (atMs) => (await flushUpTo(atMs)).placement(atMs),
       hasInstance: past.hasInstance,
-      trails: async (fromMs, toMs, nowMs, member) =>
-        (await flushUpTo(toMs)).trails(fromMs, toMs, nowMs, member),
+      statusHistory: async (fromMs, toMs, nowMs, member) =>
+        (await flushUpTo(toMs)).statusHistory(fromMs, toMs, nowMs, member),
       problems: async (fromMs, toMs, recordedByMs) =>
         (await flushUpTo(recordedByMs)).problems(fromMs, toMs, recordedByMs),
       transitions: async (fromMs, toMs) => (await flushUpTo(toMs)).transitions(fromMs, toMs),

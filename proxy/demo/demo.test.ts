@@ -95,9 +95,9 @@ describe('an incident of the demo', () => {
 describe('the demo history', () => {
   test('has one quorum loss, with a matching verdict and a note', async () => {
     const past = pastOf();
-    const trails = await past.trails(endMs - 30 * DAY_MS, endMs, endMs);
-    if (!trails.ok) throw new Error(trails.error.message);
-    const critical = trails.value?.levels.filter(({ level }) => level === 'critical') ?? [];
+    const statusHistory = await past.statusHistory(endMs - 30 * DAY_MS, endMs, endMs);
+    if (!statusHistory.ok) throw new Error(statusHistory.error.message);
+    const critical = statusHistory.value?.levels.filter(({ level }) => level === 'critical') ?? [];
     expect(critical).toHaveLength(1);
     const atMs = (critical[0]?.fromMs ?? 0) + 60_000;
 
@@ -186,9 +186,9 @@ describe('the demo history', () => {
 
   test('has an availability between 99% and 100%', async () => {
     const [fromMs, toMs] = [endMs - 30 * DAY_MS, endMs];
-    const trails = await pastOf().trails(fromMs, toMs, toMs);
-    if (!trails.ok || trails.value === undefined) throw new Error('there are no trails');
-    const { cluster, members } = availability(trails.value, fromMs, toMs);
+    const statusHistory = await pastOf().statusHistory(fromMs, toMs, toMs);
+    if (!statusHistory.ok || statusHistory.value === undefined) throw new Error('there are no statusHistory');
+    const { cluster, members } = availability(statusHistory.value, fromMs, toMs);
     for (const share of [cluster.availableShare, members.find(({ member }) => member === 'elm')?.upShare]) {
       expect(share).toBeGreaterThan(0.99);
       expect(share).toBeLessThan(1);
@@ -197,9 +197,9 @@ describe('the demo history', () => {
 
   test('has past verdicts that match its timeline', async () => {
     const past = pastOf();
-    const trails = await past.trails(endMs - 30 * DAY_MS, endMs, endMs);
-    if (!trails.ok) throw new Error(trails.error.message);
-    const levels = trails.value?.levels ?? [];
+    const statusHistory = await past.statusHistory(endMs - 30 * DAY_MS, endMs, endMs);
+    if (!statusHistory.ok) throw new Error(statusHistory.error.message);
+    const levels = statusHistory.value?.levels ?? [];
     expect(levels.length).toBeGreaterThan(10);
     for (const [index, { fromMs, level }] of levels.entries()) {
       const atMs = Math.round((fromMs + (levels[index + 1]?.fromMs ?? endMs)) / 2);

@@ -56,9 +56,14 @@ export type HistoryReader = InstanceReader & {
   series(member: string, range: SeriesRange, atMs: number): ReadResult<Series | undefined>;
   /** Returns the usage of the day before `atMs`, relative to the capacity that `members` have. */
   trends(members: readonly Member[], atMs: number): ReadResult<Trends>;
-  trails(fromMs: number, toMs: number, nowMs: number, member?: string): ReadResult<StatusHistory | undefined>;
+  statusHistory(
+    fromMs: number,
+    toMs: number,
+    nowMs: number,
+    member?: string,
+  ): ReadResult<StatusHistory | undefined>;
   /**
-   * Returns the problems that overlap the range, as they were recorded by `recordedByMs`. Unlike with `trails`,
+   * Returns the problems that overlap the range, as they were recorded by `recordedByMs`. Unlike with `statusHistory`,
    * the cost does not grow with the history after that time.
    */
   problems(fromMs: number, toMs: number, recordedByMs: number): ReadResult<ProblemRecord[]>;

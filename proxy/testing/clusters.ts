@@ -102,7 +102,7 @@ const NO_PAST: HistoryReader = {
   instanceSeries: nothing,
   series: nothing,
   trends: nothing,
-  trails: nothing,
+  statusHistory: nothing,
   problems: nothing,
   transitions: nothing,
   changes: nothing,

@@ -66,7 +66,7 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
       told({ fromMs: atMs, stepMs: MINUTE, load: [], memory: [], fullestPool: [], runningInstances: [] }),
     problems: () => told([]),
     transitions: () => told({ interruptions: [], members: [] }),
-    trails: (fromMs, toMs, nowMs, member) =>
+    statusHistory: (fromMs, toMs, nowMs, member) =>
       told(
         member === undefined || member === 'node-1'
           ? statusHistoryOf({

@@ -24,6 +24,7 @@ export const ExportResponse = z.object({
   end: z.nullable(Verdict),
   summary: z.array(z.string()),
   problems: z.array(ProblemPeriod),
+  /** The status history of the members, the leader and the cluster. */
   trails: StatusHistory,
   changes: z.array(RecordedChange),
   events: z.array(Occurrence),

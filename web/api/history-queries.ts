@@ -37,9 +37,9 @@ const topicOf = (topic: string, { tail }: QueryRange): string => (tail === null 
 
 export const rangeStatusHistoryQuery = (cluster: string, { fromMs, toMs, tail }: QueryRange) =>
   queryOptions({
-    queryKey: ['cluster', cluster, topicOf('trails', { fromMs, toMs, tail }), 'range', fromMs, toMs],
+    queryKey: ['cluster', cluster, topicOf('statusHistory', { fromMs, toMs, tail }), 'range', fromMs, toMs],
     queryFn: ({ signal }) =>
-      get<StatusHistory>(historyApiPaths.trails(cluster, undefined, { fromMs, toMs }), signal),
+      get<StatusHistory>(historyApiPaths.statusHistory(cluster, undefined, { fromMs, toMs }), signal),
     ...CACHED,
     // Refetch if the query was invalidated while it was inactive.
     refetchOnMount: tail !== null,

@@ -60,13 +60,13 @@ export function fetchStatusHistory(
   signal: AbortSignal,
 ): Promise<StatusHistory> {
   const range = at === 'live' ? undefined : { fromMs: at - DAY_MS, toMs: at };
-  return get<StatusHistory>(historyApiPaths.trails(cluster, member, range), signal);
+  return get<StatusHistory>(historyApiPaths.statusHistory(cluster, member, range), signal);
 }
 
 /** The status history for the 24 hours before `at`. Covers all members if `member` is omitted. */
 export const statusHistoryQuery = (cluster: string, member?: string, at: At = 'live') =>
   queryOptions({
-    queryKey: keyOf(at, 'cluster', cluster, 'trails', member ?? null),
+    queryKey: keyOf(at, 'cluster', cluster, 'statusHistory', member ?? null),
     queryFn: ({ signal }) => fetchStatusHistory(cluster, member, at, signal),
     ...CACHE_OPTIONS,
   });

@@ -33,9 +33,9 @@ function outdated(before: ClusterView, after: ClusterView): string[] {
       ['cluster', 'prod', 'hardware', name],
       ['cluster', 'prod', 'instances', name],
       ['cluster', 'prod', 'series', name, 'hour'],
-      ['cluster', 'prod', 'trails', name],
+      ['cluster', 'prod', 'statusHistory', name],
     ]),
-    ['cluster', 'lab', 'trails', null],
+    ['cluster', 'lab', 'statusHistory', null],
   ];
   for (const queryKey of keys) client.setQueryData(queryKey, {});
   markOutdated(client, before, after);
@@ -49,7 +49,7 @@ it('refetches a query that was invalidated during its first fetch', async () => 
   const answers = [Promise.withResolvers<string>(), Promise.withResolvers<string>()];
   let asked = 0;
   const observer = new QueryObserver(client, {
-    queryKey: ['cluster', 'prod', 'trails', 'node-1'],
+    queryKey: ['cluster', 'prod', 'statusHistory', 'node-1'],
     queryFn: () => {
       asked += 1;
       return answers[asked - 1]?.promise ?? 'one request too many';
@@ -161,21 +161,24 @@ describe('a new view', () => {
       note: null,
       sinceMs: null,
     } as const;
-    expect(outdated(viewOf(), viewOf({}, [change]))).toEqual(['trails node-1', 'trails node-2']);
+    expect(outdated(viewOf(), viewOf({}, [change]))).toEqual([
+      'statusHistory node-1',
+      'statusHistory node-2',
+    ]);
   });
 
   it('invalidates all status histories when a probe or the member list has no data', () => {
-    const trails = ['trails node-1', 'trails node-2'];
+    const statusHistory = ['statusHistory node-1', 'statusHistory node-2'];
     const pending = online('node-2', undefined, { probe: notProbed() });
-    expect(outdated(viewOf(), viewOf({ members: [online('node-1'), pending] }))).toEqual(trails);
-    expect(outdated(viewOf(), viewOf({ parts: { members: ok(TOO_OLD_MS) } }))).toEqual(trails);
-    expect(outdated(viewOf(), viewOf({ watchedSinceMs: 1 }))).toEqual(trails);
+    expect(outdated(viewOf(), viewOf({ members: [online('node-1'), pending] }))).toEqual(statusHistory);
+    expect(outdated(viewOf(), viewOf({ parts: { members: ok(TOO_OLD_MS) } }))).toEqual(statusHistory);
+    expect(outdated(viewOf(), viewOf({ watchedSinceMs: 1 }))).toEqual(statusHistory);
   });
 
   it('invalidates all status histories after a gap between views', () => {
     const gap = (ms: number) => outdated(viewOf({ observedAtMs: NOW_MS - ms }), viewOf());
-    expect(gap(TOO_OLD_MS)).toContain('trails node-1');
-    expect(gap(STILL_FRESH_MS)).not.toContain('trails node-1');
+    expect(gap(TOO_OLD_MS)).toContain('statusHistory node-1');
+    expect(gap(STILL_FRESH_MS)).not.toContain('statusHistory node-1');
   });
 });
 

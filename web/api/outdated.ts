@@ -51,7 +51,7 @@ export function markOutdated(queryClient: QueryClient, before: ClusterView, afte
   const hasNewUsage = stepOf(before, USAGE_STEP_MS) !== stepOf(after, USAGE_STEP_MS);
   const membersChanged = statusHistoryGrew(before, after);
   if (hasNewUsage) invalidate('usage');
-  if (membersChanged) invalidate('trails');
+  if (membersChanged) invalidate('statusHistory');
   if (instancesChanged || membersChanged || hasNewUsage || stateChanged || resourcesChanged)
     invalidate('resilience');
   if (maintenanceStepOf(before) !== maintenanceStepOf(after)) invalidate('maintenance');

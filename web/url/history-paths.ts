@@ -16,7 +16,7 @@ const pageQuery = (range: TimeRange, limit: number, cursor: string | null): stri
 
 export const historyApiPaths = {
   /** The status history URL. Defaults to all members and the last 24 hours. */
-  trails: (cluster: string, member?: string, range?: TimeRange): string => {
+  statusHistory: (cluster: string, member?: string, range?: TimeRange): string => {
     const query = [
       ...(member === undefined ? [] : [`member=${segment(member)}`]),
       ...(range === undefined ? [] : [rangeQuery(range)]),

@@ -155,7 +155,7 @@ async function playSteps(fixture: OutageFixture) {
   return {
     ...{ at, leader, range, turns, missed, stopped, killed, frozenViews },
     ...{ evacuation, evacuated, finished, inMaintenance, silent, elected, offline },
-    trails: StatusHistory.parse(await proxy.ask(`/trails?${rangeOf(range)}`)),
+    statusHistory: StatusHistory.parse(await proxy.ask(`/trails?${rangeOf(range)}`)),
     changes: changes.toReversed(),
     mails: fixture.mails().slice(mailsBefore),
     chats: fixture.chat.messages.slice(chatsBefore),
@@ -177,12 +177,12 @@ function defineTests(fixture: () => OutageFixture): void {
     played.turns.filter((each) => each.kind === kind && each.member === member);
   const changesOf = (kind: RecordedChange['kind'], member: string | null): RecordedChange[] =>
     played.changes.filter((each) => each.kind === kind && (kind === 'leader' || each.member === member));
-  const spansOf = (member: string) => played.trails.members[member] ?? [];
+  const spansOf = (member: string) => played.statusHistory.members[member] ?? [];
   const story = (): string =>
     [
       ...played.turns.map(({ fromMs, toMs, kind, member, word }) => [fromMs, toMs, kind, member, word]),
       ...played.changes.map(({ atMs, kind, member, after }) => ['recorded', atMs, kind, member, after]),
-      ...played.trails.blind.map(({ fromMs, toMs, cause }) => ['gap', fromMs, toMs, cause]),
+      ...played.statusHistory.blind.map(({ fromMs, toMs, cause }) => ['gap', fromMs, toMs, cause]),
     ]
       .map((words) => words.join(' '))
       .join('\n');
@@ -233,8 +233,8 @@ function defineTests(fixture: () => OutageFixture): void {
   });
 
   it('records each status, probe result and leader between its cause and its appearance live', () => {
-    const { trails, range, leader } = played;
-    expect(Object.keys(trails.members).toSorted()).toEqual(members());
+    const { statusHistory, range, leader } = played;
+    expect(Object.keys(statusHistory.members).toSorted()).toEqual(members());
     for (const name of members()) {
       const statuses = intervalsOf(spansOf(name), ({ status }) => status, range.toMs);
       expectSequence(statuses, { first: 'Online', turns: turnsOf('status', name) }, `${name}\n${story()}`);
@@ -249,13 +249,13 @@ function defineTests(fixture: () => OutageFixture): void {
         `${name}\n${story()}`,
       );
     }
-    const leaders = intervalsOf(trails.leaders, ({ member }) => member, range.toMs);
+    const leaders = intervalsOf(statusHistory.leaders, ({ member }) => member, range.toMs);
     expectSequence(leaders, { first: leader, turns: turnsOf('leader', null) }, story());
   });
 
   it('distinguishes data gaps from periods without an LXD response', () => {
-    const { trails, range, stopped, killed, offline } = played;
-    const notRunning = trails.blind.filter(({ cause }) => cause === 'not-running');
+    const { statusHistory, range, stopped, killed, offline } = played;
+    const notRunning = statusHistory.blind.filter(({ cause }) => cause === 'not-running');
     expect(notRunning, story()).toHaveLength(2);
     // A gap starts with the last record, and the test waited until its latest step was recorded.
     for (const [index, { endingMs, endedMs, startingMs, listed }] of [stopped, killed].entries()) {
@@ -263,7 +263,7 @@ function defineTests(fixture: () => OutageFixture): void {
       expectDuring(notRunning[index]?.fromMs, { fromMs: last?.atMs ?? Number.NaN, toMs: endedMs }, story());
       expectDuring(notRunning[index]?.toMs, { fromMs: startingMs, toMs: listed.atMs }, story());
     }
-    for (const { toMs, cause } of trails.blind.filter((gap) => !notRunning.includes(gap))) {
+    for (const { toMs, cause } of statusHistory.blind.filter((gap) => !notRunning.includes(gap))) {
       expect(cause, story()).toBe('unanswered');
       expectDuring(toMs, offline, story());
     }
@@ -278,8 +278,8 @@ function defineTests(fixture: () => OutageFixture): void {
   });
 
   it('never shows OK on the verdict lane while the leader is down', () => {
-    const { trails, range, leader } = played;
-    const levels = intervalsOf(trails.levels, ({ level }) => level, range.toMs);
+    const { statusHistory, range, leader } = played;
+    const levels = intervalsOf(statusHistory.levels, ({ level }) => level, range.toMs);
     expect([levels[0]?.word, levels.at(-1)?.word]).toEqual(['ok', 'ok']);
     const away = intervalsOf(
       spansOf(leader),

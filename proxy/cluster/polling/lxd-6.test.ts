@@ -39,10 +39,10 @@ async function watchWhile(happens: (stage: Stage) => Promise<void>) {
 
   const { changes, past } = await record(watching.snapshots);
   const toMs = clock.nowMs();
-  const found = await past.trails(fromMs, toMs, toMs);
-  if (!found.ok || found.value === undefined) throw new Error('there are no trails');
-  const trails = found.value;
-  const levels = intervalsOf(trails.levels, trails, fromMs, toMs);
+  const found = await past.statusHistory(fromMs, toMs, toMs);
+  if (!found.ok || found.value === undefined) throw new Error('there are no statusHistory');
+  const statusHistory = found.value;
+  const levels = intervalsOf(statusHistory.levels, statusHistory, fromMs, toMs);
   const shown: ClusterSnapshot[] = [];
   for (const each of watching.snapshots) shown.push(trackProblems(shown.at(-1) ?? each, each));
   const said: { second: number; sentence: string }[] = [];
@@ -58,11 +58,11 @@ async function watchWhile(happens: (stage: Stage) => Promise<void>) {
     expect([sentence, level]).toEqual([sentence, assess(live, live.observedAtMs).level]);
     if (sentence !== said.at(-1)?.sentence) said.push({ second: (atMs - fromMs) / SECOND, sentence });
   }
-  const happenings = { trails, changes, occurrences: [], notes: [] };
+  const rangeHistory = { statusHistory, changes, occurrences: [], notes: [] };
   const reasons = watching.snapshots.flatMap((each) => assess(each, each.observedAtMs).reasons);
   return {
     notices: new Set(reasons.flatMap(({ level, text }) => (level === 'notice' ? [text] : []))),
-    summary: summarize(happenings, fromMs, toMs).map(({ text }) => text),
+    summary: summarize(rangeHistory, fromMs, toMs).map(({ text }) => text),
     sentences: said.map(({ sentence }) => sentence),
     secondOf: (sentence: string) => said.find((each) => each.sentence === sentence)?.second,
     leaders: changes

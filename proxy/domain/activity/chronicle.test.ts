@@ -3,8 +3,8 @@ import { chronicle } from './chronicle.ts';
 import { change, happened, note, operationEnded, warned } from '../testing/history.ts';
 import { statusHistoryOf } from '../testing/status-history.ts';
 
-const told = (...[happenings, fromMs, toMs]: Parameters<typeof chronicle>) =>
-  chronicle(happenings, fromMs, toMs).map(({ atMs, untilMs, source, kind, text }) => [
+const told = (...[rangeHistory, fromMs, toMs]: Parameters<typeof chronicle>) =>
+  chronicle(rangeHistory, fromMs, toMs).map(({ atMs, untilMs, source, kind, text }) => [
     atMs,
     untilMs,
     source,
@@ -16,7 +16,7 @@ it('lists all entries that overlap a range in chronological order', () => {
   expect(
     told(
       {
-        trails: statusHistoryOf({
+        statusHistory: statusHistoryOf({
           blind: [
             { fromMs: 10, toMs: 20, cause: 'asleep' },
             { fromMs: 20, toMs: 120, cause: 'not-running' },
@@ -45,12 +45,12 @@ it('lists all entries that overlap a range in chronological order', () => {
 });
 
 it('includes an ongoing data gap in every later range', () => {
-  const trails = statusHistoryOf({ blind: [{ fromMs: 10, toMs: null, cause: 'unanswered' }] });
-  expect(told({ trails, changes: [], occurrences: [], notes: [] }, 500, 600)).toHaveLength(1);
+  const statusHistory = statusHistoryOf({ blind: [{ fromMs: 10, toMs: null, cause: 'unanswered' }] });
+  expect(told({ statusHistory, changes: [], occurrences: [], notes: [] }, 500, 600)).toHaveLength(1);
 });
 
 it('uses the given wording for lifecycle events', () => {
-  const history = { trails: statusHistoryOf({}), changes: [], occurrences: [happened(5)], notes: [] };
+  const history = { statusHistory: statusHistoryOf({}), changes: [], occurrences: [happened(5)], notes: [] };
   const wording = { text: 'started db', evidence: 'by ana' };
   expect(chronicle(history, 0, 10, () => wording)).toMatchObject([wording]);
 });

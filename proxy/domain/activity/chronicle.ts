@@ -46,15 +46,15 @@ type Wording = Pick<ChronicleEntry, 'text' | 'evidence'>;
  * start time.
  */
 export function chronicle(
-  { trails, changes, occurrences, notes }: RangeHistory,
+  { statusHistory, changes, occurrences, notes }: RangeHistory,
   fromMs: number,
   toMs: number,
   wordingOf: typeof rawWording = rawWording,
 ): ChronicleEntry[] {
   const instances = instancesIn(occurrences.flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])));
-  const problemOf = problemOfChange(trails.problems ?? []);
+  const problemOf = problemOfChange(statusHistory.problems ?? []);
   const entries = [
-    ...trails.blind.map(gapEntry),
+    ...statusHistory.blind.map(gapEntry),
     ...changes.map((item) => changeEntry(item, problemOf(item)?.end?.atMs ?? null)),
     ...foldMoveOccurrences(occurrences).map((item) =>
       eventEntry(item, (event) => wordingOf(event, instances)),

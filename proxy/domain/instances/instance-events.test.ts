@@ -49,7 +49,7 @@ it('exports and summarizes a move as a move, with the project', () => {
     }),
   );
   const [fromMs, toMs] = [NOW_MS, NOW_MS + MINUTE];
-  const trails = {
+  const statusHistory = {
     fromMs,
     toMs,
     nowMs: toMs,
@@ -60,8 +60,8 @@ it('exports and summarizes a move as a move, with the project', () => {
     blind: [],
     unreadable: 0,
   };
-  const happenings = { trails, changes: [], occurrences, notes: [] };
-  expect(chronicle(happenings, fromMs, toMs).map(({ text }) => text)).toEqual(['shop/db moved to node-3']);
-  const lines = summarize(happenings, fromMs, toMs).filter(({ kind }) => kind === 'events');
+  const rangeHistory = { statusHistory, changes: [], occurrences, notes: [] };
+  expect(chronicle(rangeHistory, fromMs, toMs).map(({ text }) => text)).toEqual(['shop/db moved to node-3']);
+  const lines = summarize(rangeHistory, fromMs, toMs).filter(({ kind }) => kind === 'events');
   expect(lines.map(({ text }) => text)).toEqual(['1 instance move: shop/db']);
 });

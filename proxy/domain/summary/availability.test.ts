@@ -113,13 +113,10 @@ describe('availability by day', () => {
   it('has 23-hour and 25-hour days at DST changes', () => {
     const midnights = [0, DAY, DAY + 23 * HOUR, 2 * DAY + 23 * HOUR, 3 * DAY + 24 * HOUR];
     const end = 4 * DAY;
-    const trails = statusHistoryOf({ nowMs: end, toMs: end, members: { a: [span(0)] } });
-    expect(availabilityByDay(trails, midnights).map(({ members }) => members[0]?.ours.answering)).toEqual([
-      24 * HOUR,
-      23 * HOUR,
-      24 * HOUR,
-      25 * HOUR,
-    ]);
+    const statusHistory = statusHistoryOf({ nowMs: end, toMs: end, members: { a: [span(0)] } });
+    expect(
+      availabilityByDay(statusHistory, midnights).map(({ members }) => members[0]?.ours.answering),
+    ).toEqual([24 * HOUR, 23 * HOUR, 24 * HOUR, 25 * HOUR]);
   });
 
   it('needs two midnights for a day', () => {
@@ -134,11 +131,11 @@ describe('availability by day', () => {
       fc.property(
         statusHistories,
         fc.uniqueArray(fc.integer({ min: -20, max: 160 }), { minLength: 2, maxLength: 9 }),
-        (trails, some) => {
+        (statusHistory, some) => {
           const midnights = some.toSorted((a, b) => a - b);
-          const days = availabilityByDay(trails, midnights);
+          const days = availabilityByDay(statusHistory, midnights);
           const [fromMs = 0, toMs = 0] = [midnights[0], midnights.at(-1)];
-          const whole = availability(trails, fromMs, toMs);
+          const whole = availability(statusHistory, fromMs, toMs);
           expect(days.reduce((ms, day) => ms + day.allMs, 0)).toBe(whole.allMs);
           whole.members.forEach(({ ours, lxd }, index) => {
             const sum = (of: (member: (typeof whole.members)[number]) => number): number =>
@@ -149,7 +146,7 @@ describe('availability by day', () => {
             expect(sum((member) => member.ours.answering)).toBe(ours.answering);
             expect(sum((member) => member.lxd.offline)).toBe(lxd.offline);
           });
-          for (const day of days) expect(day).toEqual(availability(trails, day.fromMs, day.toMs));
+          for (const day of days) expect(day).toEqual(availability(statusHistory, day.fromMs, day.toMs));
         },
       ),
     );
@@ -169,15 +166,17 @@ it('matches a brute-force count of every millisecond', () => {
       statusHistories,
       fc.integer({ min: -10, max: 100 }),
       fc.integer({ min: 1, max: 60 }),
-      (trails, fromMs, ms) => {
+      (statusHistory, fromMs, ms) => {
         const toMs = fromMs + ms;
-        for (const { member, ours, lxd, presentMs } of availability(trails, fromMs, toMs).members) {
+        for (const { member, ours, lxd, presentMs } of availability(statusHistory, fromMs, toMs).members) {
           const seen: Record<string, number> = { answering: 0, silent: 0, wrong: 0, unknown: 0, absent: 0 };
-          for (let atMs = fromMs; atMs < Math.min(toMs, trails.nowMs); atMs += 1) {
+          for (let atMs = fromMs; atMs < Math.min(toMs, statusHistory.nowMs); atMs += 1) {
             const held =
-              atMs < trails.toMs ? trails.members[member]?.findLast((one) => one.fromMs <= atMs) : undefined;
+              atMs < statusHistory.toMs
+                ? statusHistory.members[member]?.findLast((one) => one.fromMs <= atMs)
+                : undefined;
             const word =
-              !isRecorded(trails, atMs) || held === undefined || held.ours === 'pending'
+              !isRecorded(statusHistory, atMs) || held === undefined || held.ours === 'pending'
                 ? 'unknown'
                 : held.ours;
             seen[word] = (seen[word] ?? 0) + 1;
@@ -185,7 +184,7 @@ it('matches a brute-force count of every millisecond', () => {
           expect(ours).toEqual(seen);
           const total = Object.values(lxd).reduce((sum, each) => sum + each, 0);
           expect([total, total - lxd.absent, ours.absent]).toEqual([
-            Math.max(0, Math.min(toMs, trails.nowMs) - fromMs),
+            Math.max(0, Math.min(toMs, statusHistory.nowMs) - fromMs),
             presentMs,
             lxd.absent,
           ]);

@@ -11,11 +11,11 @@ import { times, uniqueOf } from './phrases.ts';
 /** Shorter periods are omitted, because the state is always briefly unknown after the proxy starts. */
 const MIN_REPORTED_MS = 1000;
 
-export function dataGapLines(trails: StatusHistory, fromMs: number, toMs: number): SummaryEntry[] {
-  const { firstMs, blind: dataGaps } = trails;
-  const gaps = unrecordedIn(trails, fromMs, toMs);
+export function dataGapLines(statusHistory: StatusHistory, fromMs: number, toMs: number): SummaryEntry[] {
+  const { firstMs, blind: dataGaps } = statusHistory;
+  const gaps = unrecordedIn(statusHistory, fromMs, toMs);
   const ms = gaps.reduce((sum, gap) => sum + gap.toMs - gap.fromMs, 0);
-  const endMs = Math.min(toMs, trails.nowMs);
+  const endMs = Math.min(toMs, statusHistory.nowMs);
   const beforeMs = Math.max(0, Math.min(firstMs ?? Infinity, endMs) - fromMs);
   const lines: SummaryEntry[] = [];
   const startMs = Math.max(fromMs, firstMs ?? Infinity);
@@ -36,7 +36,7 @@ export function dataGapLines(trails: StatusHistory, fromMs: number, toMs: number
 
 /** Summarizes leader changes. Renaming the current leader does not count as one. */
 export function leaderLines(
-  trails: StatusHistory,
+  statusHistory: StatusHistory,
   changes: readonly RecordedChange[],
   fromMs: number,
   toMs: number,
@@ -46,7 +46,7 @@ export function leaderLines(
       kind === 'member-renamed' ? [JSON.stringify([before, after])] : [],
     ),
   );
-  const leaders = intervalsOf(trails.leaders, trails, fromMs, toMs)
+  const leaders = intervalsOf(statusHistory.leaders, statusHistory, fromMs, toMs)
     .flatMap(({ value }) => value?.member ?? [])
     .filter((name, index, all) => name !== all[index - 1]);
   const moves = leaders.slice(1).flatMap((to, index) => {

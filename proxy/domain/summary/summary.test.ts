@@ -14,13 +14,13 @@ const HOUR = 60 * MINUTE;
 
 /** Summarizes the first hour of 1970. */
 const summary = (
-  trails: Partial<StatusHistory> = {},
-  differs: Partial<Omit<RangeHistory, 'trails'>> = {},
+  statusHistory: Partial<StatusHistory> = {},
+  differs: Partial<Omit<RangeHistory, 'statusHistory'>> = {},
   [fromMs, toMs]: readonly [number, number] = [0, HOUR],
 ) =>
   summarize(
     {
-      trails: statusHistoryOf({ nowMs: HOUR, toMs: HOUR, ...trails }),
+      statusHistory: statusHistoryOf({ nowMs: HOUR, toMs: HOUR, ...statusHistory }),
       changes: [],
       occurrences: [],
       notes: [],
@@ -85,7 +85,7 @@ describe('problems', () => {
 
   it('gives a quorum loss the same duration as availability does', () => {
     const worst = { code: 'quorum-lost', level: 'critical', params: {} } as const;
-    const trails = statusHistoryOf({
+    const statusHistory = statusHistoryOf({
       nowMs: HOUR,
       toMs: HOUR,
       problems: [problemInterval('quorum-recovering', CLUSTER, MINUTE, 4 * MINUTE, { worst })],
@@ -96,8 +96,8 @@ describe('problems', () => {
         { fromMs: 5 * MINUTE, level: 'ok' },
       ],
     });
-    expect(texts(trails)).toEqual(['Quorum was lost for 3 min']);
-    expect(availability(trails, 0, HOUR).cluster.levels).toMatchObject({
+    expect(texts(statusHistory)).toEqual(['Quorum was lost for 3 min']);
+    expect(availability(statusHistory, 0, HOUR).cluster.levels).toMatchObject({
       critical: 3 * MINUTE,
       degraded: MINUTE,
     });

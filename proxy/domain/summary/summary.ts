@@ -16,7 +16,7 @@ import { periodsOf, problemLines } from './problem-lines.ts';
 
 /** The history to summarize. Items outside the range are ignored. */
 export type RangeHistory = {
-  trails: StatusHistory;
+  statusHistory: StatusHistory;
   changes: readonly RecordedChange[];
   occurrences: readonly Occurrence[];
   notes: readonly Note[];
@@ -26,27 +26,27 @@ export type RangeHistory = {
 
 /** Returns the pool, network and instance problems that overlap the range, oldest first. */
 export const problemsIn = (
-  { trails, changes }: RangeHistory,
+  { statusHistory, changes }: RangeHistory,
   fromMs: number,
   toMs: number,
-): ProblemPeriod[] => [...periodsOf(problemsWithin(trails, fromMs, toMs), changes, toMs).values()];
+): ProblemPeriod[] => [...periodsOf(problemsWithin(statusHistory, fromMs, toMs), changes, toMs).values()];
 
 /**
  * Returns the summary lines, most important first. An empty list means that the time range has complete
  * history and no events.
  */
 export function summarize(history: RangeHistory, fromMs: number, toMs: number): SummaryEntry[] {
-  const { trails, changes, occurrences, notes, unlisted = [] } = history;
+  const { statusHistory, changes, occurrences, notes, unlisted = [] } = history;
   const within = <T extends { atMs: number }>(items: readonly T[]): T[] =>
     items.filter(({ atMs }) => atMs >= fromMs && atMs < toMs);
   const changed = within(changes).toSorted((a, b) => a.atMs - b.atMs || a.id - b.id);
   const occurred = within(foldMoveOccurrences(occurrences));
   const events = eventLines(occurred, unlisted);
   const problems = problemLines(
-    problemsWithin(trails, fromMs, toMs),
+    problemsWithin(statusHistory, fromMs, toMs),
     changes,
     fromMs,
-    Math.min(toMs, trails.nowMs),
+    Math.min(toMs, statusHistory.nowMs),
   );
   return [
     ...problems('critical'),
@@ -54,8 +54,8 @@ export function summarize(history: RangeHistory, fromMs: number, toMs: number): 
     ...problems('instances'),
     ...events.severeWarnings,
     ...events.failures,
-    ...dataGapLines(trails, fromMs, toMs),
-    ...leaderLines(trails, changed, fromMs, toMs),
+    ...dataGapLines(statusHistory, fromMs, toMs),
+    ...leaderLines(statusHistory, changed, fromMs, toMs),
     ...problems('planned'),
     ...actionLines(occurred),
     ...restartLines(changed),

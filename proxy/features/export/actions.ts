@@ -12,8 +12,8 @@ const MAX_ACTIONS = 6;
 export type ActionEvent = Extract<Occurrence, { kind: 'action' }>;
 
 /** Returns the actions that ended in the range, in the order in which they started. */
-export const actionsIn = ({ happenings, fromMs, toMs }: Report): ActionEvent[] =>
-  happenings.occurrences
+export const actionsIn = ({ rangeHistory, fromMs, toMs }: Report): ActionEvent[] =>
+  rangeHistory.occurrences
     .filter((each) => each.kind === 'action')
     .filter(({ atMs }) => atMs >= fromMs && atMs < toMs)
     .toSorted((a, b) => a.action.startedAtMs - b.action.startedAtMs);

@@ -15,7 +15,7 @@ import { investigate } from './findings.ts';
 import { readLists } from './lists.ts';
 import type { Report } from './report-data.ts';
 
-export type ExportData = Pick<Report, 'happenings' | 'cut' | 'start' | 'end' | 'findings' | 'incident'>;
+export type ExportData = Pick<Report, 'rangeHistory' | 'cut' | 'start' | 'end' | 'findings' | 'incident'>;
 
 export async function collectExportData(
   { key, history }: Pick<Cluster, 'key' | 'history'>,
@@ -26,24 +26,24 @@ export async function collectExportData(
   situation: Situation | null = null,
 ): Promise<Result<ExportData, StoreFailure>> {
   const { fromMs, toMs } = range;
-  const read = await history.trails(fromMs, toMs, nowMs);
+  const read = await history.statusHistory(fromMs, toMs, nowMs);
   if (!read.ok) return read;
-  const trails = read.value;
-  if (trails === undefined) return err(NO_HISTORY);
+  const statusHistory = read.value;
+  if (statusHistory === undefined) return err(NO_HISTORY);
   return catchStoreErrors(async () => {
     const { cut, ...lists } = await readLists({ key, history }, store, { fromMs, toMs });
     const notes = await unwrap(store.notes(key, fromMs, toMs, false));
     const start = await verdictAt(history, Math.min(fromMs, nowMs));
     const end = await verdictAt(history, Math.min(toMs, nowMs));
     const incidents = incident === null ? await unwrap(incidentsDuring(store, key, range)) : [];
-    const happenings = { ...lists, trails, notes };
+    const rangeHistory = { ...lists, statusHistory, notes };
     return {
-      happenings,
+      rangeHistory,
       cut,
       start,
       end,
       incident,
-      findings: await investigate(history, trails, range, nowMs, incident, incidents, situation),
+      findings: await investigate(history, statusHistory, range, nowMs, incident, incidents, situation),
     };
   });
 }

@@ -37,19 +37,19 @@ type Past = Pick<HistoryReader, 'view' | 'instances' | 'transitions' | 'changes'
 const RESTART_DETECTION_MS = MINUTE_MS;
 
 /**
- * Call within `catchStoreErrors`. `trails` must cover `range`, and `incidents` are those in it. `situation` is the
+ * Call within `catchStoreErrors`. `statusHistory` must cover `range`, and `incidents` are those in it. `situation` is the
  * current state, for an open incident.
  */
 export async function investigate(
   past: Past,
-  trails: StatusHistory,
+  statusHistory: StatusHistory,
   range: Range,
   nowMs: number,
   incident: Incident | null,
   incidents: readonly IncidentSummary[] = [],
   situation: Situation | null = null,
 ): Promise<Findings> {
-  const records = problemsWithin(trails, range.fromMs, range.toMs);
+  const records = problemsWithin(statusHistory, range.fromMs, range.toMs);
   const episodes =
     incident === null
       ? episodesOf(records, incidents, range.fromMs, nowMs)

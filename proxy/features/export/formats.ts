@@ -26,8 +26,8 @@ export const WRITERS: Readonly<Record<Format, (report: Report) => string>> = {
 };
 
 function toExportResponse(report: Report): ExportResponse {
-  const { happenings, cluster, fromMs, toMs, madeAtMs, cut, start, end, incident, findings } = report;
-  const { trails, changes, occurrences, notes } = happenings;
+  const { rangeHistory, cluster, fromMs, toMs, madeAtMs, cut, start, end, incident, findings } = report;
+  const { statusHistory, changes, occurrences, notes } = rangeHistory;
   return {
     cluster,
     fromMs,
@@ -37,8 +37,8 @@ function toExportResponse(report: Report): ExportResponse {
     start,
     end,
     summary: summaryOf(report).map(({ text }) => text),
-    problems: problemsIn(happenings, fromMs, toMs),
-    trails,
+    problems: problemsIn(rangeHistory, fromMs, toMs),
+    trails: statusHistory,
     changes: [...changes],
     events: foldMoveOccurrences(occurrences),
     notes: [...notes],
@@ -48,8 +48,8 @@ function toExportResponse(report: Report): ExportResponse {
 }
 
 /** Returns one CSV row per entry. The `data` column contains the full record as JSON. */
-function csvOfEntries({ happenings, fromMs, toMs, cut }: Report): Csv {
-  const rows = chronicle(happenings, fromMs, toMs).map((entry) => [
+function csvOfEntries({ rangeHistory, fromMs, toMs, cut }: Report): Csv {
+  const rows = chronicle(rangeHistory, fromMs, toMs).map((entry) => [
     timeCell(entry.atMs),
     timeCell(entry.untilMs),
     entry.source,
@@ -60,7 +60,7 @@ function csvOfEntries({ happenings, fromMs, toMs, cut }: Report): Csv {
     dataOf(entry),
   ]);
   // No change in the range records the start of these problems.
-  const earlierRows = problemsIn(happenings, fromMs, toMs)
+  const earlierRows = problemsIn(rangeHistory, fromMs, toMs)
     .filter((period) => period.fromMs !== null && period.fromMs < fromMs)
     .map((period) => [
       timeCell(period.fromMs),
@@ -96,11 +96,11 @@ export function toReviewResponse(report: Report): ReviewResponse {
     toMs,
     incident,
     findings,
-    happenings: { trails },
+    rangeHistory: { statusHistory },
     madeAtMs: nowMs,
   } = report;
   const problems = findings.episodes.flatMap((episode) => episode.problems);
-  const records = problemsWithin(trails, fromMs, toMs);
+  const records = problemsWithin(statusHistory, fromMs, toMs);
   const [account] = findings.accounts;
   const actions = actionsIn(report);
   const lanes = lanesOf({
@@ -109,7 +109,7 @@ export function toReviewResponse(report: Report): ReviewResponse {
     instances: findings.instances,
     interruptions: findings.interruptions,
     groups: account?.instances ?? [],
-    gaps: unrecordedIn(trails, fromMs, toMs),
+    gaps: unrecordedIn(statusHistory, fromMs, toMs),
     nowMs,
   });
   return {

@@ -34,12 +34,12 @@ export function headlineOf(account: Account): string {
 }
 
 export function openingParagraph(report: Report): Passage[] {
-  const { incident, findings, happenings, fromMs, toMs, zone, madeAtMs: nowMs } = report;
-  const unrecordedMs = unrecordedIn(happenings.trails, fromMs, toMs).reduce(
+  const { incident, findings, rangeHistory, fromMs, toMs, zone, madeAtMs: nowMs } = report;
+  const unrecordedMs = unrecordedIn(rangeHistory.statusHistory, fromMs, toMs).reduce(
     (sum, gap) => sum + gap.toMs - gap.fromMs,
     0,
   );
-  if (incident === null && unrecordedMs >= Math.min(toMs, happenings.trails.nowMs) - fromMs)
+  if (incident === null && unrecordedMs >= Math.min(toMs, rangeHistory.statusHistory.nowMs) - fromMs)
     return [{ text: 'No data for this time range.' }];
   const [account] = findings.accounts;
   const time = createParagraphClock(zone);
@@ -57,9 +57,9 @@ export function openingParagraph(report: Report): Passage[] {
 
 /** Describes what a range has beside its worst incident. */
 function describeRange(report: Report, time: FormatTime): Passage[] {
-  const { happenings, fromMs, toMs, madeAtMs, findings } = report;
+  const { rangeHistory, fromMs, toMs, madeAtMs, findings } = report;
   const [worst, ...others] = findings.episodes;
-  const problems = problemsWithin(happenings.trails, fromMs, toMs);
+  const problems = problemsWithin(rangeHistory.statusHistory, fromMs, toMs);
   const unwatched = problems.filter((each) => isReported(each) && !isFault(each));
   const maintained = new Set(problems.flatMap(({ planned, subject }) => (planned && subject.member) || []));
   const isPartial =
@@ -93,15 +93,15 @@ function describeRange(report: Report, time: FormatTime): Passage[] {
 
 /** Returns a clause for each thing that Rollcall could not see. */
 function describeUnseen(
-  { happenings: { trails }, findings, fromMs, toMs }: Report,
+  { rangeHistory: { statusHistory }, findings, fromMs, toMs }: Report,
   unrecordedMs: number,
 ): string[] {
-  const endMs = Math.min(toMs, trails.nowMs);
-  const gaps = trails.blind
+  const endMs = Math.min(toMs, statusHistory.nowMs);
+  const gaps = statusHistory.blind
     .map((gap) => ({ ...gap, ms: Math.min(gap.toMs ?? endMs, endMs) - Math.max(gap.fromMs, fromMs) }))
     .filter(({ ms }) => ms > 0);
   const causes = new Set([
-    ...((trails.firstMs ?? Infinity) > fromMs ? ['recording had not started'] : []),
+    ...((statusHistory.firstMs ?? Infinity) > fromMs ? ['recording had not started'] : []),
     ...gaps.filter(isUnrecordedGap).map(({ cause }) => DATA_GAP_LABELS[cause]),
   ]);
   return [

@@ -10,7 +10,7 @@ export type Report = {
   toMs: number;
   /** A valid IANA time zone, such as `Europe/Berlin`. */
   zone: string;
-  happenings: RangeHistory;
+  rangeHistory: RangeHistory;
   /** Whether older entries were omitted because there are too many. */
   cut: boolean;
   /** The verdicts at the start and end of the range. Null if recording had not started. */

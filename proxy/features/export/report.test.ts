@@ -48,8 +48,8 @@ function incident(differs: Partial<Report> = {}): Report {
     fromMs: FROM_MS,
     toMs: TO_MS,
     zone: 'Europe/Berlin',
-    happenings: {
-      trails: statusHistoryOf({
+    rangeHistory: {
+      statusHistory: statusHistoryOf({
         fromMs: FROM_MS,
         toMs: TO_MS,
         nowMs: TO_MS,
@@ -97,7 +97,7 @@ function incident(differs: Partial<Report> = {}): Report {
 
 async function reportOf(differs: Partial<Report> = {}): Promise<string> {
   const whole = incident(differs);
-  const { fromMs, toMs, happenings } = whole;
+  const { fromMs, toMs, rangeHistory } = whole;
   const within = <T extends { atMs: number; kind: string }>(
     items: readonly T[],
     range: { fromMs: number; toMs: number; kinds?: readonly string[] | undefined },
@@ -124,12 +124,12 @@ async function reportOf(differs: Partial<Report> = {}): Promise<string> {
     instances: async (member: string) =>
       ok({ part: well.parts.members, value: (RUNNING[member] ?? []).map((name) => instance(name, member)) }),
     transitions: async () => ok({ interruptions: [], members: [] }),
-    changes: async (query: Parameters<typeof within>[1]) => within(happenings.changes, query),
-    occurrences: async (query: Parameters<typeof within>[1]) => within(happenings.occurrences, query),
+    changes: async (query: Parameters<typeof within>[1]) => within(rangeHistory.changes, query),
+    occurrences: async (query: Parameters<typeof within>[1]) => within(rangeHistory.occurrences, query),
   };
   return incidentReport({
     ...whole,
-    findings: await investigate(past, happenings.trails, { fromMs, toMs }, TO_MS, null),
+    findings: await investigate(past, rangeHistory.statusHistory, { fromMs, toMs }, TO_MS, null),
   });
 }
 
@@ -235,7 +235,7 @@ describe('operator actions', () => {
   });
   const paragraphOf = (occurrences: Occurrence[], differs: Partial<Report> = {}): string => {
     const whole = incident(differs);
-    const report = incidentReport({ ...whole, happenings: { ...whole.happenings, occurrences } });
+    const report = incidentReport({ ...whole, rangeHistory: { ...whole.rangeHistory, occurrences } });
     return report.split('\n\n')[1]?.replace(/^No outage was recorded\. | There is no data for .*/g, '') ?? '';
   };
 
@@ -277,7 +277,7 @@ describe('a report', () => {
     const empty = statusHistoryOf({ fromMs: FROM_MS, toMs: TO_MS, nowMs: TO_MS, firstMs: null });
     const report = incidentReport(
       incident({
-        happenings: { trails: empty, changes: [change(FROM_MS)], occurrences: [], notes: [] },
+        rangeHistory: { statusHistory: empty, changes: [change(FROM_MS)], occurrences: [], notes: [] },
         cut: true,
         start: null,
         end: null,
@@ -295,8 +295,8 @@ describe('a report', () => {
 
   it('states that nothing happened in an uneventful range', () => {
     const quiet = statusHistoryOf({ fromMs: FROM_MS, toMs: TO_MS, nowMs: TO_MS, firstMs: 0 });
-    const happenings = { trails: quiet, changes: [], occurrences: [], notes: [] };
-    const report = incidentReport(incident({ happenings }));
+    const rangeHistory = { statusHistory: quiet, changes: [], occurrences: [], notes: [] };
+    const report = incidentReport(incident({ rangeHistory }));
     expect(report).toContain('Nothing happened, and no data is missing.');
     expect(report).toContain('## Changes\n\nNone.');
   });
@@ -305,8 +305,12 @@ describe('a report', () => {
 describe('the first paragraph', () => {
   const at = (minutes: number, seconds = 0): number => FROM_MS + minutes * MINUTE + seconds * 1000;
   const reportWith = (problems: ProblemRecord[], differs: Partial<Report> = {}, changes = [change(0)]) => {
-    const trails = statusHistoryOf({ nowMs: TO_MS, toMs: TO_MS, firstMs: 0, problems });
-    return reportOf({ happenings: { trails, changes, occurrences: [], notes: [] }, zone: 'UTC', ...differs });
+    const statusHistory = statusHistoryOf({ nowMs: TO_MS, toMs: TO_MS, firstMs: 0, problems });
+    return reportOf({
+      rangeHistory: { statusHistory, changes, occurrences: [], notes: [] },
+      zone: 'UTC',
+      ...differs,
+    });
   };
   const first = async (...args: Parameters<typeof reportWith>) =>
     (await reportWith(...args)).split('\n\n')[1];
@@ -496,8 +500,8 @@ it('keeps its Markdown structure for any text from a cluster', () => {
     .array(fc.constantFrom(...NASTY), { minLength: 1, maxLength: 6 })
     .map((parts) => parts.join(''));
   const of = (text: string): string => {
-    const { happenings } = incident();
-    const { trails } = happenings;
+    const { rangeHistory } = incident();
+    const { statusHistory } = rangeHistory;
     const problems = [problemInterval('offline', text, FROM_MS, TO_MS)];
     return incidentReport(
       incident({
@@ -513,10 +517,14 @@ it('keeps its Markdown structure for any text from a cluster', () => {
           preceding: text,
         },
         links: [{ label: text, url: `https://board.example/clusters/${text}` }],
-        happenings: {
-          ...happenings,
-          trails: { ...trails, problems, members: { [`m${text}`]: trails.members['node-3'] ?? [] } },
-          changes: happenings.changes.map((one) => ({
+        rangeHistory: {
+          ...rangeHistory,
+          statusHistory: {
+            ...statusHistory,
+            problems,
+            members: { [`m${text}`]: statusHistory.members['node-3'] ?? [] },
+          },
+          changes: rangeHistory.changes.map((one) => ({
             ...one,
             member: text,
             before: text,
@@ -524,10 +532,10 @@ it('keeps its Markdown structure for any text from a cluster', () => {
             note: text,
           })),
           occurrences: [
-            ...happenings.occurrences.map((one) => ({ ...one, member: text })),
+            ...rangeHistory.occurrences.map((one) => ({ ...one, member: text })),
             operationEnded(FROM_MS + 5, 400, text),
           ],
-          notes: happenings.notes.map((one) => ({ ...one, author: text })),
+          notes: rangeHistory.notes.map((one) => ({ ...one, author: text })),
         },
       }),
     );

@@ -23,7 +23,7 @@ import { endOf, isReported, overlaps, problemsWithin } from '../../domain/proble
 import type { Report } from './report-data.ts';
 
 export function incidentReport(report: Report): string {
-  const { fromMs, toMs, zone, happenings, incident } = report;
+  const { fromMs, toMs, zone, rangeHistory, incident } = report;
   const clock = clockOf(zone);
   const [account] = report.findings.accounts;
   const range = `${formatUtc(fromMs).slice(0, 16)} to ${formatUtc(toMs).slice(0, 16)} UTC`;
@@ -35,9 +35,9 @@ export function incidentReport(report: Report): string {
     ...(incident === null ? [] : incidentSections(incident, clock)),
     section('Affected instances', instanceTable(report.findings.instances)),
     section('Changes', changes(report, clock)),
-    section('Notes', notes(happenings, clock)),
+    section('Notes', notes(rangeHistory, clock)),
     section('Status at start and end', verdicts(report, clock)),
-    section('Availability', availabilitySection(availability(happenings.trails, fromMs, toMs))),
+    section('Availability', availabilitySection(availability(rangeHistory.statusHistory, fromMs, toMs))),
     section('Data collection', dataCollection(report, clock)),
   ];
   return `${sections.filter((text) => text !== '').join('\n\n')}\n`;
@@ -63,21 +63,21 @@ function head({ cluster, fromMs, toMs, zone, incident }: Report, clock: Clock): 
 }
 
 /** An incident lists its problems in a section of their own, with the recurrences joined. */
-export function summaryOf({ happenings, fromMs, toMs, incident }: Report): SummaryEntry[] {
-  const { trails } = happenings;
+export function summaryOf({ rangeHistory, fromMs, toMs, incident }: Report): SummaryEntry[] {
+  const { statusHistory } = rangeHistory;
   const listed = new Set(
     incident?.problems
       .filter(({ subject }) => ['member', 'cluster'].includes(subject.kind))
       .flatMap(({ key, cause, causedBy }) => (cause === 'rebooted' ? [key, causedBy] : key)),
   );
-  const problems = trails.problems?.filter(({ key }) => !listed.has(key)) ?? [];
-  return summarize({ ...happenings, trails: { ...trails, problems } }, fromMs, toMs);
+  const problems = statusHistory.problems?.filter(({ key }) => !listed.has(key)) ?? [];
+  return summarize({ ...rangeHistory, statusHistory: { ...statusHistory, problems } }, fromMs, toMs);
 }
 
 /** The summary omits the problems that the two tables list. */
 function problemSections(report: Report, clock: Clock): string[] {
-  const { happenings, fromMs, toMs, madeAtMs, incident, findings } = report;
-  const all = problemsWithin(happenings.trails, fromMs, toMs);
+  const { rangeHistory, fromMs, toMs, madeAtMs, incident, findings } = report;
+  const all = problemsWithin(rangeHistory.statusHistory, fromMs, toMs);
   const problems = incident === null ? all.filter(isReported) : (findings.episodes[0]?.problems ?? []);
   const work = all.filter(({ planned }) => planned);
   const listed = Map.groupBy([...problems, ...work], ({ key }) => key);
@@ -86,8 +86,8 @@ function problemSections(report: Report, clock: Clock): string[] {
     (listed.get(problem.key) ?? []).some(
       (row) => row === problem || overlaps(problem, row.since.atMs, endOf(row)),
     );
-  const trails = { ...happenings.trails, problems: all.filter((each) => !isListed(each)) };
-  const lines = summaryOf({ ...report, happenings: { ...happenings, trails } });
+  const statusHistory = { ...rangeHistory.statusHistory, problems: all.filter((each) => !isListed(each)) };
+  const lines = summaryOf({ ...report, rangeHistory: { ...rangeHistory, statusHistory } });
   const empty = incident === null && listed.size === 0 ? 'Nothing happened, and no data is missing.' : '';
   return [
     section('Problems', problemTable(problems, clock, madeAtMs, incident?.omittedProblems)),
@@ -114,12 +114,12 @@ function verdicts({ start, end, fromMs, toMs }: Report, clock: Clock): string {
 const LISTED_EVENTS: ReadonlySet<EventCategory> = new Set(['action', 'move', 'operation-failed']);
 
 /** Other entries are counted in the summary, and listed in the CSV and JSON formats. */
-function changes({ happenings, fromMs, toMs, cut }: Report, clock: Clock): string {
-  const occurrences = foldMoveOccurrences(happenings.occurrences).filter((each) =>
+function changes({ rangeHistory, fromMs, toMs, cut }: Report, clock: Clock): string {
+  const occurrences = foldMoveOccurrences(rangeHistory.occurrences).filter((each) =>
     LISTED_EVENTS.has(categoryOf(each)),
   );
-  const distinct = distinctChanges(happenings.changes).map(withOutcome);
-  const entries = chronicle({ ...happenings, changes: distinct, occurrences, notes: [] }, fromMs, toMs);
+  const distinct = distinctChanges(rangeHistory.changes).map(withOutcome);
+  const entries = chronicle({ ...rangeHistory, changes: distinct, occurrences, notes: [] }, fromMs, toMs);
   if (entries.length === 0) return 'None.';
   const rows = entries.map((entry) => [
     ...clock.cells(entry.atMs),
@@ -174,10 +174,10 @@ function availabilitySection({ members, cluster, allMs }: Availability): string 
 }
 
 function dataCollection(
-  { happenings, rollCallIntervalMs, probeIntervalMs, links, madeAtMs }: Report,
+  { rangeHistory, rollCallIntervalMs, probeIntervalMs, links, madeAtMs }: Report,
   clock: Clock,
 ): string {
-  const { firstMs } = happenings.trails;
+  const { firstMs } = rangeHistory.statusHistory;
   const record =
     firstMs === null
       ? 'There is no data from this cluster.'

@@ -101,7 +101,7 @@ async function start({
     problemInterval('offline', 'node-3', at(30), at(80)),
   ];
   history = await makeHistory({
-    trails: async (fromMs, toMs, nowMs) =>
+    statusHistory: async (fromMs, toMs, nowMs) =>
       ok(statusHistoryOf({ fromMs, toMs, nowMs, firstMs: FIRST_MS, problems })),
     instances: listing(running),
     ...reader,
@@ -312,7 +312,7 @@ it("lists an incident's instance problem once, although it was confirmed after i
       problems: [{ ...down('node-2', 0, 150), key: record.key, subject, cause: 'instance-stopped' }],
     },
     reader: {
-      trails: async (fromMs, toMs, nowMs) =>
+      statusHistory: async (fromMs, toMs, nowMs) =>
         ok(statusHistoryOf({ fromMs, toMs, nowMs, firstMs: FIRST_MS, problems: [record] })),
     },
   });

@@ -21,7 +21,7 @@ let history: TestHistory;
 let app: FastifyInstance;
 beforeEach(async () => {
   history = await makeHistory({
-    trails: async (fromMs, toMs, nowMs) =>
+    statusHistory: async (fromMs, toMs, nowMs) =>
       ok(
         statusHistoryOf({
           fromMs,

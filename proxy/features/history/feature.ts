@@ -3,12 +3,12 @@ import { registerAllChanges } from './all-changes-routes.ts';
 import { registerChanges } from './changes-routes.ts';
 import { registerEvents } from './events-routes.ts';
 import { registerSamples } from './samples-routes.ts';
-import { registerTrails } from './trails-routes.ts';
+import { registerStatusHistory } from './status-history-routes.ts';
 import { registerTrends } from './trends-routes.ts';
 import { registerUptime } from './uptime-routes.ts';
 
 export const historyFeature: Feature = (app, deps) => {
-  registerTrails(app, deps);
+  registerStatusHistory(app, deps);
   registerTrends(app, deps);
   registerUptime(app, deps);
   registerChanges(app, deps);

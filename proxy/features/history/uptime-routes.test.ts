@@ -22,7 +22,7 @@ async function begin(firstMs = NOW_MS - 45 * DAY) {
   let reads = 0;
   const goneMs = NOW_MS - 10 * DAY;
   const history = await makeHistory({
-    trails: async (fromMs, toMs, nowMs) => {
+    statusHistory: async (fromMs, toMs, nowMs) => {
       reads += 1;
       return ok(
         statusHistoryOf({

@@ -63,9 +63,9 @@ function isCacheValid(atMs: number, { view }: Cluster, nowMs: number): boolean {
 }
 
 async function uptimeAt({ history }: Cluster, atMs: number, nowMs: number): UptimeResult {
-  const trails = await history.trails(atMs - MAX_DAYS * DAY_MS, atMs, nowMs);
-  if (!trails.ok) return trails;
-  const { value } = trails;
+  const statusHistory = await history.statusHistory(atMs - MAX_DAYS * DAY_MS, atMs, nowMs);
+  if (!statusHistory.ok) return statusHistory;
+  const { value } = statusHistory;
   if (value === undefined) return err(NO_HISTORY);
   return ok({
     nowMs: atMs,

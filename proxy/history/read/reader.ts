@@ -302,18 +302,20 @@ export function createHistoryReader({
           unreadable,
         ),
       ),
-    trails: (fromMs, toMs, nowMs, member) =>
+    statusHistory: (fromMs, toMs, nowMs, member) =>
       read(async (unreadable) => {
-        const trails = await readLanes(fromMs, toMs, nowMs, unreadable);
+        const statusHistory = await readLanes(fromMs, toMs, nowMs, unreadable);
         if (member === undefined) {
-          const stop = trails.blind.find((gap) => gap.toMs === null && isUnrecordedGap(gap) && toMs >= nowMs);
-          const problems = (await readProblems({ ...trails, recordedByMs: nowMs }, unreadable)).map((each) =>
-            stop === undefined ? each : asUnobserved(each, stop.fromMs),
+          const stop = statusHistory.blind.find(
+            (gap) => gap.toMs === null && isUnrecordedGap(gap) && toMs >= nowMs,
           );
-          return { ...trails, levels: await withSentence(trails.levels), problems };
+          const problems = (await readProblems({ ...statusHistory, recordedByMs: nowMs }, unreadable)).map(
+            (each) => (stop === undefined ? each : asUnobserved(each, stop.fromMs)),
+          );
+          return { ...statusHistory, levels: await withSentence(statusHistory.levels), problems };
         }
-        const spans = new Map(Object.entries(trails.members)).get(member);
-        return spans === undefined ? undefined : { ...trails, members: { [member]: spans } };
+        const spans = new Map(Object.entries(statusHistory.members)).get(member);
+        return spans === undefined ? undefined : { ...statusHistory, members: { [member]: spans } };
       }),
   };
 }

@@ -86,8 +86,8 @@ it('an unreadable member detail is reported as a failed poll', async () => {
 it('lists report unreadable rows, and the status history shows unknown', async () => {
   expect(valueOf(await history.changes(RANGE)).unreadable).toHaveLength(1);
   expect(valueOf(await history.occurrences(RANGE)).unreadable).toHaveLength(1);
-  const trails = valueOf(await history.trails(endMs - 1000, endMs, endMs));
-  expect(trails?.members['node-3']).toEqual([{ fromMs: endMs - 1000, status: null, ours: 'unknown' }]);
+  const statusHistory = valueOf(await history.statusHistory(endMs - 1000, endMs, endMs));
+  expect(statusHistory?.members['node-3']).toEqual([{ fromMs: endMs - 1000, status: null, ours: 'unknown' }]);
 });
 
 it('logs unreadable rows once, with the first as an example', async () => {

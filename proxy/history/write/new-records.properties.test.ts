@@ -156,8 +156,8 @@ it('marks a member unknown if it was not listed since the last run', async () =>
     parts: { members: failed('timeout', null) },
   });
   const { past } = await record([known], [lost]);
-  const trails = await past.trails(NOW_MS, atMs + 1, atMs + 1);
-  expect(trails.ok && trails.value?.members['node-1']?.at(-1)).toEqual({
+  const statusHistory = await past.statusHistory(NOW_MS, atMs + 1, atMs + 1);
+  expect(statusHistory.ok && statusHistory.value?.members['node-1']?.at(-1)).toEqual({
     fromMs: NOW_MS + 1,
     status: null,
     ours: 'unknown',

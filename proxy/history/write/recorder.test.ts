@@ -248,9 +248,10 @@ describe('member history', () => {
 
   it('has no status history for a non-member such as "constructor"', async () => {
     await watchFor(20_000);
-    const trailsOf = (member: string) => of(past.trails(NOW_MS, Date.now(), Date.now(), member));
-    expect(Object.keys((await trailsOf('node-1'))?.members ?? {})).toEqual(['node-1']);
-    expect(await trailsOf('constructor')).toBeUndefined();
+    const statusHistoryFor = (member: string) =>
+      of(past.statusHistory(NOW_MS, Date.now(), Date.now(), member));
+    expect(Object.keys((await statusHistoryFor('node-1'))?.members ?? {})).toEqual(['node-1']);
+    expect(await statusHistoryFor('constructor')).toBeUndefined();
   });
 
   it('omits stale metrics', async () => {

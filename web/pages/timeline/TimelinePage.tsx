@@ -64,7 +64,7 @@ export function TimelinePage() {
     view,
     dashboard,
   );
-  const { sources, trails, live } = loaded;
+  const { sources, statusHistory, live } = loaded;
   const count =
     names.length === namesInRange.length
       ? String(namesInRange.length)
@@ -79,15 +79,19 @@ export function TimelinePage() {
   );
   const reviewHistory = useMemo(
     () =>
-      trails && {
-        trails: live
-          ? { ...trails, toMs: Math.max(trails.toMs, reviewToMs), nowMs: Math.max(trails.nowMs, reviewToMs) }
-          : trails,
+      statusHistory && {
+        statusHistory: live
+          ? {
+              ...statusHistory,
+              toMs: Math.max(statusHistory.toMs, reviewToMs),
+              nowMs: Math.max(statusHistory.nowMs, reviewToMs),
+            }
+          : statusHistory,
         changes: sources.changes,
         occurrences: sources.occurrences,
         completeFromMs: loaded.cutAtMs ?? -Infinity,
       },
-    [trails, live, sources, loaded.cutAtMs, reviewToMs],
+    [statusHistory, live, sources, loaded.cutAtMs, reviewToMs],
   );
   const selection = useStableValue(view.selection);
   // Mark demo data in copied and printed reports too.

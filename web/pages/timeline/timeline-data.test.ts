@@ -21,7 +21,7 @@ const ago = (ms: number): number => NOW_MS - ms;
 const members = memberRow(30, (name) => online(name));
 const snapshot = snapshotOf({ members, watchedSinceMs: ago(10 * MINUTE) });
 const view = { seq: 1, snapshot, changes: [], events: [lifecycle(1, { atMs: ago(30_000) })] };
-const trails: StatusHistory = {
+const statusHistory: StatusHistory = {
   nowMs: NOW_MS,
   fromMs: ago(10 * MINUTE),
   toMs: NOW_MS,
@@ -52,7 +52,7 @@ const names = members.map(({ server_name }) => server_name);
 const sceneAt = (filter: TimelineFilter, differs: Partial<LiveClusterState> = {}) =>
   buildTimelineData(
     names,
-    buildHistory(trails, true, told, filter),
+    buildHistory(statusHistory, true, told, filter),
     { view, verdict: verdictOf({ members }), nowMs: NOW_MS, ...differs },
     filter,
     undefined,
@@ -70,7 +70,7 @@ describe('a period without a member list', () => {
     ];
     const { blind: spots, gaps } = buildTimelineData(
       names,
-      buildHistory({ ...trails, blind: dataGaps }, true, { changes: [], occurrences: [], live }, ALL),
+      buildHistory({ ...statusHistory, blind: dataGaps }, true, { changes: [], occurrences: [], live }, ALL),
       { view, verdict: verdictOf({ members }), nowMs: NOW_MS },
       ALL,
     );
@@ -202,7 +202,7 @@ describe('the table', () => {
   });
 
   it('adds no entry for a member that left the list after the history was fetched', () => {
-    const read = buildHistory({ ...trails, toMs: ago(3000) }, true, told, ALL);
+    const read = buildHistory({ ...statusHistory, toMs: ago(3000) }, true, told, ALL);
     const without = snapshotOf({ members: members.slice(0, -1), watchedSinceMs: ago(10 * MINUTE) });
     const now = { view: { ...view, snapshot: without }, verdict: verdictOf({ members }), nowMs: NOW_MS };
     const entries = entriesOf(buildTimelineData(names, read, now, ALL), bounds, ALL);
@@ -234,7 +234,7 @@ describe('the end of a lane', () => {
   });
 
   it('is the end of the fetched history for a past range', () => {
-    const over = buildHistory({ ...trails, toMs: ago(MINUTE) }, false, told, ALL);
+    const over = buildHistory({ ...statusHistory, toMs: ago(MINUTE) }, false, told, ALL);
     const then = buildTimelineData(
       names,
       over,

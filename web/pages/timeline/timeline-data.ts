@@ -54,15 +54,16 @@ function rowOf({ kind, problem }: TimelineEvent): HeadRow | 'lanes' {
 
 /** Combines the status history with the events that match the filter. */
 export function buildHistory(
-  trails: StatusHistory | null,
+  statusHistory: StatusHistory | null,
   live: boolean,
   sources: EventSources,
   filter: TimelineFilter,
 ): TimelineHistory {
-  const { toMs, members, leaders, blind: dataGaps } = trails ?? EMPTY_HISTORY;
+  const { toMs, members, leaders, blind: dataGaps } = statusHistory ?? EMPTY_HISTORY;
   const problems = latestProblems(sources);
   // The recorded levels lack the outages that were discovered afterwards.
-  const levels = trails === null ? [] : levelsOf({ ...trails, problems: problems.filter(isRetrospective) });
+  const levels =
+    statusHistory === null ? [] : levelsOf({ ...statusHistory, problems: problems.filter(isRetrospective) });
   // A filter that can hide a run must still find the events in it.
   const expandsRuns = filter.text !== '' || filter.member !== '' || !includesKind(filter, 'operations');
   const events = collectEvents(sources, expandsRuns).filter((event) => matchesEvent(filter, event));

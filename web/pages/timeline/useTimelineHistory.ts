@@ -20,7 +20,7 @@ import { joinStatusHistory } from './review/join-status-history.ts';
 import type { EventSources } from './events/event-sources.ts';
 
 export type LoadedHistory = {
-  trails: StatusHistory | null;
+  statusHistory: StatusHistory | null;
   /** Whether the range extends to now and continues with live data. */
   live: boolean;
   sources: EventSources;
@@ -46,9 +46,9 @@ export function useTimelineHistory(
   const tailKey = useThrottledValue(tailKeyOf(view), nowMs, REFETCH_INTERVAL_MS);
   const older = useHistoryPart(cluster, closed && { ...closed, tail: null });
   const newer = useHistoryPart(cluster, tail && { ...tail, toMs: null, tail: tailKey });
-  const trails = useMemo(
-    () => joinStatusHistory([older.trails, newer.trails], 0),
-    [older.trails, newer.trails],
+  const statusHistory = useMemo(
+    () => joinStatusHistory([older.statusHistory, newer.statusHistory], 0),
+    [older.statusHistory, newer.statusHistory],
   );
   const { changes, events } = view;
   const { operations, warnings, actions, problems } = view.snapshot;
@@ -67,7 +67,7 @@ export function useTimelineHistory(
       occurrences: [...(newer.events?.items ?? []), ...(older.events?.items ?? [])],
       incidents,
       runs,
-      problems: [...(trails?.problems ?? []), ...(reachesNow ? (problems ?? []) : [])],
+      problems: [...(statusHistory?.problems ?? []), ...(reachesNow ? (problems ?? []) : [])],
       live: reachesNow
         ? { changes, events, operations, warnings, members, ...(actions && { actions }) }
         : null,
@@ -79,7 +79,7 @@ export function useTimelineHistory(
       newer.events,
       incidents,
       runs,
-      trails,
+      statusHistory,
       problems,
       reachesNow,
       changes,
@@ -95,8 +95,8 @@ export function useTimelineHistory(
     (cut) => cut !== null,
   );
   return {
-    trails,
-    live: newer.trails !== undefined,
+    statusHistory,
+    live: newer.statusHistory !== undefined,
     sources,
     cutAtMs: cuts.length === 0 ? null : Math.max(...cuts),
     unreadable: lists.reduce((sum, list) => sum + (list?.unreadable ?? 0), 0),
@@ -106,7 +106,7 @@ export function useTimelineHistory(
 }
 
 type HistoryPart = {
-  trails: StatusHistory | undefined;
+  statusHistory: StatusHistory | undefined;
   changes: PagedList<RecordedChange> | undefined;
   events: PagedList<Occurrence> | undefined;
   pending: boolean;
@@ -120,19 +120,19 @@ function useHistoryPart(cluster: string, requested: QueryRange | null): HistoryP
   const enabled = requested !== null;
   const range = requested ?? EMPTY_RANGE;
   const placeholder = keepPreviousForCluster(cluster);
-  const trails = useQuery({
+  const statusHistory = useQuery({
     ...rangeStatusHistoryQuery(cluster, range),
     enabled,
     placeholderData: placeholder,
   });
   const changes = useQuery({ ...rangeChangesQuery(cluster, range), enabled, placeholderData: placeholder });
   const events = useQuery({ ...rangeEventsQuery(cluster, range), enabled, placeholderData: placeholder });
-  const queries = [trails, changes, events];
+  const queries = [statusHistory, changes, events];
   if (!enabled) {
-    return { trails: undefined, changes: undefined, events: undefined, pending: false, failure: null };
+    return { statusHistory: undefined, changes: undefined, events: undefined, pending: false, failure: null };
   }
   return {
-    trails: trails.data,
+    statusHistory: statusHistory.data,
     changes: changes.data,
     events: events.data,
     pending: queries.some(({ isPending, isPlaceholderData }) => isPending || isPlaceholderData),

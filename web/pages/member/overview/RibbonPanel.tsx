@@ -54,7 +54,7 @@ export function RibbonPanel() {
       ) : (
         <StatusRibbon
           name={name}
-          trails={statusHistory}
+          statusHistory={statusHistory}
           spans={spans}
           knownUntilMs={knownUntilMs}
           bounds={{

@@ -14,7 +14,7 @@ import {
 
 type StatusRibbonProps = {
   name: string;
-  trails: StatusHistory;
+  statusHistory: StatusHistory;
   /**
    * The member's status history up to the current time, oldest first. Each interval has a reported status and
    * a probe result.
@@ -39,10 +39,17 @@ export function describeSpan(span: StatusSpan, product: string): string {
  * Shows one member's status history as a bar. Hovering or using the arrow keys shows the details of an
  * interval.
  */
-export function StatusRibbon({ name, trails, spans, knownUntilMs, bounds, product }: StatusRibbonProps) {
-  const lane = useMemo(() => lanesOf(trails.members)(name), [trails, name]);
+export function StatusRibbon({
+  name,
+  statusHistory,
+  spans,
+  knownUntilMs,
+  bounds,
+  product,
+}: StatusRibbonProps) {
+  const lane = useMemo(() => lanesOf(statusHistory.members)(name), [statusHistory, name]);
   const leaders = endedAt(
-    toIntervals(trails.leaders, ({ member }) => member),
+    toIntervals(statusHistory.leaders, ({ member }) => member),
     null,
     knownUntilMs,
     bounds.toMs,

@@ -36,7 +36,7 @@ const told = (differs: Partial<EventSources>): EventSources => ({
 
 describe('collectEvents', () => {
   it('merges changes and events, oldest first, without status changes', () => {
-    const happenings = collectEvents({
+    const rangeHistory = collectEvents({
       changes: [
         change(9),
         change(5, { kind: 'status' }),
@@ -45,13 +45,13 @@ describe('collectEvents', () => {
       occurrences: [],
       live: { ...NOTHING, events: [lifecycle(7), lifecycle(1, { requestor: null })] },
     });
-    expect(happenings.map(({ kind, member, by }) => [kind, member, by])).toEqual([
+    expect(rangeHistory.map(({ kind, member, by }) => [kind, member, by])).toEqual([
       ['events', 'node-1', null],
       ['config', null, null],
       ['events', 'node-1', 'ops'],
       ['roles', 'node-1', null],
     ]);
-    expect(happenings.map(({ text }) => text)).toEqual([
+    expect(rangeHistory.map(({ text }) => text)).toEqual([
       'web-1 started',
       'cluster groups database → none',
       'web-1 started',
@@ -62,16 +62,16 @@ describe('collectEvents', () => {
   it('deduplicates entries that are both recorded and live', () => {
     const { id: _id, ...event } = lifecycle(4);
     const recorded: Occurrence = { id: 1000, atMs: event.atMs, member: 'node-1', kind: 'lifecycle', event };
-    const happenings = collectEvents({
+    const rangeHistory = collectEvents({
       changes: [change(3)],
       occurrences: [recorded],
       live: { ...NOTHING, changes: [change(3)], events: [lifecycle(4)] },
     });
-    expect(happenings.map(({ kind }) => kind)).toEqual(['roles', 'events']);
+    expect(rangeHistory.map(({ kind }) => kind)).toEqual(['roles', 'events']);
   });
 
   it('assigns an event to the member it affects, or else to its location', () => {
-    const happenings = collectEvents({
+    const rangeHistory = collectEvents({
       changes: [change(3)],
       occurrences: [],
       live: {
@@ -86,7 +86,7 @@ describe('collectEvents', () => {
         ],
       },
     });
-    expect(happenings.map(({ member }) => member)).toEqual(['node-3', null, 'node-1']);
+    expect(rangeHistory.map(({ member }) => member)).toEqual(['node-3', null, 'node-1']);
   });
 });
 
@@ -198,8 +198,8 @@ describe('a warning', () => {
     const warnings = [heartbeatWarning('x', 'node-3', { location: 'node-1' })];
     const live = { ...NOTHING, warnings, members: threeHealthy() };
     const began: Occurrence = { ...phase(1, NOW_MS, 'began'), member: 'node-2' };
-    const happenings = collectEvents(told({ live, occurrences: [began] }));
-    expect(new Set(happenings.map(({ member }) => member))).toEqual(new Set(['node-2', 'node-3']));
+    const rangeHistory = collectEvents(told({ live, occurrences: [began] }));
+    expect(new Set(rangeHistory.map(({ member }) => member))).toEqual(new Set(['node-2', 'node-3']));
   });
 
   it('starts at its first-seen time if no start was recorded', () => {

@@ -53,15 +53,10 @@ type Bar = { x: number; end: number; depth: number; shape: TimelineEvent['shape'
  * Lays out the visible bars. When the stack is full, a bar covered by another of the same style is skipped,
  * which bounds the bar count by the row width.
  */
-function layoutBars(
-  happenings: readonly TimelineEvent[],
-  bounds: Bounds,
-  widthPx: number,
-  endMs: number,
-): Bar[] {
+function layoutBars(events: readonly TimelineEvent[], bounds: Bounds, widthPx: number, endMs: number): Bar[] {
   const ends: number[] = [];
   const bars: Bar[] = [];
-  for (const { atMs, endMs: toMs, shape } of happenings) {
+  for (const { atMs, endMs: toMs, shape } of events) {
     const untilMs = toMs ?? Math.max(endMs, atMs);
     if (atMs > bounds.toMs || untilMs < bounds.fromMs) continue;
     const x = Math.round(Math.max(-2, toPx(atMs, bounds, widthPx)));

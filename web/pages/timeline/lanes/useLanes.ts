@@ -26,11 +26,11 @@ export function useLanes(cluster: string, view: TimelineView, dashboard: Cluster
     [requested.fromMs, requested.toMs],
   );
   const loaded = useTimelineHistory(cluster, fetchRangeOf(bounds, extent), clusterView, nowMs);
-  const { sources, trails, live } = loaded;
+  const { sources, statusHistory, live } = loaded;
   const filter = useStableValue(view.filter);
   const fullHistory = useMemo(
-    () => buildHistory(trails, live, sources, filter),
-    [trails, live, sources, filter],
+    () => buildHistory(statusHistory, live, sources, filter),
+    [statusHistory, live, sources, filter],
   );
   const recorded = { fromMs: Math.max(bounds.fromMs, firstMs), toMs: Math.min(bounds.toMs, nowMs) };
   const lastingKeys = useStableValue(

@@ -18,17 +18,17 @@ const VIEW_LABELS = { table: 'Range', calendar: 'By day' } as const;
 
 type AvailabilityPanelProps = {
   cluster: string;
-  trails: StatusHistory;
+  statusHistory: StatusHistory;
   range: Bounds;
   product: string;
   nowMs: number;
 };
 
 /** Shows availability by reported status and by probe, either for the whole range or per day. */
-export function AvailabilityPanel({ cluster, trails, range, product, nowMs }: AvailabilityPanelProps) {
+export function AvailabilityPanel({ cluster, statusHistory, range, product, nowMs }: AvailabilityPanelProps) {
   const [form, setForm] = useParam(AVAILABILITY_FORM);
   const [sort, setSort] = useParam(AVAILABILITY_SORT);
-  const stats = useMemo(() => availability(trails, range.fromMs, range.toMs), [trails, range]);
+  const stats = useMemo(() => availability(statusHistory, range.fromMs, range.toMs), [statusHistory, range]);
   return (
     <Panel
       title="Availability"

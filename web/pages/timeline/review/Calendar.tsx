@@ -180,10 +180,10 @@ function useLastDays(count: number, nowMs: number): readonly number[] {
 /** Fetches the status history once, and refetches when the event stream reports new data. */
 function useDays(cluster: string, midnights: readonly number[]): readonly Availability[] {
   const fromMs = midnights[0] ?? 0;
-  const { data: trails } = useSuspenseQuery(
+  const { data: statusHistory } = useSuspenseQuery(
     rangeStatusHistoryQuery(cluster, { fromMs, toMs: null, tail: '' }),
   );
-  return useMemo(() => availabilityByDay(trails, midnights), [trails, midnights]);
+  return useMemo(() => availabilityByDay(statusHistory, midnights), [statusHistory, midnights]);
 }
 
 function rowsOf(days: readonly Availability[]): Row[] {

@@ -23,15 +23,15 @@ const LINE_PX = 580;
 const NO_FILTER = { member: '', text: '', kinds: [] };
 
 /** Renders the lanes for printing. They are not virtualized and can span several pages. */
-export function PrintLanes({ trails, bounds }: { trails: StatusHistory; bounds: Bounds }) {
+export function PrintLanes({ statusHistory, bounds }: { statusHistory: StatusHistory; bounds: Bounds }) {
   const line = { bounds, widthPx: LINE_PX };
   const { ticks, stepMs } = useTicks(line);
-  const endMs = trails.toMs;
-  const sources = { changes: [], occurrences: [], problems: trails.problems ?? [], live: null };
-  const history = buildHistory(trails, false, sources, NO_FILTER);
+  const endMs = statusHistory.toMs;
+  const sources = { changes: [], occurrences: [], problems: statusHistory.problems ?? [], live: null };
+  const history = buildHistory(statusHistory, false, sources, NO_FILTER);
   const levels = endedAt(history.levels, 'unknown', endMs, endMs);
   const leaders = endedAt(history.leaders, null, endMs, endMs);
-  const gaps = trails.blind
+  const gaps = statusHistory.blind
     .filter(isUnrecordedGap)
     .map(({ fromMs, toMs, cause }) => ({ fromMs, toMs: toMs ?? endMs, value: cause }));
   return (
@@ -43,7 +43,7 @@ export function PrintLanes({ trails, bounds }: { trails: StatusHistory; bounds: 
       <Row label="Cluster status">
         <VerdictRow {...line} levels={levels} gaps={gaps} />
       </Row>
-      {Object.keys(trails.members)
+      {Object.keys(statusHistory.members)
         .toSorted(compareNatural)
         .map((name) => history.laneOf(name))
         .filter((lane) => wasMember(lane, bounds))

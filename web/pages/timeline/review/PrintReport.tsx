@@ -28,7 +28,7 @@ import type { StatusHistory } from '~wire/series.ts';
 
 /** The history of the visible range. Changes and events before `completeFromMs` may be missing. */
 export type ReviewHistory = {
-  trails: StatusHistory;
+  statusHistory: StatusHistory;
   changes: readonly RecordedChange[];
   occurrences: readonly Occurrence[];
   completeFromMs: number;
@@ -67,7 +67,7 @@ function ReportDocument({ name, product, history, notes, lines, range, link, now
   const changes = distinctChanges(history.changes).map(withOutcome);
   // Notes are printed in their own section.
   const entries = chronicle({ ...history, changes, notes: [] }, range.fromMs, range.toMs, eventWording);
-  const stats = availability(history.trails, range.fromMs, range.toMs);
+  const stats = availability(history.statusHistory, range.fromMs, range.toMs);
   const time = (atMs: number): string => formatFull(atMs, zone);
   return (
     <article className="print-report flex flex-col gap-5">
@@ -92,7 +92,7 @@ function ReportDocument({ name, product, history, notes, lines, range, link, now
           Thin: OK. Hollow: maintenance. Striped: degraded. Solid: down or critical. Hatched: unknown. Line on
           top: database leader.
         </p>
-        <PrintLanes trails={history.trails} bounds={range} />
+        <PrintLanes statusHistory={history.statusHistory} bounds={range} />
       </ReportSection>
       {notes.length > 0 && (
         <ReportSection title="Notes">

@@ -67,7 +67,7 @@ export function Review(props: ReviewProps) {
       </div>
       <AvailabilityPanel
         cluster={cluster}
-        trails={history.trails}
+        statusHistory={history.statusHistory}
         range={range}
         product={product}
         nowMs={nowMs}

@@ -2,7 +2,11 @@ import { describe, expect, test } from 'vitest';
 import type { StatusHistory } from '~wire/series.ts';
 import { joinStatusHistory } from './join-status-history.ts';
 
-const trails = (fromMs: number, toMs: number, differs: Partial<StatusHistory> = {}): StatusHistory => ({
+const statusHistory = (
+  fromMs: number,
+  toMs: number,
+  differs: Partial<StatusHistory> = {},
+): StatusHistory => ({
   nowMs: 5000,
   fromMs,
   toMs,
@@ -20,13 +24,13 @@ const span = (fromMs: number, status: string | null = 'Online') => ({
 });
 
 describe('joinStatusHistory', () => {
-  const over = trails(0, 1000, {
+  const over = statusHistory(0, 1000, {
     members: { a: [span(-50), span(500, 'Offline')], gone: [span(0)] },
     blind: [{ fromMs: 900, toMs: 1000, cause: 'not-running' }],
     leaders: [{ fromMs: 0, member: 'a' }],
     levels: [{ fromMs: 0, level: 'ok' }],
   });
-  const tail = trails(1000, 5000, {
+  const tail = statusHistory(1000, 5000, {
     members: { a: [span(500, 'Offline'), span(1500)], constructor: [span(1200)] },
     blind: [{ fromMs: 900, toMs: 1100, cause: 'not-running' }],
     leaders: [{ fromMs: 0, member: 'a' }],

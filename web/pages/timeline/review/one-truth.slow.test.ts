@@ -113,15 +113,15 @@ function lanesAt(
   };
 }
 
-function checkLanes(trails: StatusHistory, pieces: readonly Piece[]): void {
+function checkLanes(statusHistory: StatusHistory, pieces: readonly Piece[]): void {
   for (const { fromMs, level, leader, members } of pieces) {
-    if (level !== null) expect(lanesAt(trails, fromMs)).toEqual({ level, leader, members });
+    if (level !== null) expect(lanesAt(statusHistory, fromMs)).toEqual({ level, leader, members });
   }
 }
 
 /** A critical problem counts from its first evidence to its recovery, whatever the verdict showed then. */
-function withCriticalProblems(pieces: readonly Piece[], trails: StatusHistory): Piece[] {
-  const critical = criticalPeriods(trails);
+function withCriticalProblems(pieces: readonly Piece[], statusHistory: StatusHistory): Piece[] {
+  const critical = criticalPeriods(statusHistory);
   return pieces.flatMap((piece) => {
     const cuts = critical.flat().filter((ms) => ms > piece.fromMs && ms < piece.toMs);
     const edges = [piece.fromMs, ...cuts.toSorted((a, b) => a - b)];
@@ -138,14 +138,14 @@ function withCriticalProblems(pieces: readonly Piece[], trails: StatusHistory): 
   });
 }
 
-const criticalPeriods = (trails: StatusHistory): [fromMs: number, toMs: number][] =>
-  problemsWithin(trails, trails.fromMs, trails.toMs)
+const criticalPeriods = (statusHistory: StatusHistory): [fromMs: number, toMs: number][] =>
+  problemsWithin(statusHistory, statusHistory.fromMs, statusHistory.toMs)
     .filter(({ level }) => level === 'critical')
-    .map((each) => [Math.max(each.since.atMs, trails.fromMs), knownUntil(each, trails.toMs)]);
+    .map((each) => [Math.max(each.since.atMs, statusHistory.fromMs), knownUntil(each, statusHistory.toMs)]);
 
-function checkSums(happenings: RangeHistory, pieces: readonly Piece[], fromMs: number, toMs: number): void {
+function checkSums(rangeHistory: RangeHistory, pieces: readonly Piece[], fromMs: number, toMs: number): void {
   const msAt = (level: string | null): number => msOf(pieces, (piece) => piece.level === level);
-  const { cluster, members } = availability(happenings.trails, fromMs, toMs);
+  const { cluster, members } = availability(rangeHistory.statusHistory, fromMs, toMs);
   expect(cluster).toMatchObject({
     levels: {
       ok: msAt('ok'),
@@ -156,12 +156,15 @@ function checkSums(happenings: RangeHistory, pieces: readonly Piece[], fromMs: n
     unrecordedMs: msAt(null),
   });
 
-  const critical = summarize(happenings, fromMs, toMs).filter(({ kind }) => kind === 'critical');
+  const critical = summarize(rangeHistory, fromMs, toMs).filter(({ kind }) => kind === 'critical');
   expect(critical.reduce((sum, { ms }) => sum + (ms ?? 0), 0)).toBe(
-    criticalPeriods(happenings.trails).reduce((sum, [start, end]) => sum + Math.max(0, end - start), 0),
+    criticalPeriods(rangeHistory.statusHistory).reduce(
+      (sum, [start, end]) => sum + Math.max(0, end - start),
+      0,
+    ),
   );
 
-  const lanesAlone = availability({ ...happenings.trails, problems: [] }, fromMs, toMs);
+  const lanesAlone = availability({ ...rangeHistory.statusHistory, problems: [] }, fromMs, toMs);
   for (const { member, ours } of lanesAlone.members) {
     const [silent, wrong, answering] = ['silent', 'wrong', 'answering'].map((word) =>
       msOf(pieces, (piece) => piece.members[member]?.ours === word),
@@ -172,7 +175,7 @@ function checkSums(happenings: RangeHistory, pieces: readonly Piece[], fromMs: n
   for (const { member, ours, lxd } of members) {
     expect(lxd.offline).toBe(msOf(pieces, (piece) => piece.members[member]?.status === 'Offline'));
     // The probe decides, except where the cluster contradicts it or Rollcall has lost the whole cluster.
-    const hasLostCluster = happenings.trails.problems?.some(
+    const hasLostCluster = rangeHistory.statusHistory.problems?.some(
       ({ subject, level }) => subject.kind === 'cluster' && level === 'unknown',
     );
     const isDisputed = ({ members: { [member]: seen } }: Piece): boolean =>
@@ -227,9 +230,9 @@ function checkFile(found: ExportData, pieces: readonly Piece[], { start, end }: 
 }
 
 /** The export has a problem for every time at which `?at=` shows a critical cluster or an unreachable member. */
-function checkOutage({ happenings }: ExportData, pieces: readonly Piece[]): void {
+function checkOutage({ rangeHistory }: ExportData, pieces: readonly Piece[]): void {
   for (const { fromMs, toMs, level, members } of pieces) {
-    const problems = problemsWithin(happenings.trails, fromMs, toMs);
+    const problems = problemsWithin(rangeHistory.statusHistory, fromMs, toMs);
     if (level === 'critical') expect(problems.map((each) => each.level)).toContain(level);
     for (const [name, { ours }] of Object.entries(members))
       if (ours === 'silent')
@@ -280,11 +283,11 @@ it('the timeline, availability, export and comparison agree for any range', asyn
       const pieces = await piecesOf(past, viewsMs, fromMs, toMs);
       const found = await collectExportData({ key: 'prod', history: past }, store, { fromMs, toMs }, lastMs);
       if (!found.ok) throw new Error(found.error.message);
-      const { happenings } = found.value;
-      checkLanes(happenings.trails, pieces);
+      const { rangeHistory } = found.value;
+      checkLanes(rangeHistory.statusHistory, pieces);
       checkOutage(found.value, pieces);
-      const counted = withCriticalProblems(pieces, happenings.trails);
-      checkSums(happenings, counted, fromMs, toMs);
+      const counted = withCriticalProblems(pieces, rangeHistory.statusHistory);
+      checkSums(rangeHistory, counted, fromMs, toMs);
       checkFile(found.value, counted, { start: await saidAt(past, fromMs), end: await saidAt(past, toMs) });
       checkComparison(pieces);
     }),

@@ -15,14 +15,14 @@ import { parseRangeParams } from '../../http/request/range.ts';
 import { unknownMember } from '../../http/plugins/errors.ts';
 import { resolveCluster } from '../../http/request/cluster.ts';
 
-const TrailsQuery = z.object({
+const StatusHistoryQuery = z.object({
   from: SingleParam,
   to: SingleParam,
   member: SingleParam,
   format: SingleParam,
 });
 
-export function registerTrails(app: FastifyInstance, { clusters, now }: HistoryRoutesDeps): void {
+export function registerStatusHistory(app: FastifyInstance, { clusters, now }: HistoryRoutesDeps): void {
   app.get(
     '/api/clusters/:cluster/trails',
     {
@@ -32,31 +32,32 @@ export function registerTrails(app: FastifyInstance, { clusters, now }: HistoryR
         summary: 'Get the status history of all members, or of one, within a time range',
         description:
           'The `from` and `to` parameters (RFC 3339) select up to 400 days; the default is the last day.',
-        querystring: TrailsQuery,
+        querystring: StatusHistoryQuery,
         response: { 200: csvOr(StatusHistory), ...LIST_RESPONSES },
       },
     },
     async (request, reply) => {
       const cluster = resolveCluster(request, clusters);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
-      const { member, format, ...ends } = TrailsQuery.parse(request.query);
+      const { member, format, ...ends } = StatusHistoryQuery.parse(request.query);
       const nowMs = now();
       const range = parseRangeParams(ends, nowMs);
       if (!range.ok) return reply.code(400).send(range.error);
       const as = parseResponseFormat(request, format);
       if (!as.ok) return reply.code(400).send(as.error);
       const { fromMs, toMs } = range.value;
-      const result = await cluster.value.history.trails(fromMs, toMs, nowMs, member);
+      const result = await cluster.value.history.statusHistory(fromMs, toMs, nowMs, member);
       if (!result.ok) return reply.code(503).send(historyUnavailable(result.error));
-      const trails = result.value;
-      if (trails === undefined) return reply.code(404).send(unknownMember(member ?? '', cluster.value.key));
+      const statusHistory = result.value;
+      if (statusHistory === undefined)
+        return reply.code(404).send(unknownMember(member ?? '', cluster.value.key));
       return sendPage(
         request,
         reply,
-        { fromMs, toMs, format: as.value, next: null, nowMs, dataGaps: trails.blind },
+        { fromMs, toMs, format: as.value, next: null, nowMs, dataGaps: statusHistory.blind },
         {
-          json: () => trails,
-          csv: () => csvOfTrails(trails),
+          json: () => statusHistory,
+          csv: () => csvOfStatusHistory(statusHistory),
         },
       );
     },
@@ -67,15 +68,15 @@ export function registerTrails(app: FastifyInstance, { clusters, now }: HistoryR
  * Returns one CSV row per interval. The last interval of each series ends where the response's time range
  * ends.
  */
-const csvOfTrails = (trails: StatusHistory): Csv => ({
+const csvOfStatusHistory = (statusHistory: StatusHistory): Csv => ({
   header: ['trail', 'member', 'from', 'to', 'status', 'ours'],
   rows: [
-    ...Object.entries(trails.members).flatMap(([member, spans]) =>
-      rowsOf('member', spans, trails, ({ status, ours }) => [member, status, ours]),
+    ...Object.entries(statusHistory.members).flatMap(([member, spans]) =>
+      rowsOf('member', spans, statusHistory, ({ status, ours }) => [member, status, ours]),
     ),
-    ...rowsOf('leader', trails.leaders, trails, ({ member }) => [member, null, null]),
-    ...rowsOf('verdict', trails.levels, trails, ({ level }) => [null, level, null]),
-    ...trails.blind.map(({ fromMs, toMs, cause }): CsvCell[] => [
+    ...rowsOf('leader', statusHistory.leaders, statusHistory, ({ member }) => [member, null, null]),
+    ...rowsOf('verdict', statusHistory.levels, statusHistory, ({ level }) => [null, level, null]),
+    ...statusHistory.blind.map(({ fromMs, toMs, cause }): CsvCell[] => [
       'blind',
       null,
       timeCell(fromMs),
@@ -87,7 +88,7 @@ const csvOfTrails = (trails: StatusHistory): Csv => ({
 });
 
 function rowsOf<T extends { fromMs: number }>(
-  trail: string,
+  lane: string,
   spans: readonly T[],
   { toMs }: StatusHistory,
   cellsOf: (span: T) => [member: CsvCell, status: CsvCell, ours: CsvCell],
@@ -95,6 +96,6 @@ function rowsOf<T extends { fromMs: number }>(
   return spans.map((span, index) => {
     const [member, status, ours] = cellsOf(span);
     const endMs = spans[index + 1]?.fromMs ?? toMs;
-    return [trail, member, timeCell(span.fromMs), timeCell(endMs), status, ours];
+    return [lane, member, timeCell(span.fromMs), timeCell(endMs), status, ours];
   });
 }
