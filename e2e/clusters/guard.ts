@@ -19,8 +19,8 @@ await rm(dir, { recursive: true, force: true, maxRetries: 3 });
 
 async function daemonsOf(home: string): Promise<number[]> {
   const pids = (await readdir('/proc')).filter((name) => /^\d+$/.test(name)).map(Number);
-  const ours = await Promise.all(pids.map((pid) => worksBelow(home, pid)));
-  return pids.filter((_, index) => ours[index]);
+  const isGuarded = await Promise.all(pids.map((pid) => worksBelow(home, pid)));
+  return pids.filter((_, index) => isGuarded[index]);
 }
 
 async function worksBelow(home: string, pid: number): Promise<boolean> {

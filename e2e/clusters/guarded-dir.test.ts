@@ -30,11 +30,11 @@ describe.runIf(process.platform === 'linux')('a guarded directory (requires Linu
 
   it('is removed along with only its own daemons and their children', async () => {
     const guarded = await makeGuardedDir();
-    const ours = await pretendDaemon(guarded.path);
+    const guardedDaemon = await pretendDaemon(guarded.path);
     const ofContainer = await pretendDaemon(guarded.path, ['forkproxy']);
     const other = await pretendDaemon(`${guarded.path}-beside`);
     await guarded.release();
-    expect(await ours.ended).toEqual([null, 'SIGKILL']);
+    expect(await guardedDaemon.ended).toEqual([null, 'SIGKILL']);
     expect(await ofContainer.ended).toEqual([null, 'SIGKILL']);
     expect(await exists(guarded.path)).toBe(false);
     expect(other.child.exitCode).toBeNull();

@@ -66,7 +66,9 @@ describe.each(['lxd-5.21', 'lxd-6'] as const)('the simulated %s', (version) => {
     if (version !== 'lxd-6') return;
     const real = seen[endpoint] ?? {};
     expect(Object.keys(item).toSorted()).toEqual(Object.keys(real).toSorted());
-    const [ours, theirs] = [item, real].map((each) => Object.keys(Object(each['environment'])).toSorted());
-    expect(ours).toEqual(theirs);
+    const [simulatedKeys, realKeys] = [item, real].map((each) =>
+      Object.keys(Object(each['environment'])).toSorted(),
+    );
+    expect(simulatedKeys).toEqual(realKeys);
   });
 });

@@ -86,13 +86,13 @@ describe('a proxy killed while recording', () => {
       expect(shown).toEqual(world);
       // The history is written shortly after the live state changes.
       const recorded = await readChanges();
-      for (const [name, status, description, ours] of world) {
+      for (const [name, status, description, probe] of world) {
         const last = (kind: ChangeKind): string | null | undefined =>
           recorded.findLast((each) => each.kind === kind && each.member === name)?.after;
-        expect([last('status') ?? status, last('description'), last('answering') ?? ours]).toEqual([
+        expect([last('status') ?? status, last('description'), last('answering') ?? probe]).toEqual([
           status,
           description,
-          ours,
+          probe,
         ]);
       }
     });

@@ -124,7 +124,7 @@ for (const [label, software] of products) {
       await eventually(async () => {
         const { members } = StatusHistory.parse(await proxy.ask('/trails'));
         expect(Object.keys(members)).toEqual(['founder']);
-        expect(members['founder']?.map(({ ours }) => ours)).toContain('silent');
+        expect(members['founder']?.map(({ ours: probe }) => probe)).toContain('silent');
       });
     },
     180_000,

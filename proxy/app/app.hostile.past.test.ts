@@ -163,7 +163,7 @@ it('returns every change exactly once for any page size', async () => {
 });
 
 it('handles arbitrary request bodies', { tags: 'slow' }, async () => {
-  const ours = { 'x-rollcall': '1', 'content-type': 'application/json' };
+  const writeHeaders = { 'x-rollcall': '1', 'content-type': 'application/json' };
   const body = fc.oneof(
     fc.json(),
     fc.string(),
@@ -185,7 +185,7 @@ it('handles arbitrary request bodies', { tags: 'slow' }, async () => {
       body,
       async (method, path, payload) => {
         const url = `/api/clusters/prod/notes${path}`;
-        const answer = await app.inject({ method, url, payload, headers: ours });
+        const answer = await app.inject({ method, url, payload, headers: writeHeaders });
         expectDocumented(answer.statusCode, answer.body);
       },
     ),

@@ -14,9 +14,9 @@ const open = (holder: string) =>
   createClaims(
     {
       async renew(of, names) {
-        const ours = [...rows].filter(([name, row]) => row.holder === of && names.includes(name));
-        for (const [, row] of ours) row.untilMs = nowMs + LEASE_MS;
-        return ok(ours.map(([name]) => name));
+        const heldRows = [...rows].filter(([name, row]) => row.holder === of && names.includes(name));
+        for (const [, row] of heldRows) row.untilMs = nowMs + LEASE_MS;
+        return ok(heldRows.map(([name]) => name));
       },
       async acquire(name, by) {
         const row = rows.get(name);

@@ -90,7 +90,7 @@ export function openPeerDatabase(
       }),
     acquire: (name, holder, replaces) =>
       attempt(async () => {
-        const { rows } = await sql<{ isOurs: boolean; isHeld: boolean }>`
+        const { rows } = await sql<{ isAcquired: boolean; isHeld: boolean }>`
           with taken as (
             insert into leases (name, holder, until) select ${name}, ${holder}, ${UNTIL}
             -- Where it is held, its row is left alone: to be locked it would have to wait for what is being recorded.
@@ -100,11 +100,11 @@ export function openPeerDatabase(
               where leases.until < clock_timestamp() and ${replaces}
             returning 1
           )
-          select exists (select from taken) as "isOurs",
+          select exists (select from taken) as "isAcquired",
             exists (select from leases where name = ${name} and until >= clock_timestamp()) as "isHeld"
         `.execute(leaseConnection);
         const [found] = rows;
-        if (found?.isOurs === true) return 'us';
+        if (found?.isAcquired === true) return 'us';
         return found?.isHeld === true ? 'another' : 'nobody';
       }),
     release: (holder) =>

@@ -47,7 +47,7 @@ export async function sendHostileRequests(
       }).on('error', reject);
     });
 
-  const findKey = remnantFinder(cluster.ours.keyPem);
+  const findKey = remnantFinder(cluster.clientIdentity.keyPem);
   const asSent = new RegExp(
     `^GET (\\S+) HTTP/1\\.1\r\nhost: ${new URL(cluster.origin).host}\r\nuser-agent: Rollcall/\\S+\r\n\r\n$`,
   );

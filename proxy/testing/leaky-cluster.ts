@@ -16,33 +16,33 @@ export type LeakyCluster = {
   /** The complete raw requests. */
   received: readonly string[];
   /** The client certificate that Rollcall uses. */
-  ours: CertifiedKey;
+  clientIdentity: CertifiedKey;
   close(): Promise<void>;
 };
 
 /** The server stops when the test ends. Call `close` to close the client. */
 export async function startLeakyCluster(): Promise<LeakyCluster> {
   const made = { fromMs: Date.now(), years: 1 };
-  const [ours, theirs] = await Promise.all([
+  const [clientIdentity, serverIdentity] = await Promise.all([
     selfSigned({ ...made, commonName: 'rollcall', usage: 'client' }),
     selfSigned({ ...made, commonName: 'node-1', usage: 'server' }),
   ]);
   const headers = `Set-Cookie: session=${SECRET}\r\nX-LXD-secret: ${SECRET}\r\nServer: ${SECRET}\r\n`;
-  const server = await startTlsServer(theirs, (socket, request) => {
+  const server = await startTlsServer(serverIdentity, (socket, request) => {
     const path = /^GET (\S+)/.exec(server.received[request - 1] ?? '')?.[1] ?? '';
     socket.write(httpResponse(JSON.stringify(responseFor(path, request)), headers));
   });
   const client = createLxdClient({
-    clientCertPem: ours.certPem,
-    clientKeyPem: ours.keyPem,
-    serverFingerprint: theirs.fingerprint,
+    clientCertPem: clientIdentity.certPem,
+    clientKeyPem: clientIdentity.keyPem,
+    serverFingerprint: serverIdentity.fingerprint,
   });
   return {
     client,
     endpoints: createEndpoints([server.origin], []),
     origin: server.origin,
     received: server.received,
-    ours,
+    clientIdentity,
     close: () => client.close(),
   };
 }

@@ -15,8 +15,12 @@ export function instanceChecks(subject: () => Subject): void {
     /** One instance per member, plus one in another project with the same name as the first. */
     const placed = () => {
       const { memberNames } = subject().cluster;
-      const ours = memberNames.map((member, index) => ({ name: `on-${index}`, member, project: 'default' }));
-      return [...ours, { name: 'on-0', member: memberNames.at(-1) ?? '', project: 'web' }];
+      const inDefault = memberNames.map((member, index) => ({
+        name: `on-${index}`,
+        member,
+        project: 'default',
+      }));
+      return [...inDefault, { name: 'on-0', member: memberNames.at(-1) ?? '', project: 'web' }];
     };
     beforeAll(async () => {
       for (const instance of placed()) await subject().cluster.createInstance(instance);

@@ -35,8 +35,8 @@ describe('response schemas', () => {
   }
   it.each(DOCUMENTED)('%s has every field that LXD documents for a %s', (endpoint, definition) => {
     const documented = bare(documentedPathsOf(found.definitions, definition));
-    const ours = bare(fieldPathsOf(SHAPES[endpoint])).filter((path) => !ADDED.includes(path));
+    const declared = bare(fieldPathsOf(SHAPES[endpoint])).filter((path) => !ADDED.includes(path));
     expect(documented.length).toBeGreaterThan(1);
-    expect(ours.toSorted()).toEqual(documented.filter((path) => !isOfNestedFunction(path)).toSorted());
+    expect(declared.toSorted()).toEqual(documented.filter((path) => !isOfNestedFunction(path)).toSorted());
   });
 });

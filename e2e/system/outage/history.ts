@@ -240,7 +240,7 @@ function defineTests(fixture: () => OutageFixture): void {
       expectSequence(statuses, { first: 'Online', turns: turnsOf('status', name) }, `${name}\n${story()}`);
       const probes = intervalsOf(
         spansOf(name),
-        ({ ours }) => (ours === 'unknown' || ours === 'pending' ? null : ours),
+        ({ ours: probe }) => (probe === 'unknown' || probe === 'pending' ? null : probe),
         range.toMs,
       );
       expectSequence(
@@ -283,7 +283,7 @@ function defineTests(fixture: () => OutageFixture): void {
     expect([levels[0]?.word, levels.at(-1)?.word]).toEqual(['ok', 'ok']);
     const away = intervalsOf(
       spansOf(leader),
-      ({ ours, status }) => (status === 'Offline' || ours === 'silent' ? 'away' : null),
+      ({ ours: probe, status }) => (status === 'Offline' || probe === 'silent' ? 'away' : null),
       range.toMs,
     ).filter(({ word }) => word === 'away');
     expect(away).not.toEqual([]);

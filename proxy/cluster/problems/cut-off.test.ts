@@ -86,6 +86,6 @@ it('counts the failed probes of the other members as unknown time', () => {
   const members = { h2: [span(0), span(NOW_MS - MINUTE, 'Online', 'silent')] };
   const history = statusHistoryOf({ members, problems, toMs: NOW_MS, nowMs: NOW_MS });
   expect(availability(history, NOW_MS - 2 * MINUTE, NOW_MS).members).toMatchObject([
-    { ours: { silent: 0, unknown: MINUTE }, upShare: 1 },
+    { probe: { silent: 0, unknown: MINUTE }, upShare: 1 },
   ]);
 });

@@ -12,7 +12,7 @@ import {
 } from '../members/member-status.ts';
 import { assessQuorum } from '../database/quorum.ts';
 
-type MemberStatuses = { member: Member; lxd: ReportedStatus; ours: ProbeStatus };
+type MemberStatuses = { member: Member; lxd: ReportedStatus; probe: ProbeStatus };
 
 /** `nowMs` is on the proxy's clock, and `product` is "LXD" or "Incus". */
 export type Situation = {
@@ -37,7 +37,7 @@ export function situationOf(
   const seen = snapshot.members.map((member) => ({
     member,
     lxd: reportedStatusOf(member, snapshot, nowMs),
-    ours: probeStatusOf(member.probe, snapshot, nowMs),
+    probe: probeStatusOf(member.probe, snapshot, nowMs),
   }));
   let byName: ReadonlyMap<string | null, Member> | undefined;
   const memberNamed: Situation['memberNamed'] = (name) =>
@@ -55,5 +55,5 @@ export function situationOf(
 
 export const membersWhere = (
   { seen }: Situation,
-  test: (lxd: ReportedStatus, ours: ProbeStatus) => boolean,
-): Member[] => seen.filter(({ lxd, ours }) => test(lxd, ours)).map(({ member }) => member);
+  test: (lxd: ReportedStatus, probe: ProbeStatus) => boolean,
+): Member[] => seen.filter(({ lxd, probe }) => test(lxd, probe)).map(({ member }) => member);

@@ -25,7 +25,7 @@ describe('availability of a member', () => {
     ).toEqual({
       member: 'node-1',
       presentMs: 1000,
-      ours: { answering: 700, silent: 300, wrong: 0, unknown: 0, absent: 0 },
+      probe: { answering: 700, silent: 300, wrong: 0, unknown: 0, absent: 0 },
       lxd: { online: 800, offline: 200, evacuated: 0, other: 0, unknown: 0, absent: 0 },
       upShare: 0.7,
       recordedShare: 1,
@@ -37,7 +37,7 @@ describe('availability of a member', () => {
     const words = ['Evacuating', 'Evacuated', 'Restoring', 'Blocked', 'Sleeping', null];
     const spans = words.map((word, index) => span(index * 100, word, 'wrong'));
     expect(ofNode({ members: { a: spans } })).toMatchObject({
-      ours: { wrong: 1000 },
+      probe: { wrong: 1000 },
       lxd: { evacuated: 300, other: 200, unknown: 500, online: 0 },
       upShare: 0,
     });
@@ -50,7 +50,7 @@ describe('availability of a member', () => {
       { fromMs: 900, toMs: null, cause: 'asleep' },
     ];
     expect(ofNode({ members: { a: [span(-50)] }, blind: dataGaps })).toMatchObject({
-      ours: { answering: 600, unknown: 400 },
+      probe: { answering: 600, unknown: 400 },
       upShare: 1,
       recordedShare: 0.6,
     });
@@ -58,16 +58,16 @@ describe('availability of a member', () => {
       upShare: null,
       recordedShare: 0,
     });
-    expect(ofNode({ members: { a: [] } })).toMatchObject({ ours: { unknown: 1000 }, upShare: null });
-    expect(ofNode({ members: { a: [span(0)] }, firstMs: 250 })).toMatchObject({ ours: { unknown: 250 } });
-    expect(ofNode({ members: { a: [span(0)] }, firstMs: null })).toMatchObject({ ours: { unknown: 1000 } });
+    expect(ofNode({ members: { a: [] } })).toMatchObject({ probe: { unknown: 1000 }, upShare: null });
+    expect(ofNode({ members: { a: [span(0)] }, firstMs: 250 })).toMatchObject({ probe: { unknown: 250 } });
+    expect(ofNode({ members: { a: [span(0)] }, firstMs: null })).toMatchObject({ probe: { unknown: 1000 } });
   });
 
   it('covers only the time of its membership', () => {
     const spans = [span(0, null, 'absent'), span(500), span(750, null, 'absent')];
     expect(ofNode({ members: { a: spans } })).toMatchObject({
       presentMs: 250,
-      ours: { absent: 750 },
+      probe: { absent: 750 },
       lxd: { absent: 750 },
       upShare: 1,
       onlineShare: 1,
@@ -81,7 +81,9 @@ describe('availability of a member', () => {
 
   it('excludes future time', () => {
     const found = availability(statusHistoryOf({ nowMs: 400, members: { a: [span(0)] } }), 0, 1000);
-    expect([found.allMs, found.members[0]?.ours.answering, found.members[0]?.upShare]).toEqual([400, 400, 1]);
+    expect([found.allMs, found.members[0]?.probe.answering, found.members[0]?.upShare]).toEqual([
+      400, 400, 1,
+    ]);
     expect(availability(statusHistoryOf({ members: { a: [span(0)] } }), 2000, 3000)).toMatchObject({
       allMs: 0,
       members: [{ upShare: null }],
@@ -115,7 +117,7 @@ describe('availability by day', () => {
     const end = 4 * DAY;
     const statusHistory = statusHistoryOf({ nowMs: end, toMs: end, members: { a: [span(0)] } });
     expect(
-      availabilityByDay(statusHistory, midnights).map(({ members }) => members[0]?.ours.answering),
+      availabilityByDay(statusHistory, midnights).map(({ members }) => members[0]?.probe.answering),
     ).toEqual([24 * HOUR, 23 * HOUR, 24 * HOUR, 25 * HOUR]);
   });
 
@@ -137,13 +139,13 @@ describe('availability by day', () => {
           const [fromMs = 0, toMs = 0] = [midnights[0], midnights.at(-1)];
           const whole = availability(statusHistory, fromMs, toMs);
           expect(days.reduce((ms, day) => ms + day.allMs, 0)).toBe(whole.allMs);
-          whole.members.forEach(({ ours, lxd }, index) => {
+          whole.members.forEach(({ probe, lxd }, index) => {
             const sum = (of: (member: (typeof whole.members)[number]) => number): number =>
               days.reduce(
                 (ms, { members }) => ms + (members[index] === undefined ? 0 : of(members[index])),
                 0,
               );
-            expect(sum((member) => member.ours.answering)).toBe(ours.answering);
+            expect(sum((member) => member.probe.answering)).toBe(probe.answering);
             expect(sum((member) => member.lxd.offline)).toBe(lxd.offline);
           });
           for (const day of days) expect(day).toEqual(availability(statusHistory, day.fromMs, day.toMs));
@@ -168,7 +170,7 @@ it('matches a brute-force count of every millisecond', () => {
       fc.integer({ min: 1, max: 60 }),
       (statusHistory, fromMs, ms) => {
         const toMs = fromMs + ms;
-        for (const { member, ours, lxd, presentMs } of availability(statusHistory, fromMs, toMs).members) {
+        for (const { member, probe, lxd, presentMs } of availability(statusHistory, fromMs, toMs).members) {
           const seen: Record<string, number> = { answering: 0, silent: 0, wrong: 0, unknown: 0, absent: 0 };
           for (let atMs = fromMs; atMs < Math.min(toMs, statusHistory.nowMs); atMs += 1) {
             const held =
@@ -181,9 +183,9 @@ it('matches a brute-force count of every millisecond', () => {
                 : held.ours;
             seen[word] = (seen[word] ?? 0) + 1;
           }
-          expect(ours).toEqual(seen);
+          expect(probe).toEqual(seen);
           const total = Object.values(lxd).reduce((sum, each) => sum + each, 0);
-          expect([total, total - lxd.absent, ours.absent]).toEqual([
+          expect([total, total - lxd.absent, probe.absent]).toEqual([
             Math.max(0, Math.min(toMs, statusHistory.nowMs) - fromMs),
             presentMs,
             lxd.absent,
@@ -221,15 +223,15 @@ describe('a member whose probe and status disagree from 100 s to 200 s', () => {
     ['down if the cluster cannot report it', null, 'silent', outage('silent'), 100_000, 0],
     ['unknown if no member responds', null, 'silent', lostCluster, 0, 100_000],
     ['unknown if all members reject Rollcall', null, 'wrong', lostCluster, 0, 100_000],
-  ] as const)('is %s', (_, status, ours, problem, silent, unknown) => {
+  ] as const)('is %s', (_, status, probe, problem, silent, unknown) => {
     const healthy = { status: 'Online', ours: 'answering' } as const;
     const a = [
       { fromMs: 0, ...healthy },
-      { fromMs: 100_000, status, ours },
+      { fromMs: 100_000, status, ours: probe },
       { fromMs: 200_000, ...healthy },
     ];
     const history = statusHistoryOf({ toMs: 300_000, nowMs: 300_000, members: { a }, problems: [problem] });
-    expect(availability(history, 0, 300_000).members[0]?.ours).toMatchObject({
+    expect(availability(history, 0, 300_000).members[0]?.probe).toMatchObject({
       answering: 200_000,
       silent,
       unknown,

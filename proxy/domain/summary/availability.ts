@@ -37,7 +37,7 @@ export type MemberAvailability = {
   /** How long the member belonged to the cluster during the time range. */
   presentMs: number;
   /** Time spent in each state according to Rollcall's probes. `silent` includes a partition from the cluster. */
-  ours: Record<ProbeClass, number>;
+  probe: Record<ProbeClass, number>;
   /** Time spent in each status according to the cluster. */
   lxd: Record<StatusClass, number>;
   /** The fraction of the recorded time in which the member responded to probes. */
@@ -90,7 +90,7 @@ export function availabilityByDay(history: StatusHistory, boundaries: readonly n
 type Lane<Class extends string> = readonly TimeInterval<Class>[];
 type Lanes = {
   nowMs: number;
-  members: { member: string; ours: Lane<ProbeClass>; lxd: Lane<StatusClass> }[];
+  members: { member: string; probe: Lane<ProbeClass>; lxd: Lane<StatusClass> }[];
   levels: Lane<Level>;
 };
 
@@ -183,10 +183,12 @@ function reachability(
       const isDuring = (problem: Timed): boolean =>
         overlaps(problem, (fromMs + toMs) / 2, (fromMs + toMs) / 2);
       if (value === null) return as(null);
-      const { ours, status } = value;
-      if (ours !== 'wrong' && status === 'Offline' && outages.some(isDuring)) return as('silent');
-      const isDoubtful = ours === 'answering' && status === null && [...cutOffs, ...outages].some(isDuring);
-      return as(ours === 'pending' || isDoubtful || (ours === 'silent' && isContradicted) ? 'unknown' : ours);
+      const { ours: probe, status } = value;
+      if (probe !== 'wrong' && status === 'Offline' && outages.some(isDuring)) return as('silent');
+      const isDoubtful = probe === 'answering' && status === null && [...cutOffs, ...outages].some(isDuring);
+      return as(
+        probe === 'pending' || isDoubtful || (probe === 'silent' && isContradicted) ? 'unknown' : probe,
+      );
     });
   });
 }
@@ -217,12 +219,14 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
       const intervals = intervalsOf(spans, history, fromMs, toMs);
       return {
         member,
-        ours: withOutages(
+        probe: withOutages(
           withoutHidden(reachability(intervals, member, history), member, history),
           outages.filter(({ subject }) => subject.member === member),
           'silent',
         ),
-        lxd: classify(intervals, ({ ours, status }) => (ours === 'absent' ? 'absent' : statusClass(status))),
+        lxd: classify(intervals, ({ ours: probe, status }) =>
+          probe === 'absent' ? 'absent' : statusClass(status),
+        ),
       };
     }),
     levels: withOutages(
@@ -264,9 +268,9 @@ function measure({ nowMs, members, levels }: Lanes, fromMs: number, toMs: number
     fromMs,
     toMs,
     allMs,
-    members: members.map(({ member, ours, lxd }) => {
+    members: members.map(({ member, probe, lxd }) => {
       const probeTimes = tally(
-        ours,
+        probe,
         { answering: 0, silent: 0, wrong: 0, unknown: 0, absent: 0 },
         'unknown',
         fromMs,
@@ -283,7 +287,7 @@ function measure({ nowMs, members, levels }: Lanes, fromMs: number, toMs: number
       return {
         member,
         presentMs,
-        ours: probeTimes,
+        probe: probeTimes,
         lxd: statusTimes,
         upShare: shareOf(probeTimes.answering, presentMs - probeTimes.unknown),
         recordedShare: shareOf(presentMs - probeTimes.unknown, presentMs),

@@ -21,8 +21,8 @@ export const statusHistoryOf = (overrides: Partial<StatusHistory> = {}): StatusH
 export const span = (
   fromMs: number,
   status: string | null = 'Online',
-  ours: StatusSpan['ours'] = 'answering',
-): StatusSpan => ({ fromMs, status, ours });
+  probe: StatusSpan['ours'] = 'answering',
+): StatusSpan => ({ fromMs, status, ours: probe });
 
 const timestamps = fc.integer({ min: 0, max: 100 });
 

@@ -72,7 +72,7 @@ function healthySentence(situation: Situation): string {
   const count = situation.snapshot.members.length;
   const evacuated = membersWhere(situation, (lxd) => lxd.shape === 'evacuated');
   const online = count - evacuated.length;
-  const isProbed = situation.seen.every(({ ours }) => ours.state !== 'pending');
+  const isProbed = situation.seen.every(({ probe }) => probe.state !== 'pending');
   const clauses = isStandalone(situation.snapshot)
     ? ['The server is online and reachable']
     : [`${onlineClause(count, online)}${isProbed ? ' and reachable' : ''}`];

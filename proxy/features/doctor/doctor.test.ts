@@ -131,13 +131,13 @@ test('warns about a server that responds once and then times out', async () => {
 
 test('reports expired client and cluster certificates', async () => {
   const [from, until] = [new Date('2020-01-01'), new Date('2024-02-29')];
-  const [ours, theirs] = await Promise.all([
+  const [restrictedPair, otherPair] = await Promise.all([
     makePair('rollcall', from, until),
     makePair('root@lonely', from, until),
   ]);
-  const { origin } = await startStandaloneServer({ certPem: theirs.cert, keyPem: theirs.key });
-  const restricted = { certPem: ours.cert, keyPem: ours.key };
-  await configureCluster(ward, { restricted, serverCertPem: theirs.cert, endpoints: [origin] });
+  const { origin } = await startStandaloneServer({ certPem: otherPair.cert, keyPem: otherPair.key });
+  const restricted = { certPem: restrictedPair.cert, keyPem: restrictedPair.key };
+  await configureCluster(ward, { restricted, serverCertPem: otherPair.cert, endpoints: [origin] });
   const findings = await ward.examine();
   expect(messagesOf(findings, 'client-certificate', 'cluster-certificate')).toEqual([
     expect.stringMatching(

@@ -158,10 +158,10 @@ function notes({ notes: all }: RangeHistory, clock: Clock): string {
 
 function availabilitySection({ members, cluster, allMs }: Availability): string {
   if (cluster.unrecordedMs >= allMs) return 'No data for this time range.';
-  const rows = members.map(({ member, presentMs, ours, upShare, onlineShare }) => [
+  const rows = members.map(({ member, presentMs, probe, upShare, onlineShare }) => [
     markdownText(member),
     formatShare(upShare),
-    formatDurationShare(ours.unknown, presentMs),
+    formatDurationShare(probe.unknown, presentMs),
     formatShare(onlineShare),
   ]);
   const titles = ['Member', 'Reachable', 'No data for', 'Reported online'];

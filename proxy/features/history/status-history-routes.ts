@@ -72,7 +72,7 @@ const csvOfStatusHistory = (statusHistory: StatusHistory): Csv => ({
   header: ['trail', 'member', 'from', 'to', 'status', 'ours'],
   rows: [
     ...Object.entries(statusHistory.members).flatMap(([member, spans]) =>
-      rowsOf('member', spans, statusHistory, ({ status, ours }) => [member, status, ours]),
+      rowsOf('member', spans, statusHistory, ({ status, ours: probe }) => [member, status, probe]),
     ),
     ...rowsOf('leader', statusHistory.leaders, statusHistory, ({ member }) => [member, null, null]),
     ...rowsOf('verdict', statusHistory.levels, statusHistory, ({ level }) => [null, level, null]),
@@ -91,11 +91,11 @@ function rowsOf<T extends { fromMs: number }>(
   lane: string,
   spans: readonly T[],
   { toMs }: StatusHistory,
-  cellsOf: (span: T) => [member: CsvCell, status: CsvCell, ours: CsvCell],
+  cellsOf: (span: T) => [member: CsvCell, status: CsvCell, probe: CsvCell],
 ): CsvCell[][] {
   return spans.map((span, index) => {
-    const [member, status, ours] = cellsOf(span);
+    const [member, status, probe] = cellsOf(span);
     const endMs = spans[index + 1]?.fromMs ?? toMs;
-    return [lane, member, timeCell(span.fromMs), timeCell(endMs), status, ours];
+    return [lane, member, timeCell(span.fromMs), timeCell(endMs), status, probe];
   });
 }

@@ -9,7 +9,7 @@ import { NoteConflict } from '../../wire/note-draft.ts';
 import { DAY, MINUTE, NOW_MS } from '../../domain/testing/snapshots.ts';
 
 const BASE = '/api/clusters/prod/notes';
-const OURS = { 'x-rollcall': '1', 'content-type': 'application/json' };
+const WRITE_HEADERS = { 'x-rollcall': '1', 'content-type': 'application/json' };
 const DRAFT = { fromMs: NOW_MS - MINUTE, toMs: null, text: 'Somebody pulled the **wrong** cable. 🔌' };
 
 let history: TestHistory;
@@ -25,7 +25,12 @@ afterEach(async () => {
   await history.store.close();
 });
 
-const send = (method: 'POST' | 'PUT' | 'DELETE', url: string, body?: unknown, headers: object = OURS) =>
+const send = (
+  method: 'POST' | 'PUT' | 'DELETE',
+  url: string,
+  body?: unknown,
+  headers: object = WRITE_HEADERS,
+) =>
   app.inject({
     method,
     url,
@@ -103,7 +108,7 @@ describe('a note', () => {
     ['DELETE', `${BASE}/-1?revision=1`, undefined],
     ['DELETE', `${BASE}/1e3?revision=1`, undefined],
   ] as const)('returns 404 if it does not exist: %s %s', async (method, url, body) => {
-    const answer = await send(method, url, body, body === undefined ? { 'x-rollcall': '1' } : OURS);
+    const answer = await send(method, url, body, body === undefined ? { 'x-rollcall': '1' } : WRITE_HEADERS);
     expect([answer.statusCode, ApiError.parse(answer.json()).code]).toEqual([404, 'unknown-note']);
     const revisions = await app.inject(`${url.split('?')[0]}/revisions`);
     expect([revisions.statusCode, ApiError.parse(revisions.json()).code]).toEqual([404, 'unknown-note']);
@@ -195,8 +200,8 @@ describe('cross-origin protection', () => {
     [{ ...json }],
     [{ ...json, origin: 'http://evil.example' }],
     [{ ...json, origin: 'null' }],
-    [{ ...OURS, origin: 'http://evil.example' }],
-    [{ ...OURS, 'sec-fetch-site': 'cross-site' }],
+    [{ ...WRITE_HEADERS, origin: 'http://evil.example' }],
+    [{ ...WRITE_HEADERS, 'sec-fetch-site': 'cross-site' }],
     [{ 'content-type': 'text/plain', origin: 'http://evil.example' }],
   ])('rejects writes with the headers %j', async (headers) => {
     const { id } = await add();
@@ -255,7 +260,7 @@ it('returns 503 with the reason if the store fails', async () => {
     broken.inject({
       method,
       url,
-      headers: body === undefined ? { 'x-rollcall': '1' } : OURS,
+      headers: body === undefined ? { 'x-rollcall': '1' } : WRITE_HEADERS,
       ...(body && { payload: body }),
     });
   const answers = await Promise.all([

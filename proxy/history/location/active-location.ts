@@ -46,10 +46,12 @@ export async function resolveActiveLocation(
     return { place: file, ignoredDatabase, hasReplacedFile: false };
   };
   // An outage must not send an installation back to the file that it has moved away from.
-  const isOurs = !place.isFromEnvironment || (await wasUsed(place, config.dataDir));
-  const contents = await (isOurs ? withReadTimeout(inspectContents(place)) : inspectContents(place));
+  const belongsToRollcall = !place.isFromEnvironment || (await wasUsed(place, config.dataDir));
+  const contents = await (belongsToRollcall
+    ? withReadTimeout(inspectContents(place))
+    : inspectContents(place));
   if (contents?.ok !== true) {
-    if (isOurs || contents === undefined) return configured;
+    if (belongsToRollcall || contents === undefined) return configured;
     return useFile(
       `cannot be read (${contents.error.message}) and is not known to contain this history`,
       'to use the database, fix the connection and restart Rollcall',

@@ -6,8 +6,8 @@ import type { Fact, Json } from '../store.ts';
 import { type StatusHistoryInput, dataGapsOf, overlayGaps, buildStatusHistory } from './status-history.ts';
 
 const lane = (name: string, fromMs: number, value: Json): Fact => ({ kind: 'lane', name, fromMs, value });
-const member = (name: string, fromMs: number, status: string | null, ours = 'answering'): Fact =>
-  lane(memberLane(name), fromMs, { status, ours });
+const member = (name: string, fromMs: number, status: string | null, probe = 'answering'): Fact =>
+  lane(memberLane(name), fromMs, { status, ours: probe });
 const watch = (fromMs: number, cause: string | null): Fact => ({
   kind: 'watch',
   name: '',
@@ -54,7 +54,7 @@ describe('status history', () => {
 
   it('marks a member absent before it joins and after it leaves', () => {
     const { members } = historyOf([member('a', 300, 'Online'), lane(memberLane('a'), 600, null)]);
-    expect(members['a']?.map(({ fromMs, ours }) => [fromMs, ours])).toEqual([
+    expect(members['a']?.map(({ fromMs, ours: probe }) => [fromMs, probe])).toEqual([
       [0, 'absent'],
       [300, 'answering'],
       [600, 'absent'],

@@ -167,7 +167,7 @@ function applyRenames(
   const since = (name: string): StatusSpan[] => (original.get(name) ?? []).filter((span) => !isBefore(span));
   const moved = renamings.filter(({ before, after }) => original.has(before) && original.has(after));
   for (const { before } of moved) {
-    if (since(before).some(({ ours }) => ours !== 'absent')) members.set(before, since(before));
+    if (since(before).some(({ ours: probe }) => probe !== 'absent')) members.set(before, since(before));
     else members.delete(before);
   }
   for (const { before, after } of moved)

@@ -62,7 +62,7 @@ function isDown(span: StatusSpan, previous: StatusSpan | undefined): boolean | n
 function outageCode(spans: readonly StatusSpan[]): ReasonCode {
   if (spans[0]?.status === 'Evacuated') return 'down-for-maintenance';
   if (spans.some(({ status }) => status === 'Offline')) return 'offline';
-  return spans.some(({ ours }) => ours === 'silent') ? 'silent' : 'wrong-answer';
+  return spans.some(({ ours: probe }) => probe === 'silent') ? 'silent' : 'wrong-answer';
 }
 
 const memberProblems = (lanes: StatusHistory): ProblemRecord[] =>
@@ -76,8 +76,8 @@ const memberProblems = (lanes: StatusHistory): ProblemRecord[] =>
         run,
       );
     };
-    const evacuations = runsOf(spans, lanes, ({ status, ours }) =>
-      status === null && ours !== 'absent' ? null : status === 'Evacuated',
+    const evacuations = runsOf(spans, lanes, ({ status, ours: probe }) =>
+      status === null && probe !== 'absent' ? null : status === 'Evacuated',
     );
     return [
       ...runsOf(spans, lanes, isDown).map((run) => record(outageCode(run.spans), run)),

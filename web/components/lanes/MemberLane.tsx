@@ -6,7 +6,7 @@ import { MIN_TICK_GAP_PX, minWidthPx, probeBands, statusBands } from './bands.ts
 import { type Lane, endLane, laneProbeShape, statusKind, statusShape } from './member-lanes.ts';
 
 /** Whether to draw the reported status and the probe result. */
-export type VisibleSources = { status: boolean; ours: boolean };
+export type VisibleSources = { status: boolean; probe: boolean };
 
 type MemberLaneProps = {
   lane: Lane;
@@ -14,7 +14,7 @@ type MemberLaneProps = {
   /** When the reported status was last observed, capped at the end of the drawn range. */
   lxdMs: number;
   /** When the probe result was last observed, capped at the end of the drawn range. */
-  oursMs: number;
+  probeMs: number;
   events: readonly { atMs: number }[];
   shown: VisibleSources;
   bounds: Bounds;
@@ -30,19 +30,19 @@ export const MemberLane = memo(function MemberLane({
   lane,
   endMs,
   lxdMs,
-  oursMs,
+  probeMs,
   events,
   shown,
   bounds,
   widthPx,
   rowPx,
 }: MemberLaneProps) {
-  const bands = useMemo(() => ({ status: statusBands(rowPx), ours: probeBands(rowPx) }), [rowPx]);
-  const { status, ours } = useMemo(
-    () => endLane(lane, { lxdMs, oursMs }, endMs),
-    [lane, lxdMs, oursMs, endMs],
+  const bands = useMemo(() => ({ status: statusBands(rowPx), probe: probeBands(rowPx) }), [rowPx]);
+  const { status, probe } = useMemo(
+    () => endLane(lane, { lxdMs, probeMs }, endMs),
+    [lane, lxdMs, probeMs, endMs],
   );
-  const probeSegments = toSegments(ours, laneProbeShape, minWidthPx, bounds, widthPx);
+  const probeSegments = toSegments(probe, laneProbeShape, minWidthPx, bounds, widthPx);
   // Leave unprobed intervals blank, because hatching on such a thin line would look dotted.
   probeSegments.delete('unknown');
   return (
@@ -51,7 +51,7 @@ export const MemberLane = memo(function MemberLane({
         {shown.status && (
           <Track pieces={toSegments(status, statusKind, minWidthPx, bounds, widthPx)} bands={bands.status} />
         )}
-        {shown.ours && <Track pieces={probeSegments} bands={bands.ours} />}
+        {shown.probe && <Track pieces={probeSegments} bands={bands.probe} />}
         <path
           d={groupByPixel(events, bounds, widthPx, MIN_TICK_GAP_PX)
             .map(({ x }) => `M${Math.round(x) - 1} 1h2v5h-2z`)

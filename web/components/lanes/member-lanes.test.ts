@@ -14,10 +14,10 @@ import {
 } from './member-lanes.ts';
 
 const ago = (ms: number): number => NOW_MS - ms;
-const span = (agoMs: number, status: string | null, ours: StatusSpan['ours'] = 'answering'): StatusSpan => ({
+const span = (agoMs: number, status: string | null, probe: StatusSpan['ours'] = 'answering'): StatusSpan => ({
   fromMs: ago(agoMs),
   status,
-  ours,
+  ours: probe,
 });
 
 const node = online('node-1');
@@ -34,12 +34,12 @@ describe('a lane', () => {
   })('node-1');
 
   it('has separate intervals for the server status and the probe', () => {
-    const { status, ours } = endLane(lane, lastSeen(node, live, NOW_MS), NOW_MS);
+    const { status, probe } = endLane(lane, lastSeen(node, live, NOW_MS), NOW_MS);
     expect(status).toEqual([
       { fromMs: ago(540_000), toMs: ago(40_000), value: 'Online' },
       { fromMs: ago(40_000), toMs: NOW_MS, value: 'Offline' },
     ]);
-    expect(ours).toEqual([
+    expect(probe).toEqual([
       { fromMs: ago(540_000), toMs: ago(60_000), value: 'answering' },
       { fromMs: ago(60_000), toMs: NOW_MS, value: 'silent' },
     ]);
@@ -49,9 +49,9 @@ describe('a lane', () => {
     const slow = lanesOf({
       'node-1': [span(60_000, 'Online'), { ...span(40_000, 'Online'), slow: true }, span(10_000, 'Online')],
     })('node-1');
-    const { status, ours } = endLane(slow, lastSeen(node, live, NOW_MS), NOW_MS);
+    const { status, probe } = endLane(slow, lastSeen(node, live, NOW_MS), NOW_MS);
     expect(status).toHaveLength(1);
-    expect(ours.map(({ fromMs, value }) => [NOW_MS - fromMs, laneProbeShape(value)])).toEqual([
+    expect(probe.map(({ fromMs, value }) => [NOW_MS - fromMs, laneProbeShape(value)])).toEqual([
       [60_000, 'online'],
       [40_000, 'attention'],
       [10_000, 'online'],
@@ -60,9 +60,9 @@ describe('a lane', () => {
 
   it('is unknown after the last observation', () => {
     const [member = node] = stale.members;
-    const { status, ours } = endLane(lane, lastSeen(member, stale, NOW_MS), NOW_MS);
+    const { status, probe } = endLane(lane, lastSeen(member, stale, NOW_MS), NOW_MS);
     expect(status.at(-1)).toEqual({ fromMs: ago(STALE_MS), toMs: NOW_MS, value: null });
-    expect(ours.at(-1)).toEqual({ fromMs: ago(STALE_MS), toMs: NOW_MS, value: 'unknown' });
+    expect(probe.at(-1)).toEqual({ fromMs: ago(STALE_MS), toMs: NOW_MS, value: 'unknown' });
     expect(intervalAt(status, ago(STALE_MS) - 1)?.value).toBe('Offline');
   });
 
@@ -78,10 +78,10 @@ describe('a removed member', () => {
   const gone = lanesOf({ a: [span(9000, 'Online'), span(4000, null, 'absent')] })('a');
 
   it('is absent, not unknown, after its removal', () => {
-    const heard = { lxdMs: ago(5000), oursMs: ago(5000) };
-    const { status, ours } = endLane(gone, heard, NOW_MS);
+    const heard = { lxdMs: ago(5000), probeMs: ago(5000) };
+    const { status, probe } = endLane(gone, heard, NOW_MS);
     expect(status.at(-1)).toEqual({ fromMs: ago(4000), toMs: NOW_MS, value: ABSENT });
-    expect(ours.at(-1)).toEqual({ fromMs: ago(4000), toMs: NOW_MS, value: 'absent' });
+    expect(probe.at(-1)).toEqual({ fromMs: ago(4000), toMs: NOW_MS, value: 'absent' });
     expect(statusKind(ABSENT)).toBeNull();
   });
 

@@ -23,7 +23,8 @@ import {
 
 /** `unknown` means that Rollcall was not probing. `absent` means that the member was not in the cluster. */
 export type LaneProbeState = StatusSpan['ours'] | 'slow';
-export const probeStateOf = ({ ours, slow }: StatusSpan): LaneProbeState => (slow === true ? 'slow' : ours);
+export const probeStateOf = ({ ours: probe, slow }: StatusSpan): LaneProbeState =>
+  slow === true ? 'slow' : probe;
 
 /**
  * Marks a time when the member was not in the cluster. Other `LaneStatus` values are the reported status, or
@@ -35,7 +36,7 @@ export type LaneStatus = string | null | typeof ABSENT;
 export type Lane = {
   name: string;
   status: ValueInterval<LaneStatus>[];
-  ours: ValueInterval<LaneProbeState>[];
+  probe: ValueInterval<LaneProbeState>[];
 };
 
 /** Returns a lookup that builds each member's lane on first use and caches it. */
@@ -46,8 +47,8 @@ export function lanesOf(members: Readonly<Record<string, readonly StatusSpan[]>>
     const own = spans.get(name) ?? [];
     const lane: Lane = cache.get(name) ?? {
       name,
-      status: toIntervals(own, ({ status, ours }) => (ours === 'absent' ? ABSENT : status)),
-      ours: toIntervals(own, probeStateOf),
+      status: toIntervals(own, ({ status, ours: probe }) => (probe === 'absent' ? ABSENT : status)),
+      probe: toIntervals(own, probeStateOf),
     };
     cache.set(name, lane);
     return lane;
@@ -55,7 +56,7 @@ export function lanesOf(members: Readonly<Record<string, readonly StatusSpan[]>>
 }
 
 /** When the reported status and the probe result were last observed. */
-type LastSeen = { lxdMs: number; oursMs: number };
+type LastSeen = { lxdMs: number; probeMs: number };
 
 /**
  * Returns the time up to which the reported status and the probe result are each known: `nowMs` if the value
@@ -66,7 +67,7 @@ export function lastSeen(member: Member, snapshot: ClusterSnapshot, nowMs: numbe
   const isProbeStale = probeStatusOf(member.probe, snapshot, nowMs).state === 'unknown';
   return {
     lxdMs: stale ? (snapshot.parts.members.observedAtMs ?? 0) : nowMs,
-    oursMs: isProbeStale ? (member.probe.observedAtMs ?? 0) : nowMs,
+    probeMs: isProbeStale ? (member.probe.observedAtMs ?? 0) : nowMs,
   };
 }
 
@@ -74,12 +75,12 @@ export function lastSeen(member: Member, snapshot: ClusterSnapshot, nowMs: numbe
  * Ends a member's timeline row at `endMs`. The reported status and the probe result become unknown after
  * their last observation, unless the member has left the cluster.
  */
-export function endLane({ name, status, ours }: Lane, { lxdMs, oursMs }: LastSeen, endMs: number): Lane {
+export function endLane({ name, status, probe }: Lane, { lxdMs, probeMs }: LastSeen, endMs: number): Lane {
   const left = status.at(-1)?.value === ABSENT;
   return {
     name,
     status: endedAt(status, null, left ? endMs : lxdMs, endMs),
-    ours: endedAt(ours, 'unknown', left ? endMs : oursMs, endMs),
+    probe: endedAt(probe, 'unknown', left ? endMs : probeMs, endMs),
   };
 }
 
@@ -102,7 +103,7 @@ const PROBE_SHAPES: Readonly<Record<LaneProbeState, StatusShapeKind>> = {
   unknown: 'unknown',
   absent: 'unknown',
 };
-export const laneProbeShape = (ours: LaneProbeState): StatusShapeKind => PROBE_SHAPES[ours];
+export const laneProbeShape = (probe: LaneProbeState): StatusShapeKind => PROBE_SHAPES[probe];
 
 const PROBE_LABELS: Readonly<Record<LaneProbeState, string>> = {
   answering: 'reachable',
@@ -113,7 +114,7 @@ const PROBE_LABELS: Readonly<Record<LaneProbeState, string>> = {
   unknown: 'not probed',
   absent: 'not a member',
 };
-export const laneProbeLabel = (ours: LaneProbeState): string => PROBE_LABELS[ours];
+export const laneProbeLabel = (probe: LaneProbeState): string => PROBE_LABELS[probe];
 
 export const intervalAt = <S extends Bounds>(stretches: readonly S[], atMs: number): S | null =>
   stretches[indexAt(stretches, atMs)] ?? null;

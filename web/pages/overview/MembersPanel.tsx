@@ -83,7 +83,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
           members={snapshot.members}
           stale={{
             lxd: snapshot.members.every((member) => reportedStatusOf(member, snapshot, nowMs).stale),
-            ours: snapshot.members.every(
+            probe: snapshot.members.every(
               ({ probe }) => probeStatusOf(probe, snapshot, nowMs).state === 'unknown',
             ),
           }}

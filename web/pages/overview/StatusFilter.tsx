@@ -10,7 +10,7 @@ import { countStatuses } from './member-rows.ts';
 type StatusFilterProps = {
   members: readonly Member[];
   /** Whether the reported statuses and the probe results are stale. */
-  stale: { lxd: boolean; ours: boolean };
+  stale: { lxd: boolean; probe: boolean };
   filter: Filter;
   onChange(filter: Filter): void;
 };
@@ -27,8 +27,8 @@ const PROBE_LABELS: ReadonlyMap<string, string> = new Map([
 ]);
 
 function shapeNow(status: string, stale: StatusFilterProps['stale']): StatusShapeKind {
-  const ours = PROBE_SHAPES.get(status);
-  if (ours !== undefined) return stale.ours ? 'unknown' : ours;
+  const probeShape = PROBE_SHAPES.get(status);
+  if (probeShape !== undefined) return stale.probe ? 'unknown' : probeShape;
   return stale.lxd ? 'unknown' : shapeOf(status);
 }
 

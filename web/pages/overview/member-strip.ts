@@ -13,16 +13,16 @@ type Sources = Pick<StatusSpan, 'status' | 'ours'>;
 const NO_DATA: Sources = { status: null, ours: 'unknown' };
 
 /** A failed probe shows only if the reported status does not already explain it. */
-function stateOf({ status, ours }: Sources): StripState {
-  if (ours === 'absent') return { shape: 'unknown', label: 'not a member' };
+function stateOf({ status, ours: probe }: Sources): StripState {
+  if (probe === 'absent') return { shape: 'unknown', label: 'not a member' };
   if (status !== null && shapeOf(status) !== 'online') {
     const shape = shapeOf(status);
     return { shape: shape === 'unknown' ? 'attention' : shape, label: status };
   }
-  if (ours === 'silent') return { shape: 'attention', label: 'unreachable' };
-  if (ours === 'wrong') return { shape: 'attention', label: 'unexpected response' };
+  if (probe === 'silent') return { shape: 'attention', label: 'unreachable' };
+  if (probe === 'wrong') return { shape: 'attention', label: 'unexpected response' };
   if (status !== null) return { shape: 'online', label: status };
-  return { shape: 'unknown', label: ours === 'answering' ? 'reachable with unknown status' : 'no data' };
+  return { shape: 'unknown', label: probe === 'answering' ? 'reachable with unknown status' : 'no data' };
 }
 
 /** A pixel covers 15 minutes, so shorter outages and data gaps need a minimum width. */

@@ -34,11 +34,11 @@ export function entriesOf(timeline: TimelineData, bounds: Bounds, filter: Timeli
       text: member === null ? 'leader unknown' : 'database leader',
     })),
     ...rows.flatMap((row) => {
-      const { name: member, status, ours } = row.lane;
+      const { name: member, status, probe } = row.lane;
       const lane = row.ended;
       // Drop the trailing intervals that `endLane` adds. They only mean that no newer data has arrived.
       const reported = lane.status.slice(0, status.length);
-      const probed = lane.ours.slice(0, ours.length).filter(({ value }) => value !== 'absent');
+      const probed = lane.probe.slice(0, probe.length).filter(({ value }) => value !== 'absent');
       return [
         ...toEntries('status', reported, (value) => ({
           member,

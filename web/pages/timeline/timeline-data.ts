@@ -150,7 +150,8 @@ export function buildTimelineData(
   const present = new Map(snapshot.members.map((member) => [member.server_name, member]));
   const rows = names.map((name) => {
     const [member, lane] = [present.get(name), history.laneOf(name)];
-    const seen = live && member ? lastSeen(member, snapshot, nowMs) : { lxdMs: knownToMs, oursMs: knownToMs };
+    const seen =
+      live && member ? lastSeen(member, snapshot, nowMs) : { lxdMs: knownToMs, probeMs: knownToMs };
     return { name, lane, ended: endLane(lane, seen, endMs) };
   });
   const memberLanes = rows.flatMap(({ name, ended }) => {

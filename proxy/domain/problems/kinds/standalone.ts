@@ -14,7 +14,7 @@ const FAILOVER_MS = 10_000;
  * response can also be a fault in Rollcall's own network.
  */
 export function standaloneOutage({ snapshot, seen: [only], nowMs }: Situation): Finding | null {
-  if (!isStandalone(snapshot) || only?.ours.state !== 'silent') return null;
+  if (!isStandalone(snapshot) || only?.probe.state !== 'silent') return null;
   const { since, failure } = only.member.probe;
   const finding = { subject: subjectOf(only.member), since };
   if (only.lxd.stale) return { ...finding, level: failure?.kind === 'refused' ? 'critical' : 'unknown' };

@@ -111,7 +111,7 @@ class Hosts extends Scenario {
     const lanes = { members: Object.fromEntries(NAMES.map((name) => [name, []])), levels: [], leaders: [] };
     const history = { ...lanes, nowMs, fromMs: NOW_MS, toMs: nowMs, firstMs: null, blind: [], problems };
     const { cluster, members } = availability(history, NOW_MS, nowMs);
-    return { cluster: cluster.levels.critical, members: members.map(({ ours }) => ours.silent) };
+    return { cluster: cluster.levels.critical, members: members.map(({ probe }) => probe.silent) };
   }
 }
 

@@ -26,7 +26,7 @@ type StatusRibbonProps = {
   product: string;
 };
 
-const SOURCES = { status: true, ours: true };
+const SOURCES = { status: true, probe: true };
 const NO_EVENTS: readonly never[] = [];
 
 /** Describes the reported status and probe state of one interval. */
@@ -72,7 +72,7 @@ export function StatusRibbon({
             lane={lane}
             endMs={bounds.toMs}
             lxdMs={knownUntilMs}
-            oursMs={knownUntilMs}
+            probeMs={knownUntilMs}
             events={NO_EVENTS}
             shown={SOURCES}
             rowPx={RIBBON_PX}

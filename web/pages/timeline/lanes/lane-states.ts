@@ -95,19 +95,19 @@ export function problemsByMember(problems: readonly ProblemRecord[]): (name: str
 }
 
 export function memberStates(
-  { status, ours }: Lane,
+  { status, probe: probes }: Lane,
   problems: readonly ProblemRecord[],
   toMs: number,
 ): LaneStates {
   const baseAt = (atMs: number): LaneState | null => {
     const reported = intervalAt(status, atMs)?.value ?? null;
-    const probe = intervalAt(ours, atMs)?.value ?? 'unknown';
+    const probe = intervalAt(probes, atMs)?.value ?? 'unknown';
     if (reported === null && probe === 'unknown') return null;
     if (reported !== 'Offline') return statusState(reported);
     // Only a problem marks a member as down. The status lags behind a recovery until the next heartbeat.
     return probe === 'answering' ? { shape: 'online', label: 'Reachable' } : UNKNOWN;
   };
-  return flatten(problems, [...status, ...ours], baseAt, { fromMs: status[0]?.fromMs ?? toMs, toMs });
+  return flatten(problems, [...status, ...probes], baseAt, { fromMs: status[0]?.fromMs ?? toMs, toMs });
 }
 
 /** The timeline loads no states of instances, pools and networks, so their lanes are blank between problems. */

@@ -23,11 +23,11 @@ export type SubjectLane = {
 
 export function evidenceLanes(
   { key, name, subject }: SubjectLane,
-  { status, ours }: Lane,
+  { status, probe }: Lane,
   filter: TimelineFilter,
 ): SubjectLane[] {
   const reported = status.map((each) => ({ ...each, value: statusState(each.value) }));
-  const probed = ours.map(({ value, ...bounds }) => ({
+  const probed = probe.map(({ value, ...bounds }) => ({
     ...bounds,
     value: { shape: value === 'absent' ? null : laneProbeShape(value), label: laneProbeLabel(value) },
   }));

@@ -96,7 +96,7 @@ const MIN_SEGMENT_PERCENT = 1.5;
  * A stacked bar of probe results. It is hidden from screen readers because the adjacent cells have the same
  * values.
  */
-function Bar({ row: { ours, presentMs } }: { row: MemberAvailability }) {
+function Bar({ row: { probe, presentMs } }: { row: MemberAvailability }) {
   const part = (ms: number): number =>
     ms === 0 ? 0 : Math.max(MIN_SEGMENT_PERCENT, (ms / Math.max(1, presentMs)) * 100);
   return (
@@ -104,10 +104,13 @@ function Bar({ row: { ours, presentMs } }: { row: MemberAvailability }) {
       aria-hidden="true"
       className="flex h-2 min-w-0 flex-1 gap-px forced-color-adjust-none max-md:hidden"
     >
-      <span style={{ flexGrow: part(ours.answering) }} className={`${TONES.online} bg-(--mark) opacity-80`} />
-      <span style={{ flexGrow: part(ours.wrong) }} className={`${TONES.attention} bg-(--mark)`} />
-      <span style={{ flexGrow: part(ours.silent) }} className={`${TONES.offline} bg-(--mark)`} />
-      <span style={{ flexGrow: part(ours.unknown) }} className={`${TONES.unknown} bg-(--mark) opacity-45`} />
+      <span
+        style={{ flexGrow: part(probe.answering) }}
+        className={`${TONES.online} bg-(--mark) opacity-80`}
+      />
+      <span style={{ flexGrow: part(probe.wrong) }} className={`${TONES.attention} bg-(--mark)`} />
+      <span style={{ flexGrow: part(probe.silent) }} className={`${TONES.offline} bg-(--mark)`} />
+      <span style={{ flexGrow: part(probe.unknown) }} className={`${TONES.unknown} bg-(--mark) opacity-45`} />
     </span>
   );
 }

@@ -5,15 +5,15 @@ import { availabilityRows, downtimeMs } from './availability-rows.ts';
 const row = (
   member: string,
   answering: number,
-  differs: Partial<MemberAvailability['ours']> = {},
+  differs: Partial<MemberAvailability['probe']> = {},
 ): MemberAvailability => {
-  const ours = { answering, silent: 0, wrong: 0, unknown: 0, absent: 0, ...differs };
-  const presentMs = 1000 - ours.absent;
+  const probe = { answering, silent: 0, wrong: 0, unknown: 0, absent: 0, ...differs };
+  const presentMs = 1000 - probe.absent;
   return {
     member,
     presentMs,
-    ours,
-    lxd: { online: answering, offline: 0, evacuated: 0, other: 0, unknown: 0, absent: ours.absent },
+    probe,
+    lxd: { online: answering, offline: 0, evacuated: 0, other: 0, unknown: 0, absent: probe.absent },
     upShare: presentMs === 0 ? null : answering / presentMs,
     recordedShare: 1,
     onlineShare: presentMs === 0 ? null : answering / presentMs,

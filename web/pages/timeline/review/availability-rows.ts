@@ -4,21 +4,21 @@ import { type Sort, type SortKey, sortRows } from '../../../lib/rows.ts';
 import type { AvailabilityColumn } from '../../../url/review.ts';
 
 /** Total time that the member was unreachable or returned unexpected responses. */
-export const downtimeMs = ({ ours }: MemberAvailability): number => ours.silent + ours.wrong;
+export const downtimeMs = ({ probe }: MemberAvailability): number => probe.silent + probe.wrong;
 
 export const EMPTY_CELL = '–';
 
 export const formatDurationCell = (ms: number): string => (ms === 0 ? EMPTY_CELL : formatPreciseDuration(ms));
 
 /** Formats the time without data as a duration and a percentage. */
-export const formatNoData = ({ ours: { unknown }, presentMs }: MemberAvailability): string =>
+export const formatNoData = ({ probe: { unknown }, presentMs }: MemberAvailability): string =>
   unknown === 0 ? EMPTY_CELL : formatDurationShare(unknown, presentMs);
 
 const SORT_KEYS: Readonly<Record<AvailabilityColumn, (row: MemberAvailability) => SortKey>> = {
   name: ({ member }) => member,
   answering: ({ upShare }) => upShare,
   silent: downtimeMs,
-  unknown: ({ ours }) => ours.unknown,
+  unknown: ({ probe }) => probe.unknown,
   online: ({ onlineShare }) => onlineShare,
   offline: ({ lxd }) => lxd.offline,
   evacuated: ({ lxd }) => lxd.evacuated,

@@ -6,7 +6,7 @@ const DAY_MS = 86_400_000;
 const MINUTE_MS = 60_000;
 
 /** Builds a day's availability. `differs` gives the milliseconds spent in each state other than reachable. */
-function day(differs: Partial<MemberAvailability['ours']> = {}): MemberAvailability {
+function day(differs: Partial<MemberAvailability['probe']> = {}): MemberAvailability {
   const { silent = 0, wrong = 0, unknown = 0, absent = 0 } = differs;
   const presentMs = DAY_MS - absent;
   const answering = presentMs - silent - wrong - unknown;
@@ -14,7 +14,7 @@ function day(differs: Partial<MemberAvailability['ours']> = {}): MemberAvailabil
   return {
     member: 'node-1',
     presentMs,
-    ours: { answering, silent, wrong, unknown, absent },
+    probe: { answering, silent, wrong, unknown, absent },
     lxd: { online: presentMs - silent, offline: silent, evacuated: 0, other: 0, unknown: 0, absent },
     upShare: presentMs === unknown ? null : answering / (presentMs - unknown),
     recordedShare: of(presentMs - unknown),

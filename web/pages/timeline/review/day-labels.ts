@@ -35,7 +35,7 @@ const formatUptime = (share: number, recordedShare: number | null, ms: number): 
   (recordedShare ?? 0) < MIN_RECORDED_SHARE ? formatPreciseDuration(ms) : formatShare(share);
 
 export function memberDayLabel(day: MemberAvailability, product: string): string {
-  const { upShare, recordedShare, presentMs, ours, lxd } = day;
+  const { upShare, recordedShare, presentMs, probe, lxd } = day;
   if (presentMs <= 0) return 'not a member';
   const reported = formatDurations([
     ['Offline', lxd.offline],
@@ -43,11 +43,11 @@ export function memberDayLabel(day: MemberAvailability, product: string): string
     ['other', lxd.other],
   ]);
   return [
-    `reachable ${formatUptime(upShare ?? 0, recordedShare, ours.answering)}`,
+    `reachable ${formatUptime(upShare ?? 0, recordedShare, probe.answering)}`,
     ...formatDurations([
-      ['unreachable', ours.silent],
-      ['unexpected response', ours.wrong],
-      ['no data', ours.unknown],
+      ['unreachable', probe.silent],
+      ['unexpected response', probe.wrong],
+      ['no data', probe.unknown],
     ]),
     ...(reported.length === 0 ? [] : [`${product}: ${reported.join(', ')}`]),
   ].join(' · ');

@@ -42,7 +42,9 @@ type Piece = StateAtTime & { fromMs: number; toMs: number };
 
 const known = (members: [name: string, words: Words][]): Record<string, Words> =>
   Object.fromEntries(
-    members.filter(([, { status, ours }]) => status !== null || (ours !== 'unknown' && ours !== 'absent')),
+    members.filter(
+      ([, { status, ours: probe }]) => status !== null || (probe !== 'unknown' && probe !== 'absent'),
+    ),
   );
 
 async function saidAt(past: HistoryReader, atMs: number): Promise<StateAtTime> {
@@ -65,8 +67,8 @@ async function saidAt(past: HistoryReader, atMs: number): Promise<StateAtTime> {
     members: known(
       snapshot.members.map((member) => {
         const { word, stale } = reportedStatusOf(member, snapshot, atMs);
-        const { state: ours } = probeStatusOf(member.probe, snapshot, atMs);
-        return [member.server_name, { status: stale ? null : word, ours }];
+        const { state: probe } = probeStatusOf(member.probe, snapshot, atMs);
+        return [member.server_name, { status: stale ? null : word, ours: probe }];
       }),
     ),
   };
@@ -106,8 +108,8 @@ function lanesAt(
     leader: at(leaders)?.member ?? null,
     members: known(
       Object.entries(members).map(([name, lane]) => {
-        const { ours = 'absent', status = null } = at(lane) ?? {};
-        return [name, { status, ours }];
+        const { ours: probe = 'absent', status = null } = at(lane) ?? {};
+        return [name, { status, ours: probe }];
       }),
     ),
   };
@@ -165,14 +167,14 @@ function checkSums(rangeHistory: RangeHistory, pieces: readonly Piece[], fromMs:
   );
 
   const lanesAlone = availability({ ...rangeHistory.statusHistory, problems: [] }, fromMs, toMs);
-  for (const { member, ours } of lanesAlone.members) {
+  for (const { member, probe } of lanesAlone.members) {
     const [silent, wrong, answering] = ['silent', 'wrong', 'answering'].map((word) =>
       msOf(pieces, (piece) => piece.members[member]?.ours === word),
     );
-    expect(ours).toMatchObject({ silent, wrong, answering });
+    expect(probe).toMatchObject({ silent, wrong, answering });
   }
 
-  for (const { member, ours, lxd } of members) {
+  for (const { member, probe, lxd } of members) {
     expect(lxd.offline).toBe(msOf(pieces, (piece) => piece.members[member]?.status === 'Offline'));
     // The probe decides, except where the cluster contradicts it or Rollcall has lost the whole cluster.
     const hasLostCluster = rangeHistory.statusHistory.problems?.some(
@@ -188,8 +190,8 @@ function checkSums(rangeHistory: RangeHistory, pieces: readonly Piece[], fromMs:
     );
     for (const word of ['silent', 'wrong', 'answering'] as const) {
       const probed = pieces.filter((piece) => piece.members[member]?.ours === word);
-      expect(ours[word]).toBeGreaterThanOrEqual(msOf(probed, (piece) => !isDisputed(piece)));
-      expect(ours[word]).toBeLessThanOrEqual(
+      expect(probe[word]).toBeGreaterThanOrEqual(msOf(probed, (piece) => !isDisputed(piece)));
+      expect(probe[word]).toBeLessThanOrEqual(
         msOf(probed, () => true) + (word === 'silent' ? partitionedMs : 0),
       );
     }
@@ -234,8 +236,8 @@ function checkOutage({ rangeHistory }: ExportData, pieces: readonly Piece[]): vo
   for (const { fromMs, toMs, level, members } of pieces) {
     const problems = problemsWithin(rangeHistory.statusHistory, fromMs, toMs);
     if (level === 'critical') expect(problems.map((each) => each.level)).toContain(level);
-    for (const [name, { ours }] of Object.entries(members))
-      if (ours === 'silent')
+    for (const [name, { ours: probe }] of Object.entries(members))
+      if (probe === 'silent')
         expect(problems.some(({ subject }) => (subject.member ?? name) === name)).toBe(true);
   }
 }
@@ -255,7 +257,7 @@ function checkComparison(pieces: readonly Piece[]): void {
     const [was, is] = [a.members[name], b.members[name]];
     const seen = [was, is]
       .map((words) => words?.ours)
-      .filter((ours) => /answering|silent|wrong/u.test(ours ?? ''));
+      .filter((probe) => /answering|silent|wrong/u.test(probe ?? ''));
     if (seen.length === 2)
       expect(at('members', name, 'probe', 'state') !== undefined).toBe(seen[0] !== seen[1]);
     const [wasListed, isListed] = [a, b].map(({ snapshot: { members, parts } }) =>
