@@ -86,7 +86,7 @@ async function simulateDays(
     now,
   });
   recording.start('run', await readSavedState(workerStore, KEY));
-  const stopUpkeep = startUpkeep(store, DEFAULT_RETENTION, { now, steadyMs: now });
+  const stopUpkeep = startUpkeep(store, DEFAULT_RETENTION, { now, monotonicMs: now });
   const alerts = await startAlerting({
     settings: DEFAULT_ALERTS,
     clusters,

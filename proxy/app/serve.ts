@@ -17,7 +17,7 @@ import { rejectPlainHttp } from '../http/plugins/errors.ts';
 import { createEndpointCache } from '../cluster/endpoint-cache.ts';
 import type { Enroller } from '../http/enroller.ts';
 import type { NetworkIdentity } from '../util/network-identity.ts';
-import { watchClockJumps } from '../util/steady-clock.ts';
+import { watchClockJumps } from '../util/monotonic-clock.ts';
 import { type CertificateReloader, startCertificateReloader } from '../http/tls/reload-certificates.ts';
 import { type TlsServer, createTlsServer } from '../http/tls/server.ts';
 import { startAuth } from './start-auth.ts';

@@ -10,7 +10,7 @@ import { basePathOf } from '../auth/base-path.ts';
 import { openTokens, DISPLAY_LIMITS } from '../auth/tokens.ts';
 import { KEY_ROTATION_MS, openSessionKeys } from '../auth/session-keys.ts';
 import { startAuthenticator } from '../auth/login-authenticator.ts';
-import { createExpiryClock } from '../util/steady-clock.ts';
+import { createExpiryClock } from '../util/monotonic-clock.ts';
 import { type HeaderAuthConfig, type HeaderAuth, createHeaderAuth } from '../auth/trusted-header.ts';
 
 /** The maximum delay before a token that was revoked with the CLI stops working. */

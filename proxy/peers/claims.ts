@@ -20,14 +20,14 @@ export type Claims = {
 export function createClaims(
   database: Pick<PeerDatabase, 'renew' | 'acquire' | 'drop'>,
   holder: string,
-  steadyMs: () => number,
+  monotonicMs: () => number,
 ): Claims & { heartbeat(): Promise<void> } {
   /** Local expiry time by claim name. */
   const held = new Map<string, number>();
-  const has = (name: string): boolean => steadyMs() < (held.get(name) ?? Number.NEGATIVE_INFINITY);
+  const has = (name: string): boolean => monotonicMs() < (held.get(name) ?? Number.NEGATIVE_INFINITY);
   const claim = async (name: string): Promise<boolean> => {
     if (has(name)) return true;
-    const requestedMs = steadyMs();
+    const requestedMs = monotonicMs();
     const taken = await database.acquire(name, holder, true);
     if (taken.ok && taken.value === 'us') held.set(name, requestedMs + LEASE_MS);
     return has(name);
@@ -56,7 +56,7 @@ export function createClaims(
     async heartbeat() {
       const names = [...held.keys()];
       if (names.length === 0) return;
-      const requestedMs = steadyMs();
+      const requestedMs = monotonicMs();
       const renewed = await database.renew(holder, names);
       for (const name of names) {
         // The claim may have been released in the meantime.

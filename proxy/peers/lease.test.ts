@@ -36,7 +36,7 @@ function proxy(name: string): Proxy {
       return ok('us');
     },
     newRun: () => `${name}-${(runs += 1)}`,
-    steadyMs: () => nowMs,
+    monotonicMs: () => nowMs,
     onRoleChange: (role) => turns.push(role.kind),
   });
   return { turns, lease, isFrozen: false };

@@ -31,7 +31,7 @@ export type LeaseDeps = {
   acquire(run: string, replaces: boolean): StoreResult<LeaseHolder>;
   newRun(): string;
   /** Monotonic clock. */
-  steadyMs(): number;
+  monotonicMs(): number;
   onRoleChange(role: PeerRole): void;
 };
 
@@ -42,7 +42,7 @@ export type Lease = {
   heartbeat(): Promise<void>;
 };
 
-export function createLease({ renew, acquire, newRun, steadyMs, onRoleChange }: LeaseDeps): Lease {
+export function createLease({ renew, acquire, newRun, monotonicMs, onRoleChange }: LeaseDeps): Lease {
   let role: PeerRole | null = null;
   let isDatabaseDown = false;
   /** When the database last became reachable again. */
@@ -55,7 +55,7 @@ export function createLease({ renew, acquire, newRun, steadyMs, onRoleChange }: 
     onRoleChange(next);
   };
   const setDatabaseDown = (isDown: boolean): void => {
-    if (isDatabaseDown && !isDown) [backAtMs, leaderlessSinceMs] = [steadyMs(), null];
+    if (isDatabaseDown && !isDown) [backAtMs, leaderlessSinceMs] = [monotonicMs(), null];
     isDatabaseDown = isDown;
   };
 
@@ -72,7 +72,7 @@ export function createLease({ renew, acquire, newRun, steadyMs, onRoleChange }: 
       }
       const run = newRun();
       // After an outage, the previous leader gets time to renew first, because it has the buffered history.
-      const isBack = !isDatabaseDown && steadyMs() - backAtMs >= LEASE_MS;
+      const isBack = !isDatabaseDown && monotonicMs() - backAtMs >= LEASE_MS;
       const taken = await acquire(run, isBack);
       setDatabaseDown(!taken.ok);
       if (taken.ok && taken.value !== 'nobody') {
@@ -81,8 +81,8 @@ export function createLease({ renew, acquire, newRun, steadyMs, onRoleChange }: 
         else if (role?.kind !== 'follows') setRole({ kind: 'follows' });
         return;
       }
-      leaderlessSinceMs ??= steadyMs();
-      const isLong = role === null || steadyMs() - leaderlessSinceMs >= ALONE_AFTER_MS;
+      leaderlessSinceMs ??= monotonicMs();
+      const isLong = role === null || monotonicMs() - leaderlessSinceMs >= ALONE_AFTER_MS;
       const isKnown = role?.kind === 'alone' && role.isDatabaseDown === isDatabaseDown;
       if (isLong && !isKnown) setRole({ kind: 'alone', run, isDatabaseDown });
     },

@@ -18,7 +18,7 @@ let sim: Sim;
 let store: HistoryStore;
 let rows: Map<string, LivePart>;
 let open: { clusters: ManagedClusters; parts: LiveParts }[];
-let steadyMs = 0;
+let monotonicMs = 0;
 beforeEach(async () => {
   sim = await startSim({ members: 3, speed: 10, instances: 6 });
   store = openMemory();
@@ -64,7 +64,7 @@ async function start(by: HistoryStore = store) {
   });
   const strange: boolean[] = [];
   const onUnreadable = (isSo: boolean): void => void strange.push(isSo);
-  const parts = createLiveParts({ clusters, database, onUnreadable, steadyMs: () => steadyMs });
+  const parts = createLiveParts({ clusters, database, onUnreadable, monotonicMs: () => monotonicMs });
   const one = { clusters, parts, strange };
   open.push(one);
   return one;
@@ -172,7 +172,7 @@ it('a follower of another version ignores unknown data, and polls if data is mis
   // The leader now runs the same version.
   first.parts.lead('run-2');
   await first.parts.write();
-  steadyMs += 10_000;
+  monotonicMs += 10_000;
   await second.parts.read();
   expect(second.strange).toEqual([true, false]);
   const seenByFirst = async (description: string): Promise<void> => {

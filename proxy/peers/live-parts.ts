@@ -1,7 +1,7 @@
 /** Replicates the current cluster state from the leading proxy to its followers. */
 import type { ManagedCluster, SharedPart } from '../cluster/cluster.ts';
 import type { ManagedClusters } from '../cluster/clusters.ts';
-import { steadyMs as systemSteadyMs } from '../util/steady-clock.ts';
+import { monotonicMs as systemMonotonicMs } from '../util/monotonic-clock.ts';
 import type { LivePart, PeerDatabase } from './database.ts';
 import { readPart } from './read-part.ts';
 
@@ -35,7 +35,7 @@ export type LivePartsDeps = {
    */
   onUnreadable(isUnreadable: boolean): void;
   /** Monotonic clock. */
-  steadyMs?(): number;
+  monotonicMs?(): number;
 };
 
 /** Interval for retrying unreadable state, in case the leader has changed or been upgraded. */
@@ -45,7 +45,7 @@ export function createLiveParts({
   clusters,
   database,
   onUnreadable,
-  steadyMs = systemSteadyMs,
+  monotonicMs = systemMonotonicMs,
 }: LivePartsDeps): LiveParts {
   /** The run ID while leading, otherwise null. */
   let leading: string | null = null;
@@ -112,7 +112,7 @@ export function createLiveParts({
       // Read the full state after a cluster is added, because some of its state may have been written
       // earlier.
       const keys = clusters.keys().join(' ');
-      if (keys !== knownKeys || (unreadable.size > 0 && steadyMs() >= readAgainAtMs)) lastNumber = 0;
+      if (keys !== knownKeys || (unreadable.size > 0 && monotonicMs() >= readAgainAtMs)) lastNumber = 0;
       knownKeys = keys;
       const isAll = lastNumber === 0;
       const found = await database.read(lastNumber);
@@ -121,7 +121,7 @@ export function createLiveParts({
       const all = clusters.all();
       const hadUnreadable = unreadable.size > 0;
       if (isAll) {
-        readAgainAtMs = steadyMs() + READ_AGAIN_MS;
+        readAgainAtMs = monotonicMs() + READ_AGAIN_MS;
         for (const cluster of unreadable) if (!all.includes(cluster)) unreadable.delete(cluster);
       }
       const rowsByCluster = Map.groupBy(found.value, ({ cluster }) => cluster);

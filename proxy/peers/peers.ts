@@ -11,7 +11,7 @@ import type { PostgresLocation } from '../history/location/location.ts';
 import { POOLING_PROBLEM, POOLING_REMEDY, inspectConnection } from '../history/upkeep/postgres-inspect.ts';
 import { POLLING_LEASE } from '../history/sql/postgres/peers.ts';
 import { ok } from '../util/result.ts';
-import { steadyMs } from '../util/steady-clock.ts';
+import { monotonicMs } from '../util/monotonic-clock.ts';
 import { type Claims, createClaims } from './claims.ts';
 import { type PeerDatabase, openPeerDatabase } from './database.ts';
 import { HEARTBEAT_MS, type PeerRole, createLease } from './lease.ts';
@@ -61,7 +61,7 @@ export function openPeers({ place, name, log, now }: PeersDeps): Peers {
       if (changedTable === null || changedTable === table) listener();
   });
   const id = randomUUID();
-  const claims = createClaims(database, id, steadyMs);
+  const claims = createClaims(database, id, monotonicMs);
   let end = async (): Promise<void> => {};
   return {
     listen: (table, listener) => void listeners.push({ table, listener }),
@@ -153,7 +153,7 @@ function createPolling(
     },
     acquire: (run, replaces) => database.acquire(POLLING_LEASE, run, replaces),
     newRun: randomUUID,
-    steadyMs,
+    monotonicMs,
     onRoleChange,
   });
   return {

@@ -1,4 +1,4 @@
-import { measureClockJumps } from '../../util/steady-clock.ts';
+import { measureClockJumps } from '../../util/monotonic-clock.ts';
 import type { Feature } from '../../http/feature.ts';
 import { startAlerting } from './alerting.ts';
 import { channelGauges } from './gauges.ts';

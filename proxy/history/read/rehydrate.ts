@@ -21,7 +21,7 @@ import type { DecodedFacts } from './decode.ts';
 import { type Readings, roundToStored, roundOrNull } from './readings.ts';
 import type { FrameFact } from '../stored/cluster.ts';
 import type { HostFact, MemberFact, PoolsFact } from '../stored/member.ts';
-import type { ObservedTime, SteadyPart, SteadySlowPoll } from '../stored/part.ts';
+import type { ObservedTime, StoredPart, StoredSlowPoll } from '../stored/part.ts';
 
 /**
  * `seenMs` is the time of the last observation: `atMs` itself, or the start of the data gap that contains it.
@@ -31,32 +31,32 @@ export type PastTime = { atMs: number; seenMs: number };
 const observedAt = (observed: ObservedTime, { seenMs }: PastTime): number | null =>
   observed === 'fresh' ? seenMs : observed;
 
-const partAt = ({ status, failure, failingSinceMs, observed }: SteadyPart, time: PastTime): PartState => ({
+const partAt = ({ status, failure, failingSinceMs, observed }: StoredPart, time: PastTime): PartState => ({
   status,
   failure,
   observedAtMs: observedAt(observed, time),
   failingSinceMs,
 });
 
-const slowPollAt = (poll: SteadySlowPoll, time: PastTime): SlowPollState => ({
+const slowPollAt = (poll: StoredSlowPoll, time: PastTime): SlowPollState => ({
   ...partAt(poll, time),
   everyMs: poll.everyMs,
 });
 
-const NEVER_OBSERVED: SteadyPart = { status: 'pending', failure: null, failingSinceMs: null, observed: null };
+const NEVER_OBSERVED: StoredPart = { status: 'pending', failure: null, failingSinceMs: null, observed: null };
 
-const UNREADABLE: SteadyPart = {
+const UNREADABLE: StoredPart = {
   status: 'failed',
   failure: { kind: 'garbage', message: 'the recorded data cannot be read by this version of Rollcall' },
   failingSinceMs: null,
   observed: null,
 };
 
-const missingPart = (kind: string, { unreadable }: Pick<DecodedFacts, 'unreadable'>): SteadyPart =>
+const missingPart = (kind: string, { unreadable }: Pick<DecodedFacts, 'unreadable'>): StoredPart =>
   unreadable.some((row) => row.kind === kind) ? UNREADABLE : NEVER_OBSERVED;
 
 const slowPollsAt = (facts: Pick<DecodedFacts, 'slowPolls' | 'unreadable'>, time: PastTime): SlowPolls => {
-  const missing: SteadySlowPoll = { ...missingPart('rings', facts), everyMs: 0 };
+  const missing: StoredSlowPoll = { ...missingPart('rings', facts), everyMs: 0 };
   const poll = (name: keyof SlowPolls): SlowPollState => slowPollAt(facts.slowPolls?.[name] ?? missing, time);
   return {
     state: poll('state'),
@@ -142,7 +142,7 @@ function vitalsAt({ name, facts, readings, time }: MemberInputs, pools: MemberPo
 }
 
 /** The uptime when the member state was last fetched. */
-const uptimeAt = ({ bootAtMs }: { bootAtMs: number }, { observed }: SteadyPart, time: PastTime): number =>
+const uptimeAt = ({ bootAtMs }: { bootAtMs: number }, { observed }: StoredPart, time: PastTime): number =>
   Math.max(0, Math.round(((observedAt(observed, time) ?? time.seenMs) - bootAtMs) / 1000));
 
 export function snapshotAt(

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { ActiveRunFact, EndedRunFact } from './maintenance-summary.ts';
-import { StoredSince, SteadyPart, SteadySlowPoll } from './part.ts';
+import { StoredSince, StoredPart, StoredSlowPoll } from './part.ts';
 
 const text = z.string();
 const number = z.number();
@@ -68,7 +68,7 @@ export const FrameFact = z.object({
   thresholds: z.exactOptional(StoredThresholds),
   maintenanceRun: z.exactOptional(ActiveRunFact),
   endedMaintenanceRun: z.exactOptional(EndedRunFact),
-  parts: z.object({ server: SteadyPart, cluster: SteadyPart, members: SteadyPart, groups: SteadyPart }),
+  parts: z.object({ server: StoredPart, cluster: StoredPart, members: StoredPart, groups: StoredPart }),
   order: z.array(text),
 });
 export type FrameFact = z.infer<typeof FrameFact>;
@@ -77,13 +77,13 @@ export type FrameFact = z.infer<typeof FrameFact>;
  * The history record for the status of each low-frequency poll, stored with kind `rings` and an empty name.
  */
 export const SlowPollsFact = z.object({
-  state: SteadySlowPoll,
-  resources: SteadySlowPoll,
-  pools: SteadySlowPoll,
-  instances: SteadySlowPoll,
-  operations: SteadySlowPoll,
-  warnings: SteadySlowPoll,
-  events: SteadySlowPoll,
+  state: StoredSlowPoll,
+  resources: StoredSlowPoll,
+  pools: StoredSlowPoll,
+  instances: StoredSlowPoll,
+  operations: StoredSlowPoll,
+  warnings: StoredSlowPoll,
+  events: StoredSlowPoll,
 });
 export type SlowPollsFact = z.infer<typeof SlowPollsFact>;
 

@@ -4,7 +4,7 @@
  * in the fields they report.
  */
 import * as z from 'zod/mini';
-import { SteadyPart } from './part.ts';
+import { StoredPart } from './part.ts';
 
 const text = z._default(z.string(), '');
 const number = z._default(z.nullable(z.number()), null);
@@ -150,7 +150,7 @@ const StoredSystem = z.object({
 });
 
 export const HardwareFact = z.object({
-  part: SteadyPart,
+  part: StoredPart,
   value: z.nullable(
     z.object({
       cpu: maybe(StoredCpu),

@@ -1,6 +1,6 @@
 /** Schemas of the per-member history records. Each record is stored under its member's name. */
 import * as z from 'zod/mini';
-import { ObservedTime, StoredFailure, StoredSince, SteadyPart } from './part.ts';
+import { ObservedTime, StoredFailure, StoredSince, StoredPart } from './part.ts';
 import { StoredDisruption } from './transitions.ts';
 
 const text = z.string();
@@ -94,7 +94,7 @@ export type MemberFact = z.infer<typeof MemberFact>;
  * amounts are updated only when they change by 2% of their total.
  */
 export const HostFact = z.object({
-  state: SteadyPart,
+  state: StoredPart,
   sysinfo: z.nullable(
     z.object({
       total_ram: number,
@@ -106,7 +106,7 @@ export const HostFact = z.object({
       bootAtMs: number,
     }),
   ),
-  resources: SteadyPart,
+  resources: StoredPart,
   cpuThreads: numberOrNull,
   guestRam: z.exactOptional(z.enum(['estimated', 'missing'])),
   hugePages: z.exactOptional(z.object({ totalBytes: number, usedBytes: number })),
@@ -119,7 +119,7 @@ export type HostFact = z.infer<typeof HostFact>;
  * for the pool.
  */
 export const PoolsFact = z.object({
-  part: SteadyPart,
+  part: StoredPart,
   value: z.nullable(
     z.array(
       z.object({
@@ -150,7 +150,7 @@ export type CountsFact = z.infer<typeof CountsFact>;
 
 /** The server information that the member reports, stored with kind `server`. */
 export const ServerFact = z.object({
-  part: SteadyPart,
+  part: StoredPart,
   value: z.nullable(
     z.object({
       server: text,

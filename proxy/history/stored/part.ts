@@ -37,13 +37,13 @@ export const StoredFailure = z.object({
 });
 
 /** The fetch status of one polled resource, such as the member list. */
-export const SteadyPart = z.object({
+export const StoredPart = z.object({
   status: z.enum(['pending', 'ok', 'refused', 'unsupported', 'failed']),
   failure: z.nullable(StoredFailure),
   failingSinceMs: z.nullable(z.number()),
   observed: ObservedTime,
 });
-export type SteadyPart = z.infer<typeof SteadyPart>;
+export type StoredPart = z.infer<typeof StoredPart>;
 
-export const SteadySlowPoll = z.extend(SteadyPart, { everyMs: z.number() });
-export type SteadySlowPoll = z.infer<typeof SteadySlowPoll>;
+export const StoredSlowPoll = z.extend(StoredPart, { everyMs: z.number() });
+export type StoredSlowPoll = z.infer<typeof StoredSlowPoll>;

@@ -23,7 +23,7 @@ beforeEach(() => {
   };
   stop = startUpkeep(store, DEFAULT_RETENTION, {
     now: () => Date.now() + wrongByMs,
-    steadyMs: () => Date.now(),
+    monotonicMs: () => Date.now(),
   });
 });
 afterEach(() => {

@@ -1,5 +1,5 @@
 /** Schedules rollups and the deletion of expired data in small steps. */
-import { CLOCK_JUMP_MS, steadyMs } from '../../util/steady-clock.ts';
+import { CLOCK_JUMP_MS, monotonicMs } from '../../util/monotonic-clock.ts';
 import type { HistoryStore, Retention } from '../store.ts';
 
 const INTERVAL_MS = 60_000;
@@ -14,7 +14,7 @@ const TRUSTED_AFTER_MS = 60 * 60_000;
 export type UpkeepClock = {
   now(): number;
   /** A monotonic clock. */
-  steadyMs?(): number;
+  monotonicMs?(): number;
 };
 
 /** Returns a function that stops the schedule. A failed step is retried after a minute. */
@@ -42,14 +42,14 @@ export function startUpkeep(
 }
 
 /** Returns a function that checks whether the clock has run long enough without a jump. */
-function createClockCheck({ now, steadyMs: steady = steadyMs }: UpkeepClock): () => boolean {
-  let startedAtMs = now() - steady();
-  let stableSinceMs = steady();
+function createClockCheck({ now, monotonicMs: monotonic = monotonicMs }: UpkeepClock): () => boolean {
+  let startedAtMs = now() - monotonic();
+  let stableSinceMs = monotonic();
   return () => {
-    const [previousMs, currentMs] = [startedAtMs, now() - steady()];
+    const [previousMs, currentMs] = [startedAtMs, now() - monotonic()];
     startedAtMs = currentMs;
-    if (Math.abs(currentMs - previousMs) >= CLOCK_JUMP_MS) stableSinceMs = steady();
-    return steady() - stableSinceMs >= TRUSTED_AFTER_MS;
+    if (Math.abs(currentMs - previousMs) >= CLOCK_JUMP_MS) stableSinceMs = monotonic();
+    return monotonic() - stableSinceMs >= TRUSTED_AFTER_MS;
   };
 }
 

@@ -15,12 +15,12 @@ import type {
 } from '../../wire/snapshot.ts';
 import type { Warning } from '../../wire/warning.ts';
 import { reportedStatusOf, probeStatusOf } from '../../domain/members/member-status.ts';
-import { dated, steadyFailure, steadyNumber, steadyPart, steadyText } from './steady.ts';
+import { dated, failureToStore, numberToStore, partToStore, textToStore } from './significant-change.ts';
 import type { FrameFact, SlowPollsFact } from '../stored/cluster.ts';
 import type { MemberLane } from '../stored/lanes.ts';
 import type { HardwareFact } from '../stored/hardware.ts';
 import type { HostFact, MemberFact, PoolsFact, ServerFact } from '../stored/member.ts';
-import type { SteadySlowPoll } from '../stored/part.ts';
+import type { StoredSlowPoll } from '../stored/part.ts';
 
 /**
  * A slowly changing amount, such as used swap, is stored again only after it has changed by this fraction of
@@ -38,9 +38,9 @@ const INTERVAL_TOLERANCE = 0.5;
 export function frameFact(snapshot: ClusterSnapshot, previous: FrameFact | undefined): FrameFact {
   const { parts, observedAtMs: nowMs, certificates } = snapshot;
   const polled = (part: 'server' | 'members') =>
-    steadyPart(previous?.parts[part], parts[part], isFresh(parts[part], snapshot, nowMs));
+    partToStore(previous?.parts[part], parts[part], isFresh(parts[part], snapshot, nowMs));
   const slowPolledPart = (part: 'cluster' | 'groups') =>
-    steadyPart(previous?.parts[part], parts[part], areGroupsFresh(parts[part], snapshot, nowMs));
+    partToStore(previous?.parts[part], parts[part], areGroupsFresh(parts[part], snapshot, nowMs));
   return {
     cluster: snapshot.cluster,
     watchedSinceMs: snapshot.watchedSinceMs,
@@ -78,8 +78,8 @@ export function slowPollsFact(
   { rings: slowPolls, observedAtMs }: ClusterSnapshot,
   previous: SlowPollsFact | undefined,
 ): SlowPollsFact {
-  const poll = (name: keyof SlowPolls): SteadySlowPoll =>
-    steadySlowPoll(previous?.[name], slowPolls[name], observedAtMs);
+  const poll = (name: keyof SlowPolls): StoredSlowPoll =>
+    slowPollToStore(previous?.[name], slowPolls[name], observedAtMs);
   return {
     state: poll('state'),
     resources: poll('resources'),
@@ -88,17 +88,17 @@ export function slowPollsFact(
     operations: poll('operations'),
     warnings: poll('warnings'),
     // Events are pushed, not polled, so they are fresh as long as the socket is open.
-    events: { ...steadyPart(previous?.events, slowPolls.events, true), everyMs: slowPolls.events.everyMs },
+    events: { ...partToStore(previous?.events, slowPolls.events, true), everyMs: slowPolls.events.everyMs },
   };
 }
 
-const steadySlowPoll = (
-  previous: SteadySlowPoll | undefined,
+const slowPollToStore = (
+  previous: StoredSlowPoll | undefined,
   poll: SlowPollState,
   nowMs: number,
-): SteadySlowPoll => ({
-  ...steadyPart(previous, poll, isReadingFresh(poll.observedAtMs, poll, nowMs)),
-  everyMs: steadyNumber(previous?.everyMs, poll.everyMs, INTERVAL_TOLERANCE * (previous?.everyMs ?? 0)),
+): StoredSlowPoll => ({
+  ...partToStore(previous, poll, isReadingFresh(poll.observedAtMs, poll, nowMs)),
+  everyMs: numberToStore(previous?.everyMs, poll.everyMs, INTERVAL_TOLERANCE * (previous?.everyMs ?? 0)),
 });
 
 export function memberFact(
@@ -112,11 +112,11 @@ export function memberFact(
   return {
     ...polled,
     message:
-      previous?.status === member.status ? steadyText(previous.message, member.message) : member.message,
+      previous?.status === member.status ? textToStore(previous.message, member.message) : member.message,
     probe: {
       state,
       version,
-      failure: steadyFailure(previous?.probe.failure, failure),
+      failure: failureToStore(previous?.probe.failure, failure),
       since,
       observed: dated(observedAtMs, isProbeFresh(probe, frame, nowMs)),
       ...(url === undefined ? {} : { url }),
@@ -146,7 +146,7 @@ export const warningFact = (warning: Warning, previous: Warning | undefined): Wa
         ...warning,
         count: previous.count,
         lastSeenAtMs: previous.lastSeenAtMs,
-        last_message: steadyText(previous.last_message, warning.last_message),
+        last_message: textToStore(previous.last_message, warning.last_message),
       };
 
 const isPartFresh = (part: PartState, poll: SlowPollState, nowMs: number): boolean =>
@@ -158,7 +158,7 @@ export function serverFact(
   frame: SnapshotFrame,
   nowMs: number,
 ): ServerFact {
-  return { part: steadyPart(previous?.part, part, isProbeFresh(part, frame, nowMs)), value };
+  return { part: partToStore(previous?.part, part, isProbeFresh(part, frame, nowMs)), value };
 }
 
 export function hostFact(
@@ -172,12 +172,12 @@ export function hostFact(
   const { cpu, memory } = hardware.value ?? {};
   const sysinfo = state.value?.sysinfo;
   return {
-    state: steadyPart(previous?.state, state.part, isPartFresh(state.part, slowPolls.state, nowMs)),
+    state: partToStore(previous?.state, state.part, isPartFresh(state.part, slowPolls.state, nowMs)),
     sysinfo:
       sysinfo === undefined
         ? null
-        : steadySysinfo(sysinfo, previous?.sysinfo ?? null, state.part.observedAtMs ?? nowMs),
-    resources: steadyPart(
+        : sysinfoToStore(sysinfo, previous?.sysinfo ?? null, state.part.observedAtMs ?? nowMs),
+    resources: partToStore(
       previous?.resources,
       hardware.part,
       isPartFresh(hardware.part, slowPolls.resources, nowMs),
@@ -191,7 +191,7 @@ export function hostFact(
 
 type Sysinfo = NonNullable<MemberDetail['state']['value']>['sysinfo'];
 
-function steadySysinfo(
+function sysinfoToStore(
   sysinfo: Sysinfo,
   previous: HostFact['sysinfo'],
   readAtMs: number,
@@ -212,10 +212,10 @@ function steadySysinfo(
     total_ram,
     total_swap,
     logical_cpus,
-    shared_ram: steadyNumber(previous?.shared_ram, shared_ram, ramTolerance),
-    buffered_ram: steadyNumber(previous?.buffered_ram, buffered_ram, ramTolerance),
-    free_swap: steadyNumber(previous?.free_swap, free_swap, AMOUNT_TOLERANCE * total_swap),
-    bootAtMs: steadyNumber(previous?.bootAtMs, Math.round(readAtMs - uptime * 1000), BOOT_TOLERANCE_MS),
+    shared_ram: numberToStore(previous?.shared_ram, shared_ram, ramTolerance),
+    buffered_ram: numberToStore(previous?.buffered_ram, buffered_ram, ramTolerance),
+    free_swap: numberToStore(previous?.free_swap, free_swap, AMOUNT_TOLERANCE * total_swap),
+    bootAtMs: numberToStore(previous?.bootAtMs, Math.round(readAtMs - uptime * 1000), BOOT_TOLERANCE_MS),
   };
 }
 
@@ -227,12 +227,12 @@ export function poolsFact(
 ): PoolsFact {
   const known = new Map(previous?.value?.map((pool) => [pool.name, pool]));
   return {
-    part: steadyPart(previous?.part, part, isPartFresh(part, slowPolls.pools, nowMs)),
+    part: partToStore(previous?.part, part, isPartFresh(part, slowPolls.pools, nowMs)),
     value:
       value?.map(({ space, inodes, ...pool }) => {
         const before = known.get(pool.name);
         const slow = (old: number | undefined, now: number, total: number): number =>
-          steadyNumber(old, now, AMOUNT_TOLERANCE * total);
+          numberToStore(old, now, AMOUNT_TOLERANCE * total);
         return {
           ...pool,
           inodes:
@@ -243,7 +243,7 @@ export function poolsFact(
                   total: slow(before?.inodes?.total, inodes.total, inodes.total),
                 },
           totalBytes:
-            space === null ? null : steadyNumber(before?.totalBytes, space.total, space.total / 1000),
+            space === null ? null : numberToStore(before?.totalBytes, space.total, space.total / 1000),
         };
       }) ?? null,
   };
@@ -256,7 +256,7 @@ export function hardwareFact(
   nowMs: number,
 ): HardwareFact {
   return {
-    part: steadyPart(previous?.part, part, isPartFresh(part, slowPolls.resources, nowMs)),
+    part: partToStore(previous?.part, part, isPartFresh(part, slowPolls.resources, nowMs)),
     value: value === null ? null : cachedStaticHardware(value),
   };
 }

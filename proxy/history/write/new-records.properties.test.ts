@@ -20,7 +20,7 @@ import { readRow } from '../stored/read.ts';
 import { openMemory } from '../testing/memory-store.ts';
 
 /** The parts of a snapshot that are stored exactly: all except the values that change with every poll. */
-const steadyOf = (snapshot: ClusterSnapshot) => {
+const storedFieldsOf = (snapshot: ClusterSnapshot) => {
   const { observedAtMs: nowMs, cluster, leadership, groups, parts, members, warnings } = snapshot;
   const part = (name: keyof typeof parts) => {
     const { status, failure, failingSinceMs, observedAtMs } = parts[name];
@@ -100,7 +100,7 @@ it('reads back each snapshot with its original verdict', { tags: 'slow' }, async
         const atMs = snapshot.observedAtMs;
         const then = await past.view(atMs);
         if (!then.ok) throw new Error(then.error.message);
-        expect(steadyOf(then.value.view.snapshot)).toEqual(steadyOf(snapshot));
+        expect(storedFieldsOf(then.value.view.snapshot)).toEqual(storedFieldsOf(snapshot));
         const lanes = await store.at('prod', ['lane'], atMs);
         const lane = lanes.ok ? lanes.value.find(({ name }) => name === VERDICT_LANE) : undefined;
         const level = lane === undefined ? undefined : readRow(VerdictLane, lane, [])?.level;

@@ -5,7 +5,7 @@
 import { uptime } from 'node:os';
 
 /** Milliseconds since boot. Includes suspended time, so that a suspend is not mistaken for a clock jump. */
-export const steadyMs = (): number => uptime() * 1000;
+export const monotonicMs = (): number => uptime() * 1000;
 
 /** Normal time synchronization adjusts the clock by less than this. */
 export const CLOCK_JUMP_MS = 5000;
@@ -19,24 +19,24 @@ const JUMP_GRACE_MS = 60 * 60_000;
  * A clock for expiry checks. For an hour after a jump it returns the earliest plausible time, so that a wrong
  * clock does not cause early expiry.
  */
-export function createExpiryClock(now: () => number, steady: () => number = steadyMs): () => number {
-  let startedAtMs = now() - steady();
+export function createExpiryClock(now: () => number, monotonic: () => number = monotonicMs): () => number {
+  let startedAtMs = now() - monotonic();
   let previousClocks: { startedAtMs: number; untilMs: number }[] = [];
   return () => {
     const before = startedAtMs;
-    startedAtMs = now() - steady();
-    previousClocks = previousClocks.filter(({ untilMs }) => steady() < untilMs);
+    startedAtMs = now() - monotonic();
+    previousClocks = previousClocks.filter(({ untilMs }) => monotonic() < untilMs);
     if (Math.abs(startedAtMs - before) >= CLOCK_JUMP_MS)
-      previousClocks.push({ startedAtMs: before, untilMs: steady() + JUMP_GRACE_MS });
-    return steady() + Math.min(startedAtMs, ...previousClocks.map((each) => each.startedAtMs));
+      previousClocks.push({ startedAtMs: before, untilMs: monotonic() + JUMP_GRACE_MS });
+    return monotonic() + Math.min(startedAtMs, ...previousClocks.map((each) => each.startedAtMs));
   };
 }
 
 /** Returns a function that gives the jump of the system clock since its previous call in ms, or else 0. */
-export function measureClockJumps(now: () => number, steady: () => number = steadyMs): () => number {
-  let startedAtMs = now() - steady();
+export function measureClockJumps(now: () => number, monotonic: () => number = monotonicMs): () => number {
+  let startedAtMs = now() - monotonic();
   return () => {
-    const byMs = now() - steady() - startedAtMs;
+    const byMs = now() - monotonic() - startedAtMs;
     startedAtMs += byMs;
     return Math.abs(byMs) >= CLOCK_JUMP_MS ? Math.round(byMs) : 0;
   };
@@ -48,9 +48,9 @@ export function measureClockJumps(now: () => number, steady: () => number = stea
 export function watchClockJumps(
   now: () => number,
   onJump: (byMs: number) => void,
-  steady: () => number = steadyMs,
+  monotonic: () => number = monotonicMs,
 ): () => void {
-  const jumpMs = measureClockJumps(now, steady);
+  const jumpMs = measureClockJumps(now, monotonic);
   const timer = setInterval(() => {
     const byMs = jumpMs();
     if (byMs !== 0) onJump(byMs);

@@ -4,22 +4,25 @@
  */
 import type { Failure, PartState } from '../../wire/snapshot.ts';
 import { stripNumbers } from '../../domain/text/strip-numbers.ts';
-import type { ObservedTime, SteadyPart } from '../stored/part.ts';
+import type { ObservedTime, StoredPart } from '../stored/part.ts';
 
 /** Returns the previous text if only its numbers differ. */
-export const steadyText = (previous: string | undefined, current: string): string =>
+export const textToStore = (previous: string | undefined, current: string): string =>
   previous !== undefined && stripNumbers(previous) === stripNumbers(current) ? previous : current;
 
-export const steadyNumber = (
+export const numberToStore = (
   previous: number | null | undefined,
   current: number,
   tolerance: number,
 ): number => (typeof previous === 'number' && Math.abs(current - previous) <= tolerance ? previous : current);
 
-export function steadyFailure(previous: Failure | null | undefined, current: Failure | null): Failure | null {
+export function failureToStore(
+  previous: Failure | null | undefined,
+  current: Failure | null,
+): Failure | null {
   if (current === null || previous === null || previous === undefined || previous.kind !== current.kind)
     return current;
-  return { kind: current.kind, message: steadyText(previous.message, current.message) };
+  return { kind: current.kind, message: textToStore(previous.message, current.message) };
 }
 
 export const dated = (observedAtMs: number | null, fresh: boolean): ObservedTime =>
@@ -29,13 +32,13 @@ export const dated = (observedAtMs: number | null, fresh: boolean): ObservedTime
  * Converts a fetch status for storage. Its timestamp is replaced with `fresh` only after a success. After a
  * failure the real timestamp is stored, even if the value is still recent.
  */
-export const steadyPart = (
-  previous: SteadyPart | undefined,
+export const partToStore = (
+  previous: StoredPart | undefined,
   { status, failure, observedAtMs, failingSinceMs }: PartState,
   fresh: boolean,
-): SteadyPart => ({
+): StoredPart => ({
   status,
-  failure: steadyFailure(previous?.failure, failure),
+  failure: failureToStore(previous?.failure, failure),
   failingSinceMs,
   observed: dated(observedAtMs, status === 'ok' && fresh),
 });

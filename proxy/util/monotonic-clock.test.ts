@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { createExpiryClock, watchClockJumps } from './steady-clock.ts';
+import { createExpiryClock, watchClockJumps } from './monotonic-clock.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -13,11 +13,11 @@ afterEach(() => {
 it('reports each forward and backward clock jump once, with its size', () => {
   const leaps: number[] = [];
   let wrongByMs = 0;
-  const steady = (): number => Date.now() - 99 * DAY_MS;
+  const monotonic = (): number => Date.now() - 99 * DAY_MS;
   const stop = watchClockJumps(
     () => Date.now() + wrongByMs,
     (byMs) => leaps.push(byMs),
-    steady,
+    monotonic,
   );
   vi.advanceTimersByTime(5000);
   wrongByMs = 3 * DAY_MS;
@@ -34,20 +34,20 @@ it('reports each forward and backward clock jump once, with its size', () => {
 });
 
 it('the expiry clock ignores a forward jump for an hour', () => {
-  let steady = 0;
+  let monotonic = 0;
   let wrongByMs = 0;
-  const right = (): number => 100 * DAY_MS + steady;
+  const right = (): number => 100 * DAY_MS + monotonic;
   const clock = createExpiryClock(
     () => right() + wrongByMs,
-    () => steady,
+    () => monotonic,
   );
-  steady += 60_000;
+  monotonic += 60_000;
   expect(clock()).toBe(right());
   wrongByMs = 3 * DAY_MS;
   expect(clock()).toBe(right());
-  steady += 59 * 60_000;
+  monotonic += 59 * 60_000;
   expect(clock()).toBe(right());
-  steady += 60_000;
+  monotonic += 60_000;
   expect(clock()).toBe(right() + 3 * DAY_MS);
   wrongByMs = 0;
   expect(clock()).toBe(right());
