@@ -35,19 +35,19 @@ export function toRecord({ requester, ...stored }: StoredRun): StoredRecord {
 }
 
 export function fromRecord(body: StoredActionRun): StoredRun {
-  const { cluster, run, asker, plan, fated, stepsLeft, memberStatus } = body;
+  const { cluster, run, asker: requester, plan, fated: legacyPlan, stepsLeft, memberStatus } = body;
   return {
     cluster,
     run,
-    requester: asker,
-    plan: plan ?? fated.map(fromLegacyPlan),
+    requester,
+    plan: plan ?? legacyPlan.map(fromLegacyPlan),
     stepsLeft: stepsLeft ?? stepsLeftByProgress(run),
     memberStatus,
   };
 }
 
-function fromLegacyPlan({ fate, instance }: StoredActionRun['fated'][number]): TrackedInstance {
-  if (fate !== 'moves') return { ...instance, outcome: fate, moves: fate === 'restarts' };
+function fromLegacyPlan({ fate: outcome, instance }: StoredActionRun['fated'][number]): TrackedInstance {
+  if (outcome !== 'moves') return { ...instance, outcome, moves: outcome === 'restarts' };
   return {
     ...instance,
     outcome: instance.status === 'Stopped' ? 'moves-stopped' : 'live-migrates',

@@ -8,7 +8,7 @@ import type { UserKeys } from '../lxd/user-keys.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import type { ActionRun } from '../wire/action.ts';
 import type { IncidentSummary } from '../wire/incident.ts';
-import type { ParkedMembers } from '../wire/maintenance.ts';
+import type { OutOfServiceMembers } from '../wire/maintenance.ts';
 import type { MaintenanceSummary } from '../wire/maintenance-summary.ts';
 import type { ActionCalls, ClusterCalls } from './calls.ts';
 import type { EventFrames, RecentFrames } from './event-frames.ts';
@@ -26,8 +26,8 @@ export type Cluster = Pick<ClusterCalls, 'get'> & {
   actor(): ActionCalls | null;
   /** Publishes these action runs in the cluster's snapshot. */
   showActions(runs: readonly ActionRun[]): void;
-  /** Publishes the open incident, or null for none, and the parked members in the cluster's snapshot. */
-  showIncident(incident: IncidentSummary | null, parked?: ParkedMembers): void;
+  /** Publishes the open incident, or null for none, and the out-of-service members in the cluster's snapshot. */
+  showIncident(incident: IncidentSummary | null, outOfService?: OutOfServiceMembers): void;
   /** Publishes the active rolling maintenance run in the cluster's snapshot. Null removes it. */
   showMaintenance(run: MaintenanceSummary | null): void;
   /**

@@ -30,7 +30,7 @@ import type { LifecycleEvent } from '../wire/event.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { ActionRun } from '../wire/action.ts';
 import type { IncidentSummary } from '../wire/incident.ts';
-import type { ParkedMembers } from '../wire/maintenance.ts';
+import type { OutOfServiceMembers } from '../wire/maintenance.ts';
 import type { EndedMaintenanceRun, MaintenanceSummary } from '../wire/maintenance-summary.ts';
 import { createActionClient, createClusterCalls } from './calls.ts';
 import type { EndpointCache } from './endpoint-cache.ts';
@@ -98,7 +98,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   const metrics = createMetricsClient(configured);
   let actions: ActionRun[] = [];
   let incident: IncidentSummary | null = null;
-  let parked: ParkedMembers | undefined;
+  let outOfService: OutOfServiceMembers | undefined;
   let maintenanceRun: MaintenanceSummary | null = null;
   let endedRun: EndedMaintenanceRun | null = null;
   views.add(first, recalled && { ...recalled, judged: lastVerdict(holding) });
@@ -163,7 +163,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   const annotate = ({
     actions: _actions,
     incident: _incident,
-    parked: _parked,
+    parked: _outOfService,
     maintenanceRun: _maintenanceRun,
     endedMaintenanceRun: _endedRun,
     ...rest
@@ -171,7 +171,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     ...rest,
     ...(actions.length > 0 && { actions }),
     ...(incident !== null && { incident }),
-    ...(parked !== undefined && { parked }),
+    ...(outOfService !== undefined && { parked: outOfService }),
     ...(maintenanceRun !== null && { maintenanceRun: withHost(maintenanceRun, rest) }),
     ...(endedRun !== null && now() - endedRun.endedAtMs < DAY_MS && { endedMaintenanceRun: endedRun }),
   });
@@ -279,10 +279,10 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       if (isFollower) show(view());
       else publish(baseline());
     },
-    showIncident(next, nextParked) {
-      if (isDeepStrictEqual([incident, parked], [next, nextParked])) return;
+    showIncident(next, nextOutOfService) {
+      if (isDeepStrictEqual([incident, outOfService], [next, nextOutOfService])) return;
       incident = next;
-      parked = nextParked;
+      outOfService = nextOutOfService;
       publishAnnotations();
     },
     showMaintenance(next) {

@@ -4,8 +4,12 @@ import { readArguments } from './arguments.ts';
 
 it.each([
   [['--members', '0'], 'members'],
-  [['--guise', 'lxd-4'], 'guise'],
+  [['--server', 'lxd-4'], 'server'],
   [['--nonsense'], 'nonsense'],
 ])('rejects %j with a reason', (args, mentions) => {
   expect(() => readArguments(args)).toThrow(mentions);
+});
+
+it('accepts the former name of --server', () => {
+  expect(readArguments(['--guise', 'incus-6'])).toMatchObject({ server: 'incus-6' });
 });

@@ -11,7 +11,7 @@ Runs a simulated LXD or Incus cluster on loopback until you press Ctrl-C. Defaul
   --members N           number of members (5)
   --standalone          run one server that is not clustered
   --instances N         total number of instances (6 per member)
-  --guise NAME          ${versionNames.join(', ')} (lxd-5.21)
+  --server NAME         ${versionNames.join(', ')} (lxd-5.21)
   --speed N             run timeouts, heartbeats and elections N times faster (1)
   --seed N              seed for the generated data (1)
   --failure-domains N   spread the members over N failure domains (1)
@@ -28,7 +28,7 @@ const integer = (from: number, to: number) => z.coerce.number().int().min(from).
 const Options = z.object({
   members: integer(1, 2000).default(5),
   instances: integer(0, 100_000).optional(),
-  guise: z.enum(versionNames).default('lxd-5.21'),
+  server: z.enum(versionNames).default('lxd-5.21'),
   speed: z.coerce.number().positive().max(1000).default(1),
   seed: integer(0, 2 ** 32 - 1).default(1),
   'failure-domains': integer(1, 1000).default(1),
@@ -45,8 +45,9 @@ export type Arguments = z.output<typeof Options>;
 /** Throws a ZodError for an invalid value, or the `parseArgs` error for an unknown option. */
 export function readArguments(args: string[]): Arguments | 'help' {
   const flags = ['cluster-network', 'standalone', 'story', 'help'];
-  const names = [...Object.keys(Options.shape), 'help'];
+  // Released versions document `--server` as `--guise`.
+  const names = [...Object.keys(Options.shape), 'help', 'guise'];
   const options = names.map((name) => [name, { type: flags.includes(name) ? 'boolean' : 'string' }] as const);
   const { values } = parseArgs({ args, options: Object.fromEntries(options) });
-  return values['help'] ? 'help' : Options.parse(values);
+  return values['help'] ? 'help' : Options.parse({ server: values['guise'], ...values });
 }

@@ -369,6 +369,7 @@ export function createControl({
       name: cluster.name,
       // This field holds the simulated version. Its name is kept for compatibility with control API clients.
       // oxfmt-ignore
+      // The simulated server version.
       'guise': world.version.name,
       database: world.databaseState(),
       leader: world.leader()?.name ?? null,

@@ -39,7 +39,7 @@ describe('node proxy/sim/main.ts', () => {
     const { child: process_, output } = run(
       '--members',
       '4',
-      '--guise',
+      '--server',
       'incus-6',
       '--speed',
       '10',

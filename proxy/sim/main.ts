@@ -37,7 +37,7 @@ async function run(options: Arguments): Promise<void> {
   const basePort = options['base-port'];
   const sim = await startSim({
     ...(options.standalone ? { standalone: true } : { members }),
-    version: options.guise,
+    version: options.server,
     speed,
     seed,
     realKeys: true,

@@ -29,9 +29,9 @@ export const Maintenance = z.object({
 export type Maintenance = z.infer<typeof Maintenance>;
 
 /** The members that are evacuated and have an active silence of their own. */
-export const ParkedMembers = z.object({
+export const OutOfServiceMembers = z.object({
   names: z.array(z.string()),
   /** Whether an incident is open only because of these members. */
   explainIncident: z.boolean(),
 });
-export type ParkedMembers = z.infer<typeof ParkedMembers>;
+export type OutOfServiceMembers = z.infer<typeof OutOfServiceMembers>;

@@ -8,7 +8,7 @@ import type { ActionRun } from './action.ts';
 import { Disruption } from './disruption.ts';
 import { HostIdentity, PendingReboot } from './host.ts';
 import { EndedMaintenanceRun, MaintenanceSummary } from './maintenance-summary.ts';
-import { Maintenance, ParkedMembers } from './maintenance.ts';
+import { Maintenance, OutOfServiceMembers } from './maintenance.ts';
 import { Recording } from './history-point.ts';
 import { ProblemRecord } from './problem.ts';
 import { Operation } from './operation.ts';
@@ -263,8 +263,8 @@ export const SnapshotFrame = z.object({
   thresholds: z.exactOptional(Thresholds),
   /** The open incident. It is set only in live snapshots. */
   incident: z.exactOptional(IncidentSummary),
-  /** Set only in live snapshots, and only if a member is parked. */
-  parked: z.exactOptional(ParkedMembers),
+  /** Set only in live snapshots, and only if a member is out of service. The name is part of the API. */
+  parked: z.exactOptional(OutOfServiceMembers),
   /** The active rolling maintenance run. */
   maintenanceRun: z.exactOptional(MaintenanceSummary),
   /** The latest run that ended within a day. */

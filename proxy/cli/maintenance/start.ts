@@ -1,10 +1,10 @@
 /** `rollcall maintenance start`: starts a run, or prints its plan. */
 import { randomUUID } from 'node:crypto';
 import * as z from 'zod/mini';
-import { isParked } from '../../domain/maintenance/maintenance.ts';
+import { isOutOfService } from '../../domain/maintenance/maintenance.ts';
 import { ok, type Result } from '../../util/result.ts';
 import { MaintenancePlan, MaintenanceRun } from '../../wire/maintenance-run.ts';
-import { ParkedMembers } from '../../wire/maintenance.ts';
+import { OutOfServiceMembers } from '../../wire/maintenance.ts';
 import type { CommandArgs } from '../command-line.ts';
 import { EXIT, type Output, errorOutput, successOutput } from '../output.ts';
 import type { ApiClient, ApiFailure } from './api-client.ts';
@@ -14,11 +14,11 @@ import { findCluster } from './runs-client.ts';
 const MemberNames = z.object({
   snapshot: z.object({
     members: z.array(z.object({ server_name: z.string() })),
-    parked: z.exactOptional(ParkedMembers),
+    parked: z.exactOptional(OutOfServiceMembers),
   }),
 });
 
-/** `selected` is null for all members that are not parked. */
+/** `selected` is null for all members that are in service. */
 export async function startRun(
   api: ApiClient,
   { values, switches }: CommandArgs,
@@ -55,6 +55,6 @@ async function readMemberNames(api: ApiClient, cluster: string): Promise<Result<
   if (!response.ok) return response;
   const { snapshot } = response.value;
   return ok(
-    snapshot.members.map(({ server_name }) => server_name).filter((name) => !isParked(name, snapshot)),
+    snapshot.members.map(({ server_name }) => server_name).filter((name) => !isOutOfService(name, snapshot)),
   );
 }

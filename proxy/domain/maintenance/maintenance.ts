@@ -82,8 +82,10 @@ export const isMaintenanceStart = ({ kind, after }: Change): boolean =>
 export const isMaintenanceFailure = ({ kind, after }: Change): boolean =>
   kind === 'maintenance' && Object.values(MAINTENANCE_PHASES).some(({ failed }) => failed === after);
 
-export const isParked = (name: string | null, { parked }: Pick<ClusterSnapshot, 'parked'>): boolean =>
-  parked?.names.some((each) => each === name) ?? false;
+export const isOutOfService = (
+  name: string | null,
+  { parked: outOfService }: Pick<ClusterSnapshot, 'parked'>,
+): boolean => outOfService?.names.some((each) => each === name) ?? false;
 
 export const isEvacuatedByOperator = ({ status, evacuatedBy }: Member): boolean =>
   shapeOf(status) === 'evacuated' && evacuatedBy === undefined;

@@ -84,8 +84,8 @@ describe.each(ALL)('on %s', (server) => {
   it.each(['true', '1', 'yes', 'on'])(
     'a stopped instance with boot.autostart=%s starts, except on LXD 5.0',
     (value) => {
-      const parked = instance('parked', { status: 'Stopped', config: { 'boot.autostart': value } });
-      expect(planOf(server, parked)?.outcome).toBe(server === 'LXD 5.0' ? 'moves-stopped' : 'starts');
+      const dormant = instance('dormant', { status: 'Stopped', config: { 'boot.autostart': value } });
+      expect(planOf(server, dormant)?.outcome).toBe(server === 'LXD 5.0' ? 'moves-stopped' : 'starts');
     },
   );
 

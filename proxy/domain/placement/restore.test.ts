@@ -14,7 +14,7 @@ const stoppedWith = (name: string, power: string) =>
 const INSTANCES = [
   away('web'),
   away('autostarted', { config: { 'boot.autostart': 'true' } }),
-  away('parked', { status: 'Stopped' }),
+  away('dormant', { status: 'Stopped' }),
   away('vm', { type: 'virtual-machine', config: { 'migration.stateful': 'true' } }),
   away('from-elsewhere', { config: { 'volatile.evacuate.origin': 'node-2' } }),
   stoppedWith('db', 'RUNNING'),
@@ -23,7 +23,7 @@ const INSTANCES = [
 const RESTORED = {
   web: 'restarts',
   autostarted: 'restarts',
-  parked: 'moves-stopped',
+  dormant: 'moves-stopped',
   vm: 'live-migrates',
   db: 'starts',
 };

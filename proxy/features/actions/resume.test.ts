@@ -29,7 +29,7 @@ const REMOVE: Action = { kind: 'remove-member', member: 'node-3', force: false }
 /** Writes a record in the format that has `fated` and no `plan`. */
 async function storeReleasedRun(
   run: Partial<ActionRun> & { action: Action },
-  fated: StoredRecord['body'] = [],
+  legacyPlan: StoredRecord['body'] = [],
 ): Promise<string> {
   const { id = randomUUID(), endedAtMs = null } = run;
   const startedAtMs = Date.now() - 1000;
@@ -45,7 +45,7 @@ async function storeReleasedRun(
     cluster: 'prod',
     run: { ...empty, id, by: 'ana', startedAtMs, endedAtMs, state: 'running', ...run },
     asker: { name: 'ana', by: 'open', address: '192.0.2.7' },
-    fated,
+    fated: legacyPlan,
   };
   const store = await openStore();
   const written = await store.putRecords(
@@ -89,8 +89,8 @@ it('finishes an evacuation that the previous release started', async () => {
   await service.close();
   await storeReleasedRun(
     { id, action: EVACUATE, operation, progress: { done: 0, total: 3 } },
-    instances.map(({ name, status, fate }) => ({
-      fate,
+    instances.map(({ name, status, fate: outcome }) => ({
+      fate: outcome,
       instance: { project: 'default', name, location: 'node-2', status },
     })),
   );

@@ -12,7 +12,7 @@ import { ok } from '../../util/result.ts';
 import type { Account } from '../../wire/account.ts';
 import type { AlertsResponse, AlertTestResponse, Silence } from '../../wire/alerts.ts';
 import type { Acknowledgment, Incident, IncidentSummary } from '../../wire/incident.ts';
-import type { ParkedMembers } from '../../wire/maintenance.ts';
+import type { OutOfServiceMembers } from '../../wire/maintenance.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { createAcknowledgments } from './acknowledgments.ts';
 import { createAlivePing } from './alive-ping.ts';
@@ -24,7 +24,7 @@ import { createLostRunCheck } from './lost-runs.ts';
 import { testChannels } from './messages.ts';
 import { validityOf } from './model/announcements.ts';
 import { summaryOf } from './model/engine.ts';
-import { findParked } from './model/parked.ts';
+import { findOutOfService } from './model/out-of-service.ts';
 import { type NewSilence, silenceId, silencesAt } from './model/silences.ts';
 import { accountOfState } from './model/tracked-account.ts';
 import { createRecordBuffer } from './record-buffer.ts';
@@ -54,7 +54,7 @@ export type Alerting = {
 type WatchedCluster = {
   key: string;
   view(): { snapshot: ClusterSnapshot };
-  showIncident(incident: IncidentSummary | null, parked?: ParkedMembers): void;
+  showIncident(incident: IncidentSummary | null, outOfService?: OutOfServiceMembers): void;
 };
 
 export type AlertingDeps = Pick<TrackerDeps, 'clockJumpMs' | 'timeZone'> & {
@@ -132,8 +132,8 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
     const byCluster = new Map(open.map((incident) => [incident.cluster, incident]));
     for (const cluster of clusters.all()) {
       const incident = byCluster.get(cluster.key);
-      const parked = findParked(cluster.view().snapshot, silences, incident, now());
-      cluster.showIncident(incident === undefined ? null : summaryOf(incident), parked);
+      const outOfService = findOutOfService(cluster.view().snapshot, silences, incident, now());
+      cluster.showIncident(incident === undefined ? null : summaryOf(incident), outOfService);
     }
   };
   const applyAcknowledgments = (): void => {

@@ -32,7 +32,7 @@ const CHANGES: Readonly<Record<string, RecordedChange[]>> = {
 
 let history: TestHistory;
 let app: FastifyInstance;
-const startApp = (sight: 'all' | readonly string[] = 'all'): Promise<FastifyInstance> =>
+const startApp = (visibleClusters: 'all' | readonly string[] = 'all'): Promise<FastifyInstance> =>
   makeApp({
     snapshots: ['graz', 'wien', 'linz'].map((key) =>
       snapshotOf({ cluster: { ...snapshotOf().cluster, key, name: key } }),
@@ -41,7 +41,7 @@ const startApp = (sight: 'all' | readonly string[] = 'all'): Promise<FastifyInst
       labels: () => LABELS[cluster],
       history: { ...history.past(cluster), changes: (query) => history.store.changes({ cluster, ...query }) },
     }),
-    access: { ...createOpenAuthenticator(), viewerOf: () => ({ ...OPEN_VIEWER, clusters: sight }) },
+    access: { ...createOpenAuthenticator(), viewerOf: () => ({ ...OPEN_VIEWER, clusters: visibleClusters }) },
   });
 beforeEach(async () => {
   history = await makeHistory();

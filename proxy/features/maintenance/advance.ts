@@ -9,10 +9,10 @@ import { assessAction } from '../../actions/preview/preview.ts';
 import { RETENTION_MS } from '../../actions/stored-run.ts';
 import { takeBaseline } from './checks/baseline.ts';
 import { evaluateGates, isSettling, clearsByItself } from './checks/gates.ts';
-import { sightInstances } from './checks/instances.ts';
+import { takeInstanceReading } from './checks/instances.ts';
 import { checkReadiness } from './checks/readiness.ts';
 import { detectReboot, readKernel } from './checks/reboot.ts';
-import type { Sighting } from './checks/types.ts';
+import type { InstanceReading } from './checks/types.ts';
 import { detectBlockingUpgrade } from './checks/upgrade.ts';
 import { verifyMember } from './checks/verify.ts';
 import { sponsorOf } from './consent.ts';
@@ -194,12 +194,16 @@ async function restore(context: StepContext): Observed {
   const action: Action = placement.value.isEvacuated
     ? { kind: 'restore', member: name, moveBack: true }
     : { kind: 'move-back', member: name };
-  const sighting = await sight(context);
-  return startAction(context, action, { kind: 'restore-requested', id: actionId(run, action), sighting });
+  const reading = await takeReading(context);
+  return startAction(context, action, { kind: 'restore-requested', id: actionId(run, action), reading });
 }
 
-const sight = async ({ member: { turn }, cluster, now }: StepContext): Promise<Sighting | null> =>
-  turn === null ? null : sightInstances(cluster, turn.baseline, now);
+const takeReading = async ({
+  member: { turn },
+  cluster,
+  now,
+}: StepContext): Promise<InstanceReading | null> =>
+  turn === null ? null : takeInstanceReading(cluster, turn.baseline, now);
 
 async function verify(context: StepContext): Observed {
   const { member, cluster } = context;
@@ -250,12 +254,16 @@ async function followAction(context: StepContext, request: NonNullable<RollingRu
   if (action?.state === 'running') return null;
   const done = async (): Observed => ({
     kind: 'action-done',
-    sighting: member.step === 'evacuating' ? await sight(context) : null,
+    reading: member.step === 'evacuating' ? await takeReading(context) : null,
   });
   if (action?.state === 'done') return done();
   const message = action?.message ?? 'Its result is no longer stored.';
   // An instance that moved and then failed to start may send no event from its new member.
-  const failed = async (): Observed => ({ kind: 'action-failed', message, sighting: await sight(context) });
+  const failed = async (): Observed => ({
+    kind: 'action-failed',
+    message,
+    reading: await takeReading(context),
+  });
   if (action?.state === 'failed') return failed();
 
   // The result is unknown, so the action must not be sent again. The cluster's state decides.

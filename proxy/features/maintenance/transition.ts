@@ -1,7 +1,7 @@
 /** The pure state machine of a run: applies what the driver has observed or done. */
 import type { Gate } from '../../wire/maintenance-run.ts';
 import type { MaintenanceStep } from '../../wire/maintenance-summary.ts';
-import type { Baseline, Reboot, Sighting } from './checks/types.ts';
+import type { Baseline, Reboot, InstanceReading } from './checks/types.ts';
 import { remainingOverrides, withOverrides } from './overrides.ts';
 import { Draft, type RollingRun, blockingGates, describeGates } from './run.ts';
 
@@ -13,11 +13,11 @@ export type RunEvent =
   /** The gates of an evacuated member. If they block for `waitMs`, the run pauses. */
   | { kind: 'reboot-gates-checked'; gates: Gate[]; waitMs: number }
   | { kind: 'evacuation-requested'; id: string; gates: Gate[]; baseline: Baseline }
-  | { kind: 'restore-requested'; id: string; sighting: Sighting | null }
+  | { kind: 'restore-requested'; id: string; reading: InstanceReading | null }
   /** The requested action was never stored, which proves that it was not sent. */
   | { kind: 'action-unsent' }
-  | { kind: 'action-done'; sighting: Sighting | null }
-  | { kind: 'action-failed'; message: string; sighting: Sighting | null }
+  | { kind: 'action-done'; reading: InstanceReading | null }
+  | { kind: 'action-failed'; message: string; reading: InstanceReading | null }
   /** Another client has completed the evacuation that had failed. */
   | { kind: 'found-evacuated' }
   | { kind: 'found-restored' }
@@ -74,7 +74,7 @@ function applies({ run, member }: Draft, { kind }: RunEvent): boolean {
 function apply(draft: Draft, event: RunEvent): void {
   const { run, member, nowMs } = draft;
   const { name } = member;
-  if ('sighting' in event && event.sighting !== null) member.turn?.sightings.push(event.sighting);
+  if ('reading' in event && event.reading !== null) member.turn?.sightings.push(event.reading);
   switch (event.kind) {
     case 'became-leader':
       return postpone(draft);

@@ -14,7 +14,7 @@ const INSTANCES = {
 };
 
 let app: FastifyInstance;
-const startApp = (sight: 'all' | readonly string[] = 'all'): Promise<FastifyInstance> =>
+const startApp = (visibleClusters: 'all' | readonly string[] = 'all'): Promise<FastifyInstance> =>
   makeApp({
     snapshots: [
       ['wien', 'w-1', 'w-2'],
@@ -36,7 +36,7 @@ const startApp = (sight: 'all' | readonly string[] = 'all'): Promise<FastifyInst
       );
       return { members };
     },
-    access: { ...createOpenAuthenticator(), viewerOf: () => ({ ...OPEN_VIEWER, clusters: sight }) },
+    access: { ...createOpenAuthenticator(), viewerOf: () => ({ ...OPEN_VIEWER, clusters: visibleClusters }) },
   });
 beforeEach(async () => {
   app = await startApp();

@@ -18,7 +18,7 @@ const historyOf = (facts: readonly Fact[], differs: Partial<StatusHistoryInput> 
   buildStatusHistory({
     facts,
     renamings: [],
-    blind: dataGapsOf(facts, []),
+    dataGaps: dataGapsOf(facts, []),
     firstMs: 0,
     range: { fromMs: 0, toMs: 1000 },
     nowMs: 1000,

@@ -88,9 +88,10 @@ const StoredInstanceOutcome = z.enum([
 export const StoredActionRun = z.object({
   cluster: text,
   run: Run,
+  /** Who requested the action. */
   asker: z.object({ name: textOrNull, by: StoredAuthMethod, address: text }),
   plan: z.optional(z.array(z.extend(InstanceState, { outcome: StoredInstanceOutcome, moves: z.boolean() }))),
-  /** Earlier Rollcall versions stored this field instead of `plan`. */
+  /** Earlier Rollcall versions stored this field instead of `plan`. `fate` is the predicted outcome. */
   fated: z._default(
     z.array(z.object({ fate: z.enum(['moves', 'restarts', 'stops', 'starts']), instance: InstanceState })),
     [],

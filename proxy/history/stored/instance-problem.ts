@@ -35,6 +35,7 @@ export const AbsenceFact = z.object({
       member: z.string(),
       kind: z.enum(['evacuate', 'restore']),
       failed: z.exactOptional(z.boolean()),
+      /** The evacuation stopped the instance, which then waited for the restore. */
       parked: z.exactOptional(z.boolean()),
     }),
   ),

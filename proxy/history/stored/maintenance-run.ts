@@ -61,6 +61,7 @@ const Member = z.object({
     z.object({
       baseline: Baseline,
       startedAtMs: z.number(),
+      /** Readings of the instances after the evacuation and before the restore. */
       sightings: z.array(z.object({ atMs: z.number(), instances: z.array(SeenInstance) })),
       /** Whether the latest evacuation completed. */
       wasEvacuated: z.boolean(),

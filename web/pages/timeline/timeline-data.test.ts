@@ -68,7 +68,7 @@ describe('a period without a member list', () => {
       { fromMs: ago(90_000), toMs: ago(60_000), cause: 'unanswered' as const },
       { fromMs: ago(50_000), toMs: ago(40_000), cause: 'not-running' as const },
     ];
-    const { blind: spots, gaps } = buildTimelineData(
+    const { dataGaps: spots, gaps } = buildTimelineData(
       names,
       buildHistory({ ...statusHistory, blind: dataGaps }, true, { changes: [], occurrences: [], live }, ALL),
       { view, verdict: verdictOf({ members }), nowMs: NOW_MS },

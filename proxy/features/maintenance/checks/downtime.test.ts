@@ -4,7 +4,7 @@ import type { Sim } from '../../../sim/sim.ts';
 import { waitFor } from '../../../testing/wait-for.ts';
 import { computeDowntime } from './downtime.ts';
 import { type Observation, addUpDowntime } from './instance-downtime.ts';
-import { sightInstances } from './instances.ts';
+import { takeInstanceReading } from './instances.ts';
 import { baselineOf, startCluster } from '../../../testing/polled-cluster.ts';
 import type { Turn } from './types.ts';
 
@@ -68,16 +68,16 @@ describe('computeDowntime', () => {
     const baseline = await baselineOf(cluster, member);
     const startedAtMs = Date.now() - 1;
     await sim.control.evacuate(member);
-    const sightings = [
-      await sightInstances(cluster, baseline, Date.now),
-      await sightInstances(cluster, baseline, Date.now),
+    const readings = [
+      await takeInstanceReading(cluster, baseline, Date.now),
+      await takeInstanceReading(cluster, baseline, Date.now),
     ];
     await sim.control.restore(member);
     return {
       member,
       baseline,
       startedAtMs,
-      sightings: sightings.flatMap((each) => each ?? []),
+      sightings: readings.flatMap((each) => each ?? []),
       verifiedAtMs: Date.now() + 1,
     };
   }

@@ -22,7 +22,7 @@ type Instances = ReadonlyMap<string, SeenInstance>;
 type Stay = {
   turn: Turn;
   before: NonNullable<Baseline['running']>[number];
-  sightings: { atMs: number; instances: Instances }[];
+  readings: { atMs: number; instances: Instances }[];
   isIdle: boolean;
 };
 
@@ -40,14 +40,14 @@ export async function computeDowntime(
   now: () => number,
 ): Promise<InstanceDowntime[]> {
   const stays = turns.flatMap((turn) => {
-    const sightings = (turn.sightings ?? []).map(({ atMs, instances }) => ({
+    const readings = (turn.sightings ?? []).map(({ atMs, instances }) => ({
       atMs,
       instances: byKey(instances),
     }));
     return (turn.baseline.running ?? []).map((before): Stay => ({
       turn,
       before,
-      sightings,
+      readings,
       isIdle: cluster.members.instances.isIdle(before),
     }));
   });
@@ -94,11 +94,11 @@ const seen = (atMs: number, instance: SeenInstance | undefined, wasAtRisk: boole
   wasAtRisk,
 });
 
-function observationsOf(key: string, { turn, before, sightings, isIdle }: Stay): Observation[] {
+function observationsOf(key: string, { turn, before, readings, isIdle }: Stay): Observation[] {
   const { startedAtMs, verifiedAtMs } = turn;
   const observations = [
     seen(startedAtMs, before, false),
-    ...sightings.map(({ atMs, instances }) => seen(atMs, instances.get(key), true)),
+    ...readings.map(({ atMs, instances }) => seen(atMs, instances.get(key), true)),
   ];
   // The verification accepts a deleted ephemeral instance and one that a user stopped.
   if (verifiedAtMs === null || before.isEphemeral || isIdle) return observations;

@@ -1,18 +1,18 @@
 /** The gate for a configured HTTP check. Messages never contain the URL's path, credentials or the response. */
 import type { Cluster } from '../../../cluster/cluster.ts';
 import type { MaintenanceCheck } from '../../../config/config.ts';
-import { isParked } from '../../../domain/maintenance/maintenance.ts';
+import { isOutOfService } from '../../../domain/maintenance/maintenance.ts';
 import { isPassingStatus, requestCheck } from '../../../outbound/check.ts';
 import type { GateResult } from './types.ts';
 
 /** These statuses, like redirects, mean that the check is misconfigured. Waiting does not help. */
 const MISCONFIGURED: ReadonlySet<number> = new Set([401, 403, 404, 405]);
 
-/** The check of a parked member must not block the others. */
+/** The check of an out-of-service member must not block the others. */
 export function gatingChecks(cluster: Cluster): MaintenanceCheck[] {
   const { snapshot } = cluster.view();
   return (cluster.monitoring()?.maintenanceChecks ?? []).filter(
-    ({ member = null }) => member === snapshot.maintenanceRun?.member || !isParked(member, snapshot),
+    ({ member = null }) => member === snapshot.maintenanceRun?.member || !isOutOfService(member, snapshot),
   );
 }
 

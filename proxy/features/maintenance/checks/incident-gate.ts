@@ -1,5 +1,5 @@
 /** The gate that requires a healthy cluster. */
-import { isParked } from '../../../domain/maintenance/maintenance.ts';
+import { isOutOfService } from '../../../domain/maintenance/maintenance.ts';
 import { namesWithBe } from '../../../domain/problems/phrases.ts';
 import { openProblems, reasonsOf } from '../../../domain/problems/reasons.ts';
 import { situationOf } from '../../../domain/problems/situation.ts';
@@ -38,11 +38,13 @@ export function incidentGate(
   failures: ReadonlyMap<string, Failure>,
   nowMs: number,
 ): GateResult {
-  // The quorum gate accounts for the votes of parked members.
-  const parked = members.filter(
-    ({ server_name: name, status }) => name !== member && status === 'Evacuated' && isParked(name, polled),
+  // The quorum gate accounts for the votes of out-of-service members.
+  const outOfService = members.filter(
+    ({ server_name: name, status }) =>
+      name !== member && status === 'Evacuated' && isOutOfService(name, polled),
   );
-  const isExempt = (name: string | null): boolean => parked.some(({ server_name }) => server_name === name);
+  const isExempt = (name: string | null): boolean =>
+    outOfService.some(({ server_name }) => server_name === name);
   const down = members.flatMap(({ server_name: name, status, evacuatedBy }) => {
     // A member that an operator evacuated may be down. The quorum gate accounts for its vote.
     if (shapeOf(status) === 'evacuated' && evacuatedBy === undefined) return [];
@@ -105,8 +107,8 @@ export function incidentGate(
         ...GATE,
         state: 'passed',
         message:
-          parked.length === 0
+          outOfService.length === 0
             ? 'The cluster has no open incident or current problem.'
-            : `${namesWithBe(parked)} parked (evacuated and silenced). The cluster has no other problem.`,
+            : `${namesWithBe(outOfService)} out of service (evacuated and silenced). The cluster has no other problem.`,
       };
 }

@@ -7,7 +7,7 @@ import type { Result } from '../../../util/result.ts';
 import type { Failure } from '../../../wire/snapshot.ts';
 import { ORIGIN_KEY, at } from '../../../actions/requests.ts';
 import { readerOf } from './member-reads.ts';
-import type { Baseline, SeenInstance, Sighting } from './types.ts';
+import type { Baseline, SeenInstance, InstanceReading } from './types.ts';
 
 type ListedInstance = SeenInstance & { isEphemeral: boolean; isDisplaced: boolean };
 
@@ -34,11 +34,11 @@ export const listInstances = (cluster: Cluster): Promise<Result<ListedInstance[]
   readerOf(cluster).read(at`instances?recursion=1&all-projects=true`, Instances);
 
 /** Returns the current state of the baseline's instances, or null if they could not be read. */
-export async function sightInstances(
+export async function takeInstanceReading(
   cluster: Cluster,
   { running }: Baseline,
   now: () => number,
-): Promise<Sighting | null> {
+): Promise<InstanceReading | null> {
   if (running === null || running.length === 0) return null;
   const listed = await listInstances(cluster);
   if (!listed.ok) return null;

@@ -3,7 +3,7 @@
  * that need the database hang in the very situations that they must detect.
  */
 import { allReportedOffline, quorumWithout, votersOf } from '../../../domain/conditions.ts';
-import { isParked } from '../../../domain/maintenance/maintenance.ts';
+import { isOutOfService } from '../../../domain/maintenance/maintenance.ts';
 import { hasNoRoute, shapeOf } from '../../../domain/members/member-status.ts';
 import { ELECTION_LIMIT_MS, assessQuorum } from '../../../domain/database/quorum.ts';
 import { isLeader, isVoter } from '../../../domain/database/roles.ts';
@@ -36,11 +36,11 @@ export function rebootGates(situation: RebootSituation): Gate[] {
   const absent = others.filter(
     (member) => isSilent(member) || isEvacuated(member) || (member.status !== 'Online' && !lacksHeartbeats),
   );
-  // A member that an operator evacuated or parked may be down. The quorum gate accounts for its vote.
+  // A member that an operator evacuated or took out of service may be down. The quorum gate accounts for its vote.
   const down = absent.filter(
     (member) =>
       !isEvacuated(member) ||
-      (member.evacuatedBy !== undefined && isSilent(member) && !isParked(member.server_name, snapshot)),
+      (member.evacuatedBy !== undefined && isSilent(member) && !isOutOfService(member.server_name, snapshot)),
   );
   const problems = down.map(
     (member) => `${member.server_name} is ${isSilent(member) ? 'not responding' : member.status}.`,

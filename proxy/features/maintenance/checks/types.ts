@@ -20,8 +20,8 @@ const SeenInstance = z.object({
 export type SeenInstance = z.infer<typeof SeenInstance>;
 
 /** The state of a baseline's instances at one time. It is stored with the run, so a new field needs a default. */
-export const Sighting = z.object({ atMs: z.number(), instances: z.array(SeenInstance) });
-export type Sighting = z.infer<typeof Sighting>;
+export const InstanceReading = z.object({ atMs: z.number(), instances: z.array(SeenInstance) });
+export type InstanceReading = z.infer<typeof InstanceReading>;
 
 /**
  * The state of a member before its evacuation. It is stored with the run, so a new field needs a default.
@@ -61,7 +61,7 @@ export type Turn = {
   /** When the first evacuation request was about to be sent. */
   startedAtMs: number;
   /** Taken after the evacuation and before the restore. They narrow the downtime if events are missing. */
-  sightings?: readonly Sighting[];
+  sightings?: readonly InstanceReading[];
   /** When the verification passed. Null if it has not, for example after a skip or an abort. */
   verifiedAtMs: number | null;
 };

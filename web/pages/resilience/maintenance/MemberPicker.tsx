@@ -1,5 +1,5 @@
 import { useParams } from 'react-router';
-import { isParked } from '~domain/maintenance/maintenance.ts';
+import { isOutOfService } from '~domain/maintenance/maintenance.ts';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
 import { isLeader } from '~domain/database/roles.ts';
 import type { Member } from '~wire/snapshot.ts';
@@ -17,7 +17,9 @@ export function MemberPicker({ members, selection, disabled }: MemberPickerProps
   const { cluster = '' } = useParams();
   const { view, nowMs } = useDashboard(cluster);
   const { selected, ignored, select, toggle } = selection;
-  const all = members.map(({ server_name }) => server_name).filter((name) => !isParked(name, view.snapshot));
+  const all = members
+    .map(({ server_name }) => server_name)
+    .filter((name) => !isOutOfService(name, view.snapshot));
   const hasAll = selected.length > 0 && all.every((name) => selected.includes(name));
   return (
     <Panel

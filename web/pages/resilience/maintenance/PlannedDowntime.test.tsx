@@ -8,7 +8,7 @@ it('names the running instances that are interrupted, longest downtime first', (
     ['web', 'Running', 'restarts'],
     ['db', 'Running', 'stops'],
     ['stranded', 'Running', 'unchanged'],
-    ['parked', 'Stopped', 'unchanged'],
+    ['dormant', 'Stopped', 'unchanged'],
     ['vm', 'Running', 'live-migrates'],
   ].map(([name, status, outcome]) => ({
     project: 'shop',

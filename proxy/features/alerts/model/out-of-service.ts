@@ -1,16 +1,16 @@
 import type { Silence } from '../../../wire/alerts.ts';
 import type { Incident } from '../../../wire/incident.ts';
-import type { ParkedMembers } from '../../../wire/maintenance.ts';
+import type { OutOfServiceMembers } from '../../../wire/maintenance.ts';
 import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
 import { activeSilences } from './silences.ts';
 
-/** A silence of the whole cluster parks no member, because it does not show that an absence is intended. */
-export function findParked(
+/** A silence of the whole cluster takes no member out of service, because it does not show that an absence is intended. */
+export function findOutOfService(
   { cluster, members }: ClusterSnapshot,
   silences: readonly Silence[],
   incident: Incident | undefined,
   nowMs: number,
-): ParkedMembers | undefined {
+): OutOfServiceMembers | undefined {
   const silenced = new Set(activeSilences(silences, cluster.key, nowMs).map(({ member }) => member));
   const names = members.flatMap(({ server_name: name, status }) =>
     status === 'Evacuated' && silenced.has(name) ? name : [],

@@ -21,7 +21,7 @@ async function blockingGates(): Promise<string[]> {
 }
 
 /** Evacuates the last member, waits until it is overdue, and silences it. */
-async function startWithParked(members: number): Promise<void> {
+async function startWithMemberOutOfService(members: number): Promise<void> {
   const member = `node-${members}`;
   await startWithInstances(
     { members, version: 'lxd-5.21' },
@@ -35,8 +35,8 @@ async function startWithParked(members: number): Promise<void> {
   await waitFor(async () => expect((await snapshot()).parked?.names).toEqual([member]));
 }
 
-it('completes a run while a parked member is powered off', async () => {
-  await startWithParked(4);
+it('completes a run while an out-of-service member is powered off', async () => {
+  await startWithMemberOutOfService(4);
   await sim.control.kill('node-4');
   const id = await startRun(['node-2']);
   await readyAt(id, 'node-2');
@@ -44,7 +44,7 @@ it('completes a run while a parked member is powered off', async () => {
   expect((await settled(id)).state).toBe('done');
 });
 
-it('blocks if quorum needs the vote of a parked member', async () => {
-  await startWithParked(3);
+it('blocks if quorum needs the vote of an out-of-service member', async () => {
+  await startWithMemberOutOfService(3);
   expect(await blockingGates()).toEqual(['quorum']);
 });
