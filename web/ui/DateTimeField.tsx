@@ -5,7 +5,7 @@ import { Field, Input } from './Field.tsx';
 type DateTimeFieldProps = {
   label: string;
   zone: Zone;
-  /** Convert it with the functions in `lib/date-time-value.ts`. */
+  /** Convert it with the functions in `lib/time/date-time-value.ts`. */
   value: string;
   error?: string | null | undefined;
   onChange(value: string): void;
