@@ -6,8 +6,8 @@ import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 import { KIOSK_DIR, commandOf, flagsIn, readRecipe } from './recipe.ts';
 
-/** A row of a table that begins with a flag. */
-const FLAG_ROW = /^\| `(--[^`]+)` \| \S/gm;
+/** A comment line that has a flag and its purpose. */
+const FLAG_COMMENT = /^# +(--\S+) +\S/gm;
 
 it('splits a command line as systemd does', () => {
   const unit =
@@ -17,8 +17,8 @@ it('splits a command line as systemd does', () => {
 });
 
 it('documents exactly the flags passed to the browser', async () => {
-  const { command, document } = await readRecipe();
-  const explained = [...document.matchAll(FLAG_ROW)].map(([, flag]) => flag);
+  const { command, unit } = await readRecipe();
+  const explained = [...unit.matchAll(FLAG_COMMENT)].map(([, flag]) => flag);
   expect(explained).toEqual(flagsIn(command));
 });
 

@@ -7,6 +7,8 @@ export const KIOSK_DIR = join(DOCS, 'kiosk');
 
 export type Recipe = {
   files: readonly string[];
+  /** The text of `rollcall-wall.service`. */
+  unit: string;
   /** The kiosk command, split into arguments as systemd does. */
   command: readonly string[];
   /** `docs/wall.md`. */
@@ -17,6 +19,7 @@ export async function readRecipe(): Promise<Recipe> {
   const unit = await readFile(join(KIOSK_DIR, 'rollcall-wall.service'), 'utf8');
   return {
     files: await readdir(KIOSK_DIR),
+    unit,
     command: commandOf(unit),
     document: await readFile(join(DOCS, 'wall.md'), 'utf8'),
   };
