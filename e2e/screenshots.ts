@@ -1,10 +1,11 @@
 /**
- * `node e2e/screenshots.ts [board|review|maintenance]` regenerates docs/screenshots from real three-member LXD
- * clusters. Requires root on Linux.
+ * `node e2e/screenshots.ts [board|review|maintenance|demo]` regenerates docs/screenshots. All sets except
+ * `demo` use real three-member LXD clusters, which require root on Linux.
  */
 import { argv, stderr } from 'node:process';
 import { startContainers } from './screenshots/containers.ts';
 import { captureDashboard } from './screenshots/dashboard.ts';
+import { captureDemo } from './screenshots/demo.ts';
 import { captureMaintenance } from './screenshots/maintenance.ts';
 import { captureReview } from './screenshots/review.ts';
 import { withEnvironment } from './screenshots/environment.ts';
@@ -14,6 +15,7 @@ const SUBJECTS = new Map([
   ['board', () => withEnvironment(captureDashboard, startContainers)],
   ['review', () => withEnvironment(captureReview, startContainers)],
   ['maintenance', captureMaintenance],
+  ['demo', captureDemo],
 ]);
 
 const wanted = argv.slice(2);

@@ -1,7 +1,7 @@
 /** Saves screenshots to docs/screenshots. */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 
 const OUTPUT_DIR = join(import.meta.dirname, '../../docs/screenshots');
 
@@ -49,5 +49,11 @@ export async function capture(page: Page, file: string, fullPage: boolean): Prom
 export async function captureAnimated(page: Page, file: string): Promise<void> {
   const path = join(OUTPUT_DIR, file);
   await page.screenshot({ path });
+  process.stdout.write(`${path}\n`);
+}
+
+export async function captureElement(element: Locator, file: string): Promise<void> {
+  const path = join(OUTPUT_DIR, file);
+  await element.screenshot({ path, animations: 'disabled' });
   process.stdout.write(`${path}\n`);
 }

@@ -1,0 +1,32 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { startProxy } from '../proxy-process.ts';
+import { WIDE_LIGHT, applyVariant, capture, captureElement } from './capture.ts';
+import { openPage, withCleanup } from './environment.ts';
+
+/** Captures the views that need a day of history, which a new cluster does not have. */
+export const captureDemo = (): Promise<void> =>
+  withCleanup(async (defer) => {
+    const cwd = await mkdtemp(join(tmpdir(), 'rollcall-screenshots-'));
+    defer(() => rm(cwd, { recursive: true, force: true }));
+    const page = await openPage(defer);
+    const proxy = await startProxy({ cwd });
+    defer(() => proxy.stop());
+    await applyVariant(page, WIDE_LIGHT);
+
+    await page.goto(proxy.url);
+    // The demo's first outage follows an evacuation.
+    await page.getByRole('heading', { level: 1, name: /is offline/ }).waitFor({ timeout: 300_000 });
+    const members = page.getByRole('region', { name: /^Members/ });
+    await captureElement(members, 'members-table.png');
+
+    await page.getByRole('heading', { level: 1, name: /^All 5 members are online/ }).waitFor();
+    await members.getByRole('link', { name: 'ash', exact: true }).click();
+    await page
+      .getByRole('region', { name: /^Metrics/ })
+      .locator('canvas')
+      .first()
+      .waitFor();
+    await capture(page, 'member-page.png', false);
+  });
