@@ -7,6 +7,7 @@ export const MANUAL_SECTIONS: readonly ManualSection[] = [
   {
     title: 'Daily use',
     pages: [
+      ['tutorial', 'Follow an outage in the demo'],
       ['dashboard', 'Statuses, quorum and members'],
       ['problems', 'What each status message means'],
       ['instances', 'Which instance problems are reported'],
@@ -16,6 +17,7 @@ export const MANUAL_SECTIONS: readonly ManualSection[] = [
       ['resilience', 'What happens if a member fails'],
       ['maintenance', 'Reboot members one at a time'],
       ['wall', 'An unattended status screen'],
+      ['glossary', 'Terms on pages and in alerts'],
     ],
   },
   {

@@ -12,6 +12,7 @@ const TITLES = {
   dashboard: 'Dashboard',
   enrollment: 'Adding a cluster',
   forwarding: 'LXD API forwarding',
+  glossary: 'Glossary',
   history: 'History',
   'incident-review': 'Reviewing an incident',
   incidents: 'Incidents',
@@ -28,6 +29,7 @@ const TITLES = {
   setup: 'Setup',
   standalone: 'Standalone servers',
   troubleshooting: 'Troubleshooting',
+  tutorial: 'Tutorial',
   wall: 'Wall display',
 } as const;
 
