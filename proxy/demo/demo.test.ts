@@ -15,6 +15,7 @@ import { availability } from '../domain/summary/availability.ts';
 import { firstSnapshot } from '../cluster/state/snapshot.ts';
 import type { ChangeKind } from '../wire/change.ts';
 import { type Demo, startDemo } from './demo.ts';
+import { readOnce } from './read-once.ts';
 
 const DAY_MS = 86_400_000;
 const BEATS = { rollCallIntervalMs: 2000, probeIntervalMs: 2000 };
@@ -130,6 +131,18 @@ describe('the demo history', () => {
     expect(statuses.filter((status) => status === 'Offline').length).toBeGreaterThan(5);
     expect(of('leader').map(({ after }) => after)).toEqual(['ash', 'cedar']);
     expect(of('verdict').map(({ note }) => note)).toContainEqual(expect.stringMatching(/96\s?% full/));
+  });
+
+  test('has only the reboots of its story', async () => {
+    const range = { fromMs: endMs - 30 * DAY_MS, toMs: endMs + 1, limit: 1000 };
+    const reboots = valueOf(await pastOf().changes(range)).items.filter(({ kind }) => kind === 'reboot');
+    expect(reboots.map(({ member }) => member)).toEqual(['rowan', 'elm', 'cedar', 'birch']);
+  });
+
+  test('ends with the uptimes of the live cluster', async () => {
+    const live = await readOnce(demo.cluster, { key: 'demo', name: 'demo', demo: true, ...BEATS });
+    const days = live?.snapshot.members.map(({ vitals }) => ((vitals.uptimeS ?? 0) / 86_400).toFixed(1));
+    expect(days?.slice(1)).toEqual(['25.3', '10.2', '4.2', '0.2']);
   });
 
   test.each([

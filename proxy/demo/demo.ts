@@ -5,6 +5,7 @@ import type { Feature } from '../http/feature.ts';
 import { startDemo as startSimulatedCluster } from '../sim/demo.ts';
 import { createActionSupport } from './action-support.ts';
 import { readOnce } from './read-once.ts';
+import { ABSENCES, BOOT_MS, periodOf } from './story.ts';
 import { writeDemoHistory } from './write-history.ts';
 
 export type Demo = {
@@ -25,6 +26,9 @@ export type Demo = {
  */
 export async function startDemo(now: () => number): Promise<Demo> {
   const sim = await startSimulatedCluster();
+  // The live hosts have been up since their last reboot in the generated history.
+  for (const absence of ABSENCES.filter(({ kind }) => kind === 'rebooted'))
+    await sim.control.setUptime(absence.member, BOOT_MS - periodOf(absence, 0).toMs);
   const cluster: ClusterConfig = {
     key: 'demo',
     name: 'demo',

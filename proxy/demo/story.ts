@@ -2,6 +2,8 @@
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
 
 export const STORY_MS = 30 * DAY_MS;
+/** The time from a boot to the daemon's first response. */
+export const BOOT_MS = 25 * SECOND_MS;
 
 type StoryPeriod = { daysAgo: number; minutes: number };
 

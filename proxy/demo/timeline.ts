@@ -20,6 +20,7 @@ import {
   healingOf,
   isIn,
   periodOf,
+  BOOT_MS,
 } from './story.ts';
 import type { DemoPeriod } from './story.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
@@ -29,8 +30,6 @@ const QUARTER_MS = 15 * MINUTE_MS;
 /** LXD marks a member Offline after this long without a heartbeat, and Online again at the next heartbeat. */
 const OFFLINE_AFTER_MS = 20 * SECOND_MS;
 const HEARTBEAT_MS = 8 * SECOND_MS;
-/** The time from a boot to the daemon's first response. */
-const BOOT_MS = 25 * SECOND_MS;
 
 /** Formats times the same way as the live simulated cluster. */
 const EXACT = { rounded: false };
@@ -157,7 +156,8 @@ export function createDemoTimeline(now: DemoClusterState, endMs: number): DemoTi
     comment,
   }));
 
-  const memberAt = (member: Member, atMs: number, leader: string): Member => {
+  /** The live host identity is omitted, because the replay derives one from the story's uptimes. */
+  const memberAt = ({ host: _host, ...member }: Member, atMs: number, leader: string): Member => {
     const name = member.server_name;
     const own = transitions.filter((transition) => transition.member === name && transition.atMs <= atMs);
     const lastStatus = own.findLast(({ status }) => status !== undefined);

@@ -306,6 +306,12 @@ export function createControl({
       z.tuple([Name, Name]),
       (member, failureDomain) => world.configure(nodeNamed(member).member, { failureDomain }),
     ),
+    setUptime: fault(
+      "Sets the host's uptime, without a reboot.",
+      { ...example, ms: 3_600_000 },
+      z.tuple([Name, z.number().min(0)]),
+      (member, ms) => void (nodeNamed(member).member.bootedAtMs = clock.nowMs() - ms),
+    ),
     setDescription: fault(
       'Sets the description.',
       { ...example, description: 'spare parts' },
