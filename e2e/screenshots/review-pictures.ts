@@ -8,20 +8,20 @@ const QUIET_MS = 60_000;
 /** Time for the queries and lazy chunks that follow hydration. */
 const QUERIES_MS = 3000;
 
-export type Incident = { beganAtMs: number; endedAtMs: number; happenings: readonly IncidentEvent[] };
+export type Incident = { beganAtMs: number; endedAtMs: number; events: readonly IncidentEvent[] };
 
 /** Takes the review screenshots of an incident that is already recorded. */
 export async function captureIncident(page: Page, url: string, incident: Incident): Promise<void> {
-  const { beganAtMs, endedAtMs, happenings } = incident;
+  const { beganAtMs, endedAtMs, events } = incident;
   const home = `${url}/clusters/${CLUSTER}`;
   const find = (word: string, nth = 0): IncidentEvent => {
-    const found = happenings.filter((each) => each.word === word)[nth];
+    const found = events.filter((each) => each.word === word)[nth];
     if (found === undefined) throw new Error(`the incident has no ${word} event`);
     return found;
   };
   const hangs = find('silent');
   const crash = find('silent', 1);
-  const crashSeen = happenings.find(
+  const crashSeen = events.find(
     ({ kind, member, word }) => kind === 'status' && member === crash.member && word === 'Offline',
   );
   if (crashSeen === undefined) throw new Error('the leader was never reported Offline');

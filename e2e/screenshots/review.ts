@@ -18,9 +18,9 @@ export async function captureReview({ cluster, watch, page, url }: ScreenshotEnv
   const beganAtMs = Date.now();
   await sleep(QUIET_MS);
   const truth = observeLxd(cluster);
-  let happenings: IncidentEvent[];
+  let events: IncidentEvent[];
   try {
-    happenings = await playIncident({
+    events = await playIncident({
       cluster,
       truth,
       watch,
@@ -32,5 +32,5 @@ export async function captureReview({ cluster, watch, page, url }: ScreenshotEnv
   }
   await waitUntilHealthy();
   await sleep(QUIET_MS);
-  await captureIncident(page, url, { beganAtMs, endedAtMs: Date.now(), happenings });
+  await captureIncident(page, url, { beganAtMs, endedAtMs: Date.now(), events });
 }
