@@ -1,8 +1,7 @@
 /** Creates the logger, which writes readable lines to a terminal and JSON lines otherwise. */
 import { createRequire } from 'node:module';
-import { type Logger, pino } from 'pino';
+import { type LevelWithSilent, type Logger, pino } from 'pino';
 import type * as pretty from 'pino-pretty';
-import type { LogLevel } from '../config/config.ts';
 import { escapeControlCharacters } from './escape-control-characters.ts';
 
 export type LogOutput = { isTTY?: boolean; write(line: string): unknown };
@@ -27,7 +26,7 @@ const SECRETS: ReadonlySet<string> = new Set([
 const PEM = /-----BEGIN [A-Z ]+-----.*?(?:-----END [A-Z ]+-----|$)/gs;
 const MAX_DEPTH = 6;
 
-export function createLog(level: LogLevel, out: LogOutput): Logger {
+export function createLog(level: LevelWithSilent, out: LogOutput): Logger {
   const options = {
     level,
     base: null,
