@@ -1,27 +1,36 @@
+import { z } from 'zod';
 import { DAY_MS, HOUR_MS, SECOND_MS } from '../domain/time.ts';
-import { readChannel } from './alert-channel.ts';
-import { type AlertsSection, parseUrl, readSecret } from './channel-secrets.ts';
-import type { AlertSettings } from './config.ts';
+import { type AlertChannel, ChannelOptions, readChannel } from './alert-channel.ts';
+import { parseUrl, readSecret } from './channel-secrets.ts';
 import type { Files } from './files.ts';
+import { anyCase, duration, optionalScalar, scalarOf } from './option.ts';
 import { quote } from './problems.ts';
 import type { Section } from './section.ts';
-import { type Parsed, invalid, parseDuration } from './values.ts';
+import { DURATION, type Parsed, invalid, parseDuration } from './values.ts';
 
-export const DEFAULT_ALERTS: AlertSettings = {
-  channels: [],
-  afterMs: 15 * SECOND_MS,
-  remindMs: 4 * HOUR_MS,
-  aliveUrl: null,
-};
+export const AlertOptions = z.strictObject({
+  channels: z
+    .array(ChannelOptions)
+    .min(1, 'list at least one, with a type and a url')
+    .optional()
+    .describe('The receivers of alerts.'),
+  after: duration(SECOND_MS, HOUR_MS).prefault('15s').describe('How long a problem or recovery must last.'),
+  remind: scalarOf(parseReminder, DURATION, { enum: ['off', false] }, anyCase('off', 'false'))
+    .prefault('4h')
+    .describe('Interval between reminders of an unacknowledged incident, or off.'),
+  alive: optionalScalar.describe('Heartbeat URL, requested every minute while alerts can be delivered.'),
+  aliveFile: optionalScalar.describe('File that contains the heartbeat URL.'),
+});
+
+export type AlertSettings = ReturnType<typeof readAlerts>;
+
+const { after: afterMs, remind: remindMs } = AlertOptions.parse({});
+export const DEFAULT_ALERTS: AlertSettings = { channels: [], afterMs, remindMs, aliveUrl: null };
 
 /** Reads the `alerts` section. `clusters` lists the keys of all configured clusters. */
-export function readAlerts(
-  alerts: Section<AlertsSection>,
-  clusters: readonly string[],
-  files: Files,
-): AlertSettings {
+export function readAlerts(alerts: Section<typeof AlertOptions>, clusters: readonly string[], files: Files) {
   const names = new Set<string>();
-  const channels = alerts.sections('channels').flatMap((section) => {
+  const channels: readonly AlertChannel[] = alerts.sections(ChannelOptions, 'channels').flatMap((section) => {
     const channel = readChannel(section, clusters, files);
     if (channel === null) return [];
     if (names.has(channel.name))
@@ -32,13 +41,12 @@ export function readAlerts(
     names.add(channel.name);
     return channel;
   });
-  const remindMs = alerts.read('remind', parseReminder);
   return {
     channels,
-    afterMs:
-      alerts.read('after', (text) => parseDuration(text, SECOND_MS, HOUR_MS)) ?? DEFAULT_ALERTS.afterMs,
-    remindMs: remindMs === undefined ? DEFAULT_ALERTS.remindMs : remindMs,
-    aliveUrl: readSecret(alerts, ['alive', 'aliveFile'], parseUrl(['https:', 'http:']), files)?.href ?? null,
+    /** Null disables reminders. */
+    remindMs: alerts.get('remind'),
+    afterMs: alerts.get('after'),
+    aliveUrl: readSecret(alerts, 'alive', parseUrl(['https:', 'http:']), files)?.href ?? null,
   };
 }
 

@@ -1,39 +1,61 @@
+import { z } from 'zod';
 import { type Account, DEFAULT_LIMITS } from '../auth/account.ts';
 import type { SessionLimits } from '../auth/session.ts';
 import { MAX_USER_NAME_LENGTH } from '../domain/access/user-name.ts';
 import { parsePasswordHash } from '../auth/password-hash.ts';
 import { INVOCATION } from '../util/invocation.ts';
 import { Role } from '../wire/session.ts';
-import type { AccessConfig } from './config.ts';
+import { readClusterIds } from './cluster.ts';
 import type { Environment } from './environment.ts';
-import type { Settings } from './file-schema.ts';
 import type { Files } from './files.ts';
-import { readHeader } from './trusted-header.ts';
-import { readOidc } from './oidc.ts';
+import { HeaderOptions, readHeader } from './trusted-header.ts';
+import { OidcOptions, readOidc } from './oidc.ts';
+import { choice, duration, names, reject, scalarOf } from './option.ts';
 import { quote } from './problems.ts';
-import type { Section } from './section.ts';
-import { formatDuration, rejectDuplicates, oneOf, parseDuration, type Parsed, invalid } from './values.ts';
-import { DAY_MS } from '../domain/time.ts';
+import { type Section, withoutUnset } from './section.ts';
+import { formatDuration, type Parsed, invalid } from './values.ts';
+import { DAY_MS, MINUTE_MS } from '../domain/time.ts';
 
-const MIN_SESSION_MS = 5 * 60_000;
-const MAX_SESSION_MS = 400 * DAY_MS;
+const limit = duration(5 * MINUTE_MS, 400 * DAY_MS).optional();
+const SessionOptions = z.strictObject({
+  idle: limit.meta({ default: formatDuration(DEFAULT_LIMITS.idleMs) }).describe('Idle timeout.'),
+  longest: limit.meta({ default: formatDuration(DEFAULT_LIMITS.longestMs) }).describe('Maximum lifetime.'),
+});
 
-type AccessSection = Section<NonNullable<Settings['access']>>;
+export const AccountOptions = z.strictObject({
+  name: scalarOf(parseAccountName).describe('The name to log in with.'),
+  password: scalarOf(parsePassword).describe('The password hash that "rollcall passwd" prints.'),
+  role: choice(Role.options, 'not a role').describe('A viewer can read. An operator can also make changes.'),
+  clusters: names.optional().describe('IDs of the clusters that the user may access. Defaults to all.'),
+});
 
-/** Reads the `access` section. Returns null if it is absent, which disables login. */
+export const AccessOptions = z.strictObject({
+  sessions: SessionOptions.transform(toLimits).prefault({}).describe('How long a login lasts.'),
+  accounts: z
+    .array(AccountOptions)
+    .min(1, 'list at least one, with a name, a password and a role')
+    .optional()
+    .describe('Local users.'),
+  oidc: OidcOptions.optional().describe('Single sign-on with OpenID Connect. Requires publicUrl.'),
+  header: HeaderOptions.optional().describe('Login by a reverse proxy that sends the user in a header.'),
+});
+
+/** Contains secrets. Never log this object. */
+export type AccessConfig = ReturnType<typeof readAccess>;
+
 export function readAccess(
-  settings: Section<Settings>,
+  access: Section<typeof AccessOptions>,
   sources: { env: Environment; files: Files },
   publicUrl: string | null,
   clusters: readonly string[],
-): AccessConfig | null {
-  const access = settings.section('access');
-  if (access === undefined) return null;
+) {
+  const oidc = access.section(OidcOptions, 'oidc');
+  const header = access.section(HeaderOptions, 'header');
   const config = {
-    sessions: readLimits(access),
+    sessions: access.get('sessions'),
     accounts: readAccounts(access, clusters),
-    oidc: readOidc(settings, sources, publicUrl),
-    header: readHeader(access),
+    oidc: oidc ? readOidc(oidc, sources, publicUrl) : null,
+    header: header ? readHeader(header) : null,
   };
   if (!access.has('accounts') && !access.has('oidc') && !access.has('header')) {
     const remedy = 'add accounts (each with a name, password and role), or set oidc or header';
@@ -42,32 +64,30 @@ export function readAccess(
   return config;
 }
 
-function readLimits(access: AccessSection): SessionLimits {
-  const read = (key: 'idle' | 'longest') =>
-    access.section('sessions')?.read(key, (text) => parseDuration(text, MIN_SESSION_MS, MAX_SESSION_MS));
-  const [idle, longest] = [read('idle'), read('longest')];
+function toLimits(
+  { idle, longest }: z.output<typeof SessionOptions>,
+  context: z.RefinementCtx,
+): SessionLimits {
   const idleMs = idle ?? Math.min(DEFAULT_LIMITS.idleMs, longest ?? Number.POSITIVE_INFINITY);
   const longestMs = longest ?? Math.max(DEFAULT_LIMITS.longestMs, idleMs);
   if (idleMs > longestMs) {
     const message = `${quote(formatDuration(idleMs))} exceeds longest, which is ${formatDuration(longestMs)}`;
-    access.problem(message, 'reduce "idle" or increase "longest"', 'sessions', 'idle');
+    reject(context, message, 'reduce "idle" or increase "longest"', 'idle');
   }
   return { idleMs, longestMs };
 }
 
-function readAccounts(access: AccessSection, clusters: readonly string[]): Account[] {
-  const parseName = rejectDuplicates(
-    parseAccountName,
-    'is already used by another account',
-    'rename one of them',
-  );
-  return access.sections('accounts').flatMap((account) => {
-    const name = account.read('name', parseName);
-    const password = account.read('password', parsePassword);
-    const role = account.read('role', oneOf(Role.options, 'not a role'));
-    const allowedClusters = account.list('clusters', oneOf(clusters, 'not a configured cluster'));
-    if (name === undefined || password === undefined || role === undefined) return [];
-    return { name, password, role, ...(account.has('clusters') && { clusters: allowedClusters }) };
+function readAccounts(access: Section<typeof AccessOptions>, known: readonly string[]): Account[] {
+  const seen = new Set<string | undefined>();
+  return access.sections(AccountOptions, 'accounts').flatMap((account) => {
+    const { name, password, role } = account.values();
+    const isDuplicate = name !== undefined && seen.has(name);
+    if (isDuplicate)
+      account.problem(`${quote(name)} is already used by another account`, 'rename one of them', 'name');
+    seen.add(name);
+    const clusters = readClusterIds(account, known);
+    if (isDuplicate || name === undefined || password === undefined || role === undefined) return [];
+    return withoutUnset({ name, password, role, clusters });
   });
 }
 
@@ -82,10 +102,11 @@ export function parseAccountName(text: string): Parsed<string> {
 }
 
 /** The error omits the value, because it could be a plaintext password. */
-const parsePassword = (text: string): Parsed<string> =>
-  parsePasswordHash(text) === null
+function parsePassword(text: string): Parsed<string> {
+  return parsePasswordHash(text) === null
     ? invalid(
         'is not a password hash',
         `run \`${INVOCATION.publicCommand} passwd\` and paste its output here`,
       )
     : { ok: true, value: text };
+}

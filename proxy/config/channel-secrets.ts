@@ -1,34 +1,32 @@
 /** Reads the URLs and credentials of alert channels. Errors never include a value, because it can be a secret. */
-import type { Settings } from './file-schema.ts';
+import type { z } from 'zod';
 import { type Files, readSecretFile } from './files.ts';
+import { scalarOf } from './option.ts';
 import type { Section } from './section.ts';
 import { type Parsed, invalid } from './values.ts';
-
-export type AlertsSection = NonNullable<Settings['alerts']>;
-export type ChannelSection = Section<NonNullable<AlertsSection['channels']>[number]>;
-export type SecretKey = 'url' | 'user' | 'password' | 'token' | 'secret';
 
 /** A URL, a Telegram or ntfy token, or a PagerDuty key. */
 const LIKE_SECRET = /:\/\/|^\d+:[\w-]+$|^tk_\w{29}$|^[\da-z]{32}$/i;
 
 /** Whether the option is set, directly or as a file. */
-export const hasSecret = <Key extends SecretKey>(
-  section: { has(key: NoInfer<Key | `${Key}File`>): boolean },
-  key: Key,
+export const hasSecret = <Options extends z.ZodObject>(
+  section: Section<Options>,
+  key: keyof Options['shape'] & string,
 ): boolean => section.has(key) || section.has(`${key}File`);
 
 /**
- * Reads the option `key`, or the file that `fileKey` names. Returns undefined if the value is unset or
+ * Reads the option `key`, or the file that `${key}File` names. Returns undefined if the value is unset or
  * invalid, and reports the latter.
  */
-export function readSecret<Shape, T>(
-  section: Section<Shape>,
-  [key, fileKey]: readonly [keyof Shape & string, keyof Shape & string],
+export function readSecret<Options extends z.ZodObject, T>(
+  section: Section<Options>,
+  key: keyof Options['shape'] & string,
   parse: (text: string) => Parsed<T>,
   files: Files,
 ): T | undefined {
+  const fileKey = `${key}File`;
   const file = section.path(fileKey);
-  if (file === undefined) return section.read(key, parse);
+  if (file === undefined) return section.get(key, scalarOf(parse));
   const reject = (what: string, remedy: string): undefined => {
     section.problem(what, remedy, fileKey);
     return undefined;

@@ -1,74 +1,135 @@
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { X509Certificate } from 'node:crypto';
+import { z } from 'zod';
 import { INVOCATION } from '../util/invocation.ts';
 import { parseCertificate, parsePrivateKey, toFingerprint } from './certificates.ts';
-import type { ClientPair, ClusterConfig, ClusterFiles } from './config.ts';
-import type { Settings } from './file-schema.ts';
 import { type Files, readPemFile, warnIfKeyExposed } from './files.ts';
 import { parseHostName } from './addresses.ts';
-import { readMonitoring } from './monitoring.ts';
+import { MaintenanceOptions } from './maintenance-checks.ts';
+import { MonitoringOptions, readMonitoring } from './monitoring.ts';
+import { NO_NAME, flag, listOf, optionalScalar, reject, scalar, scalarOf } from './option.ts';
 import { quote } from './problems.ts';
-import type { Section } from './section.ts';
+import { type Section, withoutUnset } from './section.ts';
 import {
   idFromName,
-  rejectDuplicates,
+  oneOf,
   parseClusterId,
   parseClusterName,
   parseEndpoint,
   parseFingerprint,
   parseLabel,
   parseLabelName,
-  parseBoolean,
   type Parsed,
   invalid,
 } from './values.ts';
 
-export type ClusterSection = Section<NonNullable<Settings['clusters']>[number]>;
+const PairOptions = z.strictObject({
+  clientCert: scalar.describe('PEM file with the client certificate.'),
+  clientKey: scalar.describe('PEM file with the unencrypted key of the client certificate.'),
+});
+
+export const ActionsOptions = PairOptions.extend({
+  withoutLogIn: flag.describe('Allows actions without login, if only this machine can reach Rollcall.'),
+});
+
+export const ClusterOptions = z.strictObject({
+  name: scalarOf(parseClusterName).describe('Display name of the cluster.'),
+  id: scalarOf(parseClusterId).optional().describe('ID in URLs and the history. Derived from name if unset.'),
+  endpoints: listOf(parseEndpoint, 'list at least one member, such as https://10.0.0.1:8443')
+    .superRefine(checkEndpoints)
+    .describe('HTTPS URLs of one or more members. Rollcall discovers the others.'),
+  ...PairOptions.shape,
+  serverCert: optionalScalar.describe('The cluster certificate, cluster.crt. Set this or serverFingerprint.'),
+  serverFingerprint: scalarOf(parseFingerprint).optional().describe('SHA-256 fingerprint of cluster.crt.'),
+  serverCa: optionalScalar.describe('PEM file with the CA that may issue a new cluster certificate.'),
+  serverName: scalarOf(parseServerName).optional().describe('The host name for which serverCa is trusted.'),
+  members: z
+    .record(z.string(), scalarOf(parseEndpoint))
+    .superRefine(checkMembers)
+    .optional()
+    .describe('URLs by member name, for members that are unreachable at their listed address.'),
+  labels: z
+    .record(z.string(), scalarOf(parseLabel))
+    .superRefine(checkLabelNames)
+    .optional()
+    .describe('Labels to group and filter clusters, such as "site: vienna".'),
+  actions: ActionsOptions.optional().describe('A second certificate, which enables actions.'),
+  metrics: PairOptions.optional().describe('A certificate of type metrics, used to read instance usage.'),
+  ...MonitoringOptions.shape,
+  maintenance: MaintenanceOptions.optional().describe('Conditions for rolling maintenance.'),
+});
+type ClusterSection = Section<typeof ClusterOptions>;
+
+/** Contains a private key. Never log this object. */
+export type ClientPair = { clientCertPem: string; clientKeyPem: string; clientCertNotAfterMs: number };
+
+/** Contains private keys. Never log this object. */
+export type ClusterConfig = Omit<NonNullable<ReturnType<typeof readCluster>>, 'from' | 'files'> & {
+  from: 'file' | 'environment' | 'demo';
+  /** The fingerprint in the configuration. Set only if the cluster has since changed its certificate. */
+  settingsFingerprint?: string;
+  /** Null if the certificates were not read from files. */
+  files: ClusterFiles | null;
+};
+
+/** Absolute paths. `serverCert` is null if only a fingerprint is configured. */
+type ClusterFiles = {
+  clientCert: string;
+  clientKey: string;
+  serverCert: string | null;
+  metrics?: { clientCert: string; clientKey: string };
+};
 
 type ClusterReadContext = { files: Files; nowMs: number };
 
 /** Validates one cluster. Reports the problems and returns null if it is invalid. */
-export function readCluster(section: ClusterSection, context: ClusterReadContext): ClusterConfig | null {
+export function readCluster(section: ClusterSection, context: ClusterReadContext) {
   const { problems } = section.findings;
   const before = problems.length;
-  const name = section.read('name', parseClusterName);
-  const key = section.has('id') ? section.read('id', parseClusterId) : idFromName(name ?? '');
-  const parseAddress = rejectDuplicates(parseEndpoint, 'is listed twice', 'remove one of them');
-  const endpoints = section.list('endpoints', parseAddress);
-  const members = readMembers(section);
-  const labels = readLabels(section);
-  const client = readClientPair(section, context);
+  const name = section.get('name');
+  const key = section.has('id') ? section.get('id') : idFromName(name ?? '');
+  const endpoints = section.get('endpoints') ?? [];
+  const members = section.get('members');
+  const labels = section.get('labels');
+  const client = readClientPair(section.at(PairOptions), context);
   const server = readServerPin(section, context);
   const authority = readAuthority(section, context);
-  const actions = readActions(section, client, context);
-  const metricsSection = section.section('metrics');
-  const metrics = metricsSection === undefined ? null : readClientPair(metricsSection, context);
-  const monitoring = readMonitoring(section, context.files);
+  const actions = readActions(section.at(ActionsOptions, 'actions'), client, context);
+  const metrics = readClientPair(section.at(PairOptions, 'metrics'), context) ?? undefined;
+  const maintenance = section.section(MaintenanceOptions, 'maintenance');
+  const monitoring = readMonitoring(section.at(MonitoringOptions), maintenance, context.files);
   if (name === undefined || key === undefined || client === null || server === null) return null;
   if (problems.length > before || endpoints.length === 0) return null;
   return {
+    /** The cluster ID in URLs, the API and the store. */
     key,
     name,
     from: section.origin.from,
+    /** Unique origins in configured order, as `https://host:port`. */
     endpoints,
     ...client,
     ...server,
-    ...(members === undefined ? {} : { members }),
-    ...(labels === undefined ? {} : { labels }),
-    ...(authority === undefined ? {} : { authority }),
-    ...(actions === undefined ? {} : { actions }),
-    ...(metrics === null ? {} : { metrics }),
-    ...(monitoring === undefined ? {} : { monitoring }),
+    ...withoutUnset({ members, labels, authority, actions, metrics }),
+    ...(Object.keys(monitoring).length > 0 && { monitoring }),
     files: filesOf(section),
   };
 }
+
+/** Reads the `clusters` option of an account or a channel. */
+export const readClusterIds = <Options extends z.ZodObject>(
+  section: Section<Options>,
+  known: readonly string[],
+): string[] | undefined =>
+  section.has('clusters')
+    ? (section.get('clusters', listOf(oneOf(known, 'not a configured cluster'), NO_NAME)) ?? [])
+    : undefined;
 
 function filesOf(section: ClusterSection): ClusterFiles {
   const pathOf = (key: 'clientCert' | 'clientKey' | 'serverCert') =>
     resolve(section.origin.directory, section.text(key) ?? '');
   const serverCert = section.has('serverCert') ? pathOf('serverCert') : null;
-  const metrics = section.section('metrics');
+  const metrics = section.section(PairOptions, 'metrics');
   const metricsPath = (key: 'clientCert' | 'clientKey') =>
     resolve(section.origin.directory, metrics?.text(key) ?? '');
   return {
@@ -81,44 +142,34 @@ function filesOf(section: ClusterSection): ClusterFiles {
   };
 }
 
-/** Returns the endpoint overrides by member name, or undefined if none are configured. */
-function readMembers(section: ClusterSection): Record<string, string> | undefined {
-  const members = section.section('members');
-  if (members === undefined) return undefined;
-  const names = new Map<string, string>();
-  for (const name of members.keys()) {
-    const endpoint = members.read(name, parseEndpoint);
-    if (endpoint === undefined) continue;
-    const other = names.get(endpoint);
-    if (other === undefined) names.set(endpoint, name);
-    else {
-      const what = `${quote(endpoint)} is already the address of ${quote(other)}`;
-      members.problem(what, 'give each member a unique address', name);
-    }
-  }
-  return Object.fromEntries([...names].map(([endpoint, name]) => [name, endpoint]));
+/** In this check and the next, an address that failed to parse is `z.NEVER`. */
+function checkEndpoints(endpoints: string[], context: z.RefinementCtx): void {
+  for (const [index, endpoint] of endpoints.entries())
+    if (endpoint !== z.NEVER && endpoints.indexOf(endpoint) < index)
+      reject(context, `${quote(endpoint)} is listed twice`, 'remove one of them', index);
 }
 
-function readLabels(section: ClusterSection): Record<string, string> | undefined {
-  const labels = section.section('labels');
-  if (labels === undefined) return undefined;
-  return Object.fromEntries(
-    labels.keys().flatMap((name) => {
-      const named = parseLabelName(name);
-      if (!named.ok) labels.problem(named.what, named.remedy, name);
-      const value = labels.read(name, parseLabel);
-      return value === undefined ? [] : [[name, value]];
-    }),
-  );
+function checkMembers(members: Record<string, string>, context: z.RefinementCtx): void {
+  for (const [name, endpoint] of Object.entries(members)) {
+    const first = Object.keys(members).find((each) => members[each] === endpoint) ?? name;
+    if (endpoint === z.NEVER || first === name) continue;
+    const what = `${quote(endpoint)} is already the address of ${quote(first)}`;
+    reject(context, what, 'give each member a unique address', name);
+  }
+}
+
+function checkLabelNames(labels: Record<string, string>, context: z.RefinementCtx): void {
+  for (const name of Object.keys(labels)) {
+    const parsed = parseLabelName(name);
+    if (!parsed.ok) reject(context, parsed.what, parsed.remedy, name);
+  }
 }
 
 /** A client key is for its owner only, unless Rollcall reads it through its group. */
 const OWNER_ONLY = 0;
 
-type PairSettings = { clientCert: string; clientKey: string };
-
-function readClientPair<Shape extends PairSettings>(
-  section: Section<Shape>,
+function readClientPair(
+  section: Section<typeof PairOptions>,
   context: ClusterReadContext,
 ): ClientPair | null {
   const { findings } = section;
@@ -142,14 +193,13 @@ function readClientPair<Shape extends PairSettings>(
  * should be read-only.
  */
 function readActions(
-  section: ClusterSection,
+  actions: Section<typeof ActionsOptions>,
   pollingPair: ClientPair | null,
   context: ClusterReadContext,
-): ClusterConfig['actions'] {
-  const actions = section.section('actions');
-  const pair = actions === undefined ? null : readClientPair(actions, context);
-  const withoutLogIn = actions?.read('withoutLogIn', parseBoolean) ?? false;
-  if (actions === undefined || pair === null) return undefined;
+): (ClientPair & { withoutLogIn: boolean }) | undefined {
+  const pair = readClientPair(actions.at(PairOptions), context);
+  const withoutLogIn = actions.get('withoutLogIn');
+  if (pair === null) return undefined;
   if (pollingPair !== null && isSameCertificate(pair, pollingPair)) {
     const remedy = `create a separate certificate for actions: ${INVOCATION.publicCommand} enroll --actions TOKEN --name NAME`;
     actions.problem('is the same as the cluster client certificate', remedy, 'clientCert');
@@ -160,10 +210,11 @@ function readActions(
 const isSameCertificate = (a: ClientPair, b: ClientPair): boolean =>
   toFingerprint(new X509Certificate(a.clientCertPem)) === toFingerprint(new X509Certificate(b.clientCertPem));
 
+/** The fingerprint has 64 lowercase hex digits. The expiry is null if only a fingerprint is configured. */
 function readServerPin(
   section: ClusterSection,
   context: ClusterReadContext,
-): Pick<ClusterConfig, 'serverFingerprint' | 'serverCertNotAfterMs'> | null {
+): { serverFingerprint: string; serverCertNotAfterMs: number | null } | null {
   const [certKey, fingerprintKey] = [section.spot('serverCert').key, section.spot('serverFingerprint').key];
   const [hasCert, hasFingerprint] = [section.has('serverCert'), section.has('serverFingerprint')];
   if (hasCert && hasFingerprint) {
@@ -177,12 +228,15 @@ function readServerPin(
     if (parsed === undefined) return null;
     return { serverFingerprint: toFingerprint(parsed), serverCertNotAfterMs: parsed.validToDate.getTime() };
   }
-  const serverFingerprint = section.read('serverFingerprint', parseFingerprint);
+  const serverFingerprint = section.get('serverFingerprint');
   return serverFingerprint === undefined ? null : { serverFingerprint, serverCertNotAfterMs: null };
 }
 
 /** Reads the CA that may sign a replacement for the pinned certificate, for example after an ACME renewal. */
-function readAuthority(section: ClusterSection, context: ClusterReadContext): ClusterConfig['authority'] {
+function readAuthority(
+  section: ClusterSection,
+  context: ClusterReadContext,
+): { caPem: string; name: string } | undefined {
   const given = (['serverCa', 'serverName'] as const).filter((key) => section.has(key));
   if (given[0] === undefined) return undefined;
   if (given.length === 1) {
@@ -191,24 +245,24 @@ function readAuthority(section: ClusterSection, context: ClusterReadContext): Cl
     section.problem(`is set without ${section.spot(missing).key}`, remedy, given[0]);
     return undefined;
   }
-  const name = section.read('serverName', parseServerName);
+  const name = section.get('serverName');
   const caPem = readCertificate(section, 'serverCa', context)?.pem;
   return name === undefined || caPem === undefined ? undefined : { caPem, name };
 }
 
-const parseServerName = (text: string): Parsed<string> => {
+function parseServerName(text: string): Parsed<string> {
   const name: Parsed<string> = isIP(text) === 0 ? parseHostName(text) : { ok: true, value: text };
   const remedy = 'use the host name in the cluster certificate, such as lxd.example.org';
   return name.ok ? name : invalid(name.what, remedy);
-};
+}
 
 /**
  * Reads the certificate file that `key` points to. Returns null if it is unset or invalid, and reports the
  * latter.
  */
-function readCertificate<Shape>(
-  section: Section<Shape>,
-  key: keyof Shape & ('clientCert' | 'serverCert' | 'serverCa'),
+function readCertificate<Options extends z.ZodObject>(
+  section: Section<Options>,
+  key: keyof Options['shape'] & ('clientCert' | 'serverCert' | 'serverCa'),
   { files, nowMs }: ClusterReadContext,
 ): { pem: string; parsed: X509Certificate } | null {
   const path = section.path(key);

@@ -1,21 +1,29 @@
-/** Reads the credentials and CA of an alert channel or maintenance check. */
+/** The URL, credentials and CA of an alert channel or maintenance check. */
+import { z } from 'zod';
 import { parsePemCertificate } from './certificates.ts';
-import { hasSecret, loginOf } from './channel-secrets.ts';
-import type { AlertChannel } from './config.ts';
-import type { HttpTargetSettings } from './file-schema.ts';
+import { hasSecret, loginOf, readSecret } from './channel-secrets.ts';
 import { type Files, readPemFile } from './files.ts';
+import { optionalScalar } from './option.ts';
 import type { Section } from './section.ts';
-import { type Parsed, invalid } from './values.ts';
+import { type Parsed, invalid, parseString } from './values.ts';
 
-type TargetSection = Pick<Section<HttpTargetSettings>, 'has' | 'path' | 'problem' | 'findings'>;
+export const TargetOptions = z.strictObject({
+  url: optionalScalar.describe('HTTP or HTTPS URL, or the SMTP URL of an email channel.'),
+  urlFile: optionalScalar.describe('File that contains the URL.'),
+  user: optionalScalar.describe('User for SMTP or HTTP basic authentication.'),
+  userFile: optionalScalar.describe('File that contains the user.'),
+  password: optionalScalar.describe('Password for SMTP or HTTP basic authentication.'),
+  passwordFile: optionalScalar.describe('File that contains the password.'),
+  token: optionalScalar.describe('Bearer token, PagerDuty integration key or Telegram bot token.'),
+  tokenFile: optionalScalar.describe('File that contains the token.'),
+  ca: optionalScalar.describe('PEM file with the CA certificates to trust instead of the default ones.'),
+});
+type TargetSection = Section<typeof TargetOptions>;
 
 /** The user can be in the URL while the password is in a file. */
-export function readLogin(
-  section: TargetSection,
-  url: URL | null,
-  user: string | undefined,
-  password: string | undefined,
-): AlertChannel['login'] {
+export function readLogin(section: TargetSection, url: URL | null, files: Files): ReturnType<typeof loginOf> {
+  const user = readSecret(section, 'user', parseString, files);
+  const password = readSecret(section, 'password', parseString, files);
   const inUrl = url === null ? null : loginOf(url);
   if (!hasSecret(section, 'user') && !hasSecret(section, 'password')) return inUrl;
   for (const key of ['user', 'password'] as const) {

@@ -1,7 +1,8 @@
 /** Reads the accounts of a configuration that may be invalid, to find out whose access was withdrawn. */
 import type { Account } from '../auth/account.ts';
 import { suggest } from '../domain/text/suggest.ts';
-import type { Settings } from './file-schema.ts';
+import { AccessOptions, AccountOptions } from './auth.ts';
+import type { RootOptions } from './root.ts';
 import type { Section } from './section.ts';
 
 /** An account as written in the file, without validation. */
@@ -13,21 +14,21 @@ export type DeclaredAccount = {
 };
 
 /** Returns null if the file does not show which accounts it means, such as after a typo in `accounts`. */
-export function readDeclaredAccounts(settings: Section<Settings>): DeclaredAccount[] | null {
+export function readDeclaredAccounts(settings: Section<typeof RootOptions>): DeclaredAccount[] | null {
   const root = settings.origin.value([]);
   if (typeof root !== 'object' || root === null || Array.isArray(root)) return null;
-  const access = settings.section('access');
+  const access = settings.section(AccessOptions, 'access');
   const isMisspelled = (keys: readonly string[], key: string): boolean =>
     !keys.includes(key) && keys.some((each) => suggest(each, [key]) !== undefined);
   // Wrong indentation moves `accounts` to the top level.
   if (isMisspelled(settings.keys(), 'access') || settings.keys().includes('accounts')) return null;
   if (access === undefined) return [];
   if (isMisspelled(access.keys(), 'accounts')) return null;
-  return access.sections('accounts').map((account) => ({
+  return access.sections(AccountOptions, 'accounts').map((account) => ({
     name: account.text('name')?.normalize('NFC'),
     password: account.text('password'),
     role: account.text('role'),
-    ...(account.has('clusters') && { clusters: account.list('clusters', (value) => ({ ok: true, value })) }),
+    ...(account.has('clusters') && { clusters: account.get('clusters') ?? [] }),
   }));
 }
 

@@ -1,78 +1,58 @@
-/** Reads the options of a cluster that apply without reconnecting, such as `watch` and `thresholds`. */
+/** The options of a cluster that apply without reconnecting, such as `watch` and `thresholds`. */
+import { z } from 'zod';
+import type { WatchRules } from '../domain/instances/instance-watch.ts';
 import { isUserKey } from '../domain/instances/user-filter.ts';
 import { SENSED_CODES, type SensedCode } from '../domain/problems/sensed.ts';
-import { DAY_MS, MINUTE_MS, SECOND_MS } from '../domain/time.ts';
-import type { Thresholds, UsageLimits } from '../wire/thresholds.ts';
-import { DEFAULT_THRESHOLDS } from '../domain/resources/thresholds.ts';
-import type { ClusterConfig, RunsOn } from './config.ts';
-import type { Settings } from './file-schema.ts';
 import type { Files } from './files.ts';
-import { readMaintenanceChecks } from './maintenance-checks.ts';
+import { type MaintenanceOptions, readMaintenanceChecks } from './maintenance-checks.ts';
+import { anyCase, flag, listOf, scalarOf } from './option.ts';
 import { quote } from './problems.ts';
-import type { Section } from './section.ts';
-import { type Parsed, invalid, parseBoolean, parseDuration } from './values.ts';
+import { type Section, withoutUnset } from './section.ts';
+import { ThresholdOptions, toThresholds } from './thresholds.ts';
+import { type Parsed, invalid } from './values.ts';
 
-type ClusterSection = Section<NonNullable<Settings['clusters']>[number]>;
-type LimitsSection = Section<{ notice?: string | undefined; degraded?: string | undefined }>;
+const patterns = listOf(parsePattern, 'list a pattern, such as shop/db-*, or remove the line').default([]);
+const WatchOptions: z.ZodType<WatchRules> = z.strictObject({
+  include: patterns.describe('Instances to watch, as NAME or PROJECT/NAME with the wildcards * and ?.'),
+  exclude: patterns.describe('Instances not to watch, as NAME or PROJECT/NAME with the wildcards * and ?.'),
+});
 
-/** Returns undefined if the cluster sets none of these options. */
-export function readMonitoring(section: ClusterSection, files: Files): ClusterConfig['monitoring'] {
-  const watch = section.section('watch');
-  const visibleUserKeys = section.list('visibleUserKeys', parseUserKey);
-  const thresholds = readThresholds(section);
-  const instanceMemoryThreshold = section.section('thresholds')?.read('instanceMemory', parsePercent);
-  const instanceDiskThreshold = section.section('thresholds')?.read('instanceDisk', parsePercent);
-  const ignore = section.list('ignore', parseSensedCode);
-  const uiUrl = section.read('uiUrl', parseUiUrl);
-  const runsOn = section.read('runsOn', parseRunsOn);
-  const allowWriteAccess = section.read('allowWriteAccess', parseBoolean);
-  const healing = section.read('healing', parseOnOff);
-  const maintenance = section.section('maintenance');
-  const maintenanceWaitMs = maintenance?.read('wait', (text) => parseDuration(text, SECOND_MS, DAY_MS));
-  const monitoring: ClusterConfig['monitoring'] = {
-    ...(watch && {
-      watch: { include: watch.list('include', parsePattern), exclude: watch.list('exclude', parsePattern) },
-    }),
-    ...(visibleUserKeys.length > 0 && { visibleUserKeys }),
-    ...(thresholds && { thresholds }),
-    ...(instanceMemoryThreshold === undefined ? {} : { instanceMemoryThreshold }),
-    ...(instanceDiskThreshold === undefined ? {} : { instanceDiskThreshold }),
-    ...(ignore.length > 0 && { ignore }),
-    ...(uiUrl === undefined ? {} : { uiUrl }),
-    ...(runsOn && { runsOn }),
-    ...(allowWriteAccess === true ? { allowWriteAccess } : {}),
-    ...(healing === undefined ? {} : { healing }),
-    ...(maintenanceWaitMs === undefined ? {} : { maintenanceWaitMs }),
-    ...(maintenance && { maintenanceChecks: readMaintenanceChecks(maintenance.sections('checks'), files) }),
-  };
-  return Object.keys(monitoring).length === 0 ? undefined : monitoring;
-}
+export const MonitoringOptions = z.strictObject({
+  allowWriteAccess: flag.describe('Turns off the warning that clientCert can modify the cluster.'),
+  ignore: listOf(parseSensedCode, 'list the code of a problem, or remove the line', SENSED_CODES)
+    .optional()
+    .describe('The quiet failures to turn off.'),
+  uiUrl: scalarOf(parseUiUrl).optional().describe("URL of the server's own web UI, for links to instances."),
+  runsOn: scalarOf(parseRunsOn).optional().describe('Where Rollcall runs: MEMBER, PROJECT/INSTANCE or none.'),
+  watch: WatchOptions.optional().describe('Changes which instances are watched.'),
+  visibleUserKeys: listOf(parseUserKey, 'list a key, such as user.team, or remove the line')
+    .optional()
+    .describe('The user.* keys of instances whose values every viewer can read.'),
+  thresholds: ThresholdOptions.optional().describe('Limits for pools, memory and evacuations.'),
+  healing: scalarOf(parseOnOff, { enum: ['on', 'off', true, false] }, anyCase('on', 'off', 'true', 'false'))
+    .optional()
+    .describe('Whether cluster.healing_threshold is set, for servers on which Rollcall cannot read it.'),
+});
 
-function readThresholds(cluster: ClusterSection): Thresholds | undefined {
-  const section = cluster.section('thresholds');
-  if (section === undefined) return undefined;
-  const pool = readLimits(section.section('pool'), DEFAULT_THRESHOLDS.pool);
-  const pools = section.section('pools');
-  return {
-    pool,
-    pools: pools?.keys().map((name) => ({ name, ...readLimits(pools.section(name), pool) })) ?? [],
-    memory: readLimits(section.section('memory'), DEFAULT_THRESHOLDS.memory),
-    evacuatedMs:
-      section.read('evacuated', (text) => parseDuration(text, MINUTE_MS, 3650 * DAY_MS)) ??
-      DEFAULT_THRESHOLDS.evacuatedMs,
-  };
-}
+/** Contains secrets. Never log this object. */
+export type MonitoringConfig = ReturnType<typeof readMonitoring>;
 
-/** If only one limit is set, the default of the other one moves as far as needed to keep their order. */
-function readLimits(section: LimitsSection | undefined, defaults: UsageLimits): UsageLimits {
-  const notice = section?.read('notice', parsePercent);
-  const degraded = section?.read('degraded', parsePercent);
-  if (notice !== undefined && degraded !== undefined && notice > degraded)
-    section?.problem('is higher than degraded', 'lower it, or raise degraded', 'notice');
-  return {
-    notice: notice ?? Math.min(defaults.notice, degraded ?? 1),
-    degraded: degraded ?? Math.max(defaults.degraded, notice ?? 0),
-  };
+export function readMonitoring(
+  section: Section<typeof MonitoringOptions>,
+  maintenance: Section<typeof MaintenanceOptions> | undefined,
+  files: Files,
+) {
+  const { thresholds, allowWriteAccess, ...values } = section.values();
+  return withoutUnset({
+    ...values,
+    allowWriteAccess: allowWriteAccess || undefined,
+    thresholds: thresholds && toThresholds(thresholds),
+    /** Used fractions, from 0 to 1. */
+    instanceMemoryThreshold: thresholds?.instanceMemory,
+    instanceDiskThreshold: thresholds?.instanceDisk,
+    maintenanceWaitMs: maintenance?.get('wait'),
+    maintenanceChecks: maintenance && readMaintenanceChecks(maintenance, files),
+  });
 }
 
 /** Also accepts `true` and `false`, because YAML 1.1 tools such as Ansible rewrite `on` and `off` as booleans. */
@@ -84,14 +64,6 @@ function parseOnOff(text: string): Parsed<boolean> {
         `${quote(text)} is neither on nor off`,
         'use on if cluster.healing_threshold is set, otherwise off',
       );
-}
-
-/** Values below 1 are rejected, because `0.9` almost certainly means 90%. */
-function parsePercent(text: string): Parsed<number> {
-  const percent = Number(/^(\d+(?:[.,]\d+)?)\s*%?$/.exec(text)?.[1]?.replace(',', '.'));
-  return percent >= 1 && percent <= 100
-    ? { ok: true, value: percent / 100 }
-    : invalid(`${quote(text)} is not a percentage from 1 to 100`, 'use a value such as 90%');
 }
 
 /** Returns the pattern as `PROJECT/NAME`. A pattern without a project matches in every project. */
@@ -122,6 +94,11 @@ function parseSensedCode(text: string): Parsed<SensedCode> {
       )
     : { ok: true, value: code };
 }
+
+export type RunsOn =
+  | { kind: 'none' }
+  | { kind: 'member'; name: string }
+  | { kind: 'instance'; project: string; name: string };
 
 /** The servers reserve the member name `none`, and reject names with a slash. */
 function parseRunsOn(text: string): Parsed<RunsOn> {

@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import {
   CLIENT_AUTH_METHODS,
   type ClientAuthMethod,
@@ -7,58 +8,60 @@ import {
 } from '../auth/oidc/settings.ts';
 import { readName } from '../domain/access/user-name.ts';
 import * as environment from './environment.ts';
-import type { Settings } from './file-schema.ts';
 import { type Files, readSecretFile } from './files.ts';
+import { choice, listOf, names, optionalScalar, scalar, scalarOf } from './option.ts';
 import { type ConfigDiagnostics, quote, type ConfigLocation } from './problems.ts';
-import type { Section } from './section.ts';
-import { parseString, isLoopback, oneOf, type Parsed, invalid } from './values.ts';
+import { type Section, withoutUnset } from './section.ts';
+import { isLoopback, type Parsed, invalid } from './values.ts';
 
 const SECRET_VARIABLE = 'ROLLCALL_OIDC_CLIENT_SECRET';
 
 type SecretSources = { env: environment.Environment; files: Files };
-type OidcSection = Section<NonNullable<NonNullable<Settings['access']>['oidc']>>;
 
-/** Returns null if `access.oidc` is absent or invalid. Errors are reported on the section. */
+const RoleOptions = z.strictObject({
+  operator: names.default([]).describe('The values of rolesClaim that grant the operator role.'),
+  viewer: names.default([]).describe('The values of rolesClaim that grant the viewer role.'),
+});
+
+export const OidcOptions = z.strictObject({
+  issuer: scalarOf(parseIssuer).describe('Issuer URL of the provider.'),
+  clientId: scalarOf(parseClientId).describe("Rollcall's client ID at the provider."),
+  clientSecretFile: optionalScalar.describe('File that contains the client secret.'),
+  tokenEndpointAuthMethod: choice(CLIENT_AUTH_METHODS, 'not a supported method')
+    .optional()
+    .describe('How Rollcall sends the client secret. Chosen automatically if unset.'),
+  label: scalarOf(parseLabel).prefault(OIDC_DEFAULTS.label).describe('Provider name on the login button.'),
+  scopes: listOf(parseScope, 'list openid, or remove the line')
+    .prefault([...OIDC_DEFAULTS.scopes])
+    .describe('The scopes to request. They must include openid.'),
+  nameClaim: scalar.prefault(OIDC_DEFAULTS.nameClaim).describe('The claim that holds the display name.'),
+  rolesClaim: scalar.prefault(OIDC_DEFAULTS.rolesClaim).describe('The claim that decides the role.'),
+  roles: RoleOptions.describe('The claim values that grant each role. Other users cannot log in.'),
+});
+type OidcSection = Section<typeof OidcOptions>;
+
+/** Returns null if the options are invalid, and reports why. */
 export function readOidc(
-  settings: Section<Settings>,
+  oidc: OidcSection,
   sources: SecretSources,
   publicUrl: string | null,
 ): OidcSettings | null {
-  const oidc = settings.section('access')?.section('oidc');
-  if (oidc === undefined) return null;
-  if (!settings.has('publicUrl')) {
+  if (oidc.origin.value(['publicUrl']) === undefined) {
     const message = 'requires publicUrl, because the provider redirects users to it';
     oidc.problem(message, 'set publicUrl, such as https://rollcall.example.org');
   }
-  const issuer = oidc.read('issuer', parseIssuer);
-  const clientId = oidc.read('clientId', parseClientId);
-  const label = oidc.read('label', parseLabel) ?? OIDC_DEFAULTS.label;
+  const { issuer, clientId, roles, clientSecretFile: _path, ...values } = oidc.values();
   const clientSecret = readSecret(sources, oidc);
-  const tokenEndpointAuthMethod = readAuthMethod(sources, oidc);
-  const scopes = oidc.has('scopes') ? oidc.list('scopes', parseScope) : OIDC_DEFAULTS.scopes;
-  if (!scopes.includes('openid'))
+  checkAuthMethod(values.tokenEndpointAuthMethod, sources, oidc);
+  if (!values.scopes.includes('openid'))
     oidc.problem('must include openid, which identifies the user', 'add openid', 'scopes');
-  const roles = oidc.section('roles');
-  if (roles !== undefined && !roles.has('operator') && !roles.has('viewer')) {
-    const remedy = 'list the claim values that grant the operator or viewer role';
-    roles.problem('assigns no roles', remedy);
-  }
-  if (issuer === undefined || clientId === undefined || publicUrl === null) return null;
-  return {
-    issuer,
-    clientId,
-    clientSecret,
-    ...(tokenEndpointAuthMethod !== undefined && { tokenEndpointAuthMethod }),
-    label,
-    scopes,
-    nameClaim: oidc.text('nameClaim') ?? OIDC_DEFAULTS.nameClaim,
-    rolesClaim: oidc.text('rolesClaim') ?? OIDC_DEFAULTS.rolesClaim,
-    roles: {
-      operator: roles?.list('operator', parseString) ?? [],
-      viewer: roles?.list('viewer', parseString) ?? [],
-    },
-    redirectUri: publicUrl + OIDC_CALLBACK_PATH,
-  };
+  const written = oidc.section(RoleOptions, 'roles');
+  if (written !== undefined && !written.has('operator') && !written.has('viewer'))
+    written.problem('assigns no roles', 'list the claim values that grant the operator or viewer role');
+  if (issuer === undefined || clientId === undefined || roles === undefined || publicUrl === null)
+    return null;
+  const redirectUri = publicUrl + OIDC_CALLBACK_PATH;
+  return withoutUnset({ issuer, clientId, clientSecret, ...values, roles, redirectUri });
 }
 
 export function warnAboutUnusedSecret(env: environment.Environment, findings: ConfigDiagnostics): void {
@@ -67,17 +70,19 @@ export function warnAboutUnusedSecret(env: environment.Environment, findings: Co
   findings.warning(environment.variable(SECRET_VARIABLE), 'has no effect without access.oidc', remedy);
 }
 
-function readAuthMethod({ env }: SecretSources, oidc: OidcSection): ClientAuthMethod | undefined {
+function checkAuthMethod(
+  method: ClientAuthMethod | undefined,
+  { env }: SecretSources,
+  oidc: OidcSection,
+): void {
+  if (method === undefined) return;
   const key = 'tokenEndpointAuthMethod';
-  const method = oidc.read(key, oneOf(CLIENT_AUTH_METHODS, 'not a supported method'));
-  if (method === undefined) return undefined;
   const hasSecret =
     oidc.has('clientSecretFile') || environment.readExactly(env, SECRET_VARIABLE) !== undefined;
   if (method === 'none' && hasSecret)
     oidc.problem('is none, but a client secret is set', 'remove this line or the secret', key);
   if (method !== 'none' && !hasSecret)
     oidc.problem('requires a client secret', `set clientSecretFile or ${SECRET_VARIABLE}`, key);
-  return method;
 }
 
 function parseIssuer(text: string): Parsed<string> {
@@ -97,10 +102,11 @@ function parseIssuer(text: string): Parsed<string> {
     : { ok: true, value: text };
 }
 
-const parseClientId = (text: string): Parsed<string> =>
-  /^[\x20-\x7e]{1,256}$/.test(text)
+function parseClientId(text: string): Parsed<string> {
+  return /^[\x20-\x7e]{1,256}$/.test(text)
     ? { ok: true, value: text }
     : invalid(`${quote(text)} is not a valid client ID`, 'copy it from the client settings at the provider');
+}
 
 function parseLabel(text: string): Parsed<string> {
   const label = readName(text);
@@ -108,10 +114,11 @@ function parseLabel(text: string): Parsed<string> {
   return invalid(`${quote(text)} is not a valid provider name`, 'use 1 to 64 visible characters');
 }
 
-const parseScope = (text: string): Parsed<string> =>
-  /^[\x21\x23-\x5b\x5d-\x7e]{1,128}$/.test(text)
+function parseScope(text: string): Parsed<string> {
+  return /^[\x21\x23-\x5b\x5d-\x7e]{1,128}$/.test(text)
     ? { ok: true, value: text }
     : invalid(`${quote(text)} is not a scope`, 'list each scope separately');
+}
 
 /** Returns null for a public client, which has no secret. Errors never include the secret. */
 function readSecret({ env, files }: SecretSources, oidc: OidcSection): string | null {

@@ -1,36 +1,23 @@
 import { dirname, relative, resolve } from 'node:path';
 import { shellArg } from '../domain/text/shell.ts';
-import { isTimeZone } from '../history/stored/wall-clock.ts';
-import { DEFAULT_RETENTION } from '../history/upkeep/retention.ts';
 import { hostTimeZone } from '../util/time-zone.ts';
-import { readAccess } from './auth.ts';
-import { DEFAULT_ALERTS, readAlerts } from './alerts.ts';
-import { readCluster, type ClusterSection } from './cluster.ts';
+import { AccessOptions, readAccess } from './auth.ts';
+import { AlertOptions, readAlerts } from './alerts.ts';
+import { ActionsOptions, type ClusterConfig, ClusterOptions, readCluster } from './cluster.ts';
 import { withStoredPin } from './stored-pin.ts';
-import { type ClusterConfig, type Config, type ListenAddress, LOG_LEVELS, type LogLevel } from './config.ts';
 import { type DeclaredAccount, readDeclaredAccounts } from './declared-accounts.ts';
 import * as environment from './environment.ts';
-import { reportShape, type Settings } from './file-schema.ts';
+import { reportShape } from './file-schema.ts';
 import { type Files, readText } from './files.ts';
-import { hostNameOf, parseHostName, parseCidr, parsePublicUrl } from './addresses.ts';
-import { readRetention } from './history.ts';
+import { hostNameOf } from './addresses.ts';
+import { RootOptions } from './root.ts';
 import { warnAboutUnusedSecret } from './oidc.ts';
 import { ConfigDiagnostics, type Problem, quote } from './problems.ts';
 import { Section } from './section.ts';
 import { type ConfigFile, parseConfigFile } from './config-file.ts';
-import { readStore } from './store.ts';
-import { readTls, warnOfUncoveredHosts } from './tls.ts';
-import {
-  formatListen,
-  idFromName,
-  invalid,
-  isLoopback,
-  LOOPBACK,
-  oneOf,
-  type Parsed,
-  parseDuration,
-  parseListen,
-} from './values.ts';
+import { StoreOptions, readStore } from './store.ts';
+import { TlsOptions, readTls, warnOfUncoveredHosts } from './tls.ts';
+import { formatListen, idFromName, isLoopback, type ListenAddress, LOOPBACK, oneOf } from './values.ts';
 import { hideVariables, warnOfUnsetVariables } from './variable-problems.ts';
 
 export type ConfigSources = {
@@ -40,6 +27,9 @@ export type ConfigSources = {
   files: Files;
   nowMs: number;
 };
+
+/** The validated configuration. It is never modified. Contains secrets, so never log it. */
+export type Config = ReturnType<typeof readConfig>;
 
 export type ConfigResult =
   | { ok: true; config: Config; warnings: Problem[] }
@@ -58,12 +48,9 @@ export type ConfigResult =
 
 /** Relative to the working directory. */
 export const DEFAULT_FILE = 'rollcall.yaml';
-const DEFAULT_LISTEN: ListenAddress = { host: LOOPBACK, port: 8484 };
-const DEFAULT_INTERVAL_MS = 2_000;
-const MIN_INTERVAL_MS = 500;
-const MAX_INTERVAL_MS = 300_000;
+const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'] as const;
 
-type Source = { settings: Section<Settings>; file: ConfigFile; shown: string; path: string };
+type Source = { settings: Section<typeof RootOptions>; file: ConfigFile; shown: string; path: string };
 
 /**
  * Builds the configuration from the environment, the file and the command line, or returns all problems. The
@@ -71,72 +58,15 @@ type Source = { settings: Section<Settings>; file: ConfigFile; shown: string; pa
  * only one of the two, because a merged list would hide which definition applies.
  */
 export function parseConfig(sources: ConfigSources): ConfigResult {
-  const { env, cwd, files, flags } = sources;
   const findings = new ConfigDiagnostics();
-  environment.reportMisspelled(env, findings);
+  environment.reportMisspelled(sources.env, findings);
   const before = findings.problems.length;
   const source = readSource(sources, findings);
+  // An unreadable file might configure OIDC.
   const isUnread = source === null && findings.problems.length > before;
-  const inEnvironment = environment.environmentSource(env, cwd);
-  const envSection = new Section<Settings>(inEnvironment, findings);
-  // If there is no configuration file, read from the environment instead. Options that only the file supports
-  // are then unset.
-  const file = source?.settings ?? envSection;
-  const sectionFor = (key: 'listen' | 'hosts' | 'data') => (envSection.has(key) ? envSection : file);
-
-  const data = sectionFor('data').path('data');
-  const dataDir = resolve(data?.directory ?? cwd, data?.path ?? 'data');
-  const clusters = readClusters(sources, source, findings).map((cluster) =>
-    withStoredPin(cluster, dataDir, files),
-  );
-  const publicUrl = file.read('publicUrl', parsePublicUrl) ?? null;
-  const keys = clusters.map(({ key }) => key);
-  const access = readAccess(file, sources, publicUrl, keys);
-  // Skip the warning if an unreadable file might configure OIDC, or if an OIDC error was already reported.
-  const mayHaveProvider = isUnread || file.section('access')?.has('oidc') === true;
-  if (!mayHaveProvider) warnAboutUnusedSecret(env, findings);
-  const tls = readTls(new Section(inEnvironment, findings, ['tls']), file.section('tls'), sources);
-  const encrypted = tls !== null || publicUrl?.startsWith('https:') === true;
-  const listen = readListen(sectionFor('listen'), {
-    access: file.section('access') !== undefined,
-    encrypted,
-    insecure: flags.insecureListen === true,
-  });
-  const hosts = [
-    ...sectionFor('hosts').list('hosts', parseHostName),
-    ...(publicUrl === null ? [] : hostNameOf(new URL(publicUrl).hostname)),
-  ];
-  if (tls !== null) warnOfUncoveredHosts(tls, hosts, findings);
-  if (access === null) rejectAnonymousActions(source, isLoopback(listen.host) && publicUrl === null);
-  const alerts = file.section('alerts');
-  const intervals = file.section('intervals');
-  const readInterval = (key: 'rollCall' | 'probe') =>
-    intervals?.read(key, (text) => parseDuration(text, MIN_INTERVAL_MS, MAX_INTERVAL_MS)) ??
-    DEFAULT_INTERVAL_MS;
-  const history = file.section('history');
-  const config: Config = {
-    listen,
-    // The names in the certificate are allowed implicitly, because no other site can present a valid
-    // certificate for them.
-    hosts: [...new Set([...hosts, ...(tls?.pair.names ?? []), ...hostNameOf(listen.host)])],
-    tls,
-    publicUrl,
-    trustedProxies: file.list('trustedProxies', parseCidr),
-    access,
-    alerts: alerts === undefined ? DEFAULT_ALERTS : readAlerts(alerts, keys, files),
-    timeZone: file.read('timeZone', parseTimeZone) ?? hostTimeZone(),
-    insecureListen: flags.insecureListen ?? false,
-    dataDir,
-    store: readStore(new Section(inEnvironment, findings, ['store']), file.section('store'), files),
-    logLevel: readLogLevel(env, findings),
-    rollCallIntervalMs: readInterval('rollCall'),
-    probeIntervalMs: readInterval('probe'),
-    history: { retention: history === undefined ? DEFAULT_RETENTION : readRetention(history) },
-    clusters,
-    file: source?.path ?? null,
-    source:
-      [source?.shown ?? [], environment.isUsed(env) ? 'environment' : []].flat().join(', ') || 'defaults',
-  };
+  const config = readConfig(sources, source, findings);
+  if (!isUnread && !source?.settings.at(AccessOptions, 'access').has('oidc'))
+    warnAboutUnusedSecret(sources.env, findings);
   const hide = (found: Problem[]): Problem[] => (source === null ? found : hideVariables(found, source.file));
   const [problems, warnings] = [hide(findings.problems), hide(findings.warnings)];
   return problems.length > 0
@@ -148,6 +78,66 @@ export function parseConfig(sources: ConfigSources): ConfigResult {
         declaredAccounts: source && readDeclaredAccounts(source.settings),
       }
     : { ok: true, config, warnings };
+}
+
+function readConfig(sources: ConfigSources, source: Source | null, findings: ConfigDiagnostics) {
+  const { env, cwd, files, flags } = sources;
+  const envSection = new Section(RootOptions, environment.environmentSource(env, cwd), findings);
+  // If there is no configuration file, read from the environment instead. Options that only the file supports
+  // are then unset.
+  const file = source?.settings ?? envSection;
+  const sectionFor = (key: 'listen' | 'hosts' | 'data') => (envSection.has(key) ? envSection : file);
+
+  const data = sectionFor('data').path('data');
+  const dataDir = resolve(data?.directory ?? cwd, data?.path ?? 'data');
+  const clusters = readClusters(sources, source, findings).map((cluster) =>
+    withStoredPin(cluster, dataDir, files),
+  );
+  const publicUrl = file.get('publicUrl') ?? null;
+  const keys = clusters.map(({ key }) => key);
+  const accessSection = file.section(AccessOptions, 'access');
+  const access = accessSection ? readAccess(accessSection, sources, publicUrl, keys) : null;
+  const tls = readTls(envSection.at(TlsOptions, 'tls'), file.at(TlsOptions, 'tls'), sources);
+  const encrypted = tls !== null || publicUrl?.startsWith('https:') === true;
+  const listen = readListen(sectionFor('listen'), {
+    access: access !== null,
+    encrypted,
+    insecure: flags.insecureListen === true,
+  });
+  const hosts = [
+    ...sectionFor('hosts').get('hosts'),
+    ...(publicUrl === null ? [] : hostNameOf(new URL(publicUrl).hostname)),
+  ];
+  if (tls !== null) warnOfUncoveredHosts(tls, hosts, findings);
+  if (access === null) rejectAnonymousActions(source, isLoopback(listen.host) && publicUrl === null);
+  const intervals = file.get('intervals');
+  return {
+    listen,
+    // The names in the certificate are allowed implicitly, because no other site can present a valid
+    // certificate for them.
+    hosts: [...new Set([...hosts, ...(tls?.pair.names ?? []), ...hostNameOf(listen.host)])],
+    tls,
+    publicUrl,
+    trustedProxies: file.get('trustedProxies'),
+    /** Null disables login, which gives every client full access. */
+    access,
+    alerts: readAlerts(file.at(AlertOptions, 'alerts'), keys, files),
+    timeZone: file.get('timeZone') ?? hostTimeZone(),
+    insecureListen: flags.insecureListen ?? false,
+    /** An absolute path, which might not exist yet. */
+    dataDir,
+    store: readStore(envSection.at(StoreOptions, 'store'), file.at(StoreOptions, 'store'), files),
+    logLevel: readLogLevel(env, findings),
+    rollCallIntervalMs: intervals.rollCall,
+    probeIntervalMs: intervals.probe,
+    history: file.get('history'),
+    clusters,
+    /** The absolute path of the configuration file. */
+    file: source?.path ?? null,
+    /** Where the options came from, for the log. */
+    source:
+      [source?.shown ?? [], environment.isUsed(env) ? 'environment' : []].flat().join(', ') || 'defaults',
+  };
 }
 
 function readSource({ env, flags, cwd, files }: ConfigSources, findings: ConfigDiagnostics): Source | null {
@@ -169,7 +159,7 @@ function readSource({ env, flags, cwd, files }: ConfigSources, findings: ConfigD
   if (file === null) return null;
   warnOfUnsetVariables(file, findings);
   reportShape(file, findings);
-  return { settings: new Section(file, findings), file, shown, path };
+  return { settings: new Section(RootOptions, file, findings), file, shown, path };
 }
 
 /**
@@ -195,20 +185,22 @@ function readClusters(
   findings: ConfigDiagnostics,
 ): ClusterConfig[] {
   const variables = environment.clusterVariablesIn(env).join(', ');
-  const sections: ClusterSection[] = source?.settings.sections('clusters') ?? [];
+  const sections = source?.settings.sections(ClusterOptions, 'clusters') ?? [];
   if (variables !== '') {
     environment.reportMissing(env, findings);
     if (source !== null && sections.length > 0) {
       const remedy = `unset ${variables}, or remove clusters from ${source.shown}`;
       source.settings.problem('clusters are defined both here and in the environment', remedy, 'clusters');
     }
-    sections.unshift(new Section(environment.environmentSource(env, cwd), findings, ['clusters', 0]));
+    sections.unshift(
+      new Section(ClusterOptions, environment.environmentSource(env, cwd), findings, ['clusters', 0]),
+    );
   }
   reportDuplicateNames(sections);
   return sections.flatMap((cluster) => readCluster(cluster, { files, nowMs }) ?? []);
 }
 
-function reportDuplicateNames(clusters: readonly ClusterSection[]): void {
+function reportDuplicateNames(clusters: readonly Section<typeof ClusterOptions>[]): void {
   const names = new Set<string>();
   const byId = new Map<string, string>();
   for (const cluster of clusters) {
@@ -230,8 +222,8 @@ function reportDuplicateNames(clusters: readonly ClusterSection[]): void {
 /** Rejects `withoutLogIn` unless Rollcall is reachable only from this machine. */
 function rejectAnonymousActions(source: Source | null, isLocalOnly: boolean): void {
   if (isLocalOnly) return;
-  for (const cluster of source?.settings.sections('clusters') ?? []) {
-    const actions = cluster.section('actions');
+  for (const cluster of source?.settings.sections(ClusterOptions, 'clusters') ?? []) {
+    const actions = cluster.section(ActionsOptions, 'actions');
     if (actions?.text('withoutLogIn')?.toLowerCase() !== 'true') continue;
     const remedy = `listen on ${LOOPBACK} without publicUrl, or set access and remove this line`;
     actions.problem('would let anyone who can reach Rollcall run actions', remedy, 'withoutLogIn');
@@ -245,10 +237,10 @@ function rejectAnonymousActions(source: Source | null, isLocalOnly: boolean): vo
 type ListenSecurity = { access: boolean; encrypted: boolean; insecure: boolean };
 
 function readListen(
-  settings: Section<Settings>,
+  settings: Section<typeof RootOptions>,
   { access, encrypted, insecure }: ListenSecurity,
 ): ListenAddress {
-  const listen = settings.read('listen', parseListen) ?? DEFAULT_LISTEN;
+  const listen = settings.get('listen');
   if (isLoopback(listen.host) || (access && encrypted)) return listen;
   const open = `${quote(formatListen(listen))} is open to other machines`;
   const warn = (what: string, remedy: string) =>
@@ -265,17 +257,10 @@ function readListen(
   return listen;
 }
 
-/** `Intl` accepts some abbreviations, but they are ambiguous: it takes BST to mean Bangladesh. */
-const ZONE_ABBREVIATION = /^(?!UTC|GMT)[a-z]{3}$/i;
-
-function parseTimeZone(text: string): Parsed<string> {
-  const remedy = 'use an IANA name such as Europe/Berlin, or UTC';
-  if (!isTimeZone(text)) return invalid(`${quote(text)} is not a time zone name`, remedy);
-  if (ZONE_ABBREVIATION.test(text)) return invalid(`${quote(text)} is an abbreviation`, remedy);
-  return { ok: true, value: text };
-}
-
-function readLogLevel(env: environment.Environment, findings: ConfigDiagnostics): LogLevel {
+function readLogLevel(
+  env: environment.Environment,
+  findings: ConfigDiagnostics,
+): (typeof LOG_LEVELS)[number] {
   const name = 'ROLLCALL_LOG_LEVEL';
   const level = oneOf(LOG_LEVELS, 'not a log level')(environment.read(env, name)?.toLowerCase() ?? 'info');
   if (level.ok) return level.value;

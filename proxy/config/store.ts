@@ -1,4 +1,5 @@
 /** Parses the `store` option, which puts the history in PostgreSQL instead of a file. */
+import { z } from 'zod';
 import {
   type PostgresLocation,
   type PostgresServer,
@@ -8,14 +9,17 @@ import {
   isSocket,
 } from '../history/location/location.ts';
 import { parsePemCertificate, parsePrivateKey } from './certificates.ts';
-import type { Settings } from './file-schema.ts';
+import { optionalScalar, scalar } from './option.ts';
 import { type Files, type ConfiguredPath, readPemFile, readSecretFile, withoutFinalLines } from './files.ts';
 import { pairServers, redactUrl, splitPostgresUrl } from './postgres-url.ts';
 import { type ConfigDiagnostics, quote } from './problems.ts';
 import type { Section } from './section.ts';
 import { isLoopback, oneOf } from './values.ts';
 
-type StoreSection = Section<NonNullable<Settings['store']>>;
+export const StoreOptions = z.strictObject({
+  postgres: scalar.describe('Database URL, such as postgres://USER@HOST/DATABASE.'),
+  passwordFile: optionalScalar.describe('File that contains the database password.'),
+});
 
 const PARAMETERS = [
   'host',
@@ -39,13 +43,13 @@ const REMEDY =
  * the latter.
  */
 export function readStore(
-  fromEnvironment: StoreSection,
-  fromFile: StoreSection | undefined,
+  fromEnvironment: Section<typeof StoreOptions>,
+  fromFile: Section<typeof StoreOptions>,
   files: Files,
 ): PostgresLocation | null {
   const sectionFor = (key: 'postgres' | 'passwordFile') =>
     fromEnvironment.has(key) ? fromEnvironment : fromFile;
-  const url = sectionFor('postgres')?.path('postgres');
+  const url = sectionFor('postgres').path('postgres');
   if (url === undefined) return null;
   const { findings } = fromEnvironment;
   // DATABASE_URL may have been set for another program.
@@ -56,7 +60,7 @@ export function readStore(
   }
   const place = readPostgresUrl(url, files, findings);
   if (place === null) return null;
-  const passwordFile = sectionFor('passwordFile')?.path('passwordFile');
+  const passwordFile = sectionFor('passwordFile').path('passwordFile');
   return withPassword(
     { ...place, isFromEnvironment: fromEnvironment.has('postgres') },
     passwordFile,

@@ -3,13 +3,13 @@ import type { X509Certificate } from 'node:crypto';
 import { createRequire } from 'node:module';
 import { createSecureContext } from 'node:tls';
 import type * as X509 from '@peculiar/x509';
+import { z } from 'zod';
 import { INVOCATION } from '../util/invocation.ts';
 import { parsePemCertificate, parsePrivateKey, toDay } from './certificates.ts';
-import type { TlsConfig, TlsPair, TlsPaths } from './config.ts';
-import type { Settings } from './file-schema.ts';
+import { scalar } from './option.ts';
 import { type Files, readPemFile, warnIfKeyExposed } from './files.ts';
 import { hostNameOf } from './addresses.ts';
-import { type ConfigDiagnostics, quote } from './problems.ts';
+import { type ConfigDiagnostics, type ConfigLocation, quote } from './problems.ts';
 import type { Section } from './section.ts';
 import { DAY_MS } from '../domain/time.ts';
 
@@ -24,15 +24,43 @@ const OWNER_AND_GROUP = 0o040;
  */
 const EXPIRES_SOON_MS = 14 * DAY_MS;
 
-type TlsSection = Section<NonNullable<Settings['tls']>>;
+export const TlsOptions = z.strictObject({
+  cert: scalar.describe('PEM file with the server certificate, followed by its issuers.'),
+  key: scalar.describe('PEM file with the unencrypted private key.'),
+});
+
+/** The server certificate and its private key. Never log this object. */
+export type TlsPair = {
+  /** The certificate, followed by its issuer chain. */
+  certPem: string;
+  keyPem: string;
+  certificate: X509Certificate;
+  notAfterMs: number;
+  /** The host names in the certificate, in lowercase and excluding wildcards. */
+  names: string[];
+};
+
+/**
+ * The configured certificate and key paths, which can be relative to `directory`. The files are reloaded when
+ * they change.
+ */
+export type TlsPaths = {
+  cert: string;
+  key: string;
+  directory: string;
+  spot(field: 'cert' | 'key'): ConfigLocation;
+};
+
+/** `pair` is the content of the files at startup. */
+export type TlsConfig = { written: TlsPaths; pair: TlsPair };
 
 /**
  * Reads `tls`, with the environment taking precedence. Returns null if it is unset or invalid, and reports
  * the latter.
  */
 export function readTls(
-  fromEnvironment: TlsSection,
-  fromFile: TlsSection | undefined,
+  fromEnvironment: Section<typeof TlsOptions>,
+  fromFile: Section<typeof TlsOptions>,
   { files, nowMs }: { files: Files; nowMs: number },
 ): TlsConfig | null {
   const { findings } = fromEnvironment;
@@ -43,9 +71,9 @@ export function readTls(
     return null;
   }
   const section = missing === undefined ? fromEnvironment : fromFile;
-  const [cert, key] = [section?.path('cert'), section?.path('key')];
+  const [cert, key] = [section.path('cert'), section.path('key')];
   // Schema validation has already reported missing keys.
-  if (section === undefined || cert === undefined || key === undefined) return null;
+  if (cert === undefined || key === undefined) return null;
   const spot = (field: 'cert' | 'key') => section.spot(field);
   const written = { cert: cert.path, key: key.path, directory: cert.directory, spot };
   const texts = readTlsFiles(written, files, findings);

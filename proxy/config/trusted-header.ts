@@ -1,37 +1,39 @@
 /** Parses the configuration for trusted header authentication. */
+import { z } from 'zod';
 import { readName } from '../domain/access/user-name.ts';
 import { createNetworkMatcher } from '../auth/networks.ts';
 import type { HeaderAuthConfig } from '../auth/trusted-header.ts';
-import type { Settings } from './file-schema.ts';
 import { parseCidr } from './addresses.ts';
+import { NO_NAME, flag, listOf, scalarOf } from './option.ts';
 import { quote } from './problems.ts';
 import type { Section } from './section.ts';
-import { parseBoolean, type Parsed, invalid } from './values.ts';
+import { type Parsed, invalid } from './values.ts';
 
 const USER_KEYS = ['operators', 'viewers'] as const;
 const GROUP_KEYS = ['operatorGroups', 'viewerGroups'] as const;
 
-/** Returns null if `access.header` is absent or invalid. Errors are reported on the section. */
-export function readHeader(access: Section<NonNullable<Settings['access']>>): HeaderAuthConfig | null {
-  const header = access.section('header');
-  if (header === undefined) return null;
-  const name = header.read('name', parseHeaderName);
-  const groups = header.read('groups', parseHeaderName) ?? null;
+export const HeaderOptions = z.strictObject({
+  name: scalarOf(parseHeaderName).describe('The header that contains the user name.'),
+  groups: scalarOf(parseHeaderName).optional().describe('The header that contains comma-separated groups.'),
+  from: listOf(parseTrustedNetwork, 'list the address of the reverse proxy, such as 127.0.0.1').describe(
+    'Addresses and CIDR ranges of the reverse proxies that may send the headers.',
+  ),
+  operators: listOf(parseUserName, NO_NAME).default([]).describe('Users with the operator role.'),
+  operatorGroups: listOf(parseGroupName, NO_NAME).default([]).describe('Groups with the operator role.'),
+  viewers: listOf(parseUserName, NO_NAME).default([]).describe('Users with the viewer role.'),
+  viewerGroups: listOf(parseGroupName, NO_NAME).default([]).describe('Groups with the viewer role.'),
+  everyone: flag.describe('Gives the viewer role to every other user whom the reverse proxy names.'),
+});
+
+/** Returns null if the options are invalid, and reports why. */
+export function readHeader(header: Section<typeof HeaderOptions>): HeaderAuthConfig | null {
+  const { name, groups = null, from = [], ...roles } = header.values();
   if (groups !== null && groups === name)
     header.problem(
       'is the same header as the "name" option',
       'use the header that lists the groups',
       'groups',
     );
-  const settings = {
-    groups,
-    from: header.list('from', parseTrustedNetwork),
-    operators: header.list('operators', parseUserName),
-    viewers: header.list('viewers', parseUserName),
-    operatorGroups: header.list('operatorGroups', parseGroupName),
-    viewerGroups: header.list('viewerGroups', parseGroupName),
-    everyone: header.read('everyone', parseBoolean) ?? false,
-  };
   for (const key of GROUP_KEYS) {
     if (header.has(key) && !header.has('groups'))
       header.problem(
@@ -40,12 +42,12 @@ export function readHeader(access: Section<NonNullable<Settings['access']>>): He
         key,
       );
   }
-  if (!settings.everyone && ![...USER_KEYS, ...GROUP_KEYS].some((key) => header.has(key)))
+  if (!roles.everyone && ![...USER_KEYS, ...GROUP_KEYS].some((key) => header.has(key)))
     header.problem(
       'assigns no roles',
       'list operators, viewers, operatorGroups or viewerGroups, or set everyone: true',
     );
-  return name === undefined || settings.from.length === 0 ? null : { name, ...settings };
+  return name === undefined || from.length === 0 ? null : { name, groups, from, ...roles };
 }
 
 /** Standard headers that browsers or proxies send for other purposes. */
@@ -84,7 +86,8 @@ function parseUserName(text: string): Parsed<string> {
   return invalid(`${quote(text)} is not a valid user name`, 'use 1 to 64 visible characters, without commas');
 }
 
-const parseGroupName = (text: string): Parsed<string> =>
-  text.includes(',')
+function parseGroupName(text: string): Parsed<string> {
+  return text.includes(',')
     ? invalid(`${quote(text)} contains a comma`, 'list each group separately')
     : { ok: true, value: text.normalize('NFC') };
+}

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { isIP, isIPv6 } from 'node:net';
-import type { ListenAddress } from './config.ts';
 import { quote } from './problems.ts';
 import { suggest } from '../domain/text/suggest.ts';
 import { DAY_MS } from '../domain/time.ts';
@@ -8,25 +7,11 @@ import { DAY_MS } from '../domain/time.ts';
 /** A parsed value, or an error message with a suggested fix. */
 export type Parsed<T> = { ok: true; value: T } | { ok: false; what: string; remedy: string };
 
+export type Parser<T> = (text: string) => Parsed<T>;
+
 export const invalid = (what: string, remedy: string): Parsed<never> => ({ ok: false, what, remedy });
 
 export const parseString = (text: string): Parsed<string> => ({ ok: true, value: text });
-
-/** Wraps a parser so that it rejects duplicate values. */
-export function rejectDuplicates(
-  parse: (text: string) => Parsed<string>,
-  what: string,
-  remedy: string,
-): typeof parse {
-  const seen = new Set<string>();
-  return (text) => {
-    const parsed = parse(text);
-    if (!parsed.ok) return parsed;
-    if (seen.has(parsed.value)) return invalid(`${quote(parsed.value)} ${what}`, remedy);
-    seen.add(parsed.value);
-    return parsed;
-  };
-}
 
 const either = new Intl.ListFormat('en', { type: 'disjunction' });
 
@@ -52,14 +37,14 @@ const MS_PER_UNIT = new Map([
   ['ms', 1],
 ]);
 const PART = /(\d+(?:\.\d+)?)\s*(ms|min|sec|[smhd])/;
-const PARTS = new RegExp(String.raw`^${PART.source}(?:\s*${PART.source})*$`);
+export const DURATION = new RegExp(String.raw`^${PART.source}(?:\s*${PART.source})*$`);
 
 /**
  * Parses a duration to milliseconds and checks its range. Accepts `500ms`, `1.5m` and `400d`, and the Go and
  * systemd forms `1m30s` and `1min 30s`.
  */
 export function parseDuration(text: string, minMs: number, maxMs: number): Parsed<number> {
-  if (!PARTS.test(text.trim())) {
+  if (!DURATION.test(text.trim())) {
     const remedy = `use a number with a unit (ms, s, m, h or d), such as ${formatDuration(minMs)}`;
     return invalid(`${quote(text)} is not a duration`, remedy);
   }
@@ -92,9 +77,11 @@ const BYTES_PER_UNIT = new Map([
   ['B', 1],
 ]);
 
+export const SIZE = /^(\d+(?:\.\d+)?)\s*([kmgtKMGT]?[iI]?[bB])$/;
+
 /** Parses a size such as `4GB`, `1.5GiB` or `500 MB` to bytes and checks its range. */
 export function parseSize(text: string, minBytes: number, maxBytes: number): Parsed<number> {
-  const match = /^(\d+(?:\.\d+)?)\s*([kmgt]?i?b)$/i.exec(text.trim());
+  const match = SIZE.exec(text.trim());
   const unit = match?.[2]?.toLowerCase();
   const bytesPerUnit = [...BYTES_PER_UNIT].find(([name]) => name.toLowerCase() === unit)?.[1];
   if (match === null || bytesPerUnit === undefined) {
@@ -141,11 +128,15 @@ export function parseBoolean(text: string): Parsed<boolean> {
   return invalid(`${quote(text)} is neither true nor false`, 'use true or false');
 }
 
+/** Port 0 selects any free port. An IPv6 host has no brackets. */
+export type ListenAddress = { host: string; port: number };
+
 export const LOOPBACK = '127.0.0.1';
+export const LISTEN_ADDRESS = /^(?:\[([^\]]*)\]|([^:[\]/\s]*)):(\d{1,6})$/;
 
 /** Parses `host:port`, `[::1]:port`, `:port` (loopback) or `*:port` (all interfaces, as printed by `ss`). */
 export function parseListen(text: string): Parsed<ListenAddress> {
-  const match = /^(?:\[([^\]]*)\]|([^:[\]/\s]*)):(\d{1,6})$/.exec(text.trim());
+  const match = LISTEN_ADDRESS.exec(text.trim());
   const bracketed = match?.[1];
   if (match === null || (bracketed !== undefined && !isIPv6(bracketed))) {
     const remedy = 'use host:port, such as 127.0.0.1:8484 or [::1]:8484';
