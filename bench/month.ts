@@ -6,7 +6,7 @@ import { pino } from 'pino';
 import { DAY_MS, createScenario } from '../e2e/fixtures/month/scenario.ts';
 import { recordCluster } from '../proxy/cluster/recording.ts';
 import { createMemberDetails } from '../proxy/cluster/state/member-details.ts';
-import { DEFAULT_ALERTS } from '../proxy/config/alerts.ts';
+import { DEFAULT_ALERTS } from '../proxy/config/options/alerts.ts';
 import { NOW_MS } from '../proxy/domain/testing/snapshots.ts';
 import { startAlerting } from '../proxy/features/alerts/alerting.ts';
 import { createHub } from '../proxy/features/stream/hub.ts';

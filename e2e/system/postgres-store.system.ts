@@ -16,7 +16,7 @@ import {
 } from 'vitest';
 import { systemFiles } from '../../proxy/config/files.ts';
 import { ConfigDiagnostics } from '../../proxy/config/problems.ts';
-import { readPostgresUrl } from '../../proxy/config/store.ts';
+import { readPostgresUrl } from '../../proxy/config/options/store.ts';
 import { inspectConnection } from '../../proxy/history/upkeep/postgres-inspect.ts';
 import { connectClient } from '../../proxy/history/sql/postgres/connect.ts';
 import { checkHistory } from '../../proxy/history/upkeep/check.ts';

@@ -1,6 +1,6 @@
 /** Follows whole maintenance runs on the simulator through alerts and history. */
 import { expect, it } from 'vitest';
-import { DEFAULT_ALERTS } from '../config/alerts.ts';
+import { DEFAULT_ALERTS } from '../config/options/alerts.ts';
 import type { SimOptions } from '../sim/sim.ts';
 import { serve, service, sim, snapshot, startCluster, useHarness } from '../testing/actions-harness.ts';
 import { testChannel } from '../testing/alert-channel.ts';

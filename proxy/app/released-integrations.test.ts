@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
-import { DEFAULT_ALERTS } from '../config/alerts.ts';
+import { DEFAULT_ALERTS } from '../config/options/alerts.ts';
 import { deliver } from '../features/alerts/testing/delivery.ts';
 import { METRIC_FAMILIES } from '../features/metrics/families.ts';
 import { reloadGauges } from '../features/settings/reload-gauges.ts';

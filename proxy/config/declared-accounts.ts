@@ -1,8 +1,8 @@
 /** Reads the accounts of a configuration that may be invalid, to find out whose access was withdrawn. */
 import type { Account } from '../auth/account.ts';
 import { suggest } from '../domain/text/suggest.ts';
-import { AccessOptions, AccountOptions } from './auth.ts';
-import type { RootOptions } from './root.ts';
+import { AccessOptions, AccountOptions } from './options/auth.ts';
+import type { RootOptions } from './options/root.ts';
 import type { Section } from './section.ts';
 
 /** An account as written in the file, without validation. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { hostTimeZone } from '../util/time-zone.ts';
-import { DEFAULT_ALERTS } from './alerts.ts';
+import { DEFAULT_ALERTS } from './options/alerts.ts';
 import {
   client,
   fileWith,

@@ -5,7 +5,7 @@
  */
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { ClusterConfig } from './cluster.ts';
+import type { ClusterConfig } from './options/cluster.ts';
 import type { Files } from './files.ts';
 
 const Fingerprint = z.string().regex(/^[0-9a-f]{64}$/);

@@ -1,5 +1,5 @@
 /** Derives the demo's past incidents and their notifications by running the incident engine over its history. */
-import { DEFAULT_ALERTS } from '../config/alerts.ts';
+import { DEFAULT_ALERTS } from '../config/options/alerts.ts';
 import { deliveryOf } from '../features/alerts/delivery-log.ts';
 import {
   type Context,

@@ -3,7 +3,7 @@
  * without a scheme, and does not report its choice, which error messages need.
  */
 import { BlockList, isIP } from 'node:net';
-import { parseUrl } from '../config/channel-secrets.ts';
+import { parseUrl } from '../config/options/channel-secrets.ts';
 import type { Environment } from '../config/environment.ts';
 import { type Result, err, ok } from '../util/result.ts';
 

@@ -1,6 +1,6 @@
 /** Sends a request to a configured URL, such as an alert channel. Redirects are not followed. */
 import type { Dispatcher } from 'undici';
-import { loginOf, withoutLogin } from '../config/channel-secrets.ts';
+import { loginOf, withoutLogin } from '../config/options/channel-secrets.ts';
 import { type Result, err, ok } from '../util/result.ts';
 import { explainConnectionError, fieldOf } from './connection-errors.ts';
 import { type ForwardProxy, findProxy } from './forward-proxy.ts';

@@ -1,7 +1,7 @@
 /** Runs alerting processes against a scripted cluster, a shared store and receivers that a test controls. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
-import { DEFAULT_ALERTS } from '../config/alerts.ts';
+import { DEFAULT_ALERTS } from '../config/options/alerts.ts';
 import type { AlertChannel } from '../config/config.ts';
 import { type Alerting, type AlertingDeps, startAlerting } from '../features/alerts/alerting.ts';
 import type { IncidentsQuery } from '../features/alerts/incident-queries.ts';

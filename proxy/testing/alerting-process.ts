@@ -5,7 +5,7 @@
 import { flushCompileCache } from 'node:module';
 import { NOW_MS, offline, silent, snapshotOf, threeHealthy } from '../domain/testing/snapshots.ts';
 import { trackProblems } from '../cluster/problems/tracker.ts';
-import { DEFAULT_ALERTS } from '../config/alerts.ts';
+import { DEFAULT_ALERTS } from '../config/options/alerts.ts';
 import { startAlerting } from '../features/alerts/alerting.ts';
 import { resendOpenAlerts, send } from '../features/alerts/send.ts';
 import { openSqlite } from '../history/sqlite.ts';

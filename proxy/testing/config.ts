@@ -1,4 +1,4 @@
-import { DEFAULT_ALERTS } from '../config/alerts.ts';
+import { DEFAULT_ALERTS } from '../config/options/alerts.ts';
 import type { Config } from '../config/config.ts';
 import { DEFAULT_RETENTION } from '../history/upkeep/retention.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { DEFAULT_ALERTS } from '../../config/alerts.ts';
+import { DEFAULT_ALERTS } from '../../config/options/alerts.ts';
 import type { Config } from '../../config/config.ts';
 import { acquireLock } from '../../history/location/lock.ts';
 import { historyFile } from '../../history/location/location.ts';

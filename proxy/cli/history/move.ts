@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { formatUtcTimestamp } from '../../domain/text/utc.ts';
 import { ConfigDiagnostics } from '../../config/problems.ts';
 import { systemFiles } from '../../config/files.ts';
-import { readPostgresUrl, withPassword } from '../../config/store.ts';
+import { readPostgresUrl, withPassword } from '../../config/options/store.ts';
 import { moveHistory } from '../../history/transfer/move.ts';
 import { formatLocation } from '../../history/location/location.ts';
 import { formatWarnings, configErrorOutput } from '../check.ts';

@@ -1,7 +1,7 @@
 /** Plans an alert channel and the heartbeat. Both are tested before they are saved. */
 import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { parseUrl } from '../../config/channel-secrets.ts';
+import { parseUrl } from '../../config/options/channel-secrets.ts';
 import { type AlertChannel, CHANNEL_TYPES } from '../../config/config.ts';
 import type { ConfigEdit } from '../../config/edit-file.ts';
 import { readText, systemFiles } from '../../config/files.ts';

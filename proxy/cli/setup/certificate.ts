@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import { z } from 'zod';
 import { contentOf } from '../../config/edit-file.ts';
 import { systemFiles } from '../../config/files.ts';
-import { SELF_SIGNED, validityProblem } from '../../config/tls.ts';
+import { SELF_SIGNED, validityProblem } from '../../config/options/tls.ts';
 import { DAY_MS } from '../../domain/time.ts';
 import type { Change } from './changes.ts';
 import {

@@ -8,7 +8,7 @@ import { parseHostName, parsePublicUrl, hostNameOf } from '../../config/addresse
 import type { Config, ListenAddress } from '../../config/config.ts';
 import { contentOf, saveConfigText } from '../../config/edit-file.ts';
 import { read } from '../../config/environment.ts';
-import { SELF_SIGNED } from '../../config/tls.ts';
+import { SELF_SIGNED } from '../../config/options/tls.ts';
 import {
   LOOPBACK,
   type Parsed,

@@ -1,6 +1,6 @@
 /** Plans the first operator account. */
 import { hashPassword } from '../../auth/password-hash.ts';
-import { parseAccountName } from '../../config/auth.ts';
+import { parseAccountName } from '../../config/options/auth.ts';
 import { quote } from '../../config/problems.ts';
 import { type Parsed, invalid } from '../../config/values.ts';
 import { parsePassword } from '../passwd.ts';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { DEFAULT_ALERTS } from '../../config/alerts.ts';
+import { DEFAULT_ALERTS } from '../../config/options/alerts.ts';
 import { NOW_MS } from '../../domain/testing/snapshots.ts';
 import { HOUR_MS } from '../../domain/time.ts';
 import { valueOf } from '../../history/testing/store-suite.ts';

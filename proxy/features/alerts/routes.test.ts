@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { createOpenAuthenticator } from '../../auth/authenticator.ts';
 import { OPEN_VIEWER, type Viewer } from '../../auth/viewer.ts';
 import { createMemberDetails } from '../../cluster/state/member-details.ts';
-import { DEFAULT_ALERTS } from '../../config/alerts.ts';
+import { DEFAULT_ALERTS } from '../../config/options/alerts.ts';
 import { NOW_MS, instance, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { HOUR_MS } from '../../domain/time.ts';
 import { incidentRecords } from '../../history/read/incidents.ts';

@@ -1,5 +1,5 @@
 /** Delivers one message to one channel. Only the configured URL, or the forward proxy for it, is contacted. */
-import { loginOf } from '../../config/channel-secrets.ts';
+import { loginOf } from '../../config/options/channel-secrets.ts';
 import { type AlertChannel, BEARER_TYPES } from '../../config/config.ts';
 import { basicAuthorization } from '../../outbound/request.ts';
 import { ok } from '../../util/result.ts';

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { resolve } from 'node:path';
 import { toDay } from '../../config/certificates.ts';
 import type { ClusterConfig, TlsConfig } from '../../config/config.ts';
-import { expiresSoon, validityProblem } from '../../config/tls.ts';
+import { expiresSoon, validityProblem } from '../../config/options/tls.ts';
 import { CERTIFICATE_NOTICE_MS } from '../../domain/problems/kinds/certificates.ts';
 import { INVOCATION } from '../../util/invocation.ts';
 import { type Check, type Finding, type FindingReporter, reporterFor } from './finding.ts';

@@ -1,7 +1,7 @@
 /** Performs the checks of a run's current step, and starts its action if one is due. */
 import { createHash } from 'node:crypto';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { DEFAULT_MAINTENANCE_WAIT_MS } from '../../config/maintenance-checks.ts';
+import { DEFAULT_MAINTENANCE_WAIT_MS } from '../../config/options/maintenance-checks.ts';
 import { MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
 import type { Action, Risks } from '../../wire/action.ts';
 import type { Actions } from '../../actions/actions.ts';

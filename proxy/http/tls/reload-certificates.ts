@@ -4,7 +4,7 @@ import { toDay, toFingerprint } from '../../config/certificates.ts';
 import type { TlsConfig, TlsPair, TlsPaths } from '../../config/config.ts';
 import type { Files } from '../../config/files.ts';
 import { ConfigDiagnostics, formatProblem } from '../../config/problems.ts';
-import { validateTlsPair, expiresSoon, readTlsFiles, validityProblem } from '../../config/tls.ts';
+import { validateTlsPair, expiresSoon, readTlsFiles, validityProblem } from '../../config/options/tls.ts';
 import { DAY_MS } from '../../domain/time.ts';
 
 export type CertificateReloaderDeps = {

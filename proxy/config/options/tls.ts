@@ -4,14 +4,14 @@ import { createRequire } from 'node:module';
 import { createSecureContext } from 'node:tls';
 import type * as X509 from '@peculiar/x509';
 import { z } from 'zod';
-import { INVOCATION } from '../util/invocation.ts';
-import { parsePemCertificate, parsePrivateKey, toDay } from './certificates.ts';
+import { INVOCATION } from '../../util/invocation.ts';
+import { parsePemCertificate, parsePrivateKey, toDay } from '../certificates.ts';
 import { scalar } from './option.ts';
-import { type Files, readPemFile, warnIfKeyExposed } from './files.ts';
-import { hostNameOf } from './addresses.ts';
-import { type ConfigDiagnostics, type ConfigLocation, quote } from './problems.ts';
-import type { Section } from './section.ts';
-import { DAY_MS } from '../domain/time.ts';
+import { type Files, readPemFile, warnIfKeyExposed } from '../files.ts';
+import { hostNameOf } from '../addresses.ts';
+import { type ConfigDiagnostics, type ConfigLocation, quote } from '../problems.ts';
+import type { Section } from '../section.ts';
+import { DAY_MS } from '../../domain/time.ts';
 
 /** The files that `rollcall setup` creates and renews. */
 export const SELF_SIGNED = { cert: 'rollcall-https.crt', key: 'rollcall-https.key' };

@@ -3,8 +3,8 @@
  * Source: PostgreSQL documentation, "Connection URIs".
  */
 import { isIPv6 } from 'node:net';
-import type { PostgresServer } from '../history/location/location.ts';
-import { quote } from './problems.ts';
+import type { PostgresServer } from '../../history/location/location.ts';
+import { quote } from '../problems.ts';
 
 const DEFAULT_PORT = 5432;
 /** The directory that libpq uses on Debian and Ubuntu if the host is empty. */

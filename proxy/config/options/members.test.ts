@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fileWith, parse, problemsOf } from './testing/settings.ts';
+import { fileWith, parse, problemsOf } from '../testing/settings.ts';
 
 const withMembers = (lines: string): string => fileWith({ members: `members:\n${lines}` });
 

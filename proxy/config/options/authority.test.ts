@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { GOOD_ENVIRONMENT, fileWith, parse, problemsOf, server } from './testing/settings.ts';
+import { GOOD_ENVIRONMENT, fileWith, parse, problemsOf, server } from '../testing/settings.ts';
 
 const authority = { caPem: server.cert, name: 'lxd.example.org' };
 

@@ -5,14 +5,14 @@ import {
   OIDC_CALLBACK_PATH,
   OIDC_DEFAULTS,
   type OidcSettings,
-} from '../auth/oidc/settings.ts';
-import { readName } from '../domain/access/user-name.ts';
-import * as environment from './environment.ts';
-import { type Files, readSecretFile } from './files.ts';
+} from '../../auth/oidc/settings.ts';
+import { readName } from '../../domain/access/user-name.ts';
+import * as environment from '../environment.ts';
+import { type Files, readSecretFile } from '../files.ts';
 import { choice, listOf, names, optionalScalar, scalar, scalarOf } from './option.ts';
-import { type ConfigDiagnostics, quote, type ConfigLocation } from './problems.ts';
-import { type Section, withoutUnset } from './section.ts';
-import { isLoopback, type Parsed, invalid } from './values.ts';
+import { type ConfigDiagnostics, quote, type ConfigLocation } from '../problems.ts';
+import { type Section, withoutUnset } from '../section.ts';
+import { isLoopback, type Parsed, invalid } from '../values.ts';
 
 const SECRET_VARIABLE = 'ROLLCALL_OIDC_CLIENT_SECRET';
 

@@ -1,6 +1,6 @@
 /** The Zod schemas from which options are declared. Every scalar arrives as a string. */
 import { z } from 'zod';
-import { DURATION, type Parser, oneOf, parseBoolean, parseDuration, parseString } from './values.ts';
+import { DURATION, type Parser, oneOf, parseBoolean, parseDuration, parseString } from '../values.ts';
 
 /** A form of a value that editors accept: a pattern without flags, or a JSON Schema. */
 type EditorForm = RegExp | object;

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { parse as parseYaml } from 'yaml';
 import { z } from 'zod';
 import { RootOptions } from './root.ts';
-import { fileWith, parse, problemsOf } from './testing/settings.ts';
+import { fileWith, parse, problemsOf } from '../testing/settings.ts';
 
 const schema = {
   title: 'Rollcall configuration',
@@ -34,7 +34,7 @@ function editorErrors(yaml: string): string[] {
 
 test('the shipped schema matches the declared options', async () => {
   const { code } = await format('schema.json', JSON.stringify(schema), { printWidth: 110 });
-  await expect(code).toMatchFileSnapshot('../../docs/rollcall.schema.json');
+  await expect(code).toMatchFileSnapshot('../../../docs/rollcall.schema.json');
 });
 
 test('every option has a description', () => {
@@ -47,7 +47,7 @@ test('every option has a description', () => {
 });
 
 test('accepts the examples in the manual', () => {
-  const examples = globSync(`${import.meta.dirname}/../../docs/**/*.md`)
+  const examples = globSync(`${import.meta.dirname}/../../../docs/**/*.md`)
     .flatMap((path) => readFileSync(path, 'utf8').match(/(?<=```yaml\n).*?(?=```)/gs) ?? [])
     // Other examples configure Prometheus or another program.
     .filter((yaml) =>

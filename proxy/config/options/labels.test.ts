@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fileWith, parse, problemsOf } from './testing/settings.ts';
+import { fileWith, parse, problemsOf } from '../testing/settings.ts';
 
 const withLabels = (text: string): string => fileWith({ labels: `labels: ${text}` });
 

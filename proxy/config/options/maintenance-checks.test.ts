@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fileWith, parse, problemsOf } from './testing/settings.ts';
+import { fileWith, parse, problemsOf } from '../testing/settings.ts';
 
 function monitoringWith(option: string) {
   const result = parse(fileWith({ option }));

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { formatLocation } from '../history/location/location.ts';
-import { parse, problemsOf, server, warningsOf } from './testing/settings.ts';
+import { formatLocation } from '../../history/location/location.ts';
+import { parse, problemsOf, server, warningsOf } from '../testing/settings.ts';
 
 const URL_HERE = 'postgres://rollcall@localhost/history';
 const storeOf = (env: Record<string, string>, yaml: string | null = null) => {

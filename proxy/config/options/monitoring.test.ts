@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { DEFAULT_THRESHOLDS } from '../domain/resources/thresholds.ts';
-import { client, fileWith, parse, problemsOf } from './testing/settings.ts';
+import { DEFAULT_THRESHOLDS } from '../../domain/resources/thresholds.ts';
+import { client, fileWith, parse, problemsOf } from '../testing/settings.ts';
 
 function clusterWith(option: string) {
   const result = parse(fileWith({ option }));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { cheapHash } from '../auth/testing/cheap-hash.ts';
-import { fileWith, parse, problemsOf, warningsOf } from './testing/settings.ts';
+import { cheapHash } from '../../auth/testing/cheap-hash.ts';
+import { fileWith, parse, problemsOf, warningsOf } from '../testing/settings.ts';
 
 const HASH = cheapHash('correct horse');
 const HOUR = 3_600_000;

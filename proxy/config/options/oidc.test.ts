@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parse, problemsOf, warningsOf } from './testing/settings.ts';
+import { parse, problemsOf, warningsOf } from '../testing/settings.ts';
 
 const PUBLIC = 'publicUrl: https://board.example.org\n';
 const oidc = (...lines: string[]): string => `${PUBLIC}access:\n  oidc:\n    ${lines.join('\n    ')}\n`;

@@ -7,14 +7,14 @@ import {
   SESSION_TARGETS,
   SSL_MODES,
   isSocket,
-} from '../history/location/location.ts';
-import { parsePemCertificate, parsePrivateKey } from './certificates.ts';
+} from '../../history/location/location.ts';
+import { parsePemCertificate, parsePrivateKey } from '../certificates.ts';
 import { optionalScalar, scalar } from './option.ts';
-import { type Files, type ConfiguredPath, readPemFile, readSecretFile, withoutFinalLines } from './files.ts';
+import { type Files, type ConfiguredPath, readPemFile, readSecretFile, withoutFinalLines } from '../files.ts';
 import { pairServers, redactUrl, splitPostgresUrl } from './postgres-url.ts';
-import { type ConfigDiagnostics, quote } from './problems.ts';
-import type { Section } from './section.ts';
-import { isLoopback, oneOf } from './values.ts';
+import { type ConfigDiagnostics, quote } from '../problems.ts';
+import type { Section } from '../section.ts';
+import { isLoopback, oneOf } from '../values.ts';
 
 export const StoreOptions = z.strictObject({
   postgres: scalar.describe('Database URL, such as postgres://USER@HOST/DATABASE.'),

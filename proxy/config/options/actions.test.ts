@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { client, fileWith, own, parse, problemsOf } from './testing/settings.ts';
+import { client, fileWith, own, parse, problemsOf } from '../testing/settings.ts';
 
 const withActions = (lines: string): string => fileWith({ actions: `actions:\n${lines}` });
 const OWN = '      clientCert: own.crt\n      clientKey: own.key';

@@ -2,15 +2,15 @@ import { isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { X509Certificate } from 'node:crypto';
 import { z } from 'zod';
-import { INVOCATION } from '../util/invocation.ts';
-import { parseCertificate, parsePrivateKey, toFingerprint } from './certificates.ts';
-import { type Files, readPemFile, warnIfKeyExposed } from './files.ts';
-import { parseHostName } from './addresses.ts';
+import { INVOCATION } from '../../util/invocation.ts';
+import { parseCertificate, parsePrivateKey, toFingerprint } from '../certificates.ts';
+import { type Files, readPemFile, warnIfKeyExposed } from '../files.ts';
+import { parseHostName } from '../addresses.ts';
 import { MaintenanceOptions } from './maintenance-checks.ts';
 import { MonitoringOptions, readMonitoring } from './monitoring.ts';
 import { NO_NAME, flag, listOf, optionalScalar, reject, scalar, scalarOf } from './option.ts';
-import { quote } from './problems.ts';
-import { type Section, withoutUnset } from './section.ts';
+import { quote } from '../problems.ts';
+import { type Section, withoutUnset } from '../section.ts';
 import {
   idFromName,
   oneOf,
@@ -22,7 +22,7 @@ import {
   parseLabelName,
   type Parsed,
   invalid,
-} from './values.ts';
+} from '../values.ts';
 
 const PairOptions = z.strictObject({
   clientCert: scalar.describe('PEM file with the client certificate.'),

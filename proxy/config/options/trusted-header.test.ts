@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parse, problemsOf } from './testing/settings.ts';
+import { parse, problemsOf } from '../testing/settings.ts';
 
 const header = (...lines: string[]): string => `access:\n  header:\n    ${lines.join('\n    ')}\n`;
 const GOOD = ['name: X-Forwarded-User', 'from: [127.0.0.1]', 'everyone: true'];
