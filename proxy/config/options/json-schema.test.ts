@@ -9,7 +9,6 @@ import { RootOptions } from './root.ts';
 import { fileWith, parse, problemsOf } from '../testing/settings.ts';
 
 const schema = {
-  title: 'Rollcall configuration',
   ...z.toJSONSchema(RootOptions, {
     target: 'draft-07',
     io: 'input',
@@ -18,13 +17,20 @@ const schema = {
       jsonSchema.default ??= z.globalRegistry.get(zodSchema)?.['default'];
       // An editor would insert `{}` instead of opening the section.
       if (jsonSchema.type === 'object') delete jsonSchema.default;
+      if (jsonSchema.type !== 'string') return;
+      // Editors read `8443` and `true` as a number and a boolean, which Rollcall accepts as text. With
+      // boolean among the types, they would offer true and false for every option.
+      delete jsonSchema.type;
+      jsonSchema.anyOf ??= [{ type: 'string' }, { not: { type: ['object', 'array', 'null'] } }];
     },
   }),
   // A file with only comments is null.
   type: ['object', 'null'],
   patternProperties: { '^x-': { description: 'Ignored, so that it can hold YAML anchors.' } },
 };
-const validate = new Ajv({ allErrors: true, allowUnionTypes: true }).compile(schema);
+const validate = new Ajv({ allErrors: true, strictTypes: false, keywords: ['patternErrorMessage'] }).compile(
+  schema,
+);
 
 /** Reads the text as an editor does, with numbers and booleans. */
 function editorErrors(yaml: string): string[] {
@@ -49,6 +55,9 @@ test('every option has a description', () => {
 test('accepts the examples in the manual', () => {
   const examples = globSync(`${import.meta.dirname}/../../../docs/**/*.md`)
     .flatMap((path) => readFileSync(path, 'utf8').match(/(?<=```yaml\n).*?(?=```)/gs) ?? [])
+    .map((yaml) =>
+      /^- .*type: /.test(yaml) ? `alerts:\n  channels:\n${yaml.replaceAll(/^/gm, '    ')}` : yaml,
+    )
     // Other examples configure Prometheus or another program.
     .filter((yaml) =>
       Object.keys(RootOptions.shape).some(

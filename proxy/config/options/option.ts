@@ -5,10 +5,7 @@ import { DURATION, type Parser, oneOf, parseBoolean, parseDuration, parseString 
 /** A form of a value that editors accept: a pattern without flags, or a JSON Schema. */
 type EditorForm = RegExp | object;
 
-/** Editors read `8443` and `true` as a number and a boolean. */
-const SCALAR_TYPES = ['string', 'number', 'boolean'];
-
-export const scalar = z.string().trim().min(1, { abort: true }).meta({ type: SCALAR_TYPES });
+export const scalar = z.string().trim().min(1, { abort: true });
 export const optionalScalar = scalar.optional();
 
 /** Reports an invalid value. `path` is relative to the schema that is being checked. */
@@ -28,10 +25,14 @@ export function scalarOf<T>(parse: Parser<T>, ...forms: EditorForm[]): z.ZodType
     const parsed = parse(text);
     return parsed.ok ? parsed.value : reject(context, parsed.what, parsed.remedy);
   });
+  if (forms.length === 0) return schema;
+  // Editors show this instead of the pattern.
+  const empty = parse('');
+  const patternErrorMessage = empty.ok ? undefined : `Invalid value: ${empty.remedy}.`;
   const anyOf = [...forms, /\$\{\w+\}/].map((form) =>
-    form instanceof RegExp ? { type: 'string', pattern: form.source } : form,
+    form instanceof RegExp ? { type: 'string', pattern: form.source, patternErrorMessage } : form,
   );
-  return forms.length === 0 ? schema : schema.meta({ anyOf });
+  return schema.meta({ anyOf });
 }
 
 /** `ifEmpty` is the remedy for an empty list. An item may end in a comma, a habit from other formats. */
@@ -48,7 +49,7 @@ export function listOf<T>(
 export const orSingle = <T>(list: z.ZodType<T>): z.ZodType<T> =>
   z
     .preprocess((value) => (typeof value === 'string' ? [value] : value), list)
-    .meta({ type: ['array', ...SCALAR_TYPES] });
+    .meta({ type: ['array', 'string', 'number'] });
 
 export const choice = <T extends string>(known: readonly T[], what: string): z.ZodType<T, string> =>
   scalarOf(oneOf(known, what), { enum: known });
