@@ -1,5 +1,5 @@
 /** The fault that causes each quiet failure. */
-import type { SensedCode } from '../../../proxy/domain/problems/sensed.ts';
+import type { SensorCode } from '../../../proxy/domain/problems/sensor-reading.ts';
 import { checkFails } from './check-fails.ts';
 import { clockDrifts } from './clock-drifts.ts';
 import type { QuietFault } from './fault.ts';
@@ -7,7 +7,7 @@ import { operationHangs } from './operation-hangs.ts';
 import { snapshotsFail } from './snapshots.ts';
 import { diskFills, memoryFills, processesAreKilled } from './usage.ts';
 
-export const QUIET_FAULTS: Readonly<Record<SensedCode, QuietFault>> = {
+export const QUIET_FAULTS: Readonly<Record<SensorCode, QuietFault>> = {
   'check-failing': checkFails,
   'operation-stuck': operationHangs,
   'clock-skew': clockDrifts,

@@ -5,7 +5,7 @@ import { isEvacuatedByOperator } from '../../domain/maintenance/maintenance.ts';
 import { CLUSTER, subjectOf } from '../../domain/problems/kind.ts';
 import { isOpenProblem } from '../../domain/problems/record.ts';
 import { RECOVERED } from '../../domain/problems/recovery.ts';
-import type { Symptom } from '../../domain/problems/sensed.ts';
+import type { Symptom } from '../../domain/problems/sensor-reading.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import { isPassingStatus } from '../../outbound/check.ts';
 import type { Result } from '../../util/result.ts';

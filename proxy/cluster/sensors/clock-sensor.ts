@@ -1,7 +1,7 @@
 /** Compares the members' clocks with each other, using the `Date` header of the probe responses. */
 import { subjectOf } from '../../domain/problems/kind.ts';
 import { RECOVERED } from '../../domain/problems/recovery.ts';
-import type { SensorReading, Symptom } from '../../domain/problems/sensed.ts';
+import type { SensorReading, Symptom } from '../../domain/problems/sensor-reading.ts';
 import { MAX_CLOCK_SKEW_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Sensor } from './sensor.ts';

@@ -4,7 +4,7 @@ import { instanceKey } from '../../domain/instances/instance-events.ts';
 import { MAX_UNWATCHED_PROBLEMS } from '../../domain/instances/instance-problems.ts';
 import { isWatched } from '../../domain/instances/instance-watch.ts';
 import type { Recovery } from '../../domain/problems/finding.ts';
-import type { SensorReading, Symptom } from '../../domain/problems/sensed.ts';
+import type { SensorReading, Symptom } from '../../domain/problems/sensor-reading.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import type { InstanceCounters } from '../../lxd/read/metrics.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';

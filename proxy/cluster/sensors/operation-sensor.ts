@@ -4,7 +4,7 @@ import { isReadingFresh } from '../../domain/freshness.ts';
 import { CLUSTER } from '../../domain/problems/kind.ts';
 import { STALLED_AFTER_MS } from '../../domain/problems/kinds/operation-stuck.ts';
 import { byReading } from '../../domain/problems/recovery.ts';
-import type { Symptom } from '../../domain/problems/sensed.ts';
+import type { Symptom } from '../../domain/problems/sensor-reading.ts';
 import type { ProblemSubject } from '../../wire/incident.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { Sensor } from './sensor.ts';

@@ -1,16 +1,16 @@
 import type { MonitoringConfig } from '../../config/config.ts';
 import {
-  SENSED_CODES,
-  type SensedCode,
+  SENSOR_CODES,
+  type SensorCode,
   type SensorReading,
   type SensorReadings,
-} from '../../domain/problems/sensed.ts';
+} from '../../domain/problems/sensor-reading.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 
 /** Runs before every snapshot is published, so it must reuse its result while its input is unchanged. */
 export type Sensor = (snapshot: ClusterSnapshot, config: MonitoringConfig) => SensorReading;
 
-export type Sensors = Partial<Record<SensedCode, Sensor>>;
+export type Sensors = Partial<Record<SensorCode, Sensor>>;
 
 const DEFAULTS: MonitoringConfig = {};
 
@@ -20,7 +20,7 @@ export function readSensors(
   config: MonitoringConfig = DEFAULTS,
 ): SensorReadings {
   const readings: SensorReadings = {};
-  for (const code of SENSED_CODES) {
+  for (const code of SENSOR_CODES) {
     const sensor = sensors[code];
     if (sensor && !config.ignore?.includes(code)) readings[code] = sensor(snapshot, config);
   }

@@ -4,7 +4,7 @@ import { isWatched } from '../../domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
 import type { Recovery } from '../../domain/problems/finding.ts';
 import { RECOVERED } from '../../domain/problems/recovery.ts';
-import type { Symptom } from '../../domain/problems/sensed.ts';
+import type { Symptom } from '../../domain/problems/sensor-reading.ts';
 import { HOUR_MS } from '../../domain/time.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { InspectionPoll } from '../inspection/inspection-poll.ts';

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import type { WatchRules } from '../../domain/instances/instance-watch.ts';
 import { isUserKey } from '../../domain/instances/user-filter.ts';
-import { SENSED_CODES, type SensedCode } from '../../domain/problems/sensed.ts';
+import { SENSOR_CODES, type SensorCode } from '../../domain/problems/sensor-reading.ts';
 import type { Files } from '../files.ts';
 import { type MaintenanceOptions, readMaintenanceChecks } from './maintenance-checks.ts';
 import { anyCase, flag, listOf, scalarOf } from './option.ts';
@@ -19,7 +19,7 @@ const WatchOptions: z.ZodType<WatchRules> = z.strictObject({
 
 export const MonitoringOptions = z.strictObject({
   allowWriteAccess: flag.describe('Turns off the warning that clientCert can modify the cluster.'),
-  ignore: listOf(parseSensedCode, 'list the code of a problem, or remove the line', SENSED_CODES)
+  ignore: listOf(parseSensorCode, 'list the code of a problem, or remove the line', SENSOR_CODES)
     .optional()
     .describe('The quiet failures to turn off.'),
   uiUrl: scalarOf(parseUiUrl).optional().describe("URL of the server's own web UI, for links to instances."),
@@ -85,12 +85,12 @@ function parseUserKey(text: string): Parsed<string> {
   );
 }
 
-function parseSensedCode(text: string): Parsed<SensedCode> {
-  const code = SENSED_CODES.find((each) => each === text);
+function parseSensorCode(text: string): Parsed<SensorCode> {
+  const code = SENSOR_CODES.find((each) => each === text);
   return code === undefined
     ? invalid(
         `${quote(text)} is not a problem that can be turned off`,
-        `use one of ${SENSED_CODES.join(', ')}`,
+        `use one of ${SENSOR_CODES.join(', ')}`,
       )
     : { ok: true, value: code };
 }

@@ -7,7 +7,7 @@ import type { UnavailableResource } from '../../wire/unavailable.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { OUTCOMES } from '../problems/outcomes.ts';
 import { afterCause } from '../problems/phrases.ts';
-import { isSensed } from '../problems/sensed.ts';
+import { isFromSensor } from '../problems/sensor-reading.ts';
 import { describeDependents, resourceKey } from '../resources/unavailable.ts';
 
 type ProblemChange = Omit<Change, 'atMs'>;
@@ -31,7 +31,7 @@ export function problemOfChange(
   problems: readonly ProblemRecord[],
 ): (change: Change) => ProblemRecord | undefined {
   const byName = Map.groupBy(
-    problems.filter((each) => !isSensed(each)),
+    problems.filter((each) => !isFromSensor(each)),
     ({ subject }) => qualifiedName({ ...subject, name: subject.name ?? '' }),
   );
   return ({ kind, before, after, member, atMs }) => {
@@ -101,7 +101,7 @@ function outcomeOf({ project, name }: InstanceProblem, { problems = [] }: Cluste
     .filter(
       ({ subject }) => subject.kind === 'instance' && subject.name === name && subject.project === project,
     )
-    .filter((each) => !isSensed(each))
+    .filter((each) => !isFromSensor(each))
     .toSorted((a, b) => b.seenAtMs - a.seenAtMs);
   const outcome = latest?.end?.outcome;
   if (outcome === undefined) return null;

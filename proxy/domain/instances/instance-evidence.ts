@@ -4,7 +4,7 @@ import type { MonitoredInstance } from '../../wire/placement.ts';
 import type { ProblemEnd, ProblemRecord } from '../../wire/problem.ts';
 import type { ClusterSnapshot, Since } from '../../wire/snapshot.ts';
 import type { Reboot } from '../members/reboot.ts';
-import type { SensorReadings } from '../problems/sensed.ts';
+import type { SensorReadings } from '../problems/sensor-reading.ts';
 
 /** `by` is who started the instance. */
 export type InstanceProblemEnd = {

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import { NOW_MS, snapshotOf } from '../testing/snapshots.ts';
 import { identify } from './detect.ts';
-import { sensed } from './from-sensor.ts';
-import type { SensorReadings, Symptom } from './sensed.ts';
+import { fromSensor } from './from-sensor.ts';
+import type { SensorReadings, Symptom } from './sensor-reading.ts';
 import { type Situation, situationOf } from './situation.ts';
 
-const kind = sensed('oom-kills');
+const kind = fromSensor('oom-kills');
 const subject = { kind: 'instance', project: 'shop', name: 'db', member: 'node-1' } as const;
 const weak: Symptom = { subject, level: 'degraded', isConfirmed: false };
 const open: ProblemRecord = {

@@ -2,10 +2,10 @@ import { qualifiedName } from '../instances/instance-name.ts';
 import type { Finding } from './finding.ts';
 import type { ProblemKind } from './kind.ts';
 import { isOpenProblem } from './record.ts';
-import type { SensedCode } from './sensed.ts';
+import type { SensorCode } from './sensor-reading.ts';
 
 /** `params.id` separates several problems of one subject. An instance keeps its key when it moves. */
-export function sensed(code: SensedCode): Pick<ProblemKind, 'detect' | 'recovery' | 'key'> {
+export function fromSensor(code: SensorCode): Pick<ProblemKind, 'detect' | 'recovery' | 'key'> {
   const key = ({
     subject: { name, project = 'default' },
     params,

@@ -22,7 +22,7 @@ import {
   wrong,
 } from '../testing/snapshots.ts';
 import type { ReasonCode } from '../../wire/verdict.ts';
-import type { SensedCode } from '../problems/sensed.ts';
+import type { SensorCode } from '../problems/sensor-reading.ts';
 
 describe('the verdict', () => {
   it.each<[string, SnapshotOverrides, string]>([
@@ -150,7 +150,7 @@ const offlineFor = offline('node-3', FOR_MS);
 const silentFor = silent({ forMs: FOR_MS });
 const used = (usedBytes: number) => ({ usedBytes, totalBytes: 100 });
 const SCENES: Record<
-  Exclude<ReasonCode, 'waiting' | 'instances-unreadable' | NoticeCode | SensedCode>,
+  Exclude<ReasonCode, 'waiting' | 'instances-unreadable' | NoticeCode | SensorCode>,
   SnapshotOverrides
 > = {
   unreachable: {

@@ -11,7 +11,7 @@ import {
   overlaps,
 } from '../../domain/problems/interval.ts';
 import { KINDS } from '../../domain/problems/registry.ts';
-import { isSensed } from '../../domain/problems/sensed.ts';
+import { isFromSensor } from '../../domain/problems/sensor-reading.ts';
 import { type EpisodeProblem, worstFirst } from '../../domain/summary/episodes.ts';
 import { impactLabel } from '../../domain/summary/incident-impact.ts';
 import { formatPreciseDuration } from '../../domain/text/duration.ts';
@@ -44,7 +44,7 @@ const isUnavailable = ({ code, subject }: ProblemRecord): boolean => code === `$
 
 function stateOf(problem: ProblemRecord): ReviewBar['state'] {
   if (problem.level === 'unknown') return 'unknown';
-  if (problem.subject.kind === 'instance') return isSensed(problem) ? 'degraded' : 'down';
+  if (problem.subject.kind === 'instance') return isFromSensor(problem) ? 'degraded' : 'down';
   return isOutage(problem) || isUnavailable(problem) || problem.level === 'critical' ? 'down' : 'degraded';
 }
 

@@ -4,7 +4,7 @@
  */
 import { openProblems } from '../../domain/problems/reasons.ts';
 import { isOpenProblem } from '../../domain/problems/record.ts';
-import { isSensed } from '../../domain/problems/sensed.ts';
+import { isFromSensor } from '../../domain/problems/sensor-reading.ts';
 import { situationOf } from '../../domain/problems/situation.ts';
 import { isFresh, isReadingFresh } from '../../domain/freshness.ts';
 import { reportedStatusOf, probeStatusOf } from '../../domain/members/member-status.ts';
@@ -41,7 +41,10 @@ const quietFailures = ({
   problems
     .filter(
       (each) =>
-        isOpenProblem(each) && isSensed(each) && each.subject.kind === 'instance' && each.level !== 'notice',
+        isOpenProblem(each) &&
+        isFromSensor(each) &&
+        each.subject.kind === 'instance' &&
+        each.level !== 'notice',
     )
     .map(({ code, subject: { member, project = 'default', name } }) => ({
       member: member ?? '',

@@ -14,7 +14,7 @@ import {
   knownUntil,
   overlaps,
 } from '../../domain/problems/interval.ts';
-import { isSensed } from '../../domain/problems/sensed.ts';
+import { isFromSensor } from '../../domain/problems/sensor-reading.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 
 type Past = Pick<HistoryReader, 'instances' | 'transitions'>;
@@ -100,7 +100,7 @@ export async function readProblemImpact(
     const { kind, name, member, project = 'default' } = subject;
     if (name === null) continue;
     if (kind === 'instance')
-      affected.push({ project, name, member, effect: isSensed(problem) ? 'degraded' : 'problem' });
+      affected.push({ project, name, member, effect: isFromSensor(problem) ? 'degraded' : 'problem' });
     if (member === null || code !== `${kind}-unavailable`) continue;
     for (const each of (await unwrap(past.instances(member, since.atMs)))?.value ?? []) {
       const isInProject = project === 'default' || each.project === project;

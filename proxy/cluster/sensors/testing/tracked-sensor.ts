@@ -1,5 +1,5 @@
 import type { MonitoringConfig } from '../../../config/config.ts';
-import type { SensedCode } from '../../../domain/problems/sensed.ts';
+import type { SensorCode } from '../../../domain/problems/sensor-reading.ts';
 import {
   NOW_MS,
   SECOND,
@@ -18,11 +18,11 @@ export class TrackedSensor {
   nowMs = NOW_MS;
   snapshot: ClusterSnapshot = snapshotOf({ problems: [] });
   config: MonitoringConfig = {};
-  readonly #code: SensedCode;
+  readonly #code: SensorCode;
   readonly #create: () => Sensor;
   #sensor: Sensor | undefined;
 
-  constructor(code: SensedCode, create: () => Sensor) {
+  constructor(code: SensorCode, create: () => Sensor) {
     this.#code = code;
     this.#create = create;
   }

@@ -1,13 +1,13 @@
 import { capitalize } from '../../text/clause.ts';
 import type { Described } from '../finding.ts';
-import { sensed } from '../from-sensor.ts';
+import { fromSensor } from '../from-sensor.ts';
 import { type ProblemKind, is, textParam, was } from '../kind.ts';
 
 const nameOf = (problem: Described): string =>
   `the check ${textParam(problem, 'id')}${problem.subject.member === null ? '' : ` on ${problem.subject.member}`}`;
 
 export const checkFailing: ProblemKind = {
-  ...sensed('check-failing'),
+  ...fromSensor('check-failing'),
   notifies: 'faults',
   label: 'check failing',
   name: nameOf,

@@ -1,11 +1,11 @@
 import { formatDuration } from '../../text/duration.ts';
 import { SECOND_MS } from '../../time.ts';
-import { sensed } from '../from-sensor.ts';
+import { fromSensor } from '../from-sensor.ts';
 import { type ProblemKind, did, has } from '../kind.ts';
 import { namesOf } from '../phrases.ts';
 
 export const clockSkew: ProblemKind = {
-  ...sensed('clock-skew'),
+  ...fromSensor('clock-skew'),
   notifies: 'none',
   label: 'clock skew',
   wording: {

@@ -1,7 +1,7 @@
 /** Running instances that lack memory or disk space. */
 import { qualifiedName } from '../../instances/instance-name.ts';
 import type { Described } from '../finding.ts';
-import { sensed } from '../from-sensor.ts';
+import { fromSensor } from '../from-sensor.ts';
 import { type ProblemGroup, type ProblemKind, did, has, is, textParam, was } from '../kind.ts';
 import { nameList } from '../phrases.ts';
 
@@ -11,7 +11,7 @@ const nameOf = ({ subject: { name, project = 'default' } }: Described): string =
 const namesIn = ({ problems }: ProblemGroup): string => nameList(problems.map(nameOf));
 
 export const oomKills: ProblemKind = {
-  ...sensed('oom-kills'),
+  ...fromSensor('oom-kills'),
   notifies: 'faults',
   label: 'OOM kills',
   wording: {
@@ -24,7 +24,7 @@ export const oomKills: ProblemKind = {
 };
 
 export const instanceMemoryFull: ProblemKind = {
-  ...sensed('instance-memory-full'),
+  ...fromSensor('instance-memory-full'),
   notifies: 'faults',
   label: 'low memory',
   wording: {
@@ -38,7 +38,7 @@ export const instanceMemoryFull: ProblemKind = {
 };
 
 export const instanceDiskFull: ProblemKind = {
-  ...sensed('instance-disk-full'),
+  ...fromSensor('instance-disk-full'),
   notifies: 'faults',
   label: 'low disk space',
   wording: {

@@ -1,14 +1,14 @@
 import { qualifiedName } from '../../instances/instance-name.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { MINUTE_MS } from '../../time.ts';
-import { sensed } from '../from-sensor.ts';
+import { fromSensor } from '../from-sensor.ts';
 import { type ProblemKind, did, has, textParam } from '../kind.ts';
 import { nameList } from '../phrases.ts';
 
 export const STALLED_AFTER_MS = 30 * MINUTE_MS;
 
 export const operationStuck: ProblemKind = {
-  ...sensed('operation-stuck'),
+  ...fromSensor('operation-stuck'),
   notifies: 'none',
   label: 'stalled operation',
   wording: {

@@ -1,10 +1,10 @@
 import { qualifiedName } from '../../instances/instance-name.ts';
-import { sensed } from '../from-sensor.ts';
+import { fromSensor } from '../from-sensor.ts';
 import { type ProblemKind, did, has } from '../kind.ts';
 import { nameList } from '../phrases.ts';
 
 export const snapshotOverdue: ProblemKind = {
-  ...sensed('snapshot-overdue'),
+  ...fromSensor('snapshot-overdue'),
   notifies: 'faults',
   label: 'snapshot overdue',
   wording: {

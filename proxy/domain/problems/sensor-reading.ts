@@ -5,7 +5,7 @@
 import type { Described, Finding, Recovery } from './finding.ts';
 
 /** The codes that a cluster's `ignore` option can turn off. */
-export const SENSED_CODES = [
+export const SENSOR_CODES = [
   'snapshot-overdue',
   'oom-kills',
   'instance-memory-full',
@@ -14,9 +14,9 @@ export const SENSED_CODES = [
   'operation-stuck',
   'clock-skew',
 ] as const;
-export type SensedCode = (typeof SENSED_CODES)[number];
+export type SensorCode = (typeof SENSOR_CODES)[number];
 
-export const isSensed = ({ code }: Described): boolean => SENSED_CODES.some((each) => each === code);
+export const isFromSensor = ({ code }: Described): boolean => SENSOR_CODES.some((each) => each === code);
 
 /**
  * An unconfirmed symptom keeps a problem open, but does not open one. That provides both the delay and the
@@ -30,4 +30,4 @@ export type SensorReading = {
   recovery(problem: Described): Recovery;
 };
 
-export type SensorReadings = Partial<Record<SensedCode, SensorReading>>;
+export type SensorReadings = Partial<Record<SensorCode, SensorReading>>;
