@@ -17,7 +17,7 @@ const BUILDS = [
       'proxy/domain',
       'index.html',
       'vite.config.ts',
-      '.tsconfig.base.json',
+      'tsconfig.base.json',
       'package-lock.json',
     ],
     configs: ['vite.config.ts', 'web/vite.render.config.ts'],
