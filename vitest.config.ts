@@ -38,7 +38,7 @@ export default defineConfig({
           name: 'unit',
           tags,
           setupFiles: ['./proxy/testing/setup.ts'],
-          include: ['{web,proxy,bench,e2e,packaging}/**/*.test.{ts,tsx}', '*.test.ts'],
+          include: ['{web,proxy,bench,bin,e2e,packaging}/**/*.test.{ts,tsx}', '*.test.ts'],
           // Reloading modules for each file takes longer than the tests, so tests must clean up shared state.
           isolate: false,
           restoreMocks: true,

@@ -9,14 +9,15 @@ import { ALL_NEEDS, type Need, preparePackages, skipEnvironment } from './packag
 import {
   dependencyBin,
   formatElapsed,
+  formatTotals,
   heading,
   ROOT,
   run,
   type RunOptions,
   untilInterrupted,
-} from './run/program.ts';
+} from '../bin/program.ts';
 import { type Totals, readPlaywright, readReport, readVitest } from './run/reports.ts';
-import { NONE, type RunnerResult, add, formatTotals, summarizeRun } from './run/totals.ts';
+import { NONE, type RunnerResult, add, summarizeRun } from './run/totals.ts';
 
 type Selection = {
   /** Vitest projects, or `specs` for Playwright. The groups run in sequence, because each uses two cores. */

@@ -14,7 +14,7 @@ type Bom = {
 
 /** Takes the output of `npm run sbom`, removes the build tools and adds the runtime. */
 export function formatBom(bundled: readonly Dependency[], runtime: Runtime, workDir: string): string {
-  run(ROOT, process.execPath, 'e2e/sbom.ts', workDir);
+  run(ROOT, process.execPath, 'packaging/sbom.ts', workDir);
   const bom: Bom = JSON.parse(readFileSync(join(workDir, 'rollcall.cdx.json'), 'utf8'));
   const web: { name: string; version: string } = JSON.parse(
     readFileSync(join(ROOT, 'web/package.json'), 'utf8'),

@@ -14,7 +14,7 @@ import { ClusterResponse } from '../../proxy/wire/api.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { realLxd } from '../contract/targets.ts';
 import { freePort } from '../proxy-process.ts';
-import { ROOT } from '../run/program.ts';
+import { ROOT } from '../../bin/program.ts';
 import { DEBIAN_SKIP_REASON, type DebianVariant, packDebian } from './debian.ts';
 import { importImage, launchInstance } from './instance.ts';
 import { INSTALL_TIMEOUT_MS, TIMEOUT_MS, isResponding } from './program.ts';

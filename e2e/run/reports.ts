@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { z } from 'zod';
-import { ROOT } from './program.ts';
+import { ROOT } from '../../bin/program.ts';
 
 export type Totals = { passed: number; failed: number; skipped: number };
 

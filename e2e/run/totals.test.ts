@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOT } from './program.ts';
+import { ROOT, formatTotals } from '../../bin/program.ts';
 import { readPlaywright, readVitest } from './reports.ts';
-import { add, formatTotals, summarizeRun } from './totals.ts';
+import { add, summarizeRun } from './totals.ts';
 
 const some = { passed: 3, failed: 0, skipped: 1 };
 const nothing = { passed: 0, failed: 0, skipped: 0 };

@@ -13,11 +13,6 @@ export function add(all: readonly Totals[]): Totals {
   );
 }
 
-/** CI parses this line. */
-export function formatTotals({ passed, failed, skipped }: Totals): string {
-  return `${passed} passed, ${failed} failed, ${skipped} skipped`;
-}
-
 /** `report` is null if the test runner crashed or was stopped. */
 export type RunnerResult = { exitCode: number; report: Report | null };
 

@@ -1,26 +1,33 @@
 /** `npm run check`: static checks. Started by bin/npm-scripts.mjs. */
 import { spawn } from 'node:child_process';
-import { dependencyBin, formatElapsed, heading, ROOT, SKIPPED, untilInterrupted } from './run/program.ts';
-import { formatTotals } from './run/totals.ts';
+import {
+  dependencyBin,
+  formatElapsed,
+  formatTotals,
+  heading,
+  ROOT,
+  SKIPPED,
+  untilInterrupted,
+} from '../program.ts';
 
 type Step = readonly [title: string, program: string, args: readonly string[]];
 
-/** The lists run in parallel, and the steps in a list run in order. A failure does not stop other steps. */
-const STEPS: readonly (readonly Step[])[] = [
-  [['types', dependencyBin('tsc'), ['-b', '--checkers', '1']]],
-  [['lint and import boundaries', dependencyBin('oxlint'), []]],
-  [['format', dependencyBin('oxfmt'), ['--check']]],
-  [['unused files, exports and dependencies', dependencyBin('knip'), []]],
-  [['dependency licenses', process.execPath, [`${ROOT}/e2e/licences.ts`]]],
-  [['known advisories', process.execPath, [`${ROOT}/e2e/advisories.ts`]]],
-  [['bill of materials', process.execPath, [`${ROOT}/e2e/sbom.ts`, `${ROOT}/.cache/sbom`]]],
-  [['build', process.execPath, [`${ROOT}/bin/npm-scripts.mjs`, 'build']]],
+/** The steps run in parallel. A failure does not stop other steps. */
+const STEPS: readonly Step[] = [
+  ['types', dependencyBin('tsc'), ['-b', '--checkers', '1']],
+  ['lint and import boundaries', dependencyBin('oxlint'), []],
+  ['format', dependencyBin('oxfmt'), ['--check']],
+  ['unused files, exports and dependencies', dependencyBin('knip'), []],
+  ['dependency licenses', process.execPath, [`${ROOT}/bin/check/licenses.ts`]],
+  ['known advisories', process.execPath, [`${ROOT}/bin/check/advisories.ts`]],
+  ['bill of materials', process.execPath, [`${ROOT}/packaging/sbom.ts`, `${ROOT}/.cache/sbom`]],
+  ['build', process.execPath, [`${ROOT}/bin/npm-scripts.mjs`, 'build']],
 ];
 
 const signal = untilInterrupted();
-const results = await Promise.all(STEPS.map(runInOrder));
+const results = await Promise.all(STEPS.map(runStep));
 const titlesWith = (outcome: CheckStatus): string[] =>
-  results.flat().flatMap((result) => (result.outcome === outcome ? [result.title] : []));
+  results.flatMap((result) => (result.outcome === outcome ? [result.title] : []));
 const failed = titlesWith('FAILED');
 
 if (failed.length > 0) process.stdout.write(`\nFAILED: ${failed.join('; ')}\n`);
@@ -34,12 +41,6 @@ process.exitCode = failed.length > 0 ? 1 : 0;
 
 type CheckStatus = 'passed' | 'skipped' | 'FAILED';
 type Result = { title: string; outcome: CheckStatus };
-
-async function runInOrder(steps: readonly Step[]): Promise<Result[]> {
-  const done: Result[] = [];
-  for (const step of steps) done.push(await runStep(step));
-  return done;
-}
 
 /** Buffers the output so that parallel steps do not interleave. */
 async function runStep([title, program, args]: Step): Promise<Result> {

@@ -1,7 +1,7 @@
 /** `npm run licences [LOCKFILE]`: lists the licenses of all dependencies and fails if one is not allowed. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from './run/program.ts';
+import { ROOT } from '../program.ts';
 
 /** Permissive licenses that require at most attribution. */
 const ALLOWED = /^(?:0BSD|Apache-2\.0|BlueOak-1\.0\.0|BSD-[23]-Clause|ISC|MIT|MIT-0|Zlib)$/;
@@ -18,13 +18,13 @@ const EXCEPTIONS: Readonly<Record<string, RegExp>> = {
  * Evaluates an SPDX expression, where AND takes precedence over OR. Invalid expressions are rejected. `id` is
  * `package@version`.
  */
-function isAllowed(licence: string, id: string): boolean {
+function isAllowed(license: string, id: string): boolean {
   const isListed = (name: string): boolean => ALLOWED.test(name) || EXCEPTIONS[name]?.test(id) === true;
   const judge = (text: string): boolean =>
     text.split(' OR ').some((option) => option.split(' AND ').every(isListed));
   // Reduces the innermost parentheses to an allowed license or an empty string.
-  const simpler = licence.replace(/\(([^()]*)\)/, (_, inner: string) => (judge(inner) ? 'MIT' : ''));
-  return simpler === licence ? judge(licence) : isAllowed(simpler, id);
+  const simpler = license.replace(/\(([^()]*)\)/, (_, inner: string) => (judge(inner) ? 'MIT' : ''));
+  return simpler === license ? judge(license) : isAllowed(simpler, id);
 }
 
 type Package = { version: string; license?: string; link?: boolean };
@@ -32,15 +32,15 @@ type Lock = { packages: Record<string, Package> };
 const lock: Lock = JSON.parse(readFileSync(process.argv[2] ?? join(ROOT, 'package-lock.json'), 'utf8'));
 
 /** Keyed by `package@version`. Workspace packages are excluded. */
-const licences = new Map<string, string>();
+const licenses = new Map<string, string>();
 for (const [path, { version, license, link }] of Object.entries(lock.packages))
   if (path.includes('node_modules/') && link !== true)
-    licences.set(`${path.replace(/^.*node_modules\//, '')}@${version}`, license ?? 'no license');
+    licenses.set(`${path.replace(/^.*node_modules\//, '')}@${version}`, license ?? 'no license');
 
-for (const [licence, group] of Map.groupBy(licences, ([, each]) => each))
-  process.stdout.write(`${licence}: ${group.map(([id]) => id).join(', ')}\n`);
-for (const [id, licence] of licences) {
-  if (isAllowed(licence, id)) continue;
-  process.stderr.write(`FAILED: ${id}: ${licence} is not on the list in e2e/licences.ts\n`);
+for (const [license, group] of Map.groupBy(licenses, ([, each]) => each))
+  process.stdout.write(`${license}: ${group.map(([id]) => id).join(', ')}\n`);
+for (const [id, license] of licenses) {
+  if (isAllowed(license, id)) continue;
+  process.stderr.write(`FAILED: ${id}: ${license} is not on the list in bin/check/licenses.ts\n`);
   process.exitCode = 1;
 }

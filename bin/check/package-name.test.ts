@@ -1,8 +1,8 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect, it } from 'vitest';
+import { ROOT } from '../program.ts';
 
-const ROOT = join(import.meta.dirname, '..');
 const SOURCES = ['bench', 'bin', 'docs', 'e2e', 'packaging', 'proxy', 'web'];
 /** Build output, dependencies, and the recorded output of released versions. */
 const SKIPPED = /^(?:node_modules|released|\..*)$/;

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { ROOT } from './run/program.ts';
+import { ROOT } from '../program.ts';
 
 const ALLOWED = {
   a: 'MIT',
@@ -24,18 +24,18 @@ const REFUSED = {
 };
 
 it('fails on each package with an unlisted license and points to the allowlist', () => {
-  const directory = mkdtempSync(join(tmpdir(), 'rollcall-licences-'));
+  const directory = mkdtempSync(join(tmpdir(), 'rollcall-licenses-'));
   const packages = Object.entries({ ...ALLOWED, ...REFUSED }).map(([name, license]) => [
     `node_modules/x/node_modules/${name}`,
     { version: '1.0.0', license },
   ]);
   const lock = join(directory, 'package-lock.json');
   writeFileSync(lock, JSON.stringify({ packages: { '': {}, ...Object.fromEntries(packages) } }));
-  const { status, stderr } = spawnSync(process.execPath, [join(ROOT, 'e2e/licences.ts'), lock]);
+  const { status, stderr } = spawnSync(process.execPath, [join(ROOT, 'bin/check/licenses.ts'), lock]);
   rmSync(directory, { recursive: true });
   const lines = Object.entries(REFUSED).map(
-    ([name, licence = 'no license']) =>
-      `FAILED: ${name}@1.0.0: ${licence} is not on the list in e2e/licences.ts\n`,
+    ([name, license = 'no license']) =>
+      `FAILED: ${name}@1.0.0: ${license} is not on the list in bin/check/licenses.ts\n`,
   );
   expect(stderr.toString()).toBe(lines.join(''));
   expect(status).toBe(1);

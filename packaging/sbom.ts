@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { ROOT } from './run/program.ts';
+import { ROOT } from './files.ts';
 
 type Package = { dev?: boolean; devDependencies?: Record<string, string> };
 type Lock = { packages: Record<string, Package> };

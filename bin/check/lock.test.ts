@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { ROOT } from './run/program.ts';
+import { ROOT } from '../program.ts';
 
 type Package = { integrity?: string; hasInstallScript?: boolean; link?: boolean };
 type Lock = { packages: Record<string, Package> };

@@ -3,7 +3,7 @@
  * Part of `npm run check`.
  */
 import { spawnSync } from 'node:child_process';
-import { ROOT, SKIPPED } from './run/program.ts';
+import { ROOT, SKIPPED } from '../program.ts';
 
 type Advisory = { severity: string; title: string; url: string };
 /** A string in `via` names another package that has the advisory. */

@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
-import { ROOT, SKIPPED } from './run/program.ts';
+import { ROOT, SKIPPED } from '../program.ts';
 
 const ADVISORY = {
   id: 1,
@@ -27,7 +27,7 @@ test.each([
   if (address === null || typeof address === 'string') throw new Error('the registry has no port');
   const npm_config_registry = `http://127.0.0.1:${address.port}`;
   const env = { ...process.env, npm_config_registry, npm_config_cache: join(ROOT, '.cache/npm') };
-  const child = spawn(process.execPath, [join(ROOT, 'e2e/advisories.ts')], { env });
+  const child = spawn(process.execPath, [join(ROOT, 'bin/check/advisories.ts')], { env });
   const ended = once(child, 'close');
   expect(await text(child.stdout)).toContain(output);
   expect(await ended).toEqual([exitCode, null]);

@@ -1,8 +1,9 @@
+/** Shared by the scripts behind `npm test` and `npm run check`. */
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 
-export const ROOT = join(import.meta.dirname, '../..');
+export const ROOT = join(import.meta.dirname, '..');
 
 /** The exit code of a skipped check, as in automake. */
 export const SKIPPED = 77;
@@ -56,3 +57,12 @@ export function formatElapsed(startedMs: number): string {
 }
 
 export const heading = (text: string): string => `\n=== ${text}\n`;
+
+/** CI parses this line. */
+export function formatTotals({
+  passed,
+  failed,
+  skipped,
+}: Record<'passed' | 'failed' | 'skipped', number>): string {
+  return `${passed} passed, ${failed} failed, ${skipped} skipped`;
+}
