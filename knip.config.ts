@@ -15,7 +15,7 @@ export default {
         'e2e/system/wrong-clock.ts',
         'e2e/**/*.{contract,system,e2e}.ts',
         'packaging/{release,sbom}.ts',
-        'bin/check/{main,licenses,advisories}.ts',
+        'bin/check/{main,licenses,advisories,lint-plugin}.ts',
         'bench/*.ts',
         'bench/actors/*-process.ts',
         'bin/{follow-parent,node-runtime}.mjs',

@@ -1,4 +1,5 @@
 import { defineConfig, type OxlintOverride } from 'oxlint';
+import type { Boundary } from './bin/check/lint-plugin.ts';
 
 /** The layers of `proxy/`, from top to bottom. A layer may import only the layers below it. `main.ts` is above all of them. */
 const PROXY_LAYERS = [
@@ -18,18 +19,16 @@ const PROXY_LAYERS = [
   'lxd',
   'domain',
   'wire',
+  'util',
 ];
-
-/** The folder of the utility modules, such as `result.ts`. */
-const PROXY_UTILITIES = 'util';
 
 function proxyImports(layer: string): string[] {
   const below = PROXY_LAYERS.slice(PROXY_LAYERS.indexOf(layer) + 1);
   // The simulator shares no code with the client that it tests.
-  if (layer === 'sim') return [PROXY_UTILITIES];
+  if (layer === 'sim') return ['util'];
   // These layers also run in the browser.
-  if (layer === 'domain' || layer === 'wire') return below;
-  return [...below, PROXY_UTILITIES];
+  if (layer === 'domain' || layer === 'wire') return below.filter((name) => name !== 'util');
+  return below;
 }
 
 /** The siblings that each folder may import. A new folder cannot be imported until it is listed. Tests are exempt. */
@@ -43,10 +42,28 @@ const ALLOWED_IMPORTS: Record<string, Record<string, string[]>> = {
     lib: [],
   },
   proxy: Object.fromEntries(PROXY_LAYERS.map((layer) => [layer, proxyImports(layer)])),
+  // Stored rows must stay readable in all later versions, so their schemas must not depend on other code.
+  'proxy/history': { stored: [] },
   e2e: { specs: ['fixtures', 'fixtures.ts'] },
 };
 
 const TESTS = ['**/*.test.ts', '**/*.test.tsx', '**/*.contract.ts', '**/*.system.ts'];
+
+const boundaries = Object.entries(ALLOWED_IMPORTS).flatMap(([parent, folders]) =>
+  Object.entries(folders).map(([name, siblings]): OxlintOverride => {
+    const folder = `${parent}/${name}`;
+    const boundary: Boundary = {
+      folder,
+      allowed: siblings.map((sibling) => `${parent}/${sibling}`),
+      isolatesSubfolders: folder === 'proxy/features',
+    };
+    return {
+      files: [`${folder}/**`],
+      excludeFiles: TESTS,
+      rules: { 'rollcall/boundaries': ['error', boundary] },
+    };
+  }),
+);
 
 type Restriction = { group: string[]; message: string };
 
@@ -55,107 +72,74 @@ const GLOBAL_RESTRICTIONS: Restriction[] = [
   { group: ['**/index', '**/index.ts'], message: 'Import the file, not a folder index.' },
 ];
 
-const ROOT_RESTRICTIONS: Record<string, Restriction[]> = {
-  web: [
-    {
-      group: ['**/proxy/**', '**/e2e/**', '**/bench/**'],
-      message: 'The web app may import proxy code only through ~wire/* and ~domain/*.',
-    },
-    { group: ['node:*'], message: 'Node.js modules are not available in the browser.' },
-  ],
-  proxy: [
-    {
-      group: ['**/web/**', '**/e2e/**', '**/bench/**', '~wire/*', '~domain/*'],
-      message: 'The proxy must not import from web, e2e or bench, or use the aliases of the web app.',
-    },
-  ],
-  e2e: [{ group: ['**/web/**'], message: 'End-to-end tests must not import the code of the web app.' }],
+const NO_NODE: Restriction = {
+  group: ['node:*'],
+  message: 'Node.js modules are not available in the browser.',
+};
+const WEB: Restriction[] = [
+  {
+    group: ['**/proxy/**', '**/e2e/**', '**/bench/**'],
+    message: 'The web app may import proxy code only through ~wire/* and ~domain/*.',
+  },
+  NO_NODE,
+];
+const PROXY: Restriction = {
+  group: ['**/web/**', '**/e2e/**', '**/bench/**', '~wire/*', '~domain/*'],
+  message: 'The proxy must not import from web, e2e or bench, or use the aliases of the web app.',
 };
 
-/** The subfolders of these folders must not import each other. */
-const ISOLATED_SUBFOLDERS: ReadonlySet<string> = new Set(['proxy/features']);
+const CROSS_BOUNDARY_FILES = [
+  '**/vite*.config.ts',
+  // Compares the timeline in the web app with the history that the proxy recorded, so it imports both.
+  'web/**/one-truth.slow.test.ts',
+];
 
-/** Only `main.ts` selects the store implementation. */
-const STORES = ['**/history/sqlite.ts', '**/history/postgres.ts'];
-
-const FORBIDDEN_IMPORTS: Record<string, string[]> = {
-  // UI primitives are independent of LXD and the query cache.
-  'web/ui': ['~wire/*', '~domain/*', '@tanstack/react-query'],
-  // A page never imports another page.
-  'web/pages': ['./*Page.tsx', './*/*Page.tsx', '../*Page.tsx', '../*/*Page.tsx'],
-  'proxy/app': STORES,
-  'proxy/features': STORES,
-  'proxy/actions': STORES,
-  'proxy/http': STORES,
-  'proxy/cluster': STORES,
-  'proxy/auth': STORES,
-  // The schemas are part of the browser bundle, so they use the smaller zod/mini.
-  'proxy/wire': ['node:*', 'zod'],
-  'proxy/domain': ['node:*', 'zod', 'zod/mini'],
-};
-
-/** Relative patterns need one override per folder depth. Files that are nested deeper may not import from any parent folder. */
-const MAX_DEPTH = 4;
-
-function restrict(files: string[], patterns: Restriction[], excludeFiles: string[] = []): OxlintOverride {
+function restrict(files: string, excludeFiles: string[], patterns: Restriction[]): OxlintOverride {
   return {
-    files,
+    files: [files],
     excludeFiles,
-    rules: { 'no-restricted-imports': ['error', { patterns }] },
+    rules: { 'no-restricted-imports': ['error', { patterns: [...GLOBAL_RESTRICTIONS, ...patterns] }] },
   };
 }
 
-/**
- * All patterns of an override must be in one group. The last match wins within a group, but a negated pattern (`!`) would also
- * exempt the import from every other group.
- */
-function folderOverrides(root: string, folder: string, allowed: string[]): OxlintOverride[] {
-  const path = `${root}/${folder}`;
-  const message = `${path} may import only these siblings: ${allowed.join(', ') || 'none'}. See oxlint.config.ts.`;
-  const forbidden = [
-    ...[...GLOBAL_RESTRICTIONS, ...(ROOT_RESTRICTIONS[root] ?? [])].flatMap(({ group }) => group),
-    ...(FORBIDDEN_IMPORTS[path] ?? []),
-  ];
-  const byDepth = Array.from({ length: MAX_DEPTH + 1 }, (_, depth) => {
-    const toRoot = '../'.repeat(depth + 1);
-    const outside = ISOLATED_SUBFOLDERS.has(path) && depth > 0 ? '../'.repeat(depth) : toRoot;
-    const exceptions = allowed.map((name) => `!${toRoot}${name}${name.endsWith('.ts') ? '' : '/**'}`);
-    const group = [`${outside}**`, ...exceptions, `${toRoot}main.ts`, ...forbidden];
-    return restrict([`${path}/${'*/'.repeat(depth)}*`], [{ group, message }], TESTS);
-  });
-  const tooDeep = {
-    group: ['../**', ...forbidden],
-    message: 'This file is nested too deeply. See oxlint.config.ts.',
-  };
-  return [restrict([`${path}/**`], [tooDeep], TESTS), ...byDepth];
-}
-
-const BUILD_CONFIGS = '**/vite*.config.ts';
-/** This test compares the timeline in the web app with the history that the proxy recorded, so it imports both. */
-const CROSS_BOUNDARY_TEST = 'web/pages/timeline/review/one-truth.slow.test.ts';
-
-const roots = Object.entries(ROOT_RESTRICTIONS).map(([root, patterns]) =>
-  restrict([`${root}/**`], [...GLOBAL_RESTRICTIONS, ...patterns], [CROSS_BOUNDARY_TEST, BUILD_CONFIGS]),
-);
-const folders = Object.entries(ALLOWED_IMPORTS).flatMap(([root, table]) =>
-  Object.entries(table).flatMap(([folder, allowed]) => folderOverrides(root, folder, allowed)),
-);
-
-/** Stored rows must stay readable in all later versions, so their schemas must not depend on other code. */
-const stored = restrict(
-  ['proxy/history/stored/*'],
-  [
-    ...GLOBAL_RESTRICTIONS,
-    { group: ['../**'], message: 'Stored rows have their own schemas. See stored/part.ts.' },
-  ],
-  TESTS,
-);
-
-/** A checker that shared rules with the product would share its mistakes. */
-const checker = restrict(
-  ['e2e/simulation/check/**'],
-  [
+/** Only the last entry that matches a file applies, so a folder repeats the restrictions of its parent. */
+const restrictions = [
+  restrict('web/**', CROSS_BOUNDARY_FILES, WEB),
+  restrict('web/ui/**', TESTS, [
+    ...WEB,
     {
+      group: ['~wire/*', '~domain/*', '@tanstack/react-query'],
+      message: 'UI primitives are independent of LXD and the query cache.',
+    },
+  ]),
+  restrict('web/pages/**', TESTS, [
+    ...WEB,
+    { group: ['**/*Page.tsx'], message: 'Only the routes import a page.' },
+  ]),
+  restrict('proxy/**', CROSS_BOUNDARY_FILES, [PROXY]),
+  restrict('proxy/{app,features,actions,http,cluster,auth}/**', TESTS, [
+    PROXY,
+    { group: ['**/history/sqlite.ts', '**/history/postgres.ts'], message: 'Only main.ts selects the store.' },
+  ]),
+  restrict('proxy/wire/**', TESTS, [
+    PROXY,
+    NO_NODE,
+    { group: ['zod'], message: 'The browser loads these schemas, so use the smaller zod/mini.' },
+  ]),
+  restrict('proxy/domain/**', TESTS, [
+    PROXY,
+    NO_NODE,
+    { group: ['zod', 'zod/mini'], message: 'Schemas belong in proxy/wire.' },
+  ]),
+  restrict(
+    'e2e/**',
+    [],
+    [{ group: ['**/web/**'], message: 'End-to-end tests must not import the web app.' }],
+  ),
+  // A checker that shared rules with the product would share its mistakes.
+  restrict('e2e/simulation/check/**', TESTS, [
+    {
+      // A negated pattern exempts an import from all other groups, so this group repeats them.
       group: [
         '**/proxy/**',
         '!**/proxy/wire/**',
@@ -165,13 +149,12 @@ const checker = restrict(
       ],
       message: 'The checker may import only the wire schemas, and nothing from domain/ or features/.',
     },
-  ],
-  TESTS,
-);
+  ]),
+];
 
-/** Tools require a default export from their configuration files. */
+/** Tools require a default export from their configuration files and plugins. */
 const defaultExports: OxlintOverride = {
-  files: ['**/*.config.ts'],
+  files: ['**/*.config.ts', 'bin/check/lint-plugin.ts'],
   rules: { 'import/no-default-export': 'off' },
 };
 
@@ -196,6 +179,7 @@ const RAW_CONTROLS = ['button', 'input', 'select', 'textarea'].map((element) => 
 
 export default defineConfig({
   plugins: ['typescript', 'unicorn', 'oxc', 'import', 'promise'],
+  jsPlugins: [`${import.meta.dirname}/bin/check/lint-plugin.ts`],
   categories: { correctness: 'error', suspicious: 'error' },
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
   ignorePatterns: ['dist/', '.cache/', '.node/', 'data/', 'test-results/'],
@@ -249,10 +233,8 @@ export default defineConfig({
     { files: ['web/fallback/*.js'], rules: { 'no-var': 'off', 'unicorn/prefer-add-event-listener': 'off' } },
     // The launcher runs on Node 18, which has no toSorted.
     { files: ['*.mjs', 'bin/*.mjs'], rules: { 'unicorn/no-array-sort': 'off' } },
-    ...roots,
-    ...folders,
-    stored,
-    checker,
+    ...boundaries,
+    ...restrictions,
     defaultExports,
   ],
 });

@@ -3,8 +3,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-
-const ROOT = join(import.meta.dirname, '../..');
+import { ROOT } from '../program.ts';
 
 const IMPORTS: readonly (readonly [importer: string, imported: string, verdict: 'refused' | 'allowed'])[] = [
   ['web/ui/Table.tsx', '../lib/units.ts', 'allowed'],
@@ -28,6 +27,7 @@ const IMPORTS: readonly (readonly [importer: string, imported: string, verdict: 
   ['web/pages/HomePage.tsx', './overview/OverviewPage.tsx', 'refused'],
   ['web/pages/member/MemberPage.tsx', '../overview/OverviewPage.tsx', 'refused'],
   ['web/pages/MemberPage.tsx', '../routes.tsx', 'refused'],
+  ['web/pages/wall/tiles/Tile.tsx', '../../overview/OverviewPage.tsx', 'refused'],
   ['web/routes.tsx', './pages/MemberPage.tsx', 'allowed'],
   ['web/api/client.ts', '../../proxy/wire/snapshot.ts', 'refused'],
   ['web/api/client.ts', '~wire/snapshot.ts', 'allowed'],
@@ -85,6 +85,14 @@ const IMPORTS: readonly (readonly [importer: string, imported: string, verdict: 
   ['proxy/app/app.ts', './app.test.ts', 'refused'],
   ['proxy/app/app.ts', './plugins/index.ts', 'refused'],
   ['proxy/lxd/client.test.ts', '../sim/start.ts', 'allowed'],
+  ['proxy/util/log.ts', './clock.ts', 'allowed'],
+  ['proxy/util/log.ts', '../config/config.ts', 'refused'],
+  ['proxy/util/log.ts', '../wire/snapshot.ts', 'refused'],
+  ['proxy/history/stored/member.ts', './part.ts', 'allowed'],
+  ['proxy/history/stored/member.ts', '../store.ts', 'refused'],
+  ['proxy/history/stored/member.ts', '../../wire/snapshot.ts', 'refused'],
+  ['e2e/simulation/check/check.ts', '../../../proxy/wire/api.ts', 'allowed'],
+  ['e2e/simulation/check/check.ts', '../../../proxy/domain/time.ts', 'refused'],
   ['e2e/specs/overview.e2e.ts', '../fixtures.ts', 'allowed'],
   ['e2e/specs/overview.e2e.ts', '../clusters/real.ts', 'refused'],
   ['e2e/fixtures.ts', '../web/lib/units.ts', 'refused'],
