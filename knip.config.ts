@@ -18,7 +18,7 @@ export default {
         'bin/check/{main,licenses,advisories,lint-plugin}.ts',
         'bench/*.ts',
         'bench/actors/*-process.ts',
-        'bin/{follow-parent,node-runtime}.mjs',
+        'bin/follow-parent.mjs',
         'proxy/vite.config.ts',
       ],
       project: ['{proxy,e2e,bench,bin,packaging}/**/*.{ts,tsx,mjs}', '*.{mjs,ts}'],

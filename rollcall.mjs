@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 // The `rollcall` command. It must run on Node 18, so that a checkout can download a newer Node.
 import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { isatty } from 'node:tty';
 import { fileURLToPath } from 'node:url';
 import './bin/follow-npm.mjs';
@@ -14,7 +15,7 @@ process.env.ROLLCALL_LAUNCHER ??= fileURLToPath(import.meta.url);
 if (process.argv[2] === 'start' && ![0, 1, 2].some(isatty)) process.on('SIGHUP', () => {});
 
 if (existsSync(new URL('proxy/main.ts', import.meta.url))) {
-  const { launch, packageFile } = await import('./bin/launch.mjs');
+  const { ROOT, launch } = await import('./bin/launch.mjs');
   const args = process.argv.slice(2);
   // Only a running server needs the build.
   const serves = args[0] === 'start' && !args.includes('--help') && !args.includes('-h');
@@ -23,7 +24,7 @@ if (existsSync(new URL('proxy/main.ts', import.meta.url))) {
   process.exitCode = await launch({
     dependencies: 'production',
     builds: serves,
-    programs: [[...FLAGS, packageFile(serves ? 'compiled/main.js' : 'proxy/main.ts'), ...args]],
+    programs: [[...FLAGS, join(ROOT, serves ? 'compiled/main.js' : 'proxy/main.ts'), ...args]],
     // The server must see a terminal on stdin to know that SIGHUP means that it was closed.
     input: readsStdin || (serves && isatty(0)),
     cwd: process.cwd(),

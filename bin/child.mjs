@@ -1,10 +1,9 @@
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
-import { fileURLToPath, pathToFileURL } from 'node:url';
 import { LaunchError } from './progress.mjs';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
-const FOLLOW_PARENT = pathToFileURL(fileURLToPath(new URL('follow-parent.mjs', import.meta.url))).href;
+const FOLLOW_PARENT = new URL('follow-parent.mjs', import.meta.url).href;
 
 /**
  * Starts a Node process that shares the launcher's output and exits with it. The process has its own process

@@ -3,10 +3,17 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
 /**
+ * @typedef {object} Commit
+ * @property {string} id the abbreviated hash, followed by `.dirty` if tracked files have changed
+ * @property {number} atMs
+ * @property {number} count the number of commits up to this one; a shallow clone has fewer
+ */
+
+/**
  * Describes the commit that is checked out, or returns null if Git cannot tell.
  *
  * @param {string} root the package directory
- * @returns {import('./commit.mjs').Commit | null}
+ * @returns {Commit | null}
  */
 export function readCommit(root) {
   // Git would otherwise describe a repository that merely contains an unpacked source archive.

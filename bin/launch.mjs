@@ -6,20 +6,20 @@ import { ensureDependencies } from './dependencies.mjs';
 import { ensureNode, environmentFor } from './node-runtime.mjs';
 import { report } from './progress.mjs';
 
-const ROOT = dirname(dirname(fileURLToPath(import.meta.url)));
+export const ROOT = dirname(dirname(fileURLToPath(import.meta.url)));
 
 /**
  * Installs Node and the dependencies if necessary, builds, and runs the programs.
  *
  * @param {object} plan
  * @param {'production' | 'full'} plan.dependencies
- * @param {boolean} plan.builds whether to build the web app and the proxy first
+ * @param {boolean} [plan.builds] whether to build the web app and the proxy first
  * @param {string[][]} plan.programs the Node arguments of each program; the programs run concurrently
  * @param {boolean} [plan.input] whether the programs read stdin
  * @param {string} [plan.cwd] defaults to the package directory
  * @returns {Promise<number>} the exit code
  */
-export async function launch({ dependencies, builds, programs, input = false, cwd = ROOT }) {
+export async function launch({ dependencies, builds = false, programs, input = false, cwd = ROOT }) {
   try {
     const node = await ensureNode(ROOT);
     const env = environmentFor(node);
@@ -30,13 +30,4 @@ export async function launch({ dependencies, builds, programs, input = false, cw
   } catch (error) {
     return report(error);
   }
-}
-
-/**
- * Returns the absolute path of a file in the package.
- *
- * @param {string} path relative to the package directory
- */
-export function packageFile(path) {
-  return `${ROOT}/${path}`;
 }

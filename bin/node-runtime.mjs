@@ -74,7 +74,6 @@ export async function ensureNode(root) {
 /**
  * Returns the reason why an executable cannot run. Typical causes are musl (Alpine), an old glibc and a noexec mount.
  *
- * @public exported for tests
  * @param {string} executable
  * @returns {string | null} null if it runs
  */

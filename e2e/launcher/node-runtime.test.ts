@@ -2,9 +2,7 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-
-const RUNTIME = join(import.meta.dirname, '../../bin/node-runtime.mjs');
-const { failureOf }: { failureOf(executable: string): string | null } = await import(RUNTIME);
+import { failureOf } from '../../bin/node-runtime.mjs';
 
 /** Writes a script that replaces the downloaded Node executable. */
 function fakeNode(text: string): string {
