@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { ensureBuilds } from './build.mjs';
 import { startNode, superviseAll } from './child.mjs';
 import { ensureDependencies } from './dependencies.mjs';
-import { ensureNode, environmentFor } from './node-runtime.mjs';
+import { ensureNode } from './node-runtime.mjs';
 import { report } from './progress.mjs';
 
 export const ROOT = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -14,15 +14,22 @@ export const ROOT = dirname(dirname(fileURLToPath(import.meta.url)));
  * @param {object} plan
  * @param {'production' | 'full'} plan.dependencies
  * @param {boolean} [plan.builds] whether to build the web app and the proxy first
+ * @param {boolean} [plan.bundlesNode] whether the programs copy their Node into a release
  * @param {string[][]} plan.programs the Node arguments of each program; the programs run concurrently
  * @param {boolean} [plan.input] whether the programs read stdin
  * @param {string} [plan.cwd] defaults to the package directory
  * @returns {Promise<number>} the exit code
  */
-export async function launch({ dependencies, builds = false, programs, input = false, cwd = ROOT }) {
+export async function launch({
+  dependencies,
+  builds = false,
+  bundlesNode = false,
+  programs,
+  input = false,
+  cwd = ROOT,
+}) {
   try {
-    const node = await ensureNode(ROOT);
-    const env = environmentFor(node);
+    const { node, env } = await ensureNode(ROOT, bundlesNode);
     await ensureDependencies(ROOT, dependencies, env);
     if (builds) await ensureBuilds(ROOT, { node, env });
     if (programs.length === 0) return 0;

@@ -6,7 +6,7 @@ import { LaunchError, step } from './progress.mjs';
 import { npm, withFileErrors } from './run-quietly.mjs';
 
 /**
- * Node builds to download if the installed version is too old. They are npm packages without install scripts,
+ * Node builds to download if the installed one is unsuitable. They are npm packages without install scripts,
  * so only the registry must be reachable and npm verifies their hashes.
  */
 const BUILDS = {
@@ -43,24 +43,36 @@ const BUILDS = {
   },
 };
 
+/** The npm of Debian and Ubuntu runs only on their own Node and has no `npm sbom`, so the download includes npm. */
+const NPM = {
+  version: '11.19.1',
+  integrity:
+    'sha512-ztsxKxt/kkIaAs+2i0GU6I+DRmUdrNasxTZKJe9TCdSjKxlhah/4r/hl5ygMD6XAg1qZ9c2TNomR4qgOydp10g==',
+  bin: { npm: 'bin/npm-cli.js', npx: 'bin/npx-cli.js' },
+};
+
 /**
- * Returns the current Node if it is new enough, and otherwise downloads one into `.node/`.
+ * Returns the current Node if it is suitable, and otherwise downloads one into `.node/`.
  *
  * @param {string} root the package directory
- * @returns {Promise<string>} path of the executable
+ * @param {boolean} bundlesNode whether this Node will be copied into a release
+ * @returns {Promise<{ node: string, env: NodeJS.ProcessEnv }>} the executable, and an environment that selects it
  */
-export async function ensureNode(root) {
-  if (isNewEnough()) return process.execPath;
+export async function ensureNode(root, bundlesNode) {
+  if (isNewEnough() && (!bundlesNode || isSelfContained()))
+    return { node: process.execPath, env: environmentWith(dirname(process.execPath)) };
+  const reason = `Node ${process.versions.node} is ${isNewEnough() ? 'not self-contained' : `older than ${OLDEST_NODE}`}`;
   const build = BUILDS[`${process.platform}-${process.arch}`];
   if (build === undefined) {
-    const problem = `Node ${process.versions.node} is too old, and no download is available for ${process.platform} on ${process.arch}`;
+    const problem = `${reason}, and no download is available for ${process.platform} on ${process.arch}`;
     throw new LaunchError(problem, `install Node ${OLDEST_NODE} or later from https://nodejs.org`);
   }
-  const executable = executableIn(join(root, '.node'), build);
-  if (versionIn(join(root, '.node'), build) !== build.version || !existsSync(executable)) {
-    const title = `Node ${process.versions.node} is older than ${OLDEST_NODE}: fetching ${build.version} into .node/`;
-    await step(title, () => fetchNode(root, build));
-  }
+  const directory = join(root, '.node');
+  const executable = executableIn(directory, build);
+  const isCurrent =
+    versionIn(directory, build.name) === build.version && versionIn(directory, 'npm') === NPM.version;
+  if (!isCurrent || !existsSync(executable))
+    await step(`${reason}: fetching ${build.version} into .node/`, () => fetchNode(root, build));
   const failure = failureOf(executable);
   if (failure !== null) {
     throw new LaunchError(
@@ -68,7 +80,25 @@ export async function ensureNode(root) {
       `install Node ${OLDEST_NODE} or later manually (on Alpine: apk add nodejs npm)`,
     );
   }
-  return executable;
+  return {
+    node: executable,
+    env: environmentWith(dirname(executable), join(directory, 'node_modules/.bin')),
+  };
+}
+
+/** Where an official build has its license. */
+export const NODE_LICENSE = join(process.execPath, '../../LICENSE');
+
+/** Whether a release can bundle the current Node. Distributions link theirs to libraries that other machines lack. */
+export function isSelfContained() {
+  const isShared = Object.entries(process.config.variables).some(
+    ([name, value]) => name.startsWith('node_shared') && String(value) === 'true',
+  );
+  return (
+    !isShared &&
+    existsSync(NODE_LICENSE) &&
+    readFileSync(NODE_LICENSE, 'utf8').startsWith('Node.js is licensed')
+  );
 }
 
 /**
@@ -83,17 +113,12 @@ export function failureOf(executable) {
   return error?.code ?? signal ?? (stderr.trim().split('\n').at(-1) || `exit code ${status}`);
 }
 
-/**
- * Returns the environment with the given Node first in PATH, so that npm and its child processes also use it.
- *
- * @param {string} node path of the executable
- * @returns {NodeJS.ProcessEnv}
- */
-export function environmentFor(node) {
+/** Returns the environment with the directories first in PATH, so that child processes use the same Node. */
+function environmentWith(...directories) {
   const env = { ...process.env };
   // Windows spells it Path. With both spellings set, either one might take effect.
   const key = Object.keys(env).find((name) => name.toUpperCase() === 'PATH') ?? 'PATH';
-  env[key] = [dirname(node), env[key]].filter(Boolean).join(delimiter);
+  env[key] = [...directories, env[key]].filter(Boolean).join(delimiter);
   return env;
 }
 
@@ -101,13 +126,14 @@ export function environmentFor(node) {
 async function fetchNode(root, build) {
   const { name, version } = build;
   const task = `fetch Node ${version}`;
+  const lockfile = lockfileOf(build);
   const target = join(root, '.node');
   const temporary = join(root, `.cache/node-${process.pid}`);
   try {
     withFileErrors(task, () => {
       mkdirSync(temporary, { recursive: true });
-      writeFileSync(join(temporary, 'package.json'), JSON.stringify({ dependencies: { [name]: version } }));
-      writeFileSync(join(temporary, 'package-lock.json'), JSON.stringify(lockfileOf(build)));
+      writeFileSync(join(temporary, 'package.json'), JSON.stringify(lockfile.packages['']));
+      writeFileSync(join(temporary, 'package-lock.json'), JSON.stringify(lockfile));
     });
     await npm(task, ['ci', '--ignore-scripts'], { cwd: temporary, env: process.env });
     withFileErrors(task, () => {
@@ -120,10 +146,11 @@ async function fetchNode(root, build) {
   }
 }
 
-/** Creates a lockfile that makes npm verify the package's hash. */
+/** Creates a lockfile that makes npm verify the hashes. */
 function lockfileOf({ name, version, integrity }) {
   const packages = {
-    '': { dependencies: { [name]: version } },
+    '': { dependencies: { [name]: version, npm: NPM.version } },
+    'node_modules/npm': NPM,
     [`node_modules/${name}`]: { version, integrity },
   };
   return { lockfileVersion: 3, requires: true, packages };
@@ -134,10 +161,9 @@ function executableIn(directory, build) {
   return join(directory, 'node_modules', build.name, 'bin', executable);
 }
 
-function versionIn(directory, build) {
+function versionIn(directory, name) {
   try {
-    return JSON.parse(readFileSync(join(directory, 'node_modules', build.name, 'package.json'), 'utf8'))
-      .version;
+    return JSON.parse(readFileSync(join(directory, 'node_modules', name, 'package.json'), 'utf8')).version;
   } catch {
     return undefined;
   }

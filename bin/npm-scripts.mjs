@@ -15,7 +15,7 @@ const COMMANDS = {
   check: { programs: [['bin/check/main.ts', ...args]] },
   licences: { programs: [['bin/check/licenses.ts', ...args]] },
   sbom: { programs: [['packaging/sbom.ts', ...args]] },
-  release: { builds: true, programs: [['packaging/release.ts', ...args]] },
+  release: { builds: true, bundlesNode: true, programs: [['packaging/release.ts', ...args]] },
   build: { builds: true, programs: [] },
   package: { dependencies: 'production', builds: true, programs: [] },
   dev: { programs: [proxy, vite] },

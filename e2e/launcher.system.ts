@@ -85,6 +85,12 @@ describe.skipIf(process.platform !== 'linux' || process.arch !== 'x64')(
       expect(await rollcall('--version')).toEqual({ exitCode: 0, stdout: `${version}\n`, stderr: '' });
     });
 
+    test('the fetched Node has its own npm', async () => {
+      const npm = join(clone.path, '.node/node_modules/.bin/npm');
+      const program = start(process.execPath, [npm, 'sbom', '--help'], { cwd: home, env: machine.env });
+      expect(await program.ended).toBe(0);
+    });
+
     test('the exit code and one-line error message are passed through', async () => {
       const { exitCode, stderr } = await rollcall('strat');
       expect({ exitCode, stderr }).toEqual({

@@ -22,7 +22,7 @@ function buildRelease(workDir: string, outDir: string): string[] {
   const runtime = readRuntime();
   if (runtime.isFromLauncher)
     process.stderr.write(
-      'warning: this release bundles the Node.js that the launcher downloaded from npm; to publish a release, build it with an official Node.js (see CONTRIBUTING.md)\n',
+      'warning: this release bundles the Node.js that the launcher downloaded from npm; if the packages are for others, build them with an official Node.js (see CONTRIBUTING.md)\n',
     );
   const commit = readCommit(ROOT);
   if (commit === null)

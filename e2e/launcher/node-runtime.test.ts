@@ -1,8 +1,8 @@
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
-import { failureOf } from '../../bin/node-runtime.mjs';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { ensureNode, failureOf } from '../../bin/node-runtime.mjs';
 
 /** Writes a script that replaces the downloaded Node executable. */
 function fakeNode(text: string): string {
@@ -28,4 +28,17 @@ it.skipIf(process.platform === 'win32').each([
   ['that exits without output', '#!/bin/sh\nexit 3', 'exit code 3'],
 ])('reports the startup error of a Node binary %s', (_what, text, why) => {
   expect(failureOf(fakeNode(text))).toBe(why);
+});
+
+it('replaces a Node with shared libraries only for a release', async () => {
+  // No build exists for this architecture, so the test downloads nothing.
+  vi.stubGlobal('process', {
+    ...process,
+    arch: 's390x',
+    config: { variables: { node_shared_openssl: true } },
+  });
+  expect(await ensureNode(tmpdir(), false)).toMatchObject({ node: process.execPath });
+  await expect(ensureNode(tmpdir(), true)).rejects.toThrow(
+    'not self-contained, and no download is available',
+  );
 });
