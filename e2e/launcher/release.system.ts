@@ -108,6 +108,7 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)(
       const { stdout } = await execute('git', ['ls-files', 'docs', ':!docs/screenshots'], { cwd: ROOT });
       const expected = stdout.trim().split('\n');
       expect(expected).toContain('docs/metrics/grafana.json');
+      expect(expected).toContain('docs/rollcall.schema.json');
       expect(expected.filter((path) => !shipped.includes(`/${path}\n`))).toEqual([]);
     });
 
