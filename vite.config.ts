@@ -40,7 +40,7 @@ export default defineConfig({
   build: {
     outDir: 'dist',
     assetsDir: 'assets',
-    // Lazy chunks mostly import chunks that are already loaded.
+    // A lazy chunk lists its imports itself, so the entry needs no table of them.
     modulePreload: false,
     // The content security policy does not allow data: URLs.
     assetsInlineLimit: 0,
@@ -49,24 +49,11 @@ export default defineConfig({
     cssCodeSplit: false,
     rolldownOptions: {
       output: {
-        // Automatic splitting would create many tiny chunks, and HTTP/1.1 limits a browser to six connections.
-        // Each group also takes the dependencies of its modules, unless an earlier group has them.
+        // With these groups, the overview loads 3 files instead of about 100, and 10% fewer bytes. Vite splits the rest.
         codeSplitting: {
           groups: [
             { name: 'start', tags: ['$initial'] },
             { debugName: 'common', name: (id, graph) => (commonModules(graph).has(id) ? 'common' : null) },
-            { name: 'on-demand', test: ON_DEMAND },
-            { name: 'long-lists', test: /\/(?:VirtualRows|MemberGroups)\.tsx$/ },
-            { debugName: 'shared', name: (id, graph) => (isShared(id, graph) ? 'shared' : null) },
-            { debugName: 'chart', name: (id, graph) => (usesPackage(id, ['uplot'], graph) ? 'chart' : null) },
-            { name: 'wall', test: /\/web\/pages\/wall\/(?!help\/)/ },
-            {
-              name: 'dialogs',
-              test: /\/web\/(?:components|ui|pages\/(?:overview|settings|enroll|login|help|wall))\//,
-            },
-            { name: 'member', test: /\/web\/pages\/(?:member|instances)\// },
-            { name: 'timeline', test: /\/web\/pages\/(?!docs\/)/ },
-            { name: 'manual', test: /\/web\/pages\/docs\// },
           ],
         },
       },
@@ -84,17 +71,17 @@ type ModuleGraph = {
   getModuleInfo(id: string): Record<'importedIds' | 'dynamicallyImportedIds', readonly string[]> | null;
 };
 
-/** Whether a module belongs to one of the npm packages or imports it statically, directly or indirectly. */
-function usesPackage(id: string, names: readonly string[], graph: ModuleGraph): boolean {
+const LARGE_PACKAGES = ['@base-ui', '@tanstack/react-virtual', 'uplot'];
+
+/** Whether a module belongs to a large package or imports it statically, directly or indirectly. */
+function usesLargePackage(id: string, graph: ModuleGraph): boolean {
   const modules = new Set([id]);
   for (const module of modules) {
-    if (names.some((name) => module.includes(`/node_modules/${name}/`))) return true;
+    if (LARGE_PACKAGES.some((name) => module.includes(`/node_modules/${name}/`))) return true;
     for (const imported of graph.getModuleInfo(module)?.importedIds ?? []) modules.add(imported);
   }
   return false;
 }
-
-const LARGE_PACKAGES = ['@base-ui', '@tanstack/react-virtual', 'uplot'];
 
 let common: Set<string> | undefined;
 
@@ -110,16 +97,10 @@ function commonModules(graph: ModuleGraph): ReadonlySet<string> {
     for (const id of importedIds) common.add(id);
     if (module.endsWith('/web/routes.tsx')) continue;
     for (const id of dynamicallyImportedIds)
-      if (!ON_DEMAND.test(id) && !usesPackage(id, LARGE_PACKAGES, graph)) common.add(id);
+      if (!ON_DEMAND.test(id) && !usesLargePackage(id, graph)) common.add(id);
   }
   return common;
 }
-
-const SHARED_FOLDERS = /\/web\/(?:api|components|lib|ui|url)\/|\/web\/pages\/[^/]+$/;
-
-/** All pages except the overview load the shared chunk, so it must not pull in a large library. */
-const isShared = (id: string, graph: ModuleGraph): boolean =>
-  SHARED_FOLDERS.test(id) && !usesPackage(id, LARGE_PACKAGES, graph);
 
 /**
  * Inlines web/fallback/ into index.html, because it must work even if no asset loads. The proxy adds the hashes of inline scripts and styles
@@ -241,7 +222,7 @@ function compressAssets(): Plugin {
           this.emitFile({ type: 'asset', fileName: `${fileName}.gz`, source: gzipped });
           if (gzipped.length - brotlied.length < MIN_BROTLI_SAVING_BYTES) continue;
           // The manual is opened too rarely to justify a third copy in the package.
-          if (file.name === 'manual') continue;
+          if (file.name === 'DocsPage') continue;
           this.emitFile({ type: 'asset', fileName: `${fileName}.br`, source: brotlied });
         }
       },

@@ -53,7 +53,9 @@ afterAll(async () => {
 test('the package is small, includes the manual and excludes tests and images', async () => {
   const { stdout } = await run('tar', ['--list', '--file', file]);
   const names = stdout.trim().split('\n');
-  expect(names.length).toBeLessThanOrEqual(110);
+  const assets = names.filter((name) => name.startsWith('package/dist/assets/'));
+  expect(assets.length).toBeLessThanOrEqual(230);
+  expect(names.length - assets.length).toBeLessThanOrEqual(80);
   expect(names).toEqual(
     expect.arrayContaining(['package/docs/install.md', 'package/docs/troubleshooting.md']),
   );

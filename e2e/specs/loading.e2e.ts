@@ -60,7 +60,7 @@ test('a first visit to the overview stays within the size limit', async ({ board
 test("preloads a page's code on focus or hover of its link", { tag: '@slow' }, async ({ board, page }) => {
   for (const intent of ['focus', 'hover'] as const) {
     const requests = await openUntilIdle(page, '/');
-    const isRequested = (): boolean => requests.some((request) => request.url().includes('/timeline-'));
+    const isRequested = (): boolean => requests.some((request) => request.url().includes('/TimelinePage-'));
     await expect(board.header).toContainText('live');
     expect(isRequested(), intent).toBe(false);
     await menuLink(page, 'Timeline')[intent]();
@@ -105,7 +105,7 @@ test.describe('while the proxy is unreachable', { tag: '@slow' }, () => {
     // This page is not checked for errors, because the router logs the failed import.
     const page = await browser.newPage();
     await openUntilIdle(page, `${rollcall.url}/clusters/prod`);
-    await page.route('**/assets/on-demand-*.js', (route) => route.abort());
+    await page.route('**/assets/HistoryBanner-*.js', (route) => route.abort());
     await page.evaluate(
       `history.pushState(null, '', '?at=2026-01-01T12:00:00Z'); dispatchEvent(new PopStateEvent('popstate'))`,
     );
@@ -116,7 +116,7 @@ test.describe('while the proxy is unreachable', { tag: '@slow' }, () => {
 
   test('a page whose code failed to load opens with "Try again"', async ({ board, page }) => {
     await openUntilIdle(page, '/');
-    await page.route('**/assets/timeline-*.js', (route) => route.abort());
+    await page.route('**/assets/TimelinePage-*.js', (route) => route.abort());
     await menuLink(page, 'Timeline').click();
     await expect(board.title).toHaveText('This page could not be loaded');
     await page.unrouteAll();

@@ -37,7 +37,7 @@ test(
 async function expectOpensOnFirstClick(board: Board, button: string): Promise<void> {
   const { page } = board;
   const loadKeyboard = await delayChunk(page, 'common');
-  const loadDialogs = await delayChunk(page, 'dialogs');
+  const loadDialogs = await delayChunk(page, 'Modal');
   await board.open('/clusters/prod');
   if (button === 'Choose time zone') await openUserMenu(page);
   await board.header.getByRole('button', { name: button }).click();
@@ -67,7 +67,7 @@ test('the page stays usable while its code loads', { tag: '@slow' }, async ({ bo
 
   await checkedStep(page, 'typing right after Ctrl+K searches and triggers no shortcut', async () => {
     const loadKeyboard = await delayChunk(page, 'common');
-    const loadDialogs = await delayChunk(page, 'dialogs');
+    const loadDialogs = await delayChunk(page, 'Modal');
     await board.open('/clusters/prod');
     await page.evaluate(`addEventListener('keydown', (event) => { window.lastKey = event; }, true)`);
     await page.keyboard.press('Control+k');
@@ -97,7 +97,7 @@ test('the page stays usable while its code loads', { tag: '@slow' }, async ({ bo
   });
 
   await checkedStep(page, 'a menu click gives feedback while the page loads', async () => {
-    const loadTimeline = await delayChunk(page, 'timeline');
+    const loadTimeline = await delayChunk(page, 'TimelinePage');
     await board.open();
     await board.started();
     await board.header.getByRole('button', { name: 'Cluster: prod' }).click();
@@ -119,7 +119,7 @@ test.describe('with enough members to virtualize the table', () => {
     { tag: '@slow' },
     async ({ board, page, rollcall }) => {
       await expect.poll(async () => (await rollcall.cluster('prod')).snapshot.members).toHaveLength(61);
-      const loadRest = await delayChunk(page, 'long-lists');
+      const loadRest = await delayChunk(page, 'VirtualRows');
       await board.open('/clusters/prod?sort=name');
       const linkOf = (member: string) => board.row(member).getByRole('link');
       await expect(board.rows).toHaveCount(60);

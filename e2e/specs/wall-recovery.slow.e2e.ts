@@ -131,7 +131,7 @@ test('the wall reloads after a script or its styles failed to load', async ({ br
     await expect(wallOf(page).title, file).toHaveText(HEALTHY);
     await awaitKeyboard(page);
   };
-  await Promise.all(['index-*.js', 'wall-*.js', 'style-*.css'].map(expectReload));
+  await Promise.all(['index-*.js', 'WallFrame-*.js', 'style-*.css'].map(expectReload));
 });
 
 test('open pages find a cluster that was added, and report one that was removed', async ({
