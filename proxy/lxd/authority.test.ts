@@ -4,20 +4,20 @@ import { type Issued, makeAuthority } from './testing/issued.ts';
 import { CLOSED_ORIGIN, startSilentServer, startTlsServer } from './testing/servers.ts';
 
 const NAME = 'lxd.example.org';
-const [ours, other] = await Promise.all([makeAuthority('Ours'), makeAuthority('Ours')]);
-const trusted = { caPem: ours.caPem, name: NAME };
+const [trustedCa, other] = await Promise.all([makeAuthority('Example CA'), makeAuthority('Example CA')]);
+const trusted = { caPem: trustedCa.caPem, name: NAME };
 const presenting = (certificate: Issued) => startTlsServer(certificate, () => {});
 
 it('verifies a certificate that the CA issued for the name, without a request', async () => {
-  const issued = await ours.issue(NAME);
+  const issued = await trustedCa.issue(NAME);
   const server = await presenting(issued);
   expect(await verifyWithCa(server.origin, trusted)).toBe(issued.fingerprint);
   expect(server.received).toEqual([]);
 });
 
 it.each([
-  ['for another name', () => ours.issue('elsewhere.example.org')],
-  ['that has expired', () => ours.issue(NAME, -1)],
+  ['for another name', () => trustedCa.issue('elsewhere.example.org')],
+  ['that has expired', () => trustedCa.issue(NAME, -1)],
   ['of another authority of the same name', () => other.issue(NAME)],
 ])('rejects a certificate %s', async (_which, issue) => {
   const { origin } = await presenting(await issue());

@@ -9,11 +9,11 @@ import { type RecordingServer, httpResponse, startTlsServer } from './testing/se
 const DEADLINE = { deadlineMs: 60_000 };
 
 let server: CertifiedKey;
-let ours: CertifiedKey;
+let clientCertificate: CertifiedKey;
 
 beforeAll(async () => {
   const fromMs = Date.now();
-  [server, ours] = await Promise.all([
+  [server, clientCertificate] = await Promise.all([
     selfSigned({ commonName: 'root@test', usage: 'server', fromMs, years: 1 }),
     selfSigned({ commonName: 'rollcall', usage: 'client', fromMs, years: 1 }),
   ]);
@@ -21,8 +21,8 @@ beforeAll(async () => {
 
 const connect = (): LxdClient =>
   connectAs({
-    clientCertPem: ours.certPem,
-    clientKeyPem: ours.keyPem,
+    clientCertPem: clientCertificate.certPem,
+    clientKeyPem: clientCertificate.keyPem,
     serverFingerprint: server.fingerprint,
   });
 

@@ -18,18 +18,22 @@ const DEADLINE = { deadlineMs: 60_000 };
 const OTHER_PIN = 'ab'.repeat(32);
 
 let server: CertifiedKey;
-let ours: CertifiedKey;
+let clientCertificate: CertifiedKey;
 
 beforeAll(async () => {
   const fromMs = Date.now();
-  [server, ours] = await Promise.all([
+  [server, clientCertificate] = await Promise.all([
     selfSigned({ commonName: 'root@test', usage: 'server', fromMs, years: 1 }),
     selfSigned({ commonName: 'rollcall', usage: 'client', fromMs, years: 1 }),
   ]);
 });
 
 const connectWith = (serverFingerprint: string): LxdClient =>
-  connectAs({ clientCertPem: ours.certPem, clientKeyPem: ours.keyPem, serverFingerprint });
+  connectAs({
+    clientCertPem: clientCertificate.certPem,
+    clientKeyPem: clientCertificate.keyPem,
+    serverFingerprint,
+  });
 
 /** Returns the failure of `GET /1.0`. Throws if the request succeeds. */
 async function failureAt(client: LxdClient, origin: string, anonymous = false): Promise<Failure> {
@@ -150,9 +154,9 @@ describe("the client's private key", () => {
     const { origin: resetting } = await startTlsServer(server, (socket) => void socket.destroy());
     const { origin } = await startClosingServer();
     const unusable = [
-      { clientCertPem: ours.certPem, clientKeyPem: ours.keyPem.slice(0, 100) },
-      { clientCertPem: server.certPem, clientKeyPem: ours.keyPem },
-      { clientCertPem: ours.keyPem, clientKeyPem: ours.keyPem },
+      { clientCertPem: clientCertificate.certPem, clientKeyPem: clientCertificate.keyPem.slice(0, 100) },
+      { clientCertPem: server.certPem, clientKeyPem: clientCertificate.keyPem },
+      { clientCertPem: clientCertificate.keyPem, clientKeyPem: clientCertificate.keyPem },
     ].map((pair) => connectAs({ ...pair, serverFingerprint: server.fingerprint }));
     const failures = await Promise.all([
       failureAt(connectWith(OTHER_PIN), origin),
@@ -164,7 +168,7 @@ describe("the client's private key", () => {
       failureAt(good, 'https://rollcall.invalid:8443'),
       ...unusable.map((client) => failureAt(client, origin)),
     ]);
-    const secrets = secretsOf(ours.keyPem);
+    const secrets = secretsOf(clientCertificate.keyPem);
     for (const failure of failures) {
       expect(secrets.filter((secret) => JSON.stringify(failure).includes(secret))).toEqual([]);
     }
