@@ -4,9 +4,11 @@ import { type CertifiedKey, selfSigned } from '../util/self-signed.ts';
 import { USER_AGENT } from '../util/version.ts';
 import type { LxdClient } from './client.ts';
 import { connectAs } from './testing/connect.ts';
-import { type RecordingServer, httpResponse, startTlsServer } from './testing/servers.ts';
+import { type RecordingServer, httpResponse, startHeldRelay, startTlsServer } from './testing/servers.ts';
 
 const DEADLINE = { deadlineMs: 60_000 };
+const OK = 'HTTP/1.1 200 OK\r\n';
+const CHUNKED = `${OK}Transfer-Encoding: chunked\r\n\r\n`;
 
 let server: CertifiedKey;
 let clientCertificate: CertifiedKey;
@@ -111,8 +113,22 @@ describe('connections', () => {
     expect((await Promise.all(first)).filter(({ ok }) => ok)).toHaveLength(1);
   });
 
+  it('are replaced for a queued request when a running one is canceled', async () => {
+    const recording = await startTlsServer(server, (socket, request) => {
+      if (request > 9) socket.write(httpResponse('{}'));
+    });
+    const client = connect();
+    const running = Array.from({ length: 9 }, () => new AbortController());
+    for (const { signal } of running) void client.get(recording.origin, '/blocked', { ...DEADLINE, signal });
+    const queued = client.get(recording.origin, '/1.0', DEADLINE);
+    await vi.waitUntil(() => recording.received.length === 9, 60_000);
+    running[0]?.abort();
+    expect((await queued).ok).toBe(true);
+  });
+
   it.each([
     ['says that it closes', httpResponse('1', 'Connection: close\r\n')],
+    ['uses HTTP/1.0', 'HTTP/1.0 200 OK\r\nContent-Length: 1\r\n\r\n1'],
     ['answers twice', httpResponse('1') + httpResponse('"for nobody"')],
   ])('are not reused if the server %s', async (_what, bytes) => {
     const recording = await startSaying(bytes);
@@ -146,9 +162,7 @@ describe('connections', () => {
     const client = connect();
     await client.get(recording.origin, '/1.0', DEADLINE);
 
-    const now = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + idleMs);
     vi.advanceTimersByTime(idleMs);
-    now.mockRestore();
 
     expect((await client.get(recording.origin, '/1.0', DEADLINE)).ok).toBe(true);
     expect(recording.connections()).toBe(connections);
@@ -184,8 +198,8 @@ describe('a request', () => {
     const recording = await startSaying(httpResponse('{}'));
     await connect().send(recording.origin, 'PUT', '/1.0/a', { name: 'ž€' }, '"e"');
     expect(Buffer.from(recording.received.join(''), 'latin1').toString()).toBe(
-      `PUT /1.0/a HTTP/1.1\r\nhost: ${new URL(recording.origin).host}\r\nuser-agent: ${USER_AGENT}\r\n` +
-        'content-type: application/json\r\n' +
+      `PUT /1.0/a HTTP/1.1\r\nhost: ${new URL(recording.origin).host}\r\nconnection: keep-alive\r\n` +
+        `user-agent: ${USER_AGENT}\r\ncontent-type: application/json\r\n` +
         'if-match: "e"\r\ncontent-length: 16\r\n\r\n{"name":"ž€"}',
     );
   });
@@ -201,6 +215,54 @@ describe('a request', () => {
     const recording = await startSaying(httpResponse('{}'));
     expect((await connect().send(recording.origin, 'PUT', path, null, etag)).ok).toBe(false);
     expect(recording.connections()).toBe(0);
+  });
+});
+
+describe('a write', () => {
+  it.each(['POST', 'PUT', 'PATCH', 'DELETE'] as const)(
+    'with %s is not repeated if a reused connection closes',
+    async (method) => {
+      const recording = await startTlsServer(server, (socket, request) => {
+        if (request === 2) socket.destroy();
+        else socket.write(httpResponse('{}'));
+      });
+      const client = connect();
+      await client.get(recording.origin, '/1.0', DEADLINE);
+      expect(await client.send(recording.origin, method, '/1.0')).toMatchObject({ error: { kind: 'reset' } });
+      await client.get(recording.origin, '/1.0', DEADLINE);
+      expect(recording.received.map((request) => request.split(' ')[0])).toEqual(['GET', method, 'GET']);
+    },
+  );
+
+  it('uses a new connection if the server has closed the idle one', async () => {
+    const { promise: closed, resolve } = Promise.withResolvers<boolean>();
+    const { origin } = await startTlsServer(server, (socket) => {
+      socket.once('close', resolve).end(httpResponse('{}'));
+    });
+    const client = connect();
+    await client.get(origin, '/1.0', DEADLINE);
+    await closed;
+    expect((await client.send(origin, 'POST', '/1.0')).ok).toBe(true);
+  });
+
+  it('is not sent if the connection opens after its deadline', async () => {
+    const recording = await startSaying(httpResponse('{}'));
+    const relay = await startHeldRelay(recording.origin);
+    const client = connect();
+    expect(await client.send(relay.origin, 'POST', '/1.0', null, null, 20)).toMatchObject({
+      error: { kind: 'timeout' },
+    });
+    relay.release();
+    await vi.waitUntil(() => client.serverNotAfterMs() !== null, 60_000);
+    await client.get(relay.origin, '/1.0', DEADLINE);
+    expect(recording.received.map((request) => request.split(' ')[0])).toEqual(['GET']);
+  });
+
+  it('with a long timeout has no socket that keeps the process alive', async () => {
+    const recording = await startTlsServer(server, (socket) => void socket.unref());
+    void connect().send(recording.origin, 'DELETE', '/1.0', null, null, 600_000);
+    await expect.poll(() => recording.received).toHaveLength(1);
+    await expect.poll(() => process.getActiveResourcesInfo()).not.toContain('TCPSocketWrap');
   });
 });
 
@@ -248,22 +310,74 @@ describe('a response', () => {
   });
 
   it.each([
+    ['has chunk extensions and trailers', `${CHUNKED}1;x=1\r\na\r\n0\r\nSum: 1\r\n\r\n`, 200, 'a'],
+    ['follows 103 Early Hints', `HTTP/1.1 103 Early\r\nETag: x\r\n\r\n${httpResponse('a')}`, 200, 'a'],
+    ['has no content', 'HTTP/1.1 204\r\n\r\n', 204, ''],
+  ])('is complete when it %s', async (_how, bytes, status, body) => {
+    const { origin } = await startSaying(bytes);
+    expect(await connect().get(origin, '/1.0', DEADLINE)).toMatchObject({
+      value: { status, etag: null, body: Buffer.from(body) },
+    });
+  });
+
+  it.each([
+    ['in the headers', `${OK}Content-Le`],
+    ['before its announced length', `${OK}Content-Length: 100\r\n\r\n{"a":`],
     [
-      'stops before its announced length',
-      'HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n{"a":',
-      ['reset', 'garbage'],
+      'before its announced length, without keep-alive',
+      `${OK}Connection: close\r\nContent-Length: 9\r\n\r\n1`,
     ],
+    ['between chunks', `${CHUNKED}5\r\n{"a":\r\n`],
     [
-      'stops between chunks',
-      'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\n{"a":\r\n',
-      ['reset', 'garbage'],
+      'between chunks, without keep-alive',
+      `${OK}Connection: close\r\nTransfer-Encoding: chunked\r\n\r\n1\r\n1\r\n`,
     ],
-    ['invalid HTTP response', 'SSH-2.0-OpenSSH_9.2p1\r\n', ['garbage']],
-    ['has an invalid chunk size', 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n', ['garbage']],
-  ])('is rejected if malformed: %s', async (_why, bytes, kinds) => {
+  ])('counts as a reset if it stops %s', async (_where, bytes) => {
     const { origin } = await startSaying(bytes, 'ends');
-    const answer = await connect().get(origin, '/1.0', DEADLINE);
-    expect(answer.ok ? 'ok' : kinds).toContain(answer.ok ? '' : answer.error.kind);
+    expect(await connect().get(origin, '/1.0', DEADLINE)).toMatchObject({ error: { kind: 'reset' } });
+  });
+
+  it.each([
+    ['another protocol', 'SSH-2.0-OpenSSH_9.2p1\r\n'],
+    ['a status of two digits', 'HTTP/1.1 20 OK\r\n\r\n'],
+    ['a status below 100', 'HTTP/1.1 099 Low\r\n\r\n'],
+    ['the status 101', 'HTTP/1.1 101 Switching\r\n\r\n'],
+    ['LF instead of CRLF', 'HTTP/1.1 200 OK\n\n'],
+    ['a space after a header name', `${OK}Content-Length : 1\r\n\r\na`],
+    ['a folded header', `${OK}A: b\r\n folded\r\n\r\n`],
+    ['a control character in a header', `${OK}ETag: a\u0001b\r\n\r\n`],
+    ['a negative length', `${OK}Content-Length: -1\r\n\r\n`],
+    ['a length with an exponent', `${OK}Content-Length: 1e3\r\n\r\n`],
+    ['two lengths', `${OK}Content-Length: 1\r\nContent-Length: 2\r\n\r\nab`],
+    ['both a length and chunks', `${OK}Content-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n`],
+    ['an invalid chunk size', `${CHUNKED}zz\r\n`],
+    ['a chunk that exceeds its size', `${CHUNKED}1\r\nab\r\n`],
+    ['an oversized header', `${OK}A: ${'a'.repeat(20_000)}`],
+    ['too many headers', OK + 'Name: value\r\n'.repeat(4000)],
+    ['too many trailers', `${CHUNKED}0\r\n${'Name: value\r\n'.repeat(4000)}`],
+  ])('is malformed with %s', async (_what, bytes) => {
+    const { origin } = await startSaying(bytes, 'ends');
+    expect(await connect().get(origin, '/1.0', DEADLINE)).toMatchObject({ error: { kind: 'garbage' } });
+  });
+
+  it.each([
+    ['switches protocols', 'HTTP/1.1 101 Switching\r\nConnection: upgrade\r\nUpgrade: a\r\n\r\n'],
+    ['repeats 100 Continue', 'HTTP/1.1 100 Continue\r\n\r\n'.repeat(1000)],
+  ])('is rejected if it %s', async (_what, bytes) => {
+    const { origin } = await startSaying(bytes, 'ends');
+    expect((await connect().get(origin, '/1.0', DEADLINE)).ok).toBe(false);
+  });
+
+  it.each([
+    ['Content-Length', httpResponse('abc')],
+    ['chunks', `${CHUNKED}2\r\nab\r\n1\r\nc\r\n0\r\n\r\n`],
+    ['Connection: close', httpResponse('abc', 'Connection: close\r\n')],
+    ['no length', `${OK}\r\nabc`],
+  ])('with %s may reach the size limit, but not exceed it', async (_what, bytes) => {
+    const { origin } = await startSaying(bytes, 'ends');
+    const get = (maxBytes: number) => connect().get(origin, '/1.0', { ...DEADLINE, maxBytes });
+    expect(await get(3)).toMatchObject({ ok: true });
+    expect(await get(2)).toMatchObject({ error: { kind: 'garbage' } });
   });
 
   it('is rejected before 64 MiB if it never ends', async () => {

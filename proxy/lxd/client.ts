@@ -7,17 +7,22 @@ import { performance } from 'node:perf_hooks';
 import type { Result } from '../util/result.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 import { type Authority, verifyWithCa } from './authority.ts';
-import { createConnectionPool } from './connection-pool.ts';
 import { type EventSocket, openEventSocket } from './event-socket.ts';
 import {
   type LxdResponse,
   type WriteMethod,
   type ExchangeOptions,
   type LxdRequest,
-  exchange,
+  Exchange,
 } from './exchange.ts';
 import { toFailure } from './failure.ts';
-import type { PinnedConnectorOptions, PinnedIdentity, PresentedCertificate } from './pinned-connector.ts';
+import {
+  type PinnedConnectorOptions,
+  type PinnedIdentity,
+  type PresentedCertificate,
+  pinnedConnector,
+} from './pinned-connector.ts';
+import { createRequestQueue } from './request-queue.ts';
 
 /**
  * This timeout is shorter than every request deadline, so that a hanging handshake can be distinguished from
@@ -43,7 +48,7 @@ export type LxdClient = {
   /**
    * Sends a write request. It is never retried, because it may have been applied even if no response arrives.
    * `etag` is sent as `If-Match`. `timeoutMs` defaults to 30 s; a request with a longer timeout does not keep
-   * the process alive.
+   * the process alive if it is the client's first.
    */
   send(
     origin: string,
@@ -107,19 +112,18 @@ export function createLxdClient(
       } else mismatches.set(presented.origin, presented);
     },
   };
-  const pool = createConnectionPool(connectorOptions);
-  const anonymousPool = createConnectionPool({ ...connectorOptions, anonymous: true });
+  const connector = pinnedConnector(connectorOptions);
+  const anonymousConnector = pinnedConnector({ ...connectorOptions, anonymous: true });
+  const queue = createRequestQueue(connector);
+  const anonymousQueue = createRequestQueue(anonymousConnector);
   const request = async (
     origin: string,
     lxdRequest: LxdRequest,
     options: GetOptions,
   ): Promise<Result<LxdResponse, Failure>> => {
-    const response = await exchange(
-      options.anonymous === true ? anonymousPool : pool,
-      origin,
-      lxdRequest,
-      options,
-    );
+    const exchange = new Exchange(lxdRequest, options);
+    if (!exchange.isSettled) (options.anonymous === true ? anonymousQueue : queue).add(origin, exchange);
+    const response = await exchange.result;
     const result = response.ok ? 'answered' : response.error.kind;
     requests.set(result, (requests.get(result) ?? 0) + 1);
     return response;
@@ -140,7 +144,7 @@ export function createLxdClient(
     fetchFingerprint: (origin) =>
       new Promise((resolve) => {
         const { serverFingerprint } = identity;
-        pool.connector.connect(new URL(origin), (error, socket) => {
+        connector.connect(new URL(origin), (error, socket) => {
           socket?.destroy();
           if (error === null) resolve(serverFingerprint);
           else if (toFailure(error).kind !== 'pin-mismatch') resolve(null);
@@ -152,8 +156,8 @@ export function createLxdClient(
       if (next.serverFingerprint !== identity.serverFingerprint) pinned = null;
       identity = next;
       mismatches.clear();
-      pool.connector.destroy();
-      anonymousPool.connector.destroy();
+      connector.destroy();
+      anonymousConnector.destroy();
       for (const opened of eventSockets) opened.end();
     },
     async get(origin, path, options) {
@@ -172,8 +176,8 @@ export function createLxdClient(
       ),
     requests: () => requests,
     async close() {
-      pool.close();
-      anonymousPool.close();
+      queue.close();
+      anonymousQueue.close();
     },
   };
 }

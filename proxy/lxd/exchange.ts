@@ -1,13 +1,12 @@
 /** Sends one HTTP request and reads its response within a deadline. */
+import assert from 'node:assert';
 import { performance } from 'node:perf_hooks';
+import type { Dispatcher } from 'undici';
 import { type Result, err, ok } from '../util/result.ts';
 import { USER_AGENT } from '../util/version.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
-import { type ResponseHead, createResponseParser, isHeaderValue, readBytes } from './response-parser.ts';
-import { addPiece, bytesOf, createBodyBuffer } from './body.ts';
-import type { Borrower, ConnectionPool } from './connection-pool.ts';
 import { atDeadline } from './deadline.ts';
-import { toFailure } from './failure.ts';
+import { ConnectionError, codeOf, toFailure } from './failure.ts';
 import type { Shortener } from './shorten-list.ts';
 
 const MEBIBYTE = 1024 * 1024;
@@ -26,105 +25,148 @@ export type LxdRequest = {
 
 export type ExchangeOptions = {
   deadlineMs: number;
-  /** If true, the request does not keep the process alive, so a long deadline cannot delay a shutdown. */
+  /**
+   * If true, the request does not keep the process alive, so a long deadline cannot delay a shutdown. This
+   * requires a new connection, because undici references a socket that it reuses.
+   */
   unref?: boolean;
   signal?: AbortSignal;
   /** Maximum body size, 32 MiB by default. A larger body fails as a malformed response (kind `garbage`). */
   maxBytes?: number;
   /** Creates a filter that strips unused data from the body as it arrives. */
   shortener?: () => Shortener;
-  /** The expected body. If the same bytes arrive, the response reuses this buffer. */
-  likely?: Buffer | undefined;
+};
+
+type ResponseHead = {
+  status: number;
+  contentType: string;
+  etag: string | null;
+  /** The `Date` header, or null if it is missing. */
+  date: string | null;
 };
 
 export type LxdResponse = ResponseHead & { body: Buffer; ms: number };
 
-/** The characters allowed in a path. Others could end the request line and inject headers. */
-const PATH = /^\/[!-~\u0080-\u00ff]*$/;
+type ExchangeResult = Result<LxdResponse, Failure>;
 
-/**
- * Sends the request. A response with any HTTP status is a successful result, and the promise always settles
- * by the deadline.
- */
-export function exchange(
-  connections: ConnectionPool,
-  origin: string,
-  request: LxdRequest,
-  { deadlineMs, unref = false, signal, maxBytes = MAX_BODY_BYTES, shortener, likely }: ExchangeOptions,
-): Promise<Result<LxdResponse, Failure>> {
-  const startedMs = performance.now();
-  const { promise, resolve } = Promise.withResolvers<Result<LxdResponse, Failure>>();
-  const parser = createResponseParser();
-  const shorten = shortener?.();
-  const body = createBodyBuffer(likely);
-  let bodyBytes = 0;
+export class Exchange {
+  readonly #request: LxdRequest;
+  readonly #options: ExchangeOptions;
+  readonly #startedMs = performance.now();
+  readonly #resolvers = Promise.withResolvers<ExchangeResult>();
+  #cancelDeadline: () => void;
+  /** Null until the request is sent. */
+  #controller: Dispatcher.DispatchController | null = null;
   /** Set if the request had to wait for a connection that cannot be replaced. */
-  let mismatch: Error | null = null;
-  let isSent = false;
+  #mismatch: Failure | null = null;
 
-  const end = (result: Result<LxdResponse, Failure>): void => {
-    cancelDeadline();
-    signal?.removeEventListener('abort', onAbort);
-    connections.release(origin, borrower, result.ok && parser.keepAlive);
-    resolve(result);
-  };
-  const fail = (kind: FailureKind, reason: string): void =>
-    end(err({ kind, message: `${request.method} ${request.path}: ${reason}` }));
-  const succeed = (): void => {
-    const { status, contentType, etag, date } = parser;
-    end(ok({ status, contentType, etag, date, body: bytesOf(body), ms: performance.now() - startedMs }));
-  };
-  const giveUp = (reason: string): void => {
-    if (mismatch === null) return fail('timeout', reason);
-    // A timeout would blame the server for the wait.
-    const result = err(toFailure(mismatch));
-    if (!isSent) return end(result);
-    // The wait used up some of the deadline. Discard the response instead of closing the connection.
-    cancelDeadline();
-    cancelDeadline = setUnrefTimeout(deadlineMs, () => end(result));
-    resolve(result);
-  };
-  const onAbort = (): void => giveUp('request canceled');
-  const onBody = (piece: Buffer): void => {
-    bodyBytes += piece.length;
-    // Pass a copy to `shorten`, because it retains incomplete entries and `piece` is overwritten by the next
-    // read.
-    addPiece(body, shorten === undefined ? piece : shorten(Buffer.from(piece)));
-  };
-  const borrower: Borrower = {
-    onConnected(socket, host) {
-      isSent = true;
-      socket.write(serializeRequest(request, host), 'latin1');
-    },
-    onDeferred(error) {
-      // A write never waits, because its mismatch must mean that it was not sent.
-      if (request.method === 'GET') mismatch = error;
-      else end(err(toFailure(error)));
-    },
-    onBytes(bytes) {
-      const fault = readBytes(parser, bytes, onBody);
-      if (fault !== null) fail('garbage', `invalid HTTP response: ${fault}`);
-      else if (bodyBytes > maxBytes) fail('garbage', `more than ${Math.round(maxBytes / MEBIBYTE)} MiB`);
-      else if (parser.next === 'nothing') succeed();
-    },
-    onEnded(error) {
-      if (error !== null) end(err(toFailure(error)));
-      else if (parser.next === 'until-closed') succeed();
-      else end(err({ kind: 'reset', message: 'the server closed the connection' }));
-    },
-  };
-  let cancelDeadline = (unref ? setUnrefTimeout : atDeadline)(deadlineMs, () =>
-    giveUp(`no response within ${Math.round(deadlineMs)} ms`),
-  );
+  /** Always settles by the deadline. A response with any HTTP status is a successful result. */
+  readonly result = this.#resolvers.promise;
+  isSettled = false;
 
-  if (signal?.aborted === true) onAbort();
-  else if (!PATH.test(request.path) || !isHeaderValue(request.etag ?? ''))
-    fail('garbage', 'its path or etag has a character that HTTP does not allow');
-  else {
-    signal?.addEventListener('abort', onAbort);
-    connections.acquire(origin, borrower);
+  constructor(request: LxdRequest, options: ExchangeOptions) {
+    this.#request = request;
+    this.#options = options;
+    const { deadlineMs, unref = false, signal } = options;
+    this.#cancelDeadline = (unref ? setUnrefTimeout : atDeadline)(deadlineMs, () =>
+      this.#giveUp(`no response within ${Math.round(deadlineMs)} ms`),
+    );
+    if (signal?.aborted === true) this.#onAbort();
+    // undici checks the path's characters, but it would accept an absolute URL.
+    else if (request.path.startsWith('/')) signal?.addEventListener('abort', this.#onAbort);
+    else this.settle(err(this.#failure('garbage', 'its path does not start with a slash')));
   }
-  return promise;
+
+  /** Resolves when undici has finished with the request, which can be after the deadline. */
+  send(dispatcher: Dispatcher): Promise<ExchangeResult> {
+    const { maxBytes = MAX_BODY_BYTES, shortener } = this.#options;
+    const { promise, resolve } = Promise.withResolvers<ExchangeResult>();
+    const shorten = shortener?.();
+    const chunks: Buffer[] = [];
+    let bodyBytes = 0;
+    let head: ResponseHead | null = null;
+    const malformed = (reason: string): Error =>
+      new ConnectionError('garbage', this.#failure('garbage', reason).message);
+    dispatcher.dispatch(toDispatchOptions(this.#request), {
+      onRequestStart: (controller) => {
+        // Unlike `controller.abort`, throwing leaves the new connection open for the next request.
+        if (this.isSettled) throw new Error('request canceled');
+        this.#controller = controller;
+      },
+      onResponseStart: (controller, status, { 'content-type': type, etag, date }) => {
+        // undici would skip these as informational responses.
+        if (status < 100 || status === 101)
+          controller.abort(malformed(`invalid HTTP response: status ${status}`));
+        head = {
+          status,
+          contentType: firstValue(type) ?? '',
+          etag: firstValue(etag),
+          date: firstValue(date),
+        };
+      },
+      onResponseData: (controller, chunk) => {
+        bodyBytes += chunk.length;
+        if (bodyBytes > maxBytes)
+          controller.abort(malformed(`more than ${Math.round(maxBytes / MEBIBYTE)} MiB`));
+        else chunks.push(shorten?.(chunk) ?? chunk);
+      },
+      onResponseEnd: () => {
+        assert(head !== null);
+        this.#cancelDeadline();
+        resolve(ok({ ...head, body: Buffer.concat(chunks), ms: performance.now() - this.#startedMs }));
+      },
+      onResponseError: (_controller, error) => resolve(err(this.#failureOf(error, head !== null))),
+    });
+    return promise;
+  }
+
+  /** A new connection failed the pin check, so the request waits for one that passed it earlier. */
+  onDeferred(mismatch: Failure): void {
+    // A write never waits, because its mismatch must mean that it was not sent.
+    if (this.#request.method === 'GET') this.#mismatch = mismatch;
+    else this.settle(err(mismatch));
+  }
+
+  /** The first result wins. */
+  settle(result: ExchangeResult): void {
+    this.isSettled = true;
+    this.#cancelDeadline();
+    this.#options.signal?.removeEventListener('abort', this.#onAbort);
+    this.#resolvers.resolve(result);
+  }
+
+  readonly #onAbort = (): void => this.#giveUp('request canceled');
+
+  #giveUp(reason: string): void {
+    // After a mismatch, a timeout would blame the server for the wait.
+    this.settle(err(this.#mismatch ?? this.#failure('timeout', reason)));
+    const controller = this.#controller;
+    if (controller === null) return;
+    const disconnect = (): void => controller.abort(new Error(reason));
+    if (this.#mismatch === null) disconnect();
+    // The wait used up some of the deadline. Discard the response instead of closing the connection.
+    else this.#cancelDeadline = setUnrefTimeout(this.#options.deadlineMs, disconnect);
+  }
+
+  #failure(kind: FailureKind, reason: string): Failure {
+    return { kind, message: `${this.#request.method} ${this.#request.path}: ${reason}` };
+  }
+
+  #failureOf(error: Error, hasHead: boolean): Failure {
+    const code = codeOf(error);
+    // undici uses this code both for a truncated body and for an invalid header after Content-Length.
+    const isWrongLength = code === 'UND_ERR_RES_CONTENT_LENGTH_MISMATCH';
+    const isParserError = error.name === 'HTTPParserError';
+    // Parser errors have no code. One without offending data means that the input ended early.
+    const isTruncated = hasHead && (isWrongLength || (isParserError && 'data' in error && error.data === ''));
+    if (code === 'UND_ERR_SOCKET' || isTruncated)
+      return { kind: 'reset', message: 'the server closed the connection' };
+    if (isParserError || code === 'UND_ERR_HEADERS_OVERFLOW' || isWrongLength)
+      return this.#failure('garbage', `invalid HTTP response: ${error.message}`);
+    if (code === 'UND_ERR_INVALID_ARG')
+      return this.#failure('garbage', 'its path or etag has a character that HTTP does not allow');
+    return toFailure(error);
+  }
 }
 
 function setUnrefTimeout(ms: number, run: () => void): () => void {
@@ -132,12 +174,23 @@ function setUnrefTimeout(ms: number, run: () => void): () => void {
   return () => clearTimeout(timer);
 }
 
-/** Serializes a request as a Latin-1 string, with one character per byte. */
-function serializeRequest({ method, path, json = null, etag = null }: LxdRequest, host: string): string {
-  const first = `${method} ${path} HTTP/1.1\r\nhost: ${host}\r\nuser-agent: ${USER_AGENT}\r\n`;
-  if (method === 'GET') return `${first}\r\n`;
-  const body = json === null ? '' : Buffer.from(JSON.stringify(json)).toString('latin1');
-  const type = json === null ? '' : 'content-type: application/json\r\n';
-  const condition = etag === null ? '' : `if-match: ${etag}\r\n`;
-  return `${first}${type}${condition}content-length: ${body.length}\r\n\r\n${body}`;
+function toDispatchOptions({
+  method,
+  path,
+  json = null,
+  etag = null,
+}: LxdRequest): Dispatcher.DispatchOptions {
+  return {
+    method,
+    path,
+    headers: {
+      'user-agent': USER_AGENT,
+      ...(json !== null && { 'content-type': 'application/json' }),
+      ...(etag !== null && { 'if-match': etag }),
+    },
+    body: json === null ? null : JSON.stringify(json),
+  };
 }
+
+const firstValue = (header: string | string[] | undefined): string | null =>
+  (Array.isArray(header) ? header[0] : header) ?? null;

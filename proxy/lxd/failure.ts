@@ -11,6 +11,8 @@ export class ConnectionError extends Error {
   }
 }
 
+export const closedByRollcall = (): Error => new ConnectionError('reset', 'Rollcall closed the connection');
+
 const KIND_OF_CODE: ReadonlyMap<string, FailureKind> = new Map([
   ['ECONNREFUSED', 'refused'],
   ['EHOSTUNREACH', 'unreachable'],
@@ -28,7 +30,7 @@ const KIND_OF_CODE: ReadonlyMap<string, FailureKind> = new Map([
   ['EPIPE', 'reset'],
 ]);
 
-function codeOf(error: unknown): string {
+export function codeOf(error: unknown): string {
   return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : '';
 }
 

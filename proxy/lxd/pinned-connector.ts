@@ -10,7 +10,7 @@ import { type SecureContext, type TLSSocket, connect, createSecureContext } from
 import { attemptTimeoutWithin } from '../util/connection-attempts.ts';
 import { type Address, addressOf, formatAddress } from './address.ts';
 import { atDeadline } from './deadline.ts';
-import { ConnectionError } from './failure.ts';
+import { ConnectionError, closedByRollcall } from './failure.ts';
 
 export type PinnedIdentity = {
   clientCertPem: string;
@@ -37,11 +37,6 @@ export type PinnedConnectorOptions = {
   timeoutMs: number;
   /** Called for every presented certificate, even if it does not match the pin. */
   onServerCertificate?: (presented: PresentedCertificate) => void;
-  /**
-   * Receives incoming data directly, because socket streams cost more than the request itself. The buffer is
-   * overwritten afterwards.
-   */
-  onBytes?: (socket: TLSSocket, bytes: Buffer) => void;
 };
 
 export type ConnectCallback = (
@@ -71,15 +66,13 @@ type PendingConnection = {
 
 /** Maximum age of an unfinished handshake. */
 const MAX_HANDSHAKE_MS = 15_000;
-/** All connections share this read buffer, which has the size of one TLS record. */
-const READ_BUFFER = Buffer.allocUnsafeSlow(16 * 1024);
 
 /**
  * Creates a connector that returns a socket only if the server presents the pinned certificate, so no request
  * reaches another server. Its timeout also covers TLS handshakes that a frozen member never finishes.
  */
 export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnector {
-  const { timeoutMs, onBytes, onServerCertificate = () => {} } = options;
+  const { timeoutMs, onServerCertificate = () => {} } = options;
   const connections = new Set<TLSSocket>();
   /**
    * TLS handshakes that timed out, by address. The next caller resumes waiting for them, because with 1,000
@@ -109,22 +102,13 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
     // Never set `session`: a resumed session has no peer certificate to check. `ALPNProtocols` is omitted
     // because HTTP/1.1 is the default, and Node's copy of the list retains a whole buffer pool block for the
     // life of the connection.
-    const socket: TLSSocket = connect({
+    const socket = connect({
       host,
       port,
       ...(isIP(host) === 0 ? { servername: host } : {}),
       ...attempts,
       secureContext: contextOf(identity),
       rejectUnauthorized: false,
-      ...(onBytes && {
-        onread: {
-          buffer: READ_BUFFER,
-          callback(length: number) {
-            onBytes(socket, READ_BUFFER.subarray(0, length));
-            return true;
-          },
-        },
-      }),
     });
     connections.add(socket);
     socket.once('close', () => connections.delete(socket));
@@ -197,8 +181,7 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
     connect: open,
     destroy() {
       for (const hostPort of unfinished.keys()) takeUnfinished(hostPort);
-      for (const socket of connections)
-        socket.destroy(new ConnectionError('reset', 'Rollcall closed the connection'));
+      for (const socket of connections) socket.destroy(closedByRollcall());
     },
     bytesRead: () => [...connections].reduce((sum, socket) => sum + socket.bytesRead, 0),
   };

@@ -73,7 +73,7 @@ async function createDispatcher(
   caPem: string | null,
   timeoutMs: number,
 ): Promise<Dispatcher> {
-  // undici is loaded on demand because it uses 16 MB of memory and most installations rarely need it.
+  // undici is loaded on demand so that commands that send no request start faster.
   const { Agent, ProxyAgent } = await import('undici');
   const tls = { timeout: timeoutMs, ...(caPem !== null && { ca: caPem }) };
   if (proxy === null) return new Agent({ connect: tls });

@@ -7,13 +7,13 @@ import { EventEmitter } from 'node:events';
 import net from 'node:net';
 import tls from 'node:tls';
 import type { Scheduler } from './scheduler.ts';
-import { LATENCY_MS, MemorySocket, type OnRead } from './socket.ts';
+import { LATENCY_MS, MemorySocket } from './socket.ts';
 
 const FIRST_PORT = 20_000;
 const SYN_RETRY_MS = 1000;
 
 type Context = { certificate: X509Certificate | undefined };
-type ConnectOptions = { host: string; port: number | string; onread?: OnRead; secureContext?: Context };
+type ConnectOptions = { host: string; port: number | string; secureContext?: Context };
 
 const systemError = (syscall: string, code: string, address: string): Error =>
   Object.assign(new Error(`${syscall} ${code} ${address}`), { code, syscall });
@@ -34,8 +34,8 @@ export function installNetwork(scheduler: Scheduler): () => void {
   const listeners = new Map<EventEmitter, net.AddressInfo>();
   let nextPort = FIRST_PORT;
 
-  const connect = ({ host, port, onread }: ConnectOptions): MemorySocket => {
-    const client = new MemorySocket(scheduler, nextPort++, onread);
+  const connect = ({ host, port }: ConnectOptions): MemorySocket => {
+    const client = new MemorySocket(scheduler, nextPort++);
     client.connecting = true;
     const attempt = (): void => {
       if (client.destroyed) return;

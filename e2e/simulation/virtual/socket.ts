@@ -4,25 +4,20 @@ import type { Scheduler } from './scheduler.ts';
 
 export const LATENCY_MS = 1;
 
-export type OnRead = { buffer: Buffer; callback(length: number): unknown };
-
 /** One end of an in-memory connection, with the parts of `TLSSocket` that Rollcall and the simulator use. */
 export class MemorySocket extends Duplex {
   readonly remoteAddress = '127.0.0.1';
   readonly localPort: number;
   readonly #scheduler: Scheduler;
-  readonly #onRead: OnRead | undefined;
   peer: MemorySocket | undefined;
   certificate: X509Certificate | undefined;
   connecting = false;
   bytesRead = 0;
 
-  constructor(scheduler: Scheduler, localPort: number, onRead?: OnRead) {
+  constructor(scheduler: Scheduler, localPort: number) {
     super({ allowHalfOpen: false });
     this.#scheduler = scheduler;
     this.localPort = localPort;
-    this.#onRead = onRead;
-    if (onRead !== undefined) this.resume();
   }
 
   get remotePort(): number | undefined {
@@ -71,12 +66,6 @@ export class MemorySocket extends Duplex {
     if (this.destroyed) return;
     this.bytesRead += bytes?.length ?? 0;
     if (bytes === null) this.emit('hangup');
-    if (bytes === null || this.#onRead === undefined) {
-      this.push(bytes);
-      return;
-    }
-    const { buffer } = this.#onRead;
-    for (let offset = 0; offset < bytes.length && !this.destroyed; offset += buffer.length)
-      this.#onRead.callback(bytes.copy(buffer, 0, offset));
+    this.push(bytes);
   }
 }

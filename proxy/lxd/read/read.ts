@@ -91,7 +91,7 @@ export async function read<T>(
 ): ReadResult<T> {
   const entry = cache?.(client, origin);
   const last = entry?.last;
-  const response = await client.get(origin, path, { ...options, likely: last?.body });
+  const response = await client.get(origin, path, options);
   if (!response.ok) return response;
   const { body, status, ms, date } = response.value;
   const parsed =
