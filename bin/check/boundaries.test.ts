@@ -6,12 +6,12 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ROOT } from '../program.ts';
 
 const IMPORTS: readonly (readonly [importer: string, imported: string, verdict: 'refused' | 'allowed'])[] = [
-  ['web/ui/Table.tsx', '../lib/units.ts', 'allowed'],
+  ['web/ui/Table.tsx', '../lib/rows.ts', 'allowed'],
   ['web/ui/Table.tsx', '../components/MemberBadge.tsx', 'refused'],
   ['web/ui/Table.tsx', '~wire/snapshot.ts', 'refused'],
   ['web/ui/Table.tsx', '@tanstack/react-query', 'refused'],
-  ['web/lib/text/units.ts', '../url/at.ts', 'refused'],
-  ['web/lib/text/units.ts', '~wire/snapshot.ts', 'allowed'],
+  ['web/lib/rows.ts', '../url/at.ts', 'refused'],
+  ['web/lib/rows.ts', '~wire/snapshot.ts', 'allowed'],
   ['web/url/at.ts', '../api/client.ts', 'refused'],
   ['web/api/client.ts', '../url/paths.ts', 'allowed'],
   ['web/api/client.ts', '../components/MemberBadge.tsx', 'refused'],
@@ -95,7 +95,7 @@ const IMPORTS: readonly (readonly [importer: string, imported: string, verdict: 
   ['e2e/simulation/check/check.ts', '../../../proxy/domain/time.ts', 'refused'],
   ['e2e/specs/overview.e2e.ts', '../fixtures.ts', 'allowed'],
   ['e2e/specs/overview.e2e.ts', '../clusters/real.ts', 'refused'],
-  ['e2e/fixtures.ts', '../web/lib/units.ts', 'refused'],
+  ['e2e/fixtures.ts', '../web/lib/rows.ts', 'refused'],
 ];
 
 let refused = new Set<string>();

@@ -49,7 +49,7 @@ export async function sendHostileRequests(
 
   const findKey = remnantFinder(cluster.clientIdentity.keyPem);
   const asSent = new RegExp(
-    `^GET (\\S+) HTTP/1\\.1\r\nhost: ${new URL(cluster.origin).host}\r\nuser-agent: Rollcall/\\S+\r\n\r\n$`,
+    `^GET (\\S+) HTTP/1\\.1\r\nhost: ${new URL(cluster.origin).host}\r\nconnection: keep-alive\r\nuser-agent: Rollcall/\\S+\r\n\r\n$`,
   );
   const asked = new Map<string, number>();
   const statuses = new Map<string, number>();
