@@ -2,10 +2,10 @@
  * Holds requests until the undici pool of their server can take them. The pool's own queue is not enough: it
  * still connects for a canceled request, and it cannot restrict a request to the connections that are open.
  */
-import { createRequire } from 'node:module';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type * as Undici from 'undici';
 import { err } from '../util/result.ts';
+import { loadUndici } from '../util/undici.ts';
 import type { Failure } from '../wire/snapshot.ts';
 import type { Exchange } from './exchange.ts';
 import { closedByRollcall } from './failure.ts';
@@ -49,9 +49,7 @@ type Server = {
 };
 
 export function createRequestQueue(connector: PinnedConnector): RequestQueue {
-  // undici is loaded here so that commands that contact no cluster start faster. An asynchronous import would
-  // count against the deadline of the first request.
-  const { Pool }: typeof Undici = createRequire(import.meta.url)('undici');
+  const { Pool } = loadUndici();
   const servers = new Map<string, Server>();
   let isClosed = false;
 

@@ -2,6 +2,7 @@
 import type { Dispatcher } from 'undici';
 import { loginOf, withoutLogin } from '../config/options/channel-secrets.ts';
 import { type Result, err, ok } from '../util/result.ts';
+import { loadUndici } from '../util/undici.ts';
 import { explainConnectionError, fieldOf } from './connection-errors.ts';
 import { type ForwardProxy, findProxy } from './forward-proxy.ts';
 
@@ -35,7 +36,7 @@ export async function requestUrl(
   const target = new URL(url);
   const proxy = findProxy(target, process.env);
   if (!proxy.ok) return proxy;
-  const dispatcher = await createDispatcher(proxy.value, caPem, timeoutMs);
+  const dispatcher = createDispatcher(proxy.value, caPem, timeoutMs);
   const timeout = AbortSignal.timeout(timeoutMs);
   const signal = stopSignal === undefined ? timeout : AbortSignal.any([stopSignal, timeout]);
   // The signal alone does not end a request that is still waiting for its connection.
@@ -68,13 +69,8 @@ export async function requestUrl(
   }
 }
 
-async function createDispatcher(
-  proxy: ForwardProxy | null,
-  caPem: string | null,
-  timeoutMs: number,
-): Promise<Dispatcher> {
-  // undici is loaded on demand so that commands that send no request start faster.
-  const { Agent, ProxyAgent } = await import('undici');
+function createDispatcher(proxy: ForwardProxy | null, caPem: string | null, timeoutMs: number): Dispatcher {
+  const { Agent, ProxyAgent } = loadUndici();
   const tls = { timeout: timeoutMs, ...(caPem !== null && { ca: caPem }) };
   if (proxy === null) return new Agent({ connect: tls });
   const token = basicAuthorization(loginOf(proxy.url));
