@@ -12,8 +12,9 @@ import type { BenchmarkResults, BudgetCheck } from './harness/report.ts';
 const SCENARIOS = [
   { name: '3 members', members: 3, max: { memory: 158, cpu: 1 } },
   { name: '200 members', members: 200, max: { memory: 277, cpu: 5 } },
-  { name: '1,000 members', members: 1000, max: { memory: 500, cpu: 15 } },
   { name: '200 members, 12,000 instances', members: 200, instances: 12_000 },
+  // This one starts last, because its load on the shared core would delay the start of the others.
+  { name: '1,000 members', members: 1000, max: { memory: 500, cpu: 15 } },
 ] as const;
 type ScenarioName = (typeof SCENARIOS)[number]['name'];
 

@@ -57,7 +57,8 @@ export async function startRollcall(
   while (!(await isSettled(url))) {
     if (Date.now() > deadlineAtMs)
       throw new Error('timed out waiting for the members to respond to Rollcall');
-    await sleep(200);
+    // Serializing a large view more often would slow the startup down.
+    await sleep(1000);
   }
   return { ...actor, url, key: CLUSTER_KEY };
 }
