@@ -40,6 +40,7 @@ export {
   expectNoOverlap as expectApart,
   expectInside,
   expectNoHorizontalScroll as expectNoSidewaysScroll,
+  expectVirtualized,
   scrollTopOf,
 } from './fixtures/layout.ts';
 export { expectNoInjectedMarkup as expectNoMarkupOfOthers } from './fixtures/markup.ts';

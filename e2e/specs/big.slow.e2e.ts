@@ -1,5 +1,13 @@
 import type { Response } from '@playwright/test';
-import { awaitKeyboard, pressAll, expect, expectAccessible, scrollTopOf, test } from '../fixtures.ts';
+import {
+  awaitKeyboard,
+  pressAll,
+  expect,
+  expectAccessible,
+  expectVirtualized,
+  scrollTopOf,
+  test,
+} from '../fixtures.ts';
 import { highlighted, openPalette, options, palette } from '../fixtures/palette.ts';
 
 const MEMBERS = 1000;
@@ -23,7 +31,7 @@ test('the virtualized table of 1,000 members supports keys, scrolling and search
 
   await test.step('the member table is virtualized', async () => {
     await expect(board.table).toHaveAttribute('aria-rowcount', String(MEMBERS + 1));
-    expect(await board.rows.count()).toBeLessThan(100);
+    await expectVirtualized(board.table);
     await expectAccessible(page, 'a thousand members');
   });
 

@@ -1,4 +1,4 @@
-import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectNoSidewaysScroll, expectVirtualized, test } from '../fixtures.ts';
 
 const INSTANCES = 10_000;
 
@@ -29,7 +29,7 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
     await expect(panel).toContainText('10,000');
     await expect(table).toHaveAttribute('aria-rowcount', String(INSTANCES + 1));
     await expect(rows.first()).toBeVisible();
-    expect(await rows.count()).toBeLessThan(100);
+    await expectVirtualized(table);
     await expectAccessible(page, 'ten thousand instances');
   });
 

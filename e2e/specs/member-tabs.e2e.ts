@@ -1,5 +1,12 @@
 import type { Locator, Page } from '@playwright/test';
-import { expect, expectAccessible, expectNoSlips, scrollTopOf, test } from '../fixtures.ts';
+import {
+  expect,
+  expectAccessible,
+  expectNoSlips,
+  expectVirtualized,
+  scrollTopOf,
+  test,
+} from '../fixtures.ts';
 
 const tab = (name: string): string => `/clusters/prod/members/node-1/${name}`;
 const region = (page: Page, name: string): Locator => page.getByRole('region', { name, exact: true });
@@ -182,7 +189,7 @@ test.describe('with full read access', () => {
       await page.goto(tab('instances'));
       const table = page.getByRole('table', { name: 'Instances' });
       await expect(table).toHaveAttribute('aria-rowcount', '1001');
-      expect(await table.getByRole('row').count()).toBeLessThan(80);
+      await expectVirtualized(table);
       const scroller = page.getByRole('group', { name: 'Instances' });
       await scroller.focus();
       await page.keyboard.press('End');
