@@ -164,7 +164,7 @@ function defineTests(software: Software, { identity, faults }: Variant, browser:
         expect(members.find(({ server_name }) => server_name === second)?.status).toBe('Offline');
         expect(await instanceStatuses()).toMatchObject({ 'db-1': 'Unknown', 'web-1': 'Unknown' });
       });
-      expect(await pageShows(/probably still running/)).not.toMatch(wrong);
+      expect(await pageShows(/Probably running\s+db-1\s+web-1/)).not.toMatch(wrong);
       await alertShows(/db-1 and web-1, which are probably still running/);
       expect(rollcall.alerts('began', startMs)).not.toMatch(wrong);
       expect(await reportShows(/probably kept running/)).not.toMatch(wrong);
@@ -178,7 +178,7 @@ function defineTests(software: Software, { identity, faults }: Variant, browser:
       await cluster.shutdown(third);
       await workload.hidePool();
       await cluster.start(third);
-      await pageShows(unavailable);
+      await pageShows(new RegExp(`pool ${POOL} on ${third} is unavailable`));
       await pageShows(/files-1/);
       await alertShows(unavailable);
       expect(await reportShows(unavailable)).not.toContain('No outage was recorded');
