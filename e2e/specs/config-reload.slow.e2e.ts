@@ -47,10 +47,17 @@ test('the data gap of a reload is not shown as a stop', async ({ page, board, ro
   await (
     await configEditor(page)
   )({ hosts: ['board.example.org'] });
+  // A page that is opened during the reload would reload itself, and interrupt the test's navigation.
   await expect(async () => {
-    await page.goto('/clusters/prod/timeline?range=all');
-    await expect(page.getByRole('main')).toContainText('reloading its configuration', { timeout: 2000 });
+    const response = await fetch(`${rollcall.url}/api/clusters/prod/trails`);
+    expect(await response.json()).toMatchObject({
+      blind: expect.arrayContaining([
+        expect.objectContaining({ cause: 'reloading', toMs: expect.any(Number) }),
+      ]),
+    });
   }).toPass();
+  await page.goto('/clusters/prod/timeline?range=all');
+  await expect(page.getByRole('main')).toContainText('reloading its configuration');
 });
 
 test.describe('with accounts', () => {

@@ -25,7 +25,7 @@ fullTest(
   async ({ board, page, rollcall }) => {
     const parts = page.getByRole('navigation', { name: 'About this member' });
     await page.goto(tab('hardware'));
-    await expect(page.getByText(/Updated at .* UTC/)).toBeVisible();
+    await expect(page.getByText(/Updated at .* UTC\. Hardware/)).toBeVisible();
     const { value } = await rollcall.hardware('node-1');
     if (value === null) throw new Error('the API does not have the hardware of node-1');
     await expect(region(page, 'Processors')).toContainText(value.cpu?.sockets[0]?.name ?? 'a name');
