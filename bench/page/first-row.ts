@@ -7,7 +7,7 @@ export function reportFirstRow(label: string): void {
   const selector = pathname.startsWith('/wall')
     ? '[data-form] li'
     : pathname.includes('/members/')
-      ? 'main section h1'
+      ? 'main:not(#meanwhile) h1'
       : 'tbody tr a[href*="/members/"]';
   new PerformanceObserver((list, observer) => {
     console.debug(`${label} ${list.getEntries()[0]?.startTime}`);
