@@ -1,8 +1,8 @@
 /** Runs the compiled proxy in its own process, with one cluster. */
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import * as z from 'zod/mini';
 import { FLAGS } from '../../bin/memory.mjs';
-import { ClusterResponse } from '../../proxy/wire/api.ts';
 import type { Scope } from '../harness/scope.ts';
 import { type Actor, startActor } from './actor.ts';
 import type { Upstream } from './upstream.ts';
@@ -63,9 +63,17 @@ export async function startRollcall(
   return { ...actor, url, key: CLUSTER_KEY };
 }
 
+/** The current response schema would reject an earlier release, which lacks the newer fields. */
+const StartupProgress = z.object({
+  snapshot: z.object({
+    parts: z.object({ members: z.object({ status: z.string() }) }),
+    members: z.array(z.object({ probe: z.object({ state: z.string() }) })),
+  }),
+});
+
 async function isSettled(url: string): Promise<boolean> {
   const response = await fetch(`${url}/api/clusters/${CLUSTER_KEY}`);
-  const { snapshot } = ClusterResponse.parse(await response.json());
+  const { snapshot } = StartupProgress.parse(await response.json());
   const { parts, members } = snapshot;
   const responding = members.filter(({ probe }) => probe.state === 'answering');
   return parts.members.status === 'ok' && responding.length >= MIN_RESPONDING_SHARE * members.length;
