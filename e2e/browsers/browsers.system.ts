@@ -38,6 +38,8 @@ async function expectLoaded(browser: Browser, { title, shows = 'h1' }: ExpectedP
     busy: await browser.texts('[aria-busy=true]'),
     alerts: (await browser.texts('[role=alert]')).filter((text) => text !== ''),
     incomplete: (await browser.texts('#root')).join('\n').match(INCOMPLETE),
+    // Most lazily loaded parts have no placeholder.
+    scripts: browser.pendingRequests().filter((url) => url.endsWith('.js')),
   });
   const loaded = {
     title: expect.stringContaining(title),
@@ -46,6 +48,7 @@ async function expectLoaded(browser: Browser, { title, shows = 'h1' }: ExpectedP
     busy: [],
     alerts: [],
     incomplete: null,
+    scripts: [],
   };
   await vi.waitFor(async () => expect(await state()).toEqual(loaded), WAIT);
 }
@@ -76,7 +79,7 @@ describe.for(ENGINES)('$name', (engine) => {
   const defer = deferUntilAfterAll();
   beforeAll(async () => {
     browser = await startBrowser(engine, defer);
-    await browser.navigate(`${site.url}/login?next=/help`);
+    await browser.open(`${site.url}/login?next=/help`);
     await expectLoaded(browser, pageOf('/login'));
     await browser.click('input[name=name]');
     await browser.type(OPERATOR.name);
@@ -89,7 +92,7 @@ describe.for(ENGINES)('$name', (engine) => {
   /** Also checks for errors if `steps` fails, because they usually show the cause. */
   async function visit(url: string, page: ExpectedPage, steps?: () => Promise<void>): Promise<void> {
     try {
-      await browser.navigate(url);
+      await browser.open(url);
       await expectLoaded(browser, page);
       await steps?.();
     } finally {

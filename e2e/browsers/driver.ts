@@ -11,11 +11,17 @@ import { expect, vi } from 'vitest';
 import { z } from 'zod';
 
 export type Driver = {
-  navigate(url: string): Promise<void>;
+  /**
+   * Closes the current tab and opens the URL in a new one. A navigation would cancel the imports of the
+   * previous page while it still runs, and that page would report them as errors.
+   */
+  open(url: string): Promise<void>;
   /** The value of the expression must be JSON. */
   evaluate(expression: string): Promise<unknown>;
   /** Both protocols use the same input sources: https://www.w3.org/TR/webdriver2/#actions */
   perform(source: object): Promise<void>;
+  /** The URLs of the requests that have not finished. */
+  pendingRequests(): string[];
   /** Console errors, uncaught exceptions, policy violations and failed responses since the last call. */
   takeErrors(): Promise<string[]>;
 };

@@ -21,8 +21,13 @@ const Message = z.discriminatedUnion('type', [
   z.object({ type: z.literal('error'), id: z.number(), error: z.string(), message: z.string() }),
   z.object({ type: z.literal('event'), method: z.string(), params: z.unknown() }),
 ]);
+const Tab = z.object({ context: z.string() });
 const LogEntry = z.object({ level: z.string(), text: z.string().nullable() });
-const Completed = z.object({ response: z.object({ url: z.string(), status: z.number() }) });
+const NetworkEvent = z.object({
+  context: z.string().nullable(),
+  request: z.object({ request: z.string(), url: z.string() }),
+  response: z.object({ status: z.number() }).optional(),
+});
 const Evaluated = z.discriminatedUnion('type', [
   z.object({ type: z.literal('success'), result: z.object({ value: z.string() }) }),
   z.object({ type: z.literal('exception'), exceptionDetails: z.object({ text: z.string() }) }),
@@ -70,20 +75,31 @@ async function launch(options: Launch): Promise<Driver> {
   );
   const address = await program.printed(/WebDriver BiDi listening on (ws:\S+)\n/);
 
+  let tab: z.infer<typeof Tab> | undefined;
   const errors: string[] = [];
+  const requests = new Map<string, { context: string | null; url: string }>();
   const send = await connect(`${address}/session`, (method, params) => {
     if (method === 'log.entryAdded') {
       const { level, text } = LogEntry.parse(params);
       if (level === 'error') errors.push(text ?? 'an error without text');
     } else {
-      const { url, status } = Completed.parse(params).response;
-      if (status >= 400) errors.push(failedResponse(url, status));
+      const { context, request, response } = NetworkEvent.parse(params);
+      if (method === 'network.beforeRequestSent')
+        requests.set(request.request, { context, url: request.url });
+      else requests.delete(request.request);
+      if (response !== undefined && response.status >= 400)
+        errors.push(failedResponse(request.url, response.status));
     }
   });
   await send('session.new', { capabilities: {} });
-  await send('session.subscribe', { events: ['log.entryAdded', 'network.responseCompleted'] });
-  const tab = z.object({ context: z.string() }).parse(await send('browsingContext.create', { type: 'tab' }));
-  await send('browsingContext.setViewport', { ...tab, viewport: WINDOW });
+  await send('session.subscribe', {
+    events: [
+      'log.entryAdded',
+      'network.beforeRequestSent',
+      'network.responseCompleted',
+      'network.fetchError',
+    ],
+  });
 
   const evaluate: Driver['evaluate'] = async (source) => {
     const expression = `JSON.stringify((${source}) ?? null)`;
@@ -95,8 +111,15 @@ async function launch(options: Launch): Promise<Driver> {
   };
   return {
     evaluate,
-    navigate: async (url) => void (await send('browsingContext.navigate', { ...tab, url, wait: 'complete' })),
+    async open(url) {
+      if (tab !== undefined) await send('browsingContext.close', tab);
+      tab = Tab.parse(await send('browsingContext.create', { type: 'tab' }));
+      await send('browsingContext.setViewport', { ...tab, viewport: WINDOW });
+      await send('browsingContext.navigate', { ...tab, url, wait: 'complete' });
+    },
     perform: async (source) => void (await send('input.performActions', { ...tab, actions: [source] })),
+    pendingRequests: () =>
+      [...requests.values()].filter(({ context }) => context === tab?.context).map(({ url }) => url),
     async takeErrors() {
       // The reply follows the events that the page has already sent.
       await evaluate('null');

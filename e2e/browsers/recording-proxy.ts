@@ -34,11 +34,13 @@ export type RecordingProxy = {
   /** The proxy forwards requests only to the origins in this set, and only on loopback. */
   origins: Set<string>;
   failedResponses: string[];
+  pending: Set<URL>;
 };
 
 export async function startRecordingProxy(defer: Launch['defer']): Promise<RecordingProxy> {
   const origins = new Set<string>();
   const failedResponses: string[] = [];
+  const pending = new Set<URL>();
 
   async function forward(incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> {
     const url = new URL(incoming.url ?? '');
@@ -46,6 +48,8 @@ export async function startRecordingProxy(defer: Launch['defer']): Promise<Recor
     if (url.pathname === RECORDER_PATH)
       return void outgoing.writeHead(200, { 'content-type': 'text/javascript' }).end(RECORDER);
 
+    pending.add(url);
+    outgoing.on('close', () => pending.delete(url));
     const isPage = incoming.headers.accept?.startsWith('text/html') === true;
     const upstream = request({
       host: '127.0.0.1',
@@ -73,5 +77,5 @@ export async function startRecordingProxy(defer: Launch['defer']): Promise<Recor
   const server = createServer((incoming, outgoing) => {
     forward(incoming, outgoing).catch(() => outgoing.destroy());
   });
-  return { port: await listen(server, defer), origins, failedResponses };
+  return { port: await listen(server, defer), origins, failedResponses, pending };
 }

@@ -46,11 +46,16 @@ async function launch(options: Launch): Promise<Driver> {
     send('POST', `${session}/execute/sync`, { script: `return (${expression});`, args: [] });
   return {
     evaluate,
-    async navigate(url) {
+    async open(url) {
+      // Closing the last tab would end the session.
+      const tab = await send('POST', `${session}/window/new`, { type: 'tab' });
+      await send('DELETE', `${session}/window`);
+      await send('POST', `${session}/window`, z.object({ handle: z.string() }).parse(tab));
       recorder.origins.add(new URL(url).origin);
       await send('POST', `${session}/url`, { url });
     },
     perform: async (source) => void (await send('POST', `${session}/actions`, { actions: [source] })),
+    pendingRequests: () => [...recorder.pending].map(String),
     async takeErrors() {
       const recorded = z.array(z.string()).parse(await evaluate(TAKE_RECORDED_ERRORS));
       return [...recorder.failedResponses.splice(0), ...recorded];
