@@ -12,7 +12,7 @@ import type { Cluster, SimRequest } from './request.ts';
 export async function forwardTo(
   subject: Member,
   { cluster, member }: SimRequest,
-  respond: (subject: Member) => SimResponse,
+  respond: (subject: Member) => SimResponse | Promise<SimResponse>,
 ): Promise<SimResponse> {
   const { world, clock } = cluster;
   if (subject === member) return respond(subject);
@@ -32,7 +32,7 @@ export async function forwardTo(
 /** Forwards the request to the member in `?target=`, if any. Resolving the name requires the database. */
 export async function forwardToTarget(
   request: SimRequest,
-  respond: (subject: Member) => SimResponse,
+  respond: (subject: Member) => SimResponse | Promise<SimResponse>,
 ): Promise<SimResponse> {
   const target = request.query.get('target') ?? '';
   if (target === '') return respond(request.member);

@@ -114,6 +114,16 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
         }
       },
     ),
+    hangPool: fault(
+      'Makes requests for the usage of a pool hang, on all members if it is shared, or respond again.',
+      { ...node, pool: 'local', hangs: true },
+      z.tuple([Name, Name, z.boolean()]),
+      (memberName, poolName, hangs) => {
+        const pool = pools.find(poolName);
+        if (!pool) throw new ControlError('not-possible', `storage pool ${poolName} not found`);
+        pools.setHung(pool, memberNamed(memberName), hangs);
+      },
+    ),
     createInstance: faultWith(
       'Creates an instance on the member, and its project if that is missing. Options: see [Instances](#instances).',
       { ...node, ...shop, type: 'virtual-machine' },

@@ -12,6 +12,7 @@ import type { Member } from '../member.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
 import { tokenContext, joinToken } from '../tokens.ts';
+import { whenPoolsRespond } from '../storage/hung.ts';
 
 export function getCluster({ cluster, member }: SimRequest): SimResponse {
   const metadata = {
@@ -53,16 +54,16 @@ export async function getMemberState(request: SimRequest): Promise<SimResponse> 
   const subject = subjectOf(request);
   if (!subject) return memberNotFound();
   const { world, clock, seed, pools, instances } = request.cluster;
-  return forwardTo(subject, request, (member) =>
-    success(
-      memberState(member, clock.nowMs(), {
-        seed,
-        version: world.version,
-        pools,
-        guestBytes: guestRamOn(member, instances.list(), seed),
-      }),
-    ),
-  );
+  return forwardTo(subject, request, (member) => {
+    // The server reads the uptime and the load before the pools.
+    const state = memberState(member, clock.nowMs(), {
+      seed,
+      version: world.version,
+      pools,
+      guestBytes: guestRamOn(member, instances.list(), seed),
+    });
+    return whenPoolsRespond(pools.list(), member, request.cluster, () => success(state));
+  });
 }
 
 const Maintenance = z.object({

@@ -6,6 +6,7 @@ import { pathOfInstance } from '../instances/instance.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
 import type { Pool } from '../storage/pools.ts';
+import { whenPoolsRespond } from '../storage/hung.ts';
 
 const noPool = 'Storage pool not found';
 
@@ -39,7 +40,9 @@ export async function getStoragePoolResources(request: SimRequest): Promise<SimR
   const { pools } = request.cluster;
   const pool = pools.find(request.params[0] ?? '');
   if (!pool) return failure(500, noPool);
-  return forwardToTarget(request, (member) => success(pools.usage(pool, member)));
+  return forwardToTarget(request, (member) =>
+    whenPoolsRespond([pool], member, request.cluster, () => success(pools.usage(pool, member))),
+  );
 }
 
 /**

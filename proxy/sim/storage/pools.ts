@@ -47,6 +47,10 @@ export class Pools {
   /** The pools that failed to mount, as `POOL/MEMBER_ID` keys. */
   readonly #unavailable = new Set<string>();
 
+  readonly #hung = new Set<string>();
+  /** The number of programs that wait for a hung pool, by member ID. */
+  readonly #work = new Map<Member['id'], number>();
+
   constructor(options: Options) {
     this.#options = options;
     this.#pools = options.memberCount >= 3 ? [local, remote] : [local];
@@ -80,7 +84,29 @@ export class Pools {
     return !this.#unavailable.has(`${name}/${id}`);
   }
 
+  setHung(pool: Pool, member: Member, isHung: boolean): void {
+    if (isHung) this.#hung.add(keyOf(pool, member));
+    else this.#hung.delete(keyOf(pool, member));
+  }
+
+  isHung(pool: Pool, member: Member): boolean {
+    return this.#hung.has(keyOf(pool, member));
+  }
+
+  /** Counts a waiting program until the returned function is called. */
+  beginWork(member: Member): () => void {
+    const add = (change: number): void =>
+      void this.#work.set(member.id, this.outstandingWork(member) + change);
+    add(1);
+    return () => add(-1);
+  }
+
+  outstandingWork({ id }: Member): number {
+    return this.#work.get(id) ?? 0;
+  }
+
   clearFaults(): void {
+    this.#hung.clear();
     this.#filled.clear();
   }
 
