@@ -1,5 +1,5 @@
 /** The input of a simulation run. It is plain JSON, so a shrunk scenario can be saved as a regression test. */
-import type { SensorCode } from '../../proxy/domain/problems/sensor-reading.ts';
+import type { QuietCode } from '../../proxy/domain/problems/sensor-reading.ts';
 
 export type ServerVersion = 'lxd-5.0' | 'lxd-5.21' | 'lxd-6' | 'incus-6' | 'incus-7';
 
@@ -86,7 +86,7 @@ export type ProcessStep =
   | { kind: 'restart-rollcall'; clean: boolean; forS: number };
 
 /** A fault from `quiet/faults.ts`. A scenario has at most one. */
-export type QuietStep = { kind: 'quiet'; code: SensorCode; instance: string; member: string; forS: number };
+export type QuietStep = { kind: 'quiet'; code: QuietCode; instance: string; member: string; forS: number };
 
 export type ClusterStep = HostStep | WorkloadStep | OperatorStep | ConnectionStep;
 

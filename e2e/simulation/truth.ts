@@ -16,6 +16,8 @@ export type MemberTruth = {
   evacuation: 'none' | 'running' | 'done' | 'failed' | 'restoring' | 'healed';
   fullPools: string[];
   unavailablePools: string[];
+  /** The programs that requests have started and that wait for a hung pool. Only the simulator counts them. */
+  outstandingWork?: number;
 };
 
 /**

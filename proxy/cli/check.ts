@@ -102,5 +102,6 @@ function describeCluster(cluster: ClusterConfig): string[] {
     ...cluster.endpoints.map((endpoint) => `  endpoint ${endpoint}`),
     `  client   ${client.subject.replaceAll('\n', ', ')}${until(cluster.clientCertNotAfterMs)}`,
     `  server   sha256 ${cluster.serverFingerprint}${until(cluster.serverCertNotAfterMs)}`,
+    ...(cluster.monitoring?.ceph?.managers ?? []).map(({ url }) => `  ceph     ${new URL(url).origin}`),
   ];
 }

@@ -11,10 +11,13 @@ import { type HedgeOptions, hedge } from '../lxd/hedge.ts';
 import type { PinnedIdentity } from '../lxd/pinned-connector.ts';
 import { type Result, err, ok } from '../util/result.ts';
 import type { Failure, Member } from '../wire/snapshot.ts';
+import { type CostlyRequests, costlyKindOf } from '../lxd/costly-requests.ts';
+import { hasNoRoute } from '../domain/members/member-status.ts';
 
 const GET_HEDGE_OPTIONS: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 10_000, maxInFlight: 3 };
 /** Longer than the timeout for polls, because a user is waiting and write requests are never retried. */
 const CONNECT_TIMEOUT_MS = 5000;
+const MEMBER_PATH = /^\/1\.0\/cluster\/members\/([^/]+)\//;
 
 export type ClusterCalls = {
   /** Returns the first response from any member, or queries only `member` if it is given. */
@@ -41,7 +44,12 @@ export type WriteRequest = {
   timeoutMs?: number;
 };
 
-export type ClusterCallsDeps = { client: LxdClient; endpoints: Endpoints; members(): readonly Member[] };
+export type ClusterCallsDeps = {
+  /** It must apply the limits of the cluster's costly requests. */
+  client: LxdClient;
+  endpoints: Endpoints;
+  members(): readonly Member[];
+};
 
 export function createClusterCalls({ client, endpoints, members }: ClusterCallsDeps): ClusterCalls {
   const originsFor = (name: string | null): string[] => {
@@ -52,8 +60,25 @@ export function createClusterCalls({ client, endpoints, members }: ClusterCallsD
     const own = member === undefined ? null : endpoints.originFor(member);
     return own === null ? [] : [own];
   };
+  /**
+   * Every attempt would start the work again, so there is only one. It goes to the member that does the work, with
+   * the same path as its poll, so that both share a response.
+   */
+  const getCostly = async (path: string, member: string | null): Promise<Result<LxdResponse, Failure>> => {
+    const url = new URL(path, 'https://cluster');
+    const target = url.searchParams.get('target') ?? decodeURIComponent(MEMBER_PATH.exec(path)?.[1] ?? '');
+    const isDirect = members().some(({ server_name, probe }) => server_name === target && !hasNoRoute(probe));
+    const [origin] = originsFor(isDirect ? target : member);
+    if (origin === undefined) return err(unknownAddress(member));
+    if (isDirect) url.searchParams.delete('target');
+    const response = await client.get(origin, isDirect ? url.pathname + url.search : path, {
+      deadlineMs: GET_HEDGE_OPTIONS.deadlineMs,
+    });
+    return (response.ok && malformed(path, response.value)) || response;
+  };
   return {
     async get(path, member = null) {
+      if (costlyKindOf(path) !== undefined) return getCostly(path, member);
       const origins = originsFor(member);
       if (origins.length === 0) return err(unknownAddress(member));
       let serverError: LxdResponse | null = null;
@@ -64,9 +89,9 @@ export function createClusterCalls({ client, endpoints, members }: ClusterCallsD
       const attempt = async (origin: string, signal: AbortSignal): Promise<Result<LxdResponse, Failure>> => {
         const response = await client.get(origin, path, { deadlineMs: GET_HEDGE_OPTIONS.deadlineMs, signal });
         if (!response.ok) return response;
-        const { status, body } = response.value;
-        const parsed = parseEnvelope(body.toString('utf8'), status, z.unknown(), `GET ${path}`);
-        if (!parsed.ok && parsed.error.kind === 'garbage') return parsed;
+        const { status } = response.value;
+        const garbage = malformed(path, response.value);
+        if (garbage !== null) return garbage;
         if (status < 500 || status === 501) return response;
         serverError = response.value;
         return err({ kind: 'lxd-error', message: `HTTP ${status}` });
@@ -82,6 +107,11 @@ export function createClusterCalls({ client, endpoints, members }: ClusterCallsD
       return client.send(origin, method, path, json, etag, timeoutMs);
     },
   };
+}
+
+function malformed(path: string, { status, body }: LxdResponse): Result<never, Failure> | null {
+  const parsed = parseEnvelope(body.toString('utf8'), status, z.unknown(), `GET ${path}`);
+  return !parsed.ok && parsed.error.kind === 'garbage' ? parsed : null;
 }
 
 const unknownAddress = (member: string | null): Failure => ({
@@ -104,6 +134,7 @@ export type ActionClient = {
 
 export function createActionClient(
   config: ClusterConfig,
+  costly: CostlyRequests,
   deps: Omit<ClusterCallsDeps, 'client'>,
 ): ActionClient {
   let acting: { client: LxdClient; calls: ActionCalls; fingerprint: string } | null = null;
@@ -119,7 +150,8 @@ export function createActionClient(
     }
     const { withoutLogIn, ...pair } = actions;
     const identity = { ...pair, serverFingerprint };
-    const client = acting?.client ?? createLxdClient(identity, { connectTimeoutMs: CONNECT_TIMEOUT_MS });
+    const client =
+      acting?.client ?? costly.limit(createLxdClient(identity, { connectTimeoutMs: CONNECT_TIMEOUT_MS }));
     if (acting !== null) client.use(identity);
     const pooled = createClusterCalls({ ...deps, client });
     const send: ClusterCalls['send'] = (request) =>

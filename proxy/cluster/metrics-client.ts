@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ClusterConfig } from '../config/config.ts';
 import { type LxdClient, createLxdClient } from '../lxd/client.ts';
 import type { PinnedIdentity } from '../lxd/pinned-connector.ts';
+import type { CostlyRequests } from '../lxd/costly-requests.ts';
 
 export type MetricsClient = {
   /** Null if no metrics certificate is configured. A new certificate or pin results in a new client. */
@@ -11,7 +12,7 @@ export type MetricsClient = {
   close(): Promise<void>;
 };
 
-export function createMetricsClient(config: ClusterConfig): MetricsClient {
+export function createMetricsClient(config: ClusterConfig, costly: CostlyRequests): MetricsClient {
   let identity: PinnedIdentity | null = null;
   let client: LxdClient | null = null;
   const use = ({ metrics, serverFingerprint }: ClusterConfig): void => {
@@ -19,7 +20,7 @@ export function createMetricsClient(config: ClusterConfig): MetricsClient {
     if (isDeepStrictEqual(next, identity)) return;
     void client?.close();
     identity = next;
-    client = next === null ? null : createLxdClient(next);
+    client = next === null ? null : costly.limit(createLxdClient(next));
   };
   use(config);
   return { current: () => client, use, close: async () => client?.close() };

@@ -48,6 +48,8 @@ import { createOwnHostLocator } from './state/own-host.ts';
 import { afterJump, shiftTimestamps, withMovedTimes } from './state/shift-timestamps.ts';
 import { firstSnapshot } from './state/snapshot.ts';
 import type { ManagedCluster } from './cluster.ts';
+import { createCostlyRequests } from '../lxd/costly-requests.ts';
+import { canStallLists } from './polling/list-schedules.ts';
 
 export type ClusterDeps = {
   views: ClusterViews;
@@ -81,7 +83,9 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   let recalled = await loadSavedState(store, key);
   const holding = recalled?.resumeState ?? null;
   const first = restoreSnapshot(firstSnapshot(watched, now()), holding, recalled?.samples);
-  const client = createLxdClient(configured);
+  const clock = { ...systemClock, nowMs: now };
+  const costly = createCostlyRequests({ clock, mayStall: () => canStallLists(view().snapshot, now()) });
+  const client = costly.limit(createLxdClient(configured));
   const endpoints = createEndpoints(
     configured.endpoints,
     learned,
@@ -94,8 +98,8 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   const view = (): ClusterView => views.view(key);
   const baseline = (): ClusterSnapshot => views.baseline(key);
   const routing = { endpoints, members: () => view().snapshot.members };
-  const actor = createActionClient(configured, routing);
-  const metrics = createMetricsClient(configured);
+  const actor = createActionClient(configured, costly, routing);
+  const metrics = createMetricsClient(configured, costly);
   let actions: ActionRun[] = [];
   let incident: IncidentSummary | null = null;
   let outOfService: OutOfServiceMembers | undefined;
@@ -201,6 +205,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       wasKilled: wasKilled(saved?.resumeState ?? null),
       recording: () => recording.state() ?? view().snapshot.recording,
       client,
+      costly,
       endpoints,
       validity: () => ({
         clientNotAfterMs: config.clientCertNotAfterMs,
@@ -225,7 +230,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       spacing: deps.spacing,
       countMembers: views.countMembers,
       countClusters: views.countClusters,
-      clock: { ...systemClock, nowMs: now },
+      clock,
       random: deps.random,
     });
   };

@@ -10,6 +10,7 @@ import { createLxdClient } from '../lxd/client.ts';
 import { createEndpoints } from '../lxd/endpoints.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import type { DemoClusterState } from './timeline.ts';
+import { createCostlyRequests } from '../lxd/costly-requests.ts';
 
 const TIMEOUT_MS = 10_000;
 
@@ -27,7 +28,8 @@ export async function readOnce(
   config: ClusterConfig,
   watched: PolledClusterInfo,
 ): Promise<DemoClusterState | null> {
-  const client = createLxdClient(config);
+  const costly = createCostlyRequests({ clock: systemClock });
+  const client = costly.limit(createLxdClient(config));
   const details = createMemberDetails();
   const { promise: complete, resolve } = Promise.withResolvers<ClusterSnapshot>();
   const isComplete = ({ members, rings: slowPolls }: ClusterSnapshot): boolean =>
@@ -45,6 +47,7 @@ export async function readOnce(
     cluster: watched,
     first: firstSnapshot(watched, Date.now()),
     client,
+    costly,
     endpoints: createEndpoints(config.endpoints, [], new Map()),
     validity: () => ({ clientNotAfterMs: null, serverNotAfterMs: null }),
     publish(snapshot) {

@@ -36,6 +36,8 @@ export type GetOptions = ExchangeOptions & {
    * Omits the client certificate. The server's certificate is still checked against the pinned fingerprint.
    */
   anonymous?: boolean;
+  /** Called when a costly request gets its response after the deadline. See `costly-requests.ts`. */
+  onLateResponse?: () => void;
 };
 
 export type LxdClient = {

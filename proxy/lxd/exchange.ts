@@ -30,6 +30,8 @@ export type ExchangeOptions = {
    * requires a new connection, because undici references a socket that it reuses.
    */
   unref?: boolean;
+  /** Such a request can stay open for minutes, so it does not count toward the connections of its server. */
+  isCostly?: boolean;
   signal?: AbortSignal;
   /** Maximum body size, 32 MiB by default. A larger body fails as a malformed response (kind `garbage`). */
   maxBytes?: number;
@@ -45,7 +47,12 @@ type ResponseHead = {
   date: string | null;
 };
 
-export type LxdResponse = ResponseHead & { body: Buffer; ms: number };
+export type LxdResponse = ResponseHead & {
+  body: Buffer;
+  ms: number;
+  /** Set if this is an earlier response to a costly request, which is used again. */
+  ageMs?: number;
+};
 
 type ExchangeResult = Result<LxdResponse, Failure>;
 
@@ -63,6 +70,10 @@ export class Exchange {
   /** Always settles by the deadline. A response with any HTTP status is a successful result. */
   readonly result = this.#resolvers.promise;
   isSettled = false;
+
+  get isCostly(): boolean {
+    return this.#options.isCostly === true;
+  }
 
   constructor(request: LxdRequest, options: ExchangeOptions) {
     this.#request = request;

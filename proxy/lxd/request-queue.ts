@@ -13,7 +13,7 @@ import type { PinnedConnector } from './pinned-connector.ts';
 
 /**
  * Maximum connections per server. The limit is high enough that blocked member list requests leave one free
- * for the probe.
+ * for the probe. Costly requests have their own limits.
  */
 const MAX_CONNECTIONS = 9;
 /**
@@ -23,7 +23,6 @@ const MAX_CONNECTIONS = 9;
 const IDLE_TIMEOUT_MS = 25_000;
 
 const POOL_OPTIONS: Undici.Pool.Options = {
-  connections: MAX_CONNECTIONS,
   allowH2: false,
   keepAliveTimeout: IDLE_TIMEOUT_MS,
   keepAliveMaxTimeout: IDLE_TIMEOUT_MS,
@@ -41,6 +40,8 @@ export type RequestQueue = {
 type Server = {
   pool: Undici.Pool;
   waiting: Set<Exchange>;
+  /** The number of costly requests in the pool. */
+  costly: number;
   /**
    * Set while requests wait because the server has replaced its certificate. Its open connections passed the
    * pin check and still work, and only they can announce the new certificate.
@@ -63,7 +64,7 @@ export function createRequestQueue(connector: PinnedConnector): RequestQueue {
   };
   const addServer = (origin: string): Server => {
     const pool = new Pool(new URL(origin).origin, { ...POOL_OPTIONS, connect });
-    const server: Server = { pool, waiting: new Set(), mismatch: null };
+    const server: Server = { pool, waiting: new Set(), costly: 0, mismatch: null };
     const afterClose = (): void => {
       sendWaiting(server);
       const { connected, size } = pool.stats;
@@ -107,13 +108,15 @@ function sendWaiting(server: Server): void {
   server.mismatch = null;
 }
 
-function hasCapacity({ pool, mismatch }: Server): boolean {
+function hasCapacity({ pool, costly, mismatch }: Server): boolean {
   const { connected, free, size } = pool.stats;
-  return mismatch !== null && connected > 0 ? free > 0 : size < MAX_CONNECTIONS;
+  return mismatch !== null && connected > 0 ? free > 0 : size - costly < MAX_CONNECTIONS;
 }
 
 async function send(server: Server, exchange: Exchange): Promise<void> {
+  server.costly += Number(exchange.isCostly);
   const result = await exchange.send(server.pool);
+  server.costly -= Number(exchange.isCostly);
   if (!result.ok && result.error.kind === 'pin-mismatch' && server.pool.stats.connected > 0) {
     server.mismatch = result.error;
     return enqueue(server, exchange);

@@ -13,14 +13,15 @@ export type OutboundRequest = {
   headers?: Record<string, string>;
 };
 
-/** `json` is the parsed body, or undefined if the body is not JSON. */
-type OutboundResponse = { status: number; retryAfter: string; json: unknown };
+/** `text` is null if the body is incomplete or too large. `json` is undefined if the body is not JSON. */
+export type OutboundResponse = { status: number; retryAfter: string; text: string | null; json: unknown };
 
 export type HttpOptions = {
   authorization: string | null;
   caPem: string | null;
   timeoutMs: number;
   stopSignal?: AbortSignal;
+  maxBytes?: number;
 };
 
 const MAX_RESPONSE_BYTES = 2 ** 20;
@@ -31,7 +32,7 @@ export const basicAuthorization = (login: { user: string; password: string } | n
 /** Resolves to the response, whatever its status, or to the cause and fix of a connection error. */
 export async function requestUrl(
   { url, body, headers }: OutboundRequest,
-  { authorization, caPem, timeoutMs, stopSignal }: HttpOptions,
+  { authorization, caPem, timeoutMs, stopSignal, maxBytes = MAX_RESPONSE_BYTES }: HttpOptions,
 ): Promise<Result<OutboundResponse, string>> {
   const target = new URL(url);
   const proxy = findProxy(target, process.env);
@@ -56,7 +57,8 @@ export async function requestUrl(
       signal,
     });
     const retryAfter = String(response.headers['retry-after']);
-    return ok({ status: response.statusCode, retryAfter, json: await readJson(response.body) });
+    const text = await readText(response.body, maxBytes);
+    return ok({ status: response.statusCode, retryAfter, text, json: parseJson(text) });
   } catch (error) {
     const code = timeout.aborted ? 'ETIMEDOUT' : fieldOf(error, 'code');
     return err(
@@ -78,16 +80,24 @@ function createDispatcher(proxy: ForwardProxy | null, caPem: string | null, time
 }
 
 /** Only the status decides whether a request succeeded, so an unreadable body is not an error. */
-async function readJson(body: AsyncIterable<Uint8Array>): Promise<unknown> {
+async function readText(body: AsyncIterable<Uint8Array>, maxBytes: number): Promise<string | null> {
   const chunks: Uint8Array[] = [];
   let size = 0;
   try {
     for await (const chunk of body) {
       size += chunk.length;
-      if (size > MAX_RESPONSE_BYTES) return undefined;
+      if (size > maxBytes) return null;
       chunks.push(chunk);
     }
-    return JSON.parse(Buffer.concat(chunks).toString());
+    return Buffer.concat(chunks).toString();
+  } catch {
+    return null;
+  }
+}
+
+function parseJson(text: string | null): unknown {
+  try {
+    return JSON.parse(text ?? '');
   } catch {
     return undefined;
   }

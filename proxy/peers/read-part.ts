@@ -5,16 +5,27 @@
 import * as z from 'zod/mini';
 import type { SharedPart } from '../cluster/cluster.ts';
 import { ClusterView } from '../wire/delta.ts';
-import { HardwareResponse, MemberDetail, MemberState, StoragePool } from '../wire/detail.ts';
+import { HardwareResponse, MemberDetail, MemberState, PoolUsage, StoragePool } from '../wire/detail.ts';
 import { MemberUsage } from '../wire/instance-usage.ts';
 import { MonitoredInstance, PlacementSettings } from '../wire/placement.ts';
 import { Inspection } from '../wire/inspection.ts';
+import { Failure } from '../wire/snapshot.ts';
 
 const MemberRecord = z.object({
   server: MemberDetail.shape.server,
   state: MemberDetail.shape.state,
   hardware: HardwareResponse,
   unavailablePools: z.exactOptional(z.array(z.string())),
+  unreadPools: z.exactOptional(
+    z.record(
+      z.string(),
+      z.object({
+        failure: Failure,
+        sinceMs: z.number(),
+        last: z.nullable(z.object({ usage: PoolUsage, atMs: z.number() })),
+      }),
+    ),
+  ),
   poolUsage: z.object({
     part: HardwareResponse.shape.part,
     value: z.nullable(MemberState.shape.storage_pools),

@@ -1,11 +1,11 @@
 /** Polls a simulated cluster with a fake clock. Both stop when the test ends. */
 import { expect, onTestFinished } from 'vitest';
 import type { Authority } from '../lxd/authority.ts';
-import { createLxdClient } from '../lxd/client.ts';
+import { type LxdClient, createLxdClient } from '../lxd/client.ts';
 import { createEndpoints } from '../lxd/endpoints.ts';
 import type { PinnedIdentity } from '../lxd/pinned-connector.ts';
 import { identityFor } from '../lxd/testing/connect.ts';
-import { ok } from '../util/result.ts';
+import { err, ok } from '../util/result.ts';
 import { type MemberDetails, createMemberDetails } from '../cluster/state/member-details.ts';
 import { firstSnapshot } from '../cluster/state/snapshot.ts';
 import type { RotatedCertificate } from '../cluster/polling/certificate-rotation.ts';
@@ -15,6 +15,8 @@ import { type PemPair, type Sim, type SimOptions, startSim } from '../sim/sim.ts
 import type { LifecycleEvent } from '../wire/event.ts';
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import { type TestTime, startTime } from './time.ts';
+import { createCostlyRequests } from '../lxd/costly-requests.ts';
+import { canStallLists } from '../cluster/polling/list-schedules.ts';
 
 export type Watching = {
   /** All published snapshots, oldest first. */
@@ -55,6 +57,8 @@ export type WatchOptions = {
   fleet?: Pick<ClusterPollingDeps, 'spacing' | 'countMembers' | 'countClusters'>;
   /** Transforms a response body before it is parsed. */
   alter?: (path: string, body: string, origin: string) => string;
+  /** Makes the server respond to a request with status 500. */
+  fails?: (path: string) => boolean;
   /** Returns the time to add to the measured duration of a request. */
   slowMs?: (path: string) => number;
 };
@@ -70,6 +74,7 @@ function watch(
     intervalMs = 2000,
     fleet,
     alter = (_path, body) => body,
+    fails = () => false,
     slowMs = () => 0,
   }: WatchOptions,
 ): Watching {
@@ -91,6 +96,10 @@ function watch(
     probeIntervalMs: intervalMs,
   };
   const first = firstSnapshot(cluster, clock.nowMs());
+  const costly = createCostlyRequests({
+    clock,
+    mayStall: () => canStallLists(snapshots.at(-1) ?? first, clock.nowMs()),
+  });
   const use = (identity: PinnedIdentity): void => {
     client.use(identity);
     watcher.reconnect();
@@ -101,7 +110,8 @@ function watch(
     cluster,
     first,
     recording: () => first.recording,
-    client: {
+    costly,
+    client: costly.limit<LxdClient>({
       ...timed,
       fetchFingerprint(origin) {
         lookedAtMs.push(clock.nowMs());
@@ -109,12 +119,13 @@ function watch(
       },
       async get(origin, path, options) {
         asked.push({ origin, path, atMs: clock.nowMs() });
+        if (fails(path)) return err({ kind: 'lxd-error', message: `GET ${path}: 500 broken` });
         const answer = await timed.get(origin, path, options);
         if (!answer.ok) return answer;
         const body = Buffer.from(alter(path, answer.value.body.toString('utf8'), origin));
         return ok({ ...answer.value, body, ms: answer.value.ms + slowMs(path) });
       },
-    },
+    }),
     endpoints: createEndpoints(endpoints, [], members),
     validity: () => ({ clientNotAfterMs: null, serverNotAfterMs: null }),
     details: register,

@@ -49,6 +49,7 @@ export type ServerFacts = z.infer<typeof ServerFacts>;
 
 /** Usage in bytes or inodes. Inode counts are 0 if the storage driver does not use inodes. */
 const Usage = z.object({ used: z.number(), total: z.number() });
+export const PoolUsage = z.object({ space: Usage, inodes: z.nullable(Usage) });
 
 /**
  * The response of `GET /1.0/cluster/members/NAME/state` (API extension `cluster_member_state`), requested
@@ -69,7 +70,7 @@ export const MemberState = z.object({
     /** Requires the LXD API extension `state_logical_cpus`. */
     logical_cpus: z.nullable(z.number()),
   }),
-  storage_pools: z.record(z.string(), z.object({ space: Usage, inodes: z.nullable(Usage) })),
+  storage_pools: z.record(z.string(), PoolUsage),
 });
 export type MemberState = z.infer<typeof MemberState>;
 
@@ -106,6 +107,8 @@ export const MemberPool = z.object({
   remote: z.nullable(z.boolean()),
   space: z.nullable(Usage),
   inodes: z.nullable(Usage),
+  /** Set while the member cannot read the pool. The usage is from this time. */
+  lastReadAtMs: z.exactOptional(z.number()),
 });
 export type MemberPool = z.infer<typeof MemberPool>;
 

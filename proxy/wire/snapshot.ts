@@ -194,6 +194,8 @@ export const PoolTotal = z.object({
   usedBytes: z.number(),
   totalBytes: z.number(),
   members: z.number(),
+  /** Set while the pool cannot be read. The total then includes figures from this time. */
+  lastReadAtMs: z.exactOptional(z.number()),
 });
 export type PoolTotal = z.infer<typeof PoolTotal>;
 
@@ -215,6 +217,8 @@ export const ClusterIdentity = z.object({
   uiUrl: z.exactOptional(z.string()),
   /** The operator chose a certificate with write access and turned off the warning about it. */
   allowWriteAccess: z.exactOptional(z.literal(true)),
+  /** Set if the configuration has a `ceph` section for the cluster. */
+  monitorsCeph: z.exactOptional(z.literal(true)),
   /** Omitted if Rollcall runs outside this cluster, or has not found itself in it. */
   ownHost: z.exactOptional(OwnHost),
 });

@@ -65,6 +65,9 @@ export const ReasonCode = z.enum([
   'snapshot-overdue',
   'cluster-down',
   'recording',
+  'pool-unreadable',
+  'ceph-health',
+  'not-monitored',
 ]);
 export type ReasonCode = z.infer<typeof ReasonCode>;
 

@@ -16,6 +16,7 @@ export const MANUAL_SECTIONS: readonly ManualSection[] = [
       ['actions', 'Evacuate, restore and edit members'],
       ['resilience', 'What happens if a member fails'],
       ['maintenance', 'Reboot members one at a time'],
+      ['ceph', 'Monitor the health of Ceph'],
       ['wall', 'An unattended status screen'],
       ['glossary', 'Terms on pages and in alerts'],
     ],

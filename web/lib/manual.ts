@@ -6,6 +6,7 @@ const TITLES = {
   actions: 'Actions',
   alerts: 'Alerts',
   api: 'HTTP API',
+  ceph: 'Ceph',
   cli: 'Command line',
   compatibility: 'Compatibility',
   configuration: 'Configuration',

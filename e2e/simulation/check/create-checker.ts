@@ -33,6 +33,7 @@ import {
   TICK_MS,
 } from './tolerances.ts';
 import { type View, read, readView, staleParts } from './views.ts';
+import { doesNoHarm } from './invariants/does-no-harm.ts';
 
 const INVARIANTS: Readonly<Record<string, Invariant>> = {
   'no-false-green': noFalseGreen,
@@ -50,6 +51,7 @@ const INVARIANTS: Readonly<Record<string, Invariant>> = {
   'cut-off-blames-nobody': cutOffBlamesNobody,
   'maintenance-spares-rollcall': maintenanceSparesRollcall,
   'quiet-failures-are-reported': quietFailuresAreReported,
+  'does-no-harm': doesNoHarm,
   'everything-recovers': everythingRecovers,
 };
 

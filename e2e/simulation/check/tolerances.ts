@@ -61,6 +61,8 @@ export const STABLE_MS = 10 * MINUTE_MS;
 export const MAX_RETRY_MS = 5 * MINUTE_MS;
 /** Settings: the `interval` of the simulation's HTTP check. */
 export const CHECK_INTERVAL_MS = 10_000;
+/** architecture.md: one request for the state and one for the pool, and one abandoned predecessor of each. */
+export const MAX_OUTSTANDING_WORK = 4;
 /** Simulation: the time between two OOM kills. */
 export const KILL_INTERVAL_MS = 30_000;
 /** Server: metrics and missing snapshots have no event, so they are read once a minute. Metrics are also cached. */
@@ -105,4 +107,10 @@ export const QUIET_TIMES = {
   },
   'instance-memory-full': FULL,
   'instance-disk-full': FULL,
+  'pool-unreadable': {
+    // The 2 min count from the last reading, which can be a minute older than the fault.
+    earliestMs: MINUTE_MS,
+    reportedWithinMs: 150_000,
+    resolvedWithinMs: 2 * FRESH_MS,
+  },
 } satisfies Record<string, QuietTimes>;

@@ -1,13 +1,14 @@
 /** The fault that causes each quiet failure. */
-import type { SensorCode } from '../../../proxy/domain/problems/sensor-reading.ts';
+import type { QuietCode } from '../../../proxy/domain/problems/sensor-reading.ts';
 import { checkFails } from './check-fails.ts';
 import { clockDrifts } from './clock-drifts.ts';
 import type { QuietFault } from './fault.ts';
 import { operationHangs } from './operation-hangs.ts';
 import { snapshotsFail } from './snapshots.ts';
 import { diskFills, memoryFills, processesAreKilled } from './usage.ts';
+import { poolHangs } from './pool-hangs.ts';
 
-export const QUIET_FAULTS: Readonly<Record<SensorCode, QuietFault>> = {
+export const QUIET_FAULTS: Readonly<Record<QuietCode, QuietFault>> = {
   'check-failing': checkFails,
   'operation-stuck': operationHangs,
   'clock-skew': clockDrifts,
@@ -15,4 +16,5 @@ export const QUIET_FAULTS: Readonly<Record<SensorCode, QuietFault>> = {
   'oom-kills': processesAreKilled,
   'instance-memory-full': memoryFills,
   'instance-disk-full': diskFills,
+  'pool-unreadable': poolHangs,
 };

@@ -1,4 +1,4 @@
-import { SENSOR_CODES } from '../../../proxy/domain/problems/sensor-reading.ts';
+import { QUIET_CODES } from '../../../proxy/domain/problems/sensor-reading.ts';
 import { hashOf, pick, seededRandom } from '../../../proxy/sim/random.ts';
 import { isVisible } from '../check/observability.ts';
 import { QUIET_TIMES } from '../check/tolerances.ts';
@@ -15,7 +15,7 @@ const BRIEF_SHARE = 0.2;
 /** Has its own random sequence, so that the other steps of a seed do not depend on it. */
 export function quietStepsOf(seed: number, setup: Setup): Step[] {
   const random = seededRandom(hashOf(`quiet/${seed}`));
-  const code = SENSOR_CODES[(seed % SEED_PERIOD) - FIRST_SEED];
+  const code = QUIET_CODES[(seed % SEED_PERIOD) - FIRST_SEED];
   const fault = code && QUIET_FAULTS[code];
   if (!code || !fault || fault.isObservable?.(setup) === false) return [];
   const candidates = setup.instances

@@ -49,6 +49,7 @@ function memberTruth(member: Member, { world, pools }: Cluster): MemberTruth {
     isVoter: member.role === 'voter',
     isLeader: member === world.leader(),
     evacuation: evacuations[member.evacuation],
+    outstandingWork: pools.outstandingWork(member),
     fullPools: pools
       .list()
       .filter((pool) => (pools.filledShare(pool, member) ?? 0) >= FULL_SHARE)

@@ -11,6 +11,7 @@ import { createMemberDetails } from '../state/member-details.ts';
 import { succeededAt } from '../state/part.ts';
 import { createInspectionPoll } from './inspection-poll.ts';
 import { summarizeSnapshots } from './snapshot-policy.ts';
+import { createPollFailures } from '../polling/poll-failures.ts';
 
 const db = (
   policy: Partial<SnapshotPolicy> = {},
@@ -41,6 +42,7 @@ function setUp(...list: MonitoredInstance[]) {
   const details = createMemberDetails();
   details.instances.replace(list);
   const poll = createInspectionPoll({
+    failures: createPollFailures(() => 0),
     client: {
       async get(_origin, path, { deadlineMs }) {
         if (server.isDenied) return err({ kind: 'forbidden', message: 'not authorized' });

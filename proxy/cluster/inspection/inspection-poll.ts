@@ -31,6 +31,8 @@ import {
   isBooting,
   knownSnapshot,
 } from './target.ts';
+import type { PollFailures } from '../polling/poll-failures.ts';
+import { parseQualifiedName, qualifiedName } from '../../domain/instances/instance-name.ts';
 
 /** The server allows 10 s for measuring a Ceph volume, and then responds without its size. */
 const DEADLINE_MS = 20_000;
@@ -55,6 +57,7 @@ export type InspectionPollDeps = {
   candidates(): readonly string[];
   monitoring?: (() => MonitoringConfig | undefined) | undefined;
   clock: Clock;
+  failures: PollFailures;
   signal: AbortSignal;
 };
 
@@ -111,9 +114,15 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     for (const [id, { instance }] of targets) if (!present.has(instance)) targets.delete(id);
   };
 
+  const isRead = ({ instance }: Target, part: Part): boolean =>
+    part === 'addresses'
+      ? isStarted(instance)
+      : instance.snapshotPolicy !== undefined &&
+        instance.status !== UNKNOWN &&
+        deps.monitoring?.()?.ignore?.includes('snapshot-overdue') !== true;
+
   /** Returns the read that has been due the longest. */
   const findDue = (accepts: (read: Read) => boolean): Read | undefined => {
-    const readsSnapshots = deps.monitoring?.()?.ignore?.includes('snapshot-overdue') !== true;
     let next: Read | undefined;
     const nowMs = now();
     let earliestMs = nowMs;
@@ -124,9 +133,8 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     for (const target of targets.values()) {
       const { instance } = target;
       if (nowMs < (poolsBusyUntilMs.get(poolOf(instance)) ?? 0)) continue;
-      if (readsSnapshots && instance.snapshotPolicy && instance.status !== UNKNOWN)
-        consider(target, 'snapshots', target.snapshotsDueMs);
-      if (isStarted(instance)) consider(target, 'addresses', target.addressesDueMs);
+      if (isRead(target, 'snapshots')) consider(target, 'snapshots', target.snapshotsDueMs);
+      if (isRead(target, 'addresses')) consider(target, 'addresses', target.addressesDueMs);
     }
     return next;
   };
@@ -216,6 +224,7 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
       const startedAtMs = now();
       const result = await (read.part === 'addresses' ? readAddresses : readSnapshots)(read.target, origin);
       if (signal.aborted) return;
+      deps.failures.record(read.part, qualifiedName(read.target.instance), result);
       if (hasTimedOut(result)) poolsBusyUntilMs.set(poolOf(read.target.instance), now() + RETRY_MS);
       costMs += (now() - startedAtMs - costMs) / 4;
       reads += 1;
@@ -238,6 +247,11 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
         else applyList(list);
         onChange();
       }
+      for (const part of ['addresses', 'snapshots'] as const)
+        deps.failures.retain(part, (name) => {
+          const target = targets.get(instanceId(parseQualifiedName(name)));
+          return target !== undefined && isRead(target, part);
+        });
       // An event is only a reason to look, because the server also sends it for a snapshot that then fails.
       for (const { source, subject, project } of events) {
         const name = SNAPSHOT_SOURCE.exec(source)?.[1];

@@ -12,6 +12,8 @@ import type { LifecycleEvent } from '../../wire/event.ts';
 import type { ClusterSnapshot, Failure, Member } from '../../wire/snapshot.ts';
 import type { AvailabilityResult } from '../state/member-conditions.ts';
 import type { MemberDetails } from '../state/member-details.ts';
+import type { PollFailures } from './poll-failures.ts';
+import { type Result, ok } from '../../util/result.ts';
 
 const DEADLINE_MS = 10_000;
 /** The interval while a resource is unavailable, and of the second check after a return. */
@@ -38,6 +40,7 @@ export type AvailabilityPollDeps = {
   /** `endsWait` is true if the member's `awaitsCheck` may change as a result. */
   onResult(url: string, result: AvailabilityResult, endsWait: boolean): void;
   clock: Clock;
+  failures: PollFailures;
   signal: AbortSignal;
 };
 
@@ -111,7 +114,7 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
 
   const listDefaultNetworks = async (origin: string): Promise<readonly string[]> => {
     if (defaultNetworks !== null && now() < defaultNetworks.expiresAtMs) return defaultNetworks.names;
-    const response = await fetchManagedNetworks(client, origin, options);
+    const response = await deps.failures.watch('networks', '', fetchManagedNetworks(client, origin, options));
     const costMs = response.ok ? response.value.ms : 0;
     defaultNetworks = {
       names: response.ok ? response.value.value : (defaultNetworks?.names ?? []),
@@ -159,6 +162,7 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
     const unavailable: ResourceRef[] = [];
     const unchecked: ResourceRef[] = [];
     let costMs = 0;
+    let outcome: Result<null, Failure> = ok(null);
     for (const resource of await resourcesOf(check, origin)) {
       // A frozen member must not delay the other members by one timeout per resource.
       if (unchecked.length > 0 && !isAnswering(member)) {
@@ -170,8 +174,12 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
       if (response.ok) {
         costMs += response.value.ms;
         if (response.value.value) unavailable.push(resource);
-      } else if (!FINAL_FAILURES.has(response.error.kind)) unchecked.push(resource);
+      } else if (!FINAL_FAILURES.has(response.error.kind)) {
+        unchecked.push(resource);
+        outcome = response;
+      }
     }
+    deps.failures.record(`${kind}-status`, member.server_name, outcome);
     last.failures = unchecked.length === 0 ? 0 : failures + 1;
     // A daemon that has just started may still be bringing up its resources, so it is checked twice.
     const needsRecheck = isUrgent || unavailable.length > 0;

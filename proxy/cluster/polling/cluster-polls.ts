@@ -26,6 +26,7 @@ import type { MemberDetails } from '../state/member-details.ts';
 import { type SlowPoll, type SlowPollDeps, startSlowPoll } from './slow-poll.ts';
 import type { Spacing } from './spacing.ts';
 import { withSlowPollState } from '../state/snapshot.ts';
+import type { PollFailures } from './poll-failures.ts';
 
 /** The server needs several seconds to list thousands of instances. */
 const DEADLINE_MS = 20_000;
@@ -52,6 +53,7 @@ export type ClusterPollsDeps = {
   spacing: Spacing;
   clock: Clock;
   random(): number;
+  failures: PollFailures;
   signal: AbortSignal;
 };
 
@@ -76,8 +78,10 @@ export type ClusterPolls = {
   /** Call with each snapshot, to detect the outages that stall requests. */
   onPublish(snapshot: ClusterSnapshot): void;
   refreshOperations(): void;
+  refreshPools(): void;
   /** When the latest complete instance list was requested. Null before the first response. */
   instancesRequestedAtMs(): number | null;
+  /** Omits the pools that are not yet created on every member. */
   poolNames(): readonly string[];
 };
 
@@ -134,7 +138,9 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       ...scheduleOf(name),
       async run(isRoutine) {
         const requestedAtMs = now();
-        const response = supports(extension) ? await fetch() : err(missingExtension(extension));
+        const reading = supports(extension) ? fetch() : Promise.resolve(err(missingExtension(extension)));
+        // Instances that cannot be read have a problem of their own.
+        const response = await (name === 'instances' ? reading : deps.failures.watch(name, '', reading));
         if (signal.aborted) return null;
         const step = response.ok ? apply(response.value.value, requestedAtMs) : undefined;
         update((before) => {
@@ -187,7 +193,9 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       () => request((origin, options) => fetchAllPools(client, origin, details.poolNames(), options)),
       (list) => {
         details.setPools(list);
-        poolNames = list.map(({ name }) => name);
+        poolNames = list
+          .filter(({ status }) => status !== 'Pending' && status !== 'Errored')
+          .map(({ name }) => name);
         return (before) => before;
       },
     ),
@@ -196,8 +204,10 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
   const placementPoll = startSlowPoll({
     ...scheduleOf('placement'),
     async run() {
-      const response = await request((origin, options) =>
-        fetchPlacementSettings(client, origin, supports, options),
+      const response = await deps.failures.watch(
+        'placement',
+        '',
+        request((origin, options) => fetchPlacementSettings(client, origin, supports, options)),
       );
       if (signal.aborted) return null;
       details.updatePlacementSettings(response.ok ? ok(response.value.value) : response, now());
@@ -256,6 +266,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       }, RECHECK_MOVE_MS);
     },
     refreshOperations: () => polls.operations.refreshSoon(),
+    refreshPools: () => polls.pools.refreshSoon(),
     instancesRequestedAtMs: () => instancesRequestedAtMs,
     readInstance: follower.read,
     refreshInstances,

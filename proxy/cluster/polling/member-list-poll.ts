@@ -21,6 +21,7 @@ import {
   withMembers,
   withServer,
 } from '../state/snapshot.ts';
+import type { PollFailures } from './poll-failures.ts';
 
 /** `/1.0` needs no database and normally responds within milliseconds, so the next server is tried soon. */
 const SERVER_HEDGE_OPTIONS: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 4000, maxInFlight: 3 };
@@ -63,6 +64,7 @@ export type MemberListPollDeps = {
    */
   onMismatch(origin: string, message: string): void;
   clock: Clock;
+  failures: PollFailures;
   signal: AbortSignal;
 };
 
@@ -230,7 +232,7 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
   const requestDetails = async (origin: string, { apiExtensions }: ServerInfo): Promise<void> => {
     const options = { deadlineMs: DETAIL_DEADLINE_MS, signal };
     const [info, groups] = await Promise.all([
-      fetchCluster(client, origin, options),
+      deps.failures.watch('cluster', '', fetchCluster(client, origin, options)),
       apiExtensions.has('clustering_groups') ? fetchGroups(client, origin, options) : NO_GROUPS,
     ]);
     update((before) => {

@@ -18,9 +18,11 @@ import { PUBLISH_DELAY_MS, type SnapshotPublisher } from './snapshot-publisher.t
 import type { Spacing } from './spacing.ts';
 import type { TrustWatch } from './trust-watch.ts';
 import { createAddressFinder } from './address-finder.ts';
+import type { CostlyRequests } from '../../lxd/costly-requests.ts';
 
 export type MemberMonitorDeps = {
   client: LxdClient;
+  costly: CostlyRequests;
   endpoints: Endpoints;
   current: CurrentSnapshot;
   details: MemberDetails;
@@ -58,6 +60,7 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
 
   const recordServer = ({ url }: ListedMember, { origin, info, date }: RespondingServer): void => {
     listPoll.recordServer(origin, info);
+    deps.costly.onProbeResponse(origin, info.facts.server_pid);
     extensions.set(url, info.apiExtensions);
     if (date) clocks.set(url, { date, receivedAtMs: clock.nowMs() });
     details.updateServer(url, info.facts, clock.nowMs());
@@ -100,7 +103,9 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
     if (!('failure' in finding)) return;
     if (finding.failure.kind === 'pin-mismatch') trustWatch.onMismatch();
     const origin = endpoints.originFor(member);
-    if (origin !== null) deps.onProbeFailure(origin);
+    if (origin === null) return;
+    deps.costly.onProbeFailure(origin, finding.failure);
+    deps.onProbeFailure(origin);
   };
 
   const addressFinder = createAddressFinder({

@@ -1,12 +1,12 @@
 /** Polls each member directly, at low frequency, for its state, resources and pools. */
 import type { Clock } from '../../util/clock.ts';
-import type { LxdClient } from '../../lxd/client.ts';
+import type { GetOptions, LxdClient } from '../../lxd/client.ts';
 import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
 import { type PoolUsage, fetchPoolUsage } from '../../lxd/read/pools.ts';
 import { fetchResources } from '../../lxd/read/resources.ts';
 import { fetchMemberState } from '../../lxd/read/state.ts';
 import { NO_LOCATION, isStandalone } from '../../domain/members/standalone.ts';
-import { type Result, err } from '../../util/result.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import type { ClusterSnapshot, Failure, SlowPollState } from '../../wire/snapshot.ts';
 import {
   PENDING,
@@ -18,23 +18,31 @@ import {
   toPartResult,
 } from '../state/part.ts';
 import type { MemberDetails } from '../state/member-details.ts';
-import { type MemberQuery, type PollEach, createPollEach } from './poll-each.ts';
+import { type MemberQuery, type PollEach, createPollEach, intervalAfter } from './poll-each.ts';
+import type { CostlyKind, CostlyRequests } from '../../lxd/costly-requests.ts';
+import type { UnreadPool } from '../state/unread-pools.ts';
+import type { PollFailures } from './poll-failures.ts';
+import { fetchCluster } from '../../lxd/read/cluster.ts';
 
-/** A healthy member responds in 5 to 20 ms. */
+/** A healthy member responds in 5 to 20 ms, or in about a second with Ceph. */
 const DEADLINE_MS = 4000;
+/** After this deadline each pool is asked as well, which would double the work on storage that is merely slow. */
+const STATE_DEADLINE_MS = 15_000;
 
 /**
- * The interval per member, and a rate limit across all clusters that bounds the CPU load with many members.
+ * The shortest interval per member, and a rate limit across all clusters that bounds the CPU load with many
+ * members. Slow responses lengthen the interval of their member.
  */
 const SCHEDULES = {
-  state: { everyMs: 10_000, maxPerSecond: 50 },
-  resources: { everyMs: 60_000, maxPerSecond: 5 },
-  pools: { everyMs: 60_000, maxPerSecond: 10 },
-} as const;
+  state: { everyMs: 10_000, maxPerSecond: 50, kind: 'state' },
+  resources: { everyMs: 60_000, maxPerSecond: 5, kind: 'hardware' },
+  pools: { everyMs: 60_000, maxPerSecond: 10, kind: 'pool' },
+} as const satisfies Record<string, { everyMs: number; maxPerSecond: number; kind: CostlyKind }>;
 type SlowPollName = keyof typeof SCHEDULES;
 
 export type MemberPollsDeps = {
   client: LxdClient;
+  costly: Pick<CostlyRequests, 'pauseMs' | 'onStall'>;
   endpoints: Pick<Endpoints, 'originFor'>;
   details: MemberDetails;
   snapshot(): ClusterSnapshot;
@@ -47,23 +55,40 @@ export type MemberPollsDeps = {
   extensionsOf(url: string): ReadonlySet<string> | undefined;
   /** Names of the cluster's pools, for members whose state does not include them. */
   poolNames(): readonly string[];
+  /** Called when a pool begins to return errors, as one does that was deleted. */
+  onPoolError(): void;
   clock: Clock;
   random(): number;
+  failures: PollFailures;
   signal: AbortSignal;
 };
 
 export function createMemberPolls(deps: MemberPollsDeps): PollEach<ListedMember> {
   const { client, endpoints, details, onPollState, extensionsOf, poolNames, clock, signal } = deps;
   const now = clock.nowMs;
-  const options = { deadlineMs: DEADLINE_MS, signal };
+  /** The latest interval of each member that is polled less often than usual, by URL. */
+  const lengthened = {
+    state: new Map<string, number>(),
+    resources: new Map<string, number>(),
+    pools: new Map<string, number>(),
+  };
 
-  const everyMs = (poll: SlowPollName): number =>
+  const optionsFor = (url: string, deadlineMs = DEADLINE_MS): GetOptions => ({
+    deadlineMs,
+    signal,
+    onLateResponse: () => polls.forget(url),
+  });
+  const usualMs = (poll: SlowPollName): number =>
     Math.max(SCHEDULES[poll].everyMs, (1000 * deps.countMembers()) / SCHEDULES[poll].maxPerSecond);
-  /** Records a result. The status of a poll is the result of its latest request to any member. */
+  /**
+   * Records a result. The status of a poll is the result of its latest request to any member. Its interval decides
+   * when readings are stale, so it is that of the slowest member.
+   */
   const recordResult = (poll: SlowPollName, result: Result<unknown, Failure>): void =>
     onPollState(poll, (was) => {
       const part = result.ok ? succeededAt(now()) : failedAt(was, result.error, now());
-      return { ...part, everyMs: everyMs(poll) };
+      const intervals = deps.snapshot().members.flatMap(({ url }) => lengthened[poll].get(url) ?? []);
+      return { ...part, everyMs: Math.max(usualMs(poll), ...intervals) };
     });
   const supports = (extension: string) => (member: ListedMember) =>
     extensionsOf(member.url)?.has(extension) === true;
@@ -77,58 +102,112 @@ export function createMemberPolls(deps: MemberPollsDeps): PollEach<ListedMember>
     async run(member) {
       const origin = endpoints.originFor(member);
       if (origin === null) return false;
-      const result = await fetch(member, origin);
+      const reading = fetch(member, origin);
+      // A pool that cannot be read has a problem of its own.
+      const result = await (poll === 'pools'
+        ? reading
+        : deps.failures.watch(poll === 'state' ? poll : 'hardware', member.server_name, reading));
+      const intervalMs = intervalAfter(deps.costly.pauseMs(origin, SCHEDULES[poll].kind));
+      if (intervalMs > usualMs(poll)) lengthened[poll].set(member.url, intervalMs);
+      else lengthened[poll].delete(member.url);
       if (!signal.aborted) recordResult(poll, result);
       return result.ok;
     },
-    everyMs: () => everyMs(poll),
+    everyMs: ({ url }) => lengthened[poll].get(url) ?? usualMs(poll),
   });
+
+  const readAtMs = (response: Result<{ ageMs?: number }, Failure>): number =>
+    now() - ((response.ok && response.value.ageMs) || 0);
+
+  /** Incus 6 does not list pools to a restricted certificate, which leaves those that are reported or in use. */
+  const knownPools = (): readonly string[] => {
+    const listed = poolNames().length > 0 ? poolNames() : details.poolNames();
+    return listed.length > 0
+      ? listed
+      : [...new Set(details.instances.list()?.flatMap(({ pools = [] }) => pools))];
+  };
+
+  /**
+   * Fetches the pools one at a time, because each request makes the server query its disks. `sinceMs` is when the
+   * first request for them was sent. `hanging` is the failure of a pool that hangs, if there is one.
+   */
+  const readPools = async (url: string, origin: string, sinceMs: number) => {
+    const usages = new Map<string, PoolUsage>();
+    const failures = new Map<string, Omit<UnreadPool, 'last'>>();
+    let atMs = Infinity;
+    for (const name of knownPools()) {
+      const response = await fetchPoolUsage(client, origin, name, optionsFor(url));
+      if (response.ok) {
+        usages.set(name, response.value.value);
+        atMs = Math.min(atMs, readAtMs(response));
+      } else if (!POOL_SPECIFIC_FAILURES.has(response.error.kind)) {
+        details.updatePools(url, response, now());
+        return { result: response, hanging: undefined };
+      }
+      // A missing or broken pool must not hide the others.
+      else if (response.error.kind !== 'not-found') failures.set(name, { failure: response.error, sinceMs });
+    }
+    // Every request fails on a member that is cut off from the database, which says nothing about its pools.
+    const control = failures.size === 0 ? null : await fetchCluster(client, origin, optionsFor(url));
+    if (control?.ok === false) {
+      deps.costly.onStall(origin);
+      details.updatePools(url, control, now());
+      return { result: control, hanging: undefined };
+    }
+    const failed = [...failures.values()].map(({ failure }) => failure);
+    const [leftOut = null] = failed;
+    const result: PartResult<Map<string, PoolUsage>> =
+      usages.size === 0 && leftOut !== null ? err(leftOut) : { ok: true, value: usages, leftOut };
+    const wasUnread = details.unreadPools(url);
+    details.updatePools(url, result, Math.min(atMs, now()), failures);
+    if (wasUnread !== details.unreadPools(url) && failed.some(({ kind }) => kind === 'lxd-error'))
+      deps.onPoolError();
+    return { result, hanging: failed.find(({ kind }) => kind === 'timeout') };
+  };
+
+  /** The members on which a pool hangs, by URL. A request for their state would hang too, and add to the work. */
+  const stuck = new Set<string>();
+
+  const readState = async ({ server_name, url }: ListedMember, origin: string) => {
+    const sentAtMs = now();
+    const { hanging } = stuck.delete(url) ? await readPools(url, origin, sentAtMs) : {};
+    if (hanging !== undefined) {
+      stuck.add(url);
+      return err(hanging);
+    }
+    const name = isStandalone(deps.snapshot()) ? NO_LOCATION : server_name;
+    const response = await fetchMemberState(client, origin, name, optionsFor(url, STATE_DEADLINE_MS));
+    details.updateState(url, toPartResult(response), readAtMs(response));
+    // One broken pool fails the whole state request, so query the pools individually.
+    const mayBePool =
+      !response.ok &&
+      POOL_SPECIFIC_FAILURES.has(response.error.kind) &&
+      answering().some((member) => member.url === url);
+    const hasNames = mayBePool && knownPools().length > 0;
+    deps.failures.record('storage', server_name, hasNames ? ok(null) : response);
+    if (hasNames && (await readPools(url, origin, sentAtMs)).hanging !== undefined) stuck.add(url);
+    return response;
+  };
 
   const hasState = supports(STATE_EXTENSION);
   const queries = [
-    createQuery('state', hasState, async ({ server_name, url }, origin) => {
-      const name = isStandalone(deps.snapshot()) ? NO_LOCATION : server_name;
-      const response = await fetchMemberState(client, origin, name, options);
-      details.updateState(url, toPartResult(response), now());
-      // One hanging pool fails the whole state request, so query the pools individually.
-      if (!response.ok && POOL_SPECIFIC_FAILURES.has(response.error.kind) && poolNames().length > 0) {
-        details.updatePools(url, await fetchPools(origin), now());
-      }
-      return response;
-    }),
+    createQuery('state', hasState, readState),
     createQuery('resources', supports('resources'), async ({ url }, origin) => {
-      const response = await fetchResources(client, origin, options);
-      details.updateHardware(url, toPartResult(response), now());
+      const response = await fetchResources(client, origin, optionsFor(url));
+      details.updateHardware(url, toPartResult(response), readAtMs(response));
       return response;
     }),
     createQuery(
       'pools',
       (member) => extensionsOf(member.url) !== undefined && !hasState(member) && poolNames().length > 0,
-      async ({ url }, origin) => {
-        const result = await fetchPools(origin);
-        details.updatePools(url, result, now());
-        return result;
-      },
+      async ({ url }, origin) => (await readPools(url, origin, now())).result,
     ),
   ];
 
-  /** Fetches the pools one at a time, because each request makes the server query its disks. */
-  const fetchPools = async (origin: string): Promise<PartResult<Map<string, PoolUsage>>> => {
-    const usages = new Map<string, PoolUsage>();
-    let leftOut: Failure | null = null;
-    for (const name of poolNames()) {
-      const response = await fetchPoolUsage(client, origin, name, options);
-      if (response.ok) usages.set(name, response.value.value);
-      // A missing or broken pool must not hide the others.
-      else if (!POOL_SPECIFIC_FAILURES.has(response.error.kind)) return err(response.error);
-      else if (response.error.kind !== 'not-found') leftOut ??= response.error;
-    }
-    return usages.size === 0 && leftOut !== null ? err(leftOut) : { ok: true, value: usages, leftOut };
-  };
-
   const answering = (): ListedMember[] =>
     deps.snapshot().members.filter(({ probe }) => probe.state === 'answering');
-  return createPollEach({ ...deps, queries, answering });
+  const polls = createPollEach({ ...deps, queries, answering });
+  return polls;
 }
 
 const POOL_SPECIFIC_FAILURES: ReadonlySet<Failure['kind']> = new Set([

@@ -41,6 +41,12 @@ import { type Sensors, readSensors } from '../sensors/sensor.ts';
 import { createUsageSensors } from '../sensors/usage.ts';
 import { createSnapshotSensor } from '../sensors/snapshot-overdue.ts';
 import { createInspectionPoll } from '../inspection/inspection-poll.ts';
+import type { CostlyRequests } from '../../lxd/costly-requests.ts';
+import { readCeph } from '../ceph/managers.ts';
+import { createCephSensor } from '../sensors/ceph-sensor.ts';
+import { createPollSensor } from '../sensors/poll-sensor.ts';
+import { createPoolSensor } from '../sensors/pool-sensor.ts';
+import { createPollFailures } from './poll-failures.ts';
 
 export type ClusterPollingDeps = {
   cluster: PolledClusterInfo;
@@ -48,7 +54,9 @@ export type ClusterPollingDeps = {
   first: ClusterSnapshot;
   /** Whether the process that recorded `first` ended without shutting down. */
   wasKilled?: boolean;
+  /** Both clients must apply the limits of `costly`. */
   client: LxdClient;
+  costly: CostlyRequests;
   /** Returns the client of the metrics certificate, or null if none is configured. */
   metricsClient?: () => LxdClient | null;
   endpoints: Endpoints;
@@ -96,13 +104,14 @@ export type ClusterPolling = {
 };
 
 export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
-  const { cluster, client, endpoints, details, clock, random, spacing = createSpacing(clock) } = deps;
+  const { cluster, client, costly, endpoints, details, clock, random, spacing = createSpacing(clock) } = deps;
   const now = clock.nowMs;
   const controller = new AbortController();
   const { signal } = controller;
   const current = createCurrentSnapshot(deps.first);
   const snapshot = current.get;
-  const shared = { client, endpoints, details, current, snapshot, clock, random, signal };
+  const failures = createPollFailures(now);
+  const shared = { client, costly, failures, endpoints, details, current, snapshot, clock, random, signal };
   const operations = createOperations((name) =>
     snapshot().members.some(({ server_name }) => server_name === name),
   );
@@ -244,6 +253,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     countMembers: deps.countMembers ?? (() => snapshot().members.length),
     extensionsOf: (url) => monitor.extensionsOf(url),
     poolNames: clusterPolls.poolNames,
+    onPoolError: clusterPolls.refreshPools,
   });
 
   const memberPolls = withUsagePoll(detailPolls, {
@@ -295,6 +305,14 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     'operation-stuck': createOperationSensor(),
     'clock-skew': createClockSensor(monitor.clockOf),
     ...createUsageSensors(details),
+    'pool-unreadable': createPoolSensor(details),
+    'ceph-health': createCephSensor({
+      read: (config) => readCeph(config, signal),
+      instances: details.instances.list,
+      published: deps.published ?? snapshot,
+      now,
+    }),
+    'not-monitored': createPollSensor(failures),
   };
 
   publisher.publish();

@@ -9,13 +9,18 @@ const RETRY_MS = 5000;
 /** If probes are less frequent than this, a timer also checks for due queries. */
 const CHECK_INTERVAL_MS = 2000;
 const MAX_CONCURRENT_MEMBERS = 64;
+const JITTER = 0.1;
+
+/** Returns the interval with which a query never runs before `pauseMs` has passed, although it can run early. */
+export const intervalAfter = (pauseMs: number): number =>
+  Math.ceil((pauseMs + CHECK_INTERVAL_MS / 2) / (1 - JITTER));
 
 export type MemberQuery<T> = {
   isSupported(target: T): boolean;
   /** Runs the query and resolves to true on success. The promise must not reject. */
   run(target: T): Promise<boolean>;
   /** Delay between a response and the next request to the same member. */
-  everyMs(): number;
+  everyMs(target: T): number;
 };
 
 export type PollEachDeps<T> = {
@@ -63,9 +68,9 @@ export function createPollEach<T extends { url: string }>(deps: PollEachDeps<T>)
       if (!isDue(target, query)) continue;
       if (signal.aborted || cooldowns.get(target.url) !== own) break;
       const succeeded = await query.run(target);
-      const pauseMs = succeeded ? query.everyMs() : Math.min(query.everyMs(), RETRY_MS);
+      const pauseMs = succeeded ? query.everyMs(target) : Math.min(query.everyMs(target), RETRY_MS);
       // Jitter spreads out members that were first queried at the same time.
-      own.set(query, { fromMs: clock.nowMs(), pauseMs: pauseMs * (0.9 + 0.2 * random()) });
+      own.set(query, { fromMs: clock.nowMs(), pauseMs: pauseMs * (1 + JITTER * (2 * random() - 1)) });
     }
     semaphore.release();
     inFlight.delete(target.url);

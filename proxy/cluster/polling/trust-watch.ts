@@ -14,6 +14,7 @@ import type { OtherCertificate, Trust } from '../../wire/trust.ts';
 import { hasNoRoute } from '../../domain/members/member-status.ts';
 import { type SlowPoll, startSlowPoll } from './slow-poll.ts';
 import { type RotatedCertificate, findRotatedCertificate } from './certificate-rotation.ts';
+import type { PollFailures } from './poll-failures.ts';
 
 /**
  * The certificate is checked periodically, because open connections do not reveal which certificate a new
@@ -71,6 +72,7 @@ export type TrustWatchDeps = {
   onSuccessor?: ((next: RotatedCertificate) => void) | undefined;
   clock: Clock;
   random(): number;
+  failures: PollFailures;
   signal: AbortSignal;
 };
 
@@ -190,7 +192,11 @@ export function watchTrust(deps: TrustWatchDeps): TrustWatch {
       const [origin] = candidates();
       if (origin === undefined) return null;
       const of = { fingerprint: client.clientFingerprint(), extensions: extensions() ?? new Set<string>() };
-      const response = await fetchGrant(client, origin, of, { deadlineMs: DEADLINE_MS, signal });
+      const response = await deps.failures.watch(
+        'grant',
+        '',
+        fetchGrant(client, origin, of, { deadlineMs: DEADLINE_MS, signal }),
+      );
       if (signal.aborted || !response.ok) return null;
       grant = response.value.value;
       onChange();

@@ -9,13 +9,13 @@ import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { missingExtension } from '../state/part.ts';
-import { type PollEach, createPollEach } from './poll-each.ts';
+import { type PollEach, createPollEach, intervalAfter } from './poll-each.ts';
+import { type CostlyRequests, MAX_OPEN_MS } from '../../lxd/costly-requests.ts';
+import type { PollFailures } from './poll-failures.ts';
 
 const INTERVAL_MS = 60_000;
 /** A rate limit across all clusters. It lengthens the interval above 600 members. */
 const MAX_PER_SECOND = 10;
-/** The server queries every running instance, which takes seconds on a full member. */
-const DEADLINE_MS = 20_000;
 /** An instance that started more recently may be missing from the metrics, which the server caches. */
 const STARTUP_MS = 30_000;
 const EXTENSION = 'metrics';
@@ -39,6 +39,7 @@ const oomEvent = ({ project, name }: InstanceRef, location: string, atMs: number
 
 export type UsagePollDeps = {
   client: Pick<LxdClient, 'get'>;
+  costly: Pick<CostlyRequests, 'pauseMs'>;
   /** Returns the client of the metrics certificate, or null if none is configured. */
   metricsClient(): Pick<LxdClient, 'get'> | null;
   endpoints: Pick<Endpoints, 'originFor'>;
@@ -50,6 +51,7 @@ export type UsagePollDeps = {
   onOomKill(event: LifecycleEvent): void;
   clock: Clock;
   random(): number;
+  failures: PollFailures;
   signal: AbortSignal;
 };
 
@@ -59,7 +61,12 @@ export type UsagePollDeps = {
  */
 export function withUsagePoll(others: PollEach<ListedMember>, deps: UsagePollDeps): PollEach<ListedMember> {
   const { details, snapshot, clock, signal } = deps;
-  const everyMs = (): number => Math.max(INTERVAL_MS, (1000 * deps.countMembers()) / MAX_PER_SECOND);
+  const everyMs = (member: ListedMember | null): number =>
+    Math.max(
+      INTERVAL_MS,
+      (1000 * deps.countMembers()) / MAX_PER_SECOND,
+      intervalAfter(deps.costly.pauseMs((member && deps.endpoints.originFor(member)) ?? '', 'metrics')),
+    );
   const listStatus = () => snapshot().rings.instances.status;
   /** When a certificate that cannot list instances was last tried. Null if it could read their metrics. */
   let triedAtMs: number | null = null;
@@ -81,16 +88,21 @@ export function withUsagePoll(others: PollEach<ListedMember>, deps: UsagePollDep
     if (origin === null) return false;
     if (isLikelyDenied() && details.usage.freshMembers(clock.nowMs()).length === 0) triedAtMs = clock.nowMs();
     const client = deps.metricsClient() ?? deps.client;
+    // The previous reading becomes stale by itself, so the request needs no deadline of its own.
     const response =
       deps.extensionsOf(url)?.has(EXTENSION) === true
-        ? await fetchInstanceCounters(client, origin, { deadlineMs: DEADLINE_MS, signal })
+        ? await deps.failures.watch(
+            'metrics',
+            name,
+            fetchInstanceCounters(client, origin, { deadlineMs: MAX_OPEN_MS, signal }),
+          )
         : err(missingExtension(EXTENSION));
     if (signal.aborted) return true;
     const isEmpty = response.ok && response.value.length === 0;
     if (response.ok && !isEmpty) triedAtMs = null;
     const isHidden = isEmpty && hidesInstances(name);
     const nowMs = clock.nowMs();
-    details.usage.update(name, isHidden ? err(NOT_PERMITTED) : response, everyMs(), nowMs);
+    details.usage.update(name, isHidden ? err(NOT_PERMITTED) : response, everyMs(member), nowMs);
     for (const instance of response.ok ? response.value : [])
       if (details.usage.lastOomKillAtMs(instance) === nowMs) deps.onOomKill(oomEvent(instance, name, nowMs));
     // The request is expensive for the server, so a failure is not retried early.
@@ -103,7 +115,7 @@ export function withUsagePoll(others: PollEach<ListedMember>, deps: UsagePollDep
     listStatus() !== 'pending' &&
     !(isLikelyDenied() && triedAtMs !== null && isWithin(clock, triedAtMs, INTERVAL_MS));
 
-  const own = createPollEach({
+  const own = createPollEach<ListedMember>({
     ...deps,
     queries: [{ isSupported, run, everyMs }],
     answering: () => snapshot().members.filter(({ probe }) => probe.state === 'answering'),
@@ -122,7 +134,7 @@ export function withUsagePoll(others: PollEach<ListedMember>, deps: UsagePollDep
       own.forget(url);
       const name = snapshot().members.find((member) => member.url === url)?.server_name;
       if (name !== undefined && details.usage.freshMembers(clock.nowMs()).includes(name))
-        details.usage.update(name, err(UNREACHABLE), everyMs(), clock.nowMs());
+        details.usage.update(name, err(UNREACHABLE), everyMs(null), clock.nowMs());
     },
     refreshSoon: others.refreshSoon,
   };

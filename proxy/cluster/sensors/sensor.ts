@@ -22,7 +22,7 @@ export function readSensors(
   const readings: SensorReadings = {};
   for (const code of SENSOR_CODES) {
     const sensor = sensors[code];
-    if (sensor && !config.ignore?.includes(code)) readings[code] = sensor(snapshot, config);
+    if (sensor && !config.ignore?.some((each) => each === code)) readings[code] = sensor(snapshot, config);
   }
   return readings;
 }

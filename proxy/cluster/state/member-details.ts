@@ -33,6 +33,7 @@ import {
   hardwareOf,
   poolsOf,
   poolsPart,
+  usages,
   usedShares,
   vitalsOf,
 } from './member-record.ts';
@@ -40,6 +41,7 @@ import { type PartResult, STATE_EXTENSION, updatePart, missingExtension } from '
 import { type LatencyTracker, createLatencyTracker } from './latency-tracker.ts';
 import { type RecentRange, type Samples, createSamples } from './samples.ts';
 import { type Inspections, type SharedInspections, createInspections } from '../inspection/inspections.ts';
+import { NO_UNREAD_POOLS, type UnreadPool, type UnreadPools, nextUnreadPools } from './unread-pools.ts';
 
 export type SharedDetail =
   | SharedUsage
@@ -65,7 +67,14 @@ export type MemberDetails = {
   updateServer(url: string, facts: ServerFacts, nowMs: number): void;
   updateState(url: string, response: PartResult<MemberState>, nowMs: number): void;
   updateHardware(url: string, response: PartResult<Hardware>, nowMs: number): void;
-  updatePools(url: string, response: PartResult<Map<string, PoolUsage>>, nowMs: number): void;
+  /** Omit `failures` if the requests say nothing about single pools. */
+  updatePools(
+    url: string,
+    response: PartResult<Map<string, PoolUsage>>,
+    nowMs: number,
+    failures?: ReadonlyMap<string, Omit<UnreadPool, 'last'>>,
+  ): void;
+  unreadPools(url: string): UnreadPools;
   /** Adds member metrics, slow-response flags and pool totals to the snapshot. */
   mergeInto(snapshot: ClusterSnapshot): ClusterSnapshot;
   /** Records metric samples from a published snapshot and drops the data of removed members. */
@@ -197,14 +206,27 @@ export function createMemberDetails(): MemberDetails {
       }));
     },
     updateState: (url, response, nowMs) =>
-      amend(url, ({ state }) => ({ state: updatePart(state, response, nowMs) })),
+      amend(url, ({ state }) => ({
+        state: updatePart(state, response, nowMs),
+        ...(response.ok && { unreadPools: NO_UNREAD_POOLS }),
+      })),
     updateHardware: (url, response, nowMs) =>
       amend(url, ({ hardware }) => ({ hardware: updatePart(hardware, response, nowMs) })),
-    updatePools: (url, response, nowMs) =>
-      amend(url, ({ poolUsage }) => {
-        const usages = response.ok ? { ...response, value: Object.fromEntries(response.value) } : response;
-        return { poolUsage: updatePart(poolUsage, usages, nowMs) };
+    updatePools: (url, response, nowMs, failures) =>
+      amend(url, (was) => {
+        const read = response.ok ? { ...response, value: Object.fromEntries(response.value) } : response;
+        const lastOf = (pool: string): UnreadPool['last'] => {
+          const [figures, atMs] = [new Map(usages(was)).get(pool), poolsPart(was).observedAtMs];
+          return figures === undefined || atMs === null ? null : { usage: figures, atMs };
+        };
+        return {
+          poolUsage: updatePart(was.poolUsage, read, nowMs),
+          ...(failures && {
+            unreadPools: nextUnreadPools(was.unreadPools ?? NO_UNREAD_POOLS, failures, lastOf),
+          }),
+        };
       }),
+    unreadPools: (url) => recordOf(url).unreadPools ?? NO_UNREAD_POOLS,
     mergeInto(snapshot) {
       const known = snapshot.members.map(viewOf);
       const filled = snapshot.members.map((member, index) => {

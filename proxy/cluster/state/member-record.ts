@@ -11,6 +11,7 @@ import { memberMemoryOf } from '../../domain/resources/member-memory.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import { share } from '../../domain/resources/usage.ts';
 import { type CachedPart, EMPTY_PART } from './part.ts';
+import type { UnreadPools } from './unread-pools.ts';
 
 export type MemberRecord = {
   server: CachedPart<ServerFacts>;
@@ -20,6 +21,7 @@ export type MemberRecord = {
   poolUsage: CachedPart<Readonly<Record<string, PoolUsage>>>;
   /** Their usage is ignored, because the server reports the file system below the mount point. */
   unavailablePools?: readonly string[];
+  unreadPools?: UnreadPools;
 };
 
 export const NEW_RECORD: MemberRecord = {
@@ -81,7 +83,7 @@ const arePoolsFromState = ({ state, poolUsage }: MemberRecord): boolean =>
   (state.part.status !== 'unsupported' &&
     (state.part.observedAtMs ?? 0) >= (poolUsage.part.observedAtMs ?? 0));
 
-function usages(record: MemberRecord): [name: string, usage: PoolUsage][] {
+export function usages(record: MemberRecord): [name: string, usage: PoolUsage][] {
   const { state, poolUsage, unavailablePools = [] } = record;
   const reported = arePoolsFromState(record) ? state.value?.storage_pools : poolUsage.value;
   return Object.entries(reported ?? {}).filter(([name]) => !unavailablePools.includes(name));
@@ -99,20 +101,29 @@ const spacesOf = (record: MemberRecord): PoolSpace[] =>
  */
 export function poolsOf(record: MemberRecord, pools: readonly StoragePool[] | null): MemberPool[] | null {
   const reported = new Map(usages(record));
-  if (reported.size === 0 && pools === null) return null;
+  const unread = new Map(
+    Object.entries(record.unreadPools ?? {}).flatMap(([name, { last }]) =>
+      last === null || record.unavailablePools?.includes(name) ? [] : [[name, last]],
+    ),
+  );
+  if (reported.size + unread.size === 0 && pools === null) return null;
   const listed = new Map((pools ?? []).map((pool) => [pool.name, pool]));
   const drivers = record.server.value?.storage_supported_drivers ?? [];
-  return [...new Set([...listed.keys(), ...reported.keys()])].toSorted().map((name): MemberPool => {
-    const pool = listed.get(name) ?? null;
-    const usage = reported.get(name);
-    return {
-      name,
-      pool,
-      remote: pool === null ? null : isRemote(pool.driver, drivers),
-      space: usage?.space ?? null,
-      inodes: usage?.inodes ?? null,
-    };
-  });
+  return [...new Set([...listed.keys(), ...reported.keys(), ...unread.keys()])]
+    .toSorted()
+    .map((name): MemberPool => {
+      const pool = listed.get(name) ?? null;
+      const last = unread.get(name);
+      const usage = last?.usage ?? reported.get(name);
+      return {
+        name,
+        pool,
+        remote: pool === null ? null : isRemote(pool.driver, drivers),
+        space: usage?.space ?? null,
+        inodes: usage?.inodes ?? null,
+        ...(last && { lastReadAtMs: last.atMs }),
+      };
+    });
 }
 
 /**
@@ -138,7 +149,7 @@ export const isRemote = (driver: string, listed: ServerFacts['storage_supported_
 /** Returns the used fraction (0 to 1) of each pool, by pool name. */
 export const usedShares = (pools: readonly MemberPool[] | null): Map<string, number> =>
   new Map(
-    (pools ?? []).flatMap(({ name, space }) =>
-      space === null ? [] : [[name, share(space.used, space.total)]],
+    (pools ?? []).flatMap(({ name, space, lastReadAtMs }) =>
+      space === null || lastReadAtMs !== undefined ? [] : [[name, share(space.used, space.total)]],
     ),
   );

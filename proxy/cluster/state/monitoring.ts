@@ -14,12 +14,29 @@ export const withWatchChoices = (
 /** Copies the options that the health rules and the pages need into the snapshot. */
 export function withMonitoring(snapshot: ClusterSnapshot, config: MonitoringConfig = {}): ClusterSnapshot {
   const { thresholds, uiUrl, allowWriteAccess } = config;
+  const monitorsCeph = config.ceph && true;
   const { thresholds: previous, ...rest } = snapshot;
-  const { uiUrl: previousUrl, allowWriteAccess: wasAllowed, ...identity } = snapshot.cluster;
-  if (thresholds === previous && uiUrl === previousUrl && allowWriteAccess === wasAllowed) return snapshot;
+  const {
+    uiUrl: previousUrl,
+    allowWriteAccess: wasAllowed,
+    monitorsCeph: didMonitor,
+    ...identity
+  } = snapshot.cluster;
+  if (
+    thresholds === previous &&
+    uiUrl === previousUrl &&
+    allowWriteAccess === wasAllowed &&
+    monitorsCeph === didMonitor
+  )
+    return snapshot;
   return {
     ...rest,
-    cluster: { ...identity, ...(uiUrl && { uiUrl }), ...(allowWriteAccess && { allowWriteAccess }) },
+    cluster: {
+      ...identity,
+      ...(uiUrl && { uiUrl }),
+      ...(allowWriteAccess && { allowWriteAccess }),
+      ...(monitorsCeph && { monitorsCeph }),
+    },
     ...(thresholds && { thresholds }),
   };
 }

@@ -23,6 +23,7 @@ import {
   type Parsed,
   invalid,
 } from '../values.ts';
+import { CephOptions } from './ceph.ts';
 
 const PairOptions = z.strictObject({
   clientCert: scalar.describe('PEM file with the client certificate.'),
@@ -58,6 +59,7 @@ export const ClusterOptions = z.strictObject({
   metrics: PairOptions.optional().describe('A certificate of type metrics, used to read instance usage.'),
   ...MonitoringOptions.shape,
   maintenance: MaintenanceOptions.optional().describe('Conditions for rolling maintenance.'),
+  ceph: CephOptions.optional().describe("Monitors Ceph's health through its managers."),
 });
 type ClusterSection = Section<typeof ClusterOptions>;
 
@@ -98,7 +100,8 @@ export function readCluster(section: ClusterSection, context: ClusterReadContext
   const actions = readActions(section.at(ActionsOptions, 'actions'), client, context);
   const metrics = readClientPair(section.at(PairOptions, 'metrics'), context) ?? undefined;
   const maintenance = section.section(MaintenanceOptions, 'maintenance');
-  const monitoring = readMonitoring(section.at(MonitoringOptions), maintenance, context.files);
+  const ceph = section.section(CephOptions, 'ceph');
+  const monitoring = readMonitoring(section.at(MonitoringOptions), { maintenance, ceph }, context.files);
   if (name === undefined || key === undefined || client === null || server === null) return null;
   if (problems.length > before || endpoints.length === 0) return null;
   return {

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import type { WatchRules } from '../../domain/instances/instance-watch.ts';
 import { isUserKey } from '../../domain/instances/user-filter.ts';
-import { SENSOR_CODES, type SensorCode } from '../../domain/problems/sensor-reading.ts';
+import { QUIET_CODES, type QuietCode } from '../../domain/problems/sensor-reading.ts';
 import type { Files } from '../files.ts';
 import { type MaintenanceOptions, readMaintenanceChecks } from './maintenance-checks.ts';
 import { anyCase, flag, listOf, scalarOf } from './option.ts';
@@ -10,6 +10,7 @@ import { quote } from '../problems.ts';
 import { type Section, withoutUnset } from '../section.ts';
 import { ThresholdOptions, toThresholds } from './thresholds.ts';
 import { type Parsed, invalid } from '../values.ts';
+import { type CephOptions, readCeph } from './ceph.ts';
 
 const patterns = listOf(parsePattern, 'list a pattern, such as shop/db-*, or remove the line').default([]);
 const WatchOptions: z.ZodType<WatchRules> = z.strictObject({
@@ -19,7 +20,7 @@ const WatchOptions: z.ZodType<WatchRules> = z.strictObject({
 
 export const MonitoringOptions = z.strictObject({
   allowWriteAccess: flag.describe('Turns off the warning that clientCert can modify the cluster.'),
-  ignore: listOf(parseSensorCode, 'list the code of a problem, or remove the line', SENSOR_CODES)
+  ignore: listOf(parseQuietCode, 'list the code of a problem, or remove the line', QUIET_CODES)
     .optional()
     .describe('The quiet failures to turn off.'),
   uiUrl: scalarOf(parseUiUrl).optional().describe("URL of the server's own web UI, for links to instances."),
@@ -39,7 +40,13 @@ export type MonitoringConfig = ReturnType<typeof readMonitoring>;
 
 export function readMonitoring(
   section: Section<typeof MonitoringOptions>,
-  maintenance: Section<typeof MaintenanceOptions> | undefined,
+  {
+    maintenance,
+    ceph,
+  }: {
+    maintenance: Section<typeof MaintenanceOptions> | undefined;
+    ceph: Section<typeof CephOptions> | undefined;
+  },
   files: Files,
 ) {
   const { thresholds, allowWriteAccess, ...values } = section.values();
@@ -52,6 +59,7 @@ export function readMonitoring(
     instanceDiskThreshold: thresholds?.instanceDisk,
     maintenanceWaitMs: maintenance?.get('wait'),
     maintenanceChecks: maintenance && readMaintenanceChecks(maintenance, files),
+    ceph: ceph && readCeph(ceph, files),
   });
 }
 
@@ -85,12 +93,12 @@ function parseUserKey(text: string): Parsed<string> {
   );
 }
 
-function parseSensorCode(text: string): Parsed<SensorCode> {
-  const code = SENSOR_CODES.find((each) => each === text);
+function parseQuietCode(text: string): Parsed<QuietCode> {
+  const code = QUIET_CODES.find((each) => each === text);
   return code === undefined
     ? invalid(
         `${quote(text)} is not a problem that can be turned off`,
-        `use one of ${SENSOR_CODES.join(', ')}`,
+        `use one of ${QUIET_CODES.join(', ')}`,
       )
     : { ok: true, value: code };
 }

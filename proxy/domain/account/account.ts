@@ -3,7 +3,13 @@ import type { Account, AccountProblem, InstanceGroup, Span } from '../../wire/ac
 import type { AffectedInstance } from '../../wire/review.ts';
 import { diagnoseUnreachable } from '../members/unreachable.ts';
 import type { Situation } from '../problems/situation.ts';
-import { groupOfProblem, groupsOfHistory, groupsOfWorkload, isInstanceOutage } from './instance-groups.ts';
+import {
+  groupOfProblem,
+  groupOfUsers,
+  groupsOfHistory,
+  groupsOfWorkload,
+  isInstanceOutage,
+} from './instance-groups.ts';
 import { stepsOf } from './next-step.ts';
 import { compareSeriousness, isMemberOutage } from './seriousness.ts';
 
@@ -70,6 +76,7 @@ export function accountOf(
   const open = sorted.filter(isOpenSpan);
   const recorded = [
     ...own.filter(isInstanceOutage).flatMap(groupOfProblem),
+    ...own.flatMap((each) => groupOfUsers(each, projects)),
     ...[
       ...all.filter(({ code }) => code === 'workload-down'),
       ...own.filter(({ code }) => code === 'rebooted'),

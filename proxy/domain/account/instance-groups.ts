@@ -4,6 +4,7 @@ import type { AffectedInstance } from '../../wire/review.ts';
 import { instancesIn, countOf, namesIn } from '../instances/instance-lists.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { isMemberOutage } from './seriousness.ts';
+import { POOL_USERS } from '../resources/pool-users.ts';
 
 type State = InstanceGroup['state'];
 
@@ -38,6 +39,14 @@ export function groupOfProblem(problem: AccountProblem): InstanceGroup[] {
   return [
     { state, member, instances: [{ project, name }], count: 1, problem: problem.key, ...spanOf(problem) },
   ];
+}
+
+/** Returns the instances that use the storage which the problem is about. */
+export function groupOfUsers(problem: AccountProblem, projects: readonly string[] | null): InstanceGroup[] {
+  const users = instancesIn(problem, POOL_USERS, projects);
+  return users.count === 0
+    ? []
+    : [{ state: 'dependent', member: problem.subject.member, ...users, ...spanOf(problem) }];
 }
 
 /** What is known beside a workload's own record. `affected` is from the history, and empty for the present. */

@@ -20,6 +20,7 @@ import {
   membersOf,
   pastPredicate,
 } from './topics.ts';
+import { POOL_USERS } from '../resources/pool-users.ts';
 
 const MAX_TARGETS = 3;
 
@@ -57,13 +58,18 @@ export function instanceResults(account: Account): Clause[] {
     clause(groups, 'down', ` for ${formatDowntime(groups)}`);
   const moved = movedClause(account);
   const [kept, unknown] = [others('kept-running'), [...others('unknown'), ...others('probably-running')]];
+  // Rollcall does not see what storage that hangs or is full does to an instance.
+  const mayHaveWorked = [...account.open, ...account.ended].some(({ params }) => POOL_USERS in params);
   return [
     ...clause(others('removed'), 'removed from the cluster'),
     ...downFor(own),
     ...downFor(others('restarted')),
     ...(moved === null ? [] : [followedBy(moved, ` after ${formatLongest(inState(account, 'moved'))}`)]),
     ...clause(others('stopped'), 'stopped'),
-    ...clause(others('dependent'), 'without a pool or network'),
+    ...clause(
+      others('dependent'),
+      mayHaveWorked ? 'using the affected storage' : 'without a pool or network',
+    ),
     ...clause(unknown, `last seen running on ${nameList(membersOf(unknown))}`),
     ...(kept.length === 0 ? [] : [instanceClause(kept, did('kept running'))]),
   ];

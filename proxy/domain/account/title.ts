@@ -24,6 +24,7 @@ import {
   pastPredicate,
   topicsOf,
 } from './topics.ts';
+import { usersClause } from '../resources/pool-users.ts';
 
 /** `keys` are the problems that the title states, so that the text below does not repeat it. */
 export type Title = Clause & { keys: ReadonlySet<string> };
@@ -108,7 +109,16 @@ function openParts(account: Account, { news, maxInstanceNames = MAX_NAMES }: Tit
         ? problemPart(each, ['needs a restore', 'need a restore'])
         : problemPart(each),
     ),
+    ...usersPart(account),
   ];
+}
+
+/** Follows the clause about the storage, so it is stated only if that is the only problem. */
+function usersPart(account: Account): Part[] {
+  const { total } = tally(inState(account, 'dependent').filter(isOpenSpan));
+  const isAlone = account.open.length === 1 && account.open[0]?.state === 'present';
+  const clause = words(usersClause(total));
+  return total > 0 && isAlone ? [{ keys: [], full: clause, brief: clause }] : [];
 }
 
 /** Returns a clause such as `h2, h3 and their 8 instances are back`. */

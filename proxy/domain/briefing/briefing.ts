@@ -107,7 +107,7 @@ function ownItem(
   const item = {
     ...facts,
     key: first.key,
-    instances: dependentsOf(account, situation),
+    instances: [...inState(account, 'dependent'), ...dependentsOf(account, situation)],
     nextStep: maintenanceStep(group, situation) ?? (first.awaitsEvidence ? null : account.nextStep),
     evidence: describeEvacuation(group),
   };

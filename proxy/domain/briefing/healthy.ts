@@ -6,6 +6,7 @@ import { type Situation, membersWhere } from '../problems/situation.ts';
 import { paragraph } from '../text/clause.ts';
 import { describeCoverage, onlineClause, pendingClauses } from '../verdict/assess.ts';
 import { statementOf } from './statement.ts';
+import { describeCephCoverage } from '../resources/ceph.ts';
 
 function describeRunning({ snapshot, nowMs }: Situation): string {
   if (!areInstancesLive(snapshot.rings.instances, nowMs)) return '';
@@ -33,6 +34,7 @@ export function healthyItem(situation: Situation): BriefingItem {
       describeRunning(situation),
       describeHeadroom(situation),
       describeCoverage(situation) ?? '',
+      describeCephCoverage(situation.snapshot) ?? '',
     ),
   );
 }

@@ -54,6 +54,9 @@ import {
 import { blocked, mixedVersions, unknownStatus } from './kinds/versions.ts';
 import { instancesUnreadable } from './kinds/unread-instances.ts';
 import { workloadDown } from './kinds/workload.ts';
+import { cephHealth } from './kinds/ceph-health.ts';
+import { notMonitored } from './kinds/not-monitored.ts';
+import { poolUnreadable } from './kinds/pool-unreadable.ts';
 
 export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
   evacuating,
@@ -81,6 +84,8 @@ export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
   'unknown-status': unknownStatus,
   'pool-unavailable': poolUnavailable,
   'network-unavailable': networkUnavailable,
+  'pool-unreadable': poolUnreadable,
+  'ceph-health': cephHealth,
   'checking-resources': checkingResources,
   'workload-down': workloadDown,
   'cluster-down': clusterDown,
@@ -114,6 +119,7 @@ export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
   'leader-changed': leaderChanged,
   'mixed-versions': mixedVersions,
   'groups-failing': groupsFailing,
+  'not-monitored': notMonitored,
   recording,
 };
 

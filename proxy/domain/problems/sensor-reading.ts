@@ -5,7 +5,7 @@
 import type { Described, Finding, Recovery } from './finding.ts';
 
 /** The codes that a cluster's `ignore` option can turn off. */
-export const SENSOR_CODES = [
+export const QUIET_CODES = [
   'snapshot-overdue',
   'oom-kills',
   'instance-memory-full',
@@ -13,7 +13,11 @@ export const SENSOR_CODES = [
   'check-failing',
   'operation-stuck',
   'clock-skew',
+  'pool-unreadable',
 ] as const;
+export type QuietCode = (typeof QUIET_CODES)[number];
+
+export const SENSOR_CODES = [...QUIET_CODES, 'ceph-health', 'not-monitored'] as const;
 export type SensorCode = (typeof SENSOR_CODES)[number];
 
 export const isFromSensor = ({ code }: Described): boolean => SENSOR_CODES.some((each) => each === code);
@@ -27,7 +31,7 @@ export type Symptom = Finding & { isConfirmed: boolean };
 export type SensorReading = {
   symptoms: readonly Symptom[];
   /** Decides what it means that an open problem has no symptom. */
-  recovery(problem: Described): Recovery;
+  recovery(problem: Described & Pick<Finding, 'members'>): Recovery;
 };
 
 export type SensorReadings = Partial<Record<SensorCode, SensorReading>>;

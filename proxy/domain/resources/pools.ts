@@ -3,21 +3,33 @@ import type { PoolTotal } from '../../wire/snapshot.ts';
 import type { MemberMetrics, PoolSpace } from '../../wire/member-metrics.ts';
 import { share } from './usage.ts';
 
-/** Sums the pools of all members. A remote pool is shared storage, so it is counted once. */
+const readAtMs = ({ lastReadAtMs = Infinity }: Pick<PoolTotal, 'lastReadAtMs'>): number => lastReadAtMs;
+
+/** Sums the pools of all members. A remote pool is shared storage, so only its latest reading counts. */
 export function poolTotals(perMember: readonly (readonly MemberPool[] | null)[]): PoolTotal[] {
   const totals = new Map<string, PoolTotal>();
   for (const list of perMember)
-    for (const { name, pool, remote, space } of list ?? []) {
+    for (const { name, pool, remote, space, lastReadAtMs } of list ?? []) {
       if (space === null) continue;
       const total = totals.get(name);
-      const [usedBytes, totalBytes, members] = [space.used, space.total, (total?.members ?? 0) + 1];
-      if (total === undefined || remote === true) {
-        totals.set(name, { name, driver: pool?.driver ?? null, remote, usedBytes, totalBytes, members });
-      } else {
-        total.usedBytes += usedBytes;
-        total.totalBytes += totalBytes;
-        total.members = members;
+      const own: PoolTotal = {
+        name,
+        driver: pool?.driver ?? null,
+        remote,
+        usedBytes: space.used,
+        totalBytes: space.total,
+        members: (total?.members ?? 0) + 1,
+        ...(lastReadAtMs !== undefined && { lastReadAtMs }),
+      };
+      if (total === undefined || (remote === true && readAtMs(own) >= readAtMs(total))) {
+        totals.set(name, own);
+        continue;
       }
+      total.members = own.members;
+      if (remote === true) continue;
+      total.usedBytes += own.usedBytes;
+      total.totalBytes += own.totalBytes;
+      if (readAtMs(own) < readAtMs(total)) total.lastReadAtMs = readAtMs(own);
     }
   return [...totals.values()].toSorted((a, b) => a.name.localeCompare(b.name));
 }

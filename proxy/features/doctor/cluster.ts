@@ -21,6 +21,7 @@ import { examineEach } from './members.ts';
 import { examineMetrics } from './metrics.ts';
 import { evaluatePermissions } from './permissions.ts';
 import type { DoctorContext } from './context.ts';
+import { examineCeph } from './ceph.ts';
 
 /**
  * `remembered` lists member addresses cached by an earlier run. They are used if the member list is
@@ -33,7 +34,8 @@ export async function examineCluster(
 ): Promise<Finding[]> {
   const client = createLxdClient(cluster);
   try {
-    return await examineAll(cluster, remembered, tools, client);
+    const parts = [examineAll(cluster, remembered, tools, client), examineCeph(cluster, tools.signal)];
+    return (await Promise.all(parts)).flat();
   } finally {
     await client.close();
   }

@@ -26,6 +26,7 @@ export const CHECKS = [
   'rights',
   'actions',
   'metrics',
+  'ceph',
   'client-certificate',
   'metrics-certificate',
   'cluster-certificate',

@@ -7,7 +7,7 @@ import { createResponseCache } from './cache.ts';
 import { REDACTIONS, redactBody } from './redact/response.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 
-export type ForwardResponse = { status: number; body: Buffer; etag: string | null };
+export type ForwardResponse = { status: number; body: Buffer; etag: string | null; ageMs?: number };
 
 export type Forwarder = { forward(request: ForwardRequest): Promise<ForwardResponse> };
 
@@ -34,13 +34,14 @@ export function createForwarder({ cluster, now }: ForwarderDeps): Forwarder {
         ? envelope(502, message)
         : envelope(503, `no member of the cluster is responding: ${message}`);
     }
-    const { status, body, etag } = response.value;
+    const { status, body, etag, ageMs } = response.value;
+    const age = ageMs === undefined ? {} : { ageMs };
     const redaction = REDACTIONS[resource.kind];
-    if (redaction === undefined) return { status, body, etag };
+    if (redaction === undefined) return { status, body, etag, ...age };
     const redacted = redactBody(body, redaction);
     return redacted === null
       ? envelope(502, `the server returned an unexpected response for ${path}`)
-      : { status, body: redacted, etag: null };
+      : { status, body: redacted, etag: null, ...age };
   };
 
   return {

@@ -15,9 +15,10 @@ import type { Cluster } from '../../cluster/cluster.ts';
 export type ForwardDeps = { clusters: Clusters; events: EventsEndpoint; now(): number };
 
 export function registerForward(app: FastifyInstance, { clusters, events, now }: ForwardDeps): void {
-  const send = (reply: FastifyReply, { status, body, etag }: ForwardResponse): FastifyReply => {
+  const send = (reply: FastifyReply, { status, body, etag, ageMs }: ForwardResponse): FastifyReply => {
     void reply.code(status).header('cache-control', 'no-store').type('application/json');
     if (etag !== null) void reply.header('etag', etag);
+    if (ageMs !== undefined) void reply.header('age', Math.floor(ageMs / 1000));
     return reply.send(body);
   };
   const forwarders = new WeakMap<Cluster, Forwarder>();

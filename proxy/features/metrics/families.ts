@@ -78,7 +78,9 @@ const pools = (name: string, help: string, of: 'usedBytes' | 'totalBytes'): Metr
   labels: ['pool'],
   of: ({ snapshot, nowMs }) =>
     isReadingFresh(snapshot.rings.pools.observedAtMs, snapshot.rings.pools, nowMs)
-      ? snapshot.pools.map((pool) => ({ labels: { pool: pool.name }, value: pool[of] }))
+      ? snapshot.pools
+          .filter(({ lastReadAtMs }) => lastReadAtMs === undefined)
+          .map((pool) => ({ labels: { pool: pool.name }, value: pool[of] }))
       : [],
 });
 

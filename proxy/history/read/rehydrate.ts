@@ -84,10 +84,13 @@ function probeAt(
 
 function memberPools(member: string, fact: PoolsFact | undefined, readings: Readings): MemberPool[] | null {
   return (
-    fact?.value?.map(({ totalBytes, ...pool }) => {
-      const used = plausibleUsage(roundOrNull(readings.pool(member, pool.name)), totalBytes);
+    fact?.value?.map(({ totalBytes, last, ...pool }) => {
+      const used = plausibleUsage(
+        last?.usedBytes ?? roundOrNull(readings.pool(member, pool.name)),
+        totalBytes,
+      );
       const space = used === null || totalBytes === null ? null : { used, total: totalBytes };
-      return { ...pool, space };
+      return { ...pool, space, ...(last && { lastReadAtMs: last.atMs }) };
     }) ?? null
   );
 }
@@ -133,8 +136,10 @@ function vitalsAt({ name, facts, readings, time }: MemberInputs, pools: MemberPo
             ...(host?.hugePages && { hugePages: host.hugePages }),
           },
     ...poolMetricsOf(
-      (pools ?? []).flatMap(({ name: pool, space }) =>
-        space === null ? [] : [{ name: pool, usedBytes: space.used, totalBytes: space.total }],
+      (pools ?? []).flatMap(({ name: pool, space, lastReadAtMs }) =>
+        space === null || lastReadAtMs !== undefined
+          ? []
+          : [{ name: pool, usedBytes: space.used, totalBytes: space.total }],
       ),
     ),
     instances: facts.counts.get(name) ?? null,

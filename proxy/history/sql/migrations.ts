@@ -94,6 +94,8 @@ export const MIGRATIONS: readonly string[] = [
   // Format 6 changes no table. Older versions would ignore the disruptions and the instance states, and read an
   // unexplained evacuation as maintenance.
   '',
+  // Format 7 changes no table. Older versions would skip the new kinds of problem, and show their time as healthy.
+  '',
 ];
 
 export const SCHEMA_VERSION = MIGRATIONS.length;

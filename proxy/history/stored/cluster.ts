@@ -47,6 +47,7 @@ export const FrameFact = z.object({
     hasIdentities: z.exactOptional(z.literal(true)),
     uiUrl: z.exactOptional(text),
     allowWriteAccess: z.exactOptional(z.literal(true)),
+    monitorsCeph: z.exactOptional(z.literal(true)),
     ownHost: z.exactOptional(
       z.object({ member: text, instance: z.exactOptional(z.object({ project: text, name: text })) }),
     ),

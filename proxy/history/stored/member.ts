@@ -128,6 +128,8 @@ export const PoolsFact = z.object({
         remote: z.nullable(z.boolean()),
         inodes: z.nullable(z.object({ used: number, total: number })),
         totalBytes: numberOrNull,
+        /** Set while the member cannot read the pool, which then has no samples. */
+        last: z.exactOptional(z.object({ usedBytes: number, atMs: number })),
       }),
     ),
   ),

@@ -229,7 +229,7 @@ export function poolsFact(
   return {
     part: partToStore(previous?.part, part, isPartFresh(part, slowPolls.pools, nowMs)),
     value:
-      value?.map(({ space, inodes, ...pool }) => {
+      value?.map(({ space, inodes, lastReadAtMs, ...pool }) => {
         const before = known.get(pool.name);
         const slow = (old: number | undefined, now: number, total: number): number =>
           numberToStore(old, now, AMOUNT_TOLERANCE * total);
@@ -244,6 +244,7 @@ export function poolsFact(
                 },
           totalBytes:
             space === null ? null : numberToStore(before?.totalBytes, space.total, space.total / 1000),
+          ...(space && lastReadAtMs !== undefined && { last: { usedBytes: space.used, atMs: lastReadAtMs } }),
         };
       }) ?? null,
   };

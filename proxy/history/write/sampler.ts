@@ -90,8 +90,8 @@ export function createSampler(): Sampler {
         put(state, 'memoryUsed', vitals.resourcesAtMs, vitals.memory?.usedBytes);
       }
       if (isNew('pools', vitals.poolsAtMs)) {
-        for (const { name: pool, space } of detail()?.pools.value ?? [])
-          put(state, poolMetric(pool), vitals.poolsAtMs, space?.used);
+        for (const { name: pool, space, lastReadAtMs } of detail()?.pools.value ?? [])
+          if (lastReadAtMs === undefined) put(state, poolMetric(pool), vitals.poolsAtMs, space?.used);
       }
       if (vitals.instances !== null && nowMs - lastSampled.counts >= COUNT_INTERVAL_MS) {
         lastSampled.counts = nowMs;

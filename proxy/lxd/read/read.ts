@@ -43,6 +43,8 @@ export type Fetched<T> = {
   value: T;
   origin: string;
   ms: number;
+  /** Set if this is an earlier response to a costly request. */
+  ageMs?: number;
   /** The `Date` header. */
   date?: string | null;
   leftOut?: Failure | null | undefined;
@@ -93,7 +95,7 @@ export async function read<T>(
   const last = entry?.last;
   const response = await client.get(origin, path, options);
   if (!response.ok) return response;
-  const { body, status, ms, date } = response.value;
+  const { body, status, ms, date, ageMs } = response.value;
   const parsed =
     last?.body.equals(body) === true
       ? last.parsed
@@ -102,5 +104,5 @@ export async function read<T>(
   if (!parsed.ok) return parsed;
   const { value, leftOut: why } = parsed.value;
   const leftOut: Failure | null = why === null ? null : { kind: 'garbage', message: `GET ${path}: ${why}` };
-  return ok({ value, origin, ms, date, leftOut });
+  return ok({ value, origin, ms, date, leftOut, ...(ageMs !== undefined && { ageMs }) });
 }

@@ -7,6 +7,8 @@ import { Sentence } from '../Sentence.tsx';
 import { StatusShape, TONES } from '../StatusShape.tsx';
 import { SinceWhen } from '../time/Timestamp.tsx';
 import type { ProblemsProps } from './Problems.tsx';
+import { splitReferences } from '../../lib/manual.ts';
+import { DocLink } from '../../ui/DocLink.tsx';
 
 /** A healthy cluster needs none of these. */
 const load = () => import('./Problems.tsx');
@@ -51,7 +53,15 @@ export function Band(props: BandProps) {
               </>
             )}
             {detail !== '' && ' · '}
-            <Sentence text={detail} {...names} />
+            {splitReferences(detail).map((part, index) =>
+              typeof part === 'string' ? (
+                <Sentence key={index} text={part} {...names} />
+              ) : (
+                <DocLink key={index} page={part.target}>
+                  Manual: {part.title}
+                </DocLink>
+              ),
+            )}
           </p>
         </div>
         <div className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-2 empty:hidden md:pt-1">

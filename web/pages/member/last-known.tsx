@@ -13,14 +13,14 @@ export function useIsDown(): boolean {
   return isDown(member, view.snapshot, nowMs);
 }
 
-type MemberValueProps = { atMs: number | null; poll: keyof SlowPolls; children: ReactNode };
+type MemberValueProps = { atMs: number | null; poll: keyof SlowPolls; stale?: boolean; children: ReactNode };
 
 /** A polled value of the member. It is dimmed if it is old or the member is down. */
-export function MemberValue({ atMs, poll, children }: MemberValueProps) {
+export function MemberValue({ atMs, poll, stale = false, children }: MemberValueProps) {
   const { view, nowMs } = useMember();
   const schedule = useIsDown() ? { everyMs: 0 } : view.snapshot.rings[poll];
   return (
-    <DatedValue atMs={atMs} poll={schedule} nowMs={nowMs}>
+    <DatedValue atMs={atMs} poll={schedule} nowMs={nowMs} stale={stale}>
       {children}
     </DatedValue>
   );

@@ -10,6 +10,7 @@ import { createEndpoints } from '../../../lxd/endpoints.ts';
 import { createMemberDetails } from '../../state/member-details.ts';
 import { firstSnapshot } from '../../state/snapshot.ts';
 import { pollCluster } from '../poll-cluster.ts';
+import { createCostlyRequests } from '../../../lxd/costly-requests.ts';
 
 const Watched = z.object({
   identity: z.object({ clientCertPem: z.string(), clientKeyPem: z.string(), serverFingerprint: z.string() }),
@@ -18,7 +19,8 @@ const Watched = z.object({
 
 const { identity, endpoints } = Watched.parse(JSON.parse(process.env['WATCHED'] ?? ''));
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
-const client = createLxdClient(identity);
+const costly = createCostlyRequests({ clock: systemClock });
+const client = costly.limit(createLxdClient(identity));
 const cluster = { key: 'test', name: 'test', demo: false, rollCallIntervalMs: 50, probeIntervalMs: 50 };
 const first = firstSnapshot(cluster, Date.now());
 const watcher = pollCluster({
@@ -26,6 +28,7 @@ const watcher = pollCluster({
   first,
   recording: () => first.recording,
   client,
+  costly,
   endpoints: createEndpoints(endpoints, []),
   validity: () => ({ clientNotAfterMs: null, serverNotAfterMs: null }),
   publish: ({ members }) => say(members.map(({ probe }) => probe.state).join(' ')),

@@ -86,6 +86,14 @@ const byPoolReading = byMember((member, situation, { subject }) => {
     : recovery;
 });
 
+/** A pool that cannot be read is missing from the member's current readings. */
+function isUnread({ name, member }: ProblemSubject, situation: Situation): boolean {
+  const total = situation.snapshot.pools.find((each) => each.name === name);
+  const isRead = (report: FullPool): boolean =>
+    report.pool.name === name && report.member.server_name === member;
+  return total?.lastReadAtMs !== undefined && !freshPools(situation).some(isRead);
+}
+
 export const poolFull: ProblemKind = {
   detect: (situation) =>
     [...Map.groupBy(freshPools(situation), ({ pool }) => pool.name)].flatMap(([name, reports]) => {
@@ -104,6 +112,7 @@ export const poolFull: ProblemKind = {
       );
     }),
   recovery(problem, situation) {
+    if (isUnread(problem.subject, situation)) return 'unobserved';
     if (problem.subject.member !== null) return byPoolReading(problem, situation);
     const { members, rings: slowPolls } = situation.snapshot;
     return byReading(

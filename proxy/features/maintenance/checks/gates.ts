@@ -11,6 +11,7 @@ import { incidentGate } from './incident-gate.ts';
 import { readServer } from './member-reads.ts';
 import { previewGates, unknownPreviewGates } from './preview-gates.ts';
 import type { GateResult } from './types.ts';
+import { cephGates } from './ceph-gate.ts';
 
 type Survey = {
   members: readonly Member[];
@@ -50,11 +51,13 @@ export async function surveyCluster(
   now: () => number,
 ): Promise<Survey> {
   const [first = '', ...others] = names;
-  const [assessed, failures, checks] = await Promise.all([
+  const [assessed, failures, ceph, http] = await Promise.all([
     assessAction(cluster, evacuationOf(first), now, others),
     probeMembers(cluster),
+    cephGates(cluster, now),
     Promise.all(gatingChecks(cluster).map(httpGate)),
   ]);
+  const checks = [...ceph, ...http];
   const nowMs = now();
   const polled = cluster.view().snapshot;
   const read = assessed.ok ? assessed.value.context : undefined;

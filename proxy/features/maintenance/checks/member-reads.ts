@@ -13,7 +13,7 @@ import {
 } from '../../../lxd/read/availability.ts';
 import { type ServerInfo, fetchServer } from '../../../lxd/read/cluster.ts';
 import type { LxdClient } from '../../../lxd/client.ts';
-import { responseListOf, stringMap } from '../../../lxd/read/read.ts';
+import { read, responseListOf, stringMap } from '../../../lxd/read/read.ts';
 import { type Result, err, ok } from '../../../util/result.ts';
 import type { Failure } from '../../../wire/snapshot.ts';
 import { type Acting, NO_CERTIFICATE, actAs } from '../../../actions/acting.ts';
@@ -66,8 +66,17 @@ export async function readUptime(
 ): Promise<Result<number | null, Failure>> {
   if (!server.apiExtensions.has('cluster_member_state')) return ok(null);
   const member = server.serverName;
-  const state = await readerOf(cluster, member).read(at`cluster/members/${member}/state`, Uptime);
-  return state.ok ? ok(state.value.sysinfo.uptime) : state;
+  const state = await read(
+    clientOf(cluster, member),
+    '',
+    at`cluster/members/${member}/state`,
+    Uptime,
+    OPTIONS,
+  );
+  if (!state.ok) return state;
+  // An earlier response is used again only while the same daemon responds.
+  const { value, ageMs = 0 } = state.value;
+  return ok(value.sysinfo.uptime + Math.floor(ageMs / 1000));
 }
 
 export const notResponding = (member: string, { kind }: Failure): string =>

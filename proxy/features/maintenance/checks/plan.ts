@@ -10,6 +10,7 @@ import type { MaintenancePlan } from '../../../wire/maintenance-run.ts';
 import type { Failure, LxdMember, Member, PoolTotal } from '../../../wire/snapshot.ts';
 import { listNames } from '../../../actions/preview/findings.ts';
 import { clearsByItself, surveyCluster } from './gates.ts';
+import { poolsOnCeph } from '../../../domain/resources/ceph.ts';
 
 type Roles = Pick<LxdMember, 'server_name' | 'roles'>;
 
@@ -47,7 +48,9 @@ export async function buildPlan(
       ...prediction,
     };
   });
-  const warnings = storageWarnings(cluster.view().snapshot.pools, cluster.monitoring()?.maintenanceChecks);
+  const warnings = cluster.monitoring()?.ceph
+    ? []
+    : storageWarnings(cluster.view().snapshot.pools, cluster.monitoring()?.maintenanceChecks);
   return ok({ observedAtMs: now(), refusal: null, members, ...(warnings.length > 0 && { warnings }) });
 }
 
@@ -71,9 +74,9 @@ export function storageWarnings(
   pools: readonly Pick<PoolTotal, 'name' | 'driver'>[],
   checks: readonly Pick<MaintenanceCheck, 'member'>[] = [],
 ): string[] {
-  const names = pools.filter(({ driver }) => driver?.startsWith('ceph')).map(({ name }) => name);
+  const names = poolsOnCeph({ pools });
   if (names.length === 0 || checks.some(({ member }) => member === undefined)) return [];
   return [
-    `No check covers the Ceph ${names.length === 1 ? 'pool' : 'pools'} ${listNames(names)}, so the run does not wait for Ceph to recover between members. Add one to maintenance.checks.`,
+    `No check covers the Ceph ${names.length === 1 ? 'pool' : 'pools'} ${listNames(names)}, so the run does not wait for Ceph to recover between members. Add a ceph section to the cluster (docs/ceph.md).`,
   ];
 }

@@ -10,6 +10,7 @@ import { isLeader, isVoter } from '../../../domain/database/roles.ts';
 import type { Gate } from '../../../wire/maintenance-run.ts';
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
 import { absenceOf, quorumCauses } from './causes.ts';
+import { cephRebootGates } from './ceph-gate.ts';
 
 type Finding = Omit<Gate, 'id' | 'label'>;
 
@@ -53,6 +54,7 @@ export function rebootGates(situation: RebootSituation): Gate[] {
     { id: 'incident', label: 'Other members are up', ...health },
     { id: 'quorum', label: 'Quorum survives', ...checkQuorum(situation, absent, lacksHeartbeats) },
     { id: 'operations', label: 'No other operation', ...checkOperations(situation) },
+    ...cephRebootGates(snapshot),
   ];
 }
 

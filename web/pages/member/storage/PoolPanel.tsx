@@ -15,6 +15,7 @@ import { Unknown } from '../../../components/FactList.tsx';
 import { useMember } from '../member-context.tsx';
 import { LastKnownNote, MemberValue, useIsDown } from '../last-known.tsx';
 import { UsageBar } from '../UsageBar.tsx';
+import { formatDuration } from '~domain/text/duration.ts';
 
 export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
   const { view, nowMs } = useMember();
@@ -45,13 +46,15 @@ export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
 
 type PoolProps = { pool: MemberPool; total: PoolTotal | undefined; atMs: number | null };
 
-function Pool({ pool: { name, pool, remote, space, inodes }, total, atMs }: PoolProps) {
+function Pool({ pool: { name, pool, remote, space, inodes, lastReadAtMs }, total, atMs }: PoolProps) {
   const { member, view, nowMs } = useMember();
   const shared = remote ?? total?.remote ?? null;
   const limits = poolLimits(view.snapshot, name);
   const unavailable = member.unavailable?.find((each) => each.kind === 'pool' && each.name === name);
   const isCurrent = currentUnavailable(member, view.snapshot, nowMs).length > 0 && !unavailable?.stale;
-  const status = unavailable ? `Unavailable${isCurrent ? '' : ' when last checked'}` : pool?.status;
+  const isUnread = lastReadAtMs !== undefined;
+  const listed = isUnread ? 'Cannot be read' : pool?.status;
+  const status = unavailable ? `Unavailable${isCurrent ? '' : ' when last checked'}` : listed;
   return (
     <li className="grid gap-x-8 gap-y-2 border-t border-line px-5 py-3 first:border-t-0 md:grid-cols-[minmax(0,1.2fr)_minmax(0,1fr)_minmax(0,1fr)]">
       <div className="min-w-0">
@@ -70,11 +73,16 @@ function Pool({ pool: { name, pool, remote, space, inodes }, total, atMs }: Pool
           </p>
         )}
         <p className="text-sm text-faint">{describePoolScope(shared, total)}</p>
+        {isUnread && (
+          <p className="text-sm text-soft">
+            The figures are from {formatDuration(Math.max(0, nowMs - lastReadAtMs))} ago.
+          </p>
+        )}
       </div>
-      <MemberValue atMs={atMs} poll="pools">
+      <MemberValue atMs={lastReadAtMs ?? atMs} poll="pools" stale={isUnread}>
         <Usage title="Space" limits={limits} usage={space} format={formatBytes} />
       </MemberValue>
-      <MemberValue atMs={atMs} poll="pools">
+      <MemberValue atMs={lastReadAtMs ?? atMs} poll="pools" stale={isUnread}>
         <Usage title="Inodes" limits={limits} usage={inodes} format={formatCount} />
       </MemberValue>
     </li>

@@ -7,6 +7,7 @@ import { keepUnits } from '../../../lib/text/keep-units.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import { WallSentence } from '../text/WallSentence.tsx';
+import { withoutReferences } from '../../../lib/manual.ts';
 
 type WallVerdictProps = { board: ClusterDashboard; headline: BriefingItem };
 
@@ -37,7 +38,7 @@ export function WallVerdict({ board: { view, verdict, briefing }, headline }: Wa
         </p>
       </div>
       <p className="line-clamp-4 text-[length:clamp(1em,2cqw,1.15em)] text-soft empty:hidden">
-        <WallSentence text={keepUnits([...faults, headline.detail].join(' ').trim())} />
+        <WallSentence text={keepUnits([...faults, withoutReferences(headline.detail)].join(' ').trim())} />
       </p>
     </section>
   );

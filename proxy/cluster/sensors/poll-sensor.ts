@@ -1,0 +1,47 @@
+/** Reports the polls that keep failing while the cluster responds. */
+import { listParams, namesIn } from '../../domain/instances/instance-lists.ts';
+import { CLUSTER } from '../../domain/problems/kind.ts';
+import { QUIET_POLLS, type QuietPoll, isQuietPoll } from '../../domain/problems/kinds/not-monitored.ts';
+import { RECOVERED } from '../../domain/problems/recovery.ts';
+import type { Symptom } from '../../domain/problems/sensor-reading.ts';
+import { MINUTE_MS } from '../../domain/time.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { PollFailures } from '../polling/poll-failures.ts';
+import { trackReadable } from './readable.ts';
+import type { Sensor } from './sensor.ts';
+
+const DELAY_MS = 2 * MINUTE_MS;
+const POLLS = Object.keys(QUIET_POLLS).filter(isQuietPoll);
+
+/** Incus denies the list of pools with status 500. */
+const isDenied = (poll: QuietPoll, { cluster, trust }: ClusterSnapshot): boolean =>
+  poll === 'pools' && cluster.product === 'incus' && trust.grant?.kind !== 'unrestricted';
+
+export function createPollSensor(failures: Pick<PollFailures, 'of'>): Sensor {
+  const readable = trackReadable();
+  return (snapshot) => {
+    const readableSince = readable(snapshot);
+    const symptomOf = (poll: QuietPoll): Symptom[] => {
+      const isOfMembers = QUIET_POLLS[poll].per === 'member';
+      const subjects = [...(failures.of(poll) ?? [])].flatMap(([subject, sinceMs]) => {
+        const fromMs = Math.max(sinceMs, readableSince.get(isOfMembers ? subject : '') ?? Infinity);
+        return snapshot.observedAtMs - fromMs >= DELAY_MS ? [subject] : [];
+      });
+      if (subjects.length === 0 || isDenied(poll, snapshot)) return [];
+      const params = { id: poll, ...listParams('subjects', subjects.filter(Boolean)) };
+      const members = isOfMembers ? subjects.toSorted() : [];
+      return [{ subject: CLUSTER, level: 'notice', members, params, isConfirmed: true }];
+    };
+    return {
+      symptoms: POLLS.flatMap(symptomOf),
+      recovery(problem) {
+        const poll = String(problem.params['id']);
+        const failing = isQuietPoll(poll) ? failures.of(poll) : undefined;
+        if (failing === undefined) return { outcome: 'unmonitored' };
+        const subjects = ['', ...namesIn(problem, 'subjects')];
+        // An outage explains the failure now, or Rollcall has restarted.
+        return subjects.some((each) => failing.has(each)) ? { outcome: 'superseded' } : RECOVERED;
+      },
+    };
+  };
+}

@@ -1,0 +1,48 @@
+/** A poll that keeps failing, and whose failure no other problem reports. */
+import { countOf, namesIn } from '../../instances/instance-lists.ts';
+import { capitalize } from '../../text/clause.ts';
+import type { Described } from '../finding.ts';
+import { fromSensor } from '../from-sensor.ts';
+import { type ProblemKind, is, textParam, was } from '../kind.ts';
+import { nameList } from '../phrases.ts';
+
+/** `per` is the subject of one request. `what` is the singular subject of a sentence. */
+export const QUIET_POLLS = {
+  state: { per: 'member', what: 'the load' },
+  storage: { per: 'member', what: 'the storage' },
+  hardware: { per: 'member', what: 'the memory' },
+  metrics: { per: 'member', what: 'the usage of instances' },
+  'pool-status': { per: 'member', what: 'the availability of pools' },
+  'network-status': { per: 'member', what: 'the availability of networks' },
+  snapshots: { per: 'instance', what: 'the snapshot schedule' },
+  addresses: { per: 'instance', what: 'the IP address' },
+  operations: { per: 'cluster', what: 'the list of operations' },
+  warnings: { per: 'cluster', what: 'the list of warnings' },
+  pools: { per: 'cluster', what: 'the list of storage pools' },
+  networks: { per: 'cluster', what: 'the list of networks' },
+  placement: { per: 'cluster', what: 'the placement configuration' },
+  cluster: { per: 'cluster', what: 'the clustering mode' },
+  grant: { per: 'cluster', what: "the access of Rollcall's certificate" },
+} as const;
+export type QuietPoll = keyof typeof QUIET_POLLS;
+
+export const isQuietPoll = (name: string): name is QuietPoll => Object.hasOwn(QUIET_POLLS, name);
+
+function nameOf(problem: Described): string {
+  const id = textParam(problem, 'id');
+  if (!isQuietPoll(id)) return id;
+  const { per, what } = QUIET_POLLS[id];
+  const subjects = nameList(namesIn(problem, 'subjects'), { total: countOf(problem, 'subjects') });
+  return per === 'cluster' ? what : `${what} ${per === 'member' ? 'on' : 'of'} ${subjects}`;
+}
+
+export const notMonitored: ProblemKind = {
+  ...fromSensor('not-monitored'),
+  notifies: 'none',
+  label: 'not monitored',
+  name: nameOf,
+  wording: { present: is('not monitored'), past: was('not monitored'), resolved: is('monitored again') },
+  groupBy: ({ key }) => key,
+  sentence: ({ first }) => `${capitalize(nameOf(first))} is not monitored, because Rollcall cannot read it.`,
+  nextStep: () => "Check the daemon's log for the error.",
+};
