@@ -77,6 +77,8 @@ export type TestCluster = {
   deleteInstance(instance: InstanceName): Promise<void>;
   /** Sends SIGKILL to the init process of a running container. */
   killInit(instance: InstanceName): Promise<void>;
+  /** Makes every start of a running instance fail, until the returned function is called. */
+  breakStart(instance: InstanceName): Promise<() => Promise<void>>;
   makeJoinToken(memberName: string): Promise<Token>;
   makeTrustToken(clientName: string): Promise<Token>;
   /** Returns a trust token as `lxc` or `incus` prints it. Null `projects` means unrestricted. */

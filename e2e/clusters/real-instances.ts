@@ -3,6 +3,8 @@ import type { TestCluster } from './cluster.ts';
 import { IDLE_IMAGE, importIdleImage } from './idle-image.ts';
 import type { Member } from './member.ts';
 import type { Roster } from './roster.ts';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { join } from 'node:path';
 
 const Projects = z.array(z.object({ name: z.string() }));
 const Instances = z.array(z.object({ name: z.string(), location: z.string() }));
@@ -18,7 +20,7 @@ const PASSWORD = 'user.password=rollcall-test-password';
 export function realInstances(
   roster: Roster,
   dir: string,
-): Pick<TestCluster, 'createInstance' | 'deleteInstance' | 'killInit'> {
+): Pick<TestCluster, 'createInstance' | 'deleteInstance' | 'killInit' | 'breakStart'> {
   let image: Promise<void> | undefined;
   return {
     async createInstance({ name, member, project = 'default', stopsAfterS = 0 }) {
@@ -40,6 +42,14 @@ export function realInstances(
       const host = roster.named(instance.location);
       const state = await host.client(['query', `/1.0/instances/${name}/state?project=${project}`]);
       process.kill(RunningState.parse(JSON.parse(state)).pid, 'SIGKILL');
+    },
+    async breakStart({ name, project = 'default' }) {
+      const source = await mkdtemp(join(dir, 'disk-'));
+      const device = (action: string, ...options: string[]): Promise<string> =>
+        roster.agent().client(['config', 'device', action, name, 'data', ...options, '--project', project]);
+      await device('add', 'disk', `source=${source}`, 'path=/mnt');
+      await rm(source, { recursive: true });
+      return async () => void (await device('remove'));
     },
     async deleteInstance({ name, project = 'default' }) {
       await roster.agent().client(['delete', name, '--force', '--project', project]);

@@ -90,6 +90,10 @@ export async function startSimulated({
     setGroups: control.setGroups,
     createInstance: control.createInstance,
     deleteInstance: control.deleteInstance,
+    async breakStart({ name, project = 'default' }) {
+      await control.setStartError({ name, project, error: 'Failed to start device "data"' });
+      return () => control.setStartError({ name, project, error: '' });
+    },
     killInit: control.exitInstance,
     ...tokenHandles(administrator),
     updateCertificate: control.updateCertificate,

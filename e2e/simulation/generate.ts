@@ -6,7 +6,7 @@ import { isVisible } from './check/observability.ts';
 import { quietStepsOf } from './quiet/step.ts';
 import type { Access, InstanceSetup, Scenario, Setup, Step } from './scenario.ts';
 
-export type Kind = Exclude<Step['kind'], 'quiet' | 'restore'>;
+export type Kind = Exclude<Step['kind'], 'quiet' | 'restore' | 'command'>;
 type Limits = { setup?: Partial<Setup>; kinds?: readonly Kind[] };
 
 /** The relative frequency of each kind of step. */
@@ -55,6 +55,10 @@ const RELATED_SHARE = 0.6;
 /** The share of seeds in which Rollcall runs in the cluster, and the share of those with an instance. */
 const OWN_HOST_SHARE = 1 / 3;
 const OWN_INSTANCE_SHARE = 0.25;
+
+/** The share of seeds with a command that should start its instance again, and the share of those that fail. */
+const COMMAND_SHARE = 0.25;
+const FAILING_SHARE = 0.7;
 
 const MAX_STEPS = 7;
 
@@ -105,13 +109,24 @@ export function scenarioOf(seed: number, limits: Limits = {}): Scenario {
   );
   if (reactions.length > 0 && count < MAX_STEPS && random() < REACTION_SHARE)
     steps.push(oneOf(random, reactions));
-  if (limits.kinds === undefined) steps.push(...quietStepsOf(seed, setup));
+  if (limits.kinds === undefined)
+    steps.push(...quietStepsOf(seed, setup), ...commandOf(seed, setup, focus, steps));
   const runsOn = limits.setup === undefined ? ownHostOf(seed, setup, focus) : undefined;
   return {
     seed,
     setup: { ...setup, ...(runsOn !== undefined && { runsOn }) },
     steps: steps.toSorted((one, other) => one.atS - other.atS),
   };
+}
+
+/** Has its own random sequence, so that the other steps of a seed do not depend on it. */
+function commandOf(seed: number, setup: Setup, focus: InstanceSetup | undefined, steps: Step[]): Step[] {
+  const random = seededRandom(hashOf(`command/${seed}`));
+  if (random() >= COMMAND_SHARE || steps.length >= MAX_STEPS) return [];
+  const { atS, forS, instance, variant } = drawFor(random, setup, focus, steps);
+  const command = oneOf(random, ['restart', 'restore'] as const);
+  const fails = variant < FAILING_SHARE;
+  return instance ? [{ kind: 'command', atS, command, fails, instance: instance.id, forS }] : [];
 }
 
 /** Has its own random sequence, so that a seed's schedule does not depend on where Rollcall runs. */

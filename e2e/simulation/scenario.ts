@@ -54,6 +54,7 @@ export type WorkloadStep =
 
 export type OperatorStep =
   | { kind: 'stop' | 'start' | 'rename' | 'delete'; instance: string }
+  | { kind: 'command'; command: 'restart' | 'restore'; fails: boolean; instance: string; forS: number }
   | { kind: 'move'; instance: string; member: string }
   | { kind: 'restore'; member: string }
   | { kind: 'evacuate'; member: string; forS: number; fails: 'evacuation' | 'restore' | null };

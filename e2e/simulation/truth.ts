@@ -26,7 +26,7 @@ export type MemberTruth = {
  * - `planned`: an evacuation or restore stopped it, and has not failed.
  * - `failed-work`: an evacuation or restore stopped it and then failed, or did not start it again.
  * - `host`: it stopped with its host.
- * - `died`: it stopped by itself.
+ * - `died`: it stopped by itself, or a command failed to start it again.
  * - `killed`: its QEMU process was killed, and the server did not notice.
  * - `hung`: its QEMU process does not respond.
  * - `paused`: QEMU paused it, because its pool ran out of space.

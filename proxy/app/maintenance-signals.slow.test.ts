@@ -91,7 +91,7 @@ it.each(['lxd-5.0', 'lxd-6', 'incus-7'] as const)(
   180_000,
 );
 
-it('alerts when another member dies, and when the current one stays down after an abort', async () => {
+it('alerts when another member dies, and when the current one goes down again after an abort', async () => {
   const { messages, titles, pager } = await start({ members: 5 });
   const id = await startRun(['node-4']);
   await readyAt(id, 'node-4');
@@ -104,6 +104,14 @@ it('alerts when another member dies, and when the current one stays down after a
   await waitFor(() => expect(pager.requests).not.toEqual([]));
 
   await send(id, { command: 'abort' });
+  await waitFor(() => expect(titles()).toContain('prod: maintenance was aborted'));
+  await sim.control.start('node-4');
+  await waitFor(async () => {
+    const { members } = await snapshot();
+    expect(members.find(({ server_name }) => server_name === 'node-4')?.probe.state).toBe('answering');
+  });
+  expect(alerted()).toEqual(['node-5']);
+
+  await sim.control.kill('node-4');
   await waitFor(() => expect(alerted()).toEqual(['node-5', 'node-4']));
-  expect(titles()).toContain('prod: maintenance was aborted');
 }, 180_000);

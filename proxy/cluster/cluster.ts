@@ -36,7 +36,7 @@ export type Cluster = Pick<ClusterCalls, 'get'> & {
    */
   showMaintenanceEnd(run: RunOutcome): void;
   /** Dismisses the instance problems and the disruptions with these values of `problemId` or `disruptionId`. */
-  dismissProblems(ids: readonly string[]): void;
+  dismissProblems(dismissals: readonly { problem: string; by: string | null }[]): void;
   /** Replaces the operators' choices of watched instances. */
   setWatchChoices(choices: readonly WatchChoice[]): void;
   view(): ClusterView;

@@ -93,7 +93,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
   );
   const members = createMemberDetails();
   members.instances.restore(savedInstances(holding));
-  const dismissed = new Set<string>();
+  const dismissed = new Map<string, string | null>();
   const events = createEventFrames();
   const view = (): ClusterView => views.view(key);
   const baseline = (): ClusterSnapshot => views.baseline(key);
@@ -302,9 +302,9 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       if (maintenanceRun?.id === next.id) maintenanceRun = null;
       publishAnnotations();
     },
-    dismissProblems(ids) {
-      if (ids.every((id) => dismissed.has(id))) return;
-      for (const id of ids) dismissed.add(id);
+    dismissProblems(dismissals) {
+      if (dismissals.every(({ problem }) => dismissed.has(problem))) return;
+      for (const { problem, by } of dismissals) dismissed.set(problem, by);
       if (isFollower) show(view());
       // Otherwise the first snapshot after polling starts applies the dismissal.
       else polling?.publish();

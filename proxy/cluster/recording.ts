@@ -112,7 +112,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
         memberData: {
           detail: members.detail,
           hardware: members.hardware,
-          allInstances: members.instances.list,
+          allInstances: members.instances.annotated,
           instanceRecords: members.instances.records,
           placement() {
             const [settings, configuredHealing] = [members.placementSettings(), deps.configuredHealing?.()];

@@ -23,7 +23,7 @@ const ignore = (): void => {};
 export function createReplay(past: DemoTimeline): Replay {
   let current = past.at(past.firstMs);
   const { snapshot: first } = current;
-  const dismissed = (): ReadonlySet<string> => new Set();
+  const dismissed = (): ReadonlyMap<string, string | null> => new Map();
   const instances = createInstances();
   const states = trackInstanceStates({
     first,

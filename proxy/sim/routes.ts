@@ -12,7 +12,7 @@ import * as changes from './handlers/changes.ts';
 import * as cluster from './handlers/cluster.ts';
 import { deleteGroup, patchGroup, postGroups, putGroup } from './handlers/groups.ts';
 import { getOwnIdentity, patchIdentity, postIdentities } from './handlers/identities.ts';
-import { patchInstance, postInstance, putInstanceState } from './handlers/instance-changes.ts';
+import { patchInstance, postInstance, putInstance, putInstanceState } from './handlers/instance-changes.ts';
 import {
   getInstance,
   getInstanceBackups,
@@ -126,6 +126,7 @@ const routes: readonly Route[] = [
     isInProject: true,
     get: getInstance,
     post: postInstance,
+    put: putInstance,
     patch: patchInstance,
     delete: deleteNotFound,
   },

@@ -52,6 +52,7 @@ export class AlertingHarness {
     const watched = {
       key: 'prod',
       view: () => ({ snapshot: this.cluster.snapshot() }),
+      members: { instances: { annotated: () => null } },
       showIncident: (incident: IncidentSummary | null) => void (shown = incident),
     };
     const log = (...args: unknown[]): void => void this.logged.push(JSON.stringify(args));

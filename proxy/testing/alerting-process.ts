@@ -44,7 +44,16 @@ function snapshot(): ClusterSnapshot {
 
 const alerting = await startAlerting({
   settings: { ...DEFAULT_ALERTS, channels: [testChannel('webhook', url)], afterMs: 5 },
-  clusters: { all: () => [{ key: 'prod', view: () => ({ snapshot: snapshot() }), showIncident: () => {} }] },
+  clusters: {
+    all: () => [
+      {
+        key: 'prod',
+        view: () => ({ snapshot: snapshot() }),
+        members: { instances: { annotated: () => null } },
+        showIncident: () => {},
+      },
+    ],
+  },
   store: store.value,
   publicUrl: null,
   timeZone: 'UTC',

@@ -104,7 +104,7 @@ export const SilenceDraft = z.object({
 });
 export type SilenceDraft = z.infer<typeof SilenceDraft>;
 
-/** `waiting` counts undelivered messages. `problem` is the last delivery error, or null if there is none. */
+/** `waiting` counts undelivered messages. `problem` is the last delivery error, or else the `warning`, or null. */
 export const ChannelState = z.object({
   name: z.string(),
   type: z.string(),
@@ -112,6 +112,8 @@ export const ChannelState = z.object({
   problem: z.nullable(z.string()),
   /** Where messages go, without secrets, such as a host name or the recipients. */
   destination: z.exactOptional(z.string()),
+  /** The channel misses alerts, because a filter names a member or project that does not exist. */
+  warning: z.exactOptional(z.string()),
   lastDeliveredAtMs: z.exactOptional(z.number()),
   /** Unlike `problem`, this remains after the queue has drained. */
   lastError: z.exactOptional(z.object({ atMs: z.number(), message: z.string() })),

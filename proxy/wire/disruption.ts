@@ -49,8 +49,15 @@ export const Disruption = z.object({
   quietAtMs: z.nullable(z.number()),
   /** Whether the cluster evacuated the member. Unlike `cause`, it lasts through a restore that fails. */
   healed: z.boolean(),
-  /** The latest evacuation or restore. */
-  work: z.exactOptional(z.object({ startedAtMs: z.number(), end: z.nullable(Since), failed: z.boolean() })),
+  /** The latest evacuation or restore. `result` is omitted while it runs, and in history from before version 1.2.0. */
+  work: z.exactOptional(
+    z.object({
+      startedAtMs: z.number(),
+      end: z.nullable(Since),
+      failed: z.boolean(),
+      result: z.exactOptional(z.enum(['done', 'failed', 'unknown'])),
+    }),
+  ),
   /** The latest outage. */
   outage: z.exactOptional(Outage),
 });

@@ -6,12 +6,13 @@ export const InstanceRef = z.object({ project: z.string(), name: z.string() });
 export type InstanceRef = z.infer<typeof InstanceRef>;
 
 /**
- * - `stopped`: the instance stopped without a request, or an evacuation or restore left it stopped.
+ * - `stopped`: the instance stopped without a request, or an operation, evacuation or restore left it stopped.
  * - `not-restarted`: it was running before its member restarted, and did not come back.
  * - `error`: its status is Error although its member is healthy.
  * - `restart-loop`: it restarts repeatedly without a request.
+ * - `frozen`: it stays frozen without a reason.
  */
-export const InstanceProblemKind = z.enum(['stopped', 'not-restarted', 'error', 'restart-loop']);
+export const InstanceProblemKind = z.enum(['stopped', 'not-restarted', 'error', 'restart-loop', 'frozen']);
 export type InstanceProblemKind = z.infer<typeof InstanceProblemKind>;
 
 /** An instance has at most one problem at a time. */
@@ -36,6 +37,10 @@ export const InstanceProblem = z.extend(InstanceRef, {
       member: z.string(),
       failed: z.exactOptional(z.literal(true)),
     }),
+  ),
+  /** The operation that left the instance down. `error` is null unless it is known to have failed. */
+  operation: z.exactOptional(
+    z.object({ description: z.string(), by: z.nullable(z.string()), error: z.nullable(z.string()) }),
   ),
   /** An unavailable pool or network that the instance uses. */
   needs: z.exactOptional(z.object({ kind: z.enum(['pool', 'network']), name: z.string() })),

@@ -4,6 +4,7 @@
  */
 import * as z from 'zod/mini';
 import { CurrentAddresses } from './inspection.ts';
+import { InstanceReason } from './instance-reason.ts';
 
 /** Read from `GET /1.0/instances?recursion=1` (API extension `instances`). */
 export const Instance = z.object({
@@ -36,6 +37,13 @@ export const Instance = z.object({
   evacuatedFrom: z.exactOptional(z.string()),
   /** The last observed status and its time. Set only if `status` is `Unknown` and there is one. */
   lastKnown: z.exactOptional(z.object({ status: z.string(), atMs: z.number() })),
+  /**
+   * Why a stopped or frozen instance is not running. Null if nothing explains it, and omitted for other statuses and
+   * in history from before version 1.2.0.
+   */
+  reason: z.exactOptional(z.nullable(InstanceReason)),
+  /** The name before the latest rename or move to another project, and when Rollcall saw that change. */
+  formerly: z.exactOptional(z.object({ project: z.string(), name: z.string(), atMs: z.number() })),
   /**
    * The instance is stopped, but `volatile.last_state.power` is still `RUNNING`. A host shutdown, a power
    * failure and an evacuation leave it in this state.

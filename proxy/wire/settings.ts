@@ -154,6 +154,8 @@ export const SettingsResponse = z.object({
   access: AccessSettings,
   record: HistoryStoreSettings,
   program: ProgramSettings,
+  /** One clause for each channel filter or watch pattern that names something which does not exist. */
+  unmatchedNames: z.exactOptional(z.array(z.string())),
   reloadProblem: z.exactOptional(ReloadProblem),
 });
 export type SettingsResponse = z.infer<typeof SettingsResponse>;

@@ -68,6 +68,7 @@ export const ReasonCode = z.enum([
   'pool-unreadable',
   'ceph-health',
   'not-monitored',
+  'instance-frozen',
 ]);
 export type ReasonCode = z.infer<typeof ReasonCode>;
 

@@ -98,6 +98,14 @@ export function instanceStopChecks(subject: () => Subject): void {
       await change('start');
     });
 
+    it('stays stopped if a restart cannot start it, with the error in the operation', async () => {
+      const repair = await subject().cluster.breakStart({ name: NAME });
+      await expect(change('restart')).rejects.toThrow(/Failed to/);
+      await becomes('Stopped', 'STOPPED');
+      await repair();
+      await change('start');
+    });
+
     it('shuts down without a requestor when its init is killed', async () => {
       const event = await stopEventOf(() => subject().cluster.killInit({ name: NAME }));
       expect(event).toEqual(['instance-shutdown', undefined]);

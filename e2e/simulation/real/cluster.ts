@@ -57,6 +57,7 @@ export async function prepareRealCluster(
         };
       case 'restore':
         return (await workload.restore(step.member)) ? keep : null;
+      case 'command':
       case 'partition':
       case 'block':
       case 'force-remove':

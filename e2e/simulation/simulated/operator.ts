@@ -59,6 +59,15 @@ export class Operator {
     );
   }
 
+  /** Both commands stop the instance and start it again. */
+  async cycle(id: string, command: 'restart' | 'restore'): Promise<boolean> {
+    const call =
+      command === 'restart'
+        ? { path: '/state', body: { action: command } }
+        : { path: '', body: { restore: 'snap0' } };
+    return this.isRunning(id) && this.#onInstance(id, { method: 'PUT', ...call });
+  }
+
   rename(id: string): Promise<boolean> {
     return this.#whileStopped(id, { method: 'POST', path: '', body: { name: `${this.find(id)?.name}-new` } });
   }

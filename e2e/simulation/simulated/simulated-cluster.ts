@@ -225,6 +225,15 @@ export class SimulatedCluster implements TestedCluster {
       case 'start':
       case 'rename':
         return permanent(await operator[step.kind](id));
+      case 'command': {
+        const allowStarts = step.fails ? await this.#failStarts(id) : null;
+        const wasAccepted = await operator.cycle(id, step.command);
+        await allowStarts?.();
+        if (!wasAccepted) return null;
+        return async () => {
+          if (operator.find(id)?.stopCause === 'died') await operator.start(id);
+        };
+      }
       case 'move': {
         const target = this.#member(step.member);
         return permanent(target !== undefined && (await operator.move(id, target)));

@@ -27,6 +27,8 @@ import { type SlowPoll, type SlowPollDeps, startSlowPoll } from './slow-poll.ts'
 import type { Spacing } from './spacing.ts';
 import { withSlowPollState } from '../state/snapshot.ts';
 import type { PollFailures } from './poll-failures.ts';
+import { instanceNamesOf, hasSucceeded, mayFreeze } from '../../domain/instances/instance-requests.ts';
+import type { Operation } from '../../wire/operation.ts';
 
 /** The server needs several seconds to list thousands of instances. */
 const DEADLINE_MS = 20_000;
@@ -60,6 +62,8 @@ export type ClusterPollsDeps = {
 export type ClusterPolls = {
   /** Refreshes the lists that the event may have made stale. */
   onEvent(event: LifecycleEvent): void;
+  /** A restart that fails to start its instance sends no event, so the instance is read when the operation fails. */
+  onOperationEnd(operation: Operation): void;
   /**
    * Call when membership or a member's status changes. LXD lists the instances of an Offline member as Error
    * but sends no event.
@@ -264,6 +268,13 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       clock.setTimeout(() => {
         if (!signal.aborted) follower.onEvent(event);
       }, RECHECK_MOVE_MS);
+    },
+    onOperationEnd(operation) {
+      if (hasSucceeded(operation) || !mayFreeze(operation)) return;
+      const { project = 'default' } = operation;
+      for (const name of instanceNamesOf(operation))
+        if (details.instances.lastReading({ project, name }) !== undefined)
+          follower.refresh({ project, name });
     },
     refreshOperations: () => polls.operations.refreshSoon(),
     refreshPools: () => polls.pools.refreshSoon(),

@@ -64,6 +64,7 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
 
   const onOperation = (operation: Operation): void => {
     operations.update(operation, now());
+    if (isFinal(operation)) clusterPolls.onOperationEnd(operation);
     // An operation that ends on an evacuated member may have moved instances. Older servers send no event for that.
     const member = snapshot().members.find(({ server_name }) => server_name === operation.location);
     const isUntracked = maintenanceOf(operation) === null && member !== undefined;

@@ -28,6 +28,8 @@ export type InstanceFollowerDeps = {
 
 export type InstanceFollower = {
   onEvent(event: LifecycleEvent): void;
+  /** Queues a read of an instance that may have changed without an event. */
+  refresh(instance: InstanceName): void;
   /** Fetches one instance now, ahead of the pending ones. */
   read(instance: InstanceName): Promise<void>;
   /** When the oldest event that has not been applied arrived. Null if there is none. */
@@ -100,8 +102,20 @@ export function createInstanceFollower(deps: InstanceFollowerDeps): InstanceFoll
     onUpdated();
   };
 
+  const enqueue = (name: InstanceName): void => {
+    pending.set(JSON.stringify(name), { name, eventAtMs: now() });
+  };
+  const start = (): void => {
+    if (pending.size > RELOAD_ABOVE) onReloadNeeded(pending.size > backlogLimit() ? 'backlog' : 'burst');
+    void fetchPending();
+  };
+
   return {
     read: fetchOne,
+    refresh(name) {
+      enqueue(name);
+      start();
+    },
     behindSinceMs: () => fetchingSinceMs,
     onEvent({ action, subject, project, previousName }) {
       const isRenamed = RENAMED.test(action);
@@ -109,12 +123,9 @@ export function createInstanceFollower(deps: InstanceFollowerDeps): InstanceFoll
       // names.
       if (isRenamed && previousName === undefined) return onReloadNeeded('missed');
       if (!isRenamed && !ACTION.test(action)) return;
-      for (const each of previousName === undefined ? [subject] : [previousName, subject]) {
-        const name = { project: project ?? 'default', name: each };
-        pending.set(JSON.stringify(name), { name, eventAtMs: now() });
-      }
-      if (pending.size > RELOAD_ABOVE) onReloadNeeded(pending.size > backlogLimit() ? 'backlog' : 'burst');
-      void fetchPending();
+      for (const name of previousName === undefined ? [subject] : [previousName, subject])
+        enqueue({ project: project ?? 'default', name });
+      start();
     },
   };
 }

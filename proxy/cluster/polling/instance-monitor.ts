@@ -39,7 +39,7 @@ export type InstanceMonitorDeps = {
   operations: Operations;
   polls(): Pick<ClusterPolls, 'readInstance' | 'refreshUnknown' | 'instancesRequestedAtMs'>;
   monitoring?: (() => MonitoringConfig | undefined) | undefined;
-  dismissed?: (() => ReadonlySet<string>) | undefined;
+  dismissed?: (() => ReadonlyMap<string, string | null>) | undefined;
   publishWithin(ms: number): void;
   clock: Clock;
   signal: AbortSignal;
@@ -155,7 +155,7 @@ export function createInstanceMonitor(deps: InstanceMonitorDeps): InstanceMonito
       states,
       instances,
       watch,
-      dismissed: () => deps.dismissed?.() ?? new Set(),
+      dismissed: () => deps.dismissed?.() ?? new Map(),
       lastOomKillAtMs: details.usage.lastOomKillAtMs,
     }),
   };

@@ -74,8 +74,8 @@ export type ClusterPollingDeps = {
   monitoring?: () => MonitoringConfig | undefined;
   userKeys?: () => UserKeys;
   withOwnHost?: (snapshot: ClusterSnapshot) => ClusterSnapshot;
-  /** Identifies the instance problems and disruptions that an operator has dismissed. */
-  dismissed?: () => ReadonlySet<string>;
+  /** Who dismissed an instance problem or a disruption, by its ID. */
+  dismissed?: () => ReadonlyMap<string, string | null>;
   details: MemberDetails;
   /** Receives each message from the event WebSocket before it is validated. */
   onFrame(frame: unknown): void;
@@ -186,7 +186,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
         wasKilled: deps.wasKilled ?? false,
         serverOf: details.serverOf,
         startupOf: instanceMonitor.startupOf,
-        dismissed: () => deps.dismissed?.() ?? new Set(),
+        dismissed: () => deps.dismissed?.() ?? new Map(),
       }),
       instanceMonitor.apply,
       batchReboots(deps.first, details.instances.records),

@@ -1,6 +1,6 @@
 /** Batches updates to a cluster's unpublished snapshot, adds the derived data and publishes the result. */
 import { isFinal } from '../../domain/activity/operation.ts';
-import { stoppingOperations } from '../../domain/instances/instance-requests.ts';
+import { indexOperations, mayStop } from '../../domain/instances/instance-requests.ts';
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { type Clock, isWithin } from '../../util/clock.ts';
 import { staleAfterMs } from '../../domain/freshness.ts';
@@ -66,7 +66,7 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
   const now = clock.nowMs;
   const probeDelay = createProbeDelay(clock, () => publishWithin(PUBLISH_DELAY_MS.urgent));
   const moves = createMoveBuffer(
-    (instance) => !stoppingOperations(current.get().operations)(instance).every(isFinal),
+    (instance) => !indexOperations(current.get().operations.filter(mayStop))(instance).every(isFinal),
   );
   let pendingEvents: LifecycleEvent[] = [];
   let cancelTimer = (): void => {};

@@ -16,6 +16,9 @@ import type { InstanceCounts } from '../../wire/member-metrics.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
 
+/** By `instanceId`. */
+export type InstanceNotes = ReadonlyMap<string, Pick<Instance, 'reason' | 'formerly'>>;
+
 /** The optional `readAtMs` is when the request was sent. A response never overwrites a newer one. */
 export type Instances = {
   replace(list: readonly Instance[], readAtMs?: number): void;
@@ -38,6 +41,9 @@ export type Instances = {
   on(member: string): Instance[];
   /** Returns the same array until an instance changes. Null if the list has not been loaded. */
   list(): readonly Instance[] | null;
+  /** Like `list`, but with the notes, for the API and the history. */
+  annotated(): readonly Instance[] | null;
+  setNotes(notes: InstanceNotes): void;
   /** The instances from history until the list has been loaded. Never show them as current. */
   lastKnown(): readonly MonitoredInstance[];
   size(): number;
@@ -45,9 +51,10 @@ export type Instances = {
   counts(member: string): InstanceCounts | null;
   /** The current and the recent interruptions of instances. History stores them with the instances. */
   records(): readonly InstanceRecord[];
-  /** Whether the instance is known to be stopped on purpose. */
+  /** Whether the instance is known to be stopped, deleted or renamed on purpose. */
   isIdle(instance: InstanceRef): boolean;
-  setRecords(records: readonly InstanceRecord[]): void;
+  /** `hasLeft` tells whether an instance was listed until recently. */
+  setRecords(records: readonly InstanceRecord[], hasLeft?: (id: string) => boolean): void;
   /** Loads the state from history. It is never shown, and serves only to interpret the next list. */
   restore(saved: SavedInstances | null): void;
   /** Call it when polling starts. Returns the last known state, with which the first list is compared. */
@@ -62,6 +69,10 @@ export function createInstances(): Instances {
   const singleReadAtMs = new Map<string, number>();
   let saved: SavedInstances | null = null;
   let records: readonly InstanceRecord[] = [];
+  let hasLeft = (_id: string): boolean => false;
+  /** Null in a proxy that does not poll, whose list already has them. */
+  let notes: InstanceNotes | null = null;
+  let annotated: { from: unknown; notes: unknown; list: readonly Instance[] } | null = null;
   /** The list to which the records belong. */
   let judged: readonly Instance[] | null = null;
   /** The times of the stops that an event reported, by instance. */
@@ -96,6 +107,23 @@ export function createInstances(): Instances {
   };
   const all = (): readonly Instance[] | null =>
     (listed ??= readings && Array.from(readings, ([id, instance]) => shown(id, instance)));
+  const withNotes = (instance: Instance): Instance => {
+    const own = notes?.get(instanceId(instance));
+    if (notes === null || (own === undefined && !('reason' in instance))) return instance;
+    // The last known state of an unreachable instance comes from history, with its notes.
+    const { reason: _reason, ...rest } = instance;
+    const hasReason = [instance.status, instance.lastKnown?.status].some(
+      (each) => each === 'Stopped' || each === 'Frozen',
+    );
+    return hasReason ? { ...rest, ...own } : { ...rest, ...(own?.formerly && { formerly: own.formerly }) };
+  };
+  const allAnnotated = (): readonly Instance[] | null => {
+    const from = all();
+    if (from === null) return null;
+    if (annotated?.from !== from || annotated.notes !== notes)
+      annotated = { from, notes, list: from.map(withNotes) };
+    return annotated.list;
+  };
   const counts = (): Map<string, InstanceCounts> => (counted ??= countByMember(all() ?? []));
 
   /** Replaces the placeholders of members that did not respond with the instances' last known state. */
@@ -141,8 +169,10 @@ export function createInstances(): Instances {
       }
       saved = null;
       // A list without a time comes from another proxy, which has already marked the Unknown instances.
-      if (readAtMs === Infinity) unreachable.clear();
-      else listReadAtMs = readAtMs;
+      if (readAtMs === Infinity) {
+        unreachable.clear();
+        notes = null;
+      } else listReadAtMs = readAtMs;
     },
     put: (instance, readAtMs) => update(instanceId(instance), instance, readAtMs),
     remove: (instance, readAtMs) => update(instanceId(instance), null, readAtMs),
@@ -174,8 +204,13 @@ export function createInstances(): Instances {
       const [singles, listAtMs] = [new Map(singleReadAtMs), listReadAtMs];
       return (id) => singles.get(id) ?? listAtMs;
     },
-    on: (member) => (all() ?? []).filter(({ location }) => location === member).toSorted(compareInstances),
+    on: (member) =>
+      (allAnnotated() ?? []).filter(({ location }) => location === member).toSorted(compareInstances),
     list: all,
+    annotated: allAnnotated,
+    setNotes(next) {
+      notes = next;
+    },
     lastKnown: () => saved?.list ?? all() ?? [],
     lastReading: (instance) => readings?.get(instanceId(instance)),
     size: () => readings?.size ?? 0,
@@ -185,10 +220,12 @@ export function createInstances(): Instances {
       const id = instanceId(ref);
       const instance = readings?.get(id);
       const state = records.find((each) => instanceId(each) === id)?.state.is ?? 'idle';
+      if (instance === undefined) return state === 'idle' && hasLeft(id);
       // Until the next snapshot, a new reading has no record.
-      return state === 'idle' && instance?.status === 'Stopped' && judged?.includes(instance) === true;
+      return state === 'idle' && instance.status === 'Stopped' && judged?.includes(instance) === true;
     },
-    setRecords(next) {
+    setRecords(next, left = hasLeft) {
+      hasLeft = left;
       judged = all();
       records = next;
       const stops = next.flatMap(({ evidence, state, ...ref }): [string, number][] =>
@@ -208,7 +245,7 @@ export function createInstances(): Instances {
       // The earlier read times may come from a clock that has jumped since.
       singleReadAtMs.clear();
       listReadAtMs = saved?.readAtMs ?? lastReadAtMs ?? 0;
-      const list = lastReadAtMs === null ? null : all();
+      const list = lastReadAtMs === null ? null : allAnnotated();
       return saved ?? (list && { list, readAtMs: listReadAtMs, records });
     },
     clear() {

@@ -69,3 +69,9 @@ export function reportOfStatus({ server_name, status, statusSince }: Member): Ma
     error: null,
   };
 }
+
+/** A server with the statuses Evacuating and Restoring returns to the previous one if the work fails. */
+export function resultOfStatus(kind: MaintenanceKind, { status }: Member): Maintenance['state'] {
+  if (status !== 'Evacuated' && status !== 'Online') return 'unknown';
+  return (status === 'Evacuated') === (kind === 'evacuate') ? 'done' : 'failed';
+}

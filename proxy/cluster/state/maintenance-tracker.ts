@@ -17,6 +17,7 @@ import {
   reportOfOperation,
   reportOfRun,
   reportOfStatus,
+  resultOfStatus,
 } from './maintenance-sources.ts';
 
 /**
@@ -61,6 +62,8 @@ type Tracked = {
    */
   idleSinceMs?: number | undefined;
   leftRunning?: number | undefined;
+  /** Whether the server showed the work in the member's status, as Incus 7 does. */
+  hasOwnStatus?: boolean;
 };
 
 export function createMaintenanceTracker(deps: MaintenanceTrackerDeps): MaintenanceTracker {
@@ -87,6 +90,7 @@ export function createMaintenanceTracker(deps: MaintenanceTrackerDeps): Maintena
     if (report === undefined) return;
     const { member, ...record } = report;
     entry.record = { ...record, state: 'running', endedAtMs: null, error: null, progress: null };
+    entry.hasOwnStatus = false;
     const instances = record.startedAtMs >= snapshot.watchedSinceMs ? earlierInstances : null;
     entry.baseline = instances === null ? undefined : baselineOf(record.kind, member, instances);
   };
@@ -101,6 +105,7 @@ export function createMaintenanceTracker(deps: MaintenanceTrackerDeps): Maintena
     const { rings: slowPolls, parts, observedAtMs: nowMs } = snapshot;
     const own = reportsFor(record, reports, handled);
     for (const { id } of own) handled.add(id);
+    entry.hasOwnStatus ||= reportOfStatus(member) !== null;
     const isLive =
       slowPolls.instances.status === 'ok' &&
       slowPolls.events.status === 'ok' &&
@@ -131,7 +136,8 @@ export function createMaintenanceTracker(deps: MaintenanceTrackerDeps): Maintena
     const result = own.find(({ state }) => state !== 'unknown');
     const endedAtMs = entry.idleSinceMs;
     entry.idleSinceMs = undefined;
-    return { ...next, state: result?.state ?? 'unknown', error: result?.error ?? null, endedAtMs };
+    const state = result?.state ?? (entry.hasOwnStatus ? resultOfStatus(record.kind, member) : 'unknown');
+    return { ...next, state, error: result?.error ?? null, endedAtMs };
   };
 
   const update = (
@@ -239,8 +245,10 @@ function countLeftRunning(
   if (!isListed || isUnchecked) return leftRunning;
   const remaining = instances.filter(({ location }) => location === name);
   const running = remaining.filter(isActive).length;
-  // An instance that is Unknown or in Error may still be running.
-  const isUncertain = remaining.some((each) => each.status === UNKNOWN || each.status === 'Error');
+  // An instance in Error may still be running. One that was seen stopped cannot have started on an evacuated member.
+  const isUncertain = remaining.some(
+    (each) => (each.status === UNKNOWN && each.lastKnown?.status !== 'Stopped') || each.status === 'Error',
+  );
   return running === 0 && isUncertain ? leftRunning : running;
 }
 

@@ -263,7 +263,7 @@ export function createMemberDetails(): MemberDetails {
       yield inspections.share();
       yield { kind: 'pools', value: pools };
       yield { kind: 'placement', value: placement };
-      yield { kind: 'instances', value: instances.list() };
+      yield { kind: 'instances', value: instances.annotated() };
       for (const [url, value] of records) yield { kind: 'member', url, value };
     },
     applyShared(detail) {
@@ -301,7 +301,7 @@ export function createMemberDetails(): MemberDetails {
         };
       }),
     allInstances() {
-      const known = instances.list();
+      const known = instances.annotated();
       return {
         part: partOf(instancesPart ?? NEW_RECORD.state.part),
         value: known === null ? null : known.map(inspections.present).toSorted(compareInstances),

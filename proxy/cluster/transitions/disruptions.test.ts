@@ -33,7 +33,7 @@ function changesAfterDowntime(pid: number, uptimeMs: number | null) {
     wasKilled: false,
     serverOf: () => ({ part: ok(), value: serverFacts({ server_pid: pid }) }),
     startupOf: () => null,
-    dismissed: () => new Set(),
+    dismissed: () => new Map(),
   });
   const host = pass({ ...frame, members: [member] }, []).members[0]?.host;
   const after = { ...frame, members: [{ ...stored, ...(host && { host }) }] };

@@ -20,7 +20,7 @@ export type DisruptionsDeps = {
     value: { server_pid: number | null; kernel_version: string } | null;
   };
   startupOf(member: string, snapshot: ClusterSnapshot): Startup | null;
-  dismissed(): ReadonlySet<string>;
+  dismissed(): ReadonlyMap<string, string | null>;
 };
 
 /** `input` is kept so that an unchanged member stays the same object, which several consumers rely on. */

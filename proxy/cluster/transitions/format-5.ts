@@ -91,6 +91,6 @@ export function upgradeRecords(first: ClusterSnapshot, saved: SavedInstances | n
   return [
     ...(saved?.absences?.length ? workloads.flatMap((each) => fromWorkload(each, saved)) : []),
     ...(saved?.absences ?? []).map(fromAbsence),
-    ...instanceProblems.filter(({ kind }) => kind !== 'restart-loop').map(fromProblem),
+    ...instanceProblems.filter(({ kind }) => kind !== 'restart-loop' && kind !== 'frozen').map(fromProblem),
   ];
 }

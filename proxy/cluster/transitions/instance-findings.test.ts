@@ -219,7 +219,7 @@ it.each<[string, (s: Scenario) => unknown]>([
   ['removed', (s) => s.server.delete('db')],
   ['removed', (s) => s.set('db', 'Running', { createdAtMs: 8 })],
   ['stopped', (s) => s.event('stopped', 'db', USER)],
-  ['dismissed', (s) => (s.dismissed = new Set(s.problems.map(problemId)))],
+  ['dismissed', (s) => (s.dismissed = new Map(s.problems.map((each) => [problemId(each), 'admin'])))],
   ['unmonitored', (s) => s.set('db', 'Stopped', { watch: false })],
 ])('ends a problem as %s', (outcome, act) => {
   const s = begin();

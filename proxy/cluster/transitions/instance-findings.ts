@@ -13,7 +13,7 @@ import {
   problemId,
   withInstanceProblems,
 } from '../../domain/instances/instance-problems.ts';
-import { type InstanceRecord, diagnosisOf } from '../../domain/instances/instance-record.ts';
+import { type InstanceRecord, diagnosisOf, outcomeOf } from '../../domain/instances/instance-record.ts';
 import { type WatchRules, isWatched, isWorkload } from '../../domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
 import { resultOf, workloadOf } from '../../domain/instances/workloads.ts';
@@ -24,6 +24,7 @@ import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
 import type { InstanceStates, Observe } from './instance-states.ts';
 import { restartOf } from '../../domain/instances/stop-evidence.ts';
+import type { InstanceReason } from '../../wire/instance-reason.ts';
 
 /** Usage is read once a minute, so the reading that showed an OOM kill can be this much older than the stop. */
 const OOM_WINDOW_MS = 150_000;
@@ -33,15 +34,19 @@ export type InstanceFindingsDeps = {
   states: InstanceStates;
   instances: Instances;
   watch(): WatchRules | undefined;
-  /** The `problemId` of each dismissed problem. */
-  dismissed(): ReadonlySet<string>;
+  /** Who dismissed each problem, by `problemId`. */
+  dismissed(): ReadonlyMap<string, string | null>;
   lastOomKillAtMs(instance: InstanceRef): number | null;
 };
 
-function endOf({ kind }: InstanceProblem, record: InstanceRecord | undefined): InstanceProblemEnd {
+function endOf(
+  { kind }: InstanceProblem,
+  record: InstanceRecord | undefined,
+  isRunning: boolean,
+): InstanceProblemEnd {
   const state = record?.state;
-  if (state?.is === 'idle') return { outcome: state.outcome };
-  if (kind === 'restart-loop') return { outcome: 'recovered' };
+  if (state?.is === 'idle') return { outcome: outcomeOf(state.reason) };
+  if (kind === 'restart-loop' || (kind === 'frozen' && isRunning)) return { outcome: 'recovered' };
   if (state?.is !== 'running') return { outcome: 'superseded' };
   const by = record && restartOf(record.evidence)?.by;
   return { outcome: 'recovered', at: state.since, afterMs: state.afterMs, ...(by && { by }) };
@@ -137,7 +142,9 @@ export function deriveInstanceFindings(
         },
       ];
     });
-    return [...stops, ...loops.problems.values()].map(({ needs: _needs, ...problem }) => {
+    // An instance has one problem at a time.
+    const frozen = states.frozen().filter((each) => !loops.problems.has(instanceId(each)));
+    return [...stops, ...loops.problems.values(), ...frozen].map(({ needs: _needs, ...problem }) => {
       const { instance, host } = observe(problem);
       const previous = known.get(problemId(problem));
       if (instance === undefined) return previous ?? problem;
@@ -170,18 +177,24 @@ export function deriveInstanceFindings(
     const ends = new Map(
       published
         .filter(isClosed)
-        .map((each) => [instanceId(each), endOf(each, records.get(instanceId(each)))]),
+        .map((each) => [
+          instanceId(each),
+          endOf(each, records.get(instanceId(each)), isRunningStatus(observe?.(each).instance?.status ?? '')),
+        ]),
     );
     for (const problem of found.filter(isClosed)) {
       const id = instanceId(problem);
       const record = records.get(id);
-      const outcome = isDismissed(problem) ? 'dismissed' : 'unmonitored';
-      if (record) records.set(id, { ...record, state: { is: 'idle', atMs, outcome } });
+      const reason: InstanceReason = isDismissed(problem)
+        ? { kind: 'dismissed', by: deps.dismissed().get(problemId(problem)) ?? null, atMs }
+        : { kind: 'unwatched' };
+      if (problem.kind === 'frozen') states.freezes.explain(id, reason);
+      else if (record) records.set(id, { ...record, state: { is: 'idle', atMs, reason } });
       loops.forget(id);
-      ends.set(id, { outcome });
+      ends.set(id, { outcome: outcomeOf(reason) });
     }
     if (!jsonEqual(open, published)) published = open;
-    instances.setRecords([...records.values()]);
+    states.commit();
     const hidden = new Set(
       open.filter((each) => observe === null || isHidden(observe(each))).map(instanceId),
     );

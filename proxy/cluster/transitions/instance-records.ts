@@ -1,13 +1,14 @@
 /** Opens a record when a list or an event shows an interruption, and keeps it with its instance through a rename. */
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { STOP_EVENTS, isMoveCopy } from '../../domain/instances/instance-events.ts';
-import { type InstanceRecord, isFinished } from '../../domain/instances/instance-record.ts';
+import { type InstanceRecord, isFinished, outcomeOf } from '../../domain/instances/instance-record.ts';
 import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
 import { withEvent } from '../../domain/instances/stop-evidence.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
+import { isSameInstance } from '../../domain/instances/identity.ts';
 
 /** Keyed by `instanceId`. */
 export type Records = Map<string, InstanceRecord>;
@@ -42,32 +43,9 @@ export function rename(records: Records, oldId: string, { project, name }: Insta
   records.set(instanceId({ project, name }), { ...record, project, name });
 }
 
-/** The creation time identifies an instance, except that a move can change it. */
-const isReplaced = (old: Instance, { createdAtMs, location }: Instance): boolean =>
-  old.createdAtMs !== createdAtMs &&
-  old.createdAtMs !== null &&
-  createdAtMs !== null &&
-  old.location === location;
-
-function followRenames(records: Records, previous: Readings['byId'], current: Readings['byId']): void {
-  const gone = [...records.keys()].flatMap((id) => (current.has(id) ? [] : (previous.get(id) ?? [])));
-  if (gone.length === 0) return;
-  const added = Map.groupBy(
-    [...current.values()].filter((each) => !previous.has(instanceId(each)) && !isMoveCopy(each.name)),
-    ({ createdAtMs }) => createdAtMs,
-  );
-  for (const old of gone) {
-    // An offline member's instances are listed without a creation time, so match by project and member.
-    const isNeighbor = ({ project, location }: Instance): boolean =>
-      project === old.project && location === old.location;
-    const unread =
-      added.has(null) && gone.filter(isNeighbor).length === 1
-        ? added.get(null)?.filter(isNeighbor)
-        : undefined;
-    const [renamed, other] = added.get(old.createdAtMs) ?? unread ?? [];
-    if (old.createdAtMs !== null && renamed && !other) rename(records, instanceId(old), renamed);
-  }
-}
+/** A move can change the creation time, and older servers give the copy a new UUID. */
+const isReplaced = (old: Instance, instance: Instance): boolean =>
+  old.location === instance.location && !isSameInstance(old, instance);
 
 /**
  * Returns the temporary copy of an unlisted instance, under the instance's own name. LXD 5.0 deletes the original
@@ -91,7 +69,6 @@ export function applyList(
   current: Readings['byId'],
   nowMs: number,
 ): void {
-  followRenames(records, previous.byId, current);
   for (const [id, instance] of current) {
     const { name, status } = instance;
     let old = previous.byId.get(id);
@@ -99,7 +76,8 @@ export function applyList(
     if ((old === instance && status !== UNKNOWN) || isMoveCopy(name)) continue;
     const record = records.get(id);
     if (old !== undefined && isReplaced(old, instance)) {
-      if (record) records.set(id, { ...record, state: { is: 'idle', atMs: nowMs, outcome: 'removed' } });
+      if (record)
+        records.set(id, { ...record, state: { is: 'idle', atMs: nowMs, reason: { kind: 'removed' } } });
       old = undefined;
     }
     if (record !== undefined && record.state.is !== 'running' && record.state.is !== 'idle') continue;
@@ -130,7 +108,8 @@ export function applyEvent(
   const id = instanceId(ref);
   let record = records.get(id);
   const isOver =
-    record?.state.is === 'running' || (record?.state.is === 'idle' && record.state.outcome !== 'stopped');
+    record?.state.is === 'running' ||
+    (record?.state.is === 'idle' && outcomeOf(record.state.reason) !== 'stopped');
   const isLate =
     record !== undefined && event.atMs < (record.evidence.start?.atMs ?? last?.lastUsedAtMs ?? 0);
   const interrupts =

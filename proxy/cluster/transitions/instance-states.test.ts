@@ -146,7 +146,6 @@ describe('a stop', () => {
     ['shutdown', USER],
     ['stopped', USER],
     ['shutdown', MEMBER],
-    ['stopped', undefined],
   ])('counts as requested with instance-%s from %o', (verb, requestor) => {
     const s = begin();
     s.set('db', 'Stopped');
@@ -352,7 +351,7 @@ describe('an open problem', () => {
     const { problems } = s;
     s.restart(MINUTE);
     expect([problems.length, s.problems]).toEqual([1, problems]);
-    for (const problem of problems) s.dismissed.add(problemId(problem));
+    for (const problem of problems) s.dismissed.set(problemId(problem), 'admin');
     s.advance(100);
     s.restart(MINUTE);
     settle(s);

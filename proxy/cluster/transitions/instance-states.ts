@@ -10,13 +10,17 @@ import {
   diagnosisOf,
   isFinished,
 } from '../../domain/instances/instance-record.ts';
-import { hasRequestor, stoppingOperations } from '../../domain/instances/instance-requests.ts';
+import {
+  type OperationsOf,
+  hasRequestor,
+  indexOperations,
+  mayStop,
+} from '../../domain/instances/instance-requests.ts';
 import { nextRecord } from '../../domain/instances/instance-state.ts';
 import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
-import { isRequested, readableFromMs, withOperation } from '../../domain/instances/stop-evidence.ts';
+import { isRequested, readableFromMs, withOperations } from '../../domain/instances/stop-evidence.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
@@ -32,6 +36,10 @@ import {
   rename,
 } from './instance-records.ts';
 import { type RestartLoops, createRestartLoops } from './restart-loops.ts';
+import { type Freezes, trackFreezes } from './freezes.ts';
+import { keepNotes } from './instance-notes.ts';
+import { trackRenames } from './instance-renames.ts';
+import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
 
 export type InstanceStatesDeps = {
   /** The snapshot from which polling starts. */
@@ -53,6 +61,11 @@ export type Observe = (instance: InstanceRef) => InstanceObservation;
 export type InstanceStates = {
   records: Records;
   loops: RestartLoops;
+  freezes: Pick<Freezes, 'explain'>;
+  /** The instances that have been frozen for too long, as of the last call of `advance`. */
+  frozen(): readonly InstanceProblem[];
+  /** Passes the records and the reasons on to the instance list. Call it after the last change to them. */
+  commit(): void;
   onEvent(event: LifecycleEvent, nowMs: number): void;
   /** Advances every record. Returns null if there is no instance list to compare them with. */
   advance(snapshot: ClusterSnapshot): Observe | null;
@@ -94,6 +107,9 @@ const isOwnStop = (record: InstanceRecord | undefined): boolean =>
   !isRequested(record.evidence) &&
   (record.evidence.stop?.isExit ?? diagnosisOf(record)?.kind === 'stopped');
 
+const seesOperations = ({ rings: slowPolls }: ClusterSnapshot): boolean =>
+  slowPolls.operations.status !== 'refused' && slowPolls.operations.status !== 'unsupported';
+
 export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
   const { first, instances } = deps;
   const saved = instances.resume(first.rings.instances.observedAtMs);
@@ -107,11 +123,15 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
   /** When each instance with a record was first missing from the list. */
   let unlistedAtMs = new Map<string, number>();
   let hasAccess = true;
+  const freezes = trackFreezes(saved?.list ?? [], first.instanceProblems ?? [], resumedAtMs);
+  let frozen: readonly InstanceProblem[] = [];
+  const renames = trackRenames();
+  const notes = keepNotes(saved?.list ?? []);
 
   const observer = (snapshot: ClusterSnapshot, previous: Readings): Observe => {
     const { observedAtMs: nowMs, parts, rings: slowPolls, cluster } = snapshot;
     const members = new Map<string | undefined, ClusterSnapshot['members'][number]>(
-      records.size + loops.problems.size === 0
+      records.size + loops.problems.size + frozen.length === 0
         ? []
         : snapshot.members.map((each) => [each.server_name, each]),
     );
@@ -130,12 +150,12 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
         canDecide: instance ? isFresh(parts.members, snapshot, nowMs) : slowPolls.instances.failure === null,
         hidesGuestReboots: cluster.product !== 'incus',
         isLooping: loops.problems.has(id),
+        seesOperations: seesOperations(snapshot),
       };
     };
   };
 
-  const advanceRecords = (snapshot: ClusterSnapshot, observe: Observe): void => {
-    const operationsOf = stoppingOperations(deps.operations());
+  const advanceRecords = (snapshot: ClusterSnapshot, observe: Observe, operationsOf: OperationsOf): void => {
     const names = new Set(snapshot.members.map(({ server_name }) => server_name));
     const wanted: WantedReading[] = [];
     const unlisted = new Map<string, number>();
@@ -147,8 +167,10 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
         const member = observed.host.server_name;
         record = { ...record, member, ...(record.by && { by: { ...record.by, member } }) };
       }
-      for (const operation of operationsOf(record))
-        record = { ...record, evidence: withOperation(record, operation) };
+      // After a restart, an operation is missing until the list has been read.
+      const operations = operationsOf(record).filter(mayStop);
+      if (operations.length > 0 || snapshot.rings.operations.status !== 'pending')
+        record = { ...record, evidence: withOperations(record, operations) };
       record = nextRecord(record, observed);
       if (isObsolete(record, observed)) records.delete(id);
       else if (!jsonEqual(record, before)) records.set(id, record);
@@ -166,6 +188,20 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
   return {
     records,
     loops,
+    freezes,
+    frozen: () => frozen,
+    commit() {
+      instances.setRecords([...records.values()], renames.hasLeft);
+      if (compared === null) return;
+      instances.setNotes(
+        notes.update({
+          listed: readings.byId,
+          records,
+          frozen: freezes.reasons(),
+          mayReturn: renames.hasLeft,
+        }),
+      );
+    },
     onEvent(event, nowMs) {
       const ref = instanceOf(event);
       // LXD 5.0 sends events even without access to the instances, but nothing could confirm them.
@@ -179,11 +215,12 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
         !hasRequestor(event) &&
         (action === 'instance-restarted' || isOwnStop(records.get(id)))
       ) {
-        const isRestartRequested = stoppingOperations(deps.operations())(ref).some(
+        const isRestartRequested = indexOperations(deps.operations().filter(mayStop))(ref).some(
           (each) => !isFinal(each) || nowMs - (each.updatedAtMs ?? 0) < GRACE_MS.lateEvent,
         );
         if (!isRestartRequested) loops.count({ ...ref, member: location ?? '' }, action, nowMs);
       }
+      freezes.onEvent(id, event, nowMs);
       if (isStart || STOP_EVENTS.has(action)) applyEvent(records, ref, event, readings.byId.get(id), nowMs);
     },
     advance(snapshot) {
@@ -193,11 +230,28 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
         return null;
       const previous = readings;
       readings = { byId: list === compared ? previous.byId : byId(list), readAtMs: instances.readTimes() };
-      if (list !== compared) applyList(records, previous, readings.byId, snapshot.observedAtMs);
+      const { observedAtMs: nowMs } = snapshot;
+      if (list !== compared) {
+        for (const change of renames.compare(previous.byId, readings.byId, nowMs)) {
+          rename(records, instanceId(change.from), change.to);
+          freezes.rename(instanceId(change.from), instanceId(change.to));
+          notes.onRename(change, nowMs);
+        }
+        applyList(records, previous, readings.byId, nowMs);
+        freezes.applyList(previous.byId, readings.byId, nowMs);
+      }
       compared = list;
-      loops.expire(snapshot.observedAtMs);
+      loops.expire(nowMs);
+      const operations = deps.operations();
+      const operationsOf = indexOperations(operations);
+      frozen = freezes.advance(readings.byId, {
+        nowMs,
+        operations,
+        operationsOf,
+        seesOperations: seesOperations(snapshot),
+      });
       const observe = observer(snapshot, previous);
-      if (records.size > 0) advanceRecords(snapshot, observe);
+      if (records.size > 0) advanceRecords(snapshot, observe, operationsOf);
       return observe;
     },
     startupOf(member, snapshot) {

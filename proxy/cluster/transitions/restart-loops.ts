@@ -1,12 +1,22 @@
 /** Counts the restarts that instances perform without a request. */
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { instanceId } from '../../domain/instances/instance.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
+import { HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
 import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
 
-/** This many restarts within `LOOP_WINDOW_MS` are a loop. It ends after the same time without a restart. */
-const LOOP_RESTARTS = 3;
-const LOOP_WINDOW_MS = 5 * MINUTE_MS;
+/** This many restarts within the time are a loop. */
+const LOOPS = [
+  { restarts: 3, withinMs: 5 * MINUTE_MS },
+  { restarts: 5, withinMs: HOUR_MS },
+] as const;
+const [FAST, SLOW] = LOOPS;
+
+/** A loop has ended when three restarts at its own pace are missing. */
+function quietMsOf(problem: InstanceProblem | undefined, lastMs: number): number {
+  if (problem === undefined) return SLOW.withinMs;
+  const paceMs = (lastMs - problem.since.atMs) / Math.max(1, (problem.restarts ?? 0) - 1);
+  return Math.min(SLOW.withinMs, Math.max(FAST.withinMs, 3 * paceMs));
+}
 
 /** The keys are values of `instanceId`. */
 export type RestartLoops = {
@@ -41,24 +51,29 @@ export function createRestartLoops(stored: readonly InstanceProblem[], startedAt
         last.action = '';
         return;
       }
-      const times = [...last.times.filter((atMs) => nowMs - atMs < LOOP_WINDOW_MS), nowMs].slice(
-        -LOOP_RESTARTS,
-      );
+      const times = [...last.times, nowMs].slice(-SLOW.restarts);
       recent.set(id, { times, action });
       const problem = problems.get(id);
-      const since = { atMs: times[0] ?? nowMs, witnessed: true };
+      const loop = LOOPS.find(
+        ({ restarts, withinMs }) => nowMs - (times.at(-restarts) ?? -Infinity) < withinMs,
+      );
       if (problem) problems.set(id, { ...problem, restarts: (problem.restarts ?? 0) + 1 });
-      else if (times.length === LOOP_RESTARTS)
+      else if (loop) {
+        const since = { atMs: times.at(-loop.restarts) ?? nowMs, witnessed: true };
         problems.set(id, {
           ...instance,
           kind: 'restart-loop',
           since,
           watched: false,
-          restarts: LOOP_RESTARTS,
+          restarts: loop.restarts,
         });
+      }
     },
     expire(nowMs) {
-      for (const [id, { times }] of recent) if (nowMs - (times.at(-1) ?? 0) >= LOOP_WINDOW_MS) forget(id);
+      for (const [id, { times }] of recent) {
+        const lastMs = times.at(-1) ?? 0;
+        if (nowMs - lastMs >= quietMsOf(problems.get(id), lastMs)) forget(id);
+      }
     },
   };
 }

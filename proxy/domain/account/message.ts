@@ -55,6 +55,11 @@ function describeDown(groups: readonly InstanceGroup[], account: Account, contex
   const endingOf = (group: InstanceGroup): string => {
     const problem = byKey.get(keyOfGroup(group));
     const { params = {}, code } = problem ?? {};
+    if (problem !== undefined && 'operation' in params) {
+      const [requestor, error] = [textParam(problem, 'requestor'), textParam(problem, 'error')];
+      const operation = `The ${textParam(problem, 'operation')}${requestor === '' ? '' : ` by ${requestor}`}`;
+      return error === '' ? `. ${operation} did not finish` : `. ${operation} failed: "${error}"`;
+    }
     if ('noAutostart' in params) return ', because boot.autostart is false';
     if ('outOfMemory' in params) return ', and ran out of memory before that';
     if (code !== 'instance-stopped' || 'cause' in params) return '';

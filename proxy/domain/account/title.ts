@@ -68,7 +68,12 @@ function downPredicate(problem: AccountProblem | undefined, { rebooted }: Accoun
   const host = textParam(problem, 'causeMember');
   if (code === 'instance-not-restarted' && host !== '')
     return did(`did not start after ${host} ${rebooted.includes(host) ? 'rebooted' : 'restarted'}`);
-  const isUnexpected = code === 'instance-stopped' && witnessed && !('cause' in params);
+  if (code === 'instance-stopped' && 'error' in params) {
+    const failed = `${textParam(problem, 'operation')} failed`;
+    return [`is down, its ${failed}`, `are down, their ${failed}`];
+  }
+  const isUnexpected =
+    code === 'instance-stopped' && witnessed && !('cause' in params) && !('operation' in params);
   return isUnexpected ? did('stopped unexpectedly') : predicateOf(problem, 'present');
 }
 

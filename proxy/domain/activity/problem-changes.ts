@@ -9,6 +9,7 @@ import { OUTCOMES } from '../problems/outcomes.ts';
 import { afterCause } from '../problems/phrases.ts';
 import { isFromSensor } from '../problems/sensor-reading.ts';
 import { describeDependents, resourceKey } from '../resources/unavailable.ts';
+import { operationNoun } from '../instances/instance-requests.ts';
 
 type ProblemChange = Omit<Change, 'atMs'>;
 
@@ -18,6 +19,7 @@ export const INSTANCE_PROBLEM_PHASES = {
   'not-restarted': 'did not come back after its member restarted',
   error: 'is in Error',
   'restart-loop': 'restarts in a loop',
+  frozen: 'stays frozen',
   ended: 'no longer has a problem',
 } as const satisfies Record<InstanceProblemKind | 'ended', string>;
 
@@ -84,11 +86,14 @@ export function resourceChanges(old: Member, member: Member, gapStartMs: number 
 
 const problemKey = (problem: InstanceProblem): string => `${problem.kind}/${qualifiedName(problem)}`;
 
-/** An evacuation, a restore or healing explains a stop, which the phrase for its kind would misstate. */
-const startPhrase = ({ kind, cause }: InstanceProblem): string =>
-  kind === 'error' || cause === undefined || cause.kind === 'outage'
+/** An operation, an evacuation or healing explains a stop, which the phrase for its kind would misstate. */
+function startPhrase({ kind, cause, operation }: InstanceProblem): string {
+  if (kind === 'stopped' && operation)
+    return `was still stopped after its ${operationNoun(operation.description)}`;
+  return kind === 'error' || cause === undefined || cause.kind === 'outage'
     ? INSTANCE_PROBLEM_PHASES[kind]
     : `was still stopped ${afterCause(cause.kind, cause.member, cause.failed === true)}`;
+}
 
 /** The phrase that follows the instance's name. A stop that was not observed may have been requested. */
 export const instancePhrase = (after: string | null, sinceMs: number | null): string | null =>

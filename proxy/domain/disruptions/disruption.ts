@@ -11,6 +11,7 @@ import { shapeOf } from '../members/member-status.ts';
 import { GRACE_MS } from './grace.ts';
 import type { MemberObservation } from './observation.ts';
 import { isAway, nextOutage } from './outage.ts';
+import type { Since } from '../../wire/since.ts';
 
 type Cause = Disruption['cause'];
 
@@ -65,16 +66,31 @@ function causeOf(
   return outage?.silentSince?.atMs === (observed.crash?.atMs ?? NaN) ? 'healing' : 'unknown';
 }
 
-function hasFailed({ cause, outage, work }: Disruption, member: Member): boolean {
-  if (cause === 'restore') return member.maintenance?.state === 'failed' || isEvacuated(member);
-  const result = evacuationBehind(member)?.state;
-  // An operation disappears with its daemon.
-  const wasInterrupted =
-    outage !== undefined && outage.since.witnessed && outage.since.atMs >= (work?.startedAtMs ?? 0);
+type Work = NonNullable<Disruption['work']>;
+type WorkResult = NonNullable<Work['result']>;
+
+/** An operation disappears with its daemon. */
+const wasInterrupted = ({ outage, work }: Disruption): boolean =>
+  outage !== undefined && outage.since.witnessed && outage.since.atMs >= (work?.startedAtMs ?? 0);
+
+function resultOf(disruption: Disruption, member: Member): WorkResult {
+  if (disruption.cause === 'restore') {
+    const state = member.maintenance?.state;
+    // Every server sets the member Evacuated again if its restore fails.
+    return state === 'failed' || isEvacuated(member) ? 'failed' : state === 'done' ? state : 'unknown';
+  }
+  const state = evacuationBehind(member)?.state;
   // An action infers its success from the stopped instances, which a reboot stops too.
-  if (result === 'done') return wasInterrupted && outage.restarted;
-  return result === 'failed' || !isEvacuated(member) || wasInterrupted;
+  if (state === 'done') return wasInterrupted(disruption) && disruption.outage?.restarted ? 'failed' : 'done';
+  return state === 'failed' || !isEvacuated(member) || wasInterrupted(disruption) ? 'failed' : 'unknown';
 }
+
+const ended = (startedAtMs: number, end: Since, result: WorkResult): Work => ({
+  startedAtMs,
+  end,
+  failed: result === 'failed',
+  result,
+});
 
 function workOf(next: Disruption, isNew: boolean, { member, nowMs }: MemberObservation): Disruption['work'] {
   const { cause, work } = next;
@@ -83,18 +99,20 @@ function workOf(next: Disruption, isNew: boolean, { member, nowMs }: MemberObser
   if (acceptedWork(member) !== null) {
     const startedAtMs = maintenance?.startedAtMs ?? statusSince.atMs;
     const limitMs = startedAtMs + GRACE_MS.work;
-    const failed = nowMs > limitMs;
-    return { startedAtMs, end: failed ? { atMs: limitMs, witnessed: true } : null, failed };
+    return nowMs > limitMs
+      ? ended(startedAtMs, { atMs: limitMs, witnessed: true }, 'failed')
+      : { startedAtMs, end: null, failed: false };
   }
   // Without access to operations, only the status shows the work.
-  if (isNew || work === undefined) return { startedAtMs: statusSince.atMs, end: statusSince, failed: false };
-  if (work.end !== null && (maintenance?.endedAtMs ?? 0) <= work.end.atMs) return work;
-  if (work.end !== null && maintenance?.operation === null) return work;
-  return {
-    ...work,
-    end: { atMs: maintenance?.endedAtMs ?? nowMs, witnessed: statusSince.witnessed },
-    failed: hasFailed(next, member),
-  };
+  if (isNew || work === undefined) return ended(statusSince.atMs, statusSince, 'unknown');
+  const hasNewEnd = (maintenance?.endedAtMs ?? 0) > (work.end?.atMs ?? 0) && maintenance?.operation !== null;
+  if (work.end === null || hasNewEnd) {
+    const end = { atMs: maintenance?.endedAtMs ?? nowMs, witnessed: statusSince.witnessed };
+    return ended(work.startedAtMs, end, resultOf(next, member));
+  }
+  // The instances show what an evacuation has achieved whose end was not seen, unless a reboot has stopped them.
+  const isEmptied = member.leftRunning === 0 && next.outage?.restarted !== true;
+  return work.result === 'unknown' && isEmptied ? { ...work, result: 'done' } : work;
 }
 
 /** `isDue` means that the member has just been given a reason to start its instances. */
@@ -124,7 +142,8 @@ function allowsOutage(
   // The restore can start before the reboot is noticed.
   if (open.cause === 'restore')
     return restart !== null && (restart.bootAtMs ?? restart.afterMs) < (open.work?.startedAtMs ?? 0);
-  if (!isEvacuated(previous) || open.work?.end === null || isEvacuationIncomplete(member)) return false;
+  const hasSucceeded = open.work?.end !== null && !open.work?.failed && !isEvacuationIncomplete(member);
+  if (!isEvacuated(previous) || !hasSucceeded) return false;
   // Whoever evacuated the member, it was seen up in that state.
   return (
     open.cause === 'evacuation' || (isEvacuation(open) && (restart?.afterMs ?? seenAtMs) >= open.since.atMs)

@@ -37,8 +37,11 @@ export function withInstanceProblems(
 export const problemId = (problem: InstanceRef & Pick<InstanceProblem, 'since'>): string =>
   `${instanceId(problem)}@${problem.since.atMs}`;
 
-/** `dismissed` contains values of `problemId`. */
-export function withoutDismissed(snapshot: ClusterSnapshot, dismissed: ReadonlySet<string>): ClusterSnapshot {
+/** The keys of `dismissed` are values of `problemId`. */
+export function withoutDismissed(
+  snapshot: ClusterSnapshot,
+  dismissed: ReadonlyMap<string, unknown>,
+): ClusterSnapshot {
   const { instanceProblems: all } = snapshot;
   if (all === undefined || dismissed.size === 0) return snapshot;
   const open = all.filter((problem) => !dismissed.has(problemId(problem)));

@@ -6,9 +6,20 @@ import type { Disruption } from '../../wire/disruption.ts';
 import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Member, Since } from '../../wire/snapshot.ts';
+import type { InstanceReason } from '../../wire/instance-reason.ts';
 
 /** `atMs` is on the member's clock and orders the events. `seenAtMs` is the time on Rollcall's clock. */
 export type EventTime = { atMs: number; seenAtMs: number };
+
+/** An operation that can stop the instance. Its result is `unknown` if it disappeared, as with its daemon. */
+export type OperationEvidence = {
+  id: string;
+  description: string;
+  by: string | null;
+  atMs: number;
+  result: 'running' | 'done' | 'failed' | 'unknown';
+  error: string | null;
+};
 
 /** Each field keeps the latest or the first value of its kind, so the order of arrival does not matter. */
 export type StopEvidence = {
@@ -18,6 +29,10 @@ export type StopEvidence = {
   start?: EventTime & { by?: string };
   /** A stop event with a requestor, or an operation that stops the instance. */
   requestedAtMs?: number;
+  /** The requestor of that event, or of the operation whose purpose is the stop. */
+  requestedBy?: string;
+  /** Any other operation that was under way at the stop. */
+  operation?: OperationEvidence;
   /** An operation whose purpose is the stop. An evacuation has none. */
   stopOperationAtMs?: number;
   /** The first reading as Stopped or in Error. */
@@ -42,11 +57,13 @@ export type Attribution =
       bootAtMs?: number;
     };
 
-export type Diagnosis = Pick<InstanceProblem, 'kind' | 'since' | 'lastRunningAtMs' | 'cause'>;
+export type Diagnosis = Pick<InstanceProblem, 'kind' | 'since' | 'lastRunningAtMs' | 'cause' | 'operation'>;
+
+export type IdleReason = InstanceReason | { kind: 'removed' };
 
 /**
  * - `due`: it is not seen running, and evidence is collected until `dueAtMs`.
- * - `excused`: its member's disruption explains that, or it cannot be judged.
+ * - `excused`: planned work or a running operation explains that. Without a reason, it cannot be judged yet.
  * - `down`: it has a problem.
  * - `unreadable`: requests for it hang, although its member responds.
  * - `idle`: it is no longer expected to run.
@@ -56,9 +73,9 @@ export type Diagnosis = Pick<InstanceProblem, 'kind' | 'since' | 'lastRunningAtM
  */
 export type InstanceState =
   | { is: 'due'; atMs: number; dueAtMs: number }
-  | { is: 'excused' }
+  | { is: 'excused'; reason?: InstanceReason }
   | { is: 'down' | 'unreadable'; atMs: number; diagnosis: Diagnosis }
-  | { is: 'idle'; atMs: number; outcome: 'stopped' | 'removed' | 'dismissed' | 'unmonitored' }
+  | { is: 'idle'; atMs: number; reason: IdleReason }
   | {
       is: 'running';
       atMs: number;
@@ -99,6 +116,8 @@ export type InstanceObservation = {
   /** Whether the server reports the reboot of a virtual machine as a shutdown. */
   hidesGuestReboots: boolean;
   isLooping: boolean;
+  /** Whether the certificate sees the operations on instances. */
+  seesOperations: boolean;
 };
 
 export const diagnosisOf = ({ state }: InstanceRecord): Diagnosis | undefined =>
@@ -109,4 +128,16 @@ export const isUndecided = ({ state }: InstanceRecord): boolean =>
 
 /** Whether the state is final. A new instance can take the name of a deleted one. */
 export const isFinished = ({ state }: InstanceRecord): boolean =>
-  state.is === 'running' || (state.is === 'idle' && state.outcome === 'removed');
+  state.is === 'running' || (state.is === 'idle' && state.reason.kind === 'removed');
+
+/** Returns null while nothing explains why the instance is not running. */
+export function reasonOf({ state }: InstanceRecord): InstanceReason | null {
+  const reason = 'reason' in state ? state.reason : null;
+  return reason?.kind === 'removed' ? null : reason;
+}
+
+/** Returns how a problem ends for this reason. */
+export function outcomeOf({ kind }: IdleReason): 'removed' | 'dismissed' | 'unmonitored' | 'stopped' {
+  if (kind === 'removed' || kind === 'dismissed') return kind;
+  return kind === 'unwatched' ? 'unmonitored' : 'stopped';
+}

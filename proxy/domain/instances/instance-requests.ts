@@ -1,22 +1,74 @@
-/** Determines who asked for an instance to stop. */
+/**
+ * Classifies the operations on an instance. They have no type field, so they are identified by their description.
+ * See `Description` in the servers' `db/operationtype`.
+ */
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Operation } from '../../wire/operation.ts';
+import { isFinal } from '../activity/operation.ts';
+
+const SUCCESS = 200;
 
 /** Depending on the server version, an event without a request has no requestor or one with empty fields. */
 export const hasRequestor = ({ requestor }: LifecycleEvent): boolean =>
   requestor !== null && requestor.username + requestor.protocol + requestor.address !== '';
 
-/** Operations that can stop an instance. Others, such as a command or a backup, do not explain a stop. */
-const STOPPING_OPERATION =
-  /^(?:Stopping|Restarting|Deleting|Rebuilding|Moving|(?:Live[- ]m|M)igrating) (?:instance|container)$|^Restoring (?:instance )?snapshot$/;
+/** The purpose of these is that the instance no longer runs. */
+const STOP_REQUEST = /^(?:Stopping|Deleting|Rebuilding) (?:instance|container)$/;
 
-/** Returns a lookup of the operations that can stop an instance. */
-export function stoppingOperations(all: readonly Operation[]): (instance: InstanceRef) => Operation[] {
+/** These stop the instance on their way, and should start it again. The values name them in a sentence. */
+const DETOURS: readonly (readonly [description: RegExp, noun: string])[] = [
+  [/^Restarting (?:instance|container)$/, 'restart'],
+  [/^(?:Moving|(?:Live[- ]m|M)igrating) (?:instance|container)$/, 'migration'],
+  [/^Restoring (?:instance )?snapshot$/, 'snapshot restore'],
+];
+
+/** A local copy is the creation of an instance, with the source among its resources. */
+const FREEZING = /^(?:Snapshotting|Backing up|Creating) (?:instance|container)$/;
+
+export const isStopRequest = ({ description }: Pick<Operation, 'description'>): boolean =>
+  STOP_REQUEST.test(description);
+
+/** Returns a noun such as `restart` for an operation that can stop an instance. */
+export const operationNoun = (description: string): string =>
+  DETOURS.find(([pattern]) => pattern.test(description))?.[1] ?? 'stop';
+
+/** Other operations, such as a command or a backup, do not explain a stop. */
+export const mayStop = (operation: Operation): boolean =>
+  isStopRequest(operation) || DETOURS.some(([pattern]) => pattern.test(operation.description));
+
+export const mayFreeze = (operation: Operation): boolean =>
+  mayStop(operation) || FREEZING.test(operation.description);
+
+/** This operation does not name its instances. */
+export const isScheduledSnapshot = ({ description, location }: Operation, member: string): boolean =>
+  description === 'Creating scheduled instance snapshots' && location === member;
+
+export const hasSucceeded = ({ status_code }: Operation): boolean => status_code === SUCCESS;
+
+export const isFreezeRequest = (operation: Operation): boolean =>
+  /^Freezing (?:instance|container)$/.test(operation.description) && hasSucceeded(operation);
+
+/**
+ * Whether a stop has done its work for an instance that is down. It fails after its timeout while the guest
+ * continues to shut down, and that error has no code. On LXD 5.21, `stop --all` fails as a whole for one instance.
+ */
+export const isEffectiveStop = (operation: Operation): boolean =>
+  isStopRequest(operation) &&
+  (!isFinal(operation) ||
+    hasSucceeded(operation) ||
+    operation.subjects.length > 1 ||
+    operation.err.includes('context deadline exceeded'));
+
+/** Returns the names of the instances that the operation acts on. The project is a separate field. */
+export const instanceNamesOf = ({ subjects }: Operation): string[] =>
+  subjects.flatMap((path) => /^\/1\.0\/(?:instances|containers)\/([^/]+)/.exec(path)?.[1] ?? []);
+
+export type OperationsOf = (instance: InstanceRef) => Operation[];
+
+export function indexOperations(all: readonly Operation[]): OperationsOf {
   const byName = Map.groupBy(
-    all
-      .filter(({ description }) => STOPPING_OPERATION.test(description))
-      .flatMap((operation) => operation.subjects.map((path) => ({ name: path.split('/')[3], operation }))),
+    all.flatMap((operation) => instanceNamesOf(operation).map((name) => ({ name, operation }))),
     ({ name }) => name,
   );
   return ({ project, name }) =>
@@ -25,7 +77,3 @@ export function stoppingOperations(all: readonly Operation[]): (instance: Instan
       // The operation list of LXD 5.0 omits the project.
       .filter((operation) => (operation.project ?? project) === project);
 }
-
-/** The operation fails after its timeout, but the guest continues to shut down. The error has no code. */
-export const isTimedOutStop = ({ description, err }: Operation): boolean =>
-  description === 'Stopping instance' && err.includes('context deadline exceeded');

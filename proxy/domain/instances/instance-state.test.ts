@@ -122,6 +122,7 @@ it.each<[keyof typeof READINGS, keyof typeof EVIDENCE, keyof typeof HOSTS, numbe
       canDecide: true,
       hidesGuestReboots: true,
       isLooping: false,
+      seesOperations: true,
     });
     expect(summaryOf(next)).toBe(expected);
   },

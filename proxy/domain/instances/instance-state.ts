@@ -1,6 +1,6 @@
 /**
- * The transitions of an instance. One that was running is expected to run until a user stops or deletes it, or
- * dismisses its problem. Everything else only excuses it for a time.
+ * The transitions of an instance. One that was running is expected to run until it has a lasting reason not
+ * to, such as a user's stop. Everything else only excuses it for a time.
  */
 import type { Instance } from '../../wire/instance.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
@@ -13,13 +13,14 @@ import {
   type InstanceState,
   diagnosisOf,
   isFinished,
+  outcomeOf,
 } from './instance-record.ts';
 import { isRunningStatus } from './instance.ts';
-import { isRequested, readableFromMs, restartOf, withReading } from './stop-evidence.ts';
+import { isStopIntended, operationOf, readableFromMs, restartOf, withReading } from './stop-evidence.ts';
+import type { InstanceReason } from '../../wire/instance-reason.ts';
+import type { Disruption } from '../../wire/disruption.ts';
 
 type Listed = InstanceObservation & { instance: Instance };
-
-const EXCUSED: InstanceState = { is: 'excused' };
 
 const isByWork = ({ by }: InstanceRecord): boolean => by !== undefined && by.kind !== 'outage';
 const isByHost = ({ by }: InstanceRecord): boolean => by?.kind === 'outage' && by.downSince !== undefined;
@@ -58,38 +59,83 @@ function running(record: InstanceRecord, observed: Listed): InstanceState {
   };
 }
 
-function isExcused(record: InstanceRecord, observed: Listed): boolean {
+/** A daemon that has just started reports Error for an instance whose pool or network is not up yet. */
+const awaitsItsHost = ({ instance, host }: Listed): boolean =>
+  host?.status !== 'Online' || missingResource(instance, host) !== undefined;
+
+const isActive = ({ phase }: Disruption): boolean => phase !== 'evacuated' && phase !== 'over';
+
+/** An evacuation stops instances until the restore. Work that has failed starts nothing any more. */
+const isPlannedDowntime = (disruption: Disruption): boolean =>
+  awaitsRestore(disruption) || (isActive(disruption) && !disruption.work?.failed);
+
+/** A host that has rebooted starts its instances one by one. Until its uptime is read, it may have rebooted. */
+function mayStartWithHost(record: InstanceRecord, disruption: Disruption, { instance }: Listed): boolean {
+  const { outage } = disruption;
+  const mayHaveRebooted = outage?.rebooted === null && outage.backAtMs !== null;
+  return (
+    isActive(disruption) && (isByHost(record) || mayHaveRebooted) && instance.location === record.by?.member
+  );
+}
+
+/** A restart, a move or a snapshot restore starts the instance again before it ends, unless it hangs. */
+function runningOperation(record: InstanceRecord, { nowMs }: Listed): InstanceReason | undefined {
+  const operation = operationOf(record.evidence);
+  if (operation?.result !== 'running' || nowMs - stoppedSince(record).atMs > GRACE_MS.work) return undefined;
+  return { kind: 'operation', id: operation.id, description: operation.description };
+}
+
+/** Returns what excuses the instance for now. */
+function excuseOf(record: InstanceRecord, observed: Listed): InstanceState | undefined {
   const { by, lastRunningAtMs } = record;
-  const { instance, host } = observed;
-  if (isHidden(observed)) return true;
-  if (lastRunningAtMs === null)
-    return host?.status !== 'Online' || missingResource(instance, host) !== undefined;
   const disruption = observed.disruptionOf(by?.member);
-  if (by === undefined || disruption === undefined) return false;
-  const { phase, work, outage } = disruption;
-  const isActive = phase !== 'evacuated' && phase !== 'over';
-  if (by.kind !== 'outage') return awaitsRestore(disruption) || (isActive && !work?.failed);
-  const mayStart = isByHost(record) || (outage?.rebooted === null && outage.backAtMs !== null);
-  return isActive && mayStart && instance.location === by.member;
+  if (by && disruption && isByWork(record) && isPlannedDowntime(disruption))
+    return { is: 'excused', reason: { kind: 'planned-work', member: by.member } };
+  const cannotBeJudged =
+    isHidden(observed) ||
+    (lastRunningAtMs === null && awaitsItsHost(observed)) ||
+    (disruption !== undefined && !isByWork(record) && mayStartWithHost(record, disruption, observed));
+  if (cannotBeJudged) return { is: 'excused' };
+  const reason = isByWork(record) ? undefined : runningOperation(record, observed);
+  return reason && { is: 'excused', reason };
 }
 
 /** Whether a user asked for the latest stop. Evacuations, restores and healing make requests too. */
 function isByUser(record: InstanceRecord): boolean {
   const { evidence, state, by } = record;
-  if (!isRequested(evidence)) return false;
+  if (!isStopIntended(evidence)) return false;
+  // A user can stop an instance that the work has left in Error.
   if (isByWork(record)) return state.is === 'down' && (evidence.stop?.seenAtMs ?? 0) > state.atMs;
   return by === undefined || evidence.stop !== undefined || evidence.stopOperationAtMs !== undefined;
 }
 
-/** Whether a stop without a known request needs no explanation. */
-function isHarmless(record: InstanceRecord, { instance }: Listed): boolean {
-  const { member, origin, evidence, lastRunningAtMs, by } = record;
-  if (instance.status === 'Error') return false;
-  if (lastRunningAtMs === null || instance.ephemeral) return true;
-  if (by !== undefined || evidence.withMember) return false;
-  // Only a user moves an instance away from a member that is in service, or makes the server force a stop.
-  const isMoved = ![member, origin].includes(instance.location) && instance.evacuatedFrom !== member;
-  return isMoved || evidence.stop?.isExit === false;
+function requested({ evidence, noticedAtMs }: InstanceRecord): InstanceReason & { kind: 'requested' } {
+  const atMs = evidence.stop?.seenAtMs ?? evidence.seenDownAtMs ?? noticedAtMs;
+  return { kind: 'requested', by: evidence.requestedBy ?? null, atMs };
+}
+
+/** Only a user moves an instance away from a member that is in service, and has to stop it first. */
+const isMovedByUser = ({ member, origin }: InstanceRecord, { instance }: Listed): boolean =>
+  ![member, origin].includes(instance.location) && instance.evacuatedFrom !== member;
+
+/**
+ * The server forces a stop itself if a device fails after the start. On LXD, a user's forced stop of a VM has no
+ * requestor either, so only its operation tells them apart.
+ */
+const mayBeForcedByUser = ({ evidence }: InstanceRecord, { seesOperations }: Listed): boolean =>
+  evidence.stop?.isExit === false && !seesOperations;
+
+/** Returns the reason for a stop whose request was not seen. */
+function unrequestedReason(record: InstanceRecord, observed: Listed): InstanceReason | undefined {
+  const { evidence, lastRunningAtMs, by } = record;
+  if (observed.instance.status === 'Error') return undefined;
+  if (lastRunningAtMs === null) return { kind: 'never-seen-running' };
+  if (observed.instance.ephemeral) return { kind: 'ephemeral' };
+  const hasOtherCause =
+    by !== undefined || evidence.withMember === true || operationOf(evidence) !== undefined;
+  return !hasOtherCause && (isMovedByUser(record, observed) || mayBeForcedByUser(record, observed))
+    ? { ...requested(record), assumed: true }
+    : undefined;
 }
 
 function graceMs(record: InstanceRecord, observed: Listed): number {
@@ -102,7 +148,17 @@ function graceMs(record: InstanceRecord, observed: Listed): number {
   if (isByHost(record) || isByWork(record)) return 0;
   if (stop && withMember) return GRACE_MS.shutdown;
   if (instance.type === 'virtual-machine' && (hidesGuestReboots || !stop)) return GRACE_MS.guestReboot;
-  return stop ? GRACE_MS.stop : GRACE_MS.lateEvent;
+  // The operation of a forced stop can arrive after its event.
+  return stop?.isExit ? GRACE_MS.stop : GRACE_MS.lateEvent;
+}
+
+/** An operation that has succeeded is not to blame, as when an instance crashes while it is being copied. */
+function withOperation(diagnosis: Diagnosis, { evidence }: InstanceRecord): Diagnosis {
+  const operation = operationOf(evidence);
+  if (operation === undefined || operation.result === 'done') return diagnosis;
+  const { description, by, error } = operation;
+  // The operations of LXD 5.0 have no requestor.
+  return { ...diagnosis, operation: { description, by: by ?? evidence.requestedBy ?? null, error } };
 }
 
 function diagnose(record: InstanceRecord, observed: Listed): Diagnosis {
@@ -111,10 +167,11 @@ function diagnose(record: InstanceRecord, observed: Listed): Diagnosis {
   const isBound = evidence.stop === undefined && lastRunningAtMs !== null;
   const own: Diagnosis = { kind, since: stoppedSince(record), ...(isBound && { lastRunningAtMs }) };
   const disruption = observed.disruptionOf(by?.member);
-  if (by === undefined || disruption === undefined || disruption.cause === 'unknown') return own;
+  if (by === undefined || disruption === undefined || disruption.cause === 'unknown')
+    return withOperation(own, record);
   const { member } = by;
   if (by.kind === 'outage') {
-    if (by.downSince === undefined && !isHealed(record, observed)) return own;
+    if (by.downSince === undefined && !isHealed(record, observed)) return withOperation(own, record);
     return {
       ...(by.downSince ? { since: by.downSince } : own),
       kind: kind === 'error' ? kind : 'not-restarted',
@@ -148,24 +205,34 @@ function whenUnlisted(record: InstanceRecord, observed: InstanceObservation): In
   if (state.is === 'idle' || !canDecide || observed.disruptionOf(by?.member)?.phase === 'working')
     return state;
   const isConfirmed = readAtMs >= Math.max(previousReadAtMs, record.noticedAtMs) + GRACE_MS.stop;
-  return isConfirmed ? { is: 'idle', atMs: nowMs, outcome: 'removed' } : state;
+  return isConfirmed ? { is: 'idle', atMs: nowMs, reason: { kind: 'removed' } } : state;
+}
+
+/** The server marks a stop as part of a shutdown or an evacuation only after its event. */
+const isMarkedLate = (before: InstanceRecord, { evidence }: InstanceRecord): boolean =>
+  evidence.stop !== undefined && evidence.withMember !== before.evidence.withMember;
+
+/** Events and operations arrive in any order, so a stop that seemed to be a user's can turn out not to be. */
+function isOverturned(before: InstanceRecord, record: InstanceRecord): boolean {
+  const { evidence } = record;
+  const hasStoppedAgain = evidence.start !== undefined && restartOf(evidence) === undefined;
+  const isByOperation = operationOf(evidence) !== undefined && !isStopIntended(evidence);
+  return (
+    isMarkedLate(before, record) ||
+    hasStoppedAgain ||
+    isByOperation ||
+    (isByWork(record) && !isByWork(before))
+  );
 }
 
 /** Whether a decision still holds. `before` is the record without the latest reading. */
 function isSettled(before: InstanceRecord, record: InstanceRecord, observed: Listed): boolean {
-  const { state, evidence, lastRunningAtMs } = record;
-  const { instance, host } = observed;
-  const isMarkedLate = evidence.stop !== undefined && evidence.withMember !== before.evidence.withMember;
-  if (state.is === 'idle') {
-    const hasStoppedAgain = evidence.start !== undefined && restartOf(evidence) === undefined;
-    return (
-      state.outcome !== 'stopped' ||
-      !(isMarkedLate || hasStoppedAgain || (isByWork(record) && !isByWork(before)))
-    );
-  }
+  const { state, lastRunningAtMs } = record;
+  if (state.is === 'idle') return outcomeOf(state.reason) !== 'stopped' || !isOverturned(before, record);
   const diagnosis = diagnosisOf(record);
-  if (diagnosis === undefined || (isMarkedLate && diagnosis.cause === undefined)) return false;
-  return lastRunningAtMs !== null || missingResource(instance, host) === undefined;
+  if (diagnosis === undefined || (isMarkedLate(before, record) && diagnosis.cause === undefined))
+    return false;
+  return lastRunningAtMs !== null || missingResource(observed.instance, observed.host) === undefined;
 }
 
 /** An open problem keeps its start when the status changes between Stopped and Error. */
@@ -176,23 +243,30 @@ function revised(record: InstanceRecord, observed: Listed): InstanceState {
     return state;
   const is = unresponsive ? 'unreadable' : 'down';
   if ((state.diagnosis.kind === 'error') === (status === 'Error')) return { ...state, is };
-  if (isHarmless(record, observed)) return { is: 'idle', atMs: observed.nowMs, outcome: 'stopped' };
+  const reason = unrequestedReason(record, observed);
+  if (reason !== undefined) return { is: 'idle', atMs: observed.nowMs, reason };
   return { ...state, is, diagnosis: { ...state.diagnosis, kind: diagnose(record, observed).kind } };
 }
 
 function nextState(before: InstanceRecord, record: InstanceRecord, observed: Listed): InstanceState {
   const { instance, readAtMs, canDecide, nowMs } = observed;
   const { state, evidence } = record;
-  const idle: InstanceState = state.is === 'idle' ? state : { is: 'idle', atMs: nowMs, outcome: 'stopped' };
+  const idle = (reason: InstanceReason): InstanceState => ({
+    is: 'idle',
+    atMs: state.is === 'idle' ? state.atMs : nowMs,
+    reason,
+  });
   if (isRunningStatus(instance.status) && readAtMs >= readableFromMs(evidence))
     return running(record, observed);
-  if (isByUser(record)) return idle;
+  if (isByUser(record)) return idle(requested(record));
   if (isSettled(before, record, observed)) return revised(record, observed);
-  if (isExcused(record, observed)) return EXCUSED;
+  const excuse = excuseOf(record, observed);
+  if (excuse !== undefined) return excuse;
   const waiting = due(record, graceMs(record, observed), nowMs);
   const isDown = instance.status === 'Stopped' || instance.status === 'Error';
   if (!canDecide || !isDown || readAtMs < waiting.dueAtMs) return waiting;
-  if (isHarmless(record, observed)) return idle;
+  const reason = unrequestedReason(record, observed);
+  if (reason !== undefined) return idle(reason);
   return {
     is: instance.unresponsive ? 'unreadable' : 'down',
     atMs: nowMs,

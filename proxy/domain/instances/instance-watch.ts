@@ -2,6 +2,7 @@
 import type { WatchDecision } from '../../wire/instance-watch.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
 import type { FindChoices } from './watch-choices.ts';
+import type { InstanceRef } from '../../wire/instance-problem.ts';
 
 export type WatchRules = {
   /** `PROJECT/NAME` patterns with the wildcards `*` and `?`. */
@@ -23,13 +24,16 @@ function matchesGlob(pattern: string, text: string): boolean {
   return /^\**$/.test(pattern.slice(at));
 }
 
+export const matchesPattern = (pattern: string, { project, name }: InstanceRef): boolean =>
+  matchesGlob(pattern, `${project}/${name}`);
+
 /** An operator's choice comes first. Among the other settings, an exclusion takes precedence. */
 export function decideWatch(instance: MonitoredInstance, rules?: WatchRules): WatchDecision {
-  const { project, name, autostart, watch } = instance;
+  const { autostart, watch } = instance;
   const choice = rules?.choices?.(instance)[0];
   if (choice !== undefined)
     return { watched: choice.watched, decidedBy: 'operator', choice: { by: choice.by, atMs: choice.atMs } };
-  const matches = (pattern: string): boolean => matchesGlob(pattern, `${project}/${name}`);
+  const matches = (pattern: string): boolean => matchesPattern(pattern, instance);
   if (watch === false) return { watched: false, decidedBy: 'user.rollcall.watch' };
   if (rules?.exclude.some(matches) === true) return { watched: false, decidedBy: 'watch.exclude' };
   if (watch === true) return { watched: true, decidedBy: 'user.rollcall.watch' };

@@ -15,7 +15,8 @@ it.each<[string, WatchTarget, boolean]>([
   ['after a move that changed the creation time', { ...DB, createdAtMs: 8 }, true],
   ['after a rename without a UUID', { ...UNREAD, name: 'pg', createdAtMs: 7 }, true],
   ['while its member is unreachable', UNREAD, true],
-  ['to a new instance of that name', { ...DB, uuid: 'u-2' }, false],
+  ['after the restore of a snapshot with another UUID', { ...DB, uuid: 'u-2' }, true],
+  ['to a new instance of that name', { ...DB, uuid: 'u-2', createdAtMs: 8 }, false],
   ['to a new instance of that name without a UUID', { ...UNREAD, createdAtMs: 8 }, false],
   ['to another unread instance', { ...UNREAD, name: 'web' }, false],
 ])('a choice applies %s: %o, %s', (_case, instance, expected) => {

@@ -1,10 +1,7 @@
 /** Keeps an operator's choice to watch or unwatch an instance with that instance, whatever its name. */
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { MonitoredInstance } from '../../wire/placement.ts';
+import { type Identity, indexByIdentity, isMovedTwin } from './identity.ts';
 import { isMoveCopy } from './instance-events.ts';
 import { instanceId } from './instance.ts';
-
-type Identity = InstanceRef & Pick<MonitoredInstance, 'uuid' | 'createdAtMs'>;
 
 export type WatchTarget = Identity & {
   /**
@@ -21,38 +18,17 @@ export type WatchChoice = { target: WatchTarget; watched: boolean; by: string | 
 /** Returns the choices that apply to an instance, newest first. */
 export type FindChoices<T extends WatchChoice = WatchChoice> = (instance: Identity) => T[];
 
-/** Returns the items that have any of the UUID, the creation time and the name of an instance. */
-function indexBy<T>(items: readonly T[], identityOf: (item: T) => Identity): (instance: Identity) => T[] {
-  const indexes = [
-    ({ uuid }: Identity) => uuid ?? null,
-    ({ createdAtMs }: Identity) => createdAtMs,
-    instanceId,
-  ].map((keyOf) => ({ keyOf, byKey: Map.groupBy(items, (item) => keyOf(identityOf(item))) }));
-  return (instance) => {
-    const found = indexes.flatMap(({ keyOf, byKey }) => {
-      const key = keyOf(instance);
-      return key === null ? [] : (byKey.get(key) ?? []);
-    });
-    return [...new Set(found)];
-  };
-}
-
-/**
- * A move can change the creation time, so it is compared only without a UUID. The server lists the instances
- * of an unreachable member with neither.
- */
-function isSameInstance(target: WatchTarget, instance: Identity): boolean {
-  if (target.uuid !== undefined && instance.uuid !== undefined) return target.uuid === instance.uuid;
-  if (target.createdAtMs !== null && instance.createdAtMs !== null)
-    return target.createdAtMs === instance.createdAtMs;
-  return target.missingSinceMs === undefined && instanceId(target) === instanceId(instance);
-}
+/** The name alone does not tell whether an instance that was missing is back. */
+const isRecognizable = (target: WatchTarget, instance: Identity): boolean =>
+  target.missingSinceMs === undefined ||
+  (target.uuid !== undefined && instance.uuid !== undefined) ||
+  (target.createdAtMs !== null && instance.createdAtMs !== null);
 
 const appliesTo = (target: WatchTarget, instance: Identity): boolean =>
-  isSameInstance(target, instance) && (!target.hasTwin || instanceId(target) === instanceId(instance));
+  isRecognizable(target, instance) && (!target.hasTwin || instanceId(target) === instanceId(instance));
 
 export function indexChoices<T extends WatchChoice>(choices: readonly T[]): FindChoices<T> {
-  const candidatesOf = indexBy(choices, ({ target }) => target);
+  const candidatesOf = indexByIdentity(choices, ({ target }) => target);
   return (instance) =>
     candidatesOf(instance)
       .filter(({ target }) => appliesTo(target, instance))
@@ -64,16 +40,18 @@ export function createTargetLocator(
   list: readonly Identity[],
   nowMs: number,
 ): (target: WatchTarget) => WatchTarget {
-  const candidatesOf = indexBy(
+  const candidatesOf = indexByIdentity(
     list.filter(({ name }) => !isMoveCopy(name)),
     (instance) => instance,
   );
   return (target) => {
-    const same = candidatesOf(target).filter((instance) => isSameInstance(target, instance));
-    const renamed = same.length === 1 && !target.hasTwin ? same[0] : undefined;
+    const same = candidatesOf(target).filter((instance) => isRecognizable(target, instance));
+    const heirs = target.hasTwin ? same.filter((twin) => isMovedTwin(target, twin)) : same;
+    const renamed = heirs.length === 1 ? heirs[0] : undefined;
     const found = same.find((instance) => instanceId(instance) === instanceId(target)) ?? renamed;
-    // Without the flag, a renamed instance and its new twin would both get the choice.
-    const twin = same.length > 1 && ({ hasTwin: true } as const);
+    // Without the flag, both twins would get the choice. The restore of a snapshot can make a new twin.
+    const twin =
+      (same.length > 1 || (found && candidatesOf(found).length > 1)) && ({ hasTwin: true } as const);
     if (found === undefined) return { missingSinceMs: nowMs, ...target, ...twin };
     const uuid = found.uuid ?? target.uuid;
     return {

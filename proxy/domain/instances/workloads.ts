@@ -4,7 +4,7 @@ import type { Since } from '../../wire/snapshot.ts';
 import type { InstanceProblemEnd, Workload } from './instance-evidence.ts';
 import { listParams, namesIn } from './instance-lists.ts';
 import { qualifiedName } from './instance-name.ts';
-import type { InstanceRecord } from './instance-record.ts';
+import { type InstanceRecord, outcomeOf } from './instance-record.ts';
 
 /** Mildest first. The record of a member's workload lists its instances under these names. */
 export const OUTCOMES = ['keptRunning', 'restarted', 'failed', 'healed', 'removed'] as const;
@@ -20,8 +20,10 @@ export function resultOf({ state }: InstanceRecord): OutageResult {
     case 'down':
     case 'unreadable':
       return 'failed';
-    case 'idle':
-      return state.outcome === 'removed' || state.outcome === 'stopped' ? state.outcome : 'failed';
+    case 'idle': {
+      const outcome = outcomeOf(state.reason);
+      return outcome === 'removed' || outcome === 'stopped' ? outcome : 'failed';
+    }
     case 'running':
       return state.result;
   }

@@ -27,15 +27,19 @@ export type UnplannedDowntime = 'evacuating' | 'restoring' | 'overdue' | 'aborte
  * run evacuated the member.
  */
 export function unplannedDowntime(
-  { server_name: name, probe, maintenance, statusSince }: Member,
+  { server_name: name, probe, maintenance, statusSince, disruption }: Member,
   { maintenanceRun: run, endedMaintenanceRun: ended }: RunState,
   nowMs: number,
 ): UnplannedDowntime | null {
+  const overdue = probe.state !== 'answering' && nowMs - probe.since.atMs > MAX_REBOOT_MS ? 'overdue' : null;
   if (run?.member === name && isWorkingOnMember(run)) {
     if (!allowsDowntime(run)) return run.step === 'evacuating' ? 'evacuating' : 'restoring';
-    return probe.state !== 'answering' && nowMs - probe.since.atMs > MAX_REBOOT_MS ? 'overdue' : null;
+    return overdue;
   }
   if (ended?.interrupted !== name) return null;
+  // An abort does not make the reboot a failure that the operator began while the run allowed it.
+  const outage = disruption?.phase === 'away' ? disruption.outage : undefined;
+  if (outage?.planned && outage.since.atMs <= ended.endedAtMs) return overdue;
   // An evacuation that started after the abort is the operator's own.
   const evacuatedAtMs = maintenance?.kind === 'evacuate' ? maintenance.startedAtMs : statusSince.atMs;
   return evacuatedAtMs <= ended.endedAtMs ? 'aborted' : null;

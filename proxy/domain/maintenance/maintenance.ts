@@ -50,7 +50,10 @@ export function isDownForMaintenance(member: Member, runs: RunState, nowMs: numb
   if (maintenance?.state === 'running' || isEvacuationIncomplete(member)) return false;
   if (unplannedDowntime(member, runs, nowMs) !== null) return false;
   // History from before store format 6 has no disruptions.
-  return member.disruption ? member.disruption.cause === 'evacuation' : wasUpAtEvacuation(member);
+  const { disruption } = member;
+  return disruption
+    ? disruption.cause === 'evacuation' && !disruption.work?.failed
+    : wasUpAtEvacuation(member);
 }
 
 /** Healing evacuates a member only after it has been unreachable for a while. */

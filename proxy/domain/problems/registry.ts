@@ -24,6 +24,7 @@ import {
 import { instanceDiskFull, instanceMemoryFull, oomKills } from './kinds/instance-usage.ts';
 import {
   instanceError,
+  instanceFrozen,
   instanceNotRestarted,
   instanceRestartLoop,
   instanceStopped,
@@ -100,6 +101,7 @@ export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
   'instance-stopped': instanceStopped,
   'instance-not-restarted': instanceNotRestarted,
   'instance-error': instanceError,
+  'instance-frozen': instanceFrozen,
   'instance-restart-loop': instanceRestartLoop,
   'instances-unreadable': instancesUnreadable,
   'pool-full': poolFull,

@@ -141,7 +141,9 @@ const withUnavailable = (kind: 'pool' | 'network'): SnapshotOverrides => {
   const since = { atMs: NOW_MS - FOR_MS, witnessed: true };
   return { members: [one, two, { ...three, unavailable: [{ kind, name: 'a', since, instances: null }] }] };
 };
-const withProblem = (kind: 'stopped' | 'not-restarted' | 'error' | 'restart-loop'): SnapshotOverrides => {
+const withProblem = (
+  kind: 'stopped' | 'not-restarted' | 'error' | 'restart-loop' | 'frozen',
+): SnapshotOverrides => {
   const since = { atMs: NOW_MS - FOR_MS, witnessed: true };
   const problem = { project: 'default', name: 'db', member: 'node-3', watched: true, restarts: 3 };
   return { instanceProblems: [{ ...problem, kind, since }] };
@@ -203,6 +205,7 @@ const SCENES: Record<
   'instance-not-restarted': withProblem('not-restarted'),
   'instance-error': withProblem('error'),
   'instance-restart-loop': withProblem('restart-loop'),
+  'instance-frozen': withProblem('frozen'),
   'workload-down': {
     problems: [
       {

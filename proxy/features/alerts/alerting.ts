@@ -10,7 +10,7 @@ import { createRecordParser } from '../../history/read/record-parser.ts';
 import type { HistoryStore, StoreResult } from '../../history/store.ts';
 import { ok } from '../../util/result.ts';
 import type { Account } from '../../wire/account.ts';
-import type { AlertsResponse, AlertTestResponse, Silence } from '../../wire/alerts.ts';
+import type { AlertsResponse, AlertTestResponse, ChannelState, Silence } from '../../wire/alerts.ts';
 import type { Acknowledgment, Incident, IncidentSummary } from '../../wire/incident.ts';
 import type { OutOfServiceMembers } from '../../wire/maintenance.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
@@ -32,6 +32,9 @@ import { deleted, loadRecords, silenceRecord } from './records.ts';
 import { type ResenderDeps, createResender } from './resender.ts';
 import type { Send } from './send.ts';
 import { type TrackerDeps, createTracker } from './tracker.ts';
+import { type NamedCluster, namesOf } from '../../cluster/cluster-names.ts';
+import { unmatchedFilters } from '../../domain/unmatched-names.ts';
+import { followRenames } from './renamed-subjects.ts';
 
 /** A method that returns a `StoreResult` has no effect unless its change was stored. */
 export type Alerting = {
@@ -51,9 +54,7 @@ export type Alerting = {
   stop(): Promise<void>;
 };
 
-type WatchedCluster = {
-  key: string;
-  view(): { snapshot: ClusterSnapshot };
+type WatchedCluster = NamedCluster & {
   showIncident(incident: IncidentSummary | null, outOfService?: OutOfServiceMembers): void;
 };
 
@@ -145,6 +146,18 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
     tracker.rename(renames);
     resender.rename(renames);
   };
+  const renamedSilences = followRenames(now());
+  const moveSilences = (): void => {
+    const moved = clusters.all().flatMap((cluster) => renamedSilences(cluster, silences));
+    if (!isActive || moved.length === 0) return;
+    buffer.put(moved.map(silenceRecord));
+    silences = silences.map((silence) => moved.find(({ id }) => id === silence.id) ?? silence);
+  };
+  const stateOf = (channel: AlertChannel): ChannelState => {
+    const state = dispatcher.stateOf(channel);
+    const warning = unmatchedFilters(channel, clusters.all().map(namesOf)).join('; ');
+    return warning === '' ? state : { ...state, warning, problem: state.problem ?? warning };
+  };
   const load = async (): StoreResult<void> => {
     nextLoad = null;
     const loaded = await loadRecords(store, buffer, parse);
@@ -176,6 +189,7 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
   const ensureLoaded = async (): StoreResult<void> => (hasLoaded ? ok(undefined) : refresh());
   const check = (): void => {
     if (isStale) void refresh();
+    moveSilences();
     applyAcknowledgments();
     if (isActive) {
       tracker.evaluate(snapshots(), silences);
@@ -192,7 +206,7 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
 
   return {
     state: () => ({
-      channels: channels.map(dispatcher.stateOf),
+      channels: channels.map(stateOf),
       alerts: tracker.alerts(),
       silences: currentSilences(),
     }),

@@ -3,7 +3,7 @@ import type { AlertChannel } from '../../config/config.ts';
 import type { FeatureGauge } from '../../http/feature.ts';
 import type { ChannelState } from '../../wire/alerts.ts';
 import type { Alerting } from './alerting.ts';
-import { visibleChannels } from './channel-access.ts';
+import { visibleChannels } from '../../auth/channel-access.ts';
 
 export function channelGauges(alerting: Alerting, channels: readonly AlertChannel[]): FeatureGauge[] {
   const gauge = (

@@ -15,7 +15,7 @@ import { err, ok } from '../../util/result.ts';
 import { IncidentWithAccount } from '../../wire/account.ts';
 import { ApiError } from '../../wire/api.ts';
 import { AcknowledgmentDraft, IncidentResponse, IncidentsResponse, Severity } from '../../wire/incident.ts';
-import { visibleChannels } from './channel-access.ts';
+import { visibleChannels } from '../../auth/channel-access.ts';
 import { createImpactReader } from './incident-impacts.ts';
 import type { IncidentsQuery } from './incident-queries.ts';
 import { listWithImpact, searchIncidents } from './incident-search.ts';

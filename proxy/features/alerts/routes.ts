@@ -14,7 +14,7 @@ import { SingleParam, quoted } from '../../http/request/query.ts';
 import { AlertsResponse, AlertTestResponse, Silence, SilenceDraft } from '../../wire/alerts.ts';
 import { ApiError } from '../../wire/api.ts';
 import type { Alerting } from './alerting.ts';
-import { visibleChannels } from './channel-access.ts';
+import { visibleChannels } from '../../auth/channel-access.ts';
 import { validateSilence } from './silence-draft.ts';
 import { CSRF_NOTE, saveFailed } from './write-errors.ts';
 

@@ -40,7 +40,12 @@ async function startOnReleased(sql = '') {
   const test = new AlertingHarness();
   test.cluster.nowMs = (OPEN?.beganAtMs ?? 0) + 60_000;
   test.cluster.stop('node-4');
-  const cluster = { key: 'lxd', view: () => ({ snapshot: test.cluster.snapshot() }), showIncident: () => {} };
+  const cluster = {
+    key: 'lxd',
+    view: () => ({ snapshot: test.cluster.snapshot() }),
+    members: { instances: { annotated: () => null } },
+    showIncident: () => {},
+  };
   const start = () =>
     test.start([channel('webhook', { name: 'hook' })], { store, clusters: { all: () => [cluster] } });
   return { test, store, start, alerting: await start() };
@@ -79,7 +84,12 @@ it('continues the open incident of d0e21adf with the same ID, without notifying 
   const test = new AlertingHarness();
   test.cluster.nowMs = open.startedAtMs;
   test.cluster.stop('node-2').nowMs += 60_000;
-  const cluster = { key: 'lxd', view: () => ({ snapshot: test.cluster.snapshot() }), showIncident: () => {} };
+  const cluster = {
+    key: 'lxd',
+    view: () => ({ snapshot: test.cluster.snapshot() }),
+    members: { instances: { annotated: () => null } },
+    showIncident: () => {},
+  };
   const hook = channel('webhook', { name: 'hook', extraKinds: ['updated', 'acknowledged', 'reminder'] });
   const alerting = await test.start([hook], { store, clusters: { all: () => [cluster] } });
   await test.pass(60);

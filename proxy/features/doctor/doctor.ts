@@ -14,6 +14,7 @@ import type { Lookup } from './dns.ts';
 import { examineProvider } from './provider.ts';
 import { examineSettings } from './settings.ts';
 import { type DoctorTimeouts, DEFAULT_TIMEOUTS } from './context.ts';
+import { examineNames } from './names.ts';
 
 /**
  * Assumed cluster size for estimating a history that does not exist yet. Each endpoint counts as a member,
@@ -75,6 +76,7 @@ export async function runChecks({
         ]
       : []),
     ...clusters.map(async (cluster) => examineCluster(cluster, await memory.load(cluster.key), tools)),
+    examineNames(clusters, config.alerts.channels, tools),
     ...(oidc === null
       ? []
       : [

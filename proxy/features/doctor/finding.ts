@@ -27,6 +27,7 @@ export const CHECKS = [
   'actions',
   'metrics',
   'ceph',
+  'names',
   'client-certificate',
   'metrics-certificate',
   'cluster-certificate',

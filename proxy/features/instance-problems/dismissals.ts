@@ -17,7 +17,7 @@ const RETRY_DELAY_MS = 2000;
 
 export type Dismissals = {
   /** `problem` is a `problemId` or a `disruptionId`. */
-  add(cluster: Cluster, problem: string): StoreResult<void>;
+  add(cluster: Cluster, problem: string, by: string | null): StoreResult<void>;
   /** Applies the stored dismissals to the clusters. Retries until the store is readable. */
   load(): Promise<void>;
   stop(): void;
@@ -35,15 +35,15 @@ export function createDismissals({ clusters, store, log, now }: DismissalsDeps):
   let retryTimer: NodeJS.Timeout | undefined;
   let hasStopped = false;
   return {
-    async add(cluster, problem) {
-      const body = { cluster: cluster.key, problem };
+    async add(cluster, problem, by) {
+      const body = { cluster: cluster.key, problem, by };
       const atMs = now();
       const id = `${body.cluster}/${body.problem}`;
       const written = await store.putRecords(
         [{ kind: RECORD_KIND, id, atMs, untilMs: atMs + RETENTION_MS, body }],
         atMs,
       );
-      if (written.ok) cluster.dismissProblems([body.problem]);
+      if (written.ok) cluster.dismissProblems([body]);
       return written;
     },
     stop() {
@@ -60,9 +60,7 @@ export function createDismissals({ clusters, store, log, now }: DismissalsDeps):
       }
       const dismissals = parse(StoredDismissal, records.value);
       for (const cluster of clusters.all())
-        cluster.dismissProblems(
-          dismissals.filter((each) => each.cluster === cluster.key).map(({ problem }) => problem),
-        );
+        cluster.dismissProblems(dismissals.filter((each) => each.cluster === cluster.key));
     },
   };
 }

@@ -53,7 +53,7 @@ export function registerDismissRoutes(
           .code(404)
           .send(apiError('not-found', message, 'It may have ended or been dismissed already.'));
       }
-      const written = await dismissals.add(cluster.value, problemId(problem));
+      const written = await dismissals.add(cluster.value, problemId(problem), viewerOf(request).name);
       if (!written.ok) return reply.code(503).send(notSaved(written.error));
       audit.add(
         'problem-dismissed',
@@ -90,7 +90,11 @@ export function registerDismissRoutes(
           .code(404)
           .send(apiError('not-found', message, 'To mute any other problem, add a silence.'));
       }
-      const written = await dismissals.add(cluster.value, disruptionId(member, disruption));
+      const written = await dismissals.add(
+        cluster.value,
+        disruptionId(member, disruption),
+        viewerOf(request).name,
+      );
       if (!written.ok) return reply.code(503).send(notSaved(written.error));
       audit.add(
         'problem-dismissed',

@@ -7,6 +7,9 @@ import { createRightsCache, readRights } from './actions-rights.ts';
 import { reloadGauges } from './reload-gauges.ts';
 import { registerSettings } from './routes.ts';
 import { type RuntimeState, buildSettingsResponse, fingerprintOf } from './settings-response.ts';
+import { namesOf } from '../../cluster/cluster-names.ts';
+import { unmatchedFilters, unmatchedPatterns } from '../../domain/unmatched-names.ts';
+import { visibleChannels } from '../../auth/channel-access.ts';
 
 export const settingsFeature: Feature = (app, deps) => {
   const { config, clusters, clusterConfigs, storeLocation, tls, version, startedAtMs, now } = deps;
@@ -22,7 +25,7 @@ export const settingsFeature: Feature = (app, deps) => {
     const visible = clusterConfigs().filter(({ key }) => canSeeCluster(viewer.clusters, key));
     const rights = await Promise.all(visible.map(rightsOf));
     const address = app.server.address();
-    return buildSettingsResponse(config, {
+    const settings = buildSettingsResponse(config, {
       version,
       startedAtMs,
       nowMs: now(),
@@ -34,6 +37,17 @@ export const settingsFeature: Feature = (app, deps) => {
       port: typeof address === 'string' ? null : (address?.port ?? null),
       file: storeLocation === null ? null : describeStore(storeLocation),
     });
+    const names = clusters.all().map(namesOf);
+    const unmatchedNames = [
+      ...visible.flatMap(({ key, name, monitoring }) =>
+        names
+          .filter((each) => each.key === key)
+          .flatMap((each) => unmatchedPatterns(monitoring?.watch, each))
+          .map((what) => `${what} of ${name}`),
+      ),
+      ...visibleChannels(config.alerts.channels, viewer).flatMap((each) => unmatchedFilters(each, names)),
+    ];
+    return { ...settings, ...(unmatchedNames.length > 0 && { unmatchedNames }) };
   });
 };
 

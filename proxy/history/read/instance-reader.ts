@@ -17,9 +17,10 @@ import { INSTANCE_RANGES, instanceSeriesOf, usageResponseOf } from './past-usage
 import { instancesAt } from './rehydrate.ts';
 import { dataGapsOf } from './status-history.ts';
 import { unwrap } from './store-reads.ts';
-import type { HistoryStore, StoreFailure, UsagePoint, UsageQuery } from '../store.ts';
+import type { Fact, HistoryStore, StoreFailure, UsagePoint, UsageQuery } from '../store.ts';
 import type { UnreadableRow } from '../stored/read.ts';
 import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
+import { type NamedPeriod, namedPeriods } from './instance-names.ts';
 
 /** Instances of other projects can have the same name, so one page may not be enough. */
 const EVENT_PAGES = { size: 1000, max: 10 };
@@ -100,33 +101,51 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
     };
   };
 
+  /** `lanes` include those of every member in the range. */
+  const readNames = (
+    ref: InstanceRef,
+    lanes: readonly Fact[],
+    range: { fromMs: number; toMs: number },
+  ): Promise<NamedPeriod[]> => {
+    const kinds = [...new Set(lanes.flatMap(({ name }) => memberOfLane(name) ?? []))].map(instanceKind);
+    return namedPeriods(ref, range, (each, fromMs, toMs) =>
+      unwrap(store.over(cluster, kinds, fromMs, toMs, instanceName(each))),
+    );
+  };
+
   return {
     instance: (ref, range, atMs) =>
       read(async (unreadable) => {
         const [fromMs, endMs] = [atMs - INSTANCE_RANGES[range].lengthMs, atMs + 1];
-        const [last, context, state, { events, hasMoreEvents }] = await Promise.all([
+        const [last, context, state] = await Promise.all([
           unwrap(store.last(cluster)),
           unwrap(store.over(cluster, ['lane', 'rings', 'watch'], fromMs, endMs)),
           unwrap(store.at(cluster, ['rings', 'counts'], atMs)),
-          readEvents(ref, { fromMs, toMs: endMs }, unreadable),
         ]);
-        const members = new Set(context.flatMap(({ name }) => memberOfLane(name) ?? []));
-        const kinds = [...members].map(instanceKind);
-        const own = await unwrap(store.over(cluster, kinds, fromMs, endMs, instanceName(ref)));
-        const states = await unwrap(
-          store.over(cluster, ['instance-state'], fromMs, endMs, instanceName(ref)),
-        );
-        const interruptions = interruptionsOf(states, unreadable);
+        const names = await readNames(ref, context, { fromMs, toMs: endMs });
         const tail = last === null ? [] : trailingGap(last.atMs);
         const gaps = [...dataGapsOf(context, unreadable), ...tail].filter((gap) => gap.fromMs <= atMs);
-        const spans = instanceSpans({
-          facts: [...context, ...own],
-          interruptions,
-          gaps,
-          fromMs: Math.max(fromMs, last?.firstMs ?? atMs),
-          toMs: atMs,
-          unreadable,
-        });
+        const parts = await Promise.all(
+          names.map(async ({ ref: named, facts, ...period }) => {
+            const states = await unwrap(
+              store.over(cluster, ['instance-state'], period.fromMs, period.toMs, instanceName(named)),
+            );
+            const interruptions = interruptionsOf(states, unreadable);
+            const spans = instanceSpans({
+              facts: [...context, ...facts],
+              interruptions,
+              gaps,
+              fromMs: Math.max(period.fromMs, last?.firstMs ?? atMs),
+              toMs: Math.min(period.toMs, atMs),
+              unreadable,
+            });
+            // The event of the rename has the new name, and precedes the reading that shows it.
+            const eventRange = { ...period, fromMs: Math.max(fromMs, period.fromMs - GRACE_MS.lateEvent) };
+            return { spans, interruptions, ...(await readEvents(named, eventRange, unreadable)) };
+          }),
+        );
+        const [own, events] = [names[0]?.facts ?? [], parts.flatMap((part) => part.events)];
+        const interruptions = parts.flatMap((part) => part.interruptions);
         const latest = [...new Map(own.map((fact) => [fact.kind, fact])).values()];
         const decoded = decodeFacts([...state, ...latest.filter(({ value }) => value !== null)]);
         const gap = gaps.find(({ toMs }) => toMs === null);
@@ -140,10 +159,10 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
           value: value?.map(withoutPlacement)[0] ?? null,
           fromMs,
           toMs: atMs,
-          spans,
+          spans: parts.toReversed().flatMap((each) => each.spans),
           gaps,
           events: all.slice(0, MAX_INSTANCE_EVENTS),
-          hasMoreEvents: hasMoreEvents || all.length > MAX_INSTANCE_EVENTS,
+          hasMoreEvents: parts.some((each) => each.hasMoreEvents) || all.length > MAX_INSTANCE_EVENTS,
         };
         return { ...history, unreadable: unreadable.length };
       }),
@@ -162,8 +181,14 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
       }),
     instanceSeries: (instance, range, atMs) =>
       read(async (unreadable) => {
-        const query = { instance, fromMs: atMs - INSTANCE_RANGES[range].lengthMs, toMs: atMs + 1 };
-        return instanceSeriesOf(range, atMs, await readUsage(query, unreadable));
+        const whole = { fromMs: atMs - INSTANCE_RANGES[range].lengthMs, toMs: atMs + 1 };
+        const names = await readNames(instance, await unwrap(store.at(cluster, ['lane'], atMs)), whole);
+        const points = await Promise.all(
+          names
+            .toReversed()
+            .map(({ ref, fromMs, toMs }) => readUsage({ instance: ref, fromMs, toMs }, unreadable)),
+        );
+        return instanceSeriesOf(range, atMs, points.flat());
       }),
   };
 }

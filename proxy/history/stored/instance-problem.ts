@@ -5,7 +5,7 @@ const instance = { project: z.string(), name: z.string(), member: z.string() };
 
 export const InstanceProblemFact = z.object({
   ...instance,
-  kind: z.enum(['stopped', 'not-restarted', 'error', 'restart-loop']),
+  kind: z.enum(['stopped', 'not-restarted', 'error', 'restart-loop', 'frozen']),
   since,
   lastRunningAtMs: z.exactOptional(z.number()),
   watched: z.boolean(),
@@ -18,6 +18,9 @@ export const InstanceProblemFact = z.object({
       member: z.string(),
       failed: z.exactOptional(z.literal(true)),
     }),
+  ),
+  operation: z.exactOptional(
+    z.object({ description: z.string(), by: z.nullable(z.string()), error: z.nullable(z.string()) }),
   ),
   needs: z.exactOptional(z.object({ kind: z.enum(['pool', 'network']), name: z.string() })),
 });
@@ -42,4 +45,8 @@ export const AbsenceFact = z.object({
 });
 export type AbsenceFact = z.infer<typeof AbsenceFact>;
 
-export const StoredDismissal = z.object({ cluster: z.string(), problem: z.string() });
+export const StoredDismissal = z.object({
+  cluster: z.string(),
+  problem: z.string(),
+  by: z._default(z.nullable(z.string()), null),
+});

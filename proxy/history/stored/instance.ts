@@ -1,5 +1,6 @@
 /** The history record for an instance, stored with kind `instance@MEMBER` and name `PROJECT/NAME`. */
 import * as z from 'zod/mini';
+import { StoredReason } from './instance-reason.ts';
 
 const optionalText = z.exactOptional(z.string());
 
@@ -38,6 +39,8 @@ export const InstanceFact = z.object({
   addresses: z.exactOptional(z.array(z.string())),
   evacuatedFrom: z.exactOptional(z.string()),
   lastKnown: z.exactOptional(z.object({ status: z.string(), atMs: z.number() })),
+  reason: z.exactOptional(z.nullable(StoredReason)),
+  formerly: z.exactOptional(z.object({ project: z.string(), name: z.string(), atMs: z.number() })),
   stoppedWithMember: z.exactOptional(z.literal(true)),
   unresponsive: z.exactOptional(z.literal(true)),
   autostart: z.exactOptional(z.literal(true)),

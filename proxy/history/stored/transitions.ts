@@ -2,6 +2,7 @@
 import * as z from 'zod/mini';
 import { InstanceProblemFact } from './instance-problem.ts';
 import { StoredSince } from './part.ts';
+import { StoredReason } from './instance-reason.ts';
 
 const text = z.string();
 const time = z.number();
@@ -14,7 +15,14 @@ export const StoredDisruption = z.object({
   phaseAtMs: time,
   quietAtMs: z.nullable(time),
   healed: z.boolean(),
-  work: z.exactOptional(z.object({ startedAtMs: time, end: z.nullable(StoredSince), failed: z.boolean() })),
+  work: z.exactOptional(
+    z.object({
+      startedAtMs: time,
+      end: z.nullable(StoredSince),
+      failed: z.boolean(),
+      result: z.exactOptional(z.enum(['done', 'failed', 'unknown'])),
+    }),
+  ),
   outage: z.exactOptional(
     z.object({
       since: StoredSince,
@@ -33,6 +41,23 @@ export const StoredDisruption = z.object({
 
 const eventTime = { atMs: time, seenAtMs: time };
 
+const IdleOfFormat6 = z.pipe(
+  z.object({
+    is: z.literal('idle'),
+    atMs: time,
+    outcome: z.enum(['stopped', 'removed', 'dismissed', 'unmonitored']),
+  }),
+  z.transform(({ is, atMs, outcome }) => {
+    const reasons = {
+      stopped: { kind: 'unrecorded' },
+      removed: { kind: 'removed' },
+      dismissed: { kind: 'dismissed', by: null, atMs },
+      unmonitored: { kind: 'unwatched' },
+    } as const;
+    return { is, atMs, reason: reasons[outcome] };
+  }),
+);
+
 /** Stored with kind `instance-state` and name `PROJECT/NAME`. The last version of a record has its result. */
 export const InstanceStateFact = z.object({
   project: text,
@@ -46,6 +71,17 @@ export const InstanceStateFact = z.object({
     stop: z.exactOptional(z.object({ ...eventTime, isExit: z.boolean() })),
     start: z.exactOptional(z.object({ ...eventTime, by: z.exactOptional(text) })),
     requestedAtMs: z.exactOptional(time),
+    requestedBy: z.exactOptional(text),
+    operation: z.exactOptional(
+      z.object({
+        id: text,
+        description: text,
+        by: z.nullable(text),
+        atMs: time,
+        result: z.enum(['running', 'done', 'failed', 'unknown']),
+        error: z.nullable(text),
+      }),
+    ),
     stopOperationAtMs: z.exactOptional(time),
     seenDownAtMs: z.exactOptional(time),
     withMember: z.exactOptional(z.literal(true)),
@@ -63,19 +99,26 @@ export const InstanceStateFact = z.object({
       }),
     ]),
   ),
-  state: z.discriminatedUnion('is', [
+  state: z.union([
     z.object({ is: z.literal('due'), atMs: time, dueAtMs: time }),
-    z.object({ is: z.literal('excused') }),
+    z.object({ is: z.literal('excused'), reason: z.exactOptional(StoredReason) }),
     z.object({
       is: z.enum(['down', 'unreadable']),
       atMs: time,
-      diagnosis: z.pick(InstanceProblemFact, { kind: true, since: true, lastRunningAtMs: true, cause: true }),
+      diagnosis: z.pick(InstanceProblemFact, {
+        kind: true,
+        since: true,
+        lastRunningAtMs: true,
+        cause: true,
+        operation: true,
+      }),
     }),
     z.object({
       is: z.literal('idle'),
       atMs: time,
-      outcome: z.enum(['stopped', 'removed', 'dismissed', 'unmonitored']),
+      reason: z.union([StoredReason, z.object({ kind: z.literal('removed') })]),
     }),
+    IdleOfFormat6,
     z.object({
       is: z.literal('running'),
       atMs: time,

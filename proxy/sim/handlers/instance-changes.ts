@@ -5,7 +5,6 @@ import type { SimResponse } from '../envelope.ts';
 import { rulesOf } from '../evacuation/context.ts';
 import { migrate, migrationError } from '../evacuation/steps.ts';
 import { forwardTo } from '../forwarding.ts';
-import { isStartProtected } from '../evacuation/mode.ts';
 import { noRequestor, startError } from '../instances/boot.ts';
 import { isUp, pathOfInstance } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
@@ -53,8 +52,9 @@ export function putInstanceState(request: SimRequest): SimResponse {
     if (error !== '') return error;
     if (current.stopCause === 'paused' && !change.force)
       return 'The instance cannot be cleanly shutdown as in Error status';
-    if (change.action === 'restart' && isStartProtected(current)) {
-      instances.setStatus(current, 'Stopped', { requestor, isClean: !change.force });
+    if (change.action === 'restart' && !isUp(current)) return 'The instance is already stopped';
+    if (change.action === 'restart' && startError(current, request.cluster) !== '') {
+      instances.setStatus(current, 'Stopped', { requestor, isClean: !change.force, cause: 'died' });
       return startError(current, request.cluster);
     }
     if (change.action === 'restart') instances.restart(current, { requestor });
@@ -103,6 +103,24 @@ export function postInstance(request: SimRequest): SimResponse {
   return operate(request, instance, 'Migrating', move, { durationMs });
 }
 
+/** `PUT /1.0/instances/{name}` with `restore`. The server stops a running instance, and starts it afterward. */
+export function putInstance(request: SimRequest): SimResponse {
+  const { instances, world } = request.cluster;
+  const instance = instanceOf(request);
+  if (!instance) return instanceNotFound();
+  if (!z.object({ restore: z.string().min(1) }).safeParse(request.body).success)
+    return failure(501, 'not implemented');
+  const requestor = requestorOf(request.client, world.version);
+  const restore = (current: Instance): string => {
+    if (!isUp(current)) return '';
+    const stopped = instances.setStatus(current, 'Stopped', { requestor, cause: 'died' });
+    const error = stopped ? startError(stopped, request.cluster) : '';
+    if (stopped && error === '') instances.setStatus(stopped, 'Running', { requestor });
+    return error;
+  };
+  return operate(request, instance, 'Restoring', restore, { noun: 'snapshot' });
+}
+
 const Rename = z.object({ name: z.string().min(1) });
 
 function renameInstance(request: SimRequest, instance: Instance): SimResponse {
@@ -148,11 +166,12 @@ function operate(
   {
     location = cluster.world.get(instance.memberId)?.name ?? '',
     durationMs = cluster.world.timings.secondMs,
-  }: { location?: string | undefined; durationMs?: number } = {},
+    noun = 'instance',
+  }: { location?: string | undefined; durationMs?: number; noun?: string } = {},
 ): SimResponse {
   const { clock, operations, world, instances } = cluster;
   const operation = operations.start({
-    description: `${verb} instance`,
+    description: `${verb} ${noun}`,
     location,
     project: instance.project,
     resources: { instances: [pathOfInstance(instance)] },

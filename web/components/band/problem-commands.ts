@@ -47,6 +47,7 @@ function instanceCommands({ code, params }: ProblemRecord, instance: InstanceRef
       ? [log]
       : [{ description: `Show the console log of ${name}`, command: cli.consoleLog(instance) }];
   if (code === 'instance-stopped' || code === 'instance-not-restarted') return [log];
+  if (code === 'instance-frozen') return [{ description: `Resume ${name}`, command: cli.start(instance) }];
   if (code !== 'instance-error') return [];
   if (!isVm) return [log];
   return [

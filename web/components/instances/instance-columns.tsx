@@ -16,12 +16,14 @@ import { Timestamp } from '../time/Timestamp.tsx';
 import { UsageValue, usageOf } from './UsageValue.tsx';
 import { InstanceStatus } from './InstanceStatus.tsx';
 import { type InstanceRow, isUp, kindOf } from './instance-rows.ts';
+import { describeReason } from '~domain/instances/instance-reason.ts';
 
 const PROBLEM_LABELS: Readonly<Record<InstanceProblemKind, string>> = {
   stopped: 'Unexpected stop',
   'not-restarted': 'Did not come back',
   error: 'Failed',
   'restart-loop': 'Restart loop',
+  frozen: 'Stays frozen',
 };
 
 /** A value on the second line of a narrow row. It is omitted there if it is empty. */
@@ -132,7 +134,7 @@ function Addresses({ instance, nowMs }: { instance: Instance; nowMs: number }) {
 }
 
 function Status({
-  instance: { status, lastKnown, problem, quiet },
+  instance: { status, reason, lastKnown, problem, quiet },
   nowMs,
 }: {
   instance: InstanceRow;
@@ -141,6 +143,11 @@ function Status({
   return (
     <>
       <InstanceStatus status={status} />
+      {reason && lastKnown === undefined && (
+        <span className="block text-sm whitespace-normal text-soft empty:hidden max-md:order-6 max-md:ml-auto">
+          <UntrustedText text={describeReason(reason, nowMs)} />
+        </span>
+      )}
       {lastKnown !== undefined && (
         <span className="block text-sm whitespace-normal text-soft max-md:order-6 max-md:ml-auto">
           was{' '}

@@ -60,19 +60,20 @@ export function ChannelsPanel() {
 }
 
 /** A channel that has never delivered a message is not known to work. */
-function statusOf({ problem, lastDeliveredAtMs, lastError }: ChannelState) {
+function statusOf({ problem, warning, lastDeliveredAtMs, lastError }: ChannelState) {
   const lastFailed = lastError !== undefined && lastError.atMs > (lastDeliveredAtMs ?? -Infinity);
-  if (problem !== null || lastFailed) return { label: 'Failing', shape: 'attention' } as const;
+  if (problem !== (warning ?? null) || lastFailed) return { label: 'Failing', shape: 'attention' } as const;
+  if (warning !== undefined) return { label: 'Misses alerts', shape: 'attention' } as const;
   if (lastDeliveredAtMs === undefined) return { label: 'Untested', shape: 'unknown' } as const;
   return { label: 'Working', shape: 'online' } as const;
 }
 
 function ChannelRow({ channel, stale, nowMs }: { channel: ChannelState; stale: boolean; nowMs: number }) {
-  const { name, type, waiting, problem, destination, lastDeliveredAtMs, lastError } = channel;
+  const { name, type, waiting, problem, warning, destination, lastDeliveredAtMs, lastError } = channel;
   const test = useMutation(testChannel(name));
   const result = test.data?.channels.find((each) => each.name === name);
   const { label, shape } = statusOf(channel);
-  const error = lastError?.message ?? problem;
+  const error = lastError?.message ?? (problem === warning ? null : problem);
   return (
     <li className="flex flex-col gap-1.5 px-5 py-2.5 wrap-anywhere">
       <div className="flex items-center gap-2">
@@ -111,6 +112,14 @@ function ChannelRow({ channel, stale, nowMs }: { channel: ChannelState; stale: b
         <dd>
           {waiting === 0 ? 'Empty' : `${formatCount(waiting)} ${waiting === 1 ? 'message' : 'messages'}`}
         </dd>
+        {warning !== undefined && (
+          <>
+            <dt>Warning</dt>
+            <dd>
+              <UntrustedText text={warning} full />
+            </dd>
+          </>
+        )}
         {error !== null && (
           <>
             <dt>Last error</dt>

@@ -8,6 +8,7 @@ import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useAt, withAt } from '../../url/at.tsx';
 import { lastObserved } from './instance-spans.ts';
+import { describeReason } from '~domain/instances/instance-reason.ts';
 
 type InstanceStateProps = {
   history: InstanceHistory;
@@ -53,6 +54,7 @@ export function InstanceState({ history, usage, stale, nowMs }: InstanceStatePro
     <>
       <UntrustedText text={value.status === 'Error' ? 'In error' : value.status} />
       {onMember(value.location)}
+      {value.reason && <UntrustedText prefix=" " text={describeReason(value.reason, nowMs)} />}
       {isUp(value) && value.lastUsedAtMs !== null && (
         <>
           , started at <Timestamp atMs={value.lastUsedAtMs} nowMs={nowMs} />

@@ -11,6 +11,7 @@ import { Button } from '../../ui/Button.tsx';
 import { Failure } from '../../ui/Failure.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useAt } from '../../url/at.tsx';
+import { operationNoun } from '~domain/instances/instance-requests.ts';
 
 type OpenProblemProps = {
   cluster: string;
@@ -82,7 +83,7 @@ export function OpenProblem({ cluster, problem, records, isOperator, nowMs }: Op
 const CAUSES = { healing: 'automatic evacuation', evacuate: 'evacuation', restore: 'restore' } as const;
 
 function describeProblem(
-  { kind, member, since, lastRunningAtMs, restarts, cause, unresponsive }: InstanceProblem,
+  { kind, member, since, lastRunningAtMs, restarts, cause, unresponsive, operation }: InstanceProblem,
   nowMs: number,
 ): ReactNode {
   const time = (atMs: number): ReactNode => <Timestamp atMs={atMs} nowMs={nowMs} />;
@@ -100,7 +101,20 @@ function describeProblem(
       </>
     );
   switch (kind) {
+    case 'frozen':
+      return <>Frozen since {start}. No request or running operation explains it.</>;
     case 'stopped':
+      if (operation !== undefined)
+        return (
+          <>
+            Stopped since {start}, because its {operationNoun(operation.description)}{' '}
+            {operation.error === null ? (
+              'did not finish.'
+            ) : (
+              <UntrustedText prefix="failed: " text={operation.error} />
+            )}
+          </>
+        );
       return lastRunningAtMs === undefined ? (
         <>
           Stopped {since.witnessed && 'at '}

@@ -16,7 +16,8 @@ export type Concern = {
 const MAX_LISTED_CLUSTERS = 4;
 
 /** Returns the problems in the order of the sections. */
-export function concernsOf({ clusters, access, record, nowMs }: SettingsResponse): Concern[] {
+export function concernsOf(settings: SettingsResponse): Concern[] {
+  const { clusters, access, record, nowMs, unmatchedNames = [] } = settings;
   const real = clusters.filter(({ from }) => from !== 'demo');
   const unrestricted = real.filter(
     ({ grant, allowWriteAccess }) => describeGrant(grant, allowWriteAccess).needsAttention,
@@ -37,6 +38,7 @@ export function concernsOf({ clusters, access, record, nowMs }: SettingsResponse
     aboutClusters('attention', 'A certificate has expired or expires within 30 days', expiring),
     aboutClusters('unknown', "The permissions of Rollcall's certificate are unknown", unknownGrant),
     aboutClusters('unknown', 'The rights of the actions certificate could not be read', unknownRights),
+    ...unmatchedNames.map((what) => warning('clusters', `In the configuration, ${what}.`)),
     logIn === null &&
       !loopback &&
       warning('access', 'Other machines can access Rollcall without logging in.'),

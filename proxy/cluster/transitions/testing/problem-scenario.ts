@@ -31,7 +31,7 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS, i
     members: threeHealthy(),
     operations: [] as Operation[],
     watch: undefined as WatchRules | undefined,
-    dismissed: new Set<string>(),
+    dismissed: new Map<string, string | null>(),
     oomKillAtMs: null as number | null,
     problems: [] as InstanceProblem[],
     /** The kind of every problem that was ever published, as `NAME KIND`. */

@@ -1,4 +1,4 @@
-/** Instances that stopped, failed or restart in a loop. */
+/** Instances that stopped, failed, stay frozen or restart in a loop. */
 import type { InstanceProblem, InstanceProblemKind } from '../../../wire/instance-problem.ts';
 import type { ProblemRecord } from '../../../wire/problem.ts';
 import { isReadingFresh } from '../../freshness.ts';
@@ -12,6 +12,7 @@ import { byMember, byReading, isListReadable } from '../recovery.ts';
 import { isOpenProblem } from '../record.ts';
 import type { FormatTime, Situation } from '../situation.ts';
 import { outageBehind, workloadKey } from './workload.ts';
+import { operationNoun } from '../../instances/instance-requests.ts';
 
 /** The most names that a sentence shows. */
 const MAX_NAMES = 3;
@@ -44,6 +45,9 @@ function stoppedText(problems: Group, formatTime: FormatTime): string {
 /** Returns a phrase such as ` after the failed evacuation of node-2`, or an empty string. */
 function causeSuffix(problem: Described): string {
   const [cause, member] = [textParam(problem, 'cause'), textParam(problem, 'causeMember')];
+  const operation = textParam(problem, 'operation');
+  if (operation !== '')
+    return ` after ${'error' in problem.params ? 'a failed' : 'an unfinished'} ${operation}`;
   return cause === '' ? '' : ` ${afterCause(cause, member, problem.params['failed'] === true)}`;
 }
 
@@ -57,12 +61,18 @@ function resourceSuffix(problem: Described): string {
 }
 
 function describe(problems: Group, after: string, formatTime: FormatTime): string {
-  const [{ kind, since, restarts, cause, unresponsive }] = problems;
+  const [{ kind, since, restarts, cause, unresponsive, operation }] = problems;
   const isOne = problems.length === 1;
   const names = namesOf(problems);
   const members = nameList([...new Set(problems.map(({ member }) => member))]);
   if (kind !== 'error' && cause !== undefined && cause.kind !== 'outage')
     return `${names} ${isOne ? 'is' : 'are'} still stopped${after}`;
+  if (kind === 'stopped' && operation !== undefined) {
+    const error = operation.error === null ? '' : ` ("${operation.error}")`;
+    return `${names} ${isOne ? 'is' : 'are'} stopped${after}${error}`;
+  }
+  if (kind === 'frozen')
+    return `${names} ${isOne ? 'is' : 'are'} frozen on ${members}, and no request or running operation explains it`;
   if (kind === 'stopped') return stoppedText(problems, formatTime);
   if (kind === 'not-restarted')
     return `${names} did not come back after ${cause?.member ?? members} restarted`;
@@ -82,9 +92,17 @@ function memorySuffix(problems: Group): string {
 const nameOf = ({ subject: { name, project = 'default' } }: Described): string =>
   qualifiedName({ name: name ?? '', project });
 
-const paramsOf = ({ cause, needs, unresponsive, outOfMemory }: InstanceProblem): ProblemRecord['params'] => ({
+const paramsOf = ({
+  cause,
+  needs,
+  unresponsive,
+  outOfMemory,
+  operation,
+}: InstanceProblem): ProblemRecord['params'] => ({
   ...(outOfMemory && { outOfMemory }),
   ...(unresponsive && { unresponsive }),
+  ...(operation && { operation: operationNoun(operation.description), requestor: operation.by }),
+  ...(operation?.error && { error: operation.error }),
   ...(cause && { cause: cause.kind, causeMember: cause.member, failed: cause.failed === true }),
   ...(needs && { needs: needs.name, needsKind: needs.kind }),
 });
@@ -192,6 +210,8 @@ function stepForCause(problem: Described): string | undefined {
   const [name, member] = [nameOf(problem), textParam(problem, 'causeMember')];
   if (needs !== undefined)
     return `Make ${resourceOf(problem)} available on ${problem.subject.member}, then start ${name}.`;
+  if ('operation' in problem.params)
+    return 'error' in problem.params ? `Fix that error, then start ${name}.` : `Start ${name}.`;
   if (cause === 'healing') return `Restore ${member}, then start ${name} if it is still stopped.`;
   if (cause !== 'evacuate' && cause !== 'restore') return undefined;
   return failed === true
@@ -299,6 +319,13 @@ export const instanceError: ProblemKind = {
   ...instanceKind('error', 'in Error'),
   label: 'in error',
   nextStep: stepForError,
+};
+
+export const instanceFrozen: ProblemKind = {
+  ...instanceKind('frozen', 'frozen'),
+  label: 'frozen',
+  nextStep: (problem) =>
+    `Start ${nameOf(problem)} to resume it. An interrupted snapshot or copy can have left it frozen. If this is intended, dismiss the problem.`,
 };
 
 export const instanceRestartLoop: ProblemKind = {

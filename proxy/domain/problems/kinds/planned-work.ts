@@ -126,7 +126,12 @@ export const evacuated: ProblemKind = {
     const isUnconfirmed =
       snapshot.rings.instances.status === 'refused' &&
       members.some(({ maintenance }) => maintenance?.state !== 'done');
-    const caveat = isUnconfirmed ? '; Rollcall cannot see whether instances still run there' : '';
+    // A restore that fails at its first instance leaves no trace except its operation.
+    const hasGap = members.some(
+      ({ disruption }) => (disruption?.work?.end?.atMs ?? Infinity) < snapshot.watchedSinceMs,
+    );
+    const doubt = hasGap ? '; Rollcall has restarted since, and would have missed a failed restore' : '';
+    const caveat = isUnconfirmed ? '; Rollcall cannot see whether instances still run there' : doubt;
     return `${namesWithHave(members)} been evacuated${durationSuffix(members, ({ statusSince }) => statusSince, nowMs)}${caveat}.`;
   },
 };

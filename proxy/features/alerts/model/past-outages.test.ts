@@ -38,7 +38,7 @@ class Hosts extends Scenario {
   }
 
   #startPasses(wasKilled: boolean): (snapshot: ClusterSnapshot) => ClusterSnapshot {
-    const shared = { first: this.last, instances: this.#instances, dismissed: () => new Set<string>() };
+    const shared = { first: this.last, instances: this.#instances, dismissed: () => new Map() };
     const states = trackInstanceStates({
       ...shared,
       now: () => this.nowMs,

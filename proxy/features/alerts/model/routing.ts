@@ -9,6 +9,7 @@ import type { Situation } from '../../../domain/problems/situation.ts';
 import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { AlertMessage, Silence } from '../../../wire/alerts.ts';
 import { activeSilences } from './silences.ts';
+import { POOL_USERS } from '../../../domain/resources/pool-users.ts';
 
 export type Recipient = Pick<
   AlertChannel,
@@ -37,7 +38,12 @@ function affects(
   const listsAny = (each: TrackedProblem): boolean =>
     LISTS.some((list) => instancesIn(each, list, projects).count > 0);
   if (subject.kind === 'instance') return projects.includes(subject.project ?? 'default');
-  if (code === 'pool-unavailable' || code === 'network-unavailable')
+  if (
+    code === 'pool-unavailable' ||
+    code === 'network-unavailable' ||
+    code === 'pool-unreadable' ||
+    POOL_USERS in params
+  )
     return !('projects' in params) || namesIn(problem, 'projects').some((each) => projects.includes(each));
   if (subject.kind === 'cluster') return severity !== 'degraded' || listsAny(problem);
   if (!isMemberOutage(problem) && code !== 'healed') return listsAny(problem);

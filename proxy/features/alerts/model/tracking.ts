@@ -10,6 +10,7 @@ import { HOUR_MS, SECOND_MS } from '../../../domain/time.ts';
 import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { ProblemRecord } from '../../../wire/problem.ts';
 import { createProblem, descriptionOf, hasKind, severityOf } from './tracked-problem.ts';
+import { isInstanceOutage } from '../../../domain/account/instance-groups.ts';
 
 export type EndedProblem = TrackedProblem & { endedAtMs: number };
 
@@ -73,7 +74,11 @@ function update(problem: TrackedProblem, record: ProblemRecord | undefined, nowM
   if (!isNotified(record)) return next.isOpen ? next : { ...next, status: 'recovering', firstSeenMs: nowMs };
   if (next.follows !== null) return revise({ ...next, follows: null }, 'began');
   const severity = severityOf(record);
-  return LEVEL_RANK[severity] > LEVEL_RANK[problem.severity]
+  // The last message said that the instance was still running, if only between restarts.
+  const hasGoneDown =
+    isInstanceOutage(record) &&
+    (problem.code === 'instance-restart-loop' || problem.code === 'instance-frozen');
+  return LEVEL_RANK[severity] > LEVEL_RANK[problem.severity] || hasGoneDown
     ? revise({ ...next, severity, isAcknowledged: false }, 'escalated')
     : next;
 }

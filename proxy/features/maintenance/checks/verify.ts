@@ -29,7 +29,8 @@ export async function verifyMember(
     const instance = current.get(instanceKey(before));
     const name = qualifiedName(before);
     // The operator accepted the loss of an ephemeral instance by overriding the gate.
-    if (instance === undefined) return before.isEphemeral ? [] : `${name} no longer exists`;
+    if (instance === undefined)
+      return before.isEphemeral || cluster.members.instances.isIdle(before) ? [] : `${name} no longer exists`;
     if (!isRunningStatus(instance.status))
       return cluster.members.instances.isIdle(before)
         ? []

@@ -1,5 +1,5 @@
-import { type Viewer, canSeeCluster } from '../../auth/viewer.ts';
-import type { AlertChannel } from '../../config/config.ts';
+import { type Viewer, canSeeCluster } from './viewer.ts';
+import type { AlertChannel } from '../config/config.ts';
 
 /** An operator who is limited to some clusters sees only the channels that serve no other cluster. */
 export const visibleChannels = (

@@ -1,0 +1,143 @@
+/** Follows frozen instances. The server freezes one for a snapshot or copy, and only the same process thaws it. */
+import { isFinal } from '../../domain/activity/operation.ts';
+import { actorOf, requestorLabel } from '../../domain/activity/operator.ts';
+import {
+  type OperationsOf,
+  isFreezeRequest,
+  isScheduledSnapshot,
+  mayFreeze,
+} from '../../domain/instances/instance-requests.ts';
+import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
+import { MINUTE_MS } from '../../domain/time.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
+import type { InstanceProblem } from '../../wire/instance-problem.ts';
+import type { InstanceReason } from '../../wire/instance-reason.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { Operation } from '../../wire/operation.ts';
+import type { Since } from '../../wire/since.ts';
+import { GRACE_MS } from '../../domain/disruptions/grace.ts';
+
+const LIMIT_MS = 5 * MINUTE_MS;
+
+type Freeze = {
+  since: Since;
+  /** Null while nothing explains the freeze. */
+  reason: InstanceReason | null;
+  /** When it last had a reason, or began. */
+  explainedAtMs: number;
+};
+
+type FreezeObservation = {
+  nowMs: number;
+  operationsOf: OperationsOf;
+  operations: readonly Operation[];
+  seesOperations: boolean;
+};
+
+/** The keys are values of `instanceId`. */
+export type Freezes = {
+  onEvent(id: string, event: LifecycleEvent, nowMs: number): void;
+  /** `previous` has the status of each instance before `current`. */
+  applyList(
+    previous: ReadonlyMap<string, Instance>,
+    current: ReadonlyMap<string, Instance>,
+    nowMs: number,
+  ): void;
+  /** Returns the instances that have been frozen without a reason for too long. */
+  advance(current: ReadonlyMap<string, Instance>, observed: FreezeObservation): InstanceProblem[];
+  reasons(): Iterable<[id: string, reason: InstanceReason | null]>;
+  explain(id: string, reason: InstanceReason): void;
+  rename(from: string, to: string): void;
+};
+
+const isFrozen = (instance: Instance | undefined): boolean =>
+  (instance?.status === UNKNOWN ? instance.lastKnown?.status : instance?.status) === 'Frozen';
+
+/** `saved` and `stored` are the instances and the problems from history. */
+export function trackFreezes(
+  saved: readonly Instance[],
+  stored: readonly InstanceProblem[],
+  startedAtMs: number,
+): Freezes {
+  const freezes = new Map<string, Freeze>();
+  /** The latest `instance-paused` event of each instance that has not resumed. */
+  const pauses = new Map<string, { atMs: number; by: string | null }>();
+  const begin = (since: Since, reason: InstanceReason | null): Freeze => ({
+    since,
+    reason,
+    explainedAtMs: since.atMs,
+  });
+  for (const instance of saved.filter(isFrozen)) {
+    const { reason = { kind: 'unrecorded' } } = instance;
+    freezes.set(instanceId(instance), begin({ atMs: startedAtMs, witnessed: false }, reason));
+  }
+  for (const problem of stored)
+    if (problem.kind === 'frozen') freezes.set(instanceId(problem), begin(problem.since, null));
+
+  const reasonOf = (
+    id: string,
+    instance: Instance,
+    { since }: Freeze,
+    observed: FreezeObservation,
+  ): InstanceReason | null => {
+    const { operationsOf, operations, seesOperations, nowMs } = observed;
+    const pause = pauses.get(id);
+    const own = operationsOf(instance);
+    const request = own.find(
+      (each) => isFreezeRequest(each) && (each.createdAtMs ?? 0) >= since.atMs - GRACE_MS.start,
+    );
+    if (request !== undefined)
+      return {
+        kind: 'requested',
+        by: pause?.by ?? (request.requestor && requestorLabel(request.requestor)),
+        atMs: since.atMs,
+      };
+    // The event has a requestor in both cases, so only the operation tells a user's freeze from the server's.
+    if (!seesOperations && pause !== undefined)
+      return { kind: 'requested', by: pause.by, atMs: since.atMs, assumed: true };
+    const running = [
+      ...own.filter(mayFreeze),
+      ...operations.filter((each) => isScheduledSnapshot(each, instance.location)),
+    ].find((each) => !isFinal(each));
+    return running && nowMs - since.atMs < GRACE_MS.work
+      ? { kind: 'operation', id: running.id, description: running.description }
+      : null;
+  };
+
+  return {
+    onEvent(id, event, nowMs) {
+      if (event.action === 'instance-paused') pauses.set(id, { atMs: nowMs, by: actorOf(event) });
+      else if (/^instance-(?:resumed|started|stopped|shutdown|deleted)$/.test(event.action))
+        pauses.delete(id);
+    },
+    applyList(previous, current, nowMs) {
+      for (const id of freezes.keys()) if (!isFrozen(current.get(id))) freezes.delete(id);
+      for (const [id, instance] of current) {
+        if (!isFrozen(instance) || freezes.has(id)) continue;
+        const pause = pauses.get(id);
+        const since = { atMs: pause?.atMs ?? nowMs, witnessed: pause !== undefined };
+        freezes.set(id, begin(since, previous.has(id) || pause ? null : { kind: 'never-seen-running' }));
+      }
+    },
+    advance: (current, observed) =>
+      [...freezes].flatMap(([id, freeze]): InstanceProblem[] => {
+        const instance = current.get(id);
+        if (instance === undefined) return [];
+        if (freeze.reason === null || freeze.reason.kind === 'operation')
+          freeze.reason = reasonOf(id, instance, freeze, observed);
+        if (freeze.reason !== null) freeze.explainedAtMs = observed.nowMs;
+        if (observed.nowMs - freeze.explainedAtMs < LIMIT_MS) return [];
+        const { project, name, location: member } = instance;
+        return [{ project, name, member, kind: 'frozen', since: freeze.since, watched: false }];
+      }),
+    reasons: () => Array.from(freezes, ([id, { reason }]) => [id, reason]),
+    explain(id, reason) {
+      const freeze = freezes.get(id);
+      if (freeze) freeze.reason = reason;
+    },
+    rename(from, to) {
+      const freeze = freezes.get(from);
+      if (freeze && freezes.delete(from)) freezes.set(to, freeze);
+    },
+  };
+}

@@ -1,0 +1,55 @@
+/** Finds the instances that have a new name or project, by comparing consecutive lists. */
+import { indexByIdentity, isMovedTwin } from '../../domain/instances/identity.ts';
+import { isMoveCopy } from '../../domain/instances/instance-events.ts';
+import { instanceId } from '../../domain/instances/instance.ts';
+import { HOUR_MS } from '../../domain/time.ts';
+import type { MonitoredInstance } from '../../wire/placement.ts';
+
+/** Keyed by `instanceId`. */
+type Listed = ReadonlyMap<string, MonitoredInstance>;
+
+export type Rename = { from: MonitoredInstance; to: MonitoredInstance };
+
+export type Renames = {
+  compare(previous: Listed, current: Listed, nowMs: number): Rename[];
+  /** Whether the instance has left the list recently, and has not returned under this name. */
+  hasLeft(id: string): boolean;
+};
+
+/** The old name can leave the list before the new one appears, as with the two reads after a rename event. */
+export function trackRenames(): Renames {
+  const gone = new Map<string, { instance: MonitoredInstance; atMs: number; isRenamed: boolean }>();
+
+  return {
+    hasLeft: (id) => gone.has(id),
+    compare(previous, current, nowMs) {
+      for (const [id, { atMs }] of gone)
+        if (current.has(id) || Math.abs(nowMs - atMs) > HOUR_MS) gone.delete(id);
+      const left = [...previous].filter(([id, { name }]) => !current.has(id) && !isMoveCopy(name));
+      for (const [id, instance] of left) gone.set(id, { instance, atMs: nowMs, isRenamed: false });
+      if (gone.size === 0) return [];
+      const listed = [...current.values()].filter(({ name }) => !isMoveCopy(name));
+      const added = new Set(listed.filter((each) => !previous.has(instanceId(each))));
+      if (left.length + added.size === 0) return [];
+
+      const findSame = indexByIdentity(listed, (each) => each);
+      const successorOf = (old: MonitoredInstance): MonitoredInstance[] => {
+        const same = findSame(old).filter((each) => added.has(each) || isMovedTwin(old, each));
+        if (same.length > 0 || old.createdAtMs === null) return same;
+        // An offline member's instances are listed without an identity, so match by project and member.
+        const isNeighbor = ({ project, location }: MonitoredInstance): boolean =>
+          project === old.project && location === old.location;
+        const [only, other] = left.filter(([, each]) => isNeighbor(each));
+        return only?.[1] === old && !other
+          ? [...added].filter((each) => each.createdAtMs === null && isNeighbor(each))
+          : [];
+      };
+      return [...gone.values()].flatMap((entry) => {
+        const [to, other] = entry.isRenamed ? [] : successorOf(entry.instance);
+        if (to === undefined || other !== undefined) return [];
+        entry.isRenamed = true;
+        return { from: entry.instance, to };
+      });
+    },
+  };
+}

@@ -1,0 +1,60 @@
+/** Checks that the members, projects and instances which the configuration names exist. */
+import type { AlertChannel, ClusterConfig } from '../../config/config.ts';
+import { type ClusterNames, unmatchedFilters, unmatchedPatterns } from '../../domain/unmatched-names.ts';
+import { createLxdClient } from '../../lxd/client.ts';
+import { fetchMembers } from '../../lxd/read/cluster.ts';
+import { fetchInstanceNames } from '../../lxd/read/instances.ts';
+import type { DoctorContext } from './context.ts';
+import { type Finding, reporterFor } from './finding.ts';
+
+const REMEDY = 'correct the name in the configuration, or remove it';
+
+async function readNames(cluster: ClusterConfig, { timeouts, signal }: DoctorContext): Promise<ClusterNames> {
+  const { key, endpoints } = cluster;
+  const client = createLxdClient(cluster);
+  const options = { deadlineMs: timeouts.listMs, signal };
+  try {
+    for (const origin of endpoints) {
+      const [members, instances] = await Promise.all([
+        fetchMembers(client, origin, options),
+        fetchInstanceNames(client, origin, options),
+      ]);
+      if (!members.ok && !instances.ok) continue;
+      return {
+        key,
+        members: members.ok ? members.value.value.map(({ server_name }) => server_name) : null,
+        // The list is also empty for a certificate that may not see the instances.
+        instances: instances.ok && instances.value.value.length > 0 ? instances.value.value : null,
+      };
+    }
+    // The other checks report why.
+    return { key, members: null, instances: null };
+  } finally {
+    await client.close();
+  }
+}
+
+export async function examineNames(
+  clusters: readonly ClusterConfig[],
+  channels: readonly AlertChannel[],
+  tools: DoctorContext,
+): Promise<Finding[]> {
+  const hasFilters = channels.some(({ members, projects }) => (members ?? projects) !== null);
+  const read = await Promise.all(
+    clusters
+      .filter(({ monitoring }) => hasFilters || monitoring?.watch !== undefined)
+      .map(async (cluster) => ({ cluster, names: await readNames(cluster, tools) })),
+  );
+  if (read.length === 0) return [];
+  const all = read.map(({ names }) => names);
+  return [
+    ...read.flatMap(({ cluster: { name, monitoring }, names }) =>
+      unmatchedPatterns(monitoring?.watch, names).map((what) =>
+        reporterFor(name, name).warning('names', what, REMEDY),
+      ),
+    ),
+    ...channels
+      .flatMap((channel) => unmatchedFilters(channel, all))
+      .map((what) => reporterFor('alerts.channels').warning('names', what, REMEDY)),
+  ];
+}
