@@ -33,6 +33,7 @@ import { err } from './util/result.ts';
 import { type Service, serve } from './app/serve.ts';
 import { checkConfigChange } from './app/config-change.ts';
 import { VERSION } from './util/version.ts';
+import { keepOutputHarmless, lossy } from './util/lossy-output.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 const IN_MEMORY = ':memory:';
@@ -64,7 +65,8 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
   }
   process.stderr.write(formatWarnings(settings.warnings));
   const { config } = settings;
-  const log = createLog(config.logLevel, process.stdout);
+  keepOutputHarmless();
+  const log = createLog(config.logLevel, lossy(process.stdout));
   process.on('uncaughtException', (error) => {
     log.fatal({ err: error }, 'Rollcall crashed with an uncaught exception');
     process.exit(EXIT.failed);

@@ -24,15 +24,27 @@ export function configErrorOutput({
   problems: Problem[];
   warnings: Problem[];
 }): Output {
-  const lines = problems.map((problem) => `rollcall: ${escapeControlCharacters(formatProblem(problem))}\n`);
-  return { exitCode: EXIT.wrongSettings, stdout: '', stderr: formatWarnings(warnings) + lines.join('') };
+  return {
+    exitCode: EXIT.wrongSettings,
+    stdout: '',
+    stderr: formatWarnings(warnings) + formatList(problems, ''),
+  };
 }
 
-export function formatWarnings(warnings: readonly Problem[]): string {
-  return warnings
-    .map((warning) => `rollcall: warning: ${escapeControlCharacters(formatProblem(warning))}\n`)
+/** A wrong file can have thousands of findings, which would push the first ones off the screen. */
+const MAX_LINES = 50;
+
+function formatList(findings: readonly Problem[], label: string): string {
+  const more = findings.length - MAX_LINES;
+  return [
+    ...findings.slice(0, MAX_LINES).map((each) => escapeControlCharacters(formatProblem(each))),
+    ...(more > 0 ? [`and ${more} more`] : []),
+  ]
+    .map((line) => `rollcall: ${label}${line}\n`)
     .join('');
 }
+
+export const formatWarnings = (warnings: readonly Problem[]): string => formatList(warnings, 'warning: ');
 
 function describeConfig(config: Config, nowMs: number): string {
   const lines = [

@@ -6,6 +6,7 @@ import {
   isMap,
   isScalar,
   isSeq,
+  Lexer,
   LineCounter,
   parseDocument,
   visit,
@@ -48,6 +49,15 @@ export function parseYaml(text: string, lineCounter = new LineCounter()): Docume
 /** The library's default of 100 would not let 100 clusters share their options. */
 export const ALIAS_LIMIT = { maxAliasCount: 300 };
 
+/** The parser needs about a kilobyte for each token. A configuration with 1,000 clusters has about 60,000. */
+const MAX_TOKENS = 150_000;
+
+function hasTooManyTokens(text: string): boolean {
+  const tokens = new Lexer().lex(text);
+  for (let count = 0; count <= MAX_TOKENS; count++) if (tokens.next().done) return false;
+  return true;
+}
+
 /** Parses YAML, or reports the problems and returns null. `name` is the file name to use in messages. */
 export function parseConfigFile(
   text: string,
@@ -65,6 +75,11 @@ export function parseConfigFile(
     const line = fence[0].split('\n').length;
     const what = 'begins with ``` (a Markdown code fence)';
     findings.problem({ where: `${name}:${line}`, key: '' }, what, 'remove this line, and the one at the end');
+    return null;
+  }
+  if (hasTooManyTokens(text)) {
+    const what = 'has too many values to be a configuration of Rollcall';
+    findings.problem({ where: name, key: '' }, what, 'check that this is the right file');
     return null;
   }
   const unread = text.split('\n').findIndex((line) => line.includes(UNREADABLE));

@@ -5,6 +5,7 @@ import {
   existsSync,
   lstatSync,
   openSync,
+  readdirSync,
   readlinkSync,
   realpathSync,
   renameSync,
@@ -12,7 +13,7 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { inheritOwner } from './ownership.ts';
 
 /** Also applies to a new configuration file, because secrets may be added to it later. */
@@ -25,12 +26,29 @@ export function createFile(path: string, text: string, models: readonly string[]
   write(path, text, (file) => shareLike(file, models));
 }
 
+/** Removes the temporary files of killed processes. One can have had this process's ID, as in a container. */
+function removeLeftovers(path: string): void {
+  const [directory, prefix] = [dirname(path), `${basename(path)}.`];
+  for (const name of readdirSync(directory)) {
+    const pid = name.startsWith(prefix) ? /^(\d+)\.tmp$/.exec(name.slice(prefix.length))?.[1] : undefined;
+    if (pid !== undefined && (Number(pid) === process.pid || !isRunning(Number(pid))))
+      rmSync(join(directory, name), { force: true });
+  }
+}
+
+function isRunning(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch (error) {
+    return error instanceof Error && 'code' in error && error.code === 'EPERM';
+  }
+}
+
 /** Replaces or creates a file atomically, preserving its mode and, as root, its owner. */
 export function replaceFile(path: string, text: string | Buffer): void {
   const tempPath = `${path}.${process.pid}.tmp`;
   const old = statSync(path, { throwIfNoEntry: false });
-  // A killed process may have left this file, because containers reuse the same PIDs.
-  rmSync(tempPath, { force: true });
+  removeLeftovers(path);
   write(tempPath, text, (file) => {
     if (old === undefined) return shareLike(file, [dirname(path)]);
     inheritOwner(file, path);

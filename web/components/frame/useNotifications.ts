@@ -60,9 +60,12 @@ export const useNotificationState = (): NotificationState =>
 
 /** Must be called from a user gesture, because it requests the notification permission. */
 export async function setNotificationsEnabled(on: boolean): Promise<void> {
-  if (on && (await Notification.requestPermission()) === 'granted')
-    notify('Notifications are on', 'Incidents will appear like this.', 'on', withBasePath('/incidents'));
-  localStorage[STORAGE_KEY] = on ? 'on' : 'off';
+  const isShown =
+    on &&
+    (await Notification.requestPermission()) === 'granted' &&
+    notify('Notifications are on', 'Incidents will appear like this.', 'on', withBasePath('/incidents')) !==
+      null;
+  localStorage[STORAGE_KEY] = isShown ? 'on' : 'off';
   window.dispatchEvent(new Event(CHANGED));
 }
 
@@ -126,6 +129,7 @@ function notify(title: string, body: string, tag: string, link: string): Notific
     return notification;
   } catch {
     isUnsupported = true;
+    localStorage[STORAGE_KEY] = 'off';
     window.dispatchEvent(new Event(CHANGED));
     return null;
   }

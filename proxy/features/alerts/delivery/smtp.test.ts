@@ -79,10 +79,10 @@ it('keeps markup from a cluster as text in the HTML part', async () => {
   expect(html.split('&#60;img src=&#34;x&#34;&#62; &#38;amp; &#60;a href=x&#62;')).toHaveLength(3);
 });
 
-it.each([450, 550])('reports a recipient rejected with %i, and does not retry the others', async (status) => {
+it('reports a rejected recipient, and does not retry the others', async () => {
   const { host, mails } = await startServer({
     ...PLAIN,
-    onRcptTo: ({ address }, _session, done) => done(address.startsWith('b') ? rejection(status) : null),
+    onRcptTo: ({ address }, _session, done) => done(address.startsWith('b') ? rejection(550) : null),
   });
   const channel = testChannel('email', `smtp://${host}`, { to: ['a@example.org', 'b@example.org'] });
   expect(await deliver(channel)).toMatchObject({
@@ -90,6 +90,21 @@ it.each([450, 550])('reports a recipient rejected with %i, and does not retry th
     reason: expect.stringMatching(/1 of 2 .* rejected b@example.org/),
   });
   expect(mails).toHaveLength(1);
+});
+
+it('retries a deferred recipient without a duplicate for the others', async () => {
+  const attempts: string[] = [];
+  const { host } = await startServer({
+    ...PLAIN,
+    onRcptTo: ({ address }, _session, done) => done(attempts.push(address) === 2 ? rejection(450) : null),
+  });
+  const channel = testChannel('email', `smtp://${host}`, { to: ['a@example.org', 'b@example.org'] });
+  expect(await deliver(channel)).toMatchObject({
+    permanent: false,
+    reason: expect.stringContaining('deferred b@example.org'),
+  });
+  expect(await deliver(channel)).toBeNull();
+  expect(attempts).toEqual(['a@example.org', 'b@example.org', 'b@example.org']);
 });
 
 it.each([

@@ -3,23 +3,34 @@ import type { AlertChannel } from '../../../config/config.ts';
 import { explainConnectionError, fieldOf } from '../../../outbound/connection-errors.ts';
 import { err, ok } from '../../../util/result.ts';
 import { type DeliveryError, type DeliveryResult, permanent, retryable } from './errors.ts';
+import { hostname } from 'node:os';
 
 export type Mail = Pick<
   SendMailOptions,
   'subject' | 'text' | 'html' | 'messageId' | 'inReplyTo' | 'references' | 'headers'
 >;
 
+/**
+ * The recipients that still need a message which others have accepted, by its ID. A channel retries one message at a
+ * time. After a restart, all recipients get it again.
+ */
+const deferred = new WeakMap<AlertChannel, { messageId: unknown; to: string[] }>();
+
 export async function sendMail(
   channel: AlertChannel,
   mail: Mail,
   timeoutMs: number,
 ): Promise<DeliveryResult> {
-  const { url, login, caPem, to, from } = channel;
+  const { url, login, caPem, from } = channel;
+  const retried = deferred.get(channel);
+  const to = retried !== undefined && retried.messageId === mail.messageId ? retried.to : channel.to;
   // Load nodemailer on demand, because only email channels need it.
   const { createTransport } = await import('nodemailer');
   try {
     const transport = createTransport({
       url,
+      // The library would replace a name without a domain by [127.0.0.1], which relays reject. The URL can override it.
+      name: hostname(),
       ...(login !== null && { auth: { user: login.user, pass: login.password } }),
       ...(caPem !== null && { tls: { ca: caPem } }),
       connectionTimeout: timeoutMs,
@@ -29,18 +40,29 @@ export async function sendMail(
       disableFileAccess: true,
       disableUrlAccess: true,
     });
-    const { rejected } = await transport
+    const { rejected, rejectedErrors = [] } = await transport
       .sendMail({ ...mail, to: [...to], from: from ?? '' })
       .finally(() => transport.close());
+    deferred.delete(channel);
     if (rejected.length === 0) return ok(undefined);
-    // A retry would send the message again to the recipients that accepted it.
+    const later = rejectedErrors
+      .filter((error) => Number(fieldOf(error, 'responseCode')) < 500)
+      .map((error) => fieldOf(error, 'recipient'));
+    if (later.length > 0) {
+      deferred.set(channel, { messageId: mail.messageId, to: later });
+      return err(
+        retryable(
+          `${new URL(url).host} deferred ${later.join(', ')}; check the server's log if this continues`,
+        ),
+      );
+    }
     return err(
       permanent(
         `sent to ${to.length - rejected.length} of ${to.length} recipients, but the server rejected ${rejected.join(', ')}; check the addresses in to`,
       ),
     );
   } catch (error) {
-    return err(explain(error, channel));
+    return err(explain(error, { ...channel, to }));
   }
 }
 
@@ -58,6 +80,10 @@ function explain(error: unknown, { url, to, from }: AlertChannel): DeliveryError
   if (code === 'ETLS' && status !== 0)
     return retryable(
       `${host} rejected STARTTLS${detail}; use smtps:// and its TLS port, or enable STARTTLS on the server`,
+    );
+  if (status >= 400 && (command === 'EHLO' || command === 'HELO'))
+    return retryable(
+      `${host} rejected the greeting${detail}; add ?name=HOST to the URL, with a full host name that it accepts`,
     );
   if (status >= 400 && status < 500)
     return retryable(`${host} deferred the message${detail}; check the server's log if this continues`);

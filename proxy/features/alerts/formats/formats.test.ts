@@ -53,9 +53,10 @@ describe('title, color and link', () => {
     });
   });
 
-  it('are an attachment in Mattermost, whose notification starts with the title', async () => {
+  it('are the searchable text and a colored link in Mattermost', async () => {
     expect((await capture('mattermost', message)).body).toEqual({
-      attachments: [{ fallback: `${title}\n${text}`, color, title, title_link: link, text }],
+      text: `**${title}**\n${text}`,
+      attachments: [{ color, title: 'Open in Rollcall', title_link: link }],
     });
   });
 
@@ -104,20 +105,12 @@ describe('markup from a cluster', () => {
     expect(sent).toContain('<https://rollcall.example.org/');
   });
 
-  it('stays text in the Markdown fields of Mattermost', async () => {
-    const attachment = firstOf(
-      (await capture('mattermost', { ...withMarkup, link: null })).body,
-      'attachments',
-    );
-    for (const name of ['title', 'text']) expect(field(attachment, name)).not.toMatch(ACTIVE_MARKDOWN);
-  });
-
-  it('stays text in the plain fields of Mattermost, without visible escapes', async () => {
-    const attachment = firstOf((await capture('mattermost', withMarkup)).body, 'attachments');
-    for (const name of ['title', 'fallback']) {
-      expect(field(attachment, name)).not.toMatch(/<!channel|@everyone|\]\(/);
-      expect(field(attachment, name).replaceAll('\u200b', '')).toContain(MARKUP);
-    }
+  it('stays text in Mattermost, without a backslash that it would display', async () => {
+    const text = `${MARKUP} shop/postgres is down since 11:07 CET (99%), "really"!`;
+    const sent = field((await capture('mattermost', { ...withMarkup, text })).body, 'text');
+    expect(sent).not.toMatch(ACTIVE_MARKDOWN);
+    expect(sent.replaceAll(/\\([\\`*{}[\]()#+\-.!_>|~])|\u200b/g, '$1')).toContain(text);
+    expect(sent).toContain('shop/postgres is down since 11:07 CET');
   });
 
   it('stays text in Teams', async () => {
@@ -158,10 +151,7 @@ describe('size limits', () => {
     expect(text).toContain(huge.link);
   });
 
-  it.each([
-    ['discord', 'embeds', 'description', 4096],
-    ['mattermost', 'attachments', 'text', 16_383],
-  ] as const)(
+  it.each([['discord', 'embeds', 'description', 4096]] as const)(
     '%s gets at most its limit in %s after escaping, and the link',
     async (type, list, name, limit) => {
       const { body, requests } = await capture(type, huge);

@@ -1,29 +1,33 @@
-/** Posts a message attachment to an incoming webhook of Mattermost. */
+/** Posts to an incoming webhook of Mattermost. Its search skips attachments, so the message is the post's text. */
 import type { Format } from './format.ts';
-import { MAX_TITLE_LENGTH, escapeMarkdown, escapeToFit } from './text.ts';
-import { colorOf } from './tone.ts';
+import { LINK_LABEL, MAX_TITLE_LENGTH, escapeToFit } from './text.ts';
+import { type MessageTone, colorOf, toneOf } from './tone.ts';
 
-/** The limit of a post's text. */
-const MAX_LENGTH = 16_383;
-/** More than a notification shows. */
-const MAX_FALLBACK_LENGTH = 1000;
+/** The limit of a post's text is 16,383 characters. */
+const MAX_TEXT_LENGTH = 16_000;
 
-/**
- * Breaks mentions and links with a zero-width space, for fields that would display a backslash. The server
- * turns `<!channel>` into a mention even in a title.
- */
-const escapeInvisibly = (text: string): string => text.replaceAll(/[@<\]]/g, '$&\u200b');
+const LABELS: Record<MessageTone, string> = {
+  critical: 'Critical',
+  warning: 'Warning',
+  resolved: 'Resolved',
+  neutral: 'Notice',
+};
+
+/** Mattermost removes a backslash only before these characters, and before a few that are harmless inside a line. */
+const MARKUP = /\\(?!\w)|[`*_~|#>[\]]|^[-+]|(?<=^\d+)\./gm;
+/** Mentions, links, emoji and entities have no escape, so a zero-width space breaks them. */
+const ACTIVE = /[@<]|&(?=#?\w+;)|:(?=\/\/|[a-z+][\w+-]*:)|\b(?:www\d*|mailto|tel)(?=[.:])/gi;
+
+/** Nothing keeps a pair of dollar signs from forming a formula, so they become fullwidth. */
+const escape = (text: string): string =>
+  text.replaceAll('$', '\uff04').replaceAll(ACTIVE, '$&\u200b').replaceAll(MARKUP, '\\$&');
 
 export const mattermost: Format = ({ url }, message, http) => {
   const { title, text, link } = message;
   const attachment = {
-    // Push and desktop notifications show this instead of the other fields.
-    fallback: escapeToFit(`${title}\n${text}`, MAX_FALLBACK_LENGTH, escapeInvisibly),
     color: colorOf(message),
-    // Mattermost reads a title as Markdown only if it has no link.
-    title: escapeToFit(title, MAX_TITLE_LENGTH, link === null ? escapeMarkdown : escapeInvisibly),
-    ...(link !== null && { title_link: link }),
-    text: escapeToFit(text, MAX_LENGTH, escapeMarkdown),
+    ...(link === null ? { title: LABELS[toneOf(message)] } : { title: LINK_LABEL, title_link: link }),
   };
-  return http({ url, body: JSON.stringify({ attachments: [attachment] }) });
+  const post = `**${escapeToFit(title, MAX_TITLE_LENGTH, escape)}**\n${escapeToFit(text, MAX_TEXT_LENGTH, escape)}`;
+  return http({ url, body: JSON.stringify({ text: post, attachments: [attachment] }) });
 };
