@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { defineConfig, type OxlintOverride } from 'oxlint';
 import type { Boundary } from './bin/check/lint-plugin.ts';
 
@@ -42,8 +43,8 @@ const ALLOWED_IMPORTS: Record<string, Record<string, string[]>> = {
     lib: [],
   },
   proxy: Object.fromEntries(PROXY_LAYERS.map((layer) => [layer, proxyImports(layer)])),
-  // Stored rows must stay readable in all later versions, so their schemas must not depend on other code.
-  'proxy/history': { stored: [] },
+  // Stored rows must stay readable in all later versions. A snapshot test guards the schemas that they share.
+  'proxy/history': { stored: ['../wire'] },
   e2e: { specs: ['fixtures', 'fixtures.ts'] },
 };
 
@@ -54,7 +55,7 @@ const boundaries = Object.entries(ALLOWED_IMPORTS).flatMap(([parent, folders]) =
     const folder = `${parent}/${name}`;
     const boundary: Boundary = {
       folder,
-      allowed: siblings.map((sibling) => `${parent}/${sibling}`),
+      allowed: siblings.map((sibling) => posix.join(parent, sibling)),
       isolatesSubfolders: folder === 'proxy/features',
     };
     return {

@@ -90,7 +90,7 @@ const IMPORTS: readonly (readonly [importer: string, imported: string, verdict: 
   ['proxy/util/log.ts', '../wire/snapshot.ts', 'refused'],
   ['proxy/history/stored/member.ts', './part.ts', 'allowed'],
   ['proxy/history/stored/member.ts', '../store.ts', 'refused'],
-  ['proxy/history/stored/member.ts', '../../wire/snapshot.ts', 'refused'],
+  ['proxy/history/stored/member.ts', '../../wire/snapshot.ts', 'allowed'],
   ['e2e/simulation/check/check.ts', '../../../proxy/wire/api.ts', 'allowed'],
   ['e2e/simulation/check/check.ts', '../../../proxy/domain/time.ts', 'refused'],
   ['e2e/specs/overview.e2e.ts', '../fixtures.ts', 'allowed'],

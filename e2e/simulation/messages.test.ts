@@ -91,7 +91,7 @@ test('an instance that does not start with its host adds one message', async () 
   expectFacts(second?.title, 'ci-runner', 'rebooted');
   expectFacts(second?.all, TIME, 'boot.autostart', /Start/, /node-3 is back/, 'gitlab');
   expectFacts(last?.title, 'resolved', 'ci-runner');
-  expectFacts(last?.all, /down for 4 min/, /started by/);
+  expectFacts(last?.all, /ci-runner was down for 3 min 59 s/, /started by/);
 });
 
 const healing = (forS: number): Step[] => [

@@ -8,7 +8,7 @@ import type { Scenario } from './scenario.ts';
 import { prepareCluster, simOptionsOf } from './simulated/cluster.ts';
 import { dropPacketsTo } from './virtual/network.ts';
 
-/** Inside the cluster, it matters that a frozen daemon accepts connections and an unreachable host does not. */
+/** A frozen daemon accepts connections and an unreachable host does not. */
 function isUnreachable({ endpoints, control }: Sim, port: number): boolean {
   const index = endpoints.findIndex((url) => url.endsWith(`:${port}`));
   const member = control.state().world.find(`node-${index + 1}`);
@@ -29,7 +29,7 @@ export async function runSimulated(scenario: Scenario): Promise<RunResult> {
       const host = cluster.truth().ownHost;
       return host ? (trueNow() - host.bootedAtMs) / 1000 : uptime();
     };
-    if (scenario.setup.runsOn !== undefined) dropPacketsTo((port) => isUnreachable(sim, port));
+    dropPacketsTo((port) => isUnreachable(sim, port));
     const step = scenario.steps.find((each) => each.kind === 'quiet');
     quiet = step && (await QUIET_FAULTS[step.code].prepare(sim, step));
     const connection = { endpoints, serverCertPem, client, actions, options: quiet?.options };

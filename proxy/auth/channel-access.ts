@@ -1,11 +1,10 @@
 import { type Viewer, canSeeCluster } from './viewer.ts';
-import type { AlertChannel } from '../config/config.ts';
 
 /** An operator who is limited to some clusters sees only the channels that serve no other cluster. */
-export const visibleChannels = (
-  channels: readonly AlertChannel[],
+export const visibleChannels = <Channel extends { clusters: readonly string[] | null }>(
+  channels: readonly Channel[],
   { role, clusters: visible }: Pick<Viewer, 'role' | 'clusters'>,
-): AlertChannel[] =>
+): Channel[] =>
   channels.filter(
     ({ clusters }) =>
       role === 'operator' && (visible === 'all' || clusters?.every((key) => canSeeCluster(visible, key))),

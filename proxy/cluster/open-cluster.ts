@@ -45,11 +45,12 @@ import type { ClusterViews } from './state/cluster-views.ts';
 import { createMemberDetails } from './state/member-details.ts';
 import { withWatchChoices } from './state/monitoring.ts';
 import { createOwnHostLocator } from './state/own-host.ts';
-import { afterJump, shiftTimestamps, withMovedTimes } from './state/shift-timestamps.ts';
+import { afterJump, shiftTimestamps } from './state/shift-timestamps.ts';
 import { firstSnapshot } from './state/snapshot.ts';
 import type { ManagedCluster } from './cluster.ts';
 import { createCostlyRequests } from '../lxd/costly-requests.ts';
 import { canStallLists } from './polling/list-schedules.ts';
+import { withMovedTimes } from '../util/moved-times.ts';
 
 export type ClusterDeps = {
   views: ClusterViews;
@@ -360,7 +361,6 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       if (polling === undefined) return;
       polling.stop();
       members.onClockJump(byMs);
-      recording.onClockJump(byMs);
       // Restart polling, because its timers were scheduled by the old clock.
       const moved = shiftTimestamps(baseline(), byMs, now());
       const move = afterJump(baseline().watchedSinceMs, byMs, now());

@@ -46,8 +46,6 @@ export type ClusterRecording = {
    * request is not blocked.
    */
   settled(): Promise<void>;
-  /** Handles a jump of the system clock. `byMs` is negative for a backward jump. */
-  onClockJump(byMs: number): void;
   /** Flushes pending writes and stops recording until the next `start`. */
   stop(): Promise<void>;
 };
@@ -85,6 +83,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
       instances: async (member, atMs) => (await flushUpTo(atMs)).instances(member, atMs),
       allInstances: async (atMs) => (await flushUpTo(atMs)).allInstances(atMs),
       instance: async (instance, range, atMs) => (await flushUpTo(atMs)).instance(instance, range, atMs),
+      spans: async (query) => (await flushUpTo(query.toMs)).spans(query),
       placement: async (atMs) => (await flushUpTo(atMs)).placement(atMs),
       hasInstance: past.hasInstance,
       statusHistory: async (fromMs, toMs, nowMs, member) =>
@@ -135,7 +134,6 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
     add: (view, delta) => recorder?.record(view, delta),
     state: () => recorder?.recording() ?? null,
     settled: async () => recorder?.settled(),
-    onClockJump: (byMs) => recorder?.onClockJump(byMs),
     async stop() {
       const ending = recorder;
       recorder = null;

@@ -7,7 +7,7 @@ import type { Result } from '../util/result.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import type { HardwareResponse, InstancesResponse, MemberDetail } from '../wire/detail.ts';
 import type { HistoryPoint } from '../wire/history-point.ts';
-import type { InstanceHistory } from '../wire/instance-history.ts';
+import type { InstanceHistory, InstanceSpans } from '../wire/instance-history.ts';
 import type { InstanceRef } from '../wire/instance-problem.ts';
 import type { InstanceSeries, InstanceUsageResponse } from '../wire/instance-usage.ts';
 import type { ProblemRecord } from '../wire/problem.ts';
@@ -34,6 +34,12 @@ type RecordedPlacement = {
 export type InstanceReader = {
   /** Returns the instance at `atMs` and its history in the range that ends then. */
   instance(instance: InstanceRef, range: SeriesRange, atMs: number): ReadResult<InstanceHistory>;
+  /** Without `instances`, returns the spans of those that were down in the range. */
+  spans(query: {
+    fromMs: number;
+    toMs: number;
+    instances: readonly InstanceRef[] | null;
+  }): ReadResult<InstanceSpans>;
   /** Returns true if the instance was recorded at any time on a current member. */
   hasInstance(instance: InstanceRef): ReadResult<boolean>;
   usage(atMs: number, member?: string): ReadResult<InstanceUsageResponse>;

@@ -99,11 +99,6 @@ export type Batch = {
   /** The history is complete up to this time. */
   atMs: number;
   /**
-   * Overrides the start time of the history, because older records were timestamped by a clock that was
-   * behind.
-   */
-  beginsMs?: number | undefined;
-  /**
    * Set only in the first batch of a run: the time at which the existing history ended. Undefined if there
    * was no history.
    */

@@ -58,7 +58,7 @@ describe("a member's workload", () => {
     const shares = await Promise.all(
       ['node-1', 'node-2', 'node-3'].map(async (name) => {
         const pools = (await stateOf(name)).storage_pools;
-        return [pools.local, pools.remote].map((pool) => (pool ? shareOf(pool.space) : NaN));
+        return [pools['local'], pools['remote']].map((pool) => (pool ? shareOf(pool.space) : NaN));
       }),
     );
     expect(shares[1]?.[0]).toBeCloseTo(0.92, 4);
@@ -73,6 +73,6 @@ describe("a member's workload", () => {
     await sim.control.mend();
     const { sysinfo, storage_pools } = await stateOf('node-2');
     expect(sysinfo.load_averages[0]).toBeLessThan(sysinfo.logical_cpus);
-    expect(storage_pools.local && shareOf(storage_pools.local.space)).toBeLessThan(0.75);
+    expect(storage_pools['local'] && shareOf(storage_pools['local'].space)).toBeLessThan(0.75);
   });
 });

@@ -97,6 +97,7 @@ const NO_PAST: HistoryReader = {
   allInstances: nothing,
   placement: nothing,
   instance: nothing,
+  spans: nothing,
   hasInstance: nothing,
   usage: nothing,
   instanceSeries: nothing,

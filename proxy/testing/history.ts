@@ -57,6 +57,7 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
         hasMoreEvents: false,
         unreadable: 0,
       }),
+    spans: ({ fromMs, toMs }) => told({ fromMs, toMs, instances: [], omitted: 0 }),
     hasInstance: () => told(false),
     usage: () => told({ part: NOT_READ, value: null }),
     instanceSeries: (_instance, _range, atMs) =>

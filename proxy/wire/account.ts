@@ -69,6 +69,8 @@ export const InstanceGroup = z.extend(Span, {
   count: z.number(),
   /** The key of the instance's own problem, if it has one. */
   problem: z.exactOptional(z.string()),
+  /** When the first of the instances was back, if that was earlier than the last. */
+  firstEndedAtMs: z.exactOptional(z.number()),
   /** The member that runs a moved instance. */
   to: z.exactOptional(z.string()),
   /** Set if the instances are on local storage, so that no other member can start them. */

@@ -52,6 +52,14 @@ export const AcknowledgmentDraft = z.object({ comment: z.optional(z.string().che
 export type AcknowledgmentDraft = z.infer<typeof AcknowledgmentDraft>;
 
 /** The overlapping problems of one cluster. Its page is `/incidents/ID`. */
+/** The silence that ends first. Unless it `coversAll` open problems, the others are notified. */
+export const IncidentSilence = z.object({
+  by: z.nullable(z.string()),
+  toMs: z.number(),
+  coversAll: z.boolean(),
+});
+export type IncidentSilence = z.infer<typeof IncidentSilence>;
+
 export const IncidentSummary = z.object({
   id: z.string(),
   cluster: z.string(),
@@ -67,6 +75,8 @@ export const IncidentSummary = z.object({
   endedAtMs: z.nullable(z.number()),
   endedAfterMs: Problem.shape.endedAfterMs,
   acknowledgment: z.nullable(Acknowledgment),
+  /** Set while an open problem is silenced. */
+  silence: z.exactOptional(IncidentSilence),
 });
 export type IncidentSummary = z.infer<typeof IncidentSummary>;
 

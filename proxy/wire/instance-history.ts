@@ -9,7 +9,28 @@ import { SnapshotSummary } from './inspection.ts';
 
 export const MAX_INSTANCE_EVENTS = 200;
 
-/** An interval in which the status and member of an instance did not change. `toMs` is exclusive. */
+export const SpanCause = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('host'), member: z.string(), rebooted: z.boolean() }),
+  z.object({ kind: z.enum(['planned-work', 'failed-work']), member: z.string() }),
+  z.object({
+    kind: z.literal('operation'),
+    description: z.string(),
+    by: z.nullable(z.string()),
+    error: z.nullable(z.string()),
+  }),
+  z.object({ kind: z.enum(['exit', 'error', 'frozen', 'unknown']) }),
+]);
+export type SpanCause = z.infer<typeof SpanCause>;
+
+/** `restarted` needed no request, and `moved` is a restart on `member` by healing. */
+export const SpanEnding = z.object({
+  kind: z.enum(['restarted', 'moved', 'started', 'stopped', 'dismissed', 'removed']),
+  by: z.exactOptional(z.string()),
+  member: z.exactOptional(z.string()),
+});
+export type SpanEnding = z.infer<typeof SpanEnding>;
+
+/** An interval in which the status, condition and member of an instance did not change. `toMs` is exclusive. */
 export const InstanceSpan = z.object({
   fromMs: z.number(),
   toMs: z.number(),
@@ -27,8 +48,29 @@ export const InstanceSpan = z.object({
    * or started again. The span then counts as downtime.
    */
   downWithHost: z.exactOptional(z.literal(true)),
+  /**
+   * What Rollcall concludes. The instance is `down` if it should have run, `planned` during maintenance or an
+   * operation, and `stopped` if it was not expected to run.
+   */
+  condition: z.enum(['up', 'down', 'planned', 'stopped', 'unknown', 'absent']),
+  /** Set if the condition is `down` or `planned`. */
+  cause: z.exactOptional(SpanCause),
+  /** Set on the last such span of an interruption that is over. */
+  ending: z.exactOptional(SpanEnding),
 });
 export type InstanceSpan = z.infer<typeof InstanceSpan>;
+
+export const MAX_SPAN_INSTANCES = 100;
+
+/** Response to `GET /api/clusters/:cluster/instance-spans`. */
+export const InstanceSpans = z.object({
+  fromMs: z.number(),
+  toMs: z.number(),
+  instances: z.array(z.object({ project: z.string(), name: z.string(), spans: z.array(InstanceSpan) })),
+  /** How many more instances were down in the range than `MAX_SPAN_INSTANCES`. */
+  omitted: z.number(),
+});
+export type InstanceSpans = z.infer<typeof InstanceSpans>;
 
 /**
  * Response to `GET /api/clusters/:cluster/projects/:project/instances/:instance`. The range ends at `at`, or

@@ -42,6 +42,8 @@ export const Instance = z.object({
    * in history from before version 1.2.0.
    */
   reason: z.exactOptional(z.nullable(InstanceReason)),
+  /** Set with the status Unknown if the cluster has given up the instance's silent host, and has not restarted it. */
+  downWithHost: z.exactOptional(z.literal(true)),
   /** The name before the latest rename or move to another project, and when Rollcall saw that change. */
   formerly: z.exactOptional(z.object({ project: z.string(), name: z.string(), atMs: z.number() })),
   /**

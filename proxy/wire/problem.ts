@@ -3,12 +3,13 @@ import * as z from 'zod/mini';
 import { ProblemSubject } from './incident.ts';
 import { Since } from './since.ts';
 import { Reason, ReasonCode } from './verdict.ts';
+import { ProblemParams } from './problem-params.ts';
 
 const Diagnosis = z.object({
   code: ReasonCode,
   level: Reason.shape.level,
   /** The values that the problem's sentences need. Their names depend on `code`. */
-  params: z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null(), z.array(z.string())])),
+  params: ProblemParams,
 });
 
 export const ProblemEnd = z.object({

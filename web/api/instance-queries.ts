@@ -1,6 +1,6 @@
 /** Queries for the history and usage of instances. `outdated.ts` invalidates the live ones. */
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import type { InstanceHistory } from '~wire/instance-history.ts';
+import type { InstanceHistory, InstanceSpans } from '~wire/instance-history.ts';
 import type { InstanceMatches } from '~wire/instance-matches.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { InstanceSeries, InstanceUsageResponse } from '~wire/instance-usage.ts';
@@ -33,6 +33,18 @@ export const instanceHistoryQuery = (cluster: string, instance: InstanceRef, ran
       }
     },
     ...CACHE_OPTIONS,
+  });
+
+/** The range is open if `toMs` is null. It is then fetched again when `revision` changes. */
+export const instanceSpansQuery = (
+  cluster: string,
+  { fromMs, toMs, revision }: { fromMs: number; toMs: number | null; revision?: unknown },
+  names: readonly string[] = [],
+) =>
+  queryOptions({
+    queryKey: ['cluster', cluster, 'spans', fromMs, toMs, toMs === null ? revision : null, ...names],
+    queryFn: ({ signal }) => get<InstanceSpans>(instanceApiPaths.spans(cluster, fromMs, toMs, names), signal),
+    gcTime: 0,
   });
 
 export const instanceSeriesQuery = (cluster: string, instance: InstanceRef, range: SeriesRange, at: At) =>

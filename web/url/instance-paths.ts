@@ -3,6 +3,7 @@ import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { SeriesRange } from '~wire/series.ts';
 import { type At, withAt } from './at.tsx';
 import { apiPaths, suffixOf } from './paths.ts';
+import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 
 const segment = encodeURIComponent;
 
@@ -19,6 +20,13 @@ export const instanceApiPaths = {
     `${instancePath(cluster, instance)}${query({ range }, at)}`,
   series: (cluster: string, instance: InstanceRef, range: SeriesRange, at: At): string =>
     `${instancePath(cluster, instance)}/series${query({ range }, at)}`,
+  /** Without names, it covers the instances that were down. A null end is the present. */
+  spans: (cluster: string, fromMs: number, toMs: number | null, names: readonly string[]): string =>
+    `${apiPaths.cluster(cluster)}/instance-spans?${new URLSearchParams([
+      ['from', formatRfc3339(fromMs)],
+      ...(toMs === null ? [] : [['to', formatRfc3339(toMs)]]),
+      ...names.map((name) => ['instance', name]),
+    ])}`,
   problem: (cluster: string, instance: InstanceRef): string => `${instancePath(cluster, instance)}/problem`,
   watch: (cluster: string): string => `${apiPaths.cluster(cluster)}/instance-watch`,
   matches: (cluster: string, terms: readonly string[]): string =>

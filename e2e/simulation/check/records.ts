@@ -2,7 +2,7 @@
 import type { ClusterResponse } from '../../../proxy/wire/api.ts';
 import type { ExportResponse } from '../../../proxy/wire/export.ts';
 import type { Incident, IncidentResponse, IncidentsResponse, Problem } from '../../../proxy/wire/incident.ts';
-import type { InstanceHistory } from '../../../proxy/wire/instance-history.ts';
+import type { InstanceHistory, InstanceSpans } from '../../../proxy/wire/instance-history.ts';
 import type { ProblemRecord } from '../../../proxy/wire/problem.ts';
 import type { ReviewResponse } from '../../../proxy/wire/review.ts';
 import type { Uptime } from '../../../proxy/wire/uptime.ts';
@@ -21,6 +21,8 @@ export type Records = {
   uptime: Uptime;
   /** By instance ID. Null if Rollcall does not know the instance. */
   histories: Map<string, InstanceHistory | null>;
+  /** The instances that have a lane on the timeline. */
+  lanes: InstanceSpans;
   replays: { live: View; past: ClusterResponse }[];
 };
 
@@ -82,6 +84,7 @@ export async function readRecords(
     review: JSON.parse(await read(api, `${CLUSTER_PATH}/review?${range}`)),
     uptime: JSON.parse(await read(api, `${CLUSTER_PATH}/uptime`)),
     histories: new Map(),
+    lanes: JSON.parse(await read(api, `${CLUSTER_PATH}/instance-spans`)),
     replays: [],
   };
   const { items }: IncidentsResponse = JSON.parse(await read(api, '/api/incidents'));

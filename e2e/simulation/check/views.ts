@@ -5,6 +5,8 @@ import type { ClusterSnapshot } from '../../../proxy/wire/snapshot.ts';
 import type { Verdict } from '../../../proxy/wire/verdict.ts';
 import { type Api, CLUSTER, type PageClaims, type ReadPage } from '../checker.ts';
 import { inTrueTime, wallClock } from '../clock.ts';
+import type { Instance } from '../../../proxy/wire/instance.ts';
+import type { BriefingItem } from '../../../proxy/wire/briefing.ts';
 
 export const CLUSTER_PATH = `/api/clusters/${CLUSTER}`;
 
@@ -14,10 +16,13 @@ export type View = {
   wallAtMs: number;
   snapshot: ClusterSnapshot;
   verdict: Verdict;
+  briefing: BriefingItem[];
   page: PageClaims;
   /** The verdict without its wording and times. */
   digest: string;
   metrics?: string;
+  /** The instance list, read together with the metrics. */
+  instances?: Instance[];
   run?: MaintenanceRun;
 };
 
@@ -50,18 +55,21 @@ export async function readView(
   atMs: number,
   earlier: readonly View[],
 ): Promise<View> {
-  const { snapshot, verdict }: ClusterResponse = JSON.parse(await read(api, CLUSTER_PATH));
+  const { snapshot, verdict, briefing = [] }: ClusterResponse = JSON.parse(await read(api, CLUSTER_PATH));
   const view: View = {
     atMs,
     wallAtMs: atMs + wallClock.aheadMs,
     snapshot,
     verdict,
+    briefing,
     page: readPage({ snapshot, verdict }, atMs),
     digest: digestOf(verdict),
   };
   const previous = earlier.at(-1);
-  if (isSameState(view, previous) && !isSameState(view, earlier.at(-2)))
+  if (isSameState(view, previous) && !isSameState(view, earlier.at(-2))) {
     view.metrics = await read(api, '/metrics');
+    view.instances = JSON.parse(await read(api, `${CLUSTER_PATH}/instances`)).value ?? [];
+  }
   const run = snapshot.maintenanceRun;
   if (run !== undefined && run.step !== previous?.snapshot.maintenanceRun?.step)
     view.run = JSON.parse(await read(api, `${CLUSTER_PATH}/maintenance/${run.id}`));

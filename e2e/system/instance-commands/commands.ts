@@ -16,7 +16,7 @@ export type Command = {
   onVm?: true;
 };
 
-export const SNAPSHOT = 'before';
+const SNAPSHOT = 'before';
 
 const snapshot = ({ product, name }: Context, action: 'create' | 'restore', label: string): string[] =>
   product === 'incus'

@@ -1,11 +1,11 @@
 /** One running, watched instance for each command and each way in which it can end. */
-import { mkdir, rm } from 'node:fs/promises';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TestCluster } from '../../clusters/cluster.ts';
 import { IDLE_IMAGE } from '../../clusters/idle-image.ts';
 import { OFFLINE_ENVIRONMENT } from '../../clusters/offline.ts';
 import { type Software, run } from '../../clusters/software.ts';
-import { processesOf, readProcessTable } from '../../simulation/real/process-table.ts';
+import { killProcess, processesOf, readProcessTable } from '../../simulation/real/process-table.ts';
 import { COMMANDS, type Command, type Context, createSnapshot } from './commands.ts';
 
 /** In a `failure`, the instance cannot start again. In an `interruption`, its daemon is killed. */
@@ -36,6 +36,11 @@ export async function createFleet(software: Software, cluster: TestCluster) {
     await client(0, ['image', 'import', ...files, '--alias', 'vm']);
   }
 
+  const qemuProcesses = () =>
+    readProcessTable().filter(
+      ({ args }) => args[0]?.includes('qemu-system') && args.some((arg) => arg.includes(dir)),
+    );
+
   async function launch(subject: Subject, ending: Ending): Promise<void> {
     const { command, context, member, isVm } = subject;
     const { name } = context;
@@ -54,7 +59,7 @@ export async function createFleet(software: Software, cluster: TestCluster) {
     ]);
     const source = join(dir, `disk-${name}`);
     if (ending === 'failure') {
-      await mkdir(source);
+      await (isVm ? writeFile(source, Buffer.alloc(2 ** 20)) : mkdir(source));
       await client(member, [
         'config',
         'device',
@@ -63,7 +68,7 @@ export async function createFleet(software: Software, cluster: TestCluster) {
         'data',
         'disk',
         `source=${source}`,
-        'path=/mnt',
+        ...(isVm ? [] : ['path=/mnt']),
       ]);
     }
     if (command.needsSnapshot) await client(member, createSnapshot(context));
@@ -102,10 +107,12 @@ export async function createFleet(software: Software, cluster: TestCluster) {
       const containers = cluster.memberNames.flatMap(
         (_, index) => processesOf(table, dirOf(index)).containers,
       );
-      const vms = table
-        .filter(({ args }) => args[0]?.includes('qemu-system') && args.some((arg) => arg.includes(dir)))
-        .map(({ args }) => args[args.indexOf('-name') + 1] ?? '');
+      const vms = qemuProcesses().map(({ args }) => args[args.indexOf('-name') + 1] ?? '');
       return new Set([...containers.map(({ name }) => name), ...vms]);
+    },
+    /** QEMU outlives its daemon, and the cluster's guard knows only containers. */
+    killVms(): void {
+      for (const { pid } of qemuProcesses()) killProcess(pid);
     },
   };
 }

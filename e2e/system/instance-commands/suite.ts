@@ -43,6 +43,7 @@ function defineTests(software: Software): void {
   }, TIMEOUT_MS);
   afterAll(async () => {
     await proxy?.stop();
+    fleet?.killVms();
     await cluster?.close();
     await rm(dir, { recursive: true, force: true });
   });

@@ -24,7 +24,8 @@ export const formatUnit = ({ node, program, command }: UnitOptions): string => `
 [Unit]
 Description=Rollcall, a dashboard for LXD and Incus clusters
 Wants=network-online.target
-After=network-online.target
+# Without Wants=, a host that never synchronizes its clock does not delay the start.
+After=network-online.target time-sync.target
 
 [Service]
 Type=exec

@@ -91,7 +91,7 @@ export function createCephSensor({ read, instances, published, now }: CephSensor
       isExpected: boolean,
       isConfirmed: boolean,
     ): Symptom => {
-      const own = open.find((each) => each.params['id'] === id);
+      const own = open.find((each) => each.params.id === id);
       // Maintenance does not excuse an earlier fault.
       const isPlanned = isInMaintenance && isExpected && (own === undefined || own.level === 'notice');
       return {
@@ -121,7 +121,7 @@ export function createCephSensor({ read, instances, published, now }: CephSensor
       // Until stopped I/O is confirmed, an open problem stays as it is.
       if (isCritical(fault.condition))
         return open
-          .filter(({ params }) => params['id'] === 'fault')
+          .filter(({ params }) => params.id === 'fault')
           .map((each) => ({ ...each, isPlanned: each.planned === true, isConfirmed: false }));
       const isExpected = fault.condition === 'degraded' && !isDownElsewhere(reading);
       return [symptomOf('fault', { ...fault, checks }, isExpected, isConfirmed)];
@@ -134,9 +134,7 @@ export function createCephSensor({ read, instances, published, now }: CephSensor
         symptoms: assess(current.value),
         // The fault lists the warnings too.
         recovery: ({ params }) =>
-          params['id'] === 'warnings' && current.value.checks.length > 0
-            ? { outcome: 'superseded' }
-            : RECOVERED,
+          params.id === 'warnings' && current.value.checks.length > 0 ? { outcome: 'superseded' } : RECOVERED,
       };
     const params = { condition: 'unread', error: current.error };
     return {

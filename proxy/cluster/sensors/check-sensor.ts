@@ -59,7 +59,7 @@ export function createCheckSensor({ request, published, now }: CheckSensorDeps):
   const assess = (check: MaintenanceCheck, { members }: ClusterSnapshot, waitMs: number): Symptom[] => {
     const { problems, maintenanceRun } = published();
     const open = problems?.find(
-      (each) => each.code === 'check-failing' && each.params['id'] === check.name && isOpenProblem(each),
+      (each) => each.code === 'check-failing' && each.params.id === check.name && isOpenProblem(each),
     );
     const state = states.get(check.name) ?? {
       requestedAtMs: -Infinity,
@@ -98,7 +98,7 @@ export function createCheckSensor({ request, published, now }: CheckSensorDeps):
     return {
       symptoms: checks.flatMap((check) => assess(check, snapshot, maintenanceWaitMs)),
       recovery({ subject, params }) {
-        const state = states.get(String(params['id']));
+        const state = states.get(String(params.id));
         if (state?.member !== subject.member) return { outcome: 'unmonitored' };
         return state.result ? RECOVERED : 'unobserved';
       },

@@ -35,7 +35,7 @@ export function createPollSensor(failures: Pick<PollFailures, 'of'>): Sensor {
     return {
       symptoms: POLLS.flatMap(symptomOf),
       recovery(problem) {
-        const poll = String(problem.params['id']);
+        const poll = String(problem.params.id);
         const failing = isQuietPoll(poll) ? failures.of(poll) : undefined;
         if (failing === undefined) return { outcome: 'unmonitored' };
         const subjects = ['', ...namesIn(problem, 'subjects')];

@@ -17,7 +17,7 @@ import type { Member } from '../../wire/snapshot.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
 
 /** By `instanceId`. */
-export type InstanceNotes = ReadonlyMap<string, Pick<Instance, 'reason' | 'formerly'>>;
+export type InstanceNotes = ReadonlyMap<string, Pick<Instance, 'reason' | 'formerly' | 'downWithHost'>>;
 
 /** The optional `readAtMs` is when the request was sent. A response never overwrites a newer one. */
 export type Instances = {
@@ -109,9 +109,11 @@ export function createInstances(): Instances {
     (listed ??= readings && Array.from(readings, ([id, instance]) => shown(id, instance)));
   const withNotes = (instance: Instance): Instance => {
     const own = notes?.get(instanceId(instance));
-    if (notes === null || (own === undefined && !('reason' in instance))) return instance;
+    if (notes === null || (own === undefined && !('reason' in instance) && !instance.downWithHost))
+      return instance;
     // The last known state of an unreachable instance comes from history, with its notes.
-    const { reason: _reason, ...rest } = instance;
+    const { reason: _reason, downWithHost: _downWithHost, ...rest } = instance;
+    if (own?.downWithHost && instance.status === UNKNOWN) return { ...rest, ...own };
     const hasReason = [instance.status, instance.lastKnown?.status].some(
       (each) => each === 'Stopped' || each === 'Frozen',
     );

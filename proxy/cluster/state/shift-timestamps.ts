@@ -1,7 +1,6 @@
 /** Corrects the timestamps that this process wrote into a snapshot before the system clock jumped. */
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-
-export type MoveTime = (atMs: number) => number;
+import { type MoveTime, withMovedTimes } from '../../util/moved-times.ts';
 
 /**
  * Shifts only timestamps between startup and the jump. Older ones came from an unknown clock, and newer ones are
@@ -11,12 +10,6 @@ export const afterJump =
   (startedAtMs: number, byMs: number, nowMs: number): MoveTime =>
   (atMs) =>
     atMs >= startedAtMs && atMs <= nowMs - byMs ? atMs + byMs : atMs;
-
-/** Moves every timestamp in a JSON value, except the start time of an instance, which is the server's. */
-export const withMovedTimes = <T>(value: T, move: MoveTime): T =>
-  JSON.parse(JSON.stringify(value), (key, each: unknown) =>
-    typeof each === 'number' && key.endsWith('Ms') && key !== 'lastUsedAtMs' ? move(each) : each,
-  );
 
 export function shiftTimestamps(snapshot: ClusterSnapshot, byMs: number, nowMs: number): ClusterSnapshot {
   const { watchedSinceMs, parts, rings: slowPolls, leadership, began } = snapshot;

@@ -76,7 +76,7 @@ function fromWorkload(workload: ProblemRecord, { list, readAtMs }: SavedInstance
       const id = instanceId(parseQualifiedName(name));
       const instance = list.find((each) => instanceId(each) === id);
       if (instance === undefined) return [];
-      const atMs = result === 'healed' ? since.atMs + Number(params['healedAfterMs']) : readAtMs;
+      const atMs = result === 'healed' ? since.atMs + Number(params.healedAfterMs) : readAtMs;
       const back = { since: { atMs, witnessed: false }, afterMs: since.atMs, on: instance.location, result };
       const record = openRecord({ ...instance, location }, since.atMs, since.atMs);
       return [{ ...record, by: byOutage(location, since), state: { is: 'running', atMs, ...back } }];

@@ -191,7 +191,10 @@ export function deriveInstanceFindings(
       if (problem.kind === 'frozen') states.freezes.explain(id, reason);
       else if (record) records.set(id, { ...record, state: { is: 'idle', atMs, reason } });
       loops.forget(id);
-      ends.set(id, { outcome: outcomeOf(reason) });
+      ends.set(id, {
+        outcome: outcomeOf(reason),
+        ...(reason.kind === 'dismissed' && reason.by !== null && { by: reason.by }),
+      });
     }
     if (!jsonEqual(open, published)) published = open;
     states.commit();

@@ -12,6 +12,8 @@ type NoteSources = {
   listed: ReadonlyMap<string, Instance>;
   records: ReadonlyMap<string, InstanceRecord>;
   frozen: Iterable<[id: string, reason: InstanceReason | null]>;
+  /** The instances that count as down although they cannot be read. */
+  lost: readonly string[];
   /** A move can take an instance off the list for a moment. */
   mayReturn(id: string): boolean;
 };
@@ -43,11 +45,11 @@ export function keepNotes(saved: readonly Instance[]): NoteKeeper {
       if (reason !== undefined) stops.set(instanceId(to), reason);
       former.set(instanceId(to), { project: from.project, name: from.name, atMs });
     },
-    update({ listed, records, frozen, mayReturn }) {
+    update({ listed, records, frozen, lost, mayReturn }) {
       const recorded = [...records].flatMap(([id, record]) =>
         record.state.is === 'running' ? [] : [[id, reasonOf(record)] as const],
       );
-      const changing = [recorded, [...frozen]] as const;
+      const changing = [recorded, [...frozen], lost] as const;
       if (listed === last?.listed && jsonEqual(changing, last.changing)) return notes;
       last = { listed, changing };
 
@@ -55,7 +57,7 @@ export function keepNotes(saved: readonly Instance[]): NoteKeeper {
       for (const known of [stops, former])
         for (const id of known.keys()) if (!listed.has(id) && !mayReturn(id)) known.delete(id);
       const freezes = new Map(changing[1]);
-      const next = new Map<string, Pick<Instance, 'reason' | 'formerly'>>();
+      const next = new Map<string, Pick<Instance, 'reason' | 'formerly' | 'downWithHost'>>();
       for (const [id, instance] of listed) {
         if (!isStopped(instance)) stops.delete(id);
         else if (!stops.has(id)) stops.set(id, { kind: 'never-seen-running' });
@@ -63,6 +65,7 @@ export function keepNotes(saved: readonly Instance[]): NoteKeeper {
         if (reason !== undefined || formerly)
           next.set(id, { ...(reason !== undefined && { reason }), ...(formerly && { formerly }) });
       }
+      for (const id of lost) next.set(id, { ...next.get(id), downWithHost: true });
       if (!jsonEqual([...next], [...notes])) notes = next;
       return notes;
     },

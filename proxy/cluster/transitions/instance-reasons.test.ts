@@ -8,7 +8,7 @@ const FAILED = { status: 'Failure', status_code: 400, err: 'Failed to start devi
 const DONE = { status: 'Success', status_code: 200 };
 
 function begin() {
-  const s = createScenario([instance('db', 'node-2', { autostart: true, uuid: 'u-1' })]);
+  const s = createScenario([instance('db', 'node-2', { autostart: true, createdAtMs: 7 })]);
   return Object.assign(s, {
     db: () => s.instances.annotated()?.[0],
     operate(description: string, fields: Partial<Operation> = {}): void {
@@ -69,7 +69,7 @@ it('reports a crash during a copy, without blaming the copy', () => {
   s.change('Stopped', 'shutdown');
   s.operate('Migrating instance', DONE);
   s.wait(SECOND);
-  expect(s.problems.map(({ kind, operation }) => [kind, operation])).toEqual([['stopped', undefined]]);
+  expect(s.problems.map((each) => [each.kind, each.operation])).toEqual([['stopped', undefined]]);
 });
 
 it('reports a stop that the server forced, if it would have seen the operation of a user', () => {
@@ -117,7 +117,7 @@ it('moves the problem to the new name of an instance that is renamed without an 
   s.wait(SECOND);
   const [{ since } = {}] = s.problems;
   s.server.clear();
-  s.server.set('pg', instance('pg', 'node-2', { autostart: true, uuid: 'u-1', status: 'Stopped' }));
+  s.server.set('pg', instance('pg', 'node-2', { autostart: true, createdAtMs: 7, status: 'Stopped' }));
   s.wait(SECOND);
   expect(s.problems).toMatchObject([{ name: 'pg', since }]);
   expect(s.db()?.formerly).toMatchObject({ project: 'default', name: 'db' });

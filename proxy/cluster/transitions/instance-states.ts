@@ -25,7 +25,7 @@ import type { Instance } from '../../wire/instance.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
-import { withMovedTimes } from '../state/shift-timestamps.ts';
+import { withMovedTimes } from '../../util/moved-times.ts';
 import { upgradeRecords } from './format-5.ts';
 import {
   type Readings,
@@ -40,6 +40,7 @@ import { type Freezes, trackFreezes } from './freezes.ts';
 import { keepNotes } from './instance-notes.ts';
 import { trackRenames } from './instance-renames.ts';
 import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
+import { isGivenUp } from '../../domain/disruptions/disruption.ts';
 
 export type InstanceStatesDeps = {
   /** The snapshot from which polling starts. */
@@ -125,6 +126,12 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
   let hasAccess = true;
   const freezes = trackFreezes(saved?.list ?? [], first.instanceProblems ?? [], resumedAtMs);
   let frozen: readonly InstanceProblem[] = [];
+  let lost: string[] = [];
+  /**
+   * The results of an outage that a newer record has replaced. A member that returns without quorum is listed as
+   * Offline afterward, which hides its instances once more without interrupting them.
+   */
+  const displaced = new Map<string, InstanceRecord>();
   const renames = trackRenames();
   const notes = keepNotes(saved?.list ?? []);
 
@@ -172,11 +179,18 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       if (operations.length > 0 || snapshot.rings.operations.status !== 'pending')
         record = { ...record, evidence: withOperations(record, operations) };
       record = nextRecord(record, observed);
+      if (isFinished(record)) {
+        const hasKeptRunning = record.state.is === 'running' && record.state.result === 'keptRunning';
+        if (hasKeptRunning) record = displaced.get(id) ?? record;
+        displaced.delete(id);
+      }
+      if (record.state.is === 'idle') displaced.delete(id);
       if (isObsolete(record, observed)) records.delete(id);
       else if (!jsonEqual(record, before)) records.set(id, record);
       if (record.state.is === 'idle') loops.forget(id);
       // An instance has one problem at a time.
       else if (diagnosisOf(record)) loops.problems.delete(id);
+      if (record.state.is === 'excused' && isGivenUp(observed.host?.disruption)) lost.push(id);
       if (observed.instance === undefined) unlisted.set(id, observed.previousReadAtMs);
       const fromMs = wantedFromMs(record, observed);
       if (fromMs !== undefined) wanted.push({ instance: record, fromMs });
@@ -198,6 +212,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
           listed: readings.byId,
           records,
           frozen: freezes.reasons(),
+          lost,
           mayReturn: renames.hasLeft,
         }),
       );
@@ -237,7 +252,9 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
           freezes.rename(instanceId(change.from), instanceId(change.to));
           notes.onRename(change, nowMs);
         }
+        const results = [...records].filter(([, each]) => each.by?.kind === 'outage' && isFinished(each));
         applyList(records, previous, readings.byId, nowMs);
+        for (const [id, result] of results) if (records.get(id) !== result) displaced.set(id, result);
         freezes.applyList(previous.byId, readings.byId, nowMs);
       }
       compared = list;
@@ -251,6 +268,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
         seesOperations: seesOperations(snapshot),
       });
       const observe = observer(snapshot, previous);
+      lost = [];
       if (records.size > 0) advanceRecords(snapshot, observe, operationsOf);
       return observe;
     },

@@ -5,6 +5,7 @@ import { diagnoseUnreachable } from '../members/unreachable.ts';
 import type { Situation } from '../problems/situation.ts';
 import {
   groupOfProblem,
+  groupOfUnseen,
   groupOfUsers,
   groupsOfHistory,
   groupsOfWorkload,
@@ -12,6 +13,7 @@ import {
 } from './instance-groups.ts';
 import { stepsOf } from './next-step.ts';
 import { compareSeriousness, isMemberOutage } from './seriousness.ts';
+import { DATABASE_KEY } from '../problems/record.ts';
 
 export type AccountSources = {
   /** The current state of the cluster. Omit it for the past. */
@@ -59,9 +61,11 @@ function spareVotersOf(situation: Situation | null): number | undefined {
   return state === 'holds' && present < voters ? Math.max(0, present - needed) : undefined;
 }
 
-/** The outage that was seen stands for the reboot behind it. */
+/** The outage that was seen stands for the reboot behind it, unless it does not name the member. */
 const isSeenReboot = ({ code, causedBy }: AccountProblem, all: readonly AccountProblem[]): boolean =>
-  code === 'rebooted' && all.some((each) => each.key === causedBy && each.code !== 'cluster-down');
+  code === 'rebooted' &&
+  causedBy !== DATABASE_KEY &&
+  all.some((each) => each.key === causedBy && each.code !== 'cluster-down');
 
 const isDownFirst = (a: InstanceGroup, b: InstanceGroup): number =>
   Number(b.state === 'down') - Number(a.state === 'down') || longestFirst(a, b);
@@ -88,7 +92,7 @@ export function accountOf(
     ),
   ];
   const rebooted = all.flatMap(
-    ({ params, subject }) => (params['hostRebooted'] === true && subject.member) || [],
+    ({ params, subject }) => (params.hostRebooted === true && subject.member) || [],
   );
   const [trigger] = sorted.toSorted(
     (a, b) =>
@@ -98,7 +102,11 @@ export function accountOf(
   const facts: Account = {
     open,
     ended: sorted.filter((each) => !isOpenSpan(each)),
-    instances: [...recorded, ...groupsOfHistory(affected, all, recorded)].toSorted(isDownFirst),
+    instances: [
+      ...recorded,
+      ...open.flatMap((each) => groupOfUnseen(each, recorded, projects)),
+      ...groupsOfHistory(affected, all, recorded),
+    ].toSorted(isDownFirst),
     rebooted: [...new Set(rebooted)],
     trigger: trigger?.key ?? null,
     ...(spareVoters !== undefined && { spareVoters }),

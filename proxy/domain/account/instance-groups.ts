@@ -49,6 +49,20 @@ export function groupOfUsers(problem: AccountProblem, projects: readonly string[
     : [{ state: 'dependent', member: problem.subject.member, ...users, ...spanOf(problem) }];
 }
 
+/** Returns the instances of the members that Rollcall cannot reach from its own host. `known` may list them too. */
+export function groupOfUnseen(
+  problem: AccountProblem,
+  known: readonly InstanceGroup[],
+  projects: readonly string[] | null,
+): InstanceGroup[] {
+  if (problem.code !== 'cut-off' || problem.state !== 'present') return [];
+  const listed = new Set(tally(known.filter(({ endedAtMs }) => endedAtMs === null)).names);
+  const all = instancesIn(problem, 'unseen', projects);
+  const instances = all.instances.filter((each) => !listed.has(qualifiedName(each)));
+  const count = all.count - all.instances.length + instances.length;
+  return count === 0 ? [] : [{ state: 'unknown', member: null, instances, count, ...spanOf(problem) }];
+}
+
 /** What is known beside a workload's own record. `affected` is from the history, and empty for the present. */
 type WorkloadContext = {
   open: readonly AccountProblem[];
@@ -83,7 +97,13 @@ export function groupsOfWorkload(workload: AccountProblem, context: WorkloadCont
     if (typeof afterMs !== 'number') return group;
     const { endedAfterMs = Infinity, ...rest } = group;
     const endedAtMs = startedAtMs + afterMs;
-    return { ...rest, endedAtMs, ...(endedAfterMs < endedAtMs && { endedAfterMs }) };
+    const firstMs = params[`${list}FirstAfterMs`];
+    return {
+      ...rest,
+      endedAtMs,
+      ...(endedAfterMs < endedAtMs && { endedAfterMs }),
+      ...(typeof firstMs === 'number' && { firstEndedAtMs: startedAtMs + firstMs }),
+    };
   };
   const moved = groupOf('healed', 'moved');
   const targets = namesIn(workload, 'healedOn');
@@ -92,7 +112,7 @@ export function groupsOfWorkload(workload: AccountProblem, context: WorkloadCont
   const groups: InstanceGroup[] = [
     {
       ...groupOf('pending', pendingStateOf(workload, context)),
-      ...(params['arePendingLocal'] === true && { local: true }),
+      ...(params.arePendingLocal === true && { local: true }),
     },
     groupOf('restarted', 'restarted'),
     ...[...byTarget].map(([to, instances]) => ({

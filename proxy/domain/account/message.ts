@@ -25,6 +25,7 @@ import {
   membersOf,
   topicsOf,
 } from './topics.ts';
+import { timeRange } from '../text/time-range.ts';
 
 export type MessageContext = {
   situation: Situation | null;
@@ -39,9 +40,13 @@ const MAX_GROUPS = 4;
 
 const sentence = (clause: Clause, rest = ''): string => `${leading(clause)}${rest}.`;
 
+/** Returns a time since which it has been true of each span. */
 function since(spans: readonly Span[], time: FormatTime): string {
-  const [first] = spans.toSorted((a, b) => a.startedAtMs - b.startedAtMs);
-  return first === undefined ? '' : `${time(first.startedAtMs)}${first.witnessed ? '' : ' or earlier'}`;
+  const sorted = spans.toSorted((a, b) => a.startedAtMs - b.startedAtMs);
+  const [first, last] = [sorted[0], sorted.at(-1)];
+  if (first === undefined || last === undefined) return '';
+  const isSameTime = time(first.startedAtMs) === time(last.startedAtMs);
+  return `${time(last.startedAtMs)}${isSameTime && first.witnessed ? '' : ' or earlier'}`;
 }
 
 /** Whether the title names these subjects and no others, so that a pronoun is clear. */
@@ -55,14 +60,14 @@ function describeDown(groups: readonly InstanceGroup[], account: Account, contex
   const endingOf = (group: InstanceGroup): string => {
     const problem = byKey.get(keyOfGroup(group));
     const { params = {}, code } = problem ?? {};
-    if (problem !== undefined && 'operation' in params) {
+    if (problem !== undefined && params.operation !== undefined) {
       const [requestor, error] = [textParam(problem, 'requestor'), textParam(problem, 'error')];
       const operation = `The ${textParam(problem, 'operation')}${requestor === '' ? '' : ` by ${requestor}`}`;
       return error === '' ? `. ${operation} did not finish` : `. ${operation} failed: "${error}"`;
     }
-    if ('noAutostart' in params) return ', because boot.autostart is false';
-    if ('outOfMemory' in params) return ', and ran out of memory before that';
-    if (code !== 'instance-stopped' || 'cause' in params) return '';
+    if (params.noAutostart !== undefined) return ', because boot.autostart is false';
+    if (params.outOfMemory !== undefined) return ', and ran out of memory before that';
+    if (code !== 'instance-stopped' || params.cause !== undefined) return '';
     return group.witnessed
       ? ', without a request to stop'
       : '. Rollcall cannot tell whether that was requested';
@@ -101,7 +106,7 @@ function describeHosts(problems: Alike, affected: readonly InstanceGroup[], cont
   const contact =
     startedAfterMs === undefined
       ? `No response from ${names} since ${start}.`
-      : `${names} stopped responding between ${context.time(startedAfterMs)} and ${context.time(startedAtMs)}, while Rollcall was not monitoring the cluster.`;
+      : `${names} stopped responding ${timeRange(context.time(startedAfterMs), context.time(startedAtMs))}, while Rollcall was not monitoring the cluster.`;
   if (host === 'no-response' || host === 'undetermined') return contact;
   const hosts = isOne ? 'The host is' : 'The hosts are';
   if (host === 'booting') return `${contact} ${hosts} probably booting.`;
@@ -116,6 +121,8 @@ function describeAffected(groups: readonly InstanceGroup[], hosts: readonly Alik
   return [...Map.groupBy(groups, ({ state }) => state)].map(([state, same]) => {
     const { names, total } = tally(same);
     const members = membersOf(same);
+    if (same.some(({ member }) => member === null))
+      return `The state of ${longList(names, total)} is unknown.`;
     const subject =
       members.join() === away.join() ? (members.length === 1 ? 'It' : 'They') : nameList(members);
     const list = `${subject} ${members.length === 1 ? 'was' : 'were'} running ${longList(names, total)}`;

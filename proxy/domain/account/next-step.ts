@@ -24,7 +24,7 @@ const membersOf = (problems: readonly AccountProblem[]): string[] =>
 
 function outageStep(problem: AccountProblem, hosts: readonly AccountProblem[]): NextStep | null {
   const { host, params, subject } = problem;
-  if ('isUnexplained' in params && subject.member !== null)
+  if (params.isUnexplained !== undefined && subject.member !== null)
     return {
       text: `If this is planned work, dismiss the problem. Otherwise, check ${subject.member}.`,
       action: { kind: 'dismiss', member: subject.member },
@@ -59,8 +59,8 @@ function restoreStep(member: string, { instances }: Account): NextStep {
 /** Whether starting the instance is all that it needs. */
 const isStartable = ({ code, params }: AccountProblem): boolean =>
   (code === 'instance-stopped' || code === 'instance-not-restarted') &&
-  !('needs' in params) &&
-  params['failed'] !== true;
+  params.needs === undefined &&
+  params.failed !== true;
 
 function startStep(problem: AccountProblem, startable: readonly AccountProblem[]): NextStep {
   const instances = startable.map(({ subject: { project = 'default', name } }) => ({
@@ -88,7 +88,7 @@ export function stepsOf(account: Account, situation: Situation | null): Step[] {
     const member = textParam(problem, 'causeMember');
     const { cause, phase } = situation?.memberNamed(member)?.disruption ?? {};
     const isRestoring = cause === 'restore' && (phase === 'working' || phase === 'starting');
-    return problem.params['cause'] === 'healing' && (evacuated.has(member) || isRestoring);
+    return problem.params.cause === 'healing' && (evacuated.has(member) || isRestoring);
   };
   const startable = open.filter(
     (each) => isStartable(each) && each.state === 'present' && !awaitsMember(each),

@@ -10,6 +10,7 @@ import { needsRestore } from './next-step.ts';
 import { isMemberOutage } from './seriousness.ts';
 import {
   clauseOfAlike,
+  failureWordOf,
   formatDowntime,
   formatLongest,
   groupAlike,
@@ -64,7 +65,14 @@ export function instanceResults(account: Account): Clause[] {
     ...clause(others('removed'), 'removed from the cluster'),
     ...downFor(own),
     ...downFor(others('restarted')),
-    ...(moved === null ? [] : [followedBy(moved, ` after ${formatLongest(inState(account, 'moved'))}`)]),
+    ...(moved === null
+      ? []
+      : [
+          followedBy(
+            moved,
+            ` after ${formatLongest(inState(account, 'moved'), tally(inState(account, 'moved')).total > 1)}`,
+          ),
+        ]),
     ...clause(others('stopped'), 'stopped'),
     ...clause(
       others('dependent'),
@@ -77,9 +85,9 @@ export function instanceResults(account: Account): Clause[] {
 
 /** Returns clauses such as `quorum was lost for 46 s` and `h3 was offline for 2 min and rebooted`. */
 export function endClauses(problems: readonly AccountProblem[], { rebooted }: Account): Clause[] {
-  const isOffline = problems.filter(isNotResponding).every(({ code }) => code === 'offline');
+  const word = failureWordOf(problems.filter(isNotResponding));
   const stateOf = (problem: AccountProblem): Predicate =>
-    isNotResponding(problem) ? was(isOffline ? 'offline' : 'unreachable') : pastPredicate(problem);
+    isNotResponding(problem) ? was(word) : pastPredicate(problem);
   const rebootOf = (problem: AccountProblem): string =>
     isMemberOutage(problem) && rebooted.includes(problem.subject.member ?? '') ? ' and rebooted' : '';
   return groupAlike(
@@ -97,7 +105,7 @@ export function actorClauses({ ended }: Account): Clause[] {
   const started = recovered.filter(
     (each) =>
       isInstanceOutage(each) &&
-      'by' in each.params &&
+      each.params.by !== undefined &&
       !membersOf(restored).includes(textParam(each, 'causeMember')),
   );
   const byActor = (problems: readonly AccountProblem[]): [string, AccountProblem[]][] => [

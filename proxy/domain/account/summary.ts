@@ -22,6 +22,7 @@ import {
   membersOf,
   pastPredicate,
 } from './topics.ts';
+import { timeRange } from '../text/time-range.ts';
 
 export type SummaryContext = {
   /** Called in the order of the text, so that it can state the date once. */
@@ -62,7 +63,7 @@ export function triggersOf({ open, ended, trigger }: Account): Alike | null {
 export function startEventOf(problem: AccountProblem): Predicate | null {
   const { code, witnessed, params } = problem;
   if (!witnessed) return null;
-  if (code === 'instance-stopped') return 'cause' in params ? null : did('stopped');
+  if (code === 'instance-stopped') return params.cause !== undefined ? null : did('stopped');
   return isHostOutage(problem) ? did(code === 'rebooted' ? 'went down' : 'became unavailable') : null;
 }
 
@@ -135,8 +136,7 @@ function describeResolution(account: Account, { time, nowMs }: SummaryContext): 
   const endedAtMs = Math.max(...spans.map((each) => each.endedAtMs ?? 0));
   const afterMs = Math.max(...spans.map((each) => each.endedAfterMs ?? each.endedAtMs ?? 0));
   const byInstance = inState(account, 'restarted', 'moved').some((each) => each.endedAtMs === endedAtMs);
-  const when =
-    afterMs < endedAtMs ? `between ${time(afterMs)} and ${time(endedAtMs)}` : `at ${time(endedAtMs)}`;
+  const when = afterMs < endedAtMs ? timeRange(time(afterMs), time(endedAtMs)) : `at ${time(endedAtMs)}`;
   const unrecovered = endsOf(account).filter(({ state }) => state !== 'recovered' && state !== 'superseded');
   const causes = [...groupAlike(unrecovered).map((each) => clauseOfAlike(each)), ...actorClauses(account)];
   const isSeveral = account.instances.reduce((sum, { count }) => sum + count, 0) > 1;

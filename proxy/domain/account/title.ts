@@ -13,6 +13,7 @@ import {
   clauseOfAlike,
   currentPredicate,
   endsOf,
+  failureWordOf,
   formatDowntime,
   formatLongest,
   groupAlike,
@@ -63,17 +64,17 @@ const instancePart = (
 });
 
 function downPredicate(problem: AccountProblem | undefined, { rebooted }: Account): Predicate {
-  if (problem === undefined || problem.params['cause'] === 'healing') return is('down');
+  if (problem === undefined || problem.params.cause === 'healing') return is('down');
   const { code, params, witnessed } = problem;
   const host = textParam(problem, 'causeMember');
   if (code === 'instance-not-restarted' && host !== '')
     return did(`did not start after ${host} ${rebooted.includes(host) ? 'rebooted' : 'restarted'}`);
-  if (code === 'instance-stopped' && 'error' in params) {
+  if (code === 'instance-stopped' && params.error !== undefined) {
     const failed = `${textParam(problem, 'operation')} failed`;
     return [`is down, its ${failed}`, `are down, their ${failed}`];
   }
   const isUnexpected =
-    code === 'instance-stopped' && witnessed && !('cause' in params) && !('operation' in params);
+    code === 'instance-stopped' && witnessed && params.cause === undefined && params.operation === undefined;
   return isUnexpected ? did('stopped unexpectedly') : predicateOf(problem, 'present');
 }
 
@@ -87,7 +88,7 @@ function downPart(groups: readonly InstanceGroup[], account: Account, maxNames: 
 
 function hostPart(problems: Alike, isOld: boolean): Part {
   if (!isNotResponding(problems[0])) return problemPart(problems);
-  const state = problems.every(({ code }) => code === 'offline') ? 'offline' : 'unreachable';
+  const state = failureWordOf(problems);
   return problemPart(problems, is(isOld ? `still ${state}` : state));
 }
 
@@ -132,7 +133,8 @@ function backPart(hosts: Alike, account: Account): Part {
   const groups = account.instances.filter(({ member }) => names.includes(member ?? ''));
   const back = groups.filter(({ state }) => state === 'restarted');
   const { total } = tally(back);
-  if (total === 0 || groups.some(isOpenSpan) || back.length < groups.length) return problemPart(hosts);
+  if (total === 0 || groups.some(isOpenSpan) || back.length < groups.length)
+    return problemPart(hosts, is('back'));
   const instances = `${names.length === 1 ? 'its' : 'their'} ${total === 1 ? 'instance' : instanceCount(total)}`;
   const brief = words(
     `${names.length} ${names.length === 1 ? 'member' : 'members'} and ${instances} are back`,
@@ -154,7 +156,16 @@ function endedPart(account: Account, news: TitleOptions['news']): Part | undefin
     : all;
   const groups = groupAlike(ends);
   const outage = groups.find(([first]) => isClusterOutage(first));
-  const hosts = groups.find(([first]) => isMemberOutage(first) || first.code === 'rebooted');
+  const isHost = (each: AccountProblem): boolean => isMemberOutage(each) || each.code === 'rebooted';
+  const worstHosts = groups.find(([first]) => isHost(first));
+  // The last message covers every host of the incident, also those that were back before the previous message.
+  const [firstBack, ...othersBack] = endsOf(account).filter(
+    (each) => isHost(each) && each.state === 'recovered' && !each.flapping,
+  );
+  const isAllBack =
+    account.open.length === 0 &&
+    (worstHosts ? worstHosts[0].state === 'recovered' && !worstHosts[0].flapping : outage !== undefined);
+  const hosts: Alike | undefined = isAllBack && firstBack ? [firstBack, ...othersBack] : worstHosts;
   const started = inState(account, 'restarted').filter(
     (each) => isNews(keyOfGroup(each)) && !isOpenSpan(each),
   );
@@ -185,6 +196,18 @@ function fit(parts: readonly Part[], main: Part, maxLength: number): Title {
   return titles.find(({ text }) => text.length <= maxLength) ?? { ...shortest, text: cut, keys: new Set() };
 }
 
+function isSameSubject(ended: Part, open: Part, account: Account): boolean {
+  const recovering = account.open.filter(
+    ({ key, state }) => open.keys.includes(key) && state === 'recovering',
+  );
+  const back = account.ended.filter(({ key }) => ended.keys.includes(key));
+  return (
+    recovering.length > 0 &&
+    membersOf(recovering).join() === membersOf(back).join() &&
+    membersOf(back).length > 0
+  );
+}
+
 /** States the worst that is down, and the news. Returns null if the account has nothing to state. */
 export function titleOf(account: Account, options: TitleOptions = {}): Title | null {
   const { news, maxLength = MAX_TITLE_LENGTH } = options;
@@ -196,7 +219,8 @@ export function titleOf(account: Account, options: TitleOptions = {}): Title | n
   }
   const newest = open.find(({ keys }) => keys.some((key) => news?.has(key)));
   const ended = news && newest === undefined ? endedPart(account, news) : undefined;
-  if (ended) return fit([ended, worst], ended, maxLength);
+  // A member that is back, but still recovering from another problem, would be named twice.
+  if (ended) return fit(isSameSubject(ended, worst, account) ? [worst] : [ended, worst], ended, maxLength);
   const second = newest === undefined || newest === worst ? next : newest;
   return fit(second ? [worst, second] : [worst], newest ?? worst, maxLength);
 }

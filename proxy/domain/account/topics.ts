@@ -3,15 +3,17 @@ import type { Account, AccountProblem, InstanceGroup, Span } from '../../wire/ac
 import { innerClauseOf, predicateOf } from '../problems/describe.ts';
 import { type Predicate, is, was } from '../problems/kind.ts';
 import { workloadKey } from '../problems/kinds/workload.ts';
-import { OUTCOMES } from '../problems/outcomes.ts';
+import { describeOutcome } from '../problems/outcomes.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
 import { KINDS } from '../problems/registry.ts';
 import { formatSpan } from '../summary/incident-span.ts';
 import { type Clause, named, words } from '../text/clause.ts';
-import { isOpenSpan, longestFirst } from './account.ts';
+import { isOpenSpan } from './account.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { needsRestore } from './next-step.ts';
 import { isClusterOutage, isMemberOutage } from './seriousness.ts';
+import { formatPreciseDuration } from '../text/duration.ts';
+import { SECOND_MS } from '../time.ts';
 
 /** Problems that share a clause. */
 export type Alike = readonly [AccountProblem, ...AccountProblem[]];
@@ -46,11 +48,12 @@ export const membersOf = (items: readonly (AccountProblem | InstanceGroup)[]): s
 export function currentPredicate(problem: AccountProblem): Predicate {
   const { state, flapping, code, params } = problem;
   if (state === 'recovered') return flapping ? is('stable again') : predicateOf(problem, 'resolved');
-  if (state !== 'present' && state !== 'recovering' && state !== 'unobserved') return OUTCOMES[state];
+  if (state !== 'present' && state !== 'recovering' && state !== 'unobserved')
+    return describeOutcome(state, problem);
   if (flapping) return is('flapping');
   if (state === 'recovering') return KINDS[code].wording.recovering ?? is('recovering');
   if (state === 'present')
-    return 'isUnexplained' in params
+    return params.isUnexplained !== undefined
       ? ['is evacuated and does not respond', 'are evacuated and do not respond']
       : predicateOf(problem, 'present');
   const [one, many] = predicateOf(problem, 'past');
@@ -73,8 +76,12 @@ export function groupAlike(
 /** The cluster lists members as Offline one after another, which is not worth two clauses. */
 export const isNotResponding = ({ code, params, flapping }: AccountProblem): boolean =>
   (code === 'offline' || code === 'silent' || code === 'evacuated-silent') &&
-  !('isUnexplained' in params) &&
+  params.isUnexplained === undefined &&
   !flapping;
+
+/** A problem keeps the word with which it was first notified, although the cluster's status for it changes. */
+export const failureWordOf = (problems: readonly AccountProblem[]): string =>
+  problems.every(({ code, params }) => (params.notifiedAs ?? code) === 'offline') ? 'offline' : 'unreachable';
 
 export function topicsOf(account: Account): Topics {
   const present = account.open.filter(({ state }) => state === 'present');
@@ -125,13 +132,26 @@ export function instanceClause(
     : named(`${longList(names, total)} ${verb}`);
 }
 
-/** Formats the longest of the spans, such as `4 min 2 s` or `up to 1 min 40 s`. */
-export function formatLongest(spans: readonly Span[], isBound = false): string {
-  const [longest] = spans.toSorted(longestFirst);
-  if (longest === undefined || longest.endedAtMs === null) return 'an unknown time';
-  const text = formatSpan(longest);
-  const isExact = longest.witnessed && longest.endedAfterMs === undefined;
-  return isExact && (isBound || spans.some((each) => formatSpan(each) !== text)) ? `up to ${text}` : text;
+/** Returns one length that is true of each span, such as `4 min 2 s`, `up to 1 min 40 s` or `at least 34 s`. */
+export function formatLongest(
+  spans: readonly (Span & { firstEndedAtMs?: number })[],
+  isBound = false,
+): string {
+  const [first] = spans;
+  if (first === undefined || spans.some(isOpenSpan)) return 'an unknown time';
+  const text = formatSpan(first);
+  if (!isBound && spans.every((each) => formatSpan(each) === text)) return text;
+  if (spans.every(({ witnessed }) => witnessed)) {
+    const longestMs = Math.max(...spans.map(({ startedAtMs, endedAtMs }) => (endedAtMs ?? 0) - startedAtMs));
+    return longestMs < SECOND_MS ? 'less than 1 s' : `up to ${formatPreciseDuration(longestMs)}`;
+  }
+  const shortestMs = Math.min(
+    ...spans.map(
+      ({ startedAtMs, endedAtMs, endedAfterMs = Infinity, firstEndedAtMs = Infinity }) =>
+        Math.min(endedAtMs ?? 0, endedAfterMs, firstEndedAtMs) - startedAtMs,
+    ),
+  );
+  return shortestMs < SECOND_MS ? 'an unknown time' : `at least ${formatPreciseDuration(shortestMs)}`;
 }
 
 /** The instances of a member's outage were lost at some time after its start, so their downtime is a bound. */

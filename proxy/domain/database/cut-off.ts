@@ -22,12 +22,12 @@ export const databaseRecord = ({ problems }: ClusterSnapshot): ProblemRecord | u
 
 /** Whether another host has refused a connection during this outage of the database. */
 export const rulesOutPartition = (record: ProblemRecord | undefined): boolean =>
-  record !== undefined && !record.end && atWorst(record).params['wasRefused'] === true;
+  record !== undefined && !record.end && atWorst(record).params.wasRefused === true;
 
 /** Returns the members that the problem hid from Rollcall, or none for any other kind of problem. */
 export function namesHiddenBy(problem: Pick<ProblemRecord, 'code' | 'params' | 'worst'>): string[] {
   const { code, params } = atWorst(problem);
-  return code === 'cut-off' && Array.isArray(params['hidden']) ? params['hidden'] : [];
+  return code === 'cut-off' && Array.isArray(params.hidden) ? params.hidden : [];
 }
 
 /** If these members are too few to keep quorum on their own, it is lost on both sides of a partition. */
@@ -70,3 +70,9 @@ export function hiddenMembers(snapshot: ClusterSnapshot, nowMs: number): Member[
 
 export const isHidden = (member: Member, snapshot: ClusterSnapshot, nowMs: number): boolean =>
   getsNoReply(member) && hiddenMembers(snapshot, nowMs).some(({ url }) => url === member.url);
+
+/** Whether a host's outage from `sinceMs` is a part of this outage of the database, which may have hidden it. */
+export const beganWithDatabase = (
+  sinceMs: number,
+  { key, since }: { key: string; since: { atMs: number } },
+): boolean => key === DATABASE_KEY && Math.abs(since.atMs - sinceMs) < SAME_CHANGE_MS;

@@ -32,6 +32,13 @@ const hasRequest = ({ maintenance }: Member): boolean =>
 export const isEvacuation = ({ cause, outage }: Disruption): boolean =>
   cause === 'evacuation' || (cause === 'unknown' && outage === undefined);
 
+/** Whether the cluster has healed a host that gives no sign of life. The instances that it left behind are down. */
+export const isGivenUp = (disruption: Disruption | undefined): boolean =>
+  disruption?.healed === true &&
+  disruption.phase === 'away' &&
+  (disruption.outage?.contact === 'silent' || disruption.outage?.contact === 'booting') &&
+  disruption.outage.backAtMs === null;
+
 /** Explains a status that has just changed to Evacuated. The member list does not say who changed it. */
 function evacuatedBy({ member, previous }: MemberObservation): Cause {
   // LXD sets the member Online during a restore, and Evacuated again if that fails.
@@ -150,15 +157,22 @@ function allowsOutage(
   );
 }
 
+/** A restored member may still start instances for a while. A failure in that time has nothing to do with the restore. */
+const failsAfterRestore = ({ cause, work }: Disruption, outage: Outage | undefined): boolean =>
+  cause === 'restore' &&
+  work?.failed === false &&
+  (outage?.lastSeenAtMs ?? 0) >= (work.end?.atMs ?? Infinity);
+
 /** A disruption that is over is kept until the next one, because evidence about it can still arrive. */
 export function nextDisruption(
   before: Disruption | undefined,
   observed: MemberObservation,
 ): Disruption | undefined {
   const { nowMs } = observed;
-  const open = before?.phase === 'over' ? undefined : before;
-  const outage = nextOutage(before, observed, allowsOutage(open, observed));
+  const ongoing = before?.phase === 'over' ? undefined : before;
+  const outage = nextOutage(before, observed, allowsOutage(ongoing, observed));
   const isNewOutage = outage?.since.atMs !== before?.outage?.since.atMs;
+  const open = isNewOutage && ongoing && failsAfterRestore(ongoing, outage) ? undefined : ongoing;
   const cause =
     causeOf(open, open || isNewOutage ? outage : undefined, observed) ??
     (isNewOutage ? 'failure' : undefined);

@@ -43,6 +43,9 @@ function withFailedProbe(outage: Outage, observed: MemberObservation): Outage {
   if (isSilence(failure)) {
     // A daemon can fail long before its host does.
     const wasRefusing = outage.contact === 'refusing' || previous?.probe.failure?.kind === 'refused';
+    // The kernel accepts connections for a daemon that hangs, so its host was still up.
+    if (previous?.probe.failure?.kind === 'tls-timeout' && failure?.kind !== 'tls-timeout')
+      next.silentSince = { atMs: nowMs, witnessed: !followsGap };
     next.silentSince ??= wasRefusing ? { atMs: nowMs, witnessed: !followsGap } : since;
     next.contact = 'silent';
   } else if (failure?.kind === 'refused') {

@@ -33,9 +33,13 @@ export function instancesIn(events: readonly LifecycleEvent[]): InstanceName[] {
 /** The maximum time between two events that belong to the same instance move. */
 const SAME_MOVE_MS = MINUTE_MS;
 
+/** A forced stop freezes a container first, so that it cannot fork. The server gives that 5 s, and the stop follows. */
+const FREEZE_EVENTS: ReadonlySet<string> = new Set(['instance-paused', 'instance-resumed']);
+const FORCED_STOP_MS = 10_000;
+
 /**
  * Replaces the events of each move with one `instance-migrated` event whose `location` is the source and whose `movedTo` is
- * the target, as far as they are known. Other events are returned as they are, in the same order.
+ * the target, as far as they are known. Drops the freeze that is part of a forced stop. Other events are returned as they are, in the same order.
  */
 export function foldMoves<T extends LifecycleEvent>(events: readonly T[]): T[] {
   const replacements = findMoves(events);
@@ -58,6 +62,7 @@ export function foldMoveOccurrences(occurrences: readonly Occurrence[]): Occurre
 function findMoves<T extends LifecycleEvent>(events: readonly T[]): Map<T, T | null> {
   const replacements = new Map<T, T | null>();
   const latestByInstance = new Map<string, T>();
+  const freezes = new Map<string, T[]>();
   /**
    * Tracks the project and member of each temporary copy. This identifies moves in events stored by older
    * Rollcall versions, which lack `previousName`.
@@ -77,6 +82,11 @@ function findMoves<T extends LifecycleEvent>(events: readonly T[]): Map<T, T | n
     const latest = latestByInstance.get(instanceKey(instance));
     const before = latest !== undefined && event.atMs - latest.atMs <= SAME_MOVE_MS ? latest : null;
     latestByInstance.set(instanceKey(instance), event);
+    if (FREEZE_EVENTS.has(action))
+      freezes.set(instanceKey(instance), [...(freezes.get(instanceKey(instance)) ?? []), event]);
+    else if (STOP_EVENTS.has(action) || action === 'instance-restarted')
+      for (const freeze of freezes.get(instanceKey(instance)) ?? [])
+        if (event.atMs - freeze.atMs <= FORCED_STOP_MS) replacements.set(freeze, null);
     if (location === null) continue;
     if (action === 'instance-started' && before?.action === MIGRATED && before.movedTo === undefined) {
       if (before.location !== location) replacements.set(before, { ...before, movedTo: location });

@@ -6,7 +6,7 @@ import type { ClusterSnapshot, Since } from '../../wire/snapshot.ts';
 import type { Reboot } from '../members/reboot.ts';
 import type { SensorReadings } from '../problems/sensor-reading.ts';
 
-/** `by` is who started the instance. */
+/** `by` is who started the instance or dismissed its problem. */
 export type InstanceProblemEnd = {
   outcome: ProblemEnd['outcome'];
   at?: Since;

@@ -274,6 +274,14 @@ function nextState(before: InstanceRecord, record: InstanceRecord, observed: Lis
   };
 }
 
+/** Healing can start an instance before the member list shows that the member is evacuated. */
+function withLateHealing(record: InstanceRecord, observed: Listed): InstanceRecord {
+  const { state } = record;
+  return state.is === 'running' && state.on !== record.member && isHealed(record, observed)
+    ? { ...record, state: { ...state, result: 'healed' } }
+    : record;
+}
+
 /** The record of an instance that runs again still takes late evidence about its host. */
 export function nextRecord(before: InstanceRecord, observed: InstanceObservation): InstanceRecord {
   const { instance, nowMs } = observed;
@@ -283,5 +291,7 @@ export function nextRecord(before: InstanceRecord, observed: InstanceObservation
   const { by: known, ...rest } = { ...before, evidence };
   const by = diagnosisOf(before) ? known : attribute({ ...before, evidence }, observed);
   const record = { ...rest, ...(by && { by }) };
-  return isOver ? record : { ...record, state: nextState(before, record, { ...observed, instance }) };
+  return isOver
+    ? withLateHealing(record, { ...observed, instance })
+    : { ...record, state: nextState(before, record, { ...observed, instance }) };
 }

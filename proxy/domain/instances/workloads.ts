@@ -31,11 +31,8 @@ export function resultOf({ state }: InstanceRecord): OutageResult {
 
 const byTime = (a: Since, b: Since): number => a.atMs - b.atMs;
 
-const lastStartOf = (records: readonly InstanceRecord[]): Since | undefined =>
-  records
-    .flatMap(({ state }) => (state.is === 'running' ? state.since : []))
-    .toSorted(byTime)
-    .at(-1);
+const startsOf = (records: readonly InstanceRecord[]): Since[] =>
+  records.flatMap(({ state }) => (state.is === 'running' ? state.since : [])).toSorted(byTime);
 
 function endOf(results: ReadonlyMap<OutageResult, unknown>, at: Since | undefined): InstanceProblemEnd {
   if (results.has('failed')) return { outcome: 'superseded' };
@@ -72,8 +69,11 @@ export function workloadOf(
   for (const list of LISTS)
     Object.assign(params, listParams(list, results.get(list)?.map(qualifiedName) ?? []));
   for (const list of ['restarted', 'healed'] as const) {
-    const last = lastStartOf(results.get(list) ?? []);
-    if (last !== undefined) params[`${list}AfterMs`] = Math.max(0, last.atMs - since.atMs);
+    const [first, ...later] = startsOf(results.get(list) ?? []).map(({ atMs }) =>
+      Math.max(0, atMs - since.atMs),
+    );
+    if (first !== undefined) params[`${list}AfterMs`] = later.at(-1) ?? first;
+    if (first !== undefined && later.length > 0) params[`${list}FirstAfterMs`] = first;
   }
   const targets = new Map(
     results
@@ -84,6 +84,6 @@ export function workloadOf(
     Object.assign(params, listParams('healedTo', [...new Set(targets.values())]), {
       healedOn: namesIn({ params }, 'healed').map((name) => targets.get(name) ?? ''),
     });
-  if (results.get('pending')?.every(isLocal)) params['arePendingLocal'] = true;
-  return { since, params, ...(!results.has('pending') && { end: endOf(results, lastStartOf(records)) }) };
+  if (results.get('pending')?.every(isLocal)) params.arePendingLocal = true;
+  return { since, params, ...(!results.has('pending') && { end: endOf(results, startsOf(records).at(-1)) }) };
 }

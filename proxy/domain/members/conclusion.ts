@@ -75,5 +75,9 @@ export function conclusionOf(member: Member, snapshot: ClusterSnapshot, nowMs: n
     return { word: reported.word, shape, since: disruption?.outage?.since ?? statusSince, note: null };
   if (shape === 'evacuated') return conclusionOfEvacuated(member, reported.word);
   const note = slow === true ? `but slow (${result})` : null;
-  return { word: reported.word, shape, since: statusSince, note };
+  // Without quorum, the cluster never lists the member as Offline.
+  const backAtMs = disruption?.outage?.backAtMs ?? 0;
+  const since =
+    backAtMs > statusSince.atMs ? { atMs: backAtMs, witnessed: probe.since.witnessed } : statusSince;
+  return { word: reported.word, shape, since, note };
 }

@@ -50,7 +50,7 @@ export const isReported = (problem: ProblemRecord): boolean =>
 export function pastClause(problem: ProblemRecord): string {
   const { subject } = problem;
   const predicate = predicateOf(problem, 'past');
-  const namesMember = subject.kind === 'member' || problem.params['causeMember'] === subject.member;
+  const namesMember = subject.kind === 'member' || problem.params.causeMember === subject.member;
   if (namesMember || subject.member === null) return clauseOf([problem], predicate);
   return `${clauseOf([{ ...problem, subject: { ...subject, member: null } }], predicate)} on ${subject.member}`;
 }
@@ -66,8 +66,8 @@ export const knownDuration = (problem: Timed, nowMs: number): number =>
 export function formatLength(problem: Timed, nowMs: number): string {
   const { since, end } = problem;
   const known = formatPreciseDuration(knownDuration(problem, nowMs));
-  if (!since.witnessed && end?.afterMs === since.atMs) return 'an unknown time';
-  if (!since.witnessed || end === undefined) return `at least ${known}`;
+  const isBrief = knownDuration(problem, nowMs) < 1000;
+  if (!since.witnessed || end === undefined) return isBrief ? 'an unknown time' : `at least ${known}`;
   if (end.afterMs === undefined) return known;
-  return `at least ${known} and at most ${formatPreciseDuration(end.atMs - since.atMs)}`;
+  return `${isBrief ? '' : `at least ${known} and `}at most ${formatPreciseDuration(end.atMs - since.atMs)}`;
 }

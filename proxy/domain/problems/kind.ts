@@ -5,6 +5,7 @@ import type { Since } from '../../wire/since.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import type { Described, Detected, Finding, PastFinding, Recovery } from './finding.ts';
 import type { Situation } from './situation.ts';
+import type { ParamName } from '../../wire/problem-params.ts';
 
 /** Problems that share one sentence in the verdict. */
 export type ProblemGroup = { first: Detected; problems: readonly Detected[]; members: readonly Member[] };
@@ -73,4 +74,4 @@ export const subjectOf = ({ server_name: name }: Member): ProblemSubject => ({
 export const seenAt = (atMs: number | null): Since | undefined =>
   atMs === null ? undefined : { atMs, witnessed: true };
 
-export const textParam = ({ params }: Described, name: string): string => String(params[name] ?? '');
+export const textParam = ({ params }: Described, name: ParamName): string => String(params[name] ?? '');

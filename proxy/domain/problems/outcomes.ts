@@ -1,5 +1,6 @@
 import type { ProblemEnd } from '../../wire/problem.ts';
 import { type Predicate, is, was } from './kind.ts';
+import type { Described } from './finding.ts';
 
 /** The wording for a problem that ended without a recovery. */
 export const OUTCOMES: Readonly<Record<Exclude<ProblemEnd['outcome'], 'recovered'>, Predicate>> = {
@@ -10,3 +11,13 @@ export const OUTCOMES: Readonly<Record<Exclude<ProblemEnd['outcome'], 'recovered
   stopped: was('stopped on request'),
   superseded: is('now covered by another problem'),
 };
+
+export function describeOutcome(
+  outcome: keyof typeof OUTCOMES,
+  { params }: Pick<Described, 'params'>,
+): Predicate {
+  const [one, many] = OUTCOMES[outcome];
+  return outcome === 'dismissed' && params.by
+    ? [`${one} by ${params.by}`, `${many} by ${params.by}`]
+    : OUTCOMES[outcome];
+}

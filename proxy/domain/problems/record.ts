@@ -23,7 +23,7 @@ export const isOpenProblem = ({ end }: ProblemRecord): boolean => end === undefi
 
 /** The final parameters of a problem whose evidence turned out to prove nothing. History omits it. */
 export const WITHDRAWN: ProblemRecord['params'] = { isWithdrawn: true };
-export const isWithdrawn = ({ params }: ProblemRecord): boolean => params['isWithdrawn'] === true;
+export const isWithdrawn = ({ params }: ProblemRecord): boolean => params.isWithdrawn === true;
 
 /** Two occurrences would be too few, because a failure followed by a restart causes two. */
 export const isFlapping = ({ earlierStarts = [] }: ProblemRecord): boolean => earlierStarts.length >= 2;

@@ -22,9 +22,8 @@ export function formatSpan(
     witnessed = problems?.[0]?.witnessed ?? true,
   } = span;
   const duration = format((endedAtMs ?? nowMs) - startedAtMs);
-  if (endedAfterMs === undefined) return witnessed ? duration : `at least ${duration}`;
-  if (witnessed) return `at most ${duration}`;
-  return endedAfterMs - startedAtMs < 1000
-    ? 'an unknown time'
-    : `at least ${format(endedAfterMs - startedAtMs)}`;
+  if (witnessed)
+    return endedAfterMs === undefined || duration.startsWith('less') ? duration : `at most ${duration}`;
+  const knownMs = (endedAfterMs ?? endedAtMs ?? nowMs) - startedAtMs;
+  return knownMs < 1000 ? 'an unknown time' : `at least ${format(knownMs)}`;
 }

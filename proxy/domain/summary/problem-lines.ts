@@ -105,8 +105,11 @@ export function problemLines(
     ).toSorted();
     const text = [
       `${clause} ${group.length === 1 ? '' : `${times(group.length)}, `}for `,
-      group.some(isBound) ? 'at least ' : '',
-      formatPreciseDuration(ms),
+      group.some(isBound)
+        ? ms < 1000
+          ? 'an unknown time'
+          : `at least ${formatPreciseDuration(ms)}`
+        : formatPreciseDuration(ms),
       first.since.atMs < fromMs ? ' of this range' : '',
       knownUntil(last, Infinity) > toMs ? ', ongoing at the end' : '',
       period?.detail ? ` (${period.detail})` : '',

@@ -35,6 +35,7 @@ import { type TrackerDeps, createTracker } from './tracker.ts';
 import { type NamedCluster, namesOf } from '../../cluster/cluster-names.ts';
 import { unmatchedFilters } from '../../domain/unmatched-names.ts';
 import { followRenames } from './renamed-subjects.ts';
+import { withSilence } from './model/routing.ts';
 
 /** A method that returns a `StoreResult` has no effect unless its change was stored. */
 export type Alerting = {
@@ -126,7 +127,10 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
   const snapshots = (): Map<string, ClusterSnapshot> =>
     new Map(clusters.all().map(({ key, view }) => [key, view().snapshot]));
   const currentSilences = (): Silence[] => silencesAt(silences, now());
-  const openIncidents = (): Incident[] => tracker.openIncidents().map(acknowledgments.overlay);
+  const openIncidents = (): Incident[] =>
+    tracker
+      .openIncidents()
+      .map((incident) => withSilence(acknowledgments.overlay(incident), silences, now()));
   const publish = (): void => {
     // A proxy that neither evaluates nor reads the store cannot know whether an incident is still open.
     const open = isStale && !isActive ? [] : openIncidents();

@@ -1,5 +1,5 @@
 /** Runs the incident engine for every cluster and buffers its results for the store. */
-import { afterJump, withMovedTimes } from '../../cluster/state/shift-timestamps.ts';
+import { afterJump } from '../../cluster/state/shift-timestamps.ts';
 import { randomUUID } from 'node:crypto';
 import type { AlertSettings } from '../../config/config.ts';
 import {
@@ -27,6 +27,7 @@ import {
 import type { RecordBuffer } from './record-buffer.ts';
 import { ALERT_RETENTION_MS, type CurrentRecords, alertRecord, stateRecord } from './records.ts';
 import { renameInState } from './renamed-channels.ts';
+import { withMovedTimes } from '../../util/moved-times.ts';
 
 export type Tracker = {
   /** Merges the stored state into the state in memory. */

@@ -4,11 +4,13 @@ import { registerInstanceDetails } from './instance-detail-routes.ts';
 import { registerInstances } from './instance-routes.ts';
 import { registerMembers } from './member-routes.ts';
 import { registerClusters } from './routes.ts';
+import { registerInstanceSpans } from './instance-span-routes.ts';
 
 export const clustersFeature: Feature = (app, deps) => {
   registerClusters(app, deps);
   registerMembers(app, deps);
   registerInstances(app, deps);
   registerInstanceDetails(app, deps);
+  registerInstanceSpans(app, deps);
   registerHealth(app, deps);
 };

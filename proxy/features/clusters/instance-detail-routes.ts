@@ -101,14 +101,14 @@ async function liveHistory(
         ...ref,
         fromMs,
         toMs: nowMs,
-        spans: [{ fromMs, toMs: nowMs, state: 'unknown', status: null, member: null }],
+        spans: [{ fromMs, toMs: nowMs, state: 'unknown', status: null, member: null, condition: 'unknown' }],
         gaps: [{ fromMs, toMs: null, cause: 'not-recorded' }],
         events: [],
         hasMoreEvents: false,
         unreadable: 0,
       };
   const { everyMs: _interval, ...part } = cluster.view().snapshot.rings.instances;
-  const listed = cluster.members.instances.list();
+  const listed = cluster.members.instances.annotated();
   const instance = listed?.find(({ project, name }) => project === ref.project && name === ref.name);
   const { inspections } = cluster.members;
   const value = instance === undefined ? null : inspections.present(instance);

@@ -31,7 +31,7 @@ function triggerOf(account: Account, { preceding }: Context): IncidentFact | nul
   const details = [
     !first.witnessed && 'Rollcall did not see it begin',
     preceding !== null && `Shortly after ${preceding}`,
-    'outOfMemory' in first.params && 'It was out of memory',
+    first.params.outOfMemory !== undefined && 'It was out of memory',
     first.flapping && 'It failed repeatedly',
     rebooted.length > 0 && `${members.length === 1 ? 'Its host' : nameList(rebooted)} rebooted`,
   ];

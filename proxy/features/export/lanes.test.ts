@@ -61,7 +61,7 @@ function restart(name: string, atMs: number, on: string): Interruption {
       state: { is: 'running', atMs, since: { atMs, witnessed: true }, afterMs: atMs, on, result },
     },
     untilMs: atMs,
-    hasFailed: false,
+    diagnosis: undefined,
   };
 }
 

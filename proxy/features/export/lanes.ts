@@ -121,7 +121,7 @@ const joined = (...parts: (string | null)[]): string => parts.filter(Boolean).jo
 /** An instance that has recovered is described by who started it. */
 function wordOf({ code, params, end }: ProblemRecord): string {
   if (!isInstanceOutage({ code }) || end?.outcome !== 'recovered') return KINDS[code].label;
-  if (typeof params['by'] === 'string') return `started by ${params['by']}`;
+  if (typeof params.by === 'string') return `started by ${params.by}`;
   return code === 'instance-not-restarted' ? '' : KINDS[code].label;
 }
 

@@ -58,7 +58,7 @@ function returnsOf(account: Account): ReviewLogEntry[] {
 /** An instance that an outage leaves down has been down since its start, but that is news only afterward. */
 function atDetection(problem: EpisodeProblem, records: readonly ProblemRecord[]): EpisodeProblem {
   const { key, since, params } = problem;
-  if (params['cause'] !== 'outage' && params['cause'] !== 'healing') return problem;
+  if (params.cause !== 'outage' && params.cause !== 'healing') return problem;
   const record = records.find((each) => each.key === key && overlaps(each, since.atMs, endOf(problem)));
   return record ? { ...problem, since: { atMs: record.seenAtMs, witnessed: true } } : problem;
 }

@@ -89,7 +89,7 @@ function fromAction(event: Occurrence, { subject, params }: ProblemRecord): Prec
   if (event.kind !== 'action') return [];
   const { action } = event;
   // Work on a member concerns an instance only if the instance's problem is attributed to it.
-  const names = [qualifiedName({ ...subject, name: subject.name ?? '' }), params['causeMember']];
+  const names = [qualifiedName({ ...subject, name: subject.name ?? '' }), params.causeMember];
   if (!DISRUPTIVE_VERBS.has(action.verb) || !names.includes(action.what)) return [];
   const text = describeAction({ ...action, by: action.by ?? 'an operator', instances: null });
   return [{ atMs: action.startedAtMs, text }];

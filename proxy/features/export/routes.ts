@@ -159,6 +159,11 @@ async function resolveScope(
   const read = await readClusterIncident(deps, cluster, id, viewerOf(request));
   if (!read.ok) return err({ status: 503, body: historyUnavailable(read.error) });
   const incident = read.value;
+  const snapshot = deps.clusters.get(cluster)?.view().snapshot;
+  if (incident === null && (snapshot?.incident?.id === id || snapshot?.recording.state === 'failing')) {
+    const message = `the incident has not been stored (${snapshot.recording.reason ?? 'the write is pending'})`;
+    return err({ status: 503, body: historyUnavailable({ kind: 'failed', message }) });
+  }
   if (incident === null) {
     const message = `The cluster ${quoted(cluster)} has no incident ${quoted(id)}.`;
     return err({

@@ -2,8 +2,8 @@
 import { needsRestore } from '../../domain/account/next-step.ts';
 import { clauseOf, predicateOf } from '../../domain/problems/describe.ts';
 import { endOf, isMemberOutage, isRetrospective, overlaps } from '../../domain/problems/interval.ts';
-import { type Predicate, is, textParam, was } from '../../domain/problems/kind.ts';
-import { OUTCOMES } from '../../domain/problems/outcomes.ts';
+import { type Predicate, did, is, textParam, was } from '../../domain/problems/kind.ts';
+import { describeOutcome } from '../../domain/problems/outcomes.ts';
 import { SECOND_MS } from '../../domain/time.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { ProblemTransition } from '../../wire/review.ts';
@@ -13,7 +13,9 @@ type Edge = Omit<ProblemTransition, 'text' | 'problems'> & { problem: ProblemRec
 function recoveryOf(problem: ProblemRecord, hasRebooted: boolean): Predicate {
   const by = textParam(problem, 'by');
   if (needsRestore(problem) && by !== '') return was(`restored by ${by}`);
-  return hasRebooted ? is('back after a reboot') : predicateOf(problem, 'resolved');
+  return hasRebooted || problem.code === 'rebooted'
+    ? is('back after a reboot')
+    : predicateOf(problem, 'resolved');
 }
 
 function edgesOf(problem: ProblemRecord, seenAtMs: number, hasRebooted: boolean): Edge[] {
@@ -26,7 +28,8 @@ function edgesOf(problem: ProblemRecord, seenAtMs: number, hasRebooted: boolean)
       visibleAtMs: isRetrospective(problem) ? since.atMs : Math.max(since.atMs, seenAtMs),
       level: level === 'notice' ? 'degraded' : level,
       problem,
-      predicate: predicateOf(problem, 'present'),
+      // The record of a reboot begins when the host went down, if that was observed.
+      predicate: code === 'rebooted' && since.witnessed ? did('went down') : predicateOf(problem, 'present'),
     });
   if (end !== undefined && end.outcome !== 'superseded')
     edges.push({
@@ -35,7 +38,10 @@ function edgesOf(problem: ProblemRecord, seenAtMs: number, hasRebooted: boolean)
       visibleAtMs: end.atMs,
       level: end.outcome === 'recovered' ? 'ok' : null,
       problem,
-      predicate: end.outcome === 'recovered' ? recoveryOf(problem, hasRebooted) : OUTCOMES[end.outcome],
+      predicate:
+        end.outcome === 'recovered'
+          ? recoveryOf(problem, hasRebooted)
+          : describeOutcome(end.outcome, problem),
     });
   return edges;
 }

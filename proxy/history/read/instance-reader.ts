@@ -5,7 +5,7 @@ import { MINUTE_MS } from '../../domain/time.ts';
 import type { Result } from '../../util/result.ts';
 import type { RecordedEvent } from '../../wire/event.ts';
 import type { DataGap } from '../../wire/history-point.ts';
-import { MAX_INSTANCE_EVENTS } from '../../wire/instance-history.ts';
+import { MAX_INSTANCE_EVENTS, MAX_SPAN_INSTANCES } from '../../wire/instance-history.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import { withoutPlacement } from '../../wire/placement.ts';
 import { decodeFacts } from './decode.ts';
@@ -21,6 +21,7 @@ import type { Fact, HistoryStore, StoreFailure, UsagePoint, UsageQuery } from '.
 import type { UnreadableRow } from '../stored/read.ts';
 import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
 import { type NamedPeriod, namedPeriods } from './instance-names.ts';
+import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
 
 /** Instances of other projects can have the same name, so one page may not be enough. */
 const EVENT_PAGES = { size: 1000, max: 10 };
@@ -60,6 +61,18 @@ const missedStarts = (
       },
     ];
   });
+
+/** Omits the instances that only kept running or were stopped on request. Those with a problem come first. */
+function wereDown(interruptions: readonly Interruption[]): InstanceRef[] {
+  const down = interruptions
+    .filter(
+      ({ diagnosis, record: { state, by } }) =>
+        diagnosis !== undefined ||
+        (state.is === 'running' ? state.result !== 'keptRunning' : state.is !== 'idle' || by !== undefined),
+    )
+    .toSorted((a, b) => Number(!a.diagnosis) - Number(!b.diagnosis) || compareInstances(a.record, b.record));
+  return [...new Map(down.map(({ record }) => [instanceId(record), record])).values()];
+}
 
 export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
   const { store, cluster, read, trailingGap, now } = deps;
@@ -113,39 +126,78 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
     );
   };
 
+  /** Returns a function that reads an instance's spans. What all instances share is read once. */
+  const spanReader = async (fromMs: number, atMs: number, unreadable: UnreadableRow[]) => {
+    const [last, context] = await Promise.all([
+      unwrap(store.last(cluster)),
+      unwrap(store.over(cluster, ['lane', 'rings', 'watch'], fromMs, atMs + 1)),
+    ]);
+    const tail = last === null ? [] : trailingGap(last.atMs);
+    const gaps = [...dataGapsOf(context, unreadable), ...tail].filter((gap) => gap.fromMs <= atMs);
+    const readPeriod = async (period: NamedPeriod) => {
+      const states = store.over(
+        cluster,
+        ['instance-state'],
+        period.fromMs,
+        period.toMs,
+        instanceName(period.ref),
+      );
+      const interruptions = interruptionsOf(await unwrap(states), unreadable);
+      const spans = instanceSpans({
+        facts: [...context, ...period.facts],
+        interruptions,
+        gaps,
+        fromMs: Math.max(period.fromMs, last?.firstMs ?? atMs),
+        toMs: Math.min(period.toMs, atMs),
+        unreadable,
+      });
+      return { ...period, interruptions, spans };
+    };
+    return {
+      gaps,
+      async read(ref: InstanceRef) {
+        const names = await readNames(ref, context, { fromMs, toMs: atMs + 1 });
+        const periods = await Promise.all(names.map(readPeriod));
+        return { periods, spans: periods.toReversed().flatMap((each) => each.spans) };
+      },
+    };
+  };
+
   return {
+    spans: ({ fromMs, toMs, instances }) =>
+      read(async (unreadable) => {
+        const reader = await spanReader(fromMs, toMs, unreadable);
+        const states = instances
+          ? []
+          : await unwrap(store.over(cluster, ['instance-state'], fromMs, toMs + 1));
+        const refs = instances ?? wereDown(interruptionsOf(states, unreadable));
+        const found = [];
+        // One at a time, so that other requests to the store are served in between.
+        for (const { project, name } of refs.slice(0, MAX_SPAN_INSTANCES))
+          found.push({ project, name, spans: (await reader.read({ project, name })).spans });
+        return { fromMs, toMs, instances: found, omitted: refs.length - found.length };
+      }),
     instance: (ref, range, atMs) =>
       read(async (unreadable) => {
-        const [fromMs, endMs] = [atMs - INSTANCE_RANGES[range].lengthMs, atMs + 1];
-        const [last, context, state] = await Promise.all([
-          unwrap(store.last(cluster)),
-          unwrap(store.over(cluster, ['lane', 'rings', 'watch'], fromMs, endMs)),
+        const fromMs = atMs - INSTANCE_RANGES[range].lengthMs;
+        const reader = await spanReader(fromMs, atMs, unreadable);
+        const [{ periods, spans }, state] = await Promise.all([
+          reader.read(ref),
           unwrap(store.at(cluster, ['rings', 'counts'], atMs)),
         ]);
-        const names = await readNames(ref, context, { fromMs, toMs: endMs });
-        const tail = last === null ? [] : trailingGap(last.atMs);
-        const gaps = [...dataGapsOf(context, unreadable), ...tail].filter((gap) => gap.fromMs <= atMs);
+        // The event of a rename has the new name, and precedes the reading that shows it.
         const parts = await Promise.all(
-          names.map(async ({ ref: named, facts, ...period }) => {
-            const states = await unwrap(
-              store.over(cluster, ['instance-state'], period.fromMs, period.toMs, instanceName(named)),
-            );
-            const interruptions = interruptionsOf(states, unreadable);
-            const spans = instanceSpans({
-              facts: [...context, ...facts],
-              interruptions,
-              gaps,
-              fromMs: Math.max(period.fromMs, last?.firstMs ?? atMs),
-              toMs: Math.min(period.toMs, atMs),
+          periods.map((each) =>
+            readEvents(
+              each.ref,
+              { fromMs: Math.max(fromMs, each.fromMs - GRACE_MS.lateEvent), toMs: each.toMs },
               unreadable,
-            });
-            // The event of the rename has the new name, and precedes the reading that shows it.
-            const eventRange = { ...period, fromMs: Math.max(fromMs, period.fromMs - GRACE_MS.lateEvent) };
-            return { spans, interruptions, ...(await readEvents(named, eventRange, unreadable)) };
-          }),
+            ),
+          ),
         );
-        const [own, events] = [names[0]?.facts ?? [], parts.flatMap((part) => part.events)];
-        const interruptions = parts.flatMap((part) => part.interruptions);
+        const { gaps } = reader;
+        const [own, events] = [periods[0]?.facts ?? [], parts.flatMap((part) => part.events)];
+        const interruptions = periods.flatMap((each) => each.interruptions);
         const latest = [...new Map(own.map((fact) => [fact.kind, fact])).values()];
         const decoded = decodeFacts([...state, ...latest.filter(({ value }) => value !== null)]);
         const gap = gaps.find(({ toMs }) => toMs === null);
@@ -159,7 +211,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
           value: value?.map(withoutPlacement)[0] ?? null,
           fromMs,
           toMs: atMs,
-          spans: parts.toReversed().flatMap((each) => each.spans),
+          spans,
           gaps,
           events: all.slice(0, MAX_INSTANCE_EVENTS),
           hasMoreEvents: parts.some((each) => each.hasMoreEvents) || all.length > MAX_INSTANCE_EVENTS,

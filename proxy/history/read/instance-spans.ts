@@ -8,6 +8,8 @@ import { SlowPollsFact } from '../stored/cluster.ts';
 import { InstanceFact } from '../stored/instance.ts';
 import { MemberLane } from '../stored/lanes.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
+import { type ObservedSpan, turningPointsOf, withConditions } from './span-conditions.ts';
+import type { Instance } from '../../wire/instance.ts';
 
 export type SpanInputs = {
   /** The instance's records on any member, the `rings` records and the member lanes. */
@@ -50,7 +52,7 @@ export function instanceSpans({
   toMs,
   unreadable,
 }: SpanInputs): InstanceSpan[] {
-  const statusByMember = new Map<string, string>();
+  const statusByMember = new Map<string, Pick<Instance, 'status' | 'reason' | 'downWithHost'>>();
   const unreachable = new Set<string>();
   let isListFresh = false;
   /** The number of periods of each kind that contain the current time. */
@@ -61,7 +63,7 @@ export function instanceSpans({
     const laneMember = fact.kind === 'lane' ? memberOfLane(fact.name) : null;
     if (host !== null) {
       if (fact.value === null) statusByMember.delete(host);
-      else statusByMember.set(host, readRow(InstanceFact, fact, unreadable)?.status ?? UNKNOWN);
+      else statusByMember.set(host, readRow(InstanceFact, fact, unreadable) ?? { status: UNKNOWN });
     } else if (laneMember !== null) {
       // Earlier versions stored the server's status for the instances of an offline member, which is Error.
       const lane = fact.value === null ? undefined : readRow(MemberLane, fact, unreadable);
@@ -71,14 +73,21 @@ export function instanceSpans({
       isListFresh = readRow(SlowPollsFact, fact, unreadable)?.instances.observed === 'fresh';
     }
   };
-  const current = (): Omit<InstanceSpan, 'fromMs' | 'toMs'> => {
-    const [member = null, status = null] = [...statusByMember].at(-1) ?? [];
+  const current = (): Omit<ObservedSpan, 'fromMs' | 'toMs'> => {
+    const [member = null, stored] = [...statusByMember].at(-1) ?? [];
+    const status = stored?.status ?? null;
     const isUnread =
       open.gap + open.doubt > 0 || !isListFresh || (member !== null && unreachable.has(member));
-    const isHostDown = open.down > 0 || (open.unrecordedDown > 0 && open.gap === 0);
+    const isHostDown =
+      open.down > 0 || ((open.unrecordedDown > 0 || stored?.downWithHost === true) && open.gap === 0);
     if (isUnread || status === UNKNOWN || (open.down > 0 && status === 'Running'))
       return { state: 'unknown', status: null, member, ...(isHostDown && { downWithHost: true }) };
-    return { state: member === null ? 'absent' : 'observed', status, member };
+    return {
+      state: member === null ? 'absent' : 'observed',
+      status,
+      member,
+      ...(status === 'Frozen' && stored?.reason === null && { isUnexplained: true }),
+    };
   };
 
   const during = (kind: keyof typeof open, periods: readonly Period[]) =>
@@ -89,7 +98,9 @@ export function instanceSpans({
         { atMs: period.toMs, run: () => void (open[kind] -= 1) },
       ]);
   const recordedFromMs = interruptions[0]?.record.noticedAtMs ?? Infinity;
+  const turns = new Set(interruptions.flatMap(turningPointsOf));
   const steps = [
+    ...[...turns].map((atMs) => ({ atMs, run: () => {} })),
     { atMs: fromMs, run: () => {} },
     ...facts.map((fact) => ({ atMs: fact.fromMs, run: () => apply(fact) })),
     ...during(
@@ -104,7 +115,7 @@ export function instanceSpans({
     ),
   ].toSorted((a, b) => a.atMs - b.atMs);
 
-  const spans: InstanceSpan[] = [];
+  const spans: ObservedSpan[] = [];
   for (const [index, { atMs, run }] of steps.entries()) {
     run();
     const endMs = Math.min(steps[index + 1]?.atMs ?? toMs, toMs);
@@ -114,10 +125,12 @@ export function instanceSpans({
       last?.state === next.state &&
       last.status === next.status &&
       last.member === next.member &&
-      last.downWithHost === next.downWithHost
+      last.downWithHost === next.downWithHost &&
+      last.isUnexplained === next.isUnexplained &&
+      !(turns.has(atMs) && next.status === 'Stopped')
     )
       last.toMs = endMs;
     else spans.push({ fromMs: atMs, toMs: endMs, ...next });
   }
-  return spans;
+  return withConditions(spans, interruptions);
 }

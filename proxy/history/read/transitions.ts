@@ -1,6 +1,6 @@
 /** Reads the stored disruptions and instance states. */
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
-import { type InstanceRecord, diagnosisOf } from '../../domain/instances/instance-record.ts';
+import { type Diagnosis, type InstanceRecord, diagnosisOf } from '../../domain/instances/instance-record.ts';
 import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
 import { firstStopOf } from '../../domain/instances/stop-evidence.ts';
 import { OUTCOMES, resultOf } from '../../domain/instances/workloads.ts';
@@ -16,8 +16,8 @@ export type Interruption = {
   record: InstanceRecord;
   /** When the instance was seen running again or deleted. Infinity if it has not been. */
   untilMs: number;
-  /** Whether it had a problem of its own at any time. */
-  hasFailed: boolean;
+  /** Set if it had a problem of its own at any time. */
+  diagnosis: Diagnosis | undefined;
 };
 
 /** `facts` are of kind `instance-state`, sorted by name and time. */
@@ -32,7 +32,7 @@ export function interruptionsOf(facts: readonly Fact[], unreadable: UnreadableRo
     found.set(id, {
       record,
       untilMs: state.is === 'running' || state.is === 'idle' ? state.atMs : replacedAtMs,
-      hasFailed: found.get(id)?.hasFailed === true || diagnosisOf(record) !== undefined,
+      diagnosis: diagnosisOf(record) ?? found.get(id)?.diagnosis,
     });
   }
   return [...found.values()];
@@ -113,7 +113,7 @@ export function impactOf(
   const isDaemonOnly = outages.every(({ contact, rebooted }) => contact === 'refusing' && rebooted !== true);
   const startMs = Math.min(...outages.map(({ since }) => since.atMs));
   const lastMs = Math.max(...outages.map(({ since }) => since.atMs));
-  const instances = interruptions.flatMap(({ record, hasFailed }): AffectedInstance[] => {
+  const instances = interruptions.flatMap(({ record, diagnosis }): AffectedInstance[] => {
     const { project, name, by, evidence } = record;
     if (
       by?.kind !== 'outage' ||
@@ -122,7 +122,7 @@ export function impactOf(
       by.since.atMs > Math.max(lastMs, toMs)
     )
       return [];
-    const result = hasFailed ? 'failed' : resultOf(record);
+    const result = diagnosis ? 'failed' : resultOf(record);
     const effect = evidence.stop ? 'stopped' : isDaemonOnly ? 'probably-running' : 'unknown';
     return [
       {

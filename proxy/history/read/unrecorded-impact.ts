@@ -29,7 +29,7 @@ export async function readUnrecordedImpact(
   const reboot = related.findLast(({ code }) => code === 'rebooted');
   // After a data gap, the workload lacks the instances that were back before Rollcall was.
   const params = { ...workload?.params, ...(!workload?.since.witnessed && reboot?.params) };
-  const hostRebooted = typeof params['hostRebooted'] === 'boolean' ? params['hostRebooted'] : null;
+  const hostRebooted = typeof params.hostRebooted === 'boolean' ? params.hostRebooted : null;
   const failures = versions
     .filter((each, index) => each.fromMs < toMs && (versions[index + 1]?.fromMs ?? Infinity) > fromMs)
     .map((each) => each.member.probe.failure);

@@ -44,16 +44,14 @@ async function isNew(db: Sql, { cluster, run, seq, atMs }: Batch): Promise<boole
   return written.length > 0;
 }
 
-async function updateRecordedRange(db: Sql, { cluster, atMs, beginsMs, facts }: Batch): Promise<void> {
+async function updateRecordedRange(db: Sql, { cluster, atMs, facts }: Batch): Promise<void> {
   const firstMs = facts.reduce((earliest, { fromMs }) => Math.min(earliest, fromMs), atMs);
   await db
     .insertInto('recorded')
     .values({ cluster, first_ms: firstMs, at_ms: atMs })
     .onConflict((on) =>
       on.column('cluster').doUpdateSet({
-        first_ms:
-          beginsMs ??
-          sql`case when excluded.first_ms < recorded.first_ms then excluded.first_ms else recorded.first_ms end`,
+        first_ms: sql`case when excluded.first_ms < recorded.first_ms then excluded.first_ms else recorded.first_ms end`,
         at_ms: atMs,
       }),
     )

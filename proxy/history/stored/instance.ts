@@ -40,6 +40,7 @@ export const InstanceFact = z.object({
   evacuatedFrom: z.exactOptional(z.string()),
   lastKnown: z.exactOptional(z.object({ status: z.string(), atMs: z.number() })),
   reason: z.exactOptional(z.nullable(StoredReason)),
+  downWithHost: z.exactOptional(z.literal(true)),
   formerly: z.exactOptional(z.object({ project: z.string(), name: z.string(), atMs: z.number() })),
   stoppedWithMember: z.exactOptional(z.literal(true)),
   unresponsive: z.exactOptional(z.literal(true)),

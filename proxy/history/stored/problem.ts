@@ -1,10 +1,11 @@
 import * as z from 'zod/mini';
+import { ProblemParams } from '../../wire/problem-params.ts';
 
 const diagnosis = {
   /** A string, so that a new kind of problem needs no change here. */
   code: z.string(),
   level: z.enum(['notice', 'degraded', 'critical', 'unknown']),
-  params: z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null(), z.array(z.string())])),
+  params: ProblemParams,
 };
 
 /** A version of a problem's record. The last version of an occurrence has its whole interval. */

@@ -69,7 +69,7 @@ export function openMemory(): MemoryStore {
     }
     data.samples.push(...batch.samples);
     const earliestMs = Math.min(data.last?.firstMs ?? batch.atMs, ...batch.facts.map(({ fromMs }) => fromMs));
-    data.last = { firstMs: batch.beginsMs ?? earliestMs, atMs: batch.atMs };
+    data.last = { firstMs: earliestMs, atMs: batch.atMs };
     return ok(undefined);
   };
   /** Returns the facts that are valid at `atMs`, including null facts. */

@@ -260,14 +260,6 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(valueOf(await store.last('prod'))).toEqual({ firstMs: DAY_0, atMs: DAY_0 + 60 });
     });
 
-    test("a batch's beginsMs moves the start of the history past earlier writes", async () => {
-      await write(1, DAY_0);
-      await write(2, DAY_0 + 90, { beginsMs: DAY_0 + 60 });
-      expect(valueOf(await store.last('prod'))).toEqual({ firstMs: DAY_0 + 60, atMs: DAY_0 + 90 });
-      await write(3, DAY_0 + 120);
-      expect(valueOf(await store.last('prod'))).toEqual({ firstMs: DAY_0 + 60, atMs: DAY_0 + 120 });
-    });
-
     test('filters and paginates changes, newest first', async () => {
       const changes = [
         change(1, DAY_0, { member: 'node-1', note: '100% sure_!' }),

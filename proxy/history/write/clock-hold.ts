@@ -1,66 +1,110 @@
 /**
- * Delays writes after the clock was set back, because they would land inside the existing history and change
- * it. If the clock soon returns, the delayed entries are moved to the end of the history. Otherwise the new
- * time is assumed to be correct, and they are written unchanged.
+ * Holds writes back while the clock is behind the end of the history, because they would change that history.
+ * When the clock is corrected, they are written at their true times. When it catches up by itself, they are
+ * written at the end of the history.
  */
+import { HOUR_MS } from '../../domain/time.ts';
+import { CLOCK_JUMP_MS } from '../../util/monotonic-clock.ts';
+import { withMovedTimes } from '../../util/moved-times.ts';
 import type { Journal, JournalEntries } from './journal.ts';
 
-const HOLD_MS = 60_000;
+/** After this long, the history is taken to be wrong instead. Otherwise one wrong date would end all recording. */
+const HOLD_MS = HOUR_MS;
 /** Smaller steps back are within the precision of polling. */
 const MIN_STEP_BACK_MS = 1000;
 
 export type ClockHold = Pick<Journal, 'add'> & {
+  /** Sets the end of the history that already exists. */
+  resumeAfter(atMs: number): void;
   /** Returns true if the clock is back at the end of the history at this time. */
   returnsAt(atMs: number): boolean;
-  /** Writes the delayed entries unchanged. */
+  /** Writes the held entries at the end of the history. */
   release(): void;
 };
 
 type Addition = { atMs: number; entries: Partial<JournalEntries> };
 
-/** `onRelease` receives the time of each entry that is written unchanged. */
-export function createClockHold(journal: Pick<Journal, 'add'>, onRelease: (atMs: number) => void): ClockHold {
+export type ClockHoldDeps = {
+  journal: Pick<Journal, 'add'>;
+  now(): number;
+  /** Returns the earliest time that is on the current clock. Earlier ones are from another process. */
+  watchedSinceMs(): number;
+  /** Receives the time of each entry that is written inside the existing history. */
+  onOverwrite(atMs: number): void;
+};
+
+export function createClockHold({ journal, now, watchedSinceMs, onOverwrite }: ClockHoldDeps): ClockHold {
   let lastMs: number | null = null;
   /** The longest range that the clock has skipped. A return into it overwrites nothing. */
   let skipped = { fromMs: 0, toMs: 0 };
-  /** `endMs` is the end of the history before the clock was set back. */
-  let held: { endMs: number; untilMs: number; additions: Addition[] } | null = null;
+  /** `endMs` is the end of the history. `originMs` changes only if the clock is set. */
+  let held: {
+    endMs: number;
+    untilMs: number;
+    originMs: number;
+    fromMs: number;
+    additions: Addition[];
+  } | null = null;
 
-  const release = (): void => {
-    for (const { atMs, entries } of held?.additions ?? []) {
-      journal.add(atMs, entries);
-      onRelease(atMs);
-    }
-    held = null;
-  };
   const observe = (fromMs: number, toMs: number): void => {
     if (toMs - fromMs > skipped.toMs - skipped.fromMs) skipped = { fromMs, toMs };
     if (fromMs - toMs < MIN_STEP_BACK_MS) return;
-    if (skipped.fromMs <= toMs && toMs < skipped.toMs) skipped = { fromMs: 0, toMs: 0 };
-    else held = { endMs: fromMs, untilMs: toMs + HOLD_MS, additions: [] };
+    if (skipped.fromMs <= toMs && toMs < skipped.toMs) {
+      skipped = { fromMs: 0, toMs: 0 };
+      return;
+    }
+    const originMs = now() - performance.now();
+    held = { endMs: fromMs, untilMs: performance.now() + HOLD_MS, originMs, fromMs: toMs, additions: [] };
+  };
+  const followJump = (): void => {
+    if (held === null) return;
+    const byMs = Math.round(now() - performance.now() - held.originMs);
+    if (Math.abs(byMs) < CLOCK_JUMP_MS) {
+      held.fromMs = Math.min(held.fromMs, watchedSinceMs());
+      return;
+    }
+    const [fromMs, toMs] = [held.fromMs, now() - byMs];
+    held.additions = withMovedTimes(held.additions, (atMs) =>
+      atMs >= fromMs && atMs <= toMs ? atMs + byMs : atMs,
+    );
+    held.originMs += byMs;
+    held.fromMs += byMs;
+  };
+  const releaseAt = (nowMs: number): void => {
+    const { additions = [], endMs = 0 } = held ?? {};
+    for (const { atMs, entries } of additions)
+      journal.add(atMs > endMs ? atMs : nowMs, moveAfter(entries, endMs, nowMs));
+    held = null;
   };
 
   return {
     add(atMs, entries) {
       if (held === null) observe(lastMs ?? atMs, atMs);
-      else held.untilMs = Math.min(held.untilMs, atMs + HOLD_MS);
       lastMs = atMs;
       if (held === null) {
         journal.add(atMs, entries);
         return;
       }
+      followJump();
       held.additions.push({ atMs, entries });
-      if (atMs > held.endMs) {
-        for (const each of held.additions) journal.add(atMs, moveAfter(each.entries, held.endMs, atMs));
+      if (atMs > held.endMs) releaseAt(atMs);
+      else if (performance.now() >= held.untilMs) {
+        for (const each of held.additions) {
+          journal.add(each.atMs, each.entries);
+          onOverwrite(each.atMs);
+        }
         held = null;
-      } else if (atMs >= held.untilMs) release();
+      }
+    },
+    resumeAfter(atMs) {
+      lastMs = atMs;
     },
     returnsAt: (atMs) => held !== null && atMs > held.endMs,
-    release,
+    release: () => releaseAt((held?.endMs ?? 0) + 1),
   };
 }
 
-/** The entries were observed between `endMs` and `nowMs`. Samples need an exact time, so they are dropped. */
+/** Moves what lies before `endMs`. Samples need an exact time, so they are dropped. */
 const moveAfter = (
   { facts = [], changes = [], occurrences = [] }: Partial<JournalEntries>,
   endMs: number,

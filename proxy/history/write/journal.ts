@@ -52,8 +52,6 @@ export type JournalDeps = {
 export type Journal = {
   /** Queues the entries that result from all observations up to `atMs`. */
   add(atMs: number, entries: Partial<JournalEntries>): void;
-  /** Sets the start of the history, even if records with earlier times exist. */
-  setStart(atMs: number): void;
   /** Sets the time at which the existing history ends, or undefined if there is no history. */
   resumeAfter(atMs: number | undefined): void;
   /** Resolves when the queue has been written or the write has failed. */
@@ -81,7 +79,6 @@ export const STORE_TIMEOUT: StoreFailure = {
 export function createJournal(deps: JournalDeps): Journal {
   const { store, cluster, run, onWritten, onFailure, onOverflow } = deps;
   let queued = emptyEntries();
-  let beginsMs: number | undefined;
   let afterMs: number | undefined;
   let seenMs: number | null = null;
   let writtenMs: number | null = null;
@@ -102,8 +99,8 @@ export function createJournal(deps: JournalDeps): Journal {
     if (batch !== null) return batch;
     if (seenMs === null || (seenMs === writtenMs && isEmpty())) return null;
     seq += 1;
-    batch = { cluster, run, seq, atMs: seenMs, beginsMs, ...(seq === 1 && { afterMs }), ...queued };
-    [queued, beginsMs] = [emptyEntries(), undefined];
+    batch = { cluster, run, seq, atMs: seenMs, ...(seq === 1 && { afterMs }), ...queued };
+    queued = emptyEntries();
     return batch;
   };
   const write = async (): Promise<void> => {
@@ -164,9 +161,6 @@ export function createJournal(deps: JournalDeps): Journal {
       const stuck = failing || writing !== null;
       if (stuck && facts.length + changes.length + occurrences.length > MAX_QUEUED) drop();
       if (!stuck && ((wasEmpty && !isEmpty()) || timer === undefined)) schedule(BATCH_DELAY_MS);
-    },
-    setStart(atMs) {
-      beginsMs = atMs;
     },
     resumeAfter(atMs) {
       afterMs = atMs;

@@ -466,7 +466,7 @@ describe('a recorder', () => {
     vi.setSystemTime(NOW_MS + 24 * HOUR);
     await watchFor(10_000);
     vi.setSystemTime(NOW_MS);
-    await watchFor(90_000, offline);
+    await watchFor(HOUR + 30_000, offline);
     expect(recorder.recording().firstMs).toBe(NOW_MS);
     expect((await momentAt(Date.now() - 1000)).state).toBe('recorded');
     expect(await statusAt(Date.now() - 1000)).toBe('Offline');
@@ -481,16 +481,16 @@ describe('a recorder', () => {
     expect(await statusAt(Date.now() - 1000)).toBe('Offline');
   });
 
-  it('excludes history from before a slow clock was corrected', async () => {
+  it('keeps the history from before a slow clock was corrected, with one data gap', async () => {
     vi.setSystemTime(NOW_MS - 30 * 24 * HOUR);
     await watchFor(30_000);
     const behindMs = Date.now() - 10_000;
     expect((await momentAt(behindMs)).state).toBe('recorded');
     vi.setSystemTime(NOW_MS);
-    recorder.onClockJump(30 * 24 * HOUR - 30_000);
     await watchFor(30_000);
-    expect(recorder.recording().firstMs).toBe(NOW_MS);
-    expect(await momentAt(behindMs)).toMatchObject({ state: 'before', firstMs: NOW_MS });
+    const firstMs = NOW_MS - 30 * 24 * HOUR;
+    expect(await momentAt(behindMs)).toMatchObject({ state: 'recorded', firstMs });
+    expect((await momentAt(NOW_MS - HOUR)).blind).toMatchObject({ toMs: expect.closeTo(NOW_MS, -4) });
     expect((await momentAt(NOW_MS + 10_000)).state).toBe('recorded');
 
     await recorder.stop();
@@ -499,21 +499,20 @@ describe('a recorder', () => {
     vi.setSystemTime(NOW_MS - 24 * HOUR);
     await watchFor(30_000);
     vi.setSystemTime(NOW_MS + 60_000);
-    recorder.onClockJump(24 * HOUR);
     await watchFor(30_000);
-    expect(await momentAt(NOW_MS + 10_000)).toMatchObject({ state: 'recorded', firstMs: NOW_MS });
+    expect(await momentAt(NOW_MS + 10_000)).toMatchObject({ state: 'recorded', firstMs });
+    expect((await momentAt(NOW_MS - 24 * HOUR + 10_000)).blind).toMatchObject({
+      toMs: expect.closeTo(NOW_MS, -4),
+    });
   });
 
   it('keeps the history after a temporary clock error or a small correction', async () => {
     await watchFor(30_000);
     vi.setSystemTime(Date.now() + 3 * 24 * HOUR);
-    recorder.onClockJump(3 * 24 * HOUR);
     await watchFor(10_000);
     vi.setSystemTime(Date.now() - 3 * 24 * HOUR);
-    recorder.onClockJump(-3 * 24 * HOUR + 5);
     await watchFor(30_000);
     vi.setSystemTime(Date.now() + 8000);
-    recorder.onClockJump(8000);
     await watchFor(10_000);
     expect(recorder.recording().firstMs).toBe(NOW_MS);
     expect(await momentAt(NOW_MS + 10_000)).toMatchObject({ state: 'recorded', firstMs: NOW_MS });
@@ -521,9 +520,7 @@ describe('a recorder', () => {
 
   const jump = (byMs: number): void => {
     vi.setSystemTime(Date.now() + byMs);
-    // A poll can see the new time before the jump is reported.
     see();
-    recorder.onClockJump(byMs);
   };
 
   it.each([-30_000, -90_000, -HOUR, -20 * 365 * 24 * HOUR, 30_000, HOUR, 400 * 24 * HOUR])(
@@ -559,10 +556,23 @@ describe('a recorder', () => {
     expect(await momentAt(NOW_MS + 10_000)).toMatchObject({ state: 'recorded', firstMs: NOW_MS });
   });
 
-  it('keeps the history since a correction when the clock later moves ahead a little', async () => {
+  it('records what it saw while the clock was behind at the true time', async () => {
+    const offline = { members: threeHealthy().map((member) => ({ ...member, status: 'Offline' })) };
+    const statusAt = async (atMs: number) => (await of(past.view(atMs))).view.snapshot.members[0]?.status;
+    await watchFor(30_000);
+    jump(-4 * HOUR);
+    await watchFor(100_000);
+    await watchFor(30_000, offline);
+    jump(4 * HOUR);
+    await watchFor(10_000);
+    const statuses = [await statusAt(NOW_MS + 120_000), await statusAt(NOW_MS + 140_000)];
+    expect(statuses).toEqual(['Online', 'Offline']);
+  });
+
+  it('accepts a clock that stays behind for an hour, and keeps that history through a small step', async () => {
     await watchFor(30_000);
     jump(-24 * HOUR);
-    await watchFor(90_000);
+    await watchFor(HOUR + 30_000);
     const correctedMs = Date.now() - 10_000;
     jump(8000);
     await watchFor(10_000);

@@ -56,8 +56,6 @@ export type RecorderDeps = {
 export type Recorder = {
   record(view: ClusterView, delta: Delta): void;
   recording(): Recording;
-  /** Handles a clock jump. `byMs` is negative if the clock was set back. */
-  onClockJump(byMs: number): void;
   /** Resolves when all views so far have been written, or after a short timeout. */
   settled(): Promise<void>;
   stop(): Promise<void>;
@@ -88,15 +86,6 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   const gaps = createGapTracker();
   const sampleUsage = createUsageSampler(deps.usage);
   let firstMs: number | null = null;
-  /** The start time of the history that already existed at startup. */
-  let earlierMs: number | null = null;
-  /** The start of the history before the first clock jump, and the sum of all jumps since. */
-  let clock: { originMs: number; offsetMs: number } | null = null;
-  /**
-   * Set if the clock has moved ahead by more than the length of a history that this process created. The
-   * clock is then assumed to have been behind from the start, so the earlier timestamps are invalid.
-   */
-  let behindMs: number | null = null;
   let failure: StoreFailure | null = null;
   let failingSinceMs: number | null = null;
   let snapshot: ClusterSnapshot | null = null;
@@ -176,8 +165,13 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     },
   });
 
-  const hold = createClockHold(journal, (atMs) => {
-    firstMs = Math.min(firstMs ?? atMs, atMs);
+  const hold = createClockHold({
+    journal,
+    now,
+    watchedSinceMs: () => snapshot?.watchedSinceMs ?? startedAtMs,
+    onOverwrite(atMs) {
+      firstMs = Math.min(firstMs ?? atMs, atMs);
+    },
   });
 
   const resume = (resumeState: ResumeState): void => {
@@ -191,7 +185,15 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     // rewritten.
     if (resumeState.latestMs > startedAtMs) [lastMs, latestMs] = [startedAtMs, resumeState.latestMs];
     const before = last.atMs < startedAtMs;
-    const gapFacts = before ? gaps.startGap(last.atMs, causeOfPause(last.atMs, deps.reloadedAtMs)) : [];
+    const cause = causeOfPause(last.atMs, deps.reloadedAtMs);
+    if (last.atMs > now()) {
+      // The gap tracker follows this process's clock, which is behind.
+      journal.add(last.atMs, { facts: createGapTracker().startGap(last.atMs, cause) });
+      hold.resumeAfter(last.atMs + 1);
+      return;
+    }
+    hold.resumeAfter(last.atMs);
+    const gapFacts = before ? gaps.startGap(last.atMs, cause) : [];
     const lostMs = snapshot !== null || hasLostData ? Math.max(last.atMs, startedAtMs) : null;
     const lost = lostMs === null ? [] : gaps.startGap(lostMs, 'not-recorded');
     if (lostMs !== null || before)
@@ -256,13 +258,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   };
   const ticking = setInterval(tick, TICK_MS);
 
-  const setStart = (atMs: number): void => {
-    firstMs = atMs;
-    journal.setStart(atMs);
-  };
-
   if (deps.resumeState !== undefined) resume(deps.resumeState);
-  earlierMs = firstMs;
 
   return {
     record(view, delta) {
@@ -281,24 +277,6 @@ export function createRecorder(deps: RecorderDeps): Recorder {
       hold.add(nowMs, { facts: [...gapFacts, ...facts], changes, occurrences });
     },
     recording,
-    onClockJump(byMs) {
-      if (firstMs === null) return;
-      clock ??= { originMs: earlierMs ?? firstMs, offsetMs: 0 };
-      clock.offsetMs += byMs;
-      const { originMs, offsetMs } = clock;
-      if (behindMs !== null) {
-        // If the forward jump is reverted, the clock was correct originally.
-        if (offsetMs >= behindMs / 2) return;
-        behindMs = null;
-        setStart(originMs);
-      } else if (earlierMs === null && byMs > 0 && offsetMs > Math.abs(now() - offsetMs - originMs)) {
-        behindMs = offsetMs;
-        setStart(now());
-      } else if (firstMs < originMs && now() - byMs < originMs && originMs <= now()) {
-        // The clock has returned from a time before the history.
-        setStart(originMs);
-      }
-    },
     async settled() {
       if (isSynced) await Promise.race([journal.flush(), sleep(FLUSH_TIMEOUT_MS, undefined, { ref: false })]);
     },

@@ -11,11 +11,12 @@ import { AcknowledgeButton } from '../incidents/AcknowledgeButton.tsx';
 import { AcknowledgedBy } from '../incidents/AcknowledgedBy.tsx';
 import { Sentence } from '../Sentence.tsx';
 import { StatusShape } from '../StatusShape.tsx';
-import { SinceWhen } from '../time/Timestamp.tsx';
+import { SinceWhen, Timestamp } from '../time/Timestamp.tsx';
 import type { ClusterDashboard } from '../useDashboard.ts';
 import { AffectedInstances } from './AffectedInstances.tsx';
 import { Evidence } from './Evidence.tsx';
 import { NextStepButton, NextStepText } from './NextStep.tsx';
+import { SilencedBy } from '../incidents/SilencedBy.tsx';
 
 /** Further rows are collapsed, to keep the members in view. */
 const MAX_FAULTS = 3;
@@ -124,12 +125,17 @@ type OpenIncidentProps = { incident: IncidentSummary; stale: boolean; nowMs: num
 
 /** Links to the cluster's open incident and shows who is working on it. */
 function OpenIncident({ incident, stale, nowMs }: OpenIncidentProps) {
-  const { id, acknowledgment } = incident;
+  const { id, acknowledgment, silence } = incident;
   return (
     <div role="group" aria-label="Incident" className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-1">
       <Link to={usePaths().incident(id)} className="text-accent hover:underline">
         View incident
       </Link>
+      {silence && (
+        <p className="max-w-sm min-w-0 text-sm font-medium">
+          <SilencedBy silence={silence} until={<Timestamp atMs={silence.toMs} nowMs={nowMs} />} />
+        </p>
+      )}
       {acknowledgment !== null && (
         <p className="max-w-sm min-w-0 text-sm text-soft">
           {stale && 'Last known: '}

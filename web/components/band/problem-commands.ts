@@ -38,7 +38,7 @@ export function stepCommands(action: NextStep['action'], snapshot: ClusterSnapsh
 }
 
 function instanceCommands({ code, params }: ProblemRecord, instance: InstanceRef, cli: Cli): Command[] {
-  const isVm = params['isVm'] === true;
+  const isVm = params.isVm === true;
   const name = qualifiedName(instance);
   const log = { description: `Show the log of ${name}`, command: cli.instanceLog(instance) };
   // Attaching to the console is no substitute for its log: a client that is terminated can crash LXD 5.0.2.
@@ -52,7 +52,7 @@ function instanceCommands({ code, params }: ProblemRecord, instance: InstanceRef
   if (!isVm) return [log];
   return [
     // The log of a VM that a full pool has paused is empty.
-    ...('fullPool' in params ? [] : [log]),
+    ...(params.fullPool !== undefined ? [] : [log]),
     { description: `Force ${name} to stop (loses unsaved data)`, command: cli.forceStop(instance) },
     { description: 'Then start it', command: cli.start(instance) },
   ];

@@ -55,7 +55,7 @@ const STATUS_STYLES: ReadonlyMap<string, StatusStyle> = new Map([
 /** The icon for an instance status. It needs a text label next to it. */
 export function InstanceShape({ status, className = 'size-3' }: { status: string; className?: string }) {
   if (status === 'Unknown') return <StatusShape shape="unknown" className={className} />;
-  const { tone, form } = STATUS_STYLES.get(status) ?? DEFAULT_STYLE;
+  const { tone, form } = STATUS_STYLES.get(status === 'Down' ? 'Error' : status) ?? DEFAULT_STYLE;
   return (
     <svg aria-hidden="true" viewBox="0 0 16 16" className={`shrink-0 text-mark ${tone} ${className}`}>
       {form}

@@ -15,7 +15,7 @@ import { RelativeTime } from '../time/RelativeTime.tsx';
 import { Timestamp } from '../time/Timestamp.tsx';
 import { UsageValue, usageOf } from './UsageValue.tsx';
 import { InstanceStatus } from './InstanceStatus.tsx';
-import { type InstanceRow, isUp, kindOf } from './instance-rows.ts';
+import { type InstanceRow, isUp, kindOf, shownStatus } from './instance-rows.ts';
 import { describeReason } from '~domain/instances/instance-reason.ts';
 
 const PROBLEM_LABELS: Readonly<Record<InstanceProblemKind, string>> = {
@@ -133,16 +133,11 @@ function Addresses({ instance, nowMs }: { instance: Instance; nowMs: number }) {
   );
 }
 
-function Status({
-  instance: { status, reason, lastKnown, problem, quiet },
-  nowMs,
-}: {
-  instance: InstanceRow;
-  nowMs: number;
-}) {
+function Status({ instance, nowMs }: { instance: InstanceRow; nowMs: number }) {
+  const { reason, lastKnown, problem, quiet } = instance;
   return (
     <>
-      <InstanceStatus status={status} />
+      <InstanceStatus status={shownStatus(instance)} />
       {reason && lastKnown === undefined && (
         <span className="block text-sm whitespace-normal text-soft empty:hidden max-md:order-6 max-md:ml-auto">
           <UntrustedText text={describeReason(reason, nowMs)} />

@@ -20,6 +20,9 @@ export const HAS_PROBLEM = 'problem';
 /** The value of the status filter that matches instances that are not watched. */
 export const UNWATCHED = 'unwatched';
 
+/** The server cannot report the status of an instance whose host it has given up. */
+export const shownStatus = ({ status, downWithHost }: Instance): string => (downWithHost ? 'Down' : status);
+
 const hasProblem = ({ problem, quiet }: InstanceRow): boolean => (problem ?? quiet) !== undefined;
 
 /** A reading can be a minute old, so it does not apply to an instance that has since stopped or moved. */
@@ -85,6 +88,7 @@ const searchableFields = (instance: Instance): string[] => [
 
 export const statusesOf = (row: InstanceRow): string[] => [
   row.status,
+  shownStatus(row),
   ...(hasProblem(row) ? [HAS_PROBLEM] : []),
   ...(row.watched === false ? [UNWATCHED] : []),
 ];
@@ -97,7 +101,7 @@ const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>>
   member: ({ location }) => location,
   project: ({ project }) => project,
   type: kindOf,
-  status: ({ status }) => status,
+  status: shownStatus,
   address: (instance) => addressesOf(instance)[0] ?? null,
   cpu: ({ usage }) => usage?.cpuCores ?? null,
   memory: ({ usage }) => usage?.memoryBytes ?? null,
@@ -109,8 +113,8 @@ const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>>
 };
 
 /** Stopped and Frozen are normal states, so they rank with Running. */
-function severityRank({ problem, quiet, status }: InstanceRow): number {
-  if (problem?.watched === true) return 0;
+function severityRank({ problem, quiet, status, downWithHost }: InstanceRow): number {
+  if (problem?.watched === true || downWithHost) return 0;
   if (quiet?.some(({ level }) => level !== 'notice') === true) return 1;
   if ((problem ?? quiet) !== undefined || status === 'Error') return 2;
   return status === 'Unknown' ? 3 : 4;
@@ -132,6 +136,6 @@ export function sortInstances(
 /** Counts the instances per status, with the most frequent status first. */
 export function countStatuses(instances: readonly Instance[]): [status: string, count: number][] {
   const counts = new Map<string, number>();
-  for (const { status } of instances) counts.set(status, (counts.get(status) ?? 0) + 1);
+  for (const status of instances.map(shownStatus)) counts.set(status, (counts.get(status) ?? 0) + 1);
   return [...counts].toSorted(([a, m], [b, n]) => n - m || compareNatural(a, b));
 }

@@ -12,13 +12,15 @@ import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { Badge } from '../../ui/Badge.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePaths } from '../../url/paths.ts';
+import { SilencedBy } from '../../components/incidents/SilencedBy.tsx';
 
 type IncidentRowProps = { incident: ListedIncident; stale: boolean; asOfMs: number; nowMs: number };
 
 export function IncidentRow({ incident, stale, asOfMs, nowMs }: IncidentRowProps) {
   const paths = usePaths();
   const nameOf = useClusterName();
-  const { id, cluster, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment } = incident;
+  const { id, cluster, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment, silence } =
+    incident;
   const isOpen = endedAtMs === null;
   const state = isOpen ? (stale ? 'open for at least' : 'open for') : 'resolved after';
   return (
@@ -40,6 +42,11 @@ export function IncidentRow({ incident, stale, asOfMs, nowMs }: IncidentRowProps
             currentSeverity !== severity &&
             `, was ${LEVEL_STYLES[severity].label}`}
         </p>
+        {silence && (
+          <p className="text-sm font-medium">
+            <SilencedBy silence={silence} until={<Timestamp atMs={silence.toMs} nowMs={nowMs} />} />
+          </p>
+        )}
         {acknowledgment !== null && (
           <p className="text-sm text-soft">
             <AcknowledgedBy acknowledgment={acknowledgment} nowMs={nowMs} />

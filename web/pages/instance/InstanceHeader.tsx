@@ -28,6 +28,7 @@ import { serverUiInstanceUrl } from '../../url/instance-paths.ts';
 import { usePaths } from '../../url/paths.ts';
 import { InstanceState } from './InstanceState.tsx';
 import { OpenProblem } from './OpenProblem.tsx';
+import { shownStatus } from '../../components/instances/instance-rows.ts';
 
 type InstanceHeaderProps = {
   history: InstanceHistory;
@@ -38,6 +39,7 @@ type InstanceHeaderProps = {
 const STATUS_TONES: ReadonlyMap<string, StatusShapeKind> = new Map([
   ['Running', 'online'],
   ['Error', 'offline'],
+  ['Down', 'offline'],
 ]);
 
 /** Shows the instance's name, state, open problem and actions. */
@@ -54,7 +56,7 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
   const isDegraded = problem?.watched === true || quiet.some(({ level }) => level !== 'notice');
   const stale =
     dashboard.stale || !areInstancesLive({ ...slowPolls.instances, observedAtMs: part.observedAtMs }, nowMs);
-  const status = value === null || stale ? 'Unknown' : value.status;
+  const status = value === null || stale ? 'Unknown' : shownStatus(value);
   const tone = isDegraded && status !== 'Error' ? 'attention' : (STATUS_TONES.get(status) ?? 'unknown');
   const offers =
     canAct && value !== null && !stale

@@ -21,7 +21,7 @@ import { InstanceFacts } from './InstanceFacts.tsx';
 import { InstanceHeader } from './InstanceHeader.tsx';
 import { InstanceNotFound } from './InstanceNotFound.tsx';
 import { PlacementsPanel } from './PlacementsPanel.tsx';
-import { UptimePanel } from './UptimePanel.tsx';
+import { OutagesPanel } from './OutagesPanel.tsx';
 import { UsagePanel } from './UsagePanel.tsx';
 
 export const loadInstance = prefetchLoader(
@@ -115,7 +115,8 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
           />
         )}
         <div className="flex min-w-0 flex-col gap-4">
-          <UptimePanel
+          <OutagesPanel
+            cluster={cluster}
             history={history}
             nowMs={nowMs}
             tools={<ParamLinks label="Time range" param={INSTANCE_RANGE} choices={RANGE_CHOICES} />}

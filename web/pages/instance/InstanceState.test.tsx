@@ -58,8 +58,15 @@ it('does not show a stale status as current', () => {
 
 it('shows where a deleted instance was last seen', () => {
   const spans: InstanceHistory['spans'] = [
-    { fromMs: 0, toMs: EARLIER_MS, state: 'observed', status: 'Stopped', member: 'node-2' },
-    { fromMs: EARLIER_MS, toMs: NOW_MS, state: 'absent', status: null, member: null },
+    {
+      fromMs: 0,
+      toMs: EARLIER_MS,
+      state: 'observed',
+      status: 'Stopped',
+      member: 'node-2',
+      condition: 'stopped',
+    },
+    { fromMs: EARLIER_MS, toMs: NOW_MS, state: 'absent', status: null, member: null, condition: 'absent' },
   ];
   expect(stateOf({ value: null, spans })).toMatch(/deleted or renamed\. It was last seen on node-2/);
 });

@@ -33,6 +33,14 @@ const onMember = (member: string | null) =>
 export function InstanceState({ history, usage, stale, nowMs }: InstanceStateProps) {
   const { value, part } = history;
   if (value === null) return <MissingState history={history} usage={usage} stale={stale} nowMs={nowMs} />;
+  if (value.downWithHost && !stale) {
+    return (
+      <>
+        Down with <MemberLink name={value.location} className={LINK} />, which the cluster has evacuated.
+        <LastKnown state={value.lastKnown} nowMs={nowMs} />
+      </>
+    );
+  }
   if (value.status === 'Unknown') {
     return (
       <>

@@ -1,19 +1,21 @@
 import { expect, it } from 'vitest';
 import type { InstanceSpan } from '~wire/instance-history.ts';
-import { placementsOf, spanShape, uptimeOf } from './instance-spans.ts';
+import { availabilityOf } from '~domain/instances/spans.ts';
+import { spanShape } from '../../components/instances/span-states.ts';
+import { placementsOf } from './instance-spans.ts';
 
 const spans: InstanceSpan[] = [
-  { fromMs: 0, toMs: 10, state: 'observed', status: 'Running', member: 'a' },
-  { fromMs: 10, toMs: 30, state: 'unknown', status: null, member: 'a' },
-  { fromMs: 30, toMs: 35, state: 'observed', status: 'Stopped', member: 'a' },
-  { fromMs: 35, toMs: 50, state: 'observed', status: 'Running', member: 'b' },
-  { fromMs: 50, toMs: 60, state: 'absent', status: null, member: null },
-  { fromMs: 60, toMs: 70, state: 'observed', status: 'Error', member: 'b' },
-  { fromMs: 70, toMs: 80, state: 'unknown', status: null, member: 'b' },
+  { fromMs: 0, toMs: 10, state: 'observed', condition: 'up', status: 'Running', member: 'a' },
+  { fromMs: 10, toMs: 30, state: 'unknown', condition: 'unknown', status: null, member: 'a' },
+  { fromMs: 30, toMs: 35, state: 'observed', condition: 'stopped', status: 'Stopped', member: 'a' },
+  { fromMs: 35, toMs: 50, state: 'observed', condition: 'up', status: 'Running', member: 'b' },
+  { fromMs: 50, toMs: 60, state: 'absent', condition: 'absent', status: null, member: null },
+  { fromMs: 60, toMs: 70, state: 'observed', condition: 'down', status: 'Error', member: 'b' },
+  { fromMs: 70, toMs: 80, state: 'unknown', condition: 'unknown', status: null, member: 'b' },
 ];
 
-it('counts unknown and absent time as neither uptime nor downtime', () => {
-  expect(uptimeOf(spans)).toEqual({ runningMs: 25, observedMs: 40, unknownMs: 30 });
+it('counts unknown, absent and stopped time as neither uptime nor downtime', () => {
+  expect(availabilityOf(spans)).toBe(25 / 35);
 });
 
 it('starts a placement after a move or a deletion, and ends it at the last observation', () => {
@@ -24,14 +26,6 @@ it('starts a placement after a move or a deletion, and ends it at the last obser
   ]);
 });
 
-it('draws each state differently, and nothing while the instance did not exist', () => {
-  expect(spans.map(spanShape)).toEqual([
-    'online',
-    'unknown',
-    'evacuated',
-    'online',
-    null,
-    'offline',
-    'unknown',
-  ]);
+it('draws each state differently, and nothing while the instance did not exist or was stopped', () => {
+  expect(spans.map(spanShape)).toEqual(['online', 'unknown', null, 'online', null, 'offline', 'unknown']);
 });

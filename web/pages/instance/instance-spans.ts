@@ -1,38 +1,5 @@
-/** Derives the uptime, placements and deletion time of an instance from its recorded spans. */
-import type { StatusShapeKind } from '~domain/members/member-status.ts';
+/** Derives the placements and the deletion time of an instance from its spans. */
 import type { InstanceSpan } from '~wire/instance-history.ts';
-
-const isRunning = ({ state, status }: InstanceSpan): boolean =>
-  state === 'observed' && (status === 'Running' || status === 'Ready');
-
-/** Returns null for the time in which the instance did not exist, which is not drawn. */
-export function spanShape(span: InstanceSpan): StatusShapeKind | null {
-  if (span.downWithHost) return 'offline';
-  if (span.state !== 'observed') return span.state === 'unknown' ? 'unknown' : null;
-  if (isRunning(span)) return 'online';
-  if (span.status === 'Error') return 'offline';
-  // A stopped instance is often intended, so it is drawn like a member in maintenance.
-  return span.status === 'Stopped' || span.status === 'Frozen' ? 'evacuated' : 'attention';
-}
-
-export function describeSpan({ state, status, member, downWithHost }: InstanceSpan): string {
-  if (downWithHost) return `Down with ${member}`;
-  if (state === 'absent') return 'Did not exist';
-  if (state === 'unknown' || status === null) return 'Unknown';
-  return member === null || member === '' ? status : `${status} on ${member}`;
-}
-
-const totalMs = (spans: readonly InstanceSpan[]): number =>
-  spans.reduce((sum, { fromMs, toMs }) => sum + toMs - fromMs, 0);
-
-/** Unknown time counts as neither uptime nor downtime, unless the instance went down with its host. */
-export const uptimeOf = (
-  spans: readonly InstanceSpan[],
-): { runningMs: number; observedMs: number; unknownMs: number } => ({
-  runningMs: totalMs(spans.filter(isRunning)),
-  observedMs: totalMs(spans.filter(({ state, downWithHost }) => state === 'observed' || downWithHost)),
-  unknownMs: totalMs(spans.filter(({ state, downWithHost }) => state === 'unknown' && !downWithHost)),
-});
 
 export type Placement = { member: string; fromMs: number; toMs: number; runningMs: number };
 
@@ -49,7 +16,7 @@ export function placementsOf(spans: readonly InstanceSpan[]): Placement[] {
       placements.push(current);
     }
     current.toMs = toMs;
-    if (isRunning(span)) current.runningMs += toMs - fromMs;
+    if (span.condition === 'up') current.runningMs += toMs - fromMs;
   }
   return placements;
 }

@@ -15,9 +15,17 @@ import type { TimelineEvent } from './events/timeline-event.ts';
 import { type Lane, endLane, lastSeen, lanesOf } from '../../components/lanes/member-lanes.ts';
 import { collectEvents, latestProblems } from './events/collect-events.ts';
 import { memberStates, problemsByMember, resourceStates } from './lanes/lane-states.ts';
-import { type SubjectLane, evidenceLanes, resourceLanes } from './lanes/subject-lanes.ts';
-import { matchesEvent } from './filter.ts';
+import {
+  type SubjectLane,
+  evidenceLanes,
+  instanceLanes,
+  resourceLanes,
+  underMembers,
+} from './lanes/subject-lanes.ts';
+import { matchesEvent, matchesMember } from './filter.ts';
 import type { EventSources } from './events/event-sources.ts';
+import type { InstanceSpans } from '~wire/instance-history.ts';
+import { hasWords } from '../../lib/rows.ts';
 
 /** The part of the timeline data that does not change on each clock tick. */
 export type TimelineHistory = {
@@ -143,6 +151,7 @@ export function buildTimelineData(
   filter: TimelineFilter,
   bounds: Bounds = { fromMs: 0, toMs: nowMs },
   expanded: readonly string[] = [],
+  instances?: InstanceSpans,
 ): TimelineData {
   const { snapshot } = view;
   const { live, toMs: knownToMs } = history;
@@ -177,9 +186,15 @@ export function buildTimelineData(
   const recorded = { fromMs: history.levels[0]?.fromMs ?? endMs, toMs: endMs };
   const problems = history.byRow.get('lanes')?.flatMap(({ problem }) => problem ?? []) ?? [];
   const others = resourceLanes(problems, bounds, (own) => resourceStates(own, unobserved, recorded));
+  const down = instanceLanes(instances, bounds, live ? untilMs(stale) : null).filter(
+    ({ name, subject }) => matchesMember(filter, `${subject.member} ${name}`) && hasWords(name, filter.text),
+  );
   return {
     rows,
-    lanes: [...memberLanes, ...others],
+    lanes: underMembers(memberLanes, [
+      ...down,
+      ...others.filter(({ key }) => down.every((each) => each.key !== key)),
+    ]),
     headRows: headRowsOf(filter, history),
     levels: endedAt(history.levels, 'unknown', untilMs(verdict.level === 'unknown'), endMs),
     leaders: endedAt(includesKind(filter, 'leader') ? history.leaders : [], null, untilMs(stale), endMs),

@@ -18,12 +18,16 @@ import { useThrottledValue } from '../../ui/useThrottledValue.ts';
 import type { FetchRange } from './fetch-range.ts';
 import { joinStatusHistory } from './review/join-status-history.ts';
 import type { EventSources } from './events/event-sources.ts';
+import type { InstanceSpans } from '~wire/instance-history.ts';
+import { instanceSpansQuery } from '../../api/instance-queries.ts';
 
 export type LoadedHistory = {
   statusHistory: StatusHistory | null;
   /** Whether the range extends to now and continues with live data. */
   live: boolean;
   sources: EventSources;
+  /** The instances that were down in the range. */
+  instances: InstanceSpans | undefined;
   /** Entries before this time may be missing. Null if the response was not truncated. */
   cutAtMs: number | null;
   /** The number of changes and events that the proxy could not parse. */
@@ -60,6 +64,14 @@ export function useTimelineHistory(
     ...rangeIncidentsQuery(cluster, (closed ?? tail)?.fromMs ?? 0, reachesNow ? null : (closed?.toMs ?? 1)),
     placeholderData: (previous) => (previous?.items[0]?.cluster === cluster ? previous : undefined),
   }).data?.items;
+  const instances = useQuery({
+    ...instanceSpansQuery(cluster, {
+      fromMs: (closed ?? tail)?.fromMs ?? 0,
+      toMs: reachesNow ? null : (closed?.toMs ?? 1),
+      revision: tailKey,
+    }),
+    placeholderData: keepPreviousForCluster(cluster),
+  });
   const runs = useQuery(runsQuery(cluster)).data?.runs;
   const sources = useMemo(
     (): EventSources => ({
@@ -98,10 +110,11 @@ export function useTimelineHistory(
     statusHistory,
     live: newer.statusHistory !== undefined,
     sources,
+    instances: instances.data,
     cutAtMs: cuts.length === 0 ? null : Math.max(...cuts),
     unreadable: lists.reduce((sum, list) => sum + (list?.unreadable ?? 0), 0),
     pending: older.pending || newer.pending,
-    failure: older.failure ?? newer.failure,
+    failure: older.failure ?? newer.failure ?? instances.error,
   };
 }
 
@@ -166,5 +179,6 @@ function tailKeyOf({ changes, events, snapshot }: ClusterView): string {
     actions,
     snapshot.problems?.map(({ key, code, end }) => [key, code, end?.atMs]),
     snapshot.endedMaintenanceRun?.id,
+    snapshot.rings.instances.observedAtMs,
   ]);
 }

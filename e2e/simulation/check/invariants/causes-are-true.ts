@@ -77,7 +77,7 @@ const STOP_CAUSES: Readonly<Record<string, readonly StopCause[]>> = {
 
 function stopCauseIsTrue({ frames, outages }: Evidence, { record, atMs }: Claim, assert: Assert): void {
   const { code, params, subject, since } = record;
-  const claimed = String(params['cause'] ?? (code === 'instance-not-restarted' ? 'outage' : ''));
+  const claimed = params.cause ?? (code === 'instance-not-restarted' ? 'outage' : '');
   const accepted = STOP_CAUSES[claimed];
   if (accepted === undefined) return;
   const id = idOf(frames, subject.name ?? '');

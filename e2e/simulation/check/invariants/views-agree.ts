@@ -6,6 +6,7 @@ import { spanOf } from '../records.ts';
 import { type Span, during, overlaps, seconds, spansWhere } from '../spans.ts';
 import { ALERT_MS, FRESH_MS, INSTANCE_EVENT_MS, POLL_MS, TICK_MS } from '../tolerances.ts';
 import { type View, digestOf, isSameState, valuesOf } from '../views.ts';
+import { instanceViewsAgree } from './instance-views-agree.ts';
 
 /** All views give the same subjects and times, and `?at=` returns what was shown live. */
 export function viewsAgree(evidence: Evidence, assert: Assert): void {
@@ -14,6 +15,7 @@ export function viewsAgree(evidence: Evidence, assert: Assert): void {
   maintenanceStaysPlanned(evidence, assert);
   reportMatchesIncidents(evidence, assert);
   historiesFollowEvents(evidence, assert);
+  instanceViewsAgree(evidence, assert);
   for (const [index, view] of evidence.views.entries())
     if (view.metrics !== undefined && isSameState(view, evidence.views[index + 1]))
       metricsMatchVerdict(view, view.metrics, assert);

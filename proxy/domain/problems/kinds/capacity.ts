@@ -30,7 +30,7 @@ function findUsage(subject: ProblemSubject, used: number, limits: UsageLimits, m
 }
 
 function percentRange({ problems }: ProblemGroup): string {
-  const percents = problems.map(({ params }) => Number(params['percent']));
+  const percents = problems.map(({ params }) => Number(params.percent));
   const [min, max] = [Math.min(...percents), Math.max(...percents)];
   return min === max ? `${max}%` : `${min}% to ${max}%`;
 }
@@ -41,7 +41,7 @@ function poolTitle(group: ProblemGroup): string {
 }
 
 const memoryTitle = (group: ProblemGroup): string =>
-  `Memory is ${group.first.params['isEstimated'] === true ? 'an estimated ' : ''}${percentRange(group)} used on ${namesOf(group.members)}`;
+  `Memory is ${group.first.params.isEstimated === true ? 'an estimated ' : ''}${percentRange(group)} used on ${namesOf(group.members)}`;
 
 type FullPool = { member: Member; pool: PoolSpace };
 
@@ -164,7 +164,7 @@ export const memoryFull: ProblemKind = {
     past: was('almost out of memory'),
     resolved: is('below the memory limit again'),
   },
-  groupBy: ({ params }) => params['isEstimated'],
+  groupBy: ({ params }) => params.isEstimated,
   title: memoryTitle,
   sentence: (group) => `${memoryTitle(group)}.`,
   nextStep: ({ subject }) =>

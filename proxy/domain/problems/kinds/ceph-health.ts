@@ -58,7 +58,7 @@ export const cephHealth: ProblemKind = {
   ...fromSensor('ceph-health'),
   // Stopped I/O is news even during an outage. An outage that has ended explains the recovery that follows it.
   causedBy: ({ level, since, params }, others) =>
-    level === 'critical' || params['condition'] === 'error'
+    level === 'critical' || params.condition === 'error'
       ? undefined
       : [...others.values()].find(
           (other) =>
@@ -78,7 +78,7 @@ export const cephHealth: ProblemKind = {
   groupBy: ({ key }) => key,
   sentence({ first }) {
     const during = first.planned ? ' during maintenance' : '';
-    if (first.params['condition'] === 'unread')
+    if (first.params.condition === 'unread')
       return `No manager reports the health of Ceph${during} (${textParam(first, 'error')}).`;
     const [pools, checks] = [namesIn(first, 'pools'), namesIn(first, 'checks')];
     const reported = nameList(checks, { max: 6 });

@@ -93,7 +93,7 @@ export const certificateExpiring: ProblemKind = {
   wording: { present: is('due for renewal'), past: was('due for renewal'), resolved: is('renewed') },
   groupBy: certificateName,
   sentence({ first }, { nowMs }) {
-    const leftMs = Number(first.params['notAfterMs']) - nowMs;
+    const leftMs = Number(first.params.notAfterMs) - nowMs;
     const when =
       leftMs > 0 ? `expires in ${formatDuration(leftMs)}` : `expired ${formatDuration(-leftMs)} ago`;
     return `${capitalize(certificateName(first))} ${when}.`;

@@ -13,9 +13,9 @@ export const clockSkew: ProblemKind = {
     past: did('had clock skew'),
     resolved: has('a synchronized clock again'),
   },
-  groupBy: ({ params }) => params['seconds'],
+  groupBy: ({ params }) => params.seconds,
   sentence({ first, members }) {
-    const skewMs = Number(first.params['seconds']) * SECOND_MS;
+    const skewMs = Number(first.params.seconds) * SECOND_MS;
     return `The time on ${namesOf(members)} is about ${formatDuration(Math.abs(skewMs))} ${skewMs > 0 ? 'ahead of' : 'behind'} the rest of the cluster.`;
   },
   nextStep: ({ subject }) => `Check the time synchronization on ${subject.member}.`,

@@ -28,6 +28,8 @@ import { namesWithBe } from '../phrases.ts';
 import { DATABASE_KEY } from '../record.ts';
 import { byMemberList, isListReadable } from '../recovery.ts';
 import { type Situation, membersWhere } from '../situation.ts';
+import { countOf, listParams, namesIn } from '../../instances/instance-lists.ts';
+import type { ProblemParams } from '../../../wire/problem-params.ts';
 
 function databaseFailure({ snapshot, quorum, nowMs }: Situation): ReasonCode | null {
   if (!isDatabaseFailing(snapshot, nowMs)) return null;
@@ -96,6 +98,21 @@ function anyHidden(problem: Described): string {
   return names.length > 2 ? 'any other member' : names.join(' or ');
 }
 
+/** The hidden members are not blamed, so their instances are listed here instead of in a problem of their own. */
+function unseenInstances(hidden: ReadonlySet<string>, { snapshot }: Situation): ProblemParams {
+  const workloads = snapshot.instanceEvidence?.workloads;
+  if (!workloads) return databaseRecord(snapshot)?.end ? {} : unseenOf(databaseRecord(snapshot));
+  const names = [...hidden].flatMap((member) => namesIn(workloads.get(member) ?? { params: {} }, 'pending'));
+  const count = [...hidden].reduce(
+    (sum, each) => sum + countOf(workloads.get(each) ?? { params: {} }, 'pending'),
+    0,
+  );
+  return count === 0 ? {} : { ...listParams('unseen', names), unseenCount: count };
+}
+
+const unseenOf = (record: Described | undefined): ProblemParams =>
+  Object.fromEntries(Object.entries(record?.params ?? {}).filter(([key]) => key.startsWith('unseen')));
+
 /** It is critical because quorum may be lost. */
 export const cutOff: ProblemKind = {
   ...outage,
@@ -109,12 +126,11 @@ export const cutOff: ProblemKind = {
     ]);
     const host = snapshot.cluster.ownHost?.member ?? '';
     const since = failedAt(snapshot, quorumLostSince(snapshot));
-    return [
-      { subject: CLUSTER, level: 'critical', since, members: [host], params: { host, hidden: [...hidden] } },
-    ];
+    const params = { host, hidden: [...hidden], ...unseenInstances(hidden, situation) };
+    return [{ subject: CLUSTER, level: 'critical', since, members: [host], params }];
   },
   label: 'no contact',
-  name: (problem) => `Rollcall's host ${textParam(problem, 'host')}`,
+  name: (problem) => textParam(problem, 'host'),
   wording: {
     present: (problem) => did(`cannot reach ${anyHidden(problem)}`),
     past: (problem) => did(`could not reach ${anyHidden(problem)}`),

@@ -13,6 +13,7 @@ import { isOpenProblem } from '../record.ts';
 import type { FormatTime, Situation } from '../situation.ts';
 import { outageBehind, workloadKey } from './workload.ts';
 import { operationNoun } from '../../instances/instance-requests.ts';
+import { timeRange } from '../../text/time-range.ts';
 
 /** The most names that a sentence shows. */
 const MAX_NAMES = 3;
@@ -26,8 +27,7 @@ const namesOf = (problems: readonly InstanceProblem[]): string =>
 
 function timeSpan(times: readonly number[], formatTime: FormatTime): string {
   const sorted = times.toSorted((a, b) => a - b);
-  const [from, to] = [formatTime(sorted[0] ?? 0), formatTime(sorted.at(-1) ?? 0)];
-  return from === to ? `at ${from}` : `between ${from} and ${to}`;
+  return timeRange(formatTime(sorted[0] ?? 0), formatTime(sorted.at(-1) ?? 0));
 }
 
 function stoppedText(problems: Group, formatTime: FormatTime): string {
@@ -47,15 +47,15 @@ function causeSuffix(problem: Described): string {
   const [cause, member] = [textParam(problem, 'cause'), textParam(problem, 'causeMember')];
   const operation = textParam(problem, 'operation');
   if (operation !== '')
-    return ` after ${'error' in problem.params ? 'a failed' : 'an unfinished'} ${operation}`;
-  return cause === '' ? '' : ` ${afterCause(cause, member, problem.params['failed'] === true)}`;
+    return ` after ${problem.params.error !== undefined ? 'a failed' : 'an unfinished'} ${operation}`;
+  return cause === '' ? '' : ` ${afterCause(cause, member, problem.params.failed === true)}`;
 }
 
 const resourceOf = (problem: Described): string =>
-  `${problem.params['needsKind'] === 'pool' ? 'storage pool' : 'network'} ${textParam(problem, 'needs')}`;
+  `${problem.params.needsKind === 'pool' ? 'storage pool' : 'network'} ${textParam(problem, 'needs')}`;
 
 function resourceSuffix(problem: Described): string {
-  if ('needs' in problem.params) return ` (${resourceOf(problem)} unavailable)`;
+  if (problem.params.needs !== undefined) return ` (${resourceOf(problem)} unavailable)`;
   const pool = textParam(problem, 'fullPool');
   return pool === '' ? '' : ` (storage pool ${pool} probably ran out of space)`;
 }
@@ -152,7 +152,7 @@ function bootParamsOf(problem: InstanceProblem, { snapshot }: Situation): Proble
   if (problem.cause?.kind !== 'outage') return {};
   const noAutostart = snapshot.findInstance
     ? snapshot.findInstance(problem)?.placement?.noAutostart
-    : openRecordOf(problem, snapshot.problems)?.params['noAutostart'];
+    : openRecordOf(problem, snapshot.problems)?.params.noAutostart;
   return noAutostart === true ? { noAutostart } : {};
 }
 
@@ -210,8 +210,8 @@ function stepForCause(problem: Described): string | undefined {
   const [name, member] = [nameOf(problem), textParam(problem, 'causeMember')];
   if (needs !== undefined)
     return `Make ${resourceOf(problem)} available on ${problem.subject.member}, then start ${name}.`;
-  if ('operation' in problem.params)
-    return 'error' in problem.params ? `Fix that error, then start ${name}.` : `Start ${name}.`;
+  if (problem.params.operation !== undefined)
+    return problem.params.error !== undefined ? `Fix that error, then start ${name}.` : `Start ${name}.`;
   if (cause === 'healing') return `Restore ${member}, then start ${name} if it is still stopped.`;
   if (cause !== 'evacuate' && cause !== 'restore') return undefined;
   return failed === true
@@ -220,7 +220,7 @@ function stepForCause(problem: Described): string | undefined {
 }
 
 const stateOf = (problem: Described, state: string, defaultCause: string): string =>
-  ('unresponsive' in problem.params ? 'unresponsive' : state) +
+  (problem.params.unresponsive !== undefined ? 'unresponsive' : state) +
   (causeSuffix(problem) || defaultCause) +
   resourceSuffix(problem);
 
@@ -280,7 +280,7 @@ export const instanceStopped: ProblemKind = {
   label: 'stopped',
   nextStep: (problem) =>
     stepForCause(problem) ??
-    ('outOfMemory' in problem.params
+    (problem.params.outOfMemory !== undefined
       ? `Raise the memory limit of ${nameOf(problem)} or reduce its memory use, then start it.`
       : `Check the log of ${nameOf(problem)}, then start it. If the stop was intended, dismiss the problem.`),
 };
@@ -290,7 +290,7 @@ export const instanceNotRestarted: ProblemKind = {
   label: 'not restarted',
   nextStep: (problem) =>
     stepForCause(problem) ??
-    ('noAutostart' in problem.params
+    (problem.params.noAutostart !== undefined
       ? `Start ${nameOf(problem)}.`
       : `Start ${nameOf(problem)}, and check its log to see why it did not start.`),
 };
@@ -300,16 +300,16 @@ function stepForError(problem: Described): string {
   const { params, subject } = problem;
   const name = nameOf(problem);
   const restart = `force a stop of ${name}, which loses its unsaved data, and start it.`;
-  if ('unresponsive' in params)
-    return `Check the ${params['isVm'] === true ? 'QEMU process' : 'processes'} and the storage of ${name} on ${subject.member}. If it stays unresponsive, ${restart}`;
-  if ('needs' in params)
+  if (params.unresponsive !== undefined)
+    return `Check the ${params.isVm === true ? 'QEMU process' : 'processes'} and the storage of ${name} on ${subject.member}. If it stays unresponsive, ${restart}`;
+  if (params.needs !== undefined)
     return `Make ${resourceOf(problem)} available on ${subject.member}. If the error remains, ${restart}`;
-  if ('fullPool' in params)
+  if (params.fullPool !== undefined)
     return `Free space in pool ${textParam(problem, 'fullPool')} on ${subject.member}. Then ${restart}`;
-  const afterHealing = params['cause'] === 'healing' ? stepForCause(problem) : undefined;
+  const afterHealing = params.cause === 'healing' ? stepForCause(problem) : undefined;
   return (
     afterHealing ??
-    (params['isVm'] === true
+    (params.isVm === true
       ? `Check the log of ${name} and the free space of its storage pools. After fixing the cause, ${restart}`
       : `Check the log of ${name} for the cause of the error.`)
   );
@@ -332,7 +332,7 @@ export const instanceRestartLoop: ProblemKind = {
   ...instanceKind('restart-loop', 'restarting in a loop'),
   label: 'restarting',
   nextStep: (problem) =>
-    'outOfMemory' in problem.params
+    problem.params.outOfMemory !== undefined
       ? `Raise the memory limit of ${nameOf(problem)} or reduce its memory use.`
-      : `Check the ${problem.params['isVm'] === true ? 'logs' : 'console log'} of ${nameOf(problem)} to see why it keeps restarting.`,
+      : `Check the ${problem.params.isVm === true ? 'logs' : 'console log'} of ${nameOf(problem)} to see why it keeps restarting.`,
 };

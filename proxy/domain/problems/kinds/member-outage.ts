@@ -74,7 +74,7 @@ const phase = (state: string): Omit<ProblemKind, 'detect' | 'sentence' | 'label'
   wording: { present: is(state), past: was(state), resolved: is('back') },
   groupBy: ({ params, state: progress }) => [params, progress],
   nextStep: ({ subject, params }) =>
-    'isUnexplained' in params
+    params.isUnexplained !== undefined
       ? `Check the host of ${subject.member}. If this is planned work, dismiss the problem on its page.`
       : `Check that the host of ${subject.member} is up and connected to the network, then check its daemon.`,
 });
@@ -241,7 +241,7 @@ export const evacuatedSilent: ProblemKind = {
     const members = outsideElection(group.members, situation);
     const [member] = members;
     if (member === undefined) return null;
-    if ('isUnexplained' in group.first.params)
+    if (group.first.params.isUnexplained !== undefined)
       return `${namesWithBe(members)} evacuated and unreachable. Rollcall cannot tell whether this is maintenance or a failure.`;
     const cause =
       unplannedDowntime(member, snapshot, nowMs) ??
@@ -276,8 +276,11 @@ export const wrongAnswer: ProblemKind = {
   label: 'unexpected response',
   sentence: ({ members }) =>
     `Unexpected response from ${namesOf(members)}: ${failureLabel(members[0]?.probe.failure?.kind ?? 'garbage')}.`,
-  nextStep: ({ subject }) =>
-    `Check which server responds at the address of ${subject.member}, and its certificates.`,
+  // A daemon that is shutting down or starting responds with errors.
+  nextStep: ({ subject, params }) =>
+    ['pin-mismatch', 'untrusted', 'other-member', 'not-clustered', 'garbage'].includes(String(params.failure))
+      ? `Check which server responds at the address of ${subject.member}, and its certificates.`
+      : `If the daemon on ${subject.member} is not restarting, check its log.`,
 };
 
 /** A member is not healthy again until its pools and networks were found available. */

@@ -16,7 +16,7 @@ export const operationStuck: ProblemKind = {
     past: did('had a stalled operation'),
     resolved: has('no stalled operation'),
   },
-  groupBy: ({ params }) => params['description'],
+  groupBy: ({ params }) => params.description,
   sentence({ first, problems }) {
     const names = problems.map(({ subject: { name, project = 'default' } }) =>
       name === null ? 'the cluster' : qualifiedName({ name, project }),

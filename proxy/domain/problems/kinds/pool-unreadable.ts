@@ -8,7 +8,7 @@ import { namesOf } from '../phrases.ts';
 const byFailure =
   (hangs: Predicate, fails: Predicate) =>
   ({ params }: Described): Predicate =>
-    'error' in params ? fails : hangs;
+    params.error !== undefined ? fails : hangs;
 
 export const poolUnreadable: ProblemKind = {
   ...fromSensor('pool-unreadable'),

@@ -6,9 +6,10 @@ import { listParams } from '../../instances/instance-lists.ts';
 import { DETECTION_MS, type Reboot } from '../../members/reboot.ts';
 import type { Described, PastFinding } from '../finding.ts';
 import { CLUSTER, type ProblemKind, did, is, was } from '../kind.ts';
-import { UNREACHABLE_KEY, memberDownKey } from '../record.ts';
+import { UNREACHABLE_KEY, isWithdrawn, memberDownKey } from '../record.ts';
 import { atOnce } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
+import { beganWithDatabase } from '../../database/cut-off.ts';
 
 const CLUSTER_DOWN_KEY = 'cluster/down';
 
@@ -80,7 +81,10 @@ function findingOf(reboot: Reboot, { snapshot }: Situation, isClusterDown: boole
   const causedBy =
     isClusterDown && reboot.isWithRollcall
       ? CLUSTER_DOWN_KEY
-      : snapshot.problems?.find((each) => coversReboot(each, member, since.atMs))?.key;
+      : (
+          snapshot.problems?.find((each) => !isWithdrawn(each) && coversReboot(each, member, since.atMs)) ??
+          snapshot.problems?.find((each) => beganWithDatabase(since.atMs, each))
+        )?.key;
   const isEndSeen = downAtMs !== null && bootAtMs >= snapshot.watchedSinceMs;
   return {
     subject: { kind: 'member', name: member, member },
@@ -100,7 +104,7 @@ function findingOf(reboot: Reboot, { snapshot }: Situation, isClusterDown: boole
 }
 
 const describeReboot = ({ params }: Described): string =>
-  params['isUnclean'] === true ? 'rebooted without a clean shutdown' : 'rebooted';
+  params.isUnclean === true ? 'rebooted without a clean shutdown' : 'rebooted';
 
 export const rebooted: ProblemKind = {
   ...retrospective,

@@ -125,7 +125,7 @@ export const fewVoters: ProblemKind = {
     past: bySubject(was('short of voters'), did('did not vote')),
     resolved: bySubject(has('enough voters again'), is('voting again or replaced')),
   },
-  groupBy: ({ params }) => params['cause'],
+  groupBy: ({ params }) => params.cause,
   sentence({ members }, situation) {
     const { headroom, voters } = situation.quorum;
     const [member] = members;

@@ -57,7 +57,7 @@ const isSeenDown = (problem: Described): boolean => countOf(problem, 'unknown') 
 
 function healingSentence(problem: Described, product: string): string {
   const count = countOf(problem, 'pending');
-  const after = formatDuration(Number(problem.params['healedAfterMs']));
+  const after = formatDuration(Number(problem.params.healedAfterMs));
   const remaining = `${instanceCount(count)} ${count === 1 ? 'is' : 'are'} still down`;
   return `${product} restarted ${listed(problem, 'healed')} on ${listed(problem, 'healedTo')} after ${after}. ${remaining}.`;
 }
@@ -75,7 +75,7 @@ function resultsOf(problem: Described): string {
     countOf(problem, list) === 0 ? [] : `${listed(problem, list)} ${result}`,
   );
   const all = [
-    ...(problem.params['hostRebooted'] === true ? [`${problem.subject.member} rebooted`] : []),
+    ...(problem.params.hostRebooted === true ? [`${problem.subject.member} rebooted`] : []),
     ...results,
   ];
   return all.join('; ');

@@ -15,7 +15,7 @@ it('sends no notification for the election after a failure', () => {
   cluster.memberOverrides['node-2'] = { roles: ['database-leader', 'database'] };
   expect(cluster.run(30)).toEqual([]);
   expect(cluster.start('node-1').run(20)).toMatchObject([
-    { kind: 'ended', text: 'node-1 was offline for 50 s.' },
+    { kind: 'ended', text: 'node-1 was unreachable for 50 s.' },
   ]);
 });
 
@@ -51,7 +51,7 @@ it('keeps one incident open until the workload is back', () => {
   expect(cluster.start('node-4').run(80)).toMatchObject([
     { kind: 'updated', title: 'prod: node-4 is back, db-1 is down' },
   ]);
-  const text = expect.stringMatching(/db-1 was down for up to 2 min.* node-4 was offline for 40 s/);
+  const text = expect.stringMatching(/db-1 was down for up to 2 min.* node-4 was unreachable for 40 s/);
   const resolved = { kind: 'ended', text, incident: { startedAtMs: NOW_MS, endedAtMs: NOW_MS + 120_000 } };
   expect(showWorkload(cluster, { restarted: ['db-1'] }, { outcome: 'recovered' }).run(20)).toMatchObject([
     resolved,
@@ -91,7 +91,7 @@ it('ends the alert of a webhook with what has ended, not with what begins in the
     false,
     true,
   ]);
-  expect(ended?.text).toMatch(/^node-4 was offline for 40 s/);
+  expect(ended?.text).toMatch(/^node-4 was unreachable for 40 s/);
   expect(began?.account).toMatchObject({
     instances: [{ state: 'down', instances: [{ name: 'db-1' }] }],
     nextStep: { action: { kind: 'start', instances: [{ name: 'db-1' }] } },

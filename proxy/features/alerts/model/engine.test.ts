@@ -46,7 +46,7 @@ describe('problems', () => {
     ]);
     const messages = cluster.start('node-3').run(80);
     expect(messages).toMatchObject([
-      { kind: 'updated', title: 'prod: quorum is restored, node-2 is still offline' },
+      { kind: 'updated', title: 'prod: quorum is restored, node-2 is still unreachable' },
     ]);
     expect(messages[0]?.text).toMatch(/node-2 since 03:12 UTC.* lost for 46 s.* node-3 is back/);
     expect(titles(cluster.stop('node-4').run(30))).toEqual(['prod: node-2 and node-4 are unreachable']);
@@ -216,7 +216,7 @@ describe('notifications', () => {
         { kind: 'ended', title: expect.stringContaining('stable again') },
       ]);
       flap(4);
-      expect(titles(cluster.stop('node-4').run(700))).toEqual(['prod: node-4 is offline']);
+      expect(titles(cluster.stop('node-4').run(700))).toEqual(['prod: node-4 is unreachable']);
     },
   );
 
@@ -243,7 +243,7 @@ describe('notifications', () => {
     expect(cluster.silence(100).start('node-3').run(30)).toMatchObject([
       {
         kind: 'ended',
-        title: 'prod: quorum is restored, node-2 is still offline',
+        title: 'prod: quorum is restored, node-2 is still unreachable',
         incident: { endedAtMs: null },
       },
     ]);
@@ -288,7 +288,7 @@ describe('notifications', () => {
     cluster.overrides = { instanceProblems: [stopped('db-1')] };
     expect(cluster.stop('node-4').run(100)).toEqual([]);
     expect(cluster.state.incident?.problems).toHaveLength(2);
-    expect(cluster.run(1)).toMatchObject([{ kind: 'began', title: 'prod: node-4 is offline' }]);
+    expect(cluster.run(1)).toMatchObject([{ kind: 'began', title: 'prod: node-4 is unreachable' }]);
   });
 
   it('sends reminders until acknowledged, and clears the acknowledgment for a new problem', () => {

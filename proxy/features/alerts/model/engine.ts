@@ -20,7 +20,13 @@ import { acknowledgePages, joinCauses } from './alerts.ts';
 import { announceRun } from './announcements.ts';
 import type { Addressed, Dispatch } from './dispatch.ts';
 import { notifyChanges, notifyStatus } from './notifications.ts';
-import { describePastOutages, findPastOutages, notifyPastOutages, pastOutageId } from './past-outages.ts';
+import {
+  describeOutlook,
+  describePastOutages,
+  findPastOutages,
+  notifyPastOutages,
+  pastOutageId,
+} from './past-outages.ts';
 import { hasAcknowledgment, updateRecord, withEntry } from './record.ts';
 import { type Recipient, markSilenced } from './routing.ts';
 import { type Changes, isNotified, track } from './tracking.ts';
@@ -226,7 +232,7 @@ function advance(
 /** An outage that is already over joins the open incident, or else is an incident that is resolved at once. */
 function withPastOutages(
   outcome: IncidentTransition,
-  { problems: records = [], parts }: ClusterSnapshot,
+  { problems: records = [], parts, rings }: ClusterSnapshot,
   context: Context,
 ): IncidentTransition {
   if (parts.members.status === 'pending') return outcome;
@@ -250,7 +256,7 @@ function withPastOutages(
     text: describePastOutages(ended, current),
   });
   const dispatch = { ...current, incident };
-  const { alerts, messages } = notifyPastOutages(ended, dispatch);
+  const { alerts, messages } = notifyPastOutages(ended, dispatch, describeOutlook(records, rings));
   return {
     state: open.length === 0 ? state : { ...state, ...record, incident },
     changed: true,

@@ -6,6 +6,9 @@ import { MINUTE_MS } from '../../../domain/time.ts';
 import type { LastSent, TrackedProblem } from '../../../history/stored/incident-state.ts';
 import { accountOfTracked, isSideEffect, toAccountProblem } from './tracked-account.ts';
 import type { EndedProblem } from './tracking.ts';
+import { isMemberOutage } from '../../../domain/account/seriousness.ts';
+import { beganWithDatabase } from '../../../domain/database/cut-off.ts';
+import { DATABASE_KEY } from '../../../domain/problems/record.ts';
 
 /** What one channel knows of. `revised` has the problems that have escalated, or begun or ceased to flap. */
 export type ChannelView = {
@@ -26,6 +29,20 @@ const progressDelayOf = (afterMs: number): number => Math.min(4 * afterMs, MINUT
 /** The message about an outage has already named the instances that it leaves down. */
 const isLeftDown = (problem: TrackedProblem): boolean =>
   problem.causedBy !== undefined && toAccountProblem(problem).some(isInstanceOutage);
+
+/**
+ * The message about a host that cannot reach the others has named them and their instances. That they were really
+ * down gives the reader nothing new to do.
+ */
+const confirmsDoubt = (
+  problem: TrackedProblem,
+  sentKeys: ReadonlySet<string>,
+  situation: Situation | null,
+): boolean =>
+  sentKeys.has(DATABASE_KEY) &&
+  (isMemberOutage(problem) || problem.code === 'workload-down') &&
+  situation?.snapshot.cluster.ownHost !== undefined &&
+  (situation.snapshot.problems ?? []).some((record) => beganWithDatabase(problem.startedAtMs, record));
 
 /** A recovery that is being confirmed will change the message, or resolve the incident. */
 const isSettling = (open: readonly TrackedProblem[]): boolean =>
@@ -48,11 +65,17 @@ export function decideNews(before: LastSent | undefined, view: ChannelView, mome
 
   const [sentKeys, sentSteps, openKeys] = [new Set(before.keys), new Set(before.steps), new Set(keys)];
   const audible = new Set(open.flatMap(({ key, isSilenced }) => (isSilenced ? [] : key)));
-  const added = open.filter(({ key }) => !sentKeys.has(key) && audible.has(key));
+  const unsent = open.filter(({ key }) => !sentKeys.has(key) && audible.has(key));
+  const { confirmed = [], added = [] } = Object.groupBy(unsent, (each) =>
+    confirmsDoubt(each, sentKeys, situation) ? 'confirmed' : 'added',
+  );
+  const isConfirmed = (key: string): boolean => confirmed.some((each) => each.key === key);
   const urgent = [
     ...added.filter(({ causedBy, code }) => causedBy === undefined || code === 'workload-down'),
     ...view.revised,
-    ...steps.filter(({ id, key, isDue }) => isDue && !sentSteps.has(id) && audible.has(key)),
+    ...steps.filter(
+      ({ id, key, isDue }) => isDue && !sentSteps.has(id) && audible.has(key) && !isConfirmed(key),
+    ),
   ].map(({ key }) => key);
   // An instance that takes over from its member's workload changes nothing for the reader.
   const replaced = new Set(view.ended.flatMap(({ key, outcome }) => (outcome === 'superseded' ? key : [])));

@@ -1,6 +1,6 @@
 /** Reports the outages that were over when they were recorded, such as a fast reboot, in one notification. */
 import { isClusterOutage, isMemberOutage, worstSeverity } from '../../../domain/account/seriousness.ts';
-import { endOf, isRetrospective, occurrenceId } from '../../../domain/problems/interval.ts';
+import { endOf, isFault, isRetrospective, occurrenceId } from '../../../domain/problems/interval.ts';
 import { coversReboot } from '../../../domain/problems/kinds/reboots.ts';
 import { MINUTE_MS } from '../../../domain/time.ts';
 import type { IncidentState } from '../../../history/stored/incident-state.ts';
@@ -18,6 +18,9 @@ import { idOf } from './ids.ts';
 import type { Recipient } from './routing.ts';
 import { type EndedProblem, fromRecord, isPending } from './tracking.ts';
 import { describeAlert, wordPastOutages } from './wording.ts';
+import { beganWithDatabase } from '../../../domain/database/cut-off.ts';
+import { isOpenProblem } from '../../../domain/problems/record.ts';
+import type { SlowPolls } from '../../../wire/snapshot.ts';
 
 /** How long an outage waits for a problem that is about to open an incident, so that they share it. */
 const MAX_WAIT_MS = MINUTE_MS;
@@ -50,15 +53,33 @@ export const describePastOutages = (outages: readonly EndedProblem[], dispatch: 
 /** Webhook receivers and PagerDuty keep an alert open until its end arrives. In Alertmanager, it expires. */
 const needsEnd = ({ type }: Recipient): boolean => type === 'webhook' || type === 'pagerduty';
 
+/** Says whether anything is left to do after an outage that was over when it was found. */
+export function describeOutlook(records: readonly ProblemRecord[], { instances }: SlowPolls): string {
+  if (records.some((each) => isOpenProblem(each) && (isFault(each) || each.code === 'workload-down')))
+    return 'Not everything is running again yet.';
+  return instances.status === 'ok'
+    ? 'Everything that Rollcall watches is running again.'
+    : 'Rollcall cannot see whether the instances are running again.';
+}
+
 export const pastOutageId = (cluster: string, outages: readonly EndedProblem[]): string =>
   idOf(cluster, ...outages.map(({ key, startedAtMs }) => `${key} ${startedAtMs}`));
 
 export function notifyPastOutages(
   all: readonly EndedProblem[],
   dispatch: Dispatch,
+  outlook: string,
 ): { alerts: Alert[]; messages: Addressed[] } {
   const { incident, channels } = dispatch;
-  const outages = all.filter(({ isSilenced }) => !isSilenced);
+  // The next message about the outage that the host took part in covers its reboot.
+  const known = [...dispatch.open, ...dispatch.ended].map(({ key, startedAtMs }) => ({
+    key,
+    since: { atMs: startedAtMs },
+  }));
+  const outages = all.filter(
+    ({ isSilenced, startedAtMs }) =>
+      !isSilenced && !known.some((each) => beganWithDatabase(startedAtMs, each)),
+  );
   if (outages.length === 0) return { alerts: [], messages: [] };
   const alert: Alert = {
     id: pastOutageId(incident.cluster, outages),
@@ -72,7 +93,7 @@ export function notifyPastOutages(
   const messages = channels
     .filter((channel) => outages.some((each) => isConcerned(channel, each, dispatch)))
     .flatMap((channel) => {
-      const [start, end] = wordPastOutages(reportFor(channel, dispatch), outages);
+      const [start, end] = wordPastOutages(reportFor(channel, dispatch), outages, outlook);
       const { id } = alert;
       return [
         createAlertMessage(

@@ -26,7 +26,18 @@ const MAX_ENTRIES = 200;
 export function summaryOf(incident: Incident): IncidentSummary {
   const { id, cluster, title, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment } = incident;
   const bound = incident.endedAfterMs === undefined ? {} : { endedAfterMs: incident.endedAfterMs };
-  return { id, cluster, title, severity, currentSeverity, startedAtMs, endedAtMs, ...bound, acknowledgment };
+  return {
+    id,
+    cluster,
+    title,
+    severity,
+    currentSeverity,
+    startedAtMs,
+    endedAtMs,
+    ...bound,
+    acknowledgment,
+    ...(incident.silence && { silence: incident.silence }),
+  };
 }
 
 /** Whether the incident already has this acknowledgment, as when a client retries after a timeout. */
@@ -48,7 +59,7 @@ function textOf(problem: TrackedProblem, tense: 'present' | 'past'): string {
   if (!hasKind(problem)) return `${UNMATCHED.name} ${UNMATCHED.wording[tense][0]}`;
   const { kind, member } = problem.subject;
   const place =
-    kind === 'instance' && member !== null && problem.params['causeMember'] !== member ? ` on ${member}` : '';
+    kind === 'instance' && member !== null && problem.params.causeMember !== member ? ` on ${member}` : '';
   return paragraph(clauseOf([problem], predicateOf(problem, tense), (names) => names.join() + place));
 }
 

@@ -10,6 +10,7 @@ import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
 import type { AlertMessage, Silence } from '../../../wire/alerts.ts';
 import { activeSilences } from './silences.ts';
 import { POOL_USERS } from '../../../domain/resources/pool-users.ts';
+import type { Incident } from '../../../wire/incident.ts';
 
 export type Recipient = Pick<
   AlertChannel,
@@ -44,7 +45,9 @@ function affects(
     code === 'pool-unreadable' ||
     POOL_USERS in params
   )
-    return !('projects' in params) || namesIn(problem, 'projects').some((each) => projects.includes(each));
+    return (
+      params.projects === undefined || namesIn(problem, 'projects').some((each) => projects.includes(each))
+    );
   if (subject.kind === 'cluster') return severity !== 'degraded' || listsAny(problem);
   if (!isMemberOutage(problem) && code !== 'healed') return listsAny(problem);
   const workloads = problems.filter(({ key }) => key === workloadKey(subject.member));
@@ -84,17 +87,17 @@ export function wantsAnnouncement(channel: Recipient, cluster: string, member: s
   );
 }
 
+type Silenceable = Pick<TrackedProblem, 'key' | 'subject' | 'causedBy'>;
+
 /** A member's silence also covers what its problems have caused. A quorum loss has no single cause. */
-export function markSilenced<T extends TrackedProblem>(
-  problems: readonly T[],
-  silences: readonly Silence[],
-  cluster: string,
-  nowMs: number,
-): T[] {
-  const active = activeSilences(silences, cluster, nowMs);
+function silenceFinder(
+  problems: readonly Silenceable[],
+  active: readonly Silence[],
+): (problem: Silenceable) => Silence | undefined {
   const members = new Map(problems.map(({ key, subject }) => [key, subject.member]));
-  const isSilenced = ({ subject, causedBy = '' }: TrackedProblem): boolean =>
-    active.some(({ member, instance }) =>
+  const longestFirst = active.toSorted((a, b) => b.toMs - a.toMs);
+  return ({ subject, causedBy = '' }) =>
+    longestFirst.find(({ member, instance }) =>
       instance === undefined
         ? member === null ||
           member === subject.member ||
@@ -104,5 +107,23 @@ export function markSilenced<T extends TrackedProblem>(
           subject.name === instance.name &&
           subject.project === instance.project,
     );
-  return problems.map((problem) => ({ ...problem, isSilenced: isSilenced(problem) }));
+}
+
+export function markSilenced<T extends TrackedProblem>(
+  problems: readonly T[],
+  silences: readonly Silence[],
+  cluster: string,
+  nowMs: number,
+): T[] {
+  const silenceOf = silenceFinder(problems, activeSilences(silences, cluster, nowMs));
+  return problems.map((problem) => ({ ...problem, isSilenced: silenceOf(problem) !== undefined }));
+}
+
+export function withSilence(incident: Incident, silences: readonly Silence[], nowMs: number): Incident {
+  const open = incident.problems.filter(({ endedAtMs }) => endedAtMs === null);
+  const silenceOf = silenceFinder(open, activeSilences(silences, incident.cluster, nowMs));
+  const [first] = open.flatMap((each) => silenceOf(each) ?? []).toSorted((a, b) => a.toMs - b.toMs);
+  if (first === undefined) return incident;
+  const coversAll = open.every((each) => each.causedBy !== undefined || silenceOf(each) !== undefined);
+  return { ...incident, silence: { by: first.by, toMs: first.toMs, coversAll } };
 }

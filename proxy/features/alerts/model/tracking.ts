@@ -70,6 +70,8 @@ function update(problem: TrackedProblem, record: ProblemRecord | undefined, nowM
     clearSeenMs: end === undefined ? null : (problem.clearSeenMs ?? nowMs),
     outcome: end === undefined || end.outcome === 'recovered' ? null : end.outcome,
   };
+  if (problem.isOpen && isMemberOutage(problem))
+    next.params = { ...next.params, notifiedAs: problem.params.notifiedAs ?? problem.code };
   if (next.status !== 'present') return next;
   if (!isNotified(record)) return next.isOpen ? next : { ...next, status: 'recovering', firstSeenMs: nowMs };
   if (next.follows !== null) return revise({ ...next, follows: null }, 'began');

@@ -121,13 +121,14 @@ export const describeAlert = (report: Report, news: News): string =>
 export function wordPastOutages(
   report: Report,
   outages: readonly EndedProblem[],
+  outlook: string,
 ): [began: Wording, ended: Wording] {
   const past = { ...report, open: [], ended: outages };
   const account = accountFor(past);
   const [worst] = groupAlike(account.ended, (each) => predicateOf(each, 'present'));
   const happened = worst ? clauseOfAlike(worst, predicateOf(worst[0], 'present'), shortList).text : '';
   const open = report.open.length === 0 ? null : titleOf(accountFor({ ...report, ended: [] }));
-  const text = paragraph(describeAlert(past, undefined), open === null ? '' : `Also, ${open.text}.`);
+  const text = paragraph(describeAlert(past, undefined), open === null ? outlook : `Also, ${open.text}.`);
   const title = paragraph(`${shortName(report.name)}: ${happened}`)
     .slice(0, MAX_TITLE_LENGTH)
     .toWellFormed();

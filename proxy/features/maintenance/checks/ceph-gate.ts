@@ -76,7 +76,7 @@ export function cephRebootGates({ problems = [] }: ClusterSnapshot): Gate[] {
   );
   if (fault === undefined) return [];
   const cause =
-    fault.level === 'critical' ? 'critical' : fault.params['id'] === 'unread' ? 'no-response' : 'unclean';
+    fault.level === 'critical' ? 'critical' : fault.params.id === 'unread' ? 'no-response' : 'unclean';
   const message = `${clauseOf([fault], predicateOf(fault, 'present'))}.`;
   return [{ ...GATE, state: 'failed', causes: [`${cause} ceph`], message }];
 }

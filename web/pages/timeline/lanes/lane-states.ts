@@ -110,7 +110,7 @@ export function memberStates(
   return flatten(problems, [...status, ...probes], baseAt, { fromMs: status[0]?.fromMs ?? toMs, toMs });
 }
 
-/** The timeline loads no states of instances, pools and networks, so their lanes are blank between problems. */
+/** For pools, networks and instances that were not down. Their lanes are blank between problems. */
 export function resourceStates(
   problems: readonly ProblemRecord[],
   unobserved: readonly Bounds[],

@@ -4,11 +4,13 @@ import { overlaps } from '~domain/problems/interval.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { type Lane, laneProbeLabel, laneProbeShape } from '../../../components/lanes/member-lanes.ts';
-import type { Bounds } from '../../../lib/time/intervals.ts';
+import { type Bounds, within } from '../../../lib/time/intervals.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import { type TimelineFilter, includesKind } from '../../../url/timeline-filter.ts';
 import { type LaneStates, statusState } from './lane-states.ts';
 import type { TimelineEvent } from '../events/timeline-event.ts';
+import type { InstanceSpans } from '~wire/instance-history.ts';
+import { toSpanIntervals } from '../../../components/instances/span-states.ts';
 
 export type SubjectLane = {
   key: string;
@@ -56,4 +58,28 @@ export function resourceLanes(
       return { key, name: nameOf(subject), subject, states: statesOf(own), events: [] };
     })
     .toSorted((a, b) => compareNatural(a.key, b.key));
+}
+
+/** Returns a lane for each instance that was down within `bounds`. Its open span lasts until `liveUntilMs`. */
+export function instanceLanes(
+  loaded: InstanceSpans | undefined,
+  bounds: Bounds,
+  liveUntilMs: number | null,
+): SubjectLane[] {
+  return (loaded?.instances ?? []).flatMap(({ project, name, spans }): SubjectLane[] => {
+    const current = spans.map((span, index) =>
+      index === spans.length - 1 ? { ...span, toMs: Math.max(span.toMs, liveUntilMs ?? 0) } : span,
+    );
+    const outage = within(current, bounds).findLast(({ condition }) => condition === 'down');
+    if (outage === undefined) return [];
+    const subject = { kind: 'instance', name, project, member: outage.member } as const;
+    const label = nameOf(subject);
+    return [{ key: `instance/${label}`, name: label, subject, states: toSpanIntervals(current), events: [] }];
+  });
+}
+
+/** Lists each lane after those of its member. Lanes whose member is not shown come last. */
+export function underMembers(members: readonly SubjectLane[], others: readonly SubjectLane[]): SubjectLane[] {
+  const groups = Map.groupBy([...members, ...others], ({ subject }) => subject.member);
+  return [...groups.values()].flat();
 }

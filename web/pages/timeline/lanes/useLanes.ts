@@ -50,6 +50,14 @@ export function useLanes(cluster: string, view: TimelineView, dashboard: Cluster
   const names = namesInRange.filter(
     (name) => matchesMember(filter, name) && (view.lanes === 'all' || hasProblem(name)),
   );
-  const timeline = buildTimelineData(names, history, dashboard, filter, bounds, view.expanded);
+  const timeline = buildTimelineData(
+    names,
+    history,
+    dashboard,
+    filter,
+    bounds,
+    view.expanded,
+    loaded.instances,
+  );
   return { extent, bounds, loaded, filter, history, namesInRange, names, timeline };
 }

@@ -13,6 +13,7 @@ import { FittingText } from '../text/FittingText.tsx';
 import { WallAffected } from './WallAffected.tsx';
 import { WallSentence } from '../text/WallSentence.tsx';
 import { useWallDisplay } from '../wall-display.ts';
+import { SilencedBy } from '../../../components/incidents/SilencedBy.tsx';
 
 /** Further problems are counted, so that the worst one stays large. */
 const MAX_PROBLEMS = 4;
@@ -66,6 +67,15 @@ export function WallProblems({ board }: { board: ClusterDashboard }) {
             ),
           )}
         />
+        {incident?.silence && (
+          <p className="wall-label line-clamp-2 shrink-0 border-t border-line pt-[0.7em]">
+            {proxyLost && 'Last known: '}
+            <SilencedBy
+              silence={incident.silence}
+              until={<Time atMs={incident.silence.toMs} nowMs={nowMs} />}
+            />
+          </p>
+        )}
         {incident?.acknowledgment && (
           <section
             aria-label="Acknowledgment"

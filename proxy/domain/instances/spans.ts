@@ -1,0 +1,90 @@
+/** Reads an instance's spans. Its list entry, page, lane and availability all use these functions. */
+import type { InstanceSpan, SpanCause, SpanEnding } from '../../wire/instance-history.ts';
+import { operationNoun } from './instance-requests.ts';
+
+/** Consecutive spans in which the instance was down, or stopped for planned work. */
+export type InstanceOutage = Pick<InstanceSpan, 'fromMs' | 'toMs' | 'member' | 'cause' | 'ending'> & {
+  condition: 'down' | 'planned';
+  /** Less than the length of the outage if the state was unknown for a part of it. */
+  knownMs: number;
+  /** Whether the state was unknown just before or after it, so that it may have lasted longer. */
+  isLowerBound: boolean;
+};
+
+const lengthOf = ({ fromMs, toMs }: Pick<InstanceSpan, 'fromMs' | 'toMs'>): number => toMs - fromMs;
+
+/** The first reading after an event takes a moment, which leaves no real doubt. */
+const MIN_DOUBT_MS = 10_000;
+
+const isDoubt = (span: InstanceSpan | undefined): boolean =>
+  span?.condition === 'unknown' && lengthOf(span) >= MIN_DOUBT_MS;
+
+/** Oldest first. */
+export function outagesOf(spans: readonly InstanceSpan[]): InstanceOutage[] {
+  const outages: InstanceOutage[] = [];
+  let isOpen = false;
+  for (const [index, span] of spans.entries()) {
+    const { condition, fromMs, toMs, member, cause, ending } = span;
+    if (condition === 'unknown') continue;
+    if (condition !== 'down' && condition !== 'planned') {
+      isOpen = false;
+      continue;
+    }
+    let open = isOpen ? outages.at(-1) : undefined;
+    isOpen = true;
+    if (open?.condition !== condition || open.ending !== undefined) {
+      open = { condition, fromMs, toMs, member, knownMs: 0, isLowerBound: false, ...(cause && { cause }) };
+      outages.push(open);
+    }
+    open.toMs = toMs;
+    open.knownMs += lengthOf(span);
+    open.isLowerBound ||= isDoubt(spans[index - 1]) || isDoubt(spans[index + 1]);
+    if (ending) open.ending = ending;
+  }
+  return outages;
+}
+
+export const timeIn = (spans: readonly InstanceSpan[], condition: InstanceSpan['condition']): number =>
+  spans.reduce((sum, span) => sum + (span.condition === condition ? lengthOf(span) : 0), 0);
+
+/** Only time in which the instance was expected to run counts. Returns null if there was none. */
+export function availabilityOf(spans: readonly InstanceSpan[]): number | null {
+  const [upMs, downMs] = [timeIn(spans, 'up'), timeIn(spans, 'down')];
+  return upMs + downMs === 0 ? null : upMs / (upMs + downMs);
+}
+
+export function describeCause(cause: SpanCause | undefined): string {
+  switch (cause?.kind) {
+    case 'host':
+      return `${cause.member} ${cause.rebooted ? 'went down and rebooted' : 'went down'}`;
+    case 'planned-work':
+      return `Maintenance of ${cause.member}`;
+    case 'failed-work':
+      return `Left stopped by the maintenance of ${cause.member}`;
+    case 'operation': {
+      const text = `A ${operationNoun(cause.description)}${cause.by === null ? '' : ` by ${cause.by}`}`;
+      return cause.error === null ? text : `${text} failed: "${cause.error}"`;
+    }
+    case 'exit':
+      return 'Stopped without a request';
+    case 'error':
+      return 'In Error';
+    case 'frozen':
+      return 'Frozen without a request';
+    case 'unknown':
+    case undefined:
+      return 'Unknown';
+  }
+}
+
+export function describeEnding({ kind, by, member }: SpanEnding): string {
+  const verb = {
+    restarted: 'Restarted',
+    moved: `Restarted on ${member}`,
+    started: 'Started',
+    stopped: 'Left stopped',
+    dismissed: 'Dismissed',
+    removed: 'Deleted',
+  }[kind];
+  return by === undefined ? verb : `${verb} by ${by}`;
+}

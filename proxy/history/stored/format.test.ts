@@ -1,0 +1,35 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import * as z from 'zod/mini';
+
+/** Returns one line for each field, with what a row may contain there. */
+function fieldsOf(schema: z.core.JSONSchema._JSONSchema, path: string): [string, string][] {
+  if (typeof schema === 'boolean') return [[path, 'any']];
+  const { properties, required = [], items, anyOf, oneOf, additionalProperties, type } = schema;
+  const variants = anyOf ?? oneOf;
+  const values = schema.enum ?? (schema.const === undefined ? undefined : [schema.const]);
+  if (variants) return variants.flatMap((each) => fieldsOf(each, path));
+  if (items) return [items].flat().flatMap((each) => fieldsOf(each, `${path}[]`));
+  if (type !== 'object') return [[path, values?.join(' ') ?? String(type ?? 'any')]];
+  return [
+    ...Object.entries(properties ?? {}).flatMap(([name, field]) =>
+      fieldsOf(field, `${path}.${name}${required.includes(name) ? '' : '?'}`),
+    ),
+    ...(additionalProperties ? fieldsOf(additionalProperties, `${path}.*`) : []),
+  ];
+}
+
+// Old rows must stay readable. Update the snapshot only for a new optional field or a new value.
+test('the stored format changes only on purpose', async () => {
+  const files = readdirSync(import.meta.dirname).filter((file) => /^[a-z-]+\.ts$/.test(file));
+  const lines = [];
+  for (const file of files.toSorted())
+    for (const [name, schema] of Object.entries(await import(join(import.meta.dirname, file)))) {
+      if (!(schema instanceof z.core.$ZodType)) continue;
+      const fields = fieldsOf(z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }), name);
+      for (const [path, types] of Map.groupBy(fields, ([each]) => each))
+        lines.push(`${path}: ${[...new Set(types.map(([, type]) => type))].join(' | ')}`);
+    }
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('format.txt');
+});

@@ -1,0 +1,79 @@
+/**
+ * The values that the sentences of a problem need, by the kinds that use them. They are parsed with the record, so
+ * code reads them as typed fields.
+ */
+import * as z from 'zod/mini';
+
+/** Any parameter can be absent or null. */
+const param = <T extends z.ZodMiniType>(type: T) => z.exactOptional(z.nullable(type));
+const NAMES = z.array(z.string());
+const [text, number, flag, names] = [param(z.string()), param(z.number()), param(z.boolean()), param(NAMES)];
+
+/** `instance-stopped`, `instance-not-restarted`, `instance-error`, `instance-frozen` and `instance-restart-loop`. */
+const INSTANCE = {
+  cause: text,
+  causeMember: text,
+  failed: param(z.union([z.boolean(), NAMES])),
+  operation: text,
+  requestor: text,
+  error: text,
+  needs: text,
+  needsKind: text,
+  fullPool: text,
+  isVm: flag,
+  noAutostart: flag,
+  outOfMemory: flag,
+  unresponsive: flag,
+  /** Who started the instance, or restored the member. */
+  by: text,
+};
+
+/** The phases of a member's outage, and unfinished work. */
+const MEMBER = {
+  status: param(z.union([z.string(), z.number()])),
+  failure: text,
+  run: text,
+  isHealed: flag,
+  isUnexplained: flag,
+  isWithdrawn: flag,
+  nextState: text,
+  /** The code with which the outage was first notified. */
+  notifiedAs: text,
+};
+
+/** `workload-down` and `rebooted`. Their lists of instances are read with `instancesIn`. */
+const WORKLOAD = {
+  hostRebooted: flag,
+  isUnclean: flag,
+  lastSeenAtMs: number,
+  bootAtMs: number,
+  healedAfterMs: number,
+  arePendingLocal: flag,
+};
+
+/** `cut-off`, `quorum-lost` and `failure-domain`. */
+const DATABASE = { host: text, hidden: names, wasRefused: flag, domain: text };
+
+/** Capacity, certificates, recording and the kinds that sensors report. */
+const READINGS = {
+  id: text,
+  percent: number,
+  threshold: number,
+  isEstimated: flag,
+  certificate: text,
+  notAfterMs: number,
+  reason: text,
+  description: text,
+  seconds: number,
+  condition: text,
+  driver: text,
+  projects: names,
+};
+
+const DECLARED = { ...INSTANCE, ...MEMBER, ...WORKLOAD, ...DATABASE, ...READINGS };
+export type ParamName = keyof typeof DECLARED;
+
+export const ProblemParams = z
+  .catchall(z.object(DECLARED), z.union([z.string(), z.number(), z.boolean(), z.null(), NAMES]))
+  .register(z.globalRegistry, { propertyNames: { type: 'string' } });
+export type ProblemParams = z.infer<typeof ProblemParams>;
