@@ -8,7 +8,7 @@ import './bin/follow-npm.mjs';
 import { FLAGS } from './bin/memory.mjs';
 import { OLDEST_NODE, isNewEnough } from './bin/oldest-node.mjs';
 
-// Messages show commands in a form that runs this installation (proxy/util/invocation.ts). A wrapper sets its own path.
+// Messages show commands in a form that runs this installation (proxy/core/util/invocation.ts). A wrapper sets its own path.
 process.env.ROLLCALL_LAUNCHER ??= fileURLToPath(import.meta.url);
 
 // A service reloads on SIGHUP (proxy/main.ts), so the signal must not end it while it loads.

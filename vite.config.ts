@@ -5,10 +5,10 @@ import { brotliCompress, constants, gzip } from 'node:zlib';
 import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
 import { defineConfig, normalizePath, type Plugin } from 'vite';
-import { streamPage } from './proxy/http/page/html-stream.ts';
-import { ClusterResponse, ClustersResponse } from './proxy/wire/api.ts';
-import type { FirstPage } from './proxy/wire/first-page.ts';
-import { Installation } from './proxy/wire/installation.ts';
+import { streamPage } from './proxy/core/http/page/html-stream.ts';
+import { ClusterResponse, ClustersResponse } from './proxy/core/wire/api.ts';
+import type { FirstPage } from './proxy/core/wire/first-page.ts';
+import { Installation } from './proxy/core/wire/installation.ts';
 
 const proxyAddress = process.env['ROLLCALL_DEV_PROXY'] ?? 'http://127.0.0.1:8484';
 const proxyPaths = ['/api', '/1.0', '/lxd', '/healthz', '/readyz', '/metrics'];
@@ -27,8 +27,9 @@ export default defineConfig({
   ],
   resolve: {
     alias: {
-      '~wire': `${import.meta.dirname}/proxy/wire`,
-      '~domain': `${import.meta.dirname}/proxy/domain`,
+      '~wire': `${import.meta.dirname}/proxy/core/wire`,
+      '~domain': `${import.meta.dirname}/proxy/core/domain`,
+      '~features': `${import.meta.dirname}/proxy/features`,
     },
   },
   // Assets refer to each other by relative URLs, so one build works under any base path.
@@ -95,7 +96,7 @@ function commonModules(graph: ModuleGraph): ReadonlySet<string> {
   for (const module of common) {
     const { importedIds = [], dynamicallyImportedIds = [] } = graph.getModuleInfo(module) ?? {};
     for (const id of importedIds) common.add(id);
-    if (module.endsWith('/web/routes.tsx')) continue;
+    if (module.endsWith('/web/app/routes.tsx')) continue;
     for (const id of dynamicallyImportedIds)
       if (!ON_DEMAND.test(id) && !usesLargePackage(id, graph)) common.add(id);
   }

@@ -11,8 +11,9 @@ const CLUSTER_TIMEOUT_MS = 120_000;
 const tags = [{ name: 'slow', description: 'Excluded from `npm test`.' }];
 
 const alias = {
-  '~wire': `${import.meta.dirname}/proxy/wire`,
-  '~domain': `${import.meta.dirname}/proxy/domain`,
+  '~wire': `${import.meta.dirname}/proxy/core/wire`,
+  '~domain': `${import.meta.dirname}/proxy/core/domain`,
+  '~features': `${import.meta.dirname}/proxy/features`,
 };
 
 /** These files take minutes. They start first to shorten the whole run. */

@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod/mini';
-import { MINUTE_MS } from '../proxy/domain/time.ts';
+import { MINUTE_MS } from '../proxy/core/domain/time.ts';
 import { type RollcallActor, startRollcall } from './actors/rollcall.ts';
 import { type Upstream, startSimulated } from './actors/upstream.ts';
 import { runBenchmark } from './harness/command.ts';

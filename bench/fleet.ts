@@ -1,7 +1,7 @@
 /** Measures Rollcall's CPU and memory usage with 100 clusters. */
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ClustersResponse } from '../proxy/wire/api.ts';
+import { ClustersResponse } from '../proxy/core/wire/api.ts';
 import { type Actor, startActor } from './actors/actor.ts';
 import { PROXY_ARGS } from './actors/rollcall.ts';
 import { startViewers } from './actors/viewers.ts';

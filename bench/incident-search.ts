@@ -1,5 +1,5 @@
 /** Measures searches in a year of incidents, through the API of a running Rollcall. */
-import { IncidentsResponse } from '../proxy/wire/incident.ts';
+import { IncidentsResponse } from '../proxy/core/wire/incident.ts';
 import { writeIncidents } from './actors/incident-history.ts';
 import { CLUSTER_KEY, startRollcall } from './actors/rollcall.ts';
 import { startSimulated } from './actors/upstream.ts';

@@ -1,6 +1,6 @@
 /** Measures Rollcall's memory and CPU usage, with no viewers and with 50. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { InstancesResponse } from '../proxy/wire/detail.ts';
+import { InstancesResponse } from '../proxy/core/wire/detail.ts';
 import { type RollcallActor, startRollcall } from './actors/rollcall.ts';
 import { startSimulated } from './actors/upstream.ts';
 import { startViewers } from './actors/viewers.ts';

@@ -1,9 +1,9 @@
 /** Measures the prediction of all single failures of a large cluster. No requests are sent. */
-import { GIB } from '../proxy/domain/placement/testing/state.ts';
-import type { PlacementInstance } from '../proxy/domain/placement/types.ts';
-import { assessResilience } from '../proxy/domain/resilience/assess.ts';
-import { healing, host, inputOf, remote } from '../proxy/domain/resilience/testing/inputs.ts';
-import type { ResilienceInput } from '../proxy/domain/resilience/types.ts';
+import { GIB } from '../proxy/core/domain/placement/testing/state.ts';
+import type { PlacementInstance } from '../proxy/core/domain/placement/types.ts';
+import { assessResilience } from '../proxy/features/resilience/rules/assess.ts';
+import { healing, host, inputOf, remote } from '../proxy/features/resilience/rules/testing/inputs.ts';
+import type { ResilienceInput } from '../proxy/features/resilience/rules/types.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure, withRange } from './harness/format.ts';
 import type { BenchmarkResults } from './harness/report.ts';

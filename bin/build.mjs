@@ -13,8 +13,9 @@ const BUILDS = [
     inputs: [
       'web',
       'docs',
-      'proxy/wire',
-      'proxy/domain',
+      'proxy/core/wire',
+      'proxy/core/domain',
+      'proxy/features',
       'index.html',
       'vite.config.ts',
       'tsconfig.base.json',

@@ -1,8 +1,8 @@
-// web/pages/docs/manual.test.tsx checks that the app serves each of these pages.
+// web/features/manual/manual.test.tsx checks that the app serves each of these pages.
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { anchorGenerator } from '../proxy/domain/text/heading-anchors.ts';
+import { anchorGenerator } from '../proxy/core/domain/text/heading-anchors.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 

@@ -46,7 +46,7 @@ function withoutShebang(path: string): Buffer {
   return content.toString('latin1', 0, 2) === '#!' ? content.subarray(content.indexOf('\n')) : content;
 }
 
-/** Records the kind of installation for proxy/cli/service/installation.ts, and writes the `rollcall` command. */
+/** Records the kind of installation for proxy/features/setup/service/installation.ts, and writes the `rollcall` command. */
 export function finishApplication(directory: string, distribution: 'deb' | 'archive'): void {
   const { name, version, license, type, engines } = JSON.parse(
     readFileSync(join(ROOT, 'package.json'), 'utf8'),

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
-import { COMMANDS } from '../proxy/cli/commands.ts';
+import { COMMANDS } from '../proxy/core/cli/commands.ts';
 import { formatBashCompletion } from './completion.ts';
 
 /** Returns what Bash offers at the end of `line`, in this directory. */

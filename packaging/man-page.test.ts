@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { COMMANDS } from '../proxy/cli/commands.ts';
+import { COMMANDS } from '../proxy/core/cli/commands.ts';
 import { formatManPage } from './man-page.ts';
 
 const page = formatManPage('1.0.0', new Date(0));

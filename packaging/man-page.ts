@@ -1,5 +1,5 @@
 /** Generates rollcall(1) from the command definitions. */
-import { COMMANDS, type CommandInfo } from '../proxy/cli/commands.ts';
+import { COMMANDS, type CommandInfo } from '../proxy/core/cli/commands.ts';
 import {
   ENVIRONMENT,
   type HelpRow,
@@ -7,7 +7,7 @@ import {
   detailsOf,
   generalOptions,
   usageOf,
-} from '../proxy/cli/help.ts';
+} from '../proxy/core/cli/help.ts';
 
 const FILES: readonly HelpRow[] = [
   ['/etc/rollcall/rollcall.yaml', 'configuration of the service'],

@@ -6,34 +6,34 @@ import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { isatty } from 'node:tty';
 import type { Logger } from 'pino';
-import { adaptOutput } from './cli/adapt-output.ts';
-import { check, formatWarnings, configErrorOutput } from './cli/check.ts';
-import { type CommandLine, parseCommandLine } from './cli/command-line.ts';
-import { listenErrorOutput } from './cli/listen-error.ts';
-import { EXIT, type Output, dataInUse, errorOutput } from './cli/output.ts';
-import { enterServiceContext } from './cli/service/context.ts';
-import { readInstallation } from './cli/service/installation.ts';
-import type { Config } from './config/config.ts';
-import { type ServerHandover, createBrowserEnrollment } from './features/enroll/browser-enrollment.ts';
-import { systemFiles } from './config/files.ts';
-import { type ConfigResult, DEFAULT_FILE, parseConfig } from './config/parse-config.ts';
-import { cacheUntilFilesChange } from './config/file-cache.ts';
-import { waitForAddress } from './app/listen-address.ts';
+import { adaptOutput } from './core/cli/adapt-output.ts';
+import { check, formatWarnings, configErrorOutput } from './core/cli/check.ts';
+import { type CommandLine, parseCommandLine } from './core/cli/command-line.ts';
+import { listenErrorOutput } from './core/cli/listen-error.ts';
+import { EXIT, type Output, dataInUse, errorOutput } from './core/cli/output.ts';
+import { enterServiceContext } from './features/setup/service/context.ts';
+import { readInstallation } from './features/setup/service/installation.ts';
+import type { Config } from './core/config/config.ts';
+import { type ServerHandover, createBrowserEnrollment } from './features/setup/enroll/browser-enrollment.ts';
+import { systemFiles } from './core/config/files.ts';
+import { type ConfigResult, DEFAULT_FILE, parseConfig } from './core/config/parse-config.ts';
+import { cacheUntilFilesChange } from './core/config/file-cache.ts';
+import { waitForAddress } from './core/http/listen-address.ts';
 import { createRestarter } from './app/restart.ts';
-import { logDamagedRows } from './history/upkeep/damaged-rows.ts';
-import { warnIfEmptyFile } from './history/location/empty-file.ts';
-import { type Lock, acquireLock } from './history/location/lock.ts';
-import { openInThread } from './history/worker.ts';
-import { allowDistantServers } from './util/connection-attempts.ts';
-import { escapeLines } from './util/escape-control-characters.ts';
-import { readNetworkIdentity } from './util/network-identity.ts';
-import { INVOCATION } from './util/invocation.ts';
-import { createLog } from './util/log.ts';
-import { err } from './util/result.ts';
+import { logDamagedRows } from './core/history/upkeep/damaged-rows.ts';
+import { warnIfEmptyFile } from './core/history/location/empty-file.ts';
+import { type Lock, acquireLock } from './core/history/location/lock.ts';
+import { openInThread } from './core/history/worker.ts';
+import { allowDistantServers } from './core/util/connection-attempts.ts';
+import { escapeLines } from './core/util/escape-control-characters.ts';
+import { readNetworkIdentity } from './core/util/network-identity.ts';
+import { INVOCATION } from './core/util/invocation.ts';
+import { createLog } from './core/util/log.ts';
+import { err } from './core/util/result.ts';
 import { type Service, serve } from './app/serve.ts';
 import { checkConfigChange } from './app/config-change.ts';
-import { VERSION } from './util/version.ts';
-import { keepOutputHarmless, lossy } from './util/lossy-output.ts';
+import { VERSION } from './core/util/version.ts';
+import { keepOutputHarmless, lossy } from './core/util/lossy-output.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 const IN_MEMORY = ':memory:';
@@ -118,7 +118,7 @@ async function start(readSettings: () => ConfigResult, configFile: string): Prom
         configFile,
         endsDemo: served.clusters.length === 0,
         async enroll(draft) {
-          const { enroll, systemPlace } = await import('./cli/all-commands.ts');
+          const { enroll, systemPlace } = await import('./app/all-commands.ts');
           return enroll({ ...draft, configPath: configFile, nowMs: Date.now(), place: systemPlace, pause });
         },
         readSettings() {
@@ -254,7 +254,7 @@ async function runCommand({ command, given: typed }: Extract<CommandLine, { kind
     await start(cacheUntilFilesChange(readSettings), resolve(cwd, given.values.config ?? DEFAULT_FILE));
     return;
   }
-  const commands = await import('./cli/all-commands.ts');
+  const commands = await import('./app/all-commands.ts');
   if (command === 'enroll') {
     const { enrollCommand, systemPlace } = commands;
     const { stdin } = process;

@@ -2,7 +2,7 @@ import { basename, resolve } from 'node:path';
 import { defineConfig, normalizePath, type Plugin } from 'vite';
 
 const MAIN = 'proxy/main.ts';
-const HISTORY_WORKER = 'proxy/history/worker/thread.ts';
+const HISTORY_WORKER = 'proxy/core/history/worker/thread.ts';
 const DOCTOR_WORKER = 'proxy/features/doctor/history-thread.ts';
 const LAZY_MODULES = 'proxy/app/lazy-modules.ts';
 

@@ -1,15 +1,15 @@
 /** Builds a year of history by repeating the resolved incidents that version 1.0.0 recorded. */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { DAY_MS } from '../../proxy/domain/time.ts';
-import { VIEW_KINDS, instanceKind } from '../../proxy/history/facts.ts';
-import { historyFile } from '../../proxy/history/location/location.ts';
-import { incidentRecords } from '../../proxy/history/read/incidents.ts';
-import { unwrap } from '../../proxy/history/read/store-reads.ts';
-import { openSqlite } from '../../proxy/history/sqlite.ts';
-import type { Fact } from '../../proxy/history/store.ts';
-import { INCIDENT_KIND, PastIncident } from '../../proxy/history/stored/incident-records.ts';
-import { batch } from '../../proxy/history/testing/batches.ts';
+import { DAY_MS } from '../../proxy/core/domain/time.ts';
+import { VIEW_KINDS, instanceKind } from '../../proxy/core/history/facts.ts';
+import { historyFile } from '../../proxy/core/history/location/location.ts';
+import { incidentRecords } from '../../proxy/core/history/read/incidents.ts';
+import { unwrap } from '../../proxy/core/history/read/store-reads.ts';
+import { openSqlite } from '../../proxy/core/history/sqlite.ts';
+import type { Fact } from '../../proxy/core/history/store.ts';
+import { INCIDENT_KIND, PastIncident } from '../../proxy/core/history/stored/incident-records.ts';
+import { batch } from '../../proxy/core/history/testing/batches.ts';
 import { readReleased } from '../../proxy/testing/released.ts';
 
 const MEMBERS = ['node-1', 'node-2', 'node-3', 'node-4', 'node-5'];

@@ -11,7 +11,7 @@ import { webkit } from './webkit.ts';
 
 const ENGINES = [firefox, webkit];
 
-/** web/routes.test.ts keeps this file equal to the route table. */
+/** web/app/routes.test.ts keeps this file equal to the route table. */
 const ROUTES = readFileSync(join(import.meta.dirname, 'routes.txt'), 'utf8')
   .trim()
   .split(/\r?\n/);

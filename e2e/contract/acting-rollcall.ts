@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect } from 'vitest';
-import { openSqlite } from '../../proxy/history/sqlite.ts';
+import { openSqlite } from '../../proxy/core/history/sqlite.ts';
 import type { Service } from '../../proxy/app/serve.ts';
 import { startService } from '../../proxy/testing/service.ts';
 import {
@@ -10,7 +10,7 @@ import {
   type ActionRun,
   ActionStarted,
   ActionsResponse,
-} from '../../proxy/wire/action.ts';
+} from '../../proxy/core/wire/action.ts';
 import type { Identity } from '../clusters/cluster.ts';
 import { eventually } from './eventually.ts';
 import type { Subject } from './subject.ts';

@@ -8,7 +8,7 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { fetchServerFingerprint } from '../../proxy/http/tls/testing/handshake.ts';
+import { fetchServerFingerprint } from '../../proxy/core/http/tls/testing/handshake.ts';
 import { pollFor } from '../clusters/poll-for.ts';
 import { freePort } from '../proxy-process.ts';
 import type { Kind, FrontLayout } from './kinds.ts';

@@ -1,12 +1,12 @@
 /** An operator who uses the dashboard and follows its advice. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { IncidentsResponse } from '../../proxy/wire/incident.ts';
+import { IncidentsResponse } from '../../proxy/core/wire/incident.ts';
 import {
   type MaintenanceCommand,
   MaintenancePlan,
   MaintenanceRuns,
-} from '../../proxy/wire/maintenance-run.ts';
+} from '../../proxy/core/wire/maintenance-run.ts';
 import { type Api, CLUSTER } from './checker.ts';
 import { inTrueTime, trueNow } from './clock.ts';
 import type { DashboardStep } from './scenario.ts';

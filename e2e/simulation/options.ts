@@ -1,7 +1,7 @@
 /** The command line of `npm run simulate`. */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { type Result, err, ok } from '../../proxy/util/result.ts';
+import { type Result, err, ok } from '../../proxy/core/util/result.ts';
 
 export const USAGE = `Usage: npm run simulate -- (--seed N | --seeds FROM..TO | --replay FILE) [OPTIONS]
 

@@ -1,7 +1,7 @@
 /** The webhook that receives Rollcall's notifications. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import { AlertMessage } from '../../proxy/wire/alerts.ts';
+import { AlertMessage } from '../../proxy/core/wire/alerts.ts';
 import type { RunLog } from './checker.ts';
 import { inTrueTime, trueNow } from './clock.ts';
 

@@ -3,16 +3,16 @@ import { cpSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Service, serve } from '../../proxy/app/serve.ts';
-import { type Config, EXTRA_KINDS } from '../../proxy/config/config.ts';
-import { systemFiles } from '../../proxy/config/files.ts';
-import { DEFAULT_FILE, parseConfig } from '../../proxy/config/parse-config.ts';
-import { formatProblem } from '../../proxy/config/problems.ts';
-import { openStore } from '../../proxy/history/open.ts';
-import { createLog } from '../../proxy/util/log.ts';
+import { type Config, EXTRA_KINDS } from '../../proxy/core/config/config.ts';
+import { systemFiles } from '../../proxy/core/config/files.ts';
+import { DEFAULT_FILE, parseConfig } from '../../proxy/core/config/parse-config.ts';
+import { formatProblem } from '../../proxy/core/config/problems.ts';
+import { openStore } from '../../proxy/core/history/open.ts';
+import { createLog } from '../../proxy/core/util/log.ts';
 import { type Random, seededRandom } from '../../proxy/sim/random.ts';
 import type { PemPair } from '../../proxy/sim/sim.ts';
 import { STUB_ENROLLER } from '../../proxy/testing/stub-enroller.ts';
-import { VERSION } from '../../proxy/util/version.ts';
+import { VERSION } from '../../proxy/core/util/version.ts';
 import { type Api, CHAT_CHANNEL, CLUSTER } from './checker.ts';
 import type { Scenario } from './scenario.ts';
 

@@ -1,7 +1,7 @@
 /** Runs a scenario against a simulated or real cluster. It uses the global timers, which may be virtual. */
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ClustersResponse } from '../../proxy/wire/api.ts';
+import { ClustersResponse } from '../../proxy/core/wire/api.ts';
 import { createChecker } from './check/create-checker.ts';
 import type { Api, CheckResult, RunLog } from './checker.ts';
 import { trueNow } from './clock.ts';

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { messagesOf } from '../../proxy/features/doctor/testing/installation.ts';
-import type { Action } from '../../proxy/wire/action.ts';
+import type { Action } from '../../proxy/core/wire/action.ts';
 import { freeNetwork } from '../clusters/addresses.ts';
 import { findIncus } from '../clusters/incus.ts';
 import { findLxd } from '../clusters/lxd.ts';

@@ -4,7 +4,7 @@ import { deliver, messageOf } from '../../proxy/features/alerts/testing/delivery
 import { testChannel } from '../../proxy/testing/alert-channel.ts';
 import { startReceiver } from '../../proxy/testing/http-receiver.ts';
 import { Scenario, channel } from '../../proxy/testing/incident-scenario.ts';
-import type { AlertMessage } from '../../proxy/wire/alerts.ts';
+import type { AlertMessage } from '../../proxy/core/wire/alerts.ts';
 import { type Alertmanager, startAlertmanager } from '../fixtures/alertmanager.ts';
 
 const labels = (severity: string, id = 'one'): object => ({

@@ -2,7 +2,7 @@
 // proxy/features/actions/actions.test.ts.
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import type { ActionRun } from '../../proxy/wire/action.ts';
+import type { ActionRun } from '../../proxy/core/wire/action.ts';
 import { useActingRollcall } from '../contract/acting-rollcall.ts';
 import { read } from '../contract/responses.ts';
 import { eventually } from '../contract/eventually.ts';

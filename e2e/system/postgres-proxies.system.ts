@@ -14,17 +14,17 @@ import {
   onTestFinished,
 } from 'vitest';
 import * as z from 'zod/mini';
-import { makePair } from '../../proxy/config/testing/certificates.ts';
-import { WRITE_LOCK } from '../../proxy/history/sql/postgres/format.ts';
-import { AlertMessage, AlertsResponse, Silence } from '../../proxy/wire/alerts.ts';
-import { AuditResponse } from '../../proxy/wire/audit.ts';
-import { CreateDisplayResponse } from '../../proxy/wire/display.ts';
-import { ChangesResponse, NotesResponse } from '../../proxy/wire/history.ts';
-import { IncidentResponse, IncidentsResponse } from '../../proxy/wire/incident.ts';
-import { InstanceHistory } from '../../proxy/wire/instance-history.ts';
-import { InstanceMatches } from '../../proxy/wire/instance-matches.ts';
-import { SettingsResponse } from '../../proxy/wire/settings.ts';
-import { CreateTokenResponse } from '../../proxy/wire/token.ts';
+import { makePair } from '../../proxy/core/config/testing/certificates.ts';
+import { WRITE_LOCK } from '../../proxy/core/history/sql/postgres/format.ts';
+import { AlertMessage, AlertsResponse, Silence } from '../../proxy/core/wire/alerts.ts';
+import { AuditResponse } from '../../proxy/core/wire/audit.ts';
+import { CreateDisplayResponse } from '../../proxy/core/wire/display.ts';
+import { ChangesResponse, NotesResponse } from '../../proxy/core/wire/history.ts';
+import { IncidentResponse, IncidentsResponse } from '../../proxy/core/wire/incident.ts';
+import { InstanceHistory } from '../../proxy/core/wire/instance-history.ts';
+import { InstanceMatches } from '../../proxy/core/wire/instance-matches.ts';
+import { SettingsResponse } from '../../proxy/core/wire/settings.ts';
+import { CreateTokenResponse } from '../../proxy/core/wire/token.ts';
 import { eventually } from '../contract/eventually.ts';
 import { type Dashboard, dashboardOf } from '../fixtures/dashboard.ts';
 import { accessSettings, openAs } from '../fixtures/login.ts';

@@ -14,20 +14,20 @@ import {
   onTestFinished,
   test,
 } from 'vitest';
-import { systemFiles } from '../../proxy/config/files.ts';
-import { ConfigDiagnostics } from '../../proxy/config/problems.ts';
-import { readPostgresUrl } from '../../proxy/config/options/store.ts';
-import { inspectConnection } from '../../proxy/history/upkeep/postgres-inspect.ts';
-import { connectClient } from '../../proxy/history/sql/postgres/connect.ts';
-import { checkHistory } from '../../proxy/history/upkeep/check.ts';
-import { exportHistory } from '../../proxy/history/transfer/export.ts';
-import { importHistory } from '../../proxy/history/transfer/import.ts';
-import { moveHistory } from '../../proxy/history/transfer/move.ts';
-import type { StoreLocation, PostgresLocation } from '../../proxy/history/location/location.ts';
-import { openPostgres } from '../../proxy/history/postgres.ts';
-import { readSize } from '../../proxy/history/upkeep/size.ts';
-import { openSqlite } from '../../proxy/history/sqlite.ts';
-import type { HistoryStore } from '../../proxy/history/store.ts';
+import { systemFiles } from '../../proxy/core/config/files.ts';
+import { ConfigDiagnostics } from '../../proxy/core/config/problems.ts';
+import { readPostgresUrl } from '../../proxy/core/config/options/store.ts';
+import { inspectConnection } from '../../proxy/core/history/upkeep/postgres-inspect.ts';
+import { connectClient } from '../../proxy/core/history/sql/postgres/connect.ts';
+import { checkHistory } from '../../proxy/core/history/upkeep/check.ts';
+import { exportHistory } from '../../proxy/core/history/transfer/export.ts';
+import { importHistory } from '../../proxy/core/history/transfer/import.ts';
+import { moveHistory } from '../../proxy/core/history/transfer/move.ts';
+import type { StoreLocation, PostgresLocation } from '../../proxy/core/history/location/location.ts';
+import { openPostgres } from '../../proxy/core/history/postgres.ts';
+import { readSize } from '../../proxy/core/history/upkeep/size.ts';
+import { openSqlite } from '../../proxy/core/history/sqlite.ts';
+import type { HistoryStore } from '../../proxy/core/history/store.ts';
 import {
   DAY_0,
   DISPLAY,
@@ -36,12 +36,12 @@ import {
   fact,
   lifecycle,
   sample,
-} from '../../proxy/history/testing/batches.ts';
-import { expectNothingLost } from '../../proxy/history/testing/killed-writers.ts';
-import { type Scratch, makeScratch } from '../../proxy/history/testing/scratch.ts';
-import { historyStoreTests, valueOf } from '../../proxy/history/testing/store-suite.ts';
-import { openPeerDatabase } from '../../proxy/peers/database.ts';
-import { POLLING_LEASE } from '../../proxy/history/sql/postgres/peers.ts';
+} from '../../proxy/core/history/testing/batches.ts';
+import { expectNothingLost } from '../../proxy/core/history/testing/killed-writers.ts';
+import { type Scratch, makeScratch } from '../../proxy/core/history/testing/scratch.ts';
+import { historyStoreTests, valueOf } from '../../proxy/core/history/testing/store-suite.ts';
+import { openPeerDatabase } from '../../proxy/core/peers/database.ts';
+import { POLLING_LEASE } from '../../proxy/core/history/sql/postgres/peers.ts';
 import { readReleased } from '../../proxy/testing/released.ts';
 import { eventually } from '../contract/eventually.ts';
 import { startRelay } from '../fixtures/relay.ts';

@@ -1,6 +1,6 @@
 /** A proxy that can be stopped, killed and restarted with the same data directory and address. */
 import { join } from 'node:path';
-import { ClusterResponse } from '../../proxy/wire/api.ts';
+import { ClusterResponse } from '../../proxy/core/wire/api.ts';
 import type { IncidentEvent, ProxyControl } from '../clusters/incident.ts';
 import { eventually } from '../contract/eventually.ts';
 import { type ProxyProcess, startProxy } from '../proxy-process.ts';

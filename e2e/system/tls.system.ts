@@ -6,8 +6,8 @@ import type { IncomingMessage } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type Pair, makePair } from '../../proxy/config/testing/certificates.ts';
-import { fetchServerFingerprint } from '../../proxy/http/tls/testing/handshake.ts';
+import { type Pair, makePair } from '../../proxy/core/config/testing/certificates.ts';
+import { fetchServerFingerprint } from '../../proxy/core/http/tls/testing/handshake.ts';
 import { type ProxyProcess, runProxy, startProxy } from '../proxy-process.ts';
 
 const DAY_MS = 86_400_000;

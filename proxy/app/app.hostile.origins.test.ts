@@ -1,7 +1,7 @@
 /** Checks that pages of other sites cannot read Rollcall's responses under any host name. */
 import type { FastifyInstance } from 'fastify';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { SECURITY_HEADERS } from '../http/plugins/headers.ts';
+import { SECURITY_HEADERS } from '../core/http/plugins/headers.ts';
 import { listen, makeForwardingApp } from '../testing/app.ts';
 import { type Dist, PAGE, makeDist } from '../testing/dist.ts';
 import { exchange } from '../testing/raw-http.ts';

@@ -8,11 +8,11 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { listen, makeApp } from '../testing/app.ts';
 import { FIRST_MS, type TestHistory, makeHistory } from '../testing/history.ts';
 import { exchange } from '../testing/raw-http.ts';
-import { ApiError } from '../wire/api.ts';
-import { NotesResponse } from '../wire/history.ts';
-import { NoteConflict } from '../wire/note-draft.ts';
-import { change } from '../domain/testing/history.ts';
-import { NOW_MS, SECOND } from '../domain/testing/snapshots.ts';
+import { ApiError } from '../core/wire/api.ts';
+import { NotesResponse } from '../core/wire/history.ts';
+import { NoteConflict } from '../core/wire/note-draft.ts';
+import { change } from '../core/domain/testing/history.ts';
+import { NOW_MS, SECOND } from '../core/domain/testing/snapshots.ts';
 
 let history: TestHistory;
 let app: FastifyInstance;

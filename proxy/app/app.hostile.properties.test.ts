@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { FORWARDED, hostileUrl } from '../features/forward/testing/hostile-urls.ts';
+import { FORWARDED, hostileUrl } from '../core/routes/forward/testing/hostile-urls.ts';
 import { listen, makeForwardingApp } from '../testing/app.ts';
 import { exchange } from '../testing/raw-http.ts';
 import { startUpstream } from '../testing/upstream.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fileWith, parse } from '../config/testing/settings.ts';
+import { fileWith, parse } from '../core/config/testing/settings.ts';
 import { checkConfigChange } from './config-change.ts';
 
 /** The demo configuration that results from this file content. */

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Config } from '../config/config.ts';
-import type { ConfigResult } from '../config/parse-config.ts';
-import { formatProblem } from '../config/problems.ts';
-import { formatListen } from '../config/values.ts';
-import { type Result, err, ok } from '../util/result.ts';
+import type { Config } from '../core/config/config.ts';
+import type { ConfigResult } from '../core/config/parse-config.ts';
+import { formatProblem } from '../core/config/problems.ts';
+import { formatListen } from '../core/config/values.ts';
+import { type Result, err, ok } from '../core/util/result.ts';
 
 /**
  * Checks whether a new configuration can be applied without restarting the process. The listen address and

@@ -1,17 +1,17 @@
 import type { FastifyInstance } from 'fastify';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { firstSnapshot } from '../cluster/state/snapshot.ts';
+import { firstSnapshot } from '../core/cluster/state/snapshot.ts';
 import { makeApp } from '../testing/app.ts';
 import { type TestHistory, makeHistory } from '../testing/history.ts';
-import { ApiError, ClusterResponse, ClustersResponse } from '../wire/api.ts';
-import { AuditResponse } from '../wire/audit.ts';
-import { ExportResponse } from '../wire/export.ts';
-import { ChangesResponse, EventsResponse, NotesResponse, SamplesResponse } from '../wire/history.ts';
-import { StatusHistory } from '../wire/series.ts';
-import { SessionResponse } from '../wire/login.ts';
-import { SettingsResponse } from '../wire/settings.ts';
-import { failed, offline, online, silent, snapshotOf } from '../domain/testing/snapshots.ts';
+import { ApiError, ClusterResponse, ClustersResponse } from '../core/wire/api.ts';
+import { AuditResponse } from '../core/wire/audit.ts';
+import { ExportResponse } from '../features/review/wire/export.ts';
+import { ChangesResponse, EventsResponse, NotesResponse, SamplesResponse } from '../core/wire/history.ts';
+import { StatusHistory } from '../core/wire/series.ts';
+import { SessionResponse } from '../core/wire/login.ts';
+import { SettingsResponse } from '../core/wire/settings.ts';
+import { failed, offline, online, silent, snapshotOf } from '../core/domain/testing/snapshots.ts';
 import { createTestClusters } from '../testing/clusters.ts';
 
 const Schema = z.record(z.string(), z.unknown());

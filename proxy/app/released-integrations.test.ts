@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
-import { DEFAULT_ALERTS } from '../config/options/alerts.ts';
+import { DEFAULT_ALERTS } from '../core/config/options/alerts.ts';
 import { deliver } from '../features/alerts/testing/delivery.ts';
 import { METRIC_FAMILIES } from '../features/metrics/families.ts';
 import { reloadGauges } from '../features/settings/reload-gauges.ts';
@@ -13,7 +13,7 @@ import { startReceiver } from '../testing/http-receiver.ts';
 import { Scenario, channel } from '../testing/incident-scenario.ts';
 import { readReleased, readReleasedJson } from '../testing/released.ts';
 import { clusterOf, startService } from '../testing/service.ts';
-import { Alert, type AlertMessage } from '../wire/alerts.ts';
+import { Alert, type AlertMessage } from '../core/wire/alerts.ts';
 
 /** Lists each metric as `name type label,label`, like `metrics-names.txt`. */
 function describeMetrics(exposition: string): string[] {

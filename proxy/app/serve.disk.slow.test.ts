@@ -2,10 +2,10 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { openMemory } from '../history/testing/memory-store.ts';
+import { openMemory } from '../core/history/testing/memory-store.ts';
 import { startSim } from '../sim/sim.ts';
 import { clusterOf, startService } from '../testing/service.ts';
-import { ClusterResponse } from '../wire/api.ts';
+import { ClusterResponse } from '../core/wire/api.ts';
 
 it('starts with a hung disk, serves live data and reports the problem', async ({ onTestFinished }) => {
   const dataDir = await mkdtemp(join(tmpdir(), 'rollcall-disk-'));

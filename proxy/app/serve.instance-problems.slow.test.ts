@@ -2,12 +2,12 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { openSqlite } from '../history/sqlite.ts';
+import { openSqlite } from '../core/history/sqlite.ts';
 import { type Sim, startSim } from '../sim/sim.ts';
 import { clusterOf, startService } from '../testing/service.ts';
-import { ClusterResponse } from '../wire/api.ts';
-import { AuditResponse } from '../wire/audit.ts';
-import { InstancesResponse } from '../wire/detail.ts';
+import { ClusterResponse } from '../core/wire/api.ts';
+import { AuditResponse } from '../core/wire/audit.ts';
+import { InstancesResponse } from '../core/wire/detail.ts';
 import type { Service } from './serve.ts';
 
 const POLL = { interval: 50 };

@@ -1,13 +1,13 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import * as z from 'zod/mini';
-import type { ClusterConfig } from '../config/config.ts';
-import { openSqlite } from '../history/sqlite.ts';
-import { makeScratch } from '../history/testing/scratch.ts';
-import { valueOf } from '../history/testing/store-suite.ts';
+import type { ClusterConfig } from '../core/config/config.ts';
+import { openSqlite } from '../core/history/sqlite.ts';
+import { makeScratch } from '../core/history/testing/scratch.ts';
+import { valueOf } from '../core/history/testing/store-suite.ts';
 import { type Sim, startSim } from '../sim/sim.ts';
 import { clusterOf, startService } from '../testing/service.ts';
-import { InstanceHistory } from '../wire/instance-history.ts';
-import { InstanceSeries, InstanceUsageResponse } from '../wire/instance-usage.ts';
+import { InstanceHistory } from '../core/wire/instance-history.ts';
+import { InstanceSeries, InstanceUsageResponse } from '../core/wire/instance-usage.ts';
 
 const WAIT = { timeout: 30_000, interval: 200 };
 

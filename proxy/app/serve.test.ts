@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pino } from 'pino';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { ClusterConfig } from '../config/config.ts';
+import type { ClusterConfig } from '../core/config/config.ts';
 import type { Service } from './serve.ts';
 import { type Sim, startSim } from '../sim/sim.ts';
 import { clusterOf, configOf, startService } from '../testing/service.ts';
 import { openStream } from '../testing/stream-client.ts';
-import { ClusterResponse, ClustersResponse } from '../wire/api.ts';
+import { ClusterResponse, ClustersResponse } from '../core/wire/api.ts';
 
 let dataDir: string;
 let sims: Sim[] = [];

@@ -1,4 +1,4 @@
-import type { Clock } from '../util/clock.ts';
+import type { Clock } from '../core/util/clock.ts';
 import type { NewOperation, Operation, Operations } from './operations.ts';
 import type { Timings } from './timings.ts';
 

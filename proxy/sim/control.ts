@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 import { apiMember } from './api-member.ts';
 import { makeAllAvailable } from './availability.ts';
-import { sleep } from '../util/clock.ts';
+import { sleep } from '../core/util/clock.ts';
 import { listenAgain } from './daemon.ts';
 import { rejectionOf } from './evacuation/rejection.ts';
 import type { MaintenanceAction } from './evacuation/rejection.ts';

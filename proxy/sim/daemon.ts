@@ -3,8 +3,8 @@ import type { ServerResponse } from 'node:http';
 import net from 'node:net';
 import type { Duplex } from 'node:stream';
 
-import { sleep } from '../util/clock.ts';
-import type { Clock } from '../util/clock.ts';
+import { sleep } from '../core/util/clock.ts';
+import type { Clock } from '../core/util/clock.ts';
 
 type Options = {
   host: string;

@@ -1,4 +1,4 @@
-import type { Clock } from '../util/clock.ts';
+import type { Clock } from '../core/util/clock.ts';
 import { pick } from './random.ts';
 import type { Random } from './random.ts';
 import { quorumOf } from './roles.ts';

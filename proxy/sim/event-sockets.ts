@@ -5,7 +5,7 @@ import { WebSocketServer } from 'ws';
 import type { WebSocket } from 'ws';
 
 import { denial, isTrue, mayViewAll, mayView } from './permissions.ts';
-import type { Clock } from '../util/clock.ts';
+import type { Clock } from '../core/util/clock.ts';
 import type { Delays } from './delays.ts';
 import { bytesOf, failure, notAuthorized, notFound, notImplemented } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';

@@ -1,4 +1,4 @@
-import { sleep } from '../util/clock.ts';
+import { sleep } from '../core/util/clock.ts';
 import { databaseFailure } from './database-failure.ts';
 import { failure, memberNotFound } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { sleep } from '../util/clock.ts';
+import { sleep } from '../core/util/clock.ts';
 import { ControlError, faultWith, Config, InstanceRef, instanceNamed, Text } from './fault.ts';
 import { noRequestor, startError } from './instances/boot.ts';
 import { isUp } from './instances/instance.ts';

@@ -1,4 +1,4 @@
-import type { Clock } from '../util/clock.ts';
+import type { Clock } from '../core/util/clock.ts';
 import { goTimestamp } from './go-format.ts';
 import type { SimulatedVersion } from './versions.ts';
 import type { Member } from './member.ts';

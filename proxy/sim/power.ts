@@ -1,5 +1,5 @@
-import { sleep } from '../util/clock.ts';
-import type { Clock } from '../util/clock.ts';
+import { sleep } from '../core/util/clock.ts';
+import type { Clock } from '../core/util/clock.ts';
 import { listenAgain } from './daemon.ts';
 import type { Daemon } from './daemon.ts';
 import type { Node } from './fleet.ts';

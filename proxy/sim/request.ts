@@ -1,4 +1,4 @@
-import type { Clock } from '../util/clock.ts';
+import type { Clock } from '../core/util/clock.ts';
 import type { Delays } from './delays.ts';
 import { success } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';

@@ -1,5 +1,5 @@
-import { closableClock, systemClock } from '../util/clock.ts';
-import type { Clock } from '../util/clock.ts';
+import { closableClock, systemClock } from '../core/util/clock.ts';
+import type { Clock } from '../core/util/clock.ts';
 import type { MemberView, SimControl } from './control.ts';
 import type { Methods } from './fault.ts';
 import { pick, seededRandom } from './random.ts';

@@ -5,9 +5,9 @@ import type { Duplex } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { TLSSocket } from 'node:tls';
 
-import type { CertifiedKey } from '../util/self-signed.ts';
+import type { CertifiedKey } from '../core/util/self-signed.ts';
 import { lookUpFailure } from './database-failure.ts';
-import { sleep } from '../util/clock.ts';
+import { sleep } from '../core/util/clock.ts';
 import { bytesOf } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
 import { etagHash } from './etag.ts';

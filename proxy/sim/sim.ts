@@ -1,7 +1,7 @@
-import { P256, P384, selfSigned } from '../util/self-signed.ts';
-import type { CertifiedKey } from '../util/self-signed.ts';
-import { closableClock, systemClock } from '../util/clock.ts';
-import type { Clock } from '../util/clock.ts';
+import { P256, P384, selfSigned } from '../core/util/self-signed.ts';
+import type { CertifiedKey } from '../core/util/self-signed.ts';
+import { closableClock, systemClock } from '../core/util/clock.ts';
+import type { Clock } from '../core/util/clock.ts';
 import { Delays } from './delays.ts';
 import { EventSockets } from './event-sockets.ts';
 import { Fleet, urlOf, urlsOf } from './fleet.ts';

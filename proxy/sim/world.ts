@@ -1,5 +1,5 @@
-import { sleep } from '../util/clock.ts';
-import type { Clock } from '../util/clock.ts';
+import { sleep } from '../core/util/clock.ts';
+import type { Clock } from '../core/util/clock.ts';
 import { Database } from './database.ts';
 import type { DatabaseWaitResult, LossReason, DatabaseTimeout } from './database.ts';
 import type { SimulatedVersion } from './versions.ts';

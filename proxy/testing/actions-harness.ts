@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { LightMyRequestResponse } from 'fastify';
 import { afterEach, beforeEach, expect } from 'vitest';
-import type { ClusterConfig, Config } from '../config/config.ts';
-import { openSqlite } from '../history/sqlite.ts';
-import type { HistoryStore } from '../history/store.ts';
+import type { ClusterConfig, Config } from '../core/config/config.ts';
+import { openSqlite } from '../core/history/sqlite.ts';
+import type { HistoryStore } from '../core/history/store.ts';
 import type { Service } from '../app/serve.ts';
 import { type PemPair, type Sim, type SimOptions, startSim } from '../sim/sim.ts';
 import { clusterOf, startService } from './service.ts';
@@ -18,9 +18,9 @@ import {
   type ActionRun,
   ActionStarted,
   ActionsResponse,
-} from '../wire/action.ts';
-import { ClusterResponse } from '../wire/api.ts';
-import type { ClusterSnapshot } from '../wire/snapshot.ts';
+} from '../core/wire/action.ts';
+import { ClusterResponse } from '../core/wire/api.ts';
+import type { ClusterSnapshot } from '../core/wire/snapshot.ts';
 
 export const BASE = '/api/clusters/prod/actions';
 export const HEADERS = { 'x-rollcall': '1', 'content-type': 'application/json' };

@@ -1,4 +1,4 @@
-import type { AlertChannel } from '../config/config.ts';
+import type { AlertChannel } from '../core/config/config.ts';
 
 /** Returns a channel without credentials or filters, named after its type. */
 export const testChannel = (

@@ -3,13 +3,13 @@
  * repeatedly go offline and disappear, unless `argv[4]` is `well`. `argv[5]` is the start time of the test.
  */
 import { flushCompileCache } from 'node:module';
-import { NOW_MS, offline, silent, snapshotOf, threeHealthy } from '../domain/testing/snapshots.ts';
-import { trackProblems } from '../cluster/problems/tracker.ts';
-import { DEFAULT_ALERTS } from '../config/options/alerts.ts';
+import { NOW_MS, offline, silent, snapshotOf, threeHealthy } from '../core/domain/testing/snapshots.ts';
+import { trackProblems } from '../core/cluster/problems/tracker.ts';
+import { DEFAULT_ALERTS } from '../core/config/options/alerts.ts';
 import { startAlerting } from '../features/alerts/alerting.ts';
 import { resendOpenAlerts, send } from '../features/alerts/send.ts';
-import { openSqlite } from '../history/sqlite.ts';
-import type { ClusterSnapshot } from '../wire/snapshot.ts';
+import { openSqlite } from '../core/history/sqlite.ts';
+import type { ClusterSnapshot } from '../core/wire/snapshot.ts';
 import { testChannel } from './alert-channel.ts';
 
 const TURN_MS = 40;

@@ -2,16 +2,16 @@
 import { type AddressInfo } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import { pino } from 'pino';
-import { createOpenAuthenticator } from '../auth/authenticator.ts';
+import { createOpenAuthenticator } from '../core/auth/authenticator.ts';
 import { type AppDeps, buildApp } from '../app/app.ts';
-import type { Config } from '../config/config.ts';
-import { openMemory } from '../history/testing/memory-store.ts';
-import { NOW_MS, snapshotOf } from '../domain/testing/snapshots.ts';
+import type { Config } from '../core/config/config.ts';
+import { openMemory } from '../core/history/testing/memory-store.ts';
+import { NOW_MS, snapshotOf } from '../core/domain/testing/snapshots.ts';
 import { TEST_CONFIG } from './config.ts';
 import { type Upstream } from './upstream.ts';
 import { createTestClusters } from './clusters.ts';
 import type { TestHistory } from './history.ts';
-import type { ClusterSnapshot } from '../wire/snapshot.ts';
+import type { ClusterSnapshot } from '../core/wire/snapshot.ts';
 
 export const RUN = 'run-1';
 

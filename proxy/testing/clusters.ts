@@ -1,19 +1,19 @@
 /** Fake clusters whose snapshots, history, events and responses are controlled by the test. */
-import type { Cluster } from '../cluster/cluster.ts';
-import type { Clusters } from '../cluster/clusters.ts';
-import { type EventSource, createEventFrames } from '../cluster/event-frames.ts';
+import type { Cluster } from '../core/cluster/cluster.ts';
+import type { Clusters } from '../core/cluster/clusters.ts';
+import { type EventSource, createEventFrames } from '../core/cluster/event-frames.ts';
 import {
   type ClusterViews,
   type RestoredViewState,
   createClusterViews,
-} from '../cluster/state/cluster-views.ts';
-import { createMemberDetails } from '../cluster/state/member-details.ts';
-import type { HistoryReader } from '../history/history.ts';
-import type { StoreFailure } from '../history/store.ts';
-import { createUserKeys } from '../lxd/user-keys.ts';
-import { err } from '../util/result.ts';
-import type { ClusterView } from '../wire/delta.ts';
-import type { ClusterSnapshot, Failure } from '../wire/snapshot.ts';
+} from '../core/cluster/state/cluster-views.ts';
+import { createMemberDetails } from '../core/cluster/state/member-details.ts';
+import type { HistoryReader } from '../core/history/history.ts';
+import type { StoreFailure } from '../core/history/store.ts';
+import { createUserKeys } from '../core/lxd/user-keys.ts';
+import { err } from '../core/util/result.ts';
+import type { ClusterView } from '../core/wire/delta.ts';
+import type { ClusterSnapshot, Failure } from '../core/wire/snapshot.ts';
 
 export type TestClusters = Clusters & {
   publish: ClusterViews['publish'];

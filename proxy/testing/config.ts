@@ -1,6 +1,6 @@
-import { DEFAULT_ALERTS } from '../config/options/alerts.ts';
-import type { Config } from '../config/config.ts';
-import { DEFAULT_RETENTION } from '../history/upkeep/retention.ts';
+import { DEFAULT_ALERTS } from '../core/config/options/alerts.ts';
+import type { Config } from '../core/config/config.ts';
+import { DEFAULT_RETENTION } from '../core/history/upkeep/retention.ts';
 
 /** Short, to keep tests fast. */
 const POLL_INTERVAL_MS = 200;

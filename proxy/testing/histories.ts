@@ -1,9 +1,9 @@
 /** Random sequences of cluster snapshots for property tests. */
 import * as fc from 'fast-check';
-import { snapshots } from '../domain/testing/arbitraries.ts';
-import { POLL_INTERVAL_MS } from '../domain/testing/snapshots.ts';
-import { ClusterSnapshot } from '../wire/snapshot.ts';
-import { NO_METRICS } from '../wire/member-metrics.ts';
+import { snapshots } from '../core/domain/testing/arbitraries.ts';
+import { POLL_INTERVAL_MS } from '../core/domain/testing/snapshots.ts';
+import { ClusterSnapshot } from '../core/wire/snapshot.ts';
+import { NO_METRICS } from '../core/wire/member-metrics.ts';
 
 const TIME = /(?:^a|A)tMs$|SinceMs$|NotAfterMs$|SeenAtMs$/;
 

@@ -6,15 +6,15 @@ import { Agent, get } from 'node:http';
 import { connect } from 'node:net';
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { OPERATION_FRAME, SECRET } from '../features/forward/redact/testing/frames.ts';
-import { type HostileRequest, hostileRequest } from '../features/forward/testing/hostile-requests.ts';
-import { FORWARDED } from '../features/forward/testing/hostile-urls.ts';
-import { memberRow, online, snapshotOf } from '../domain/testing/snapshots.ts';
+import { OPERATION_FRAME, SECRET } from '../core/routes/forward/redact/testing/frames.ts';
+import { type HostileRequest, hostileRequest } from '../core/routes/forward/testing/hostile-requests.ts';
+import { FORWARDED } from '../core/routes/forward/testing/hostile-urls.ts';
+import { memberRow, online, snapshotOf } from '../core/domain/testing/snapshots.ts';
 import { listen, makeApp } from './app.ts';
 import { remnantFinder } from './key-remnants.ts';
 import { startLeakyCluster } from './leaky-cluster.ts';
 import { createTestClusters } from './clusters.ts';
-import { createClusterCalls } from '../cluster/calls.ts';
+import { createClusterCalls } from '../core/cluster/calls.ts';
 
 const TIMEOUT_MS = 100_000;
 

@@ -2,11 +2,11 @@
  * A single-member cluster that records all requests and returns a secret in every field where LXD could have
  * one.
  */
-import { type LxdClient, createLxdClient } from '../lxd/client.ts';
-import { type Endpoints, createEndpoints } from '../lxd/endpoints.ts';
-import { httpResponse, startTlsServer } from '../lxd/testing/servers.ts';
-import { JOIN_TOKEN, SECRET, UNPACKING } from '../features/forward/redact/testing/frames.ts';
-import { type CertifiedKey, selfSigned } from '../util/self-signed.ts';
+import { type LxdClient, createLxdClient } from '../core/lxd/client.ts';
+import { type Endpoints, createEndpoints } from '../core/lxd/endpoints.ts';
+import { httpResponse, startTlsServer } from '../core/lxd/testing/servers.ts';
+import { JOIN_TOKEN, SECRET, UNPACKING } from '../core/routes/forward/redact/testing/frames.ts';
+import { type CertifiedKey, selfSigned } from '../core/util/self-signed.ts';
 
 export type LeakyCluster = {
   client: LxdClient;

@@ -2,11 +2,11 @@
 import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { pino } from 'pino';
-import { type AuthenticatorDeps, startAuthenticator } from '../auth/login-authenticator.ts';
-import { openTokens } from '../auth/tokens.ts';
-import { createOidc } from '../auth/oidc/login.ts';
-import { OIDC_CALLBACK_PATH, OIDC_DEFAULTS, type OidcSettings } from '../auth/oidc/settings.ts';
-import type { SessionRevocation, HistoryStore } from '../history/store.ts';
+import { type AuthenticatorDeps, startAuthenticator } from '../core/auth/login-authenticator.ts';
+import { openTokens } from '../core/auth/tokens.ts';
+import { createOidc } from '../core/auth/oidc/login.ts';
+import { OIDC_CALLBACK_PATH, OIDC_DEFAULTS, type OidcSettings } from '../core/auth/oidc/settings.ts';
+import type { SessionRevocation, HistoryStore } from '../core/history/store.ts';
 import { makeApp } from './app.ts';
 
 export const HOME = 'http://board.example.org';

@@ -1,13 +1,13 @@
 /** Records snapshots as Rollcall does, for tests that read the history back. */
-import { createMemberDetails } from '../cluster/state/member-details.ts';
-import type { HistoryReader } from '../history/history.ts';
-import { readResumeState } from '../history/resume/resume-state.ts';
-import { createHistoryReader } from '../history/read/reader.ts';
-import type { HistoryStore } from '../history/store.ts';
-import { type Recorder, createRecorder } from '../history/write/recorder.ts';
-import { openMemory } from '../history/testing/memory-store.ts';
-import type { RecordedChange } from '../wire/change.ts';
-import type { ClusterSnapshot } from '../wire/snapshot.ts';
+import { createMemberDetails } from '../core/cluster/state/member-details.ts';
+import type { HistoryReader } from '../core/history/history.ts';
+import { readResumeState } from '../core/history/resume/resume-state.ts';
+import { createHistoryReader } from '../core/history/read/reader.ts';
+import type { HistoryStore } from '../core/history/store.ts';
+import { type Recorder, createRecorder } from '../core/history/write/recorder.ts';
+import { openMemory } from '../core/history/testing/memory-store.ts';
+import type { RecordedChange } from '../core/wire/change.ts';
+import type { ClusterSnapshot } from '../core/wire/snapshot.ts';
 import { createTestClusters } from './clusters.ts';
 
 export type Recorded = {

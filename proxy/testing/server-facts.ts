@@ -1,4 +1,4 @@
-import type { ServerFacts } from '../wire/detail.ts';
+import type { ServerFacts } from '../core/wire/detail.ts';
 
 /** Default server information for tests that do not depend on it. */
 export const serverFacts = (overrides: Partial<ServerFacts> = {}): ServerFacts => ({

@@ -1,4 +1,4 @@
-import type { Enroller } from '../http/enroller.ts';
+import type { Enroller } from '../core/http/enroller.ts';
 
 /** A stub for tests that do not enroll clusters. */
 export const STUB_ENROLLER: Enroller = {

@@ -3,9 +3,9 @@
  * never while a response is in flight, so results do not depend on machine speed.
  */
 import { setImmediate } from 'node:timers/promises';
-import type { Clock } from '../util/clock.ts';
-import type { LxdClient } from '../lxd/client.ts';
-import { err, ok } from '../util/result.ts';
+import type { Clock } from '../core/util/clock.ts';
+import type { LxdClient } from '../core/lxd/client.ts';
+import { err, ok } from '../core/util/result.ts';
 import { fakeClock } from '../sim/testing/fake-clock.ts';
 import type { Sim } from '../sim/sim.ts';
 

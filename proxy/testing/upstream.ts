@@ -1,11 +1,11 @@
 /** A simulated cluster with a connected client and a snapshot from one poll. */
-import { type LxdClient, createLxdClient } from '../lxd/client.ts';
-import { type Endpoints, createEndpoints } from '../lxd/endpoints.ts';
-import { fetchGroups, fetchMembers } from '../lxd/read/cluster.ts';
-import { firstSnapshot, withGroups, withMembers } from '../cluster/state/snapshot.ts';
+import { type LxdClient, createLxdClient } from '../core/lxd/client.ts';
+import { type Endpoints, createEndpoints } from '../core/lxd/endpoints.ts';
+import { fetchGroups, fetchMembers } from '../core/lxd/read/cluster.ts';
+import { firstSnapshot, withGroups, withMembers } from '../core/cluster/state/snapshot.ts';
 import { type Sim, type SimOptions, startSim } from '../sim/sim.ts';
-import type { ClusterSnapshot } from '../wire/snapshot.ts';
-import { createClusterCalls, type ClusterCalls } from '../cluster/calls.ts';
+import type { ClusterSnapshot } from '../core/wire/snapshot.ts';
+import { createClusterCalls, type ClusterCalls } from '../core/cluster/calls.ts';
 
 export type Upstream = ClusterCalls & {
   sim: Sim;

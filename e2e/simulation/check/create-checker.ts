@@ -1,6 +1,6 @@
 /** Samples the truth and Rollcall during a run, and evaluates the invariants at its end. */
 import { isDeepStrictEqual } from 'node:util';
-import type { AlertsResponse } from '../../../proxy/wire/alerts.ts';
+import type { AlertsResponse } from '../../../proxy/core/wire/alerts.ts';
 import type { CreateChecker, InvariantResult, Violation } from '../checker.ts';
 import type { Evidence, Invariant } from './evidence.ts';
 import { adviceIsSafe } from './invariants/advice-is-safe.ts';

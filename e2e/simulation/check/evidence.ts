@@ -1,5 +1,5 @@
 /** The input of the invariants, and the links between true outages and recorded incidents. */
-import type { Incident, Problem } from '../../../proxy/wire/incident.ts';
+import type { Incident, Problem } from '../../../proxy/core/wire/incident.ts';
 import type { RunLog } from '../checker.ts';
 import { QUIET_FAULTS } from '../quiet/faults.ts';
 import type { Setup } from '../scenario.ts';

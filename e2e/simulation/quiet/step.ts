@@ -1,4 +1,4 @@
-import { QUIET_CODES } from '../../../proxy/domain/problems/sensor-reading.ts';
+import { QUIET_CODES } from '../../../proxy/core/domain/problems/sensor-reading.ts';
 import { hashOf, pick, seededRandom } from '../../../proxy/sim/random.ts';
 import { isVisible } from '../check/observability.ts';
 import { QUIET_TIMES } from '../check/tolerances.ts';

@@ -1,6 +1,6 @@
 import type { SimControl } from '../../../proxy/sim/control.ts';
 import type { Member } from '../../../proxy/sim/member.ts';
-import { sleep } from '../../../proxy/util/clock.ts';
+import { sleep } from '../../../proxy/core/util/clock.ts';
 import type { OwnHostTruth } from '../truth.ts';
 
 export type Undo = () => Promise<void>;

@@ -1,4 +1,4 @@
-import { sleep } from '../../../proxy/util/clock.ts';
+import { sleep } from '../../../proxy/core/util/clock.ts';
 import type { SimControl } from '../../../proxy/sim/control.ts';
 import { ORIGIN } from '../../../proxy/sim/evacuation/steps.ts';
 import { isUp } from '../../../proxy/sim/instances/instance.ts';

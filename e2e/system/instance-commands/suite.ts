@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { InstancesResponse } from '../../../proxy/wire/detail.ts';
+import { InstancesResponse } from '../../../proxy/core/wire/detail.ts';
 import type { TestCluster } from '../../clusters/cluster.ts';
 import { writeFiles } from '../../clusters/credentials.ts';
 import { environmentOf } from '../../clusters/environment.ts';

@@ -2,7 +2,7 @@
 // alert and in the export.
 import type { Browser } from '@playwright/test';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { InstancesResponse } from '../../../proxy/wire/detail.ts';
+import { InstancesResponse } from '../../../proxy/core/wire/detail.ts';
 import type { TestCluster } from '../../clusters/cluster.ts';
 import { startReal } from '../../clusters/real.ts';
 import type { MaybeAvailable, Software } from '../../clusters/software.ts';

@@ -3,11 +3,11 @@
  * the history with the order of these steps.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { ClusterResponse } from '../../../proxy/wire/api.ts';
-import type { RecordedChange } from '../../../proxy/wire/change.ts';
-import { ChangesResponse, EventsResponse } from '../../../proxy/wire/history.ts';
-import { IncidentResponse } from '../../../proxy/wire/incident.ts';
-import { StatusHistory } from '../../../proxy/wire/series.ts';
+import { ClusterResponse } from '../../../proxy/core/wire/api.ts';
+import type { RecordedChange } from '../../../proxy/core/wire/change.ts';
+import { ChangesResponse, EventsResponse } from '../../../proxy/core/wire/history.ts';
+import { IncidentResponse } from '../../../proxy/core/wire/incident.ts';
+import { StatusHistory } from '../../../proxy/core/wire/series.ts';
 import { eventually } from '../../contract/eventually.ts';
 import { launchChromium } from '../chromium.ts';
 import { type Window, expectDuring, expectSequence, intervalsOf } from '../history-intervals.ts';

@@ -1,9 +1,9 @@
 /** Kills two members one after the other, and compares the views, notifications and report with the faults. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { formatDuration, formatPreciseDuration } from '../../../proxy/domain/text/duration.ts';
-import { formatUtc } from '../../../proxy/domain/text/utc.ts';
-import { AlertMessage } from '../../../proxy/wire/alerts.ts';
-import { IncidentResponse } from '../../../proxy/wire/incident.ts';
+import { formatDuration, formatPreciseDuration } from '../../../proxy/core/domain/text/duration.ts';
+import { formatUtc } from '../../../proxy/core/domain/text/utc.ts';
+import { AlertMessage } from '../../../proxy/core/wire/alerts.ts';
+import { IncidentResponse } from '../../../proxy/core/wire/incident.ts';
 import { environmentOf } from '../../clusters/environment.ts';
 import { eventually } from '../../contract/eventually.ts';
 import { startProxy } from '../../proxy-process.ts';

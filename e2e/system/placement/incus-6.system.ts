@@ -2,7 +2,7 @@ import { it } from 'vitest';
 import { findIncus } from '../../clusters/incus.ts';
 import { testPlacement } from './suite.ts';
 
-/** These rounds use only rules that Incus 6 shares with Incus 7. See proxy/domain/placement/rules.ts. */
+/** These rounds use only rules that Incus 6 shares with Incus 7. See proxy/core/domain/placement/rules.ts. */
 const SAME_AS_INCUS_7 = ['devices', 'instance settings', 'autostart', 'mode stop'];
 
 const software = await findIncus(6);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import type { Action } from '../../../proxy/wire/action.ts';
+import type { Action } from '../../../proxy/core/wire/action.ts';
 import { findLxd } from '../../clusters/lxd.ts';
 import { readInstances } from './observe.ts';
 import { PLAIN_INSTANCE } from './scenario.ts';

@@ -1,7 +1,7 @@
 /** Previews and runs actions through Rollcall's API. */
 import { randomUUID } from 'node:crypto';
 import { expect } from 'vitest';
-import { type Action, ActionPreview, ActionsResponse } from '../../../proxy/wire/action.ts';
+import { type Action, ActionPreview, ActionsResponse } from '../../../proxy/core/wire/action.ts';
 import { eventually } from '../../contract/eventually.ts';
 import type { ActionsFixture } from '../actions-fixture.ts';
 

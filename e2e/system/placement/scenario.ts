@@ -1,6 +1,6 @@
 /** Generates the rounds of the differential test from a seed. */
 import { type Random, seededRandom } from '../../../proxy/sim/random.ts';
-import type { Action } from '../../../proxy/wire/action.ts';
+import type { Action } from '../../../proxy/core/wire/action.ts';
 
 /** `source` is evacuated. The group `pair` has `source` and `second`; the group `solo` has only `source`. */
 export type MemberRole = 'first' | 'source' | 'second';

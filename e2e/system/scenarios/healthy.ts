@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { LxdMember } from '../../../proxy/wire/snapshot.ts';
-import { ClusterResponse, ClustersResponse } from '../../../proxy/wire/api.ts';
+import { LxdMember } from '../../../proxy/core/wire/snapshot.ts';
+import { ClusterResponse, ClustersResponse } from '../../../proxy/core/wire/api.ts';
 import { connectTo } from '../../contract/https.ts';
 import { getJson, getText } from '../http.ts';
 import { KEY, type ClusterFixture } from '../cluster-fixture.ts';

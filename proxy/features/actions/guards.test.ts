@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { holdableClock } from '../../sim/testing/holdable-clock.ts';
-import type { Action } from '../../wire/action.ts';
+import type { Action } from '../../core/wire/action.ts';
 import {
   EVACUATE,
   RESTORE,

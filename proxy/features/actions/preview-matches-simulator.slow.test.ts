@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { InstanceView } from '../../sim/control.ts';
 import { versionNames } from '../../sim/versions.ts';
 import { pick, type Random, seededRandom } from '../../sim/random.ts';
-import type { Action } from '../../wire/action.ts';
-import type { InstancePlan } from '../../wire/instance-plan.ts';
+import type { Action } from '../../core/wire/action.ts';
+import type { InstancePlan } from '../../core/wire/instance-plan.ts';
 import {
   EVACUATE,
   RESTORE,

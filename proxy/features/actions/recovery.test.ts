@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { SimOptions } from '../../sim/sim.ts';
 import { waitFor } from '../../testing/wait-for.ts';
-import type { ActionRun } from '../../wire/action.ts';
+import type { ActionRun } from '../../core/wire/action.ts';
 import {
   EVACUATE,
   RESTORE,

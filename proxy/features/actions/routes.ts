@@ -1,11 +1,11 @@
 /** The routes under `/api/clusters/:cluster/actions`. */
 import type { FastifyInstance } from 'fastify';
-import type { Clusters } from '../../cluster/clusters.ts';
-import type { Authenticator } from '../../auth/authenticator.ts';
-import { viewerOf } from '../../http/plugins/authorize.ts';
-import { requireSameOrigin } from '../../http/plugins/same-origin.ts';
-import { requireJson } from '../../http/request/body.ts';
-import { ClusterParams, resolveCluster } from '../../http/request/cluster.ts';
+import type { Clusters } from '../../core/cluster/clusters.ts';
+import type { Authenticator } from '../../core/auth/authenticator.ts';
+import { viewerOf } from '../../core/http/plugins/authorize.ts';
+import { requireSameOrigin } from '../../core/http/plugins/same-origin.ts';
+import { requireJson } from '../../core/http/request/body.ts';
+import { ClusterParams, resolveCluster } from '../../core/http/request/cluster.ts';
 import {
   ActionPreview,
   ActionRequest,
@@ -13,19 +13,12 @@ import {
   ActionsResponse,
   JoinTokens,
   PreviewRequest,
-} from '../../wire/action.ts';
-import { ApiError } from '../../wire/api.ts';
-import {
-  CSRF_NOTE,
-  ERROR_RESPONSES,
-  actionsDenied,
-  refusalFor,
-  requesterOf,
-  unreachable,
-} from '../../actions/access.ts';
-import { actAs } from '../../actions/acting.ts';
-import type { Actions } from '../../actions/actions.ts';
-import { assessAction, refusedPreview } from '../../actions/preview/preview.ts';
+} from '../../core/wire/action.ts';
+import { ApiError } from '../../core/wire/api.ts';
+import { CSRF_NOTE, ERROR_RESPONSES, actionsDenied, refusalFor, requesterOf, unreachable } from './access.ts';
+import { actAs } from './acting.ts';
+import type { Actions } from './actions.ts';
+import { assessAction, refusedPreview } from './preview/preview.ts';
 
 export type ActionRoutesDeps = { actions: Actions; clusters: Clusters; access: Authenticator; now(): number };
 

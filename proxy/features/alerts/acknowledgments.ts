@@ -3,12 +3,12 @@
  * incident cannot overwrite it.
  */
 import { randomUUID } from 'node:crypto';
-import type { RecordParser } from '../../history/read/record-parser.ts';
-import type { StoreResult } from '../../history/store.ts';
-import type { StoredAcknowledgment } from '../../history/stored/alert-records.ts';
-import { incidentRecords } from '../../history/read/incidents.ts';
-import { INCIDENT_KIND, PastIncident } from '../../history/stored/incident-records.ts';
-import type { Acknowledgment, Incident } from '../../wire/incident.ts';
+import type { RecordParser } from '../../core/history/read/record-parser.ts';
+import type { StoreResult } from '../../core/history/store.ts';
+import type { StoredAcknowledgment } from '../../core/history/stored/alert-records.ts';
+import { incidentRecords } from '../../core/history/read/incidents.ts';
+import { INCIDENT_KIND, PastIncident } from '../../core/history/stored/incident-records.ts';
+import type { Acknowledgment, Incident } from '../../core/wire/incident.ts';
 import { hasAcknowledgment } from './model/record.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 import { acknowledgmentRecord, deleted } from './records.ts';

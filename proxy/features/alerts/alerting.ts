@@ -4,16 +4,16 @@
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { FastifyBaseLogger } from 'fastify';
-import type { AlertChannel, AlertSettings } from '../../config/config.ts';
-import { situationOf } from '../../domain/problems/situation.ts';
-import { createRecordParser } from '../../history/read/record-parser.ts';
-import type { HistoryStore, StoreResult } from '../../history/store.ts';
-import { ok } from '../../util/result.ts';
-import type { Account } from '../../wire/account.ts';
-import type { AlertsResponse, AlertTestResponse, ChannelState, Silence } from '../../wire/alerts.ts';
-import type { Acknowledgment, Incident, IncidentSummary } from '../../wire/incident.ts';
-import type { OutOfServiceMembers } from '../../wire/maintenance.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { AlertChannel, AlertSettings } from '../../core/config/config.ts';
+import { situationOf } from '../../core/domain/problems/situation.ts';
+import { createRecordParser } from '../../core/history/read/record-parser.ts';
+import type { HistoryStore, StoreResult } from '../../core/history/store.ts';
+import { ok } from '../../core/util/result.ts';
+import type { Account } from '../../core/wire/account.ts';
+import type { AlertsResponse, AlertTestResponse, ChannelState, Silence } from '../../core/wire/alerts.ts';
+import type { Acknowledgment, Incident, IncidentSummary } from '../../core/wire/incident.ts';
+import type { OutOfServiceMembers } from '../../core/wire/maintenance.ts';
+import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
 import { createAcknowledgments } from './acknowledgments.ts';
 import { createAlivePing } from './alive-ping.ts';
 import { createChannelStatuses } from './channel-status.ts';
@@ -32,8 +32,8 @@ import { deleted, loadRecords, silenceRecord } from './records.ts';
 import { type ResenderDeps, createResender } from './resender.ts';
 import type { Send } from './send.ts';
 import { type TrackerDeps, createTracker } from './tracker.ts';
-import { type NamedCluster, namesOf } from '../../cluster/cluster-names.ts';
-import { unmatchedFilters } from '../../domain/unmatched-names.ts';
+import { type NamedCluster, namesOf } from '../../core/cluster/cluster-names.ts';
+import { unmatchedFilters } from '../../core/domain/unmatched-names.ts';
 import { followRenames } from './renamed-subjects.ts';
 import { withSilence } from './model/routing.ts';
 

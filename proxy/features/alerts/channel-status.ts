@@ -1,6 +1,6 @@
 /** Tracks the last delivery and the last error of each channel. */
-import type { AlertChannel } from '../../config/config.ts';
-import type { StoredChannelStatus } from '../../history/stored/alert-records.ts';
+import type { AlertChannel } from '../../core/config/config.ts';
+import type { StoredChannelStatus } from '../../core/history/stored/alert-records.ts';
 import type { Attempt } from './outbox.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 import { deleted, statusRecord } from './records.ts';

@@ -1,6 +1,6 @@
 /** Records each notification on its incident. */
-import type { StoredMessage } from '../../history/stored/alert-records.ts';
-import { type StoredDelivery, deliveryKind } from '../../history/stored/incident-records.ts';
+import type { StoredMessage } from '../../core/history/stored/alert-records.ts';
+import { type StoredDelivery, deliveryKind } from '../../core/history/stored/incident-records.ts';
 import type { Attempt } from './outbox.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 import { aliasRecord, deleted, deliveryRecord } from './records.ts';

@@ -1,11 +1,11 @@
 /** Stores messages until they are delivered, and records the result of each attempt. */
 import type { FastifyBaseLogger } from 'fastify';
-import type { AlertChannel } from '../../config/config.ts';
-import type { StoredMessage } from '../../history/stored/alert-records.ts';
-import type { AlertMessage, ChannelState } from '../../wire/alerts.ts';
+import type { AlertChannel } from '../../core/config/config.ts';
+import type { StoredMessage } from '../../core/history/stored/alert-records.ts';
+import type { AlertMessage, ChannelState } from '../../core/wire/alerts.ts';
 import type { ChannelStatuses } from './channel-status.ts';
 import type { DeliveryLog } from './delivery-log.ts';
-import { destinationOf } from './destination.ts';
+import { destinationOf } from '../../core/outbound/destination.ts';
 import { buildDiscardedMessage, buildUndeliveredMessage } from './messages.ts';
 import { type Attempt, type Outbox, type OutboxDeps, createOutbox } from './outbox.ts';
 import type { RecordBuffer } from './record-buffer.ts';

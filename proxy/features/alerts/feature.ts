@@ -1,5 +1,5 @@
-import { measureClockJumps } from '../../util/monotonic-clock.ts';
-import type { Feature } from '../../http/feature.ts';
+import { measureClockJumps } from '../../core/util/monotonic-clock.ts';
+import type { Feature } from '../../core/http/feature.ts';
 import { startAlerting } from './alerting.ts';
 import { channelGauges } from './gauges.ts';
 import { registerIncidents } from './incident-routes.ts';

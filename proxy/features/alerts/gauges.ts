@@ -1,9 +1,9 @@
 /** The Prometheus metrics of alert channels. */
-import type { AlertChannel } from '../../config/config.ts';
-import type { FeatureGauge } from '../../http/feature.ts';
-import type { ChannelState } from '../../wire/alerts.ts';
+import type { AlertChannel } from '../../core/config/config.ts';
+import type { FeatureGauge } from '../../core/http/feature.ts';
+import type { ChannelState } from '../../core/wire/alerts.ts';
 import type { Alerting } from './alerting.ts';
-import { visibleChannels } from '../../auth/channel-access.ts';
+import { visibleChannels } from '../../core/auth/channel-access.ts';
 
 export function channelGauges(alerting: Alerting, channels: readonly AlertChannel[]): FeatureGauge[] {
   const gauge = (

@@ -1,14 +1,14 @@
 /** Reads what incidents affected from the history, so that incidents of older versions have an impact too. */
-import type { Clusters } from '../../cluster/clusters.ts';
-import { accountOfEpisode } from '../../domain/account/recorded.ts';
-import { problemsWithin } from '../../domain/problems/interval.ts';
-import { episodeOfIncident } from '../../domain/summary/episodes.ts';
-import type { IncidentImpact } from '../../domain/summary/incident-impact.ts';
-import { MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
-import { distinctInstances, readMemberImpact, readProblemImpact } from '../../history/read/impact.ts';
-import { catchStoreErrors, unwrap } from '../../history/read/store-reads.ts';
-import type { StoreResult } from '../../history/store.ts';
-import type { IncidentSummary } from '../../wire/incident.ts';
+import type { Clusters } from '../../core/cluster/clusters.ts';
+import { accountOfEpisode } from '../../core/domain/account/recorded.ts';
+import { problemsWithin } from '../../core/domain/problems/interval.ts';
+import { episodeOfIncident } from '../../core/domain/summary/episodes.ts';
+import type { IncidentImpact } from '../../core/domain/summary/incident-impact.ts';
+import { MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
+import { distinctInstances, readMemberImpact, readProblemImpact } from '../../core/history/read/impact.ts';
+import { catchStoreErrors, unwrap } from '../../core/history/read/store-reads.ts';
+import type { StoreResult } from '../../core/history/store.ts';
+import type { IncidentSummary } from '../../core/wire/incident.ts';
 import type { IncidentQueries } from './incident-queries.ts';
 
 export type ImpactReader = (incident: IncidentSummary) => StoreResult<IncidentImpact>;

@@ -1,10 +1,19 @@
 /** Reads open incidents from memory and resolved ones from the store. */
-import { type IncidentFilter, listResolvedIncidents, readIncident } from '../../history/read/incidents.ts';
-import type { RecordParser } from '../../history/read/record-parser.ts';
-import type { StoreResult } from '../../history/store.ts';
-import { StoredDelivery, deliveryKind, summaryId } from '../../history/stored/incident-records.ts';
-import { err, ok } from '../../util/result.ts';
-import type { Incident, IncidentResponse, IncidentsResponse, IncidentSummary } from '../../wire/incident.ts';
+import {
+  type IncidentFilter,
+  listResolvedIncidents,
+  readIncident,
+} from '../../core/history/read/incidents.ts';
+import type { RecordParser } from '../../core/history/read/record-parser.ts';
+import type { StoreResult } from '../../core/history/store.ts';
+import { StoredDelivery, deliveryKind, summaryId } from '../../core/history/stored/incident-records.ts';
+import { err, ok } from '../../core/util/result.ts';
+import type {
+  Incident,
+  IncidentResponse,
+  IncidentsResponse,
+  IncidentSummary,
+} from '../../core/wire/incident.ts';
 import { summaryOf } from './model/engine.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 

@@ -1,21 +1,26 @@
 /** `/api/incidents`: lists, reads and acknowledges incidents. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { type Viewer, canSeeCluster } from '../../auth/viewer.ts';
-import type { StoreResult } from '../../history/store.ts';
-import { viewerOf } from '../../http/plugins/authorize.ts';
-import { apiError, unknownCluster } from '../../http/plugins/errors.ts';
-import { historyUnavailable } from '../../http/request/at.ts';
-import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
-import { parseLimit, sendReadError } from '../../http/request/list.ts';
-import { type ApiResult, MultiParam, SingleParam, quoted, valuesOf } from '../../http/request/query.ts';
-import { withPastTitle } from '../../domain/summary/incident-impact.ts';
-import { parseRfc3339 } from '../../domain/text/rfc3339.ts';
-import { err, ok } from '../../util/result.ts';
-import { IncidentWithAccount } from '../../wire/account.ts';
-import { ApiError } from '../../wire/api.ts';
-import { AcknowledgmentDraft, IncidentResponse, IncidentsResponse, Severity } from '../../wire/incident.ts';
-import { visibleChannels } from '../../auth/channel-access.ts';
+import { type Viewer, canSeeCluster } from '../../core/auth/viewer.ts';
+import type { StoreResult } from '../../core/history/store.ts';
+import { viewerOf } from '../../core/http/plugins/authorize.ts';
+import { apiError, unknownCluster } from '../../core/http/plugins/errors.ts';
+import { historyUnavailable } from '../../core/http/request/at.ts';
+import { jsonBody, sendWithEtag } from '../../core/http/request/conditional.ts';
+import { parseLimit, sendReadError } from '../../core/http/request/list.ts';
+import { type ApiResult, MultiParam, SingleParam, quoted, valuesOf } from '../../core/http/request/query.ts';
+import { withPastTitle } from '../../core/domain/summary/incident-impact.ts';
+import { parseRfc3339 } from '../../core/domain/text/rfc3339.ts';
+import { err, ok } from '../../core/util/result.ts';
+import { IncidentWithAccount } from '../../core/wire/account.ts';
+import { ApiError } from '../../core/wire/api.ts';
+import {
+  AcknowledgmentDraft,
+  IncidentResponse,
+  IncidentsResponse,
+  Severity,
+} from '../../core/wire/incident.ts';
+import { visibleChannels } from '../../core/auth/channel-access.ts';
 import { createImpactReader } from './incident-impacts.ts';
 import type { IncidentsQuery } from './incident-queries.ts';
 import { listWithImpact, searchIncidents } from './incident-search.ts';

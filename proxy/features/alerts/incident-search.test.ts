@@ -1,11 +1,11 @@
 import { writeFile } from 'node:fs/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { firstSnapshot } from '../../cluster/state/snapshot.ts';
-import { DAY_MS } from '../../domain/time.ts';
-import { createHistoryReader } from '../../history/read/reader.ts';
-import { openSqlite } from '../../history/sqlite.ts';
-import { makeScratch } from '../../history/testing/scratch.ts';
-import { valueOf } from '../../history/testing/store-suite.ts';
+import { firstSnapshot } from '../../core/cluster/state/snapshot.ts';
+import { DAY_MS } from '../../core/domain/time.ts';
+import { createHistoryReader } from '../../core/history/read/reader.ts';
+import { openSqlite } from '../../core/history/sqlite.ts';
+import { makeScratch } from '../../core/history/testing/scratch.ts';
+import { valueOf } from '../../core/history/testing/store-suite.ts';
 import { makeApp } from '../../testing/app.ts';
 import { readReleased } from '../../testing/released.ts';
 

@@ -1,8 +1,8 @@
 /** Lists incidents with their impact, and finds them by the name of a member or an instance. */
-import { affects, withImpact } from '../../domain/summary/incident-impact.ts';
-import type { StoreResult } from '../../history/store.ts';
-import { err, ok } from '../../util/result.ts';
-import type { IncidentsResponse } from '../../wire/incident.ts';
+import { affects, withImpact } from '../../core/domain/summary/incident-impact.ts';
+import type { StoreResult } from '../../core/history/store.ts';
+import { err, ok } from '../../core/util/result.ts';
+import type { IncidentsResponse } from '../../core/wire/incident.ts';
 import type { ImpactReader } from './incident-impacts.ts';
 import { type IncidentQueries, type IncidentsQuery, formatCursor } from './incident-queries.ts';
 

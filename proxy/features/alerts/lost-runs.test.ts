@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { StoredRecord } from '../../history/store.ts';
-import { LATEST_RUN_KIND } from '../../history/stored/maintenance-run.ts';
-import { ok } from '../../util/result.ts';
+import type { StoredRecord } from '../../core/history/store.ts';
+import { LATEST_RUN_KIND } from '../../core/history/stored/maintenance-run.ts';
+import { ok } from '../../core/util/result.ts';
 import { channel } from '../../testing/incident-scenario.ts';
 import { createLostRunCheck } from './lost-runs.ts';
 

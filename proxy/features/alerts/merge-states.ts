@@ -1,5 +1,5 @@
 /** Reconciles a cluster's state in memory with the stored one, after a store outage or a takeover. */
-import type { StoredClusterState } from '../../history/stored/alert-records.ts';
+import type { StoredClusterState } from '../../core/history/stored/alert-records.ts';
 
 /**
  * `own` has changes of this process that `stored` lacks. `isRelated` is false if `own` was built without

@@ -1,8 +1,8 @@
 /** Builds the messages that are about channels instead of incidents. */
 import { randomUUID } from 'node:crypto';
-import { formatDuration } from '../../domain/text/duration.ts';
-import type { AlertMessage, AlertTestResponse } from '../../wire/alerts.ts';
-import type { AlertChannel } from '../../config/config.ts';
+import { formatDuration } from '../../core/domain/text/duration.ts';
+import type { AlertMessage, AlertTestResponse } from '../../core/wire/alerts.ts';
+import type { AlertChannel } from '../../core/config/config.ts';
 import type { Send } from './send.ts';
 
 /** Reports a failing channel. `oldest` is its oldest undelivered message. */

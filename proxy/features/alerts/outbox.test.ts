@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { DAY_MS } from '../../domain/time.ts';
-import { err, ok } from '../../util/result.ts';
-import type { AlertMessage } from '../../wire/alerts.ts';
+import { DAY_MS } from '../../core/domain/time.ts';
+import { err, ok } from '../../core/util/result.ts';
+import type { AlertMessage } from '../../core/wire/alerts.ts';
 import { testChannel } from '../../testing/alert-channel.ts';
 import { createOutbox } from './outbox.ts';
 

@@ -1,8 +1,8 @@
 /** One in-memory queue per channel. Messages are delivered in order and retried with exponential backoff. */
 import { setTimeout as pause } from 'node:timers/promises';
-import type { AlertChannel } from '../../config/config.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
-import type { AlertMessage } from '../../wire/alerts.ts';
+import type { AlertChannel } from '../../core/config/config.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../core/domain/time.ts';
+import type { AlertMessage } from '../../core/wire/alerts.ts';
 import type { Validity } from './model/announcements.ts';
 import type { Send } from './send.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { AlertChannel } from '../../config/config.ts';
+import type { AlertChannel } from '../../core/config/config.ts';
 import { testChannel } from '../../testing/alert-channel.ts';
 import { fingerprintOf } from './renamed-channels.ts';
 

@@ -1,11 +1,11 @@
 /** Keeps silences with their member or instance through a rename. */
-import type { NamedCluster } from '../../cluster/cluster-names.ts';
-import { instanceId } from '../../domain/instances/instance.ts';
-import { isSameList, predecessorsOf } from '../../domain/members/predecessors.ts';
-import type { Silence } from '../../wire/alerts.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { Member } from '../../wire/snapshot.ts';
+import type { NamedCluster } from '../../core/cluster/cluster-names.ts';
+import { instanceId } from '../../core/domain/instances/instance.ts';
+import { isSameList, predecessorsOf } from '../../core/domain/members/predecessors.ts';
+import type { Silence } from '../../core/wire/alerts.ts';
+import type { InstanceRef } from '../../core/wire/instance-problem.ts';
+import type { Instance } from '../../core/wire/instance.ts';
+import type { Member } from '../../core/wire/snapshot.ts';
 
 type Seen = { members: readonly Member[]; instances: readonly Instance[] | null; renamedAtMs: number };
 

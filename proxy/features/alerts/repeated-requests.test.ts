@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { valueOf } from '../../history/testing/store-suite.ts';
+import { valueOf } from '../../core/history/testing/store-suite.ts';
 import { AlertingHarness } from '../../testing/alerting-harness.ts';
 import { Scenario, channel } from '../../testing/incident-scenario.ts';
 

@@ -1,19 +1,19 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { createOpenAuthenticator } from '../../auth/authenticator.ts';
-import { OPEN_VIEWER, type Viewer } from '../../auth/viewer.ts';
-import { createMemberDetails } from '../../cluster/state/member-details.ts';
-import { DEFAULT_ALERTS } from '../../config/options/alerts.ts';
-import { NOW_MS, instance, snapshotOf } from '../../domain/testing/snapshots.ts';
-import { HOUR_MS } from '../../domain/time.ts';
-import { incidentRecords } from '../../history/read/incidents.ts';
-import type { PastIncident } from '../../history/stored/incident-records.ts';
-import { ok } from '../../util/result.ts';
+import { createOpenAuthenticator } from '../../core/auth/authenticator.ts';
+import { OPEN_VIEWER, type Viewer } from '../../core/auth/viewer.ts';
+import { createMemberDetails } from '../../core/cluster/state/member-details.ts';
+import { DEFAULT_ALERTS } from '../../core/config/options/alerts.ts';
+import { NOW_MS, instance, snapshotOf } from '../../core/domain/testing/snapshots.ts';
+import { HOUR_MS } from '../../core/domain/time.ts';
+import { incidentRecords } from '../../core/history/read/incidents.ts';
+import type { PastIncident } from '../../core/history/stored/incident-records.ts';
+import { ok } from '../../core/util/result.ts';
 import { testChannel } from '../../testing/alert-channel.ts';
 import { AlertingHarness, STORE_DOWN } from '../../testing/alerting-harness.ts';
 import { makeApp } from '../../testing/app.ts';
 import { makeHistory } from '../../testing/history.ts';
-import { AlertsResponse } from '../../wire/alerts.ts';
-import { IncidentResponse, IncidentsResponse } from '../../wire/incident.ts';
+import { AlertsResponse } from '../../core/wire/alerts.ts';
+import { IncidentResponse, IncidentsResponse } from '../../core/wire/incident.ts';
 
 // No test sends to these channels.
 const CHANNELS = [

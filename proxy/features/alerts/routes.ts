@@ -1,20 +1,20 @@
 /** `/api/alerts`: alerts, channels and silences. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { type VisibleClusters, canSeeCluster, listVisibleClusters } from '../../auth/viewer.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import type { AlertChannel } from '../../config/config.ts';
-import { instanceLabel } from '../../domain/instances/instance.ts';
-import { describeRecurrence } from '../../domain/text/recurrence.ts';
-import type { Audit } from '../../http/audit.ts';
-import { viewerOf } from '../../http/plugins/authorize.ts';
-import { apiError, unknownCluster } from '../../http/plugins/errors.ts';
-import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
-import { SingleParam, quoted } from '../../http/request/query.ts';
-import { AlertsResponse, AlertTestResponse, Silence, SilenceDraft } from '../../wire/alerts.ts';
-import { ApiError } from '../../wire/api.ts';
+import { type VisibleClusters, canSeeCluster, listVisibleClusters } from '../../core/auth/viewer.ts';
+import type { Clusters } from '../../core/cluster/clusters.ts';
+import type { AlertChannel } from '../../core/config/config.ts';
+import { instanceLabel } from '../../core/domain/instances/instance.ts';
+import { describeRecurrence } from '../../core/domain/text/recurrence.ts';
+import type { Audit } from '../../core/http/audit.ts';
+import { viewerOf } from '../../core/http/plugins/authorize.ts';
+import { apiError, unknownCluster } from '../../core/http/plugins/errors.ts';
+import { jsonBody, sendWithEtag } from '../../core/http/request/conditional.ts';
+import { SingleParam, quoted } from '../../core/http/request/query.ts';
+import { AlertsResponse, AlertTestResponse, Silence, SilenceDraft } from '../../core/wire/alerts.ts';
+import { ApiError } from '../../core/wire/api.ts';
 import type { Alerting } from './alerting.ts';
-import { visibleChannels } from '../../auth/channel-access.ts';
+import { visibleChannels } from '../../core/auth/channel-access.ts';
 import { validateSilence } from './silence-draft.ts';
 import { CSRF_NOTE, saveFailed } from './write-errors.ts';
 

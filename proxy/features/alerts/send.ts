@@ -1,9 +1,9 @@
 /** Delivers one message to one channel. Only the configured URL, or the forward proxy for it, is contacted. */
-import { loginOf } from '../../config/options/channel-secrets.ts';
-import { type AlertChannel, BEARER_TYPES } from '../../config/config.ts';
-import { basicAuthorization } from '../../outbound/request.ts';
-import { ok } from '../../util/result.ts';
-import type { AlertMessage } from '../../wire/alerts.ts';
+import { loginOf } from '../../core/config/options/channel-secrets.ts';
+import { type AlertChannel, BEARER_TYPES } from '../../core/config/config.ts';
+import { basicAuthorization } from '../../core/outbound/request.ts';
+import { ok } from '../../core/util/result.ts';
+import type { AlertMessage } from '../../core/wire/alerts.ts';
 import type { DeliveryResult } from './delivery/errors.ts';
 import { sendRequest } from './delivery/http.ts';
 import { sendMail } from './delivery/smtp.ts';

@@ -1,19 +1,19 @@
 /** Runs the incident engine for every cluster and buffers its results for the store. */
-import { afterJump } from '../../cluster/state/shift-timestamps.ts';
+import { afterJump } from '../../core/cluster/state/shift-timestamps.ts';
 import { randomUUID } from 'node:crypto';
-import type { AlertSettings } from '../../config/config.ts';
+import type { AlertSettings } from '../../core/config/config.ts';
 import {
   STATE_KIND,
   type StoredAcknowledgment,
   type StoredAlert,
   type StoredClusterState,
   type StoredMessage,
-} from '../../history/stored/alert-records.ts';
-import { incidentRecords } from '../../history/read/incidents.ts';
-import type { IncidentState } from '../../history/stored/incident-state.ts';
-import type { Alert, Silence } from '../../wire/alerts.ts';
-import type { Incident } from '../../wire/incident.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+} from '../../core/history/stored/alert-records.ts';
+import { incidentRecords } from '../../core/history/read/incidents.ts';
+import type { IncidentState } from '../../core/history/stored/incident-state.ts';
+import type { Alert, Silence } from '../../core/wire/alerts.ts';
+import type { Incident } from '../../core/wire/incident.ts';
+import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
 import { mergeStates } from './merge-states.ts';
 import {
   type Context,
@@ -27,7 +27,7 @@ import {
 import type { RecordBuffer } from './record-buffer.ts';
 import { ALERT_RETENTION_MS, type CurrentRecords, alertRecord, stateRecord } from './records.ts';
 import { renameInState } from './renamed-channels.ts';
-import { withMovedTimes } from '../../util/moved-times.ts';
+import { withMovedTimes } from '../../core/util/moved-times.ts';
 
 export type Tracker = {
   /** Merges the stored state into the state in memory. */

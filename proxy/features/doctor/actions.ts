@@ -1,17 +1,17 @@
 /** Checks the permissions of the actions certificate. */
-import type { ClusterConfig } from '../../config/config.ts';
-import { scriptletUpdateAdvice } from '../../domain/access/grant.ts';
-import { shellArg } from '../../domain/text/shell.ts';
-import { createLxdClient } from '../../lxd/client.ts';
+import type { ClusterConfig } from '../../core/config/config.ts';
+import { scriptletUpdateAdvice } from '../../core/domain/access/grant.ts';
+import { shellArg } from '../../core/domain/text/shell.ts';
+import { createLxdClient } from '../../core/lxd/client.ts';
 import {
   isDeniedByScriptlet,
   mayMaintain,
   labelsWithResult,
   checkPermissions,
-} from '../../lxd/read/permissions.ts';
-import { fetchServer } from '../../lxd/read/cluster.ts';
-import { fetchGrant } from '../../lxd/read/grant.ts';
-import { INVOCATION } from '../../util/invocation.ts';
+} from '../../core/lxd/read/permissions.ts';
+import { fetchServer } from '../../core/lxd/read/cluster.ts';
+import { fetchGrant } from '../../core/lxd/read/grant.ts';
+import { INVOCATION } from '../../core/util/invocation.ts';
 import { within } from './collect.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import type { DoctorContext } from './context.ts';

@@ -2,10 +2,10 @@
 import { chmod } from 'node:fs/promises';
 import fastify from 'fastify';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { startHostileProvider } from '../../auth/oidc/testing/hostile-provider.ts';
-import { startRealProvider } from '../../auth/oidc/testing/real-provider.ts';
-import { makePair } from '../../config/testing/certificates.ts';
-import { startSilentServer } from '../../lxd/testing/servers.ts';
+import { startHostileProvider } from '../../core/auth/oidc/testing/hostile-provider.ts';
+import { startRealProvider } from '../../core/auth/oidc/testing/real-provider.ts';
+import { makePair } from '../../core/config/testing/certificates.ts';
+import { startSilentServer } from '../../core/lxd/testing/servers.ts';
 import { listen } from '../../testing/app.ts';
 import {
   type TestInstallation,

@@ -3,9 +3,9 @@
  * response is accurate to ±0.5 s. Several requests spread across a second narrow the range.
  */
 import { setTimeout as pause } from 'node:timers/promises';
-import type { LxdClient } from '../../lxd/client.ts';
-import { formatPreciseDuration } from '../../domain/text/duration.ts';
-import { MAX_CLOCK_SKEW_MS } from '../../domain/time.ts';
+import type { LxdClient } from '../../core/lxd/client.ts';
+import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
+import { MAX_CLOCK_SKEW_MS } from '../../core/domain/time.ts';
 import type { Finding, FindingReporter } from './finding.ts';
 import { formatMs } from './format-ms.ts';
 import type { DoctorContext } from './context.ts';

@@ -1,12 +1,12 @@
 /** Checks one cluster's endpoints, members and certificate permissions concurrently. */
 import { X509Certificate } from 'node:crypto';
-import { toFingerprint } from '../../config/certificates.ts';
-import type { ClusterConfig } from '../../config/config.ts';
-import { checkPermissions } from '../../lxd/read/permissions.ts';
-import { type LxdClient, createLxdClient } from '../../lxd/client.ts';
-import { findMember } from '../../lxd/find-member.ts';
-import { IDENTITIES_EXTENSION, fetchGrant } from '../../lxd/read/grant.ts';
-import { type ServerInfo, fetchMembers } from '../../lxd/read/cluster.ts';
+import { toFingerprint } from '../../core/config/certificates.ts';
+import type { ClusterConfig } from '../../core/config/config.ts';
+import { checkPermissions } from '../../core/lxd/read/permissions.ts';
+import { type LxdClient, createLxdClient } from '../../core/lxd/client.ts';
+import { findMember } from '../../core/lxd/find-member.ts';
+import { IDENTITIES_EXTENSION, fetchGrant } from '../../core/lxd/read/grant.ts';
+import { type ServerInfo, fetchMembers } from '../../core/lxd/read/cluster.ts';
 import { examineActions } from './actions.ts';
 import {
   examineClientCertificate,

@@ -2,9 +2,9 @@
 import { existsSync } from 'node:fs';
 import { access, constants, mkdtemp, rmdir, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { shellArg } from '../../domain/text/shell.ts';
-import { lockFile, acquireLock } from '../../history/location/lock.ts';
-import { INVOCATION } from '../../util/invocation.ts';
+import { shellArg } from '../../core/domain/text/shell.ts';
+import { lockFile, acquireLock } from '../../core/history/location/lock.ts';
+import { INVOCATION } from '../../core/util/invocation.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import { formatMode, modeOf } from './files.ts';
 

@@ -1,7 +1,7 @@
 /** Runs all checks concurrently, in at most about 10 s, without making changes. */
-import type { ConfigResult } from '../../config/parse-config.ts';
-import { formatLocation } from '../../history/location/location.ts';
-import { createEndpointCache } from '../../cluster/endpoint-cache.ts';
+import type { ConfigResult } from '../../core/config/parse-config.ts';
+import { formatLocation } from '../../core/history/location/location.ts';
+import { createEndpointCache } from '../../core/cluster/endpoint-cache.ts';
 import { examineHttpsCertificate } from './certificates.ts';
 import { examineCluster } from './cluster.ts';
 import { collect } from './collect.ts';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { chmod, chown, mkdir } from 'node:fs/promises';
-import { makePair } from '../../config/testing/certificates.ts';
+import { makePair } from '../../core/config/testing/certificates.ts';
 import {
   type TestInstallation,
   configureCluster,

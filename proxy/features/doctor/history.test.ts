@@ -1,11 +1,11 @@
 import { chmod, mkdir, stat, writeFile } from 'node:fs/promises';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { historyFile } from '../../history/location/location.ts';
-import { DEFAULT_RETENTION } from '../../history/upkeep/retention.ts';
-import { openSqlite } from '../../history/sqlite.ts';
-import { DAY_0, batch, fact } from '../../history/testing/batches.ts';
-import { makeScratch, type Scratch } from '../../history/testing/scratch.ts';
+import { historyFile } from '../../core/history/location/location.ts';
+import { DEFAULT_RETENTION } from '../../core/history/upkeep/retention.ts';
+import { openSqlite } from '../../core/history/sqlite.ts';
+import { DAY_0, batch, fact } from '../../core/history/testing/batches.ts';
+import { makeScratch, type Scratch } from '../../core/history/testing/scratch.ts';
 import type { Finding } from './finding.ts';
 import { examineHistory, classifyFreeSpace } from './history.ts';
 import { messagesOf } from './testing/installation.ts';

@@ -1,11 +1,11 @@
 // Tests the certificate, permission and extension checks without a cluster.
 import { describe, expect, test } from 'vitest';
-import type { ClusterConfig } from '../../config/config.ts';
-import { makePair } from '../../config/testing/certificates.ts';
-import type { PermissionReport } from '../../lxd/read/permissions.ts';
-import { connectAs } from '../../lxd/testing/connect.ts';
-import { startStandaloneServer } from '../../lxd/testing/servers.ts';
-import type { Grant } from '../../wire/grant.ts';
+import type { ClusterConfig } from '../../core/config/config.ts';
+import { makePair } from '../../core/config/testing/certificates.ts';
+import type { PermissionReport } from '../../core/lxd/read/permissions.ts';
+import { connectAs } from '../../core/lxd/testing/connect.ts';
+import { startStandaloneServer } from '../../core/lxd/testing/servers.ts';
+import type { Grant } from '../../core/wire/grant.ts';
 import { examineClientCertificate, examineClusterCertificate } from './certificates.ts';
 import { examineExtensions } from './extensions.ts';
 import { type Finding, reporterFor } from './finding.ts';

@@ -1,9 +1,9 @@
 /** Checks that the members, projects and instances which the configuration names exist. */
-import type { AlertChannel, ClusterConfig } from '../../config/config.ts';
-import { type ClusterNames, unmatchedFilters, unmatchedPatterns } from '../../domain/unmatched-names.ts';
-import { createLxdClient } from '../../lxd/client.ts';
-import { fetchMembers } from '../../lxd/read/cluster.ts';
-import { fetchInstanceNames } from '../../lxd/read/instances.ts';
+import type { AlertChannel, ClusterConfig } from '../../core/config/config.ts';
+import { type ClusterNames, unmatchedFilters, unmatchedPatterns } from '../../core/domain/unmatched-names.ts';
+import { createLxdClient } from '../../core/lxd/client.ts';
+import { fetchMembers } from '../../core/lxd/read/cluster.ts';
+import { fetchInstanceNames } from '../../core/lxd/read/instances.ts';
 import type { DoctorContext } from './context.ts';
 import { type Finding, reporterFor } from './finding.ts';
 

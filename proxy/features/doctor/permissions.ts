@@ -6,17 +6,17 @@ import {
   type PermissionResult,
   type PermissionReport,
   labelsWithResult,
-} from '../../lxd/read/permissions.ts';
-import { INVOCATION } from '../../util/invocation.ts';
-import type { Grant } from '../../wire/grant.ts';
+} from '../../core/lxd/read/permissions.ts';
+import { INVOCATION } from '../../core/util/invocation.ts';
+import type { Grant } from '../../core/wire/grant.ts';
 import {
   RESTRICTED_TOKEN,
   VIEWER_TOKEN,
   describeGrant,
   readOnlyAdvice,
   readOnlyMethod,
-} from '../../domain/access/grant.ts';
-import type { ClusterConfig } from '../../config/config.ts';
+} from '../../core/domain/access/grant.ts';
+import type { ClusterConfig } from '../../core/config/config.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
 const NARROWER = 'protect its key, or enroll with a restricted certificate';

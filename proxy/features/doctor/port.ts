@@ -1,10 +1,10 @@
 /** Checks that an address accepts TCP connections, and detects plain HTTP. */
 import { connect } from 'node:net';
 import { performance } from 'node:perf_hooks';
-import { type Address, formatAddress } from '../../lxd/address.ts';
-import { ConnectionError, toFailure } from '../../lxd/failure.ts';
-import { type Result, err, ok } from '../../util/result.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import { type Address, formatAddress } from '../../core/lxd/address.ts';
+import { ConnectionError, toFailure } from '../../core/lxd/failure.ts';
+import { type Result, err, ok } from '../../core/util/result.ts';
+import type { Failure } from '../../core/wire/snapshot.ts';
 import type { Finding, FindingReporter } from './finding.ts';
 import { formatMs } from './format-ms.ts';
 

@@ -1,11 +1,11 @@
 /** Checks that a server trusts the client certificate and is the expected member. */
 import { X509Certificate } from 'node:crypto';
-import { toFingerprint } from '../../config/certificates.ts';
-import type { ClusterConfig } from '../../config/config.ts';
-import { shellArg } from '../../domain/text/shell.ts';
-import type { LxdClient } from '../../lxd/client.ts';
-import { type ServerInfo, fetchServer } from '../../lxd/read/cluster.ts';
-import { INVOCATION } from '../../util/invocation.ts';
+import { toFingerprint } from '../../core/config/certificates.ts';
+import type { ClusterConfig } from '../../core/config/config.ts';
+import { shellArg } from '../../core/domain/text/shell.ts';
+import type { LxdClient } from '../../core/lxd/client.ts';
+import { type ServerInfo, fetchServer } from '../../core/lxd/read/cluster.ts';
+import { INVOCATION } from '../../core/util/invocation.ts';
 import type { ReportFinding } from './collect.ts';
 import type { FindingReporter } from './finding.ts';
 import type { DoctorContext } from './context.ts';

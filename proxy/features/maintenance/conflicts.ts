@@ -1,8 +1,8 @@
 /** Rejects manual actions that would interfere with a run. */
-import { apiError } from '../../http/plugins/errors.ts';
-import type { Action } from '../../wire/action.ts';
-import type { ApiError } from '../../wire/api.ts';
-import { instanceKey } from '../../actions/tracked-instances.ts';
+import { apiError } from '../../core/http/plugins/errors.ts';
+import type { Action } from '../../core/wire/action.ts';
+import type { ApiError } from '../../core/wire/api.ts';
+import { instanceKey } from '../actions/tracked-instances.ts';
 import { type RollingMember, type RollingRun, currentMember } from './run.ts';
 
 /** A paused run rejects nothing, because the operator may need an action to repair the cluster. */

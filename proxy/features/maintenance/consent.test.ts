@@ -1,10 +1,10 @@
 import { cpSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
-import type { IssuedToken } from '../../auth/tokens.ts';
-import type { AccessConfig } from '../../config/config.ts';
-import { DAY_MS, MINUTE_MS } from '../../domain/time.ts';
-import { makeScratch } from '../../history/testing/scratch.ts';
-import type { Requester } from '../../actions/stored-run.ts';
+import type { IssuedToken } from '../../core/auth/tokens.ts';
+import type { AccessConfig } from '../../core/config/config.ts';
+import { DAY_MS, MINUTE_MS } from '../../core/domain/time.ts';
+import { makeScratch } from '../../core/history/testing/scratch.ts';
+import type { Requester } from '../actions/stored-run.ts';
 import { type ConsentDeps, describeAbsence, describeLostRole, withConsent } from './consent.ts';
 import { createRevisionMarks } from './revision-marks.ts';
 import { newRun } from './run.ts';

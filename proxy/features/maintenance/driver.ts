@@ -1,9 +1,9 @@
 /** Drives the active runs. If several proxies share a database, the one that holds a run's claim drives it. */
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
-import type { Clusters } from '../../cluster/clusters.ts';
-import { MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
-import type { Peers } from '../../actions/ownership.ts';
+import type { Clusters } from '../../core/cluster/clusters.ts';
+import { MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
+import type { Peers } from '../actions/ownership.ts';
 import { SETTLE_MS, type StepContext, advance } from './advance.ts';
 import { type ConsentDeps, describeAbsence, describeLostRole } from './consent.ts';
 import { type HeartbeatWait, createHeartbeatWait } from './heartbeat-wait.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { err } from '../../util/result.ts';
+import { err } from '../../core/util/result.ts';
 import {
   serve,
   service,
@@ -22,7 +22,7 @@ import {
   stateRequest,
 } from '../../testing/maintenance-harness.ts';
 import { waitFor } from '../../testing/wait-for.ts';
-import type { MaintenanceRun } from '../../wire/maintenance-run.ts';
+import type { MaintenanceRun } from '../../core/wire/maintenance-run.ts';
 
 useHarness();
 

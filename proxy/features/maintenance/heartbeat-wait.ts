@@ -4,8 +4,8 @@
  * time: the offline threshold covers two heartbeat rounds, one of which starts and ends after the member's return.
  */
 import { z } from 'zod';
-import type { Cluster } from '../../cluster/cluster.ts';
-import { SECOND_MS } from '../../domain/time.ts';
+import type { Cluster } from '../../core/cluster/cluster.ts';
+import { SECOND_MS } from '../../core/domain/time.ts';
 import { readerOf } from './checks/member-reads.ts';
 
 const DEFAULT_THRESHOLD_S = 20;

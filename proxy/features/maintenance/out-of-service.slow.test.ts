@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { HOUR_MS } from '../../domain/time.ts';
+import { HOUR_MS } from '../../core/domain/time.ts';
 import { HEADERS, service, sim, snapshot, useHarness } from '../../testing/actions-harness.ts';
 import {
   postTo,
@@ -10,8 +10,8 @@ import {
   startWithInstances,
 } from '../../testing/maintenance-harness.ts';
 import { waitFor } from '../../testing/wait-for.ts';
-import { MaintenancePlan } from '../../wire/maintenance-run.ts';
-import { DEFAULT_THRESHOLDS } from '../../domain/resources/thresholds.ts';
+import { MaintenancePlan } from '../../core/wire/maintenance-run.ts';
+import { DEFAULT_THRESHOLDS } from '../../core/domain/resources/thresholds.ts';
 
 useHarness();
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { err } from '../../util/result.ts';
+import { err } from '../../core/util/result.ts';
 import { serve, service, sim, snapshot, useHarness, wrapStore } from '../../testing/actions-harness.ts';
 import {
   postTo,
@@ -13,7 +13,7 @@ import {
 } from '../../testing/maintenance-harness.ts';
 import { startReceiver } from '../../testing/http-receiver.ts';
 import { waitFor } from '../../testing/wait-for.ts';
-import type { MaintenanceRun } from '../../wire/maintenance-run.ts';
+import type { MaintenanceRun } from '../../core/wire/maintenance-run.ts';
 
 useHarness();
 

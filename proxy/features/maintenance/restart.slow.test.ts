@@ -1,11 +1,11 @@
 // Restarts Rollcall during a run. A takeover by another proxy: e2e/system/postgres-takeover.system.ts.
 import { expect, it } from 'vitest';
-import { DAY_MS } from '../../domain/time.ts';
-import type { StoredRecord } from '../../history/store.ts';
-import { StoredActionRun } from '../../history/stored/action-run.ts';
-import { LATEST_RUN_KIND, StoredMaintenanceRun } from '../../history/stored/maintenance-run.ts';
-import { valueOf } from '../../history/testing/store-suite.ts';
-import { err } from '../../util/result.ts';
+import { DAY_MS } from '../../core/domain/time.ts';
+import type { StoredRecord } from '../../core/history/store.ts';
+import { StoredActionRun } from '../../core/history/stored/action-run.ts';
+import { LATEST_RUN_KIND, StoredMaintenanceRun } from '../../core/history/stored/maintenance-run.ts';
+import { valueOf } from '../../core/history/testing/store-suite.ts';
+import { err } from '../../core/util/result.ts';
 import {
   listActions,
   openStore,

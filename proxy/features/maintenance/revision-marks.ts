@@ -6,7 +6,7 @@
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FastifyBaseLogger } from 'fastify';
-import type { StoreLocation } from '../../history/location/location.ts';
+import type { StoreLocation } from '../../core/history/location/location.ts';
 import type { Latest } from './store.ts';
 
 export type RevisionMarks = {

@@ -24,8 +24,8 @@ import {
   stateRequest,
 } from '../../testing/maintenance-harness.ts';
 import { waitFor } from '../../testing/wait-for.ts';
-import { AuditResponse } from '../../wire/audit.ts';
-import { MaintenanceRuns } from '../../wire/maintenance-run.ts';
+import { AuditResponse } from '../../core/wire/audit.ts';
+import { MaintenanceRuns } from '../../core/wire/maintenance-run.ts';
 
 useHarness();
 

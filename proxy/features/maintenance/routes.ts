@@ -1,18 +1,18 @@
 /** The routes under `/api/clusters/:cluster/maintenance`. */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import type { Authenticator } from '../../auth/authenticator.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import { viewerOf } from '../../http/plugins/authorize.ts';
-import { apiError } from '../../http/plugins/errors.ts';
-import { requireSameOrigin } from '../../http/plugins/same-origin.ts';
-import { requireJson } from '../../http/request/body.ts';
-import { ClusterParams, resolveCluster } from '../../http/request/cluster.ts';
-import { parseLimit } from '../../http/request/list.ts';
-import { SingleParam } from '../../http/request/query.ts';
-import { type Result, err, ok } from '../../util/result.ts';
-import { ApiError } from '../../wire/api.ts';
+import type { Authenticator } from '../../core/auth/authenticator.ts';
+import type { Cluster } from '../../core/cluster/cluster.ts';
+import type { Clusters } from '../../core/cluster/clusters.ts';
+import { viewerOf } from '../../core/http/plugins/authorize.ts';
+import { apiError } from '../../core/http/plugins/errors.ts';
+import { requireSameOrigin } from '../../core/http/plugins/same-origin.ts';
+import { requireJson } from '../../core/http/request/body.ts';
+import { ClusterParams, resolveCluster } from '../../core/http/request/cluster.ts';
+import { parseLimit } from '../../core/http/request/list.ts';
+import { SingleParam } from '../../core/http/request/query.ts';
+import { type Result, err, ok } from '../../core/util/result.ts';
+import { ApiError } from '../../core/wire/api.ts';
 import {
   MaintenanceCommand,
   MaintenancePlan,
@@ -21,8 +21,8 @@ import {
   MaintenanceRequest,
   MaintenanceRun,
   MaintenanceRuns,
-} from '../../wire/maintenance-run.ts';
-import { CSRF_NOTE, ERROR_RESPONSES, actionsDenied, refusalFor, requesterOf } from '../../actions/access.ts';
+} from '../../core/wire/maintenance-run.ts';
+import { CSRF_NOTE, ERROR_RESPONSES, actionsDenied, refusalFor, requesterOf } from '../actions/access.ts';
 import type { Maintenance } from './maintenance.ts';
 
 export type MaintenanceRoutesDeps = { maintenance: Maintenance; clusters: Clusters; access: Authenticator };

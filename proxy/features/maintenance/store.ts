@@ -3,17 +3,17 @@
  * both advance a run, and a command is never overwritten.
  */
 import type { FastifyBaseLogger } from 'fastify';
-import { createRecordParser } from '../../history/read/record-parser.ts';
-import type { HistoryStore, StoreResult, StoredRecord } from '../../history/store.ts';
+import { createRecordParser } from '../../core/history/read/record-parser.ts';
+import type { HistoryStore, StoreResult, StoredRecord } from '../../core/history/store.ts';
 import {
   LATEST_RUN_KIND,
   StoredDowntime,
   StoredMaintenanceRun,
   downtimeKind,
   finishedRunKind,
-} from '../../history/stored/maintenance-run.ts';
-import { ok } from '../../util/result.ts';
-import type { InstanceDowntime } from '../../wire/maintenance-run.ts';
+} from '../../core/history/stored/maintenance-run.ts';
+import { ok } from '../../core/util/result.ts';
+import type { InstanceDowntime } from '../../core/wire/maintenance-run.ts';
 import type { RollingRun } from './run.ts';
 
 /**

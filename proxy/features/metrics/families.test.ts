@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { assess } from '../../domain/verdict/assess.ts';
-import { NO_INSTANCES } from '../../domain/instances/instance.ts';
+import { assess } from '../../core/domain/verdict/assess.ts';
+import { NO_INSTANCES } from '../../core/domain/instances/instance.ts';
 import {
   NOW_MS,
   type SnapshotOverrides,
@@ -13,7 +13,7 @@ import {
   pollState,
   snapshotOf,
   vitals,
-} from '../../domain/testing/snapshots.ts';
+} from '../../core/domain/testing/snapshots.ts';
 import { METRIC_FAMILIES } from './families.ts';
 
 /** Returns the cluster's samples that match `about`, formatted as `name{label="value"} number`. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { online, snapshotOf } from '../../domain/testing/snapshots.ts';
+import { online, snapshotOf } from '../../core/domain/testing/snapshots.ts';
 import { makeApp } from '../../testing/app.ts';
 
 const NAME = 'a "b"\\c\nd';

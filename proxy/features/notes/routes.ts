@@ -1,22 +1,22 @@
 /** Routes for notes, which users attach to a point in time or a time range of a cluster. */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import type { Audit } from '../../http/audit.ts';
-import type { StoreFailure, HistoryStore } from '../../history/store.ts';
-import { apiError } from '../../http/plugins/errors.ts';
-import { viewerOf } from '../../http/plugins/authorize.ts';
-import { type Result, err, ok } from '../../util/result.ts';
-import type { AuditKind } from '../../wire/audit.ts';
-import { ApiError } from '../../wire/api.ts';
-import { Note, NotesResponse, RevisionsResponse } from '../../wire/history.ts';
-import { NoteConflict, NoteDraft, NoteEdit } from '../../wire/note-draft.ts';
-import { historyUnavailable } from '../../http/request/at.ts';
-import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
-import { type ApiResult, SingleParam, quoted } from '../../http/request/query.ts';
-import { parseRangeParams } from '../../http/request/range.ts';
-import { isTimestamp } from '../../http/request/timestamp.ts';
-import { resolveCluster } from '../../http/request/cluster.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
+import type { Audit } from '../../core/http/audit.ts';
+import type { StoreFailure, HistoryStore } from '../../core/history/store.ts';
+import { apiError } from '../../core/http/plugins/errors.ts';
+import { viewerOf } from '../../core/http/plugins/authorize.ts';
+import { type Result, err, ok } from '../../core/util/result.ts';
+import type { AuditKind } from '../../core/wire/audit.ts';
+import { ApiError } from '../../core/wire/api.ts';
+import { Note, NotesResponse, RevisionsResponse } from '../../core/wire/history.ts';
+import { NoteConflict, NoteDraft, NoteEdit } from '../../core/wire/note-draft.ts';
+import { historyUnavailable } from '../../core/http/request/at.ts';
+import { jsonBody, sendWithEtag } from '../../core/http/request/conditional.ts';
+import { type ApiResult, SingleParam, quoted } from '../../core/http/request/query.ts';
+import { parseRangeParams } from '../../core/http/request/range.ts';
+import { isTimestamp } from '../../core/http/request/timestamp.ts';
+import { resolveCluster } from '../../core/http/request/cluster.ts';
+import type { Clusters } from '../../core/cluster/clusters.ts';
 
 const NoteParams = z.object({ cluster: z.string(), id: z.string() });
 const NotesQuery = z.object({

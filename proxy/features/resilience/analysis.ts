@@ -1,8 +1,8 @@
 /** The prediction for one observation. It is computed on first use. */
-import { assessResilience } from '../../domain/resilience/assess.ts';
-import { predictFailure } from '../../domain/resilience/failure.ts';
-import type { Assessment, ResilienceInput } from '../../domain/resilience/types.ts';
-import type { Resilience, ScenarioDetail } from '../../wire/resilience.ts';
+import { assessResilience } from './rules/assess.ts';
+import { predictFailure } from './rules/failure.ts';
+import type { Assessment, ResilienceInput } from './rules/types.ts';
+import type { Resilience, ScenarioDetail } from './wire/resilience.ts';
 import type { Coverage } from './coverage.ts';
 
 export type Analysis = {

@@ -1,10 +1,10 @@
 /** The Prometheus metrics of the failure prediction. A value is omitted if its inputs are stale or unknown. */
-import { listVisibleClusters } from '../../auth/viewer.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import type { Assessment } from '../../domain/resilience/types.ts';
-import type { FeatureGauge } from '../../http/feature.ts';
-import { FINDING_CODES, type FailureOutcome, type ResilienceFinding } from '../../wire/resilience.ts';
+import { listVisibleClusters } from '../../core/auth/viewer.ts';
+import type { Cluster } from '../../core/cluster/cluster.ts';
+import type { Clusters } from '../../core/cluster/clusters.ts';
+import type { Assessment } from './rules/types.ts';
+import type { FeatureGauge } from '../../core/http/feature.ts';
+import { FINDING_CODES, type FailureOutcome, type ResilienceFinding } from './wire/resilience.ts';
 import type { AnalysisCache } from './analysis-cache.ts';
 
 type Sample = ReturnType<FeatureGauge['collect']>[number];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { assessQuorum } from '../../domain/database/quorum.ts';
-import { assessResilience } from '../../domain/resilience/assess.ts';
-import { inputOf } from '../../domain/resilience/testing/inputs.ts';
+import { assessQuorum } from '../../core/domain/database/quorum.ts';
+import { assessResilience } from './rules/assess.ts';
+import { inputOf } from './rules/testing/inputs.ts';
 import {
   MINUTE,
   NOW_MS,
@@ -12,7 +12,7 @@ import {
   silent,
   snapshotOf,
   threeHealthy,
-} from '../../domain/testing/snapshots.ts';
+} from '../../core/domain/testing/snapshots.ts';
 import { membersOf } from './input.ts';
 
 const AT_RISK = 'If node-1 or node-2 fails, quorum is at risk because node-3 may be down.';

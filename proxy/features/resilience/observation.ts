@@ -1,11 +1,11 @@
 /** Collects the data that a prediction is based on, from the current state or from history. */
-import type { Cluster } from '../../cluster/cluster.ts';
-import type { PlacementState } from '../../domain/placement/types.ts';
-import type { StoreFailure } from '../../history/store.ts';
-import { type Result, ok } from '../../util/result.ts';
-import type { InstanceUsage } from '../../wire/instance-usage.ts';
-import type { MonitoredInstance, PlacementSettings } from '../../wire/placement.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { Cluster } from '../../core/cluster/cluster.ts';
+import type { PlacementState } from '../../core/domain/placement/types.ts';
+import type { StoreFailure } from '../../core/history/store.ts';
+import { type Result, ok } from '../../core/util/result.ts';
+import type { InstanceUsage } from '../../core/wire/instance-usage.ts';
+import type { MonitoredInstance, PlacementSettings } from '../../core/wire/placement.ts';
+import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
 import { type GrowthRates, readGrowthRates } from './pool-growth.ts';
 
 export type Observation = {

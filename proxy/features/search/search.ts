@@ -1,13 +1,13 @@
 /** Searches cached members and instances by name, and by their cluster, member, project and addresses. */
-import type { Cluster } from '../../cluster/cluster.ts';
+import type { Cluster } from '../../core/cluster/cluster.ts';
 import {
   type RankTarget,
   createRanker,
   hasAddressSeparator,
   toRankTarget,
-} from '../../domain/activity/rank.ts';
-import type { SearchResponse } from '../../wire/search.ts';
-import { addressesOf } from '../../domain/instances/instance.ts';
+} from '../../core/domain/activity/rank.ts';
+import type { SearchResponse } from '../../core/wire/search.ts';
+import { addressesOf } from '../../core/domain/instances/instance.ts';
 
 const MAX_RESULTS = 50;
 

@@ -3,13 +3,19 @@
  * supports them.
  */
 import { z } from 'zod';
-import { isLimitedToProjects } from '../../domain/access/grant.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
-import { parseEnvelope } from '../../lxd/envelope.ts';
-import { instant, stringMap, strings, text } from '../../lxd/read/read.ts';
-import { type Result } from '../../util/result.ts';
-import type { ClusterLink, PlacementGroup, Rebalancing, Replicator, Services } from '../../wire/services.ts';
-import type { Failure } from '../../wire/snapshot.ts';
+import { isLimitedToProjects } from '../../core/domain/access/grant.ts';
+import type { Cluster } from '../../core/cluster/cluster.ts';
+import { parseEnvelope } from '../../core/lxd/envelope.ts';
+import { instant, stringMap, strings, text } from '../../core/lxd/read/read.ts';
+import { type Result } from '../../core/util/result.ts';
+import type {
+  ClusterLink,
+  PlacementGroup,
+  Rebalancing,
+  Replicator,
+  Services,
+} from '../../core/wire/services.ts';
+import type { Failure } from '../../core/wire/snapshot.ts';
 import { hasRunTimes, isOverdue } from './overdue.ts';
 import { policyViolation, instancesIn } from './placement.ts';
 

@@ -1,15 +1,15 @@
-import { canSeeCluster } from '../../auth/viewer.ts';
-import type { ClusterConfig } from '../../config/config.ts';
-import { type StoreLocation, bytesOnDisk, formatLocation } from '../../history/location/location.ts';
-import type { Feature } from '../../http/feature.ts';
-import type { ActionsRights } from '../../wire/settings.ts';
+import { canSeeCluster } from '../../core/auth/viewer.ts';
+import type { ClusterConfig } from '../../core/config/config.ts';
+import { type StoreLocation, bytesOnDisk, formatLocation } from '../../core/history/location/location.ts';
+import type { Feature } from '../../core/http/feature.ts';
+import type { ActionsRights } from '../../core/wire/settings.ts';
 import { createRightsCache, readRights } from './actions-rights.ts';
 import { reloadGauges } from './reload-gauges.ts';
 import { registerSettings } from './routes.ts';
 import { type RuntimeState, buildSettingsResponse, fingerprintOf } from './settings-response.ts';
-import { namesOf } from '../../cluster/cluster-names.ts';
-import { unmatchedFilters, unmatchedPatterns } from '../../domain/unmatched-names.ts';
-import { visibleChannels } from '../../auth/channel-access.ts';
+import { namesOf } from '../../core/cluster/cluster-names.ts';
+import { unmatchedFilters, unmatchedPatterns } from '../../core/domain/unmatched-names.ts';
+import { visibleChannels } from '../../core/auth/channel-access.ts';
 
 export const settingsFeature: Feature = (app, deps) => {
   const { config, clusters, clusterConfigs, storeLocation, tls, version, startedAtMs, now } = deps;

@@ -3,11 +3,16 @@
  * exposed by accident.
  */
 import { X509Certificate } from 'node:crypto';
-import { toFingerprint } from '../../config/certificates.ts';
-import type { AccessConfig, ClientPair, ClusterConfig, Config, TlsPair } from '../../config/config.ts';
-import { formatListen, isLoopback } from '../../config/values.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import type { ActionsRights, ClusterSettings, LoginSettings, SettingsResponse } from '../../wire/settings.ts';
+import { toFingerprint } from '../../core/config/certificates.ts';
+import type { AccessConfig, ClientPair, ClusterConfig, Config, TlsPair } from '../../core/config/config.ts';
+import { formatListen, isLoopback } from '../../core/config/values.ts';
+import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
+import type {
+  ActionsRights,
+  ClusterSettings,
+  LoginSettings,
+  SettingsResponse,
+} from '../../core/wire/settings.ts';
 
 type RunningCluster = { cluster: ClusterConfig; snapshot: ClusterSnapshot; rights?: ActionsRights | null };
 

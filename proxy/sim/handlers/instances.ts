@@ -1,5 +1,5 @@
 import { instanceScope, projectAccessError } from '../permissions.ts';
-import { sleep } from '../../util/clock.ts';
+import { sleep } from '../../core/util/clock.ts';
 import { failure, success, successFromJson } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { forwardTo, whenServingMembers } from '../forwarding.ts';

@@ -1,5 +1,5 @@
 import { mayViewAll, operationScope, projectAccessError } from '../permissions.ts';
-import { sleep } from '../../util/clock.ts';
+import { sleep } from '../../core/util/clock.ts';
 import { failure, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { forwardTo } from '../forwarding.ts';

@@ -1,4 +1,4 @@
-import type { Clock } from '../../util/clock.ts';
+import type { Clock } from '../../core/util/clock.ts';
 import { drift, wholePages } from '../hardware/metrics.ts';
 import { hostOf } from '../hardware/host.ts';
 import type { Member } from '../member.ts';

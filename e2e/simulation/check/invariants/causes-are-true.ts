@@ -1,4 +1,4 @@
-import type { ProblemRecord } from '../../../../proxy/wire/problem.ts';
+import type { ProblemRecord } from '../../../../proxy/core/wire/problem.ts';
 import type { InstanceTruth, StopCause } from '../../truth.ts';
 import type { Assert, Evidence } from '../evidence.ts';
 import { type Frame, canReadMember, idOf, instanceIn, isHostDown, memberIn } from '../observability.ts';

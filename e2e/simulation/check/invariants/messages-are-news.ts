@@ -1,4 +1,4 @@
-import type { Delivery, IncidentResponse } from '../../../../proxy/wire/incident.ts';
+import type { Delivery, IncidentResponse } from '../../../../proxy/core/wire/incident.ts';
 import { CHAT_CHANNEL } from '../../checker.ts';
 import { type Assert, type Evidence, describes } from '../evidence.ts';
 import { canReadInstance, instanceIn, isVisible, isWatched } from '../observability.ts';

@@ -1,5 +1,5 @@
-import type { Problem } from '../../../../proxy/wire/incident.ts';
-import type { ReasonCode } from '../../../../proxy/wire/verdict.ts';
+import type { Problem } from '../../../../proxy/core/wire/incident.ts';
+import type { ReasonCode } from '../../../../proxy/core/wire/verdict.ts';
 import type { Assert, Evidence } from '../evidence.ts';
 import { hasFault, mayBeCalledDown } from '../faults.ts';
 import { isHealthy, memberIn } from '../observability.ts';

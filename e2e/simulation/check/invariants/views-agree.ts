@@ -1,4 +1,4 @@
-import type { Problem } from '../../../../proxy/wire/incident.ts';
+import type { Problem } from '../../../../proxy/core/wire/incident.ts';
 import { hasNoEvent } from '../../truth.ts';
 import { type Assert, type Evidence, isFlapping } from '../evidence.ts';
 import { receivesEvents } from '../observability.ts';

@@ -1,7 +1,7 @@
 import type { SendMailOptions } from 'nodemailer';
-import type { AlertChannel } from '../../../config/config.ts';
-import { explainConnectionError, fieldOf } from '../../../outbound/connection-errors.ts';
-import { err, ok } from '../../../util/result.ts';
+import type { AlertChannel } from '../../../core/config/config.ts';
+import { explainConnectionError, fieldOf } from '../../../core/outbound/connection-errors.ts';
+import { err, ok } from '../../../core/util/result.ts';
 import { type DeliveryError, type DeliveryResult, permanent, retryable } from './errors.ts';
 import { hostname } from 'node:os';
 

@@ -1,4 +1,4 @@
-import type { AlertMessage } from '../../../wire/alerts.ts';
+import type { AlertMessage } from '../../../core/wire/alerts.ts';
 import type { Mail } from '../delivery/smtp.ts';
 import { incidentIdOf } from './format.ts';
 import { LINK_LABEL, MAX_TITLE_LENGTH, escapeToFit, plainText, truncate } from './text.ts';

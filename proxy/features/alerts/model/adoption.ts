@@ -2,14 +2,14 @@
  * Continues the problems that have no record, mostly those of older versions. The keys of versions without
  * incidents are coarser than those of records, so each becomes a placeholder that the matching records replace.
  */
-import { causeOf } from '../../../domain/problems/describe.ts';
-import { CLUSTER, has, is, was } from '../../../domain/problems/kind.ts';
-import { DATABASE_KEY } from '../../../domain/problems/record.ts';
-import { CODES, KINDS } from '../../../domain/problems/registry.ts';
-import type { Situation } from '../../../domain/problems/situation.ts';
-import type { IncidentState, TrackedProblem } from '../../../history/stored/incident-state.ts';
-import type { Alert } from '../../../wire/alerts.ts';
-import type { ProblemRecord } from '../../../wire/problem.ts';
+import { causeOf } from '../../../core/domain/problems/describe.ts';
+import { CLUSTER, has, is, was } from '../../../core/domain/problems/kind.ts';
+import { DATABASE_KEY } from '../../../core/domain/problems/record.ts';
+import { CODES, KINDS } from '../../../core/domain/problems/registry.ts';
+import type { Situation } from '../../../core/domain/problems/situation.ts';
+import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
+import type { Alert } from '../../../core/wire/alerts.ts';
+import type { ProblemRecord } from '../../../core/wire/problem.ts';
 import { type Recipient, concerns } from './routing.ts';
 import { createProblem, descriptionOf, hasKind, severityOf } from './tracked-problem.ts';
 import { type RecordsByKey, isNotified } from './tracking.ts';

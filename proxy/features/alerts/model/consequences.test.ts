@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { ObservedSnapshot, Workload } from '../../../domain/instances/instance-evidence.ts';
-import { DAY, NOW_MS, pendingPart } from '../../../domain/testing/snapshots.ts';
-import { IncidentState } from '../../../history/stored/incident-state.ts';
+import type { ObservedSnapshot, Workload } from '../../../core/domain/instances/instance-evidence.ts';
+import { DAY, NOW_MS, pendingPart } from '../../../core/domain/testing/snapshots.ts';
+import { IncidentState } from '../../../core/history/stored/incident-state.ts';
 import { Scenario, channel } from '../../../testing/incident-scenario.ts';
 
 const withoutLeader = (cluster: Scenario): Scenario => {

@@ -1,6 +1,6 @@
 /** What a channel knows and reads of an incident, and the form of a message to it. */
-import type { LastSent, TrackedProblem } from '../../../history/stored/incident-state.ts';
-import type { Alert, AlertMessage } from '../../../wire/alerts.ts';
+import type { LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
+import type { Alert, AlertMessage } from '../../../core/wire/alerts.ts';
 import { summaryOf } from './record.ts';
 import { type Recipient, concerns } from './routing.ts';
 import type { Report, Wording } from './wording.ts';

@@ -1,14 +1,14 @@
 /** Decides whether a channel gets a message, by comparing the account with its last message. */
-import { isInstanceOutage } from '../../../domain/account/instance-groups.ts';
-import { stepsOf } from '../../../domain/account/next-step.ts';
-import type { Situation } from '../../../domain/problems/situation.ts';
-import { MINUTE_MS } from '../../../domain/time.ts';
-import type { LastSent, TrackedProblem } from '../../../history/stored/incident-state.ts';
+import { isInstanceOutage } from '../../../core/domain/account/instance-groups.ts';
+import { stepsOf } from '../../../core/domain/account/next-step.ts';
+import type { Situation } from '../../../core/domain/problems/situation.ts';
+import { MINUTE_MS } from '../../../core/domain/time.ts';
+import type { LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import { accountOfTracked, isSideEffect, toAccountProblem } from './tracked-account.ts';
 import type { EndedProblem } from './tracking.ts';
-import { isMemberOutage } from '../../../domain/account/seriousness.ts';
-import { beganWithDatabase } from '../../../domain/database/cut-off.ts';
-import { DATABASE_KEY } from '../../../domain/problems/record.ts';
+import { isMemberOutage } from '../../../core/domain/account/seriousness.ts';
+import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
+import { DATABASE_KEY } from '../../../core/domain/problems/record.ts';
 
 /** What one channel knows of. `revised` has the problems that have escalated, or begun or ceased to flap. */
 export type ChannelView = {

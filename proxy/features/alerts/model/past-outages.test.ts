@@ -1,12 +1,12 @@
 import os from 'node:os';
 import { describe, expect, test, vi } from 'vitest';
-import { trackProblems } from '../../../cluster/problems/tracker.ts';
-import { createInstances } from '../../../cluster/state/instances.ts';
-import { trackDisruptions } from '../../../cluster/transitions/disruptions.ts';
-import { deriveInstanceFindings } from '../../../cluster/transitions/instance-findings.ts';
-import { trackInstanceStates } from '../../../cluster/transitions/instance-states.ts';
-import { batchReboots } from '../../../cluster/transitions/reboot-batches.ts';
-import { availability } from '../../../domain/summary/availability.ts';
+import { trackProblems } from '../../../core/cluster/problems/tracker.ts';
+import { createInstances } from '../../../core/cluster/state/instances.ts';
+import { trackDisruptions } from '../../../core/cluster/transitions/disruptions.ts';
+import { deriveInstanceFindings } from '../../../core/cluster/transitions/instance-findings.ts';
+import { trackInstanceStates } from '../../../core/cluster/transitions/instance-tracker.ts';
+import { batchReboots } from '../../../core/cluster/transitions/reboot-batches.ts';
+import { availability } from '../../../core/domain/summary/availability.ts';
 import {
   NOW_MS,
   answering,
@@ -16,10 +16,10 @@ import {
   pollState,
   snapshotOf,
   vitals,
-} from '../../../domain/testing/snapshots.ts';
+} from '../../../core/domain/testing/snapshots.ts';
 import { Scenario, channel } from '../../../testing/incident-scenario.ts';
 import { serverFacts } from '../../../testing/server-facts.ts';
-import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
+import type { ClusterSnapshot } from '../../../core/wire/snapshot.ts';
 
 const NAMES = ['node-1', 'node-2', 'node-3'];
 

@@ -1,11 +1,11 @@
 /** Reports the outages that were over when they were recorded, such as a fast reboot, in one notification. */
-import { isClusterOutage, isMemberOutage, worstSeverity } from '../../../domain/account/seriousness.ts';
-import { endOf, isFault, isRetrospective, occurrenceId } from '../../../domain/problems/interval.ts';
-import { coversReboot } from '../../../domain/problems/kinds/reboots.ts';
-import { MINUTE_MS } from '../../../domain/time.ts';
-import type { IncidentState } from '../../../history/stored/incident-state.ts';
-import type { Alert } from '../../../wire/alerts.ts';
-import type { ProblemRecord } from '../../../wire/problem.ts';
+import { isClusterOutage, isMemberOutage, worstSeverity } from '../../../core/domain/account/seriousness.ts';
+import { endOf, isFault, isRetrospective, occurrenceId } from '../../../core/domain/problems/interval.ts';
+import { coversReboot } from '../../../core/domain/problems/kinds/reboots.ts';
+import { MINUTE_MS } from '../../../core/domain/time.ts';
+import type { IncidentState } from '../../../core/history/stored/incident-state.ts';
+import type { Alert } from '../../../core/wire/alerts.ts';
+import type { ProblemRecord } from '../../../core/wire/problem.ts';
 import {
   type Addressed,
   type Dispatch,
@@ -18,9 +18,9 @@ import { idOf } from './ids.ts';
 import type { Recipient } from './routing.ts';
 import { type EndedProblem, fromRecord, isPending } from './tracking.ts';
 import { describeAlert, wordPastOutages } from './wording.ts';
-import { beganWithDatabase } from '../../../domain/database/cut-off.ts';
-import { isOpenProblem } from '../../../domain/problems/record.ts';
-import type { SlowPolls } from '../../../wire/snapshot.ts';
+import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
+import { isOpenProblem } from '../../../core/domain/problems/record.ts';
+import type { SlowPolls } from '../../../core/wire/snapshot.ts';
 
 /** How long an outage waits for a problem that is about to open an incident, so that they share it. */
 const MAX_WAIT_MS = MINUTE_MS;

@@ -1,17 +1,17 @@
 /** Maintains the record of an incident: its summary, problems and history, all of bounded size. */
-import { compareSeriousness, worstSeverity } from '../../../domain/account/seriousness.ts';
-import { pastTitleOf, titleOf } from '../../../domain/account/title.ts';
-import { clauseOf, predicateOf } from '../../../domain/problems/describe.ts';
-import type { Situation } from '../../../domain/problems/situation.ts';
-import { leading, paragraph } from '../../../domain/text/clause.ts';
-import type { IncidentState, TrackedProblem } from '../../../history/stored/incident-state.ts';
+import { compareSeriousness, worstSeverity } from '../../../core/domain/account/seriousness.ts';
+import { pastTitleOf, titleOf } from '../../../core/domain/account/title.ts';
+import { clauseOf, predicateOf } from '../../../core/domain/problems/describe.ts';
+import type { Situation } from '../../../core/domain/problems/situation.ts';
+import { leading, paragraph } from '../../../core/domain/text/clause.ts';
+import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type {
   Acknowledgment,
   Incident,
   IncidentEntry,
   IncidentSummary,
   Problem,
-} from '../../../wire/incident.ts';
+} from '../../../core/wire/incident.ts';
 import { UNMATCHED } from './adoption.ts';
 import { idOf, revisionsOf } from './ids.ts';
 import { accountOfTracked, spanOf } from './tracked-account.ts';

@@ -1,16 +1,16 @@
 /** Decides which problems concern a channel, and which are silenced. */
-import type { AlertChannel } from '../../../config/config.ts';
-import { isMemberOutage, isTotalOutage } from '../../../domain/account/seriousness.ts';
-import { instancesIn, namesIn } from '../../../domain/instances/instance-lists.ts';
-import { OUTCOMES } from '../../../domain/instances/workloads.ts';
-import { workloadKey } from '../../../domain/problems/kinds/workload.ts';
-import { memberDownKey } from '../../../domain/problems/record.ts';
-import type { Situation } from '../../../domain/problems/situation.ts';
-import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
-import type { AlertMessage, Silence } from '../../../wire/alerts.ts';
+import type { AlertChannel } from '../../../core/config/config.ts';
+import { isMemberOutage, isTotalOutage } from '../../../core/domain/account/seriousness.ts';
+import { instancesIn, namesIn } from '../../../core/domain/instances/instance-lists.ts';
+import { OUTCOMES } from '../../../core/domain/instances/workloads.ts';
+import { workloadKey } from '../../../core/domain/problems/kinds/workload.ts';
+import { memberDownKey } from '../../../core/domain/problems/record.ts';
+import type { Situation } from '../../../core/domain/problems/situation.ts';
+import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
+import type { AlertMessage, Silence } from '../../../core/wire/alerts.ts';
 import { activeSilences } from './silences.ts';
-import { POOL_USERS } from '../../../domain/resources/pool-users.ts';
-import type { Incident } from '../../../wire/incident.ts';
+import { POOL_USERS } from '../../../core/domain/resources/pool-users.ts';
+import type { Incident } from '../../../core/wire/incident.ts';
 
 export type Recipient = Pick<
   AlertChannel,

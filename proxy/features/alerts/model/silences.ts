@@ -1,7 +1,7 @@
 /** The identity of a silence and the windows of a recurring one. */
 import { Cron } from 'croner';
-import { MINUTE_MS } from '../../../domain/time.ts';
-import type { Recurrence, Silence } from '../../../wire/alerts.ts';
+import { MINUTE_MS } from '../../../core/domain/time.ts';
+import type { Recurrence, Silence } from '../../../core/wire/alerts.ts';
 import { idOf } from './ids.ts';
 
 export type NewSilence = Omit<Silence, 'id' | 'by'>;

@@ -1,8 +1,8 @@
 /** Builds the account of an open incident from its tracked problems. */
-import { accountOf } from '../../../domain/account/account.ts';
-import type { Situation } from '../../../domain/problems/situation.ts';
-import type { IncidentState, TrackedProblem } from '../../../history/stored/incident-state.ts';
-import type { Account, AccountProblem } from '../../../wire/account.ts';
+import { accountOf } from '../../../core/domain/account/account.ts';
+import type { Situation } from '../../../core/domain/problems/situation.ts';
+import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
+import type { Account, AccountProblem } from '../../../core/wire/account.ts';
 import { hasKind } from './tracked-problem.ts';
 
 type Tracked = TrackedProblem & { endedAtMs?: number };

@@ -1,10 +1,10 @@
 /** Copies what a notification needs from a problem's record. */
-import { causeOf } from '../../../domain/problems/describe.ts';
-import type { Described } from '../../../domain/problems/finding.ts';
-import { KINDS } from '../../../domain/problems/registry.ts';
-import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
-import type { Severity } from '../../../wire/incident.ts';
-import type { ProblemRecord } from '../../../wire/problem.ts';
+import { causeOf } from '../../../core/domain/problems/describe.ts';
+import type { Described } from '../../../core/domain/problems/finding.ts';
+import { KINDS } from '../../../core/domain/problems/registry.ts';
+import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
+import type { Severity } from '../../../core/wire/incident.ts';
+import type { ProblemRecord } from '../../../core/wire/problem.ts';
 
 /** False for an alert of an older version that matches no kind. */
 export const hasKind = <T extends TrackedProblem>(problem: T): problem is T & Described =>

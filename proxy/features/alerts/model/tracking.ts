@@ -1,16 +1,16 @@
 /** Decides when the start and the end of each recorded problem are reported. */
-import { isClusterOutage, isMemberOutage } from '../../../domain/account/seriousness.ts';
-import { namesIn } from '../../../domain/instances/instance-lists.ts';
-import { qualifiedName } from '../../../domain/instances/instance-name.ts';
-import { isConsequence, isFault } from '../../../domain/problems/interval.ts';
-import { LEVEL_RANK, isFlapping, isOpenProblem } from '../../../domain/problems/record.ts';
-import { KINDS } from '../../../domain/problems/registry.ts';
-import type { Situation } from '../../../domain/problems/situation.ts';
-import { HOUR_MS, SECOND_MS } from '../../../domain/time.ts';
-import type { TrackedProblem } from '../../../history/stored/incident-state.ts';
-import type { ProblemRecord } from '../../../wire/problem.ts';
+import { isClusterOutage, isMemberOutage } from '../../../core/domain/account/seriousness.ts';
+import { namesIn } from '../../../core/domain/instances/instance-lists.ts';
+import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
+import { isConsequence, isFault } from '../../../core/domain/problems/interval.ts';
+import { LEVEL_RANK, isFlapping, isOpenProblem } from '../../../core/domain/problems/record.ts';
+import { KINDS } from '../../../core/domain/problems/registry.ts';
+import type { Situation } from '../../../core/domain/problems/situation.ts';
+import { HOUR_MS, SECOND_MS } from '../../../core/domain/time.ts';
+import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
+import type { ProblemRecord } from '../../../core/wire/problem.ts';
 import { createProblem, descriptionOf, hasKind, severityOf } from './tracked-problem.ts';
-import { isInstanceOutage } from '../../../domain/account/instance-groups.ts';
+import { isInstanceOutage } from '../../../core/domain/account/instance-groups.ts';
 
 export type EndedProblem = TrackedProblem & { endedAtMs: number };
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { NOW_MS } from '../../../domain/testing/snapshots.ts';
+import { NOW_MS } from '../../../core/domain/testing/snapshots.ts';
 import { Scenario } from '../../../testing/incident-scenario.ts';
 
 const since = { atMs: NOW_MS, witnessed: true };

@@ -2,8 +2,8 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { systemFiles } from '../../../config/files.ts';
-import { type ConfigResult, parseConfig } from '../../../config/parse-config.ts';
+import { systemFiles } from '../../../core/config/files.ts';
+import { type ConfigResult, parseConfig } from '../../../core/config/parse-config.ts';
 import { runChecks } from '../doctor.ts';
 import type { Check, Finding, Level } from '../finding.ts';
 import type { Lookup } from '../dns.ts';

@@ -1,6 +1,6 @@
 /** The causes that the gates before and after an evacuation share, so that an override carries over. */
-import { isVoter } from '../../../domain/database/roles.ts';
-import type { Member } from '../../../wire/snapshot.ts';
+import { isVoter } from '../../../core/domain/database/roles.ts';
+import type { Member } from '../../../core/wire/snapshot.ts';
 
 export const absenceOf = ({ server_name }: Member): string => `absent ${server_name}`;
 

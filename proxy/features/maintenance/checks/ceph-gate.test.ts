@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { parseCephMetrics } from '../../../cluster/ceph/metrics.ts';
-import { NOW_MS, SECOND, online } from '../../../domain/testing/snapshots.ts';
+import { parseCephMetrics } from '../../../core/cluster/ceph/metrics.ts';
+import { NOW_MS, SECOND, online } from '../../../core/domain/testing/snapshots.ts';
 import { DEGRADED, cephMetrics } from '../../../testing/ceph-metrics.ts';
-import { err, ok } from '../../../util/result.ts';
-import type { Member } from '../../../wire/snapshot.ts';
+import { err, ok } from '../../../core/util/result.ts';
+import type { Member } from '../../../core/wire/snapshot.ts';
 import { judgeCeph } from './ceph-gate.ts';
 
 function returned(agoMs: number): Member {

@@ -1,15 +1,15 @@
 /** The gate that waits for Ceph to recover from the previous member's turn. */
-import { readCeph } from '../../../cluster/ceph/managers.ts';
-import type { Cluster } from '../../../cluster/cluster.ts';
-import { CEPH_INTERVAL_MS } from '../../../cluster/sensors/ceph-sensor.ts';
-import { nameList } from '../../../domain/problems/phrases.ts';
-import type { CephReading } from '../../../domain/resources/ceph.ts';
-import type { Result } from '../../../util/result.ts';
-import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
+import { readCeph } from '../../../core/cluster/ceph/managers.ts';
+import type { Cluster } from '../../../core/cluster/cluster.ts';
+import { CEPH_INTERVAL_MS } from '../../../core/cluster/sensors/ceph-sensor.ts';
+import { nameList } from '../../../core/domain/problems/phrases.ts';
+import type { CephReading } from '../../../core/domain/resources/ceph.ts';
+import type { Result } from '../../../core/util/result.ts';
+import type { ClusterSnapshot, Member } from '../../../core/wire/snapshot.ts';
 import type { GateResult } from './types.ts';
-import { isOpenProblem } from '../../../domain/problems/record.ts';
-import type { Gate } from '../../../wire/maintenance-run.ts';
-import { clauseOf, predicateOf } from '../../../domain/problems/describe.ts';
+import { isOpenProblem } from '../../../core/domain/problems/record.ts';
+import type { Gate } from '../../../core/wire/maintenance-run.ts';
+import { clauseOf, predicateOf } from '../../../core/domain/problems/describe.ts';
 
 const GATE = { id: 'ceph', label: 'Ceph is clean' };
 /** A manager serves cached metrics, and the reports of the OSDs in them are a few seconds older still. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Cluster } from '../../../cluster/cluster.ts';
+import type { Cluster } from '../../../core/cluster/cluster.ts';
 import type { Sim } from '../../../sim/sim.ts';
 import { waitFor } from '../../../testing/wait-for.ts';
 import { computeDowntime } from './downtime.ts';

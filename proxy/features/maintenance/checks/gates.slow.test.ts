@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Cluster } from '../../../cluster/cluster.ts';
+import type { Cluster } from '../../../core/cluster/cluster.ts';
 import { holdableClock } from '../../../sim/testing/holdable-clock.ts';
 import { startReceiver } from '../../../testing/http-receiver.ts';
 import { waitFor } from '../../../testing/wait-for.ts';

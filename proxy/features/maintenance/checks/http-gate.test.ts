@@ -2,9 +2,9 @@ import 'reflect-metadata';
 import { createServer } from 'node:http';
 import { SubjectAlternativeNameExtension } from '@peculiar/x509';
 import { expect, it } from 'vitest';
-import type { MaintenanceCheck } from '../../../config/config.ts';
-import { makePair } from '../../../config/testing/certificates.ts';
-import { DAY_MS } from '../../../domain/time.ts';
+import type { MaintenanceCheck } from '../../../core/config/config.ts';
+import { makePair } from '../../../core/config/testing/certificates.ts';
+import { DAY_MS } from '../../../core/domain/time.ts';
 import { listen, startReceiver } from '../../../testing/http-receiver.ts';
 import { httpGate } from './http-gate.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { HOUR_MS } from '../../../domain/time.ts';
+import { HOUR_MS } from '../../../core/domain/time.ts';
 import { waitFor } from '../../../testing/wait-for.ts';
 import { checkReadiness } from './readiness.ts';
 import { detectReboot } from './reboot.ts';

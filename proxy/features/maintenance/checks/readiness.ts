@@ -1,10 +1,10 @@
 /** Checks whether an evacuated member can be restored. */
-import type { Cluster } from '../../../cluster/cluster.ts';
-import { qualifiedName } from '../../../domain/instances/instance-name.ts';
-import { isLeader } from '../../../domain/database/roles.ts';
-import { isRunning, isStartProtected } from '../../../domain/placement/instance.ts';
-import { listNames } from '../../../actions/preview/findings.ts';
-import { readBackups } from '../../../actions/preview/read-backups.ts';
+import type { Cluster } from '../../../core/cluster/cluster.ts';
+import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
+import { isLeader } from '../../../core/domain/database/roles.ts';
+import { isRunning, isStartProtected } from '../../../core/domain/placement/instance.ts';
+import { listNames } from '../../actions/preview/findings.ts';
+import { readBackups } from '../../actions/preview/read-backups.ts';
 import { checkResources, failed, notResponding, readServer, readerOf } from './member-reads.ts';
 import type { StepCheck } from './types.ts';
 

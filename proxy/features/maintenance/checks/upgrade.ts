@@ -1,10 +1,10 @@
 /** Detects a package upgrade that blocks the cluster until every member has it. */
-import type { Cluster } from '../../../cluster/cluster.ts';
-import { isFresh } from '../../../domain/freshness.ts';
-import { productName } from '../../../domain/members/member-status.ts';
-import { upgradeOf } from '../../../domain/members/upgrade.ts';
-import type { Member } from '../../../wire/snapshot.ts';
-import { listNames } from '../../../actions/preview/findings.ts';
+import type { Cluster } from '../../../core/cluster/cluster.ts';
+import { isFresh } from '../../../core/domain/freshness.ts';
+import { productName } from '../../../core/domain/members/member-status.ts';
+import { upgradeOf } from '../../../core/domain/members/upgrade.ts';
+import type { Member } from '../../../core/wire/snapshot.ts';
+import { listNames } from '../../actions/preview/findings.ts';
 
 const namesOf = (members: readonly Member[]): string =>
   listNames(members.map(({ server_name }) => server_name));

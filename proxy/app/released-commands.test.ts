@@ -1,0 +1,78 @@
+import { expect, it } from 'vitest';
+import { z } from 'zod';
+import type { ConfigResult } from '../core/config/parse-config.ts';
+import { parse, problemsOf } from '../core/config/testing/settings.ts';
+import { readReleased, readReleasedJson } from '../testing/released.ts';
+import { parseCommandLine } from '../core/cli/command-line.ts';
+import { VALUES } from '../core/cli/commands.ts';
+
+const Commands = z.record(
+  z.string(),
+  z.object({ operand: z.string().nullable(), options: z.array(z.string()) }),
+);
+
+/** Extracts each command with its operand and options from the saved `--help` output. */
+function commandsInHelp(help: string): z.infer<typeof Commands> {
+  const sections = help.split(/^\$ rollcall /m).filter((section) => /^\w/.test(section));
+  return Object.fromEntries(
+    sections.map((section) => [
+      section.slice(0, section.indexOf(' --help')),
+      {
+        operand: /^Usage: .* \[?([A-Z]+)\]?$/m.exec(section)?.[1] ?? null,
+        options: [...section.matchAll(/^ {2}--(?!help)([a-z-]+)/gm)].map(([, option = '']) => option),
+      },
+    ]),
+  );
+}
+
+const helpOf = (release: '7a671a7c' | 'd0e21adf'): string => readReleased('cli-help.txt', release).toString();
+
+it.each([
+  ['2bff5bf', Commands.parse(readReleasedJson('commands.json', '2bff5bf'))],
+  ['7a671a7c', commandsInHelp(helpOf('7a671a7c'))],
+  ['d0e21adf', commandsInHelp(helpOf('d0e21adf'))],
+])('accepts every command and option of %s', (_release, released) => {
+  expect(released['start']?.options).toContain('config');
+  expect(Object.keys(released)).toContain('history export');
+  for (const [command, { operand, options }] of Object.entries(released)) {
+    for (const option of [null, ...options]) {
+      const flag =
+        option === null ? [] : [`--${option}`, ...(Object.hasOwn(VALUES, option) ? ['value'] : [])];
+      const args = [...command.split(' '), ...flag, ...(operand === null ? [] : ['operand'])];
+      expect(parseCommandLine(args, '1.0.0'), args.join(' ')).toMatchObject({ kind: 'run', command });
+    }
+  }
+});
+
+const VARIABLES = [
+  'LXD_CLUSTER_NAME',
+  'LXD_ENDPOINTS',
+  'LXD_CLIENT_CERT',
+  'LXD_CLIENT_KEY',
+  'LXD_SERVER_CERT',
+  'LXD_SERVER_FINGERPRINT',
+  'ROLLCALL_LISTEN',
+  'ROLLCALL_HOSTS',
+  'ROLLCALL_TLS_CERT',
+  'ROLLCALL_TLS_KEY',
+  'ROLLCALL_OIDC_CLIENT_SECRET',
+  'ROLLCALL_DATA',
+  'ROLLCALL_LOG_LEVEL',
+];
+
+/** The message for an unknown name, taken from the current version so that the test does not depend on its wording. */
+function unknownNameMessage(result: ConfigResult, name: string): string {
+  const problem = result.ok ? undefined : result.problems.find(({ key }) => key === name);
+  if (problem === undefined) throw new Error(`${name} was not rejected`);
+  return problem.what.replace(`"${name}"`, '').trim();
+}
+
+it('recognizes every released option and environment variable', () => {
+  const misspelled = parse('nothing: 1\n', { LXD_ENDPOINT: 'x' });
+  const messages = ['nothing', 'LXD_ENDPOINT'].map((name) => unknownNameMessage(misspelled, name));
+  const help = helpOf('7a671a7c') + helpOf('d0e21adf');
+  const names = [...VARIABLES, ...(help.match(/\b(?:LXD|ROLLCALL)_[A-Z_]+/g) ?? [])];
+  const file = readReleased('settings.yaml').toString();
+  const problems = problemsOf(parse(file, Object.fromEntries(names.map((name) => [name, 'x']))));
+  expect(problems.filter((problem) => messages.some((message) => problem.includes(message)))).toEqual([]);
+});

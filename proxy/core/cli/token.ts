@@ -1,0 +1,115 @@
+/**
+ * The `rollcall token` commands manage API tokens directly in the store. A running server picks up changes
+ * within seconds.
+ */
+import { existsSync } from 'node:fs';
+import { formatUtcTimestamp } from '../domain/text/utc.ts';
+import type { Config } from '../config/config.ts';
+import { parseDuration } from '../config/values.ts';
+import { TOKEN_LIFETIME, validateTokenDraft } from '../routes/auth/token-draft.ts';
+import { type IssuedToken, type Tokens, openTokens } from '../auth/tokens.ts';
+import { openStore } from '../history/open.ts';
+import { type StoreLocation, formatLocation } from '../history/location/location.ts';
+import type { HistoryStore } from '../history/store.ts';
+import { INVOCATION } from '../util/invocation.ts';
+import type { AuditKind } from '../wire/audit.ts';
+import { Role } from '../wire/session.ts';
+import type { CommandArgs } from './command-line.ts';
+import type { CommandName } from './commands.ts';
+import { withActiveHistory } from './history-location.ts';
+import { toColumns } from './history/columns.ts';
+import { type Output, successOutput, failureOutput, noHistory, errorOutput } from './output.ts';
+
+export type TokenCommand = Extract<CommandName, `token${string}`>;
+export const isTokenCommand = (command: CommandName): command is TokenCommand => command.startsWith('token');
+
+type TokenCommandDeps = { config: Config; given: CommandArgs; now(): number };
+type TokenCommandContext = TokenCommandDeps & { tokens: Tokens; store: HistoryStore };
+
+export const token = (command: TokenCommand, deps: TokenCommandDeps): Promise<Output> =>
+  withActiveHistory(deps.config, (place) => runOn(place, command, deps));
+
+async function runOn(place: StoreLocation, command: TokenCommand, deps: TokenCommandDeps): Promise<Output> {
+  if (typeof place === 'string' && !existsSync(place)) return noHistory(place);
+  const opened = await openStore(place);
+  if (!opened.ok) return failureOutput(`${formatLocation(place)} could not be opened`, opened.error);
+  const store = opened.value;
+  let loadError: Output | null = null;
+  const tokens = await openTokens({
+    store,
+    onError: (what, failure) => (loadError = failureOutput(what, failure)),
+    now: deps.now,
+  });
+  const run = { 'token create': create, 'token list': list, 'token revoke': revoke }[command];
+  const output = loadError ?? (await run({ ...deps, tokens, store }));
+  await store.close();
+  return output;
+}
+
+async function create({
+  config,
+  given: commandArgs,
+  now,
+  tokens,
+  store,
+}: TokenCommandContext): Promise<Output> {
+  const { role: written = 'viewer', clusters = '', expires } = commandArgs.values;
+  const role = Role.safeParse(written);
+  if (!role.success) return errorOutput(`--role must be ${Role.options.join(' or ')}`);
+  const lifetime =
+    expires === undefined
+      ? null
+      : parseDuration(expires, TOKEN_LIFETIME.shortestMs, TOKEN_LIFETIME.longestMs);
+  if (lifetime?.ok === false) return errorOutput(`--expires: ${lifetime.what}; ${lifetime.remedy}`);
+  const wanted = clusters === '' ? ('all' as const) : clusters.split(',').map((key) => key.trim());
+  const keys = config.clusters.map(({ key }) => key);
+  const draft = validateTokenDraft({ name: commandArgs.operand ?? '', clusters: wanted }, keys, 'all');
+  if (!draft.ok) return errorOutput(`${draft.error.message} ${draft.error.remedy}`);
+  const expiresAtMs = lifetime === null ? null : now() + lifetime.value;
+  const created = await tokens.create({ ...draft.value, role: role.data, expiresAtMs }, null);
+  if (!created.ok) {
+    const { kind } = created.error;
+    if (kind === 'name-taken') return errorOutput('a token with this name already exists; revoke it first');
+    return errorOutput(
+      kind === 'not-kept' ? created.error.message : 'there are too many tokens; revoke one first',
+    );
+  }
+  const { issued, secret } = created.value;
+  await writeAudit(store, 'token-made', issued, now());
+  const open =
+    config.access === null ? 'Login is not configured, so API clients do not need a token yet. ' : '';
+  return successOutput(
+    `${secret}\n`,
+    `${open}The token is shown only once; send it as "Authorization: Bearer TOKEN".\n`,
+  );
+}
+
+async function list({ tokens, now }: TokenCommandContext): Promise<Output> {
+  const rows = activeTokens(tokens).map(({ name, role, clusters, lastSeenAtMs, expiresAtMs }) => [
+    name,
+    role ?? '',
+    clusters === 'all' ? 'all' : clusters.join(','),
+    lastSeenAtMs === null ? 'never' : formatUtcTimestamp(lastSeenAtMs),
+    expiresAtMs === null ? 'never' : expiresAtMs <= now() ? 'expired' : formatUtcTimestamp(expiresAtMs),
+  ]);
+  return successOutput(
+    `${toColumns([['name', 'role', 'clusters', 'last used', 'expires'], ...rows]).join('\n')}\n`,
+  );
+}
+
+async function revoke({ given: commandArgs, tokens, store, now }: TokenCommandContext): Promise<Output> {
+  const found = activeTokens(tokens).find(({ name }) => name === commandArgs.operand);
+  if (found === undefined)
+    return errorOutput(`there is no token with this name; see ${INVOCATION.command} token list`);
+  const revoked = await tokens.revoke(found);
+  if (!revoked.ok) return failureOutput('the token could not be revoked', revoked.error);
+  await writeAudit(store, 'token-revoked', found, now());
+  return successOutput(`${found.name} was revoked\n`);
+}
+
+/** API tokens that are not revoked, newest first. */
+const activeTokens = (tokens: Tokens): IssuedToken[] =>
+  (tokens.list() ?? []).filter(({ role, revokedAtMs }) => role !== null && revokedAtMs === null);
+
+const writeAudit = (store: HistoryStore, kind: AuditKind, { name }: IssuedToken, atMs: number) =>
+  store.addAudit({ atMs, kind, name: null, by: 'open', address: 'command line', detail: name });

@@ -1,0 +1,143 @@
+// Members on a cluster-internal network, whose listed addresses are unreachable from the proxy.
+import { once } from 'node:events';
+import { type AddressInfo, type Socket, connect, createServer } from 'node:net';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import type { SimOptions } from '../../../sim/sim.ts';
+import { type Watching, type WatchOptions, startCluster } from '../../../testing/watch.ts';
+import { assess } from '../../domain/verdict/assess.ts';
+import type { Verdict } from '../../wire/verdict.ts';
+
+async function begin(simulated: SimOptions = {}) {
+  const cluster = await startCluster({ version: 'lxd-6', clusterNetwork: true, ...simulated });
+  /** Uses a single endpoint by default. */
+  const watch = (differs: Partial<WatchOptions> = {}): Watching =>
+    cluster.watch({ endpoints: [cluster.urlOf(1)], ...differs });
+  return { ...cluster, watch };
+}
+
+/** Starts a round-robin load balancer in front of these origins. */
+async function sharedAddress(origins: readonly string[]): Promise<string> {
+  const sockets = new Set<Socket>();
+  let turn = 0;
+  const server = createServer((client) => {
+    const { hostname, port } = new URL(origins[turn++ % origins.length] ?? '');
+    const member = connect(Number(port), hostname);
+    for (const [from, to] of [
+      [client, member],
+      [member, client],
+    ] as const) {
+      sockets.add(from);
+      from.pipe(to);
+      from.on('error', () => to.destroy());
+    }
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  onTestFinished(() => {
+    server.close();
+    for (const socket of sockets) socket.destroy();
+  });
+  const own = server.address();
+  if (own === null || typeof own === 'string') throw new Error('it listens on no port');
+  return `https://127.0.0.1:${(own satisfies AddressInfo).port}`;
+}
+
+const withoutAddresses = (_path: string, body: string): string =>
+  body.replace(/"addresses":\["[^"]*"\]/, '"addresses":["[::]:8443","0.0.0.0:8443"]');
+
+const states = ({ snapshots }: Watching): string[] =>
+  (snapshots.at(-1)?.members ?? []).map(({ probe }) => probe.state);
+const verdictOf = ({ latest }: Watching): Verdict => assess(latest(), latest().observedAtMs);
+const ALL = ['answering', 'answering', 'answering'];
+const TWO = ['answering', 'answering', 'pending'];
+
+describe('members on a separate cluster network', () => {
+  it('are found at their advertised addresses, with metrics, and never marked unreachable', async () => {
+    const { sim, watch, until } = await begin();
+    const watching = watch();
+    await watching.settled();
+    expect(watching.latest().members.map(({ probe }) => probe.url)).toEqual(sim.endpoints);
+    await until(() => expect(watching.latest().members.map(({ vitals }) => vitals.load)).not.toContain(null));
+    expect(verdictOf(watching)).toMatchObject({
+      level: 'ok',
+      sentence: 'All 3 members are online and reachable.',
+    });
+    const seen = watching.snapshots.flatMap(({ members }) => members.map(({ probe }) => probe.state));
+    expect(seen).not.toContain('silent');
+  });
+
+  it('become unreachable when they stop responding, and recover', async () => {
+    const { sim, watch, until, during } = await begin();
+    const watching = watch();
+    await watching.settled();
+    await sim.control.kill('node-3');
+    await until(() => expect(states(watching)).toEqual(['answering', 'answering', 'silent']));
+    await during(sim.control.start('node-3'));
+    await until(() => expect(states(watching)).toEqual(ALL));
+  });
+
+  it('stay reachable after a rename', async () => {
+    const { sim, watch, until } = await begin();
+    const watching = watch();
+    await watching.settled();
+    await sim.control.rename('node-2', 'second');
+    await until(() => expect(watching.latest().members[1]?.server_name).toBe('second'));
+    const renamedAtMs = watching.latest().observedAtMs;
+    await until(() => expect(watching.latest().members[1]?.probe.observedAtMs).toBeGreaterThan(renamedAtMs));
+    expect(states(watching)).toEqual(ALL);
+  });
+
+  it('are found by an endpoint with their name if no advertised address works', async () => {
+    const { sim, watch } = await begin();
+    const watching = watch({
+      endpoints: sim.endpoints,
+      alter: withoutAddresses,
+    });
+    await watching.settled();
+  });
+
+  it('are contacted at the configured address', async () => {
+    const { urlOf, watch } = await begin();
+    const watching = watch({ members: new Map([['node-2', urlOf(2)]]) });
+    await watching.settled();
+    expect(watching.asked.map(({ path }) => path)).not.toContain('/1.0?target=node-2');
+  });
+});
+
+describe('a running member with no route from Rollcall', () => {
+  it('is reported as impossible to probe, not as a fault', async () => {
+    const { watch, until } = await begin({ unreachable: ['node-3'] });
+    const watching = watch();
+    await until(() => {
+      expect(states(watching)).toEqual(TWO);
+      expect(verdictOf(watching).reasons.map(({ code }) => code)).toContain('out-of-reach');
+    });
+    expect(verdictOf(watching)).toMatchObject({
+      level: 'ok',
+      sentence: 'All 3 members are online.',
+      quorum: { present: 3 },
+    });
+    expect(verdictOf(watching).reasons.find(({ code }) => code === 'out-of-reach')).toMatchObject({
+      level: 'notice',
+      members: ['node-3'],
+      text: 'No route from here to node-3: only LXD reports its status.',
+    });
+  });
+
+  it('is unaffected by an address that rotates between members', async () => {
+    const { sim, watch, until, pass } = await begin();
+    const watching = watch({ endpoints: [await sharedAddress(sim.endpoints)], alter: withoutAddresses });
+    await until(() => expect(watching.latest().parts.members.status).toBe('ok'));
+    await pass(90_000);
+    const seen = watching.snapshots.flatMap(({ members }) => members.map(({ probe }) => probe.state));
+    expect(new Set(seen)).toEqual(new Set(['pending', 'answering']));
+    expect(verdictOf(watching).level).toBe('ok');
+  });
+
+  it('is offline when LXD reports it Offline', async () => {
+    const { sim, watch, until } = await begin({ unreachable: ['node-3'] });
+    const watching = watch();
+    await until(() => expect(states(watching)).toEqual(TWO));
+    await sim.control.kill('node-3');
+    await until(() => expect(verdictOf(watching).reasons.map(({ code }) => code)).toContain('offline'));
+  });
+});

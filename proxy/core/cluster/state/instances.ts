@@ -1,0 +1,258 @@
+/** The instances of a cluster: the last fetched list, updated by later events. */
+import type { InstanceRecord } from '../../domain/instances/interruption.ts';
+import { restartOf } from '../../domain/instances/stop-evidence.ts';
+import {
+  NO_INSTANCES,
+  UNKNOWN,
+  compareInstances,
+  countByMember,
+  instanceId,
+} from '../../domain/instances/instance.ts';
+import { asUnknown, isPlaceholder, unreachableSinceMs } from '../../domain/instances/unknown-instances.ts';
+import type { SavedInstances } from '../../history/resume/saved-instances.ts';
+import type { InstanceRef } from '../../wire/instance-problem.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { InstanceCounts } from '../../wire/member-metrics.ts';
+import type { Member } from '../../wire/snapshot.ts';
+import type { MonitoredInstance } from '../../wire/placement.ts';
+
+/** By `instanceId`. */
+export type InstanceNotes = ReadonlyMap<string, Pick<Instance, 'reason' | 'formerly' | 'downWithHost'>>;
+
+/** The optional `readAtMs` is when the request was sent. A response never overwrites a newer one. */
+export type Instances = {
+  replace(list: readonly Instance[], readAtMs?: number): void;
+  /** Adds or updates an instance. */
+  put(instance: Instance, readAtMs?: number): void;
+  remove(instance: InstanceRef, readAtMs?: number): void;
+  /** Marks an instance as Unknown, unless it has been read since it changed at `changedAtMs`. */
+  markUnread(instance: InstanceRef, changedAtMs: number): void;
+  /** Marks instances as Unknown if their member became unreachable after they were read. */
+  setMembers(members: readonly Member[]): void;
+  /** Returns the reachable members that still have Unknown instances. */
+  outdatedMembers(): string[];
+  /** When the instance was last read. Without an argument, when the whole list was. */
+  readAtMs(instance?: InstanceRef): number;
+  /** Returns a copy of the current read times, by `instanceId`. */
+  readTimes(): (id: string) => number;
+  /** Returns the instance as it was last read, even if its member is unreachable. */
+  lastReading(instance: InstanceRef): MonitoredInstance | undefined;
+  /** Returns the instances on one member, sorted by project and name. */
+  on(member: string): Instance[];
+  /** Returns the same array until an instance changes. Null if the list has not been loaded. */
+  list(): readonly Instance[] | null;
+  /** Like `list`, but with the notes, for the API and the history. */
+  annotated(): readonly Instance[] | null;
+  setNotes(notes: InstanceNotes): void;
+  /** The instances from history until the list has been loaded. Never show them as current. */
+  lastKnown(): readonly MonitoredInstance[];
+  size(): number;
+  /** Null if the list has not been loaded. */
+  counts(member: string): InstanceCounts | null;
+  /** The current and the recent interruptions of instances. History stores them with the instances. */
+  records(): readonly InstanceRecord[];
+  /** Whether the instance is known to be stopped, deleted or renamed on purpose. */
+  isIdle(instance: InstanceRef): boolean;
+  /** `hasLeft` tells whether an instance was listed until recently. */
+  setRecords(records: readonly InstanceRecord[], hasLeft?: (id: string) => boolean): void;
+  /** Loads the state from history. It is never shown, and serves only to interpret the next list. */
+  restore(saved: SavedInstances | null): void;
+  /** Call it when polling starts. Returns the last known state, with which the first list is compared. */
+  resume(lastReadAtMs: number | null): SavedInstances | null;
+  clear(): void;
+};
+
+export function createInstances(): Instances {
+  let readings: Map<string, Instance> | null = null;
+  let listReadAtMs = 0;
+  /** The read times of instances that were fetched, or found to be deleted, after the list was requested. */
+  const singleReadAtMs = new Map<string, number>();
+  let saved: SavedInstances | null = null;
+  let records: readonly InstanceRecord[] = [];
+  let hasLeft = (_id: string): boolean => false;
+  /** Null in a proxy that does not poll, whose list already has them. */
+  let notes: InstanceNotes | null = null;
+  let annotated: { from: unknown; notes: unknown; list: readonly Instance[] } | null = null;
+  /** The list to which the records belong. */
+  let judged: readonly Instance[] | null = null;
+  /** The times of the stops that an event reported, by instance. */
+  let stopEvents = new Map<string, number>();
+  /** When each unreachable member became unreachable. */
+  let unreachable = new Map<string, number>();
+  /**
+   * Instance counts by member. They are computed lazily and cached, because counting scans thousands of
+   * instances.
+   */
+  let counted: Map<string, InstanceCounts> | null = null;
+  let listed: readonly Instance[] | null = null;
+  /**
+   * The last array passed to `replace`, or null after any later change. It detects an unchanged response,
+   * which is parsed to the same array.
+   */
+  let given: readonly Instance[] | null = null;
+  const changed = (): void => {
+    [counted, listed, given] = [null, null, null];
+  };
+
+  const readAtMsOf = (id: string): number => singleReadAtMs.get(id) ?? listReadAtMs;
+  const shown = (id: string, instance: Instance): Instance => {
+    const sinceMs = unreachable.get(instance.location);
+    const isCurrent = sinceMs === undefined || readAtMsOf(id) > sinceMs;
+    const current = isCurrent ? instance : asUnknown(instance, readAtMsOf(id));
+    const stoppedAtMs = current.status === UNKNOWN ? stopEvents.get(id) : undefined;
+    // During a clean shutdown, the stop event is the last observation: the daemon exits before the next read.
+    return stoppedAtMs === undefined || current.lastKnown?.status === 'Stopped'
+      ? current
+      : { ...current, lastKnown: { status: 'Stopped', atMs: stoppedAtMs } };
+  };
+  const all = (): readonly Instance[] | null =>
+    (listed ??= readings && Array.from(readings, ([id, instance]) => shown(id, instance)));
+  const withNotes = (instance: Instance): Instance => {
+    const own = notes?.get(instanceId(instance));
+    if (notes === null || (own === undefined && !('reason' in instance) && !instance.downWithHost))
+      return instance;
+    // The last known state of an unreachable instance comes from history, with its notes.
+    const { reason: _reason, downWithHost: _downWithHost, ...rest } = instance;
+    if (own?.downWithHost && instance.status === UNKNOWN) return { ...rest, ...own };
+    const hasReason = [instance.status, instance.lastKnown?.status].some(
+      (each) => each === 'Stopped' || each === 'Frozen',
+    );
+    return hasReason ? { ...rest, ...own } : { ...rest, ...(own?.formerly && { formerly: own.formerly }) };
+  };
+  const allAnnotated = (): readonly Instance[] | null => {
+    const from = all();
+    if (from === null) return null;
+    if (annotated?.from !== from || annotated.notes !== notes)
+      annotated = { from, notes, list: from.map(withNotes) };
+    return annotated.list;
+  };
+  const counts = (): Map<string, InstanceCounts> => (counted ??= countByMember(all() ?? []));
+
+  /** Replaces the placeholders of members that did not respond with the instances' last known state. */
+  const withLastKnown = (list: readonly Instance[]): readonly Instance[] => {
+    if (!list.some(isPlaceholder)) return list;
+    // A member that responded also returns a placeholder for an instance that it cannot load.
+    const responded = new Set(list.filter((each) => !isPlaceholder(each)).map(({ location }) => location));
+    const earlier = saved === null ? readings : new Map(saved.list.map((each) => [instanceId(each), each]));
+    return list.map((instance) => {
+      if (!isPlaceholder(instance)) return instance;
+      const { location } = instance;
+      const id = instanceId(instance);
+      const previous = earlier?.get(id) ?? instance;
+      if (responded.has(location)) {
+        const { lastKnown: _lastKnown, unresponsive: _unresponsive, ...configuration } = previous;
+        return { ...configuration, location, status: 'Error' };
+      }
+      const unknown = asUnknown(previous, saved?.readAtMs ?? readAtMsOf(id));
+      return unknown.location === location ? unknown : { ...unknown, location };
+    });
+  };
+  const update = (id: string, instance: Instance | null, readAtMs: number | undefined): void => {
+    if (readings === null || (readAtMs ?? Infinity) < readAtMsOf(id)) return;
+    if (readAtMs !== undefined) singleReadAtMs.set(id, readAtMs);
+    if (instance === null) readings.delete(id);
+    else readings.set(id, instance);
+    changed();
+  };
+
+  return {
+    replace(list, readAtMs = Infinity) {
+      if (list !== given || unreachable.size > 0) {
+        const next = new Map(withLastKnown(list).map((instance) => [instanceId(instance), instance]));
+        for (const [id, atMs] of singleReadAtMs) {
+          const newer = readings?.get(id);
+          if (atMs <= readAtMs) singleReadAtMs.delete(id);
+          else if (newer === undefined) next.delete(id);
+          else next.set(id, newer);
+        }
+        readings = next;
+        changed();
+        given = singleReadAtMs.size === 0 ? list : null;
+      }
+      saved = null;
+      // A list without a time comes from another proxy, which has already marked the Unknown instances.
+      if (readAtMs === Infinity) {
+        unreachable.clear();
+        notes = null;
+      } else listReadAtMs = readAtMs;
+    },
+    put: (instance, readAtMs) => update(instanceId(instance), instance, readAtMs),
+    remove: (instance, readAtMs) => update(instanceId(instance), null, readAtMs),
+    markUnread(ref, changedAtMs) {
+      const id = instanceId(ref);
+      const instance = readings?.get(id);
+      if (instance && readAtMsOf(id) < changedAtMs)
+        update(id, asUnknown(instance, readAtMsOf(id)), undefined);
+    },
+    setMembers(members) {
+      const next = new Map<string, number>();
+      for (const member of members) {
+        const sinceMs = unreachableSinceMs(member);
+        if (sinceMs !== null) next.set(member.server_name, sinceMs);
+      }
+      if (next.size === unreachable.size && [...next].every(([name, ms]) => unreachable.get(name) === ms))
+        return;
+      // The old readings of a member that is back must not be shown as current again.
+      for (const [id, instance] of readings ?? []) readings?.set(id, shown(id, instance));
+      unreachable = next;
+      changed();
+    },
+    outdatedMembers: () =>
+      [...counts()].flatMap(([member, { unknown }]) =>
+        unknown === undefined || unreachable.has(member) ? [] : member,
+      ),
+    readAtMs: (instance) => (instance === undefined ? listReadAtMs : readAtMsOf(instanceId(instance))),
+    readTimes() {
+      const [singles, listAtMs] = [new Map(singleReadAtMs), listReadAtMs];
+      return (id) => singles.get(id) ?? listAtMs;
+    },
+    on: (member) =>
+      (allAnnotated() ?? []).filter(({ location }) => location === member).toSorted(compareInstances),
+    list: all,
+    annotated: allAnnotated,
+    setNotes(next) {
+      notes = next;
+    },
+    lastKnown: () => saved?.list ?? all() ?? [],
+    lastReading: (instance) => readings?.get(instanceId(instance)),
+    size: () => readings?.size ?? 0,
+    counts: (member) => (readings === null ? null : (counts().get(member) ?? NO_INSTANCES)),
+    records: () => records,
+    isIdle(ref) {
+      const id = instanceId(ref);
+      const instance = readings?.get(id);
+      const state = records.find((each) => instanceId(each) === id)?.state.is ?? 'idle';
+      if (instance === undefined) return state === 'idle' && hasLeft(id);
+      // Until the next snapshot, a new reading has no record.
+      return state === 'idle' && instance.status === 'Stopped' && judged?.includes(instance) === true;
+    },
+    setRecords(next, left = hasLeft) {
+      hasLeft = left;
+      judged = all();
+      records = next;
+      const stops = next.flatMap(({ evidence, state, ...ref }): [string, number][] =>
+        evidence.stop && state.is !== 'running' && !restartOf(evidence)
+          ? [[instanceId(ref), evidence.stop.seenAtMs]]
+          : [],
+      );
+      const isSame = stops.every(([id, atMs]) => stopEvents.get(id) === atMs);
+      stopEvents = new Map(stops);
+      if (!isSame && unreachable.size > 0) changed();
+    },
+    restore(state) {
+      saved = state;
+      records = state?.records ?? [];
+    },
+    resume(lastReadAtMs) {
+      // The earlier read times may come from a clock that has jumped since.
+      singleReadAtMs.clear();
+      listReadAtMs = saved?.readAtMs ?? lastReadAtMs ?? 0;
+      const list = lastReadAtMs === null ? null : allAnnotated();
+      return saved ?? (list && { list, readAtMs: listReadAtMs, records });
+    },
+    clear() {
+      readings = null;
+      changed();
+    },
+  };
+}

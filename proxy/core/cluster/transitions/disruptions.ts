@@ -1,0 +1,141 @@
+/** Runs the disruption reducer for each member, and sets the member fields that derive from its result. */
+import os from 'node:os';
+import { nextDisruption } from '../../domain/disruptions/disruption.ts';
+import { type HostReading, compareHosts } from '../../domain/disruptions/host-identity.ts';
+import type { Crash, Startup } from '../../domain/disruptions/observation.ts';
+import { failsProbe } from '../../domain/disruptions/outage.ts';
+import { disruptionId } from '../../domain/maintenance/maintenance.ts';
+import { jsonEqual } from '../../domain/members/same-listing.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
+import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
+import { upgradeMember } from './compat/format-5.ts';
+
+export type DisruptionsDeps = {
+  /** The state from history. */
+  first: ClusterSnapshot;
+  /** Whether the process that recorded `first` ended without shutting down. */
+  wasKilled: boolean;
+  serverOf(url: string): {
+    part: PartState;
+    value: { server_pid: number | null; kernel_version: string } | null;
+  };
+  startupOf(member: string, snapshot: ClusterSnapshot): Startup | null;
+  dismissed(): ReadonlyMap<string, string | null>;
+};
+
+/** `input` is kept so that an unchanged member stays the same object, which several consumers rely on. */
+type Tracked = { input?: Member; output: Member; seenAtMs: number; known: HostReading | undefined };
+
+/** LXD 5.0 reports no uptime, but Rollcall knows that of the machine that it runs on. */
+function bootOf(
+  { server_name, vitals: { stateAtMs, uptimeS } }: Member,
+  { cluster: { ownHost }, rings: slowPolls, observedAtMs }: ClusterSnapshot,
+): { atMs: number; readAtMs: number } | undefined {
+  if (stateAtMs !== null && uptimeS !== null)
+    return { atMs: Math.round(stateAtMs - uptimeS * 1000), readAtMs: stateAtMs };
+  const isLocal = ownHost?.member === server_name && ownHost.instance === undefined;
+  return isLocal && slowPolls.state.status === 'unsupported'
+    ? { atMs: Math.round(observedAtMs - os.uptime() * 1000), readAtMs: observedAtMs }
+    : undefined;
+}
+
+function resume(stored: Member, gapAtMs: number): Tracked {
+  const { host, probe } = stored;
+  const seenAtMs = failsProbe(probe) ? probe.since.atMs : gapAtMs;
+  const known = host && { host, daemonAtMs: seenAtMs, uptimeAtMs: host.bootAtMs === null ? null : seenAtMs };
+  return { output: upgradeMember(stored), seenAtMs, known };
+}
+
+function withFields(member: Member, disruption: Member['disruption'], host: Member['host']): Member {
+  const { evacuatedBy: _evacuatedBy, pendingReboot: _pendingReboot, ...rest } = member;
+  const isHealed = disruption?.healed === true && disruption.phase !== 'over' && member.status !== 'Online';
+  return {
+    ...rest,
+    ...(isHealed && { evacuatedBy: 'cluster' }),
+    ...(host && { host }),
+    ...(disruption && { disruption }),
+  };
+}
+
+/** The returned pass takes the events that have arrived since its previous call. */
+export function trackDisruptions(
+  deps: DisruptionsDeps,
+): (snapshot: ClusterSnapshot, events: readonly LifecycleEvent[]) => ClusterSnapshot {
+  const { observedAtMs: gapAtMs, cluster, members: stored } = deps.first;
+  /** Keyed by member URL, which does not change when the member is renamed. */
+  let tracked = new Map(stored.map((member) => [member.url, resume(member, gapAtMs)]));
+  const ownUrl = stored.find(({ server_name }) => server_name === cluster.ownHost?.member)?.url;
+
+  const crashFor = (url: string): Crash | null => {
+    if (!deps.wasKilled || ownUrl === undefined) return null;
+    const { bootAtMs = null, lastSeenAtMs = 0 } = tracked.get(ownUrl)?.output.disruption?.outage ?? {};
+    const isInGap = lastSeenAtMs <= gapAtMs && (bootAtMs ?? 0) >= gapAtMs;
+    return { atMs: gapAtMs, isOwnHost: url === ownUrl, ownBootAtMs: isInGap ? bootAtMs : null };
+  };
+
+  const readHost = (member: Member, snapshot: ClusterSnapshot): HostReading | undefined => {
+    const { value: server, part } = deps.serverOf(member.url);
+    if (server === null || part.observedAtMs === null || failsProbe(member.probe)) return undefined;
+    const boot = bootOf(member, snapshot);
+    return {
+      host: { pid: server.server_pid, kernel: server.kernel_version, bootAtMs: boot?.atMs ?? null },
+      daemonAtMs: part.observedAtMs,
+      uptimeAtMs: boot?.readAtMs ?? null,
+    };
+  };
+
+  const advance = (member: Member, snapshot: ClusterSnapshot, isHealed: boolean): Tracked => {
+    const { observedAtMs: nowMs, watchedSinceMs } = snapshot;
+    const { url, server_name: name, probe } = member;
+    const entry = tracked.get(url);
+    const previous = entry?.output;
+    const before = previous?.disruption;
+    const isProbed = (probe.observedAtMs ?? Infinity) >= watchedSinceMs;
+    const seenAtMs = (isProbed && !failsProbe(probe) ? probe.observedAtMs : entry?.seenAtMs) ?? nowMs;
+    const read = isProbed ? readHost(member, snapshot) : undefined;
+    const { known, restart } = read
+      ? compareHosts(entry?.known, read, watchedSinceMs)
+      : { known: entry?.known, restart: null };
+    const next = nextDisruption(before, {
+      nowMs,
+      member,
+      previous,
+      isProbed,
+      followsGap: (previous?.probe.observedAtMs ?? Infinity) < watchedSinceMs,
+      seenAtMs,
+      restart,
+      uptimeAtMs: known?.uptimeAtMs ?? null,
+      crash: crashFor(url),
+      isHealed,
+      isDismissed: before?.cause === 'unknown' && deps.dismissed().has(disruptionId(name, before)),
+      startup: before?.phase === 'starting' ? deps.startupOf(name, snapshot) : null,
+    });
+    const disruption = jsonEqual(before, next) ? before : next;
+    // A new process is published once the uptime has shown whether to log it as a restart or as a reboot.
+    const awaitsUptime =
+      (disruption?.phase === 'starting' || disruption?.phase === 'away') &&
+      disruption.outage?.rebooted === null &&
+      known?.uptimeAtMs !== null;
+    const host = (awaitsUptime ? previous?.host : undefined) ?? known?.host;
+    const isSame = previous && entry.input === member && disruption === before && host === previous.host;
+    return {
+      input: member,
+      output: isSame ? previous : withFields(member, disruption, host),
+      seenAtMs,
+      known,
+    };
+  };
+
+  return (snapshot, events) => {
+    // Until the first poll ends, the members are those from history.
+    if (snapshot.parts.members.status === 'pending') return snapshot;
+    const healed = events.flatMap(({ action, subject }) =>
+      action === 'cluster-member-healed' ? subject : [],
+    );
+    const entries = snapshot.members.map((each) =>
+      advance(each, snapshot, healed.includes(each.server_name)),
+    );
+    tracked = new Map(entries.map((entry) => [entry.output.url, entry]));
+    return { ...snapshot, members: entries.map(({ output }) => output) };
+  };
+}

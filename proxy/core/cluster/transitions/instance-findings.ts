@@ -1,0 +1,221 @@
+/** Derives `instanceProblems`, and the evidence for the kinds of problem, from the states of the instances. */
+import { GRACE_MS } from '../../domain/disruptions/grace.ts';
+import { isHidden } from '../../domain/instances/attribution.ts';
+import type {
+  InstanceProblemEnd,
+  ObservedSnapshot,
+  Workload,
+} from '../../domain/instances/instance-evidence.ts';
+import { qualifiedName } from '../../domain/instances/instance-name.ts';
+import {
+  limitProblems,
+  missingResource,
+  problemId,
+  withInstanceProblems,
+} from '../../domain/instances/instance-problems.ts';
+import { type InstanceRecord, diagnosisOf, outcomeOf } from '../../domain/instances/interruption.ts';
+import { type WatchRules, isWatched, isWorkload } from '../../domain/instances/instance-watch.ts';
+import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
+import { resultOf, workloadOf } from '../../domain/instances/workloads.ts';
+import { jsonEqual } from '../../domain/members/same-listing.ts';
+import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { Instances } from '../state/instances.ts';
+import type { InstanceStates, Observe } from './instance-tracker.ts';
+import { restartOf } from '../../domain/instances/stop-evidence.ts';
+import type { InstanceReason } from '../../wire/instance-reason.ts';
+
+/** Usage is read once a minute, so the reading that showed an OOM kill can be this much older than the stop. */
+const OOM_WINDOW_MS = 150_000;
+
+export type InstanceFindingsDeps = {
+  first: ClusterSnapshot;
+  states: InstanceStates;
+  instances: Instances;
+  watch(): WatchRules | undefined;
+  /** Who dismissed each problem, by `problemId`. */
+  dismissed(): ReadonlyMap<string, string | null>;
+  lastOomKillAtMs(instance: InstanceRef): number | null;
+};
+
+function endOf(
+  { kind }: InstanceProblem,
+  record: InstanceRecord | undefined,
+  isRunning: boolean,
+): InstanceProblemEnd {
+  const state = record?.state;
+  if (state?.is === 'idle') return { outcome: outcomeOf(state.reason) };
+  if (kind === 'restart-loop' || (kind === 'frozen' && isRunning)) return { outcome: 'recovered' };
+  if (state?.is !== 'running') return { outcome: 'superseded' };
+  const by = record && restartOf(record.evidence)?.by;
+  return { outcome: 'recovered', at: state.since, afterMs: state.afterMs, ...(by && { by }) };
+}
+
+/** Divides the instances that an outage has interrupted by whether they are part of their member's workload. */
+function interruptedOf(
+  { states, watch }: InstanceFindingsDeps,
+  observe: Observe,
+): Partial<Record<'awaited' | 'excluded', InstanceRecord[]>> {
+  const interrupted = [...states.records.values()].filter(({ by }) => by?.kind === 'outage');
+  return Object.groupBy(interrupted, (record) => {
+    const { instance } = observe(record);
+    return instance === undefined || isWorkload(instance, watch()) ? 'awaited' : 'excluded';
+  });
+}
+
+function workloadsOf(
+  { instances }: InstanceFindingsDeps,
+  awaited: readonly InstanceRecord[],
+  observe: Observe,
+  { pools }: ClusterSnapshot,
+): Map<string, Workload> {
+  const workloads = new Map<string, Workload>();
+  for (const [member, records] of Map.groupBy(awaited, (record) => record.member)) {
+    const outage = records[0] && observe(records[0]).disruptionOf(member)?.outage;
+    const workload = workloadOf(records, outage, {
+      isHidden(record) {
+        const observed = observe(record);
+        return observed.instance === undefined || isHidden(observed);
+      },
+      isLocal(record) {
+        const rootPool = instances.lastReading(record)?.placement?.rootPool;
+        return pools.some(({ name, remote }) => name === rootPool && remote === false);
+      },
+    });
+    if (workload) workloads.set(member, workload);
+  }
+  return workloads;
+}
+
+/** Returns the instances that have not been read for too long, although no outage explains it. */
+function unreadOf({ instances, states }: InstanceFindingsDeps, snapshot: ClusterSnapshot): Instance[] {
+  const { rings: slowPolls, members, observedAtMs, watchedSinceMs } = snapshot;
+  const isFailing = slowPolls.instances.status === 'failed';
+  if (!isFailing && instances.outdatedMembers().length === 0) return [];
+  const away = members.flatMap(({ server_name, disruption }) =>
+    disruption?.phase === 'away' ? server_name : [],
+  );
+  return instances.lastKnown().filter((instance) => {
+    const { status, atMs } = instance.lastKnown ?? {
+      status: instance.status,
+      atMs: instances.readAtMs(instance),
+    };
+    return (
+      (isFailing || instance.status === UNKNOWN) &&
+      isRunningStatus(status) &&
+      observedAtMs - Math.max(atMs, watchedSinceMs) > GRACE_MS.unread &&
+      !away.includes(instance.location) &&
+      states.records.get(instanceId(instance))?.by === undefined
+    );
+  });
+}
+
+/** The returned pass advances the states, and adds what follows from them to the snapshot. */
+export function deriveInstanceFindings(
+  deps: InstanceFindingsDeps,
+): (snapshot: ClusterSnapshot) => ObservedSnapshot {
+  const { states, instances } = deps;
+  const { records, loops } = states;
+  let published = deps.first.instanceProblems ?? [];
+
+  const hadOomKill = (problem: InstanceProblem): boolean =>
+    (problem.kind === 'stopped' || problem.kind === 'restart-loop') &&
+    problem.cause === undefined &&
+    (deps.lastOomKillAtMs(problem) ?? -Infinity) >=
+      (problem.lastRunningAtMs ?? problem.since.atMs) - OOM_WINDOW_MS;
+
+  const problemsOf = (observe: Observe): InstanceProblem[] => {
+    const known = new Map(published.map((problem) => [problemId(problem), problem]));
+    const stops = [...records.values()].flatMap((record): InstanceProblem[] => {
+      const { project, name, member, state } = record;
+      const diagnosis = diagnosisOf(record);
+      if (diagnosis === undefined) return [];
+      return [
+        {
+          project,
+          name,
+          member,
+          watched: false,
+          ...diagnosis,
+          ...(state.is === 'unreadable' && { unresponsive: true }),
+        },
+      ];
+    });
+    // An instance has one problem at a time.
+    const frozen = states.frozen().filter((each) => !loops.problems.has(instanceId(each)));
+    return [...stops, ...loops.problems.values(), ...frozen].map(({ needs: _needs, ...problem }) => {
+      const { instance, host } = observe(problem);
+      const previous = known.get(problemId(problem));
+      if (instance === undefined) return previous ?? problem;
+      const by = records.get(instanceId(problem))?.by;
+      const isOfHost = by?.kind === 'outage' && (by.downSince ?? problem.cause) !== undefined;
+      const needs = missingResource(instance, host);
+      return {
+        ...problem,
+        member: instance.location,
+        watched: (isOfHost ? isWorkload : isWatched)(instance, deps.watch()),
+        ...(needs && { needs }),
+        ...((previous?.outOfMemory ?? hadOomKill(problem)) && { outOfMemory: true }),
+      };
+    });
+  };
+
+  return (snapshot) => {
+    // Problems are not tracked until the first member list arrives.
+    if (snapshot.parts.members.status === 'pending') return withInstanceProblems(snapshot, published);
+    const { observedAtMs: atMs } = snapshot;
+    const observe = states.advance(snapshot);
+    const found = observe === null ? published : problemsOf(observe);
+    const isDismissed = (problem: InstanceProblem): boolean => deps.dismissed().has(problemId(problem));
+    const open = limitProblems(
+      found.filter((problem) => !isDismissed(problem)),
+      atMs,
+    );
+    const openIds = new Set(open.map(instanceId));
+    const isClosed = (problem: InstanceProblem): boolean => !openIds.has(instanceId(problem));
+    const ends = new Map(
+      published
+        .filter(isClosed)
+        .map((each) => [
+          instanceId(each),
+          endOf(each, records.get(instanceId(each)), isRunningStatus(observe?.(each).instance?.status ?? '')),
+        ]),
+    );
+    for (const problem of found.filter(isClosed)) {
+      const id = instanceId(problem);
+      const record = records.get(id);
+      const reason: InstanceReason = isDismissed(problem)
+        ? { kind: 'dismissed', by: deps.dismissed().get(problemId(problem)) ?? null, atMs }
+        : { kind: 'unwatched' };
+      if (problem.kind === 'frozen') states.freezes.explain(id, reason);
+      else if (record) records.set(id, { ...record, state: { is: 'idle', atMs, reason } });
+      loops.forget(id);
+      ends.set(id, {
+        outcome: outcomeOf(reason),
+        ...(reason.kind === 'dismissed' && reason.by !== null && { by: reason.by }),
+      });
+    }
+    if (!jsonEqual(open, published)) published = open;
+    states.commit();
+    const hidden = new Set(
+      open.filter((each) => observe === null || isHidden(observe(each))).map(instanceId),
+    );
+    const { awaited = [], excluded = [] } = observe === null ? {} : interruptedOf(deps, observe);
+    const { watched = [], unwatched = [] } = Object.groupBy(unreadOf(deps, snapshot), (instance) =>
+      isWatched(instance, deps.watch()) ? 'watched' : 'unwatched',
+    );
+    const stillDown = excluded.filter((record) => resultOf(record) === 'pending');
+    return {
+      ...withInstanceProblems(snapshot, published),
+      instanceEvidence: {
+        ends,
+        hidden,
+        workloads: observe && workloadsOf(deps, awaited, observe, snapshot),
+        unread: watched.map(qualifiedName).toSorted(),
+        unwatched: new Set([...unwatched, ...stillDown].map(qualifiedName)),
+      },
+      findInstance: instances.lastReading,
+    };
+  };
+}

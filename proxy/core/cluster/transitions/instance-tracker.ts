@@ -1,0 +1,293 @@
+/** Feeds lists, events and operations to the instance reducer, and requests the readings that it waits for. */
+import { isFinal } from '../../domain/activity/operation.ts';
+import { GRACE_MS } from '../../domain/disruptions/grace.ts';
+import type { Startup } from '../../domain/disruptions/observation.ts';
+import { isFresh } from '../../domain/freshness.ts';
+import { STOP_EVENTS, instanceOf, isMoveCopy } from '../../domain/instances/instance-events.ts';
+import {
+  type InstanceObservation,
+  type InstanceRecord,
+  diagnosisOf,
+  isFinished,
+} from '../../domain/instances/interruption.ts';
+import {
+  type OperationsOf,
+  hasRequestor,
+  indexOperations,
+  mayStop,
+} from '../../domain/instances/instance-requests.ts';
+import { nextRecord } from '../../domain/instances/reducer.ts';
+import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
+import { isRequested, readableFromMs, withOperations } from '../../domain/instances/stop-evidence.ts';
+import { jsonEqual } from '../../domain/members/same-listing.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { Operation } from '../../wire/operation.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { Instances } from '../state/instances.ts';
+import { withMovedTimes } from '../../util/moved-times.ts';
+import { upgradeRecords } from './compat/format-5.ts';
+import {
+  type Readings,
+  type Records,
+  applyEvent,
+  applyList,
+  findMoveCopy,
+  rename,
+} from './open-interruptions.ts';
+import { type RestartLoops, createRestartLoops } from './restart-loops.ts';
+import { type Freezes, trackFreezes } from './freezes.ts';
+import { keepNotes } from './instance-notes.ts';
+import { trackRenames } from './instance-renames.ts';
+import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
+import { isGivenUp } from '../../domain/disruptions/disruption.ts';
+
+export type InstanceStatesDeps = {
+  /** The snapshot from which polling starts. */
+  first: ClusterSnapshot;
+  instances: Instances;
+  /** False until the first list has arrived. */
+  isListed(): boolean;
+  now(): number;
+  operations(): readonly Operation[];
+  /** Asks for a reading of each instance that is requested at or after its time. */
+  read(wanted: readonly WantedReading[]): void;
+};
+
+export type WantedReading = { instance: InstanceRef; fromMs: number };
+
+/** Returns what is known about an instance in the current snapshot. */
+export type Observe = (instance: InstanceRef) => InstanceObservation;
+
+export type InstanceStates = {
+  records: Records;
+  loops: RestartLoops;
+  freezes: Pick<Freezes, 'explain'>;
+  /** The instances that have been frozen for too long, as of the last call of `advance`. */
+  frozen(): readonly InstanceProblem[];
+  /** Passes the records and the reasons on to the instance list. Call it after the last change to them. */
+  commit(): void;
+  onEvent(event: LifecycleEvent, nowMs: number): void;
+  /** Advances every record. Returns null if there is no instance list to compare them with. */
+  advance(snapshot: ClusterSnapshot): Observe | null;
+  startupOf(member: string, snapshot: ClusterSnapshot): Startup | null;
+};
+
+const byId = <T extends InstanceRef>(items: readonly T[]): Map<string, T> =>
+  new Map(items.map((item) => [instanceId(item), item]));
+
+/** Returns the time from which a reading would advance the record. */
+function wantedFromMs(
+  { state, evidence, noticedAtMs }: InstanceRecord,
+  observed: InstanceObservation,
+): number | undefined {
+  const { instance, previousReadAtMs } = observed;
+  if (state.is === 'running' || state.is === 'idle') return undefined;
+  if (instance === undefined) return Math.max(previousReadAtMs, noticedAtMs) + GRACE_MS.stop;
+  if (isRunningStatus(instance.status)) return readableFromMs(evidence);
+  return state.is === 'due' ? state.dueAtMs : undefined;
+}
+
+/** A closed record is kept while late evidence can change it, and while its member's outage is summed up. */
+function isObsolete(record: InstanceRecord, observed: InstanceObservation): boolean {
+  const { state, by, evidence } = record;
+  if (state.is !== 'running' && state.is !== 'idle') return false;
+  const { instance, readAtMs, nowMs } = observed;
+  const isUnread = instance?.status === UNKNOWN || readAtMs < (evidence.stop?.seenAtMs ?? 0);
+  if (!isFinished(record) && (isUnread || isRunningStatus(instance?.status ?? ''))) return false;
+  const { phase, phaseAtMs = 0 } =
+    (by?.kind === 'outage' ? observed.disruptionOf(by.member) : undefined) ?? {};
+  return phase !== 'away' && phase !== 'starting' && nowMs - Math.max(state.atMs, phaseAtMs) > GRACE_MS.start;
+}
+
+/** Whether a start undoes a stop that nobody asked for. */
+const isOwnStop = (record: InstanceRecord | undefined): boolean =>
+  record !== undefined &&
+  record.by === undefined &&
+  !record.evidence.withMember &&
+  !isRequested(record.evidence) &&
+  (record.evidence.stop?.isExit ?? diagnosisOf(record)?.kind === 'stopped');
+
+const seesOperations = ({ rings: slowPolls }: ClusterSnapshot): boolean =>
+  slowPolls.operations.status !== 'refused' && slowPolls.operations.status !== 'unsupported';
+
+export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
+  const { first, instances } = deps;
+  const saved = instances.resume(first.rings.instances.observedAtMs);
+  const stored = [...upgradeRecords(first, saved), ...(saved?.records ?? [])];
+  // A deadline from before the clock was set back must not lie hours ahead.
+  const resumedAtMs = deps.now();
+  const records = byId(withMovedTimes(stored, (atMs) => Math.min(atMs, resumedAtMs)));
+  const loops = createRestartLoops(first.instanceProblems ?? [], first.watchedSinceMs);
+  let readings: Readings = { byId: byId(saved?.list ?? []), readAtMs: () => saved?.readAtMs ?? 0 };
+  let compared: readonly Instance[] | null = null;
+  /** When each instance with a record was first missing from the list. */
+  let unlistedAtMs = new Map<string, number>();
+  let hasAccess = true;
+  const freezes = trackFreezes(saved?.list ?? [], first.instanceProblems ?? [], resumedAtMs);
+  let frozen: readonly InstanceProblem[] = [];
+  let lost: string[] = [];
+  /**
+   * The results of an outage that a newer record has replaced. A member that returns without quorum is listed as
+   * Offline afterward, which hides its instances once more without interrupting them.
+   */
+  const displaced = new Map<string, InstanceRecord>();
+  const renames = trackRenames();
+  const notes = keepNotes(saved?.list ?? []);
+
+  const observer = (snapshot: ClusterSnapshot, previous: Readings): Observe => {
+    const { observedAtMs: nowMs, parts, rings: slowPolls, cluster } = snapshot;
+    const members = new Map<string | undefined, ClusterSnapshot['members'][number]>(
+      records.size + loops.problems.size + frozen.length === 0
+        ? []
+        : snapshot.members.map((each) => [each.server_name, each]),
+    );
+    const disruptionOf: InstanceObservation['disruptionOf'] = (name) => members.get(name)?.disruption;
+    return (ref) => {
+      const id = instanceId(ref);
+      const record = records.get(id);
+      const instance = readings.byId.get(id) ?? (record && findMoveCopy(record, readings));
+      return {
+        nowMs,
+        instance,
+        readAtMs: readings.readAtMs(id),
+        previousReadAtMs: instance ? previous.readAtMs(id) : (unlistedAtMs.get(id) ?? nowMs),
+        host: members.get(instance?.location),
+        disruptionOf,
+        canDecide: instance ? isFresh(parts.members, snapshot, nowMs) : slowPolls.instances.failure === null,
+        hidesGuestReboots: cluster.product !== 'incus',
+        isLooping: loops.problems.has(id),
+        seesOperations: seesOperations(snapshot),
+      };
+    };
+  };
+
+  const advanceRecords = (snapshot: ClusterSnapshot, observe: Observe, operationsOf: OperationsOf): void => {
+    const names = new Set(snapshot.members.map(({ server_name }) => server_name));
+    const wanted: WantedReading[] = [];
+    const unlisted = new Map<string, number>();
+    for (const [id, before] of records) {
+      const observed = observe(before);
+      let record = before;
+      // Events and records keep the old name of a renamed member.
+      if (observed.host && !names.has(record.member) && record.state.is !== 'running') {
+        const member = observed.host.server_name;
+        record = { ...record, member, ...(record.by && { by: { ...record.by, member } }) };
+      }
+      // After a restart, an operation is missing until the list has been read.
+      const operations = operationsOf(record).filter(mayStop);
+      if (operations.length > 0 || snapshot.rings.operations.status !== 'pending')
+        record = { ...record, evidence: withOperations(record, operations) };
+      record = nextRecord(record, observed);
+      if (isFinished(record)) {
+        const hasKeptRunning = record.state.is === 'running' && record.state.result === 'keptRunning';
+        if (hasKeptRunning) record = displaced.get(id) ?? record;
+        displaced.delete(id);
+      }
+      if (record.state.is === 'idle') displaced.delete(id);
+      if (isObsolete(record, observed)) records.delete(id);
+      else if (!jsonEqual(record, before)) records.set(id, record);
+      if (record.state.is === 'idle') loops.forget(id);
+      // An instance has one problem at a time.
+      else if (diagnosisOf(record)) loops.problems.delete(id);
+      if (record.state.is === 'excused' && isGivenUp(observed.host?.disruption)) lost.push(id);
+      if (observed.instance === undefined) unlisted.set(id, observed.previousReadAtMs);
+      const fromMs = wantedFromMs(record, observed);
+      if (fromMs !== undefined) wanted.push({ instance: record, fromMs });
+    }
+    unlistedAtMs = unlisted;
+    deps.read(wanted);
+  };
+
+  return {
+    records,
+    loops,
+    freezes,
+    frozen: () => frozen,
+    commit() {
+      instances.setRecords([...records.values()], renames.hasLeft);
+      if (compared === null) return;
+      instances.setNotes(
+        notes.update({
+          listed: readings.byId,
+          records,
+          frozen: freezes.reasons(),
+          lost,
+          mayReturn: renames.hasLeft,
+        }),
+      );
+    },
+    onEvent(event, nowMs) {
+      const ref = instanceOf(event);
+      // LXD 5.0 sends events even without access to the instances, but nothing could confirm them.
+      if (ref === null || isMoveCopy(ref.name) || !hasAccess) return;
+      const { action, previousName, location } = event;
+      const id = instanceId(ref);
+      const isStart = action === 'instance-started' || action === 'instance-restarted';
+      if (previousName !== undefined) rename(records, instanceId({ ...ref, name: previousName }), ref);
+      if (
+        isStart &&
+        !hasRequestor(event) &&
+        (action === 'instance-restarted' || isOwnStop(records.get(id)))
+      ) {
+        const isRestartRequested = indexOperations(deps.operations().filter(mayStop))(ref).some(
+          (each) => !isFinal(each) || nowMs - (each.updatedAtMs ?? 0) < GRACE_MS.lateEvent,
+        );
+        if (!isRestartRequested) loops.count({ ...ref, member: location ?? '' }, action, nowMs);
+      }
+      freezes.onEvent(id, event, nowMs);
+      if (isStart || STOP_EVENTS.has(action)) applyEvent(records, ref, event, readings.byId.get(id), nowMs);
+    },
+    advance(snapshot) {
+      hasAccess = snapshot.rings.instances.status !== 'refused';
+      const list = instances.list();
+      if (list === null || !hasAccess || !deps.isListed() || snapshot.parts.members.status === 'pending')
+        return null;
+      const previous = readings;
+      readings = { byId: list === compared ? previous.byId : byId(list), readAtMs: instances.readTimes() };
+      const { observedAtMs: nowMs } = snapshot;
+      if (list !== compared) {
+        for (const change of renames.compare(previous.byId, readings.byId, nowMs)) {
+          rename(records, instanceId(change.from), change.to);
+          freezes.rename(instanceId(change.from), instanceId(change.to));
+          notes.onRename(change, nowMs);
+        }
+        const results = [...records].filter(([, each]) => each.by?.kind === 'outage' && isFinished(each));
+        applyList(records, previous, readings.byId, nowMs);
+        for (const [id, result] of results) if (records.get(id) !== result) displaced.set(id, result);
+        freezes.applyList(previous.byId, readings.byId, nowMs);
+      }
+      compared = list;
+      loops.expire(nowMs);
+      const operations = deps.operations();
+      const operationsOf = indexOperations(operations);
+      frozen = freezes.advance(readings.byId, {
+        nowMs,
+        operations,
+        operationsOf,
+        seesOperations: seesOperations(snapshot),
+      });
+      const observe = observer(snapshot, previous);
+      lost = [];
+      if (records.size > 0) advanceRecords(snapshot, observe, operationsOf);
+      return observe;
+    },
+    startupOf(member, snapshot) {
+      if (hasAccess && compared === null) return null;
+      const startup = {
+        isPossible: isFresh(snapshot.parts.members, snapshot, snapshot.observedAtMs),
+        lastStartAtMs: 0,
+        delayMs: 0,
+      };
+      for (const { by, state } of records.values())
+        if (by?.member === member && state.is === 'running')
+          startup.lastStartAtMs = Math.max(startup.lastStartAtMs, state.since.atMs);
+      for (const { location, status, autostartDelayS = 0 } of (hasAccess && instances.list()) || []) {
+        if (location !== member) continue;
+        if (status === UNKNOWN) startup.isPossible = false;
+        if (isRunningStatus(status)) startup.delayMs = Math.max(startup.delayMs, autostartDelayS * 1000);
+      }
+      return startup;
+    },
+  };
+}

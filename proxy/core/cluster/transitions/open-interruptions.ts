@@ -1,0 +1,122 @@
+/** Opens a record when a list or an event shows an interruption, and keeps it with its instance through a rename. */
+import { GRACE_MS } from '../../domain/disruptions/grace.ts';
+import { STOP_EVENTS, isMoveCopy } from '../../domain/instances/instance-events.ts';
+import { type InstanceRecord, isFinished, outcomeOf } from '../../domain/instances/interruption.ts';
+import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
+import { withEvent } from '../../domain/instances/stop-evidence.ts';
+import { MINUTE_MS } from '../../domain/time.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
+import type { InstanceRef } from '../../wire/instance-problem.ts';
+import type { Instance } from '../../wire/instance.ts';
+import { isSameInstance } from '../../domain/instances/identity.ts';
+
+/** Keyed by `instanceId`. */
+export type Records = Map<string, InstanceRecord>;
+
+/** The instances by `instanceId`, and when each was read. */
+export type Readings = { byId: ReadonlyMap<string, Instance>; readAtMs(id: string): number };
+
+/** The source and the target of a move have different clocks. */
+const CLOCK_TOLERANCE_MS = MINUTE_MS;
+
+/** `last` is the instance before the interruption. */
+export const openRecord = (
+  last: InstanceRef & Pick<Instance, 'location' | 'lastUsedAtMs' | 'evacuatedFrom'>,
+  lastRunningAtMs: number | null,
+  nowMs: number,
+): InstanceRecord => ({
+  project: last.project,
+  name: last.name,
+  member: last.location,
+  ...(last.evacuatedFrom !== undefined && { origin: last.evacuatedFrom }),
+  noticedAtMs: nowMs,
+  lastRunningAtMs,
+  lastUsedAtMs: last.lastUsedAtMs,
+  evidence: {},
+  state: { is: 'due', atMs: nowMs, dueAtMs: nowMs },
+});
+
+export function rename(records: Records, oldId: string, { project, name }: InstanceRef): void {
+  const record = records.get(oldId);
+  if (record === undefined) return;
+  records.delete(oldId);
+  records.set(instanceId({ project, name }), { ...record, project, name });
+}
+
+/** A move can change the creation time, and older servers give the copy a new UUID. */
+const isReplaced = (old: Instance, instance: Instance): boolean =>
+  old.location === instance.location && !isSameInstance(old, instance);
+
+/**
+ * Returns the temporary copy of an unlisted instance, under the instance's own name. LXD 5.0 deletes the original
+ * before it renames the copy, so a move that fails in between must not count as a deletion.
+ */
+export function findMoveCopy(record: InstanceRecord, { byId }: Readings): Instance | undefined {
+  if (record.by === undefined || record.by.kind === 'outage') return undefined;
+  const earliestMs = (record.lastRunningAtMs ?? record.noticedAtMs) - CLOCK_TOLERANCE_MS;
+  const copy = [...byId.values()].find(
+    ({ project, name, createdAtMs }) =>
+      project === record.project && isMoveCopy(name) && (createdAtMs ?? Infinity) >= earliestMs,
+  );
+  return copy && { ...copy, name: record.name };
+}
+
+const isExpected = (status = ''): boolean => isRunningStatus(status) || status === 'Stopping';
+
+export function applyList(
+  records: Records,
+  previous: Readings,
+  current: Readings['byId'],
+  nowMs: number,
+): void {
+  for (const [id, instance] of current) {
+    const { name, status } = instance;
+    let old = previous.byId.get(id);
+    // Store format 4 has no record for an instance that was already Unknown.
+    if ((old === instance && status !== UNKNOWN) || isMoveCopy(name)) continue;
+    const record = records.get(id);
+    if (old !== undefined && isReplaced(old, instance)) {
+      if (record)
+        records.set(id, { ...record, state: { is: 'idle', atMs: nowMs, reason: { kind: 'removed' } } });
+      old = undefined;
+    }
+    if (record !== undefined && record.state.is !== 'running' && record.state.is !== 'idle') continue;
+    // A reading can turn Unknown before it was compared, so `lastKnown` may already show the interruption.
+    const isUnchanged =
+      isRunningStatus(instance.lastKnown?.status ?? '') && instance.lastUsedAtMs === old?.lastUsedAtMs;
+    const known = old && (old.lastKnown ?? { status: old.status, atMs: previous.readAtMs(id) });
+    const before = [isUnchanged ? instance.lastKnown : known, instance.lastKnown].find((each) =>
+      isExpected(each?.status),
+    );
+    const lastRunningAtMs = record && !isFinished(record) ? null : (before?.atMs ?? null);
+    const isInterrupted = isRunningStatus(status)
+      ? old !== undefined && old.lastUsedAtMs !== instance.lastUsedAtMs
+      : status === 'Stopped' || status === 'Error' || status === UNKNOWN;
+    if (lastRunningAtMs === null ? status === 'Error' && known?.status !== status : isInterrupted)
+      records.set(id, openRecord(old ?? instance, lastRunningAtMs, nowMs));
+  }
+}
+
+/** Takes a stop, start or restart. `last` is the instance as of the previous snapshot. */
+export function applyEvent(
+  records: Records,
+  ref: InstanceRef,
+  event: LifecycleEvent,
+  last: Instance | undefined,
+  nowMs: number,
+): void {
+  const id = instanceId(ref);
+  let record = records.get(id);
+  const isOver =
+    record?.state.is === 'running' ||
+    (record?.state.is === 'idle' && outcomeOf(record.state.reason) !== 'stopped');
+  const isLate =
+    record !== undefined && event.atMs < (record.evidence.start?.atMs ?? last?.lastUsedAtMs ?? 0);
+  const interrupts =
+    STOP_EVENTS.has(event.action) || (record === undefined && isRunningStatus(last?.status ?? ''));
+  if (interrupts && (record === undefined || (isOver && !isLate))) {
+    const location = event.location ?? last?.location ?? '';
+    record = openRecord({ lastUsedAtMs: null, ...last, ...ref, location }, nowMs - GRACE_MS.lateEvent, nowMs);
+  }
+  if (record) records.set(id, { ...record, evidence: withEvent(record.evidence, event, nowMs) });
+}

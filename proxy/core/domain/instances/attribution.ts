@@ -1,0 +1,138 @@
+/** Matches the interruption of an instance with the disruption of a member. */
+import type { Disruption, Outage } from '../../wire/disruption.ts';
+import type { Since } from '../../wire/snapshot.ts';
+import { isEvacuation } from '../disruptions/disruption.ts';
+import { GRACE_MS } from '../disruptions/grace.ts';
+import {
+  type Attribution,
+  type InstanceObservation,
+  type InstanceRecord,
+  isUndecided,
+} from './interruption.ts';
+import { UNKNOWN } from './instance.ts';
+import { firstStopOf, isCurrent, isRequested } from './stop-evidence.ts';
+
+/** The server lists the instances of an offline member as Error, whatever their state. */
+export const isHidden = ({ instance, host }: InstanceObservation): boolean =>
+  instance?.status === UNKNOWN ||
+  (instance?.status === 'Error' && host?.disruption?.phase === 'away' && host.status !== 'Online');
+
+/** Whether an evacuation has succeeded, and its restore has not begun. */
+export const awaitsRestore = (disruption: Disruption): boolean =>
+  isEvacuation(disruption) &&
+  disruption.phase !== 'over' &&
+  disruption.work?.end !== null &&
+  !disruption.work?.failed;
+
+const earliestStopMs = ({ evidence, lastRunningAtMs }: InstanceRecord): number =>
+  evidence.stop?.seenAtMs ?? lastRunningAtMs ?? Infinity;
+
+export function stoppedSince({ evidence, noticedAtMs }: InstanceRecord): Since {
+  const stop = firstStopOf(evidence);
+  return { atMs: stop?.seenAtMs ?? evidence.seenDownAtMs ?? noticedAtMs, witnessed: stop !== undefined };
+}
+
+const wasActive = ({ phase, phaseAtMs }: Disruption, record: InstanceRecord): boolean =>
+  (phase !== 'over' && phase !== 'evacuated') || phaseAtMs >= earliestStopMs(record);
+
+/** A restore stops an instance through the API, to move it back. */
+function isStoppedByRestore(record: InstanceRecord, origin: Disruption | undefined): boolean {
+  if (origin?.cause !== 'restore' || !wasActive(origin, record)) return false;
+  const { stop, seenDownAtMs = -Infinity } = record.evidence;
+  const isDuring = (stop?.seenAtMs ?? seenDownAtMs) + GRACE_MS.lateEvent >= (origin.work?.startedAtMs ?? 0);
+  return isDuring && (stop === undefined || isRequested(record.evidence));
+}
+
+/** An evacuation marks the instances that it stops, although a slow server can take long to do so. */
+function isStoppedByEvacuation(
+  record: InstanceRecord,
+  home: Disruption,
+  observed: InstanceObservation,
+): boolean {
+  const { evidence, by } = record;
+  const { work, phase, cause, outage } = home;
+  if (isCurrent(evidence.stopOperationAtMs, evidence)) return false;
+  if (cause === 'restore')
+    return (
+      by?.kind === 'evacuation' ||
+      (by === undefined &&
+        evidence.withMember === true &&
+        wasActive(home, record) &&
+        outage?.planned !== false)
+    );
+  if (!isEvacuation(home)) return by?.kind === 'evacuation' && cause !== 'unknown' && cause !== 'healing';
+  if (phase === 'over' && !wasActive(home, record)) return false;
+  if (outage?.planned && (isHidden(observed) || by?.kind === 'outage'))
+    return !isRequested(evidence) || by !== undefined;
+  if (by?.kind === 'outage' || (evidence.stop ?? evidence.seenDownAtMs) === undefined) return false;
+  if (evidence.withMember) return true;
+  const isUnfinished =
+    work !== undefined && (work.end === null || (work.failed && work.end.atMs >= earliestStopMs(record)));
+  return isUnfinished && stoppedSince(record).atMs >= work.startedAtMs;
+}
+
+/** Without an uptime, only the instance itself shows whether it survived. */
+function wentDown(
+  record: InstanceRecord,
+  outage: Outage,
+  { instance, disruptionOf }: InstanceObservation,
+): boolean {
+  const { evidence, lastUsedAtMs } = record;
+  const { rebooted, restarted, silentSince } = outage;
+  if (rebooted === true || (restarted && (evidence.withMember ?? evidence.stop) !== undefined)) return true;
+  if (rebooted === false) return false;
+  const hasStopped = instance?.status === 'Stopped' || (instance && instance.lastUsedAtMs !== lastUsedAtMs);
+  const isHealed = disruptionOf(record.member)?.cause !== 'failure' && instance?.location !== record.member;
+  // A daemon can get the same process ID after a reboot.
+  if (evidence.withMember && outage.backAtMs !== null && instance?.location === record.member) return true;
+  return hasStopped === true && silentSince !== null && (restarted || isHealed);
+}
+
+function byOutage(
+  record: InstanceRecord,
+  home: Disruption | undefined,
+  observed: InstanceObservation,
+): Attribution | undefined {
+  const { member, evidence, state } = record;
+  const known = record.by?.kind === 'outage' ? record.by : undefined;
+  if (home?.outage === undefined) return known;
+  const { outage } = home;
+  const { silentSince, bootAtMs, backAtMs } = outage;
+  const outageAtMs = outage.since.atMs;
+  if (known?.outageAtMs !== outageAtMs) {
+    const isExplained = isHidden(observed) || outage.restarted || evidence.withMember || home.healed;
+    const overlaps =
+      (backAtMs ?? Infinity) > earliestStopMs(record) || (home.phase === 'away' && isHidden(observed));
+    const isLater = !isUndecided(record) && 'atMs' in state && outage.lastSeenAtMs >= state.atMs;
+    if (!isExplained || !overlaps || isLater) return known;
+  }
+  const since = known?.since ?? (evidence.stop ? stoppedSince(record) : outage.since);
+  // It has been down since an earlier outage.
+  if (known?.downSince && known.downSince.atMs < outage.lastSeenAtMs) return { ...known, outageAtMs };
+  const by: Attribution = {
+    kind: 'outage',
+    member,
+    outageAtMs,
+    since,
+    ...(bootAtMs !== null && { bootAtMs }),
+  };
+  if (!wentDown(record, outage, observed)) return by;
+  const bound = { atMs: bootAtMs ?? evidence.seenDownAtMs ?? backAtMs ?? outageAtMs, witnessed: false };
+  return { ...by, downSince: evidence.stop ? stoppedSince(record) : (silentSince ?? bound) };
+}
+
+export function attribute(record: InstanceRecord, observed: InstanceObservation): Attribution | undefined {
+  const { member, origin, by, lastRunningAtMs } = record;
+  if (lastRunningAtMs === null) return undefined;
+  if (by?.kind === 'restore') return by;
+  if (origin !== undefined && by === undefined && isStoppedByRestore(record, observed.disruptionOf(origin)))
+    return { kind: 'restore', member: origin, planned: false };
+  const home = observed.disruptionOf(member);
+  return home !== undefined && isStoppedByEvacuation(record, home, observed)
+    ? {
+        kind: 'evacuation',
+        member,
+        planned: awaitsRestore(home) || (by?.kind === 'evacuation' && by.planned),
+      }
+    : byOutage(record, home, observed);
+}

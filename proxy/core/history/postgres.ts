@@ -1,0 +1,49 @@
+/**
+ * The PostgreSQL store. Opening never fails: while the database is unreachable, each call tries to reconnect
+ * and returns an error. If several proxies share the database, only the lease holder records. See
+ * `proxy/core/peers`.
+ */
+import type { PostgresLocation } from './location/location.ts';
+import { connectPostgres } from './sql/postgres/postgres.ts';
+import { prepare } from './sql/postgres/format.ts';
+import { requireLease } from './sql/postgres/peers.ts';
+import { bytesOf, exceeds } from './sql/postgres/size.ts';
+import { createSqlStore } from './sql/store.ts';
+import { StoreError } from './sql/store-error.ts';
+import type { HistoryStore } from './store.ts';
+
+/** Pool size for reads and small writes such as notes. */
+const POOL_SIZE = 6;
+const QUERY_TIMEOUT_MS = 15_000;
+
+export function openPostgres(location: PostgresLocation): HistoryStore {
+  const connect = (maxConnections: number) =>
+    connectPostgres(location, {
+      writes: true,
+      maxConnections,
+      queryTimeoutMs: QUERY_TIMEOUT_MS,
+      keepIdleConnections: false,
+      prepare: (client) => prepare(client, 'keep'),
+    });
+  const db = connect(POOL_SIZE);
+  /** Recording uses a separate connection, so that it never waits for reads. */
+  const recorder = connect(1);
+  /** Batches are queued here, because waiting for a pool connection would time out. */
+  let last = Promise.resolve();
+  return createSqlStore(db, {
+    bytes: () => bytesOf(db),
+    exceeds: (maxBytes) => exceeds(db, maxBytes),
+    // There is no need to shrink the database, because PostgreSQL reuses free space.
+    shrink: () => false,
+    reading: (work) => db.transaction().setAccessMode('read only').execute(work),
+    recording({ run }, write) {
+      const written = last.then(() => write(recorder, (trx) => requireLease(trx, run)));
+      last = written.catch(() => {});
+      return written;
+    },
+    backup: async () => {
+      throw new StoreError('failed', 'use pg_dump to back up PostgreSQL');
+    },
+    close: () => recorder.destroy(),
+  });
+}

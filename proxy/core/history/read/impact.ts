@@ -1,0 +1,112 @@
+/** Finds the instances that an outage or an incident affected. */
+import { instanceKey } from '../../domain/instances/instance-events.ts';
+import { DETECTION_MS } from '../../domain/members/reboot.ts';
+import { MINUTE_MS } from '../../domain/time.ts';
+import type { HistoryReader } from '../history.ts';
+import { unwrap } from './store-reads.ts';
+import { type MemberImpact, impactOf } from './transitions.ts';
+import { readUnrecordedImpact } from '../compat/unrecorded-impact.ts';
+import type { AffectedInstance } from '../../wire/review.ts';
+import {
+  endOf,
+  isMemberOutage,
+  knownDuration,
+  knownUntil,
+  overlaps,
+} from '../../domain/problems/interval.ts';
+import { isFromSensor } from '../../domain/problems/sensor-reading.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
+
+type Past = Pick<HistoryReader, 'instances' | 'transitions'>;
+
+/** The results of an outage are recorded within this time after its last problem has ended. */
+const SETTLE_MS = 2 * MINUTE_MS;
+
+/** Reads each member at the time of its own longest downtime, because members rarely fail at once. */
+export async function readMemberImpact(
+  past: Past,
+  problems: readonly ProblemRecord[],
+  records: readonly ProblemRecord[],
+  nowMs: number,
+): Promise<MemberImpact[]> {
+  const impacts: MemberImpact[] = [];
+  const byKey = Map.groupBy(problems, ({ key }) => key);
+  const workloads = records.filter(({ code }) => code === 'workload-down' || code === 'rebooted');
+  // If all members fail together, only their workloads are recorded by member.
+  const ofCluster = workloads.filter((each) =>
+    byKey
+      .get(each.causedBy ?? '')
+      ?.some((cause) => !isMemberOutage(cause) && overlaps(each, cause.since.atMs, endOf(cause))),
+  );
+  const outages = [
+    ...problems.filter((each) => isMemberOutage(each) || each.code === 'rebooted'),
+    ...ofCluster,
+  ];
+  if (outages.length === 0) return [];
+  const fromMs = outages.reduce((ms, { since }) => Math.min(ms, since.atMs), nowMs);
+  const toMs = [...outages, ...workloads].reduce((ms, each) => Math.max(ms, endOf(each)), 0) + SETTLE_MS;
+  const { interruptions, members } = await unwrap(past.transitions(fromMs, Math.min(nowMs, toMs)));
+  const versions = Map.groupBy(members, ({ member }) => member.server_name);
+  for (const [member, own] of Map.groupBy(outages, ({ subject }) => subject.member ?? '')) {
+    const outage =
+      own.find(({ end }) => end?.outcome === 'removed') ??
+      own.reduce((a, b) => (knownDuration(b, nowMs) > knownDuration(a, nowMs) ? b : a));
+    const downtime = { member, fromMs: outage.since.atMs, toMs: knownUntil(outage, nowMs) };
+    // The instances of a host that rebooted in a data gap are first read after its return.
+    const untilMs = endOf(outage) + (outage.code === 'rebooted' ? DETECTION_MS : 0);
+    const related = workloads.filter(
+      (each) => each.subject.member === member && overlaps(each, downtime.fromMs, untilMs),
+    );
+    const ownVersions = versions.get(member) ?? [];
+    const impact =
+      impactOf(downtime, ownVersions, interruptions) ??
+      (await readUnrecordedImpact(past, downtime, related, ownVersions));
+    const instances = new Map(impact.instances.map((each) => [instanceKey(each), each]));
+    // Only a forced removal succeeds while a member is down, and it drops the stopped instances too.
+    const lost =
+      outage.end?.outcome === 'removed'
+        ? (await unwrap(past.instances(member, outage.end.atMs - 1)))?.value
+        : null;
+    for (const { project, name } of lost ?? []) {
+      const key = instanceKey({ project, name });
+      instances.set(key, {
+        project,
+        name,
+        member,
+        effect: 'unknown',
+        ...instances.get(key),
+        outcome: 'removed',
+      });
+    }
+    impacts.push({ ...impact, instances: [...instances.values()] });
+  }
+  return impacts;
+}
+
+/** Returns each instance once. Downtime takes precedence over other problems. */
+export const distinctInstances = (affected: readonly AffectedInstance[]): AffectedInstance[] =>
+  [...Map.groupBy(affected, instanceKey).values()].flatMap(
+    (same) => same.find(({ effect }) => effect !== 'degraded') ?? same.slice(0, 1),
+  );
+
+/** Returns the instances that had a problem of their own, or that use an unavailable pool or network. */
+export async function readProblemImpact(
+  past: Past,
+  problems: readonly ProblemRecord[],
+): Promise<AffectedInstance[]> {
+  const affected: AffectedInstance[] = [];
+  for (const problem of new Map(problems.map((each) => [each.key, each])).values()) {
+    const { subject, code, since } = problem;
+    const { kind, name, member, project = 'default' } = subject;
+    if (name === null) continue;
+    if (kind === 'instance')
+      affected.push({ project, name, member, effect: isFromSensor(problem) ? 'degraded' : 'problem' });
+    if (member === null || code !== `${kind}-unavailable`) continue;
+    for (const each of (await unwrap(past.instances(member, since.atMs)))?.value ?? []) {
+      const isInProject = project === 'default' || each.project === project;
+      if (isInProject && (kind === 'pool' ? each.pools : each.networks)?.includes(name) === true)
+        affected.push({ project: each.project, name: each.name, member, effect: 'dependent' });
+    }
+  }
+  return affected;
+}

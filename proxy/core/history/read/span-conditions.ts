@@ -1,0 +1,102 @@
+/** Adds to an instance's spans what its recorded interruptions have concluded. */
+import { GRACE_MS } from '../../domain/disruptions/grace.ts';
+import { outcomeOf } from '../../domain/instances/interruption.ts';
+import { isRunningStatus } from '../../domain/instances/instance.ts';
+import { isRequested, operationOf, restartOf } from '../../domain/instances/stop-evidence.ts';
+import type { InstanceSpan, SpanCause, SpanEnding } from '../../wire/instance-history.ts';
+import type { Interruption } from './transitions.ts';
+
+/** `isUnexplained` is set if the stored instance had no reason for its status. */
+export type ObservedSpan = Omit<InstanceSpan, 'condition' | 'cause' | 'ending'> & { isUnexplained?: true };
+
+type Verdict = Pick<InstanceSpan, 'condition' | 'cause'>;
+
+function verdictOf({ record, diagnosis }: Interruption, { fromMs, status }: ObservedSpan): Verdict {
+  const { by, evidence, state } = record;
+  if (by?.kind === 'outage' && by.downSince)
+    return {
+      condition: 'down',
+      cause: { kind: 'host', member: by.member, rebooted: by.bootAtMs !== undefined },
+    };
+  if (by && by.kind !== 'outage')
+    return diagnosis && fromMs >= diagnosis.since.atMs
+      ? { condition: 'down', cause: { kind: 'failed-work', member: by.member } }
+      : { condition: 'planned', cause: { kind: 'planned-work', member: by.member } };
+  const operation = diagnosis ? diagnosis.operation : operationOf(evidence);
+  if (diagnosis === undefined && state.is === 'idle') return { condition: 'stopped' };
+  if (operation) {
+    const { description, by: requestor, error } = operation;
+    const cause: SpanCause = { kind: 'operation', description, by: requestor, error };
+    return { condition: diagnosis ? 'down' : 'planned', cause };
+  }
+  if (diagnosis === undefined && (isRequested(evidence) || evidence.requestedAtMs !== undefined))
+    return { condition: 'stopped' };
+  const kind = status === 'Error' ? 'error' : evidence.stop?.isExit ? 'exit' : 'unknown';
+  return { condition: 'down', cause: { kind } };
+}
+
+function endingOf({ record: { state, evidence } }: Interruption): SpanEnding | undefined {
+  if (state.is === 'idle') {
+    const outcome = outcomeOf(state.reason);
+    const by = 'by' in state.reason ? state.reason.by : null;
+    return { kind: outcome === 'unmonitored' ? 'stopped' : outcome, ...(by !== null && { by }) };
+  }
+  if (state.is !== 'running') return undefined;
+  if (state.result === 'healed') return { kind: 'moved', member: state.on };
+  const by = restartOf(evidence)?.by;
+  return by === undefined ? { kind: 'restarted' } : { kind: 'started', by };
+}
+
+/** An outage of the host is dated before the record that notices it. */
+const startOf = ({ record: { by, noticedAtMs } }: Interruption): number =>
+  Math.min(noticedAtMs, (by?.kind === 'outage' ? by.downSince?.atMs : undefined) ?? Infinity);
+
+/** The times at which a span must end, because its condition changes although its status does not. */
+export const turningPointsOf = ({ record, diagnosis, untilMs }: Interruption): number[] =>
+  diagnosis === undefined ? [] : [diagnosis.since.atMs, ...(record.state.is === 'idle' ? [untilMs] : [])];
+
+export function withConditions(
+  spans: readonly ObservedSpan[],
+  interruptions: readonly Interruption[],
+): InstanceSpan[] {
+  const lastSpans = new Map<Interruption, InstanceSpan>();
+  const judged = spans.map(({ isUnexplained, ...span }): InstanceSpan => {
+    const { state, status, downWithHost, fromMs, member } = span;
+    if (state === 'absent') return { ...span, condition: 'absent' };
+    if (state === 'unknown' && !downWithHost) return { ...span, condition: 'unknown' };
+    if (status === 'Frozen')
+      return isUnexplained
+        ? { ...span, condition: 'down', cause: { kind: 'frozen' } }
+        : { ...span, condition: 'stopped' };
+    if (status !== null && (isRunningStatus(status) || (status !== 'Stopped' && status !== 'Error')))
+      return { ...span, condition: 'up' };
+    // The instance and its record are written a moment apart.
+    const own = interruptions.findLast(
+      (each) => startOf(each) - GRACE_MS.stop <= fromMs && fromMs < each.untilMs,
+    );
+    // It was presumed down with its host, and later found to have run all along.
+    if (own?.record.state.is === 'running' && own.record.state.result === 'keptRunning')
+      return { ...span, condition: 'unknown' };
+    if (downWithHost && !(own?.record.by?.kind === 'outage' && own.record.by.downSince)) {
+      const lost: InstanceSpan = {
+        ...span,
+        condition: 'down',
+        cause: { kind: 'host', member: member ?? '', rebooted: false },
+      };
+      if (own) lastSpans.set(own, lost);
+      return lost;
+    }
+    if (own === undefined)
+      return status === 'Error'
+        ? { ...span, condition: 'down', cause: { kind: 'error' } }
+        : { ...span, condition: 'stopped' };
+    const result = { ...span, ...verdictOf(own, { ...span }) };
+    if (result.condition !== 'stopped') lastSpans.set(own, result);
+    return result;
+  });
+  for (const [interruption, span] of lastSpans) {
+    const ending = endingOf(interruption);
+    if (ending) span.ending = ending;
+  }
+  return judged;
+}

@@ -1,0 +1,146 @@
+/** Reads the stored disruptions and instance states. */
+import { GRACE_MS } from '../../domain/disruptions/grace.ts';
+import { type Diagnosis, type InstanceRecord, diagnosisOf } from '../../domain/instances/interruption.ts';
+import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
+import { firstStopOf } from '../../domain/instances/stop-evidence.ts';
+import { OUTCOMES, resultOf } from '../../domain/instances/workloads.ts';
+import type { AffectedInstance } from '../../wire/review.ts';
+import type { Fact } from '../store.ts';
+import { MemberFact } from '../stored/member.ts';
+import { type UnreadableRow, readRow } from '../stored/read.ts';
+import { InstanceStateFact } from '../stored/transitions.ts';
+
+/** One interruption of an instance. */
+export type Interruption = {
+  /** The last version of its record. */
+  record: InstanceRecord;
+  /** When the instance was seen running again or deleted. Infinity if it has not been. */
+  untilMs: number;
+  /** Set if it had a problem of its own at any time. */
+  diagnosis: Diagnosis | undefined;
+};
+
+/** `facts` are of kind `instance-state`, sorted by name and time. */
+export function interruptionsOf(facts: readonly Fact[], unreadable: UnreadableRow[]): Interruption[] {
+  const found = new Map<string, Interruption>();
+  for (const [index, fact] of facts.entries()) {
+    const record = fact.value === null ? undefined : readRow(InstanceStateFact, fact, unreadable);
+    if (record === undefined) continue;
+    const { state, noticedAtMs } = record;
+    const [id, next] = [`${fact.name} ${noticedAtMs}`, facts[index + 1]];
+    const replacedAtMs = next?.name === fact.name ? next.fromMs : Infinity;
+    found.set(id, {
+      record,
+      untilMs: state.is === 'running' || state.is === 'idle' ? state.atMs : replacedAtMs,
+      diagnosis: diagnosisOf(record) ?? found.get(id)?.diagnosis,
+    });
+  }
+  return [...found.values()];
+}
+
+export type Transitions = {
+  interruptions: Interruption[];
+  /** Every version of each member, oldest first. */
+  members: { fromMs: number; member: MemberFact }[];
+};
+
+export const transitionsOf = (facts: readonly Fact[], unreadable: UnreadableRow[]): Transitions => ({
+  interruptions: interruptionsOf(
+    facts.filter(({ kind }) => kind === 'instance-state'),
+    unreadable,
+  ),
+  members: facts.flatMap((fact) => {
+    const member = fact.kind === 'member' && fact.value !== null && readRow(MemberFact, fact, unreadable);
+    return member ? { fromMs: fact.fromMs, member } : [];
+  }),
+});
+
+export type Period = { fromMs: number; toMs: number };
+
+/** Returns the time for which the instance is known to have been down with its host. */
+export function hostDowntimeOf({ record: { by, state, evidence }, untilMs }: Interruption): Period[] {
+  if (by?.kind !== 'outage' || by.downSince === undefined) return [];
+  const fromMs = by.downSince.atMs;
+  const knownMs = Math.max(fromMs, evidence.seenDownAtMs ?? by.bootAtMs ?? 0);
+  if (state.is !== 'running' || !state.since.witnessed) return [{ fromMs, toMs: Math.min(untilMs, knownMs) }];
+  // The server shows only the latest start. One long after the boot need not have been the first.
+  const isFirstStart = by.bootAtMs === undefined || state.since.atMs - by.bootAtMs < GRACE_MS.shutdown;
+  return [{ fromMs, toMs: isFirstStart ? state.since.atMs : Math.min(state.since.atMs, knownMs) }];
+}
+
+/** Returns the times in which the last reading had become wrong, at a moment that no event gave. */
+export function doubtsOf({ record, untilMs }: Interruption): Period[] {
+  const { by, state, evidence, lastRunningAtMs, noticedAtMs } = record;
+  const wasDown =
+    (state.is === 'running' && state.result !== 'keptRunning') ||
+    (evidence.stop ?? evidence.seenDownAtMs) !== undefined;
+  if (!wasDown || lastRunningAtMs === null) return [];
+  const stoppedAtMs =
+    firstStopOf(evidence)?.seenAtMs ??
+    (by?.kind === 'outage' && by.downSince ? noticedAtMs : lastRunningAtMs);
+  const periods = [
+    { fromMs: stoppedAtMs, toMs: evidence.seenDownAtMs ?? untilMs },
+    ...(state.is === 'running' ? [{ fromMs: state.afterMs, toMs: state.atMs }] : []),
+  ];
+  // Every reading takes a moment to follow its event.
+  return periods.filter(({ fromMs, toMs }) => toMs - fromMs > GRACE_MS.lateEvent);
+}
+
+export type MemberImpact = {
+  member: string;
+  /** Whether the member refused connections, which means that its host was up. */
+  isDaemonOnly: boolean;
+  /** Null if unknown. */
+  hostRebooted: boolean | null;
+  instances: AffectedInstance[];
+};
+
+export type Downtime = Period & { member: string };
+
+/** Returns undefined if the history has no disruption for this time. `versions` are those of the member. */
+export function impactOf(
+  { member, fromMs, toMs }: Downtime,
+  versions: Transitions['members'],
+  interruptions: readonly Interruption[],
+): MemberImpact | undefined {
+  const all = new Map(
+    versions.flatMap((each) => each.member.disruption?.outage ?? []).map((each) => [each.since.atMs, each]),
+  );
+  const outages = [...all.values()].filter(
+    ({ lastSeenAtMs, backAtMs }) => lastSeenAtMs <= toMs && (backAtMs ?? Infinity) >= fromMs,
+  );
+  if (outages.length === 0) return undefined;
+  const isDaemonOnly = outages.every(({ contact, rebooted }) => contact === 'refusing' && rebooted !== true);
+  const startMs = Math.min(...outages.map(({ since }) => since.atMs));
+  const lastMs = Math.max(...outages.map(({ since }) => since.atMs));
+  const instances = interruptions.flatMap(({ record, diagnosis }): AffectedInstance[] => {
+    const { project, name, by, evidence } = record;
+    if (
+      by?.kind !== 'outage' ||
+      by.member !== member ||
+      by.outageAtMs < startMs ||
+      by.since.atMs > Math.max(lastMs, toMs)
+    )
+      return [];
+    const result = diagnosis ? 'failed' : resultOf(record);
+    const effect = evidence.stop ? 'stopped' : isDaemonOnly ? 'probably-running' : 'unknown';
+    return [
+      {
+        project,
+        name,
+        member,
+        effect,
+        ...(result !== 'pending' && result !== 'stopped' && { outcome: result }),
+      },
+    ];
+  });
+  const rankOf = ({ outcome }: AffectedInstance): number =>
+    outcome ? OUTCOMES.indexOf(outcome) : OUTCOMES.length;
+  const worst = new Map(
+    instances.toSorted((a, b) => rankOf(a) - rankOf(b)).map((each) => [instanceId(each), each]),
+  );
+  const hasSurvivor = [...worst.values()].some(({ outcome }) => outcome === 'keptRunning');
+  const hostRebooted =
+    outages.some(({ rebooted }) => rebooted) || (outages.at(-1)?.rebooted ?? (hasSurvivor ? false : null));
+  return { member, isDaemonOnly, hostRebooted, instances: [...worst.values()].toSorted(compareInstances) };
+}

@@ -1,0 +1,315 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { createInterface } from 'node:readline';
+import { Readable } from 'node:stream';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { z } from 'zod';
+import { openTokens } from '../auth/tokens.ts';
+import { firstSnapshot } from '../cluster/state/snapshot.ts';
+import { makeApp } from '../../testing/app.ts';
+import { RELEASES, type Release, readReleased, readReleasedJson } from '../../testing/released.ts';
+import { backUp } from './transfer/backup.ts';
+import { checkHistory } from './upkeep/check.ts';
+import { exportHistory } from './transfer/export.ts';
+import { importHistory } from './transfer/import.ts';
+import { createHistoryReader } from './read/reader.ts';
+import { readSize } from './upkeep/size.ts';
+import { headerLine } from './sql/exported.ts';
+import { SCHEMA_VERSION } from './sql/migrations.ts';
+import { openSqlite } from './sqlite.ts';
+import type { UnreadableRow } from './stored/read.ts';
+import { type Scratch, makeScratch } from './testing/scratch.ts';
+import { valueOf } from './testing/store-suite.ts';
+
+const CLUSTER = { key: 'lxd', name: 'lxd', demo: false, rollCallIntervalMs: 2000, probeIntervalMs: 2000 };
+const API = '/api/clusters/lxd';
+const RANGES: Record<Release, string> = {
+  '2bff5bf': 'from=2026-12-18T04:27:00Z&to=2026-12-18T04:37:20Z',
+  '7a671a7c': 'from=2026-12-26T15:05:19.124Z&to=2026-12-26T15:12:19.124Z',
+  d0e21adf: 'from=2026-12-27T06:39:01.134Z&to=2026-12-27T06:43:29.851Z',
+  f3474e7a: 'from=2026-12-28T06:50:55.064Z&to=2026-12-28T06:54:50.197Z',
+};
+
+const text = z.string();
+const texts = z.array(text);
+const textOrNull = text.nullable();
+const row = z.record(text, z.unknown());
+const rows = z.array(row);
+
+const ExpectedHistory = z.object({
+  moments: z.array(
+    z.object({
+      at: text,
+      level: text,
+      /** By member name: status, roles, probe state, groups, description. */
+      members: z.record(text, z.tuple([text, texts, text, texts, text])),
+    }),
+  ),
+  /** ID, time, kind, member, before, after. */
+  changes: z.array(z.tuple([z.number(), z.number(), text, textOrNull, textOrNull, textOrNull])),
+  /** Start, end, text. */
+  notes: z.array(z.tuple([z.number(), z.number().nullable(), text])),
+});
+
+/** Expected responses by URL. They are matched as subsets, because later versions may add fields. */
+type Responses = Record<string, object>;
+
+function historyResponses(release: Release): Responses {
+  const { moments, changes, notes } = ExpectedHistory.parse(readReleasedJson('expected.json', release));
+  const responses: Responses = {
+    [`${API}/changes?${RANGES[release]}&limit=1000`]: {
+      changes: changes.map(([id, atMs, kind, member, before, after]) => ({
+        id,
+        atMs,
+        kind,
+        member,
+        before,
+        after,
+      })),
+    },
+    [`${API}/notes?${RANGES[release]}`]: {
+      notes: notes.map(([fromMs, toMs, body]) => ({ fromMs, toMs, text: body })),
+    },
+  };
+  for (const { at, level, members } of moments) {
+    const listed = Object.entries(members).map(
+      ([server_name, [status, roles, state, groups, description]]) => ({
+        server_name,
+        status,
+        roles,
+        probe: { state },
+        groups,
+        description,
+      }),
+    );
+    responses[`${API}?at=${at}`] = { verdict: { level }, snapshot: { members: listed } };
+  }
+  return responses;
+}
+
+let scratch: Scratch;
+beforeAll(async () => {
+  scratch = await makeScratch();
+});
+afterAll(() => scratch.dispose());
+
+let copies = 0;
+async function copyStore(release: Release): Promise<string> {
+  const path = scratch.path(`${release}-${copies++}.db`);
+  await writeFile(path, readReleased('rollcall.db', release));
+  return path;
+}
+
+async function importStore(release: Release): Promise<string> {
+  const path = scratch.path(`${release}-${copies++}.db`);
+  const lines = createInterface({ input: Readable.from(readReleased('history.jsonl', release)) });
+  valueOf(await importHistory(path, lines));
+  return path;
+}
+
+async function exportLines(path: string): Promise<string[]> {
+  const chunks: string[] = [];
+  valueOf(await exportHistory(path, async (lines) => void chunks.push(lines)));
+  return chunks.join('').split('\n');
+}
+
+/** Requests the URLs with the clock set to the end of the recording. Fails if any stored row is unreadable. */
+async function responsesFrom(path: string, urls: readonly string[]): Promise<Record<string, unknown>> {
+  const store = valueOf(await openSqlite(path));
+  const endMs = valueOf(await store.last(CLUSTER.key))?.atMs ?? 0;
+  const now = () => endMs;
+  const empty = (atMs: number) => firstSnapshot(CLUSTER, atMs);
+  const unreadable: UnreadableRow[] = [];
+  const onUnreadable = (skipped: readonly UnreadableRow[]) => void unreadable.push(...skipped);
+  const history = createHistoryReader({
+    store,
+    cluster: CLUSTER.key,
+    empty,
+    runningOperations: () => [],
+    onUnreadable,
+    now,
+  });
+  const tokens = await openTokens({ store, onError: () => {}, now });
+  const app = await makeApp({ snapshots: [empty(endMs)], partsOf: () => ({ history }), store, tokens, now });
+  const responses: Record<string, unknown> = {};
+  for (const url of urls) responses[url] = (await app.inject(url)).json();
+  await app.close();
+  await store.close();
+  expect(unreadable).toEqual([]);
+  return responses;
+}
+
+async function expectResponses(path: string, expected: Responses): Promise<void> {
+  expect(await responsesFrom(path, Object.keys(expected))).toMatchObject(expected);
+}
+
+const SOURCES = [
+  ['store', copyStore],
+  ['export', importStore],
+] as const;
+
+describe.each(RELEASES)('%s', (release) => {
+  it.each(SOURCES)('reads member states, changes and notes from the %s', async (_source, open) => {
+    await expectResponses(await open(release), historyResponses(release));
+  });
+
+  it.each([false, true])('exports all rows of the released export (migrated: %s)', async (isMigrated) => {
+    const path = await copyStore(release);
+    if (isMigrated) await valueOf(await openSqlite(path)).close();
+    const chunks: string[] = [];
+    valueOf(await exportHistory(path, async (lines) => void chunks.push(lines), { withTokens: true }));
+    // Released exports lack these tables, so the row count in the footer differs too. A migration changes the header.
+    const comparable = (exported: string): string[] =>
+      exported
+        .split('\n')
+        .slice(isMigrated ? 1 : 0)
+        .filter((line) => !/^\{"(?:rows"|table":"(?:access_endings|displays|records)")/.test(line));
+    expect(comparable(chunks.join(''))).toEqual(
+      comparable(readReleased('history.jsonl', release).toString()),
+    );
+  });
+
+  it('checks, measures and backs up the store without changing it', async () => {
+    const path = await copyStore(release);
+    expect(valueOf(await checkHistory(path))).toEqual([]);
+    const { rows: counts } = valueOf(await readSize(path));
+    valueOf(await backUp(path, `${path}.backup`));
+    expect(valueOf(await readSize(`${path}.backup`)).rows).toEqual(counts);
+    expect((await readFile(path)).equals(readReleased('rollcall.db', release))).toBe(true);
+  });
+});
+
+describe('2bff5bf', () => {
+  it.each(SOURCES)('returns the same API responses from the %s', async (_source, open) => {
+    const expected = z.record(text, row).parse(readReleasedJson('answers.json', '2bff5bf'));
+    await expectResponses(await open('2bff5bf'), expected);
+  });
+
+  it('finds a stored change by text search', async () => {
+    const store = valueOf(await openSqlite(await copyStore('2bff5bf')));
+    const range = { cluster: CLUSTER.key, fromMs: 0, toMs: Date.parse('2027-01-01T00:00:00Z') };
+    const { items } = valueOf(await store.changes({ ...range, text: 'unreachable', limit: 100 }));
+    await store.close();
+    expect(items).toContainEqual(
+      expect.objectContaining({ kind: 'answering', member: 'node-1', after: 'silent' }),
+    );
+  });
+});
+
+describe.each(['7a671a7c', 'd0e21adf'] as const)('%s', (release) => {
+  const range = RANGES[release];
+  const expected = z
+    .object({
+      noteRevisions: rows,
+      alerts: rows,
+      silences: rows,
+      actions: rows,
+      actionEvents: rows,
+      audit: rows,
+      tokens: rows,
+      displays: rows,
+      throwAway: z.object({ tokens: z.record(text, text) }),
+    })
+    .parse(readReleasedJson('expected.json', release));
+
+  it.each(SOURCES)('reads note revisions and the audit log from the %s', async (_source, open) => {
+    await expectResponses(await open(release), {
+      [`${API}/notes/1/revisions`]: { revisions: expected.noteRevisions },
+      [`/api/audit?${range}`]: { entries: expected.audit },
+    });
+  });
+
+  it.each(SOURCES)('reads action events from the %s', async (_source, open) => {
+    const url = `${API}/events?${range}&limit=1000`;
+    const responses = await responsesFrom(await open(release), [url]);
+    const { events } = z.object({ events: rows }).parse(responses[url]);
+    expect(events.filter(({ kind }) => kind === 'action')).toMatchObject(expected.actionEvents);
+  });
+
+  it('reads alerts, silences, actions, tokens and display links from the store', async () => {
+    // The field `keys` is not part of the documented API.
+    const alerts = expected.alerts.map(({ keys: _keys, ...alert }) => alert);
+    await expectResponses(await copyStore(release), {
+      '/api/alerts': { alerts, silences: expected.silences },
+      [`${API}/actions`]: { runs: expected.actions },
+      '/api/tokens': { tokens: expected.tokens },
+      '/api/displays': { displays: expected.displays },
+    });
+  });
+
+  it('accepts the stored tokens, except the revoked one', async () => {
+    const store = valueOf(await openSqlite(await copyStore(release)));
+    const tokens = await openTokens({ store, onError: () => {}, now: () => Date.parse('2027-01-01') });
+    const accepted = Object.entries(expected.throwAway.tokens).flatMap(([name, secret]) =>
+      tokens.identifyApiToken(secret) === null ? [] : name,
+    );
+    await store.close();
+    expect(accepted).toEqual(['prometheus', 'scripts']);
+  });
+});
+
+describe('d0e21adf', () => {
+  const expected = z
+    .object({
+      incidents: z.array(z.looseObject({ id: text })),
+      maintenance: z.array(z.looseObject({ id: text })),
+      instanceProblems: z.record(text, rows),
+      instanceUsage: z.record(text, rows),
+      instanceSeries: z.object({ at: text, response: row }),
+    })
+    .parse(readReleasedJson('expected.json', 'd0e21adf'));
+
+  it.each(SOURCES)('reads incidents from the %s', async (_source, open) => {
+    const responses: Responses = {
+      '/api/incidents': { items: expected.incidents.map(({ id }) => ({ id })) },
+    };
+    for (const incident of expected.incidents) {
+      // An export changes the queued delivery of the open incident, which `stored-alerts.test.ts` covers.
+      if (incident['endedAtMs'] !== null) responses[`/api/incidents/${incident.id}`] = incident;
+    }
+    await expectResponses(await open('d0e21adf'), responses);
+  });
+
+  it.each(SOURCES)('reads maintenance runs from the %s', async (_source, open) => {
+    const responses = expected.maintenance.map((run) => [`${API}/maintenance/${run.id}`, run] as const);
+    await expectResponses(await open('d0e21adf'), Object.fromEntries(responses));
+  });
+
+  it.each(SOURCES)('reads the problems and usage of instances from the %s', async (_source, open) => {
+    const series = expected.instanceSeries;
+    const responses: Responses = {
+      [`${API}/projects/default/instances/wiki-1/series?range=hour&at=${series.at}`]: series.response,
+    };
+    for (const [at, instanceProblems] of Object.entries(expected.instanceProblems))
+      if (instanceProblems.length > 0) responses[`${API}?at=${at}`] = { snapshot: { instanceProblems } };
+    for (const [at, value] of Object.entries(expected.instanceUsage))
+      responses[`${API}/instance-usage?at=${at}`] = { value };
+    await expectResponses(await open('d0e21adf'), responses);
+  });
+
+  it('migrates the store to format 7 and keeps a copy of format 4', async () => {
+    const path = await copyStore('d0e21adf');
+    await valueOf(await openSqlite(path)).close();
+    const [header, ...lines] = await exportLines(path);
+    expect(header).toBe('{"rollcall":"history","format":1,"storeFormat":7}');
+    const released = readReleased('history.jsonl', 'd0e21adf').toString().split('\n');
+    expect(lines).toEqual(released.slice(1));
+    expect(await exportLines(`${path}.format-4`)).toEqual(released);
+  });
+});
+
+it.each(SOURCES)('finds the incidents of f3474e7a in the %s by what they affected', async (_source, open) => {
+  const { incidentSearch } = z
+    .object({ incidentSearch: z.record(text, texts) })
+    .parse(readReleasedJson('expected.json', 'f3474e7a'));
+  const responses = Object.entries(incidentSearch).map(
+    ([name, ids]) => [`/api/incidents?q=${name}`, { items: ids.map((id) => ({ id })) }] as const,
+  );
+  await expectResponses(await open('f3474e7a'), Object.fromEntries(responses));
+});
+
+it('rejects the export of a newer store format', async () => {
+  const lines = Readable.from([headerLine(SCHEMA_VERSION + 1), '{"rows":0}']);
+  expect(await importHistory(scratch.path('newer.db'), lines)).toMatchObject({
+    error: { message: expect.stringContaining('newer Rollcall') },
+  });
+});

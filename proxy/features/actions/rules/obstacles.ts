@@ -1,0 +1,96 @@
+/** Detects conditions that make an instance move fail after the server has started it. */
+import { canRunOn, projectAllows } from './eligibility.ts';
+import {
+  START_PROTECTED_REASON,
+  isRunning,
+  isStartProtected,
+  isTrue,
+  isVirtualMachine,
+  unavailablePoolOf,
+} from '../../../core/domain/placement/instance.ts';
+import { checkDevices } from './method.ts';
+import type { PlacementRules } from '../../../core/domain/placement/rules.ts';
+import type {
+  Caveat,
+  Obstacle,
+  PlacementInstance,
+  PlacementMember,
+  PlacementState,
+  PlanCause,
+} from '../../../core/domain/placement/types.ts';
+
+export const obstacleOf = (cause: PlanCause, text: string | null): Obstacle | null =>
+  text === null ? null : { cause, text };
+
+export const startObstacle = (instance: PlacementInstance): Obstacle | null =>
+  isStartProtected(instance) ? { cause: 'start-protected', text: START_PROTECTED_REASON } : null;
+
+export function liveMigrationObstacle(instance: PlacementInstance, rules: PlacementRules): Obstacle | null {
+  if (!isRunning(instance)) return null;
+  const cause = 'live-migration';
+  // The target receives a live migration by starting the VM.
+  if (isVirtualMachine(instance))
+    return isTrue(instance.expanded_config['migration.stateful'])
+      ? startObstacle(instance)
+      : { cause, text: 'A VM needs migration.stateful to be live-migrated.' };
+  const text = rules.supportsCriu
+    ? 'A container cannot be live-migrated, unless CRIU is set up for it.'
+    : 'A container cannot be live-migrated.';
+  return { cause, text };
+}
+
+/** Returns the reason why the instance cannot leave its current member, regardless of the target. */
+export function sourceObstacle(
+  instance: PlacementInstance,
+  state: PlacementState,
+  rules: PlacementRules,
+): Obstacle | null {
+  const source = state.members.find(({ server_name }) => server_name === instance.location);
+  const pool = unavailablePoolOf(instance, source);
+  if (pool !== undefined)
+    return { cause: 'source-pool', text: `Pool ${pool} is unavailable on ${instance.location}.` };
+  return rules.missingVolumeFails === 'move'
+    ? obstacleOf('local-volume', localVolumeObstacle(instance, state, rules))
+    : null;
+}
+
+/** Returns the reason why a local storage volume prevents the instance from starting on another member. */
+export function localVolumeObstacle(
+  instance: PlacementInstance,
+  state: PlacementState,
+  rules: PlacementRules,
+): string | null {
+  const volume = checkDevices(instance, state, rules).find(
+    ({ device, canMigrate }) => canMigrate === false && device['type'] === 'disk' && device['pool'],
+  );
+  return volume === undefined ? null : `Device ${volume.label} exists only on ${instance.location}.`;
+}
+
+export function targetObstacle(
+  instance: PlacementInstance,
+  target: PlacementMember,
+  state: PlacementState,
+  rules: PlacementRules,
+): string | null {
+  const name = target.server_name;
+  if (!canRunOn(instance, target)) return `${name} cannot run ${instance.architecture}.`;
+  if (!projectAllows(instance, target, state, rules))
+    return `Project ${instance.project} is restricted to cluster groups that do not include ${name}.`;
+  const pool = unavailablePoolOf(instance, target);
+  return pool === undefined ? null : `Pool ${pool} is unavailable on ${name}.`;
+}
+
+/** Returns a warning for a forced migration of an instance that has a host-specific device. */
+export function hostDeviceCaveat(
+  instance: PlacementInstance,
+  state: PlacementState,
+  rules: PlacementRules,
+): Caveat | null {
+  const kind = 'host-device';
+  const volume = localVolumeObstacle(instance, state, rules);
+  if (volume !== null) return { kind, text: `${volume} The instance cannot start without it.` };
+  const bound = checkDevices(instance, state, rules).find(({ canMigrate }) => canMigrate === false);
+  return bound === undefined
+    ? null
+    : { kind, text: `Device ${bound.label} must also work on the target, or the move or start fails.` };
+}

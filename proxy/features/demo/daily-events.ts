@@ -1,0 +1,135 @@
+/** Generates the demo's routine events: instance restarts, backups and member evacuations. */
+import type { LifecycleEvent } from '../../core/wire/event.ts';
+import type { Instance } from '../../core/wire/instance.ts';
+import type { Operation } from '../../core/wire/operation.ts';
+import type { NewOccurrence } from '../../core/history/store.ts';
+import { type Random, pick, seededRandom, seededUuid } from '../../sim/random.ts';
+import type { DemoClusterState, DemoTimeline } from './timeline.ts';
+import { ABSENCES, UNEXPECTED_STOP } from './story.ts';
+import { DAY_MS, MINUTE_MS } from '../../core/domain/time.ts';
+
+const RESTARTS_A_DAY = 5;
+const BACKUPS_A_DAY = 4;
+/** Backups fail when the pool is at least this full. */
+const FULL_POOL_FRACTION = 0.95;
+const REQUESTOR = { username: 'ops', protocol: 'unix', address: '@' };
+
+type OperationSpec = {
+  atMs: number;
+  tookMs: number;
+  member: string;
+  description: string;
+  source: string;
+  err?: string;
+};
+
+export function dailyEvents(now: DemoClusterState, past: DemoTimeline, endMs: number): NewOccurrence[] {
+  const random = seededRandom(endMs);
+  const events: NewOccurrence[] = [];
+  const running = now.instances.filter(({ status }) => status === 'Running');
+  /** Picks an instance that is known to run at `atMs` and one minute later. */
+  const pickInstance = (atMs: number): Instance | undefined =>
+    pick(
+      random,
+      running.filter((instance) =>
+        [atMs, atMs + MINUTE_MS].every(
+          (ms) => past.answers(instance.location, ms) && past.instanceAt(instance, ms).status === 'Running',
+        ),
+      ),
+    );
+
+  for (let dayMs = past.firstMs; dayMs < endMs; dayMs += DAY_MS) {
+    for (let count = 0; count < RESTARTS_A_DAY; count += 1) {
+      const atMs = Math.round(dayMs + random() * DAY_MS);
+      const instance = pickInstance(atMs);
+      if (instance === undefined) continue;
+      events.push(
+        occurrenceOf(eventOf('instance-stopped', instance, atMs)),
+        occurrenceOf(eventOf('instance-started', instance, atMs + MINUTE_MS / 2)),
+      );
+    }
+    for (let count = 0; count < BACKUPS_A_DAY; count += 1) {
+      const atMs = Math.round(dayMs + (0.1 + count * 0.01) * DAY_MS);
+      const instance = pickInstance(atMs);
+      if (instance === undefined) continue;
+      const isFull = (past.fill(instance.location, 'local', atMs) ?? 0) >= FULL_POOL_FRACTION;
+      events.push(
+        operationOf(random, {
+          atMs,
+          tookMs: Math.round((1 + random() * 8) * MINUTE_MS),
+          member: instance.location,
+          description: 'Backing up instance',
+          source: `/1.0/instances/${instance.name}`,
+          ...(isFull ? { err: 'Create backup: write backup.tar.gz: no space left on device' } : {}),
+        }),
+      );
+    }
+  }
+  for (const { member, kind, daysAgo, minutes } of ABSENCES) {
+    if (kind !== 'evacuated') continue;
+    const atMs = Math.round(endMs - daysAgo * DAY_MS);
+    const work = { tookMs: 1.5 * MINUTE_MS, member, source: `/1.0/cluster/members/${member}` };
+    const backAtMs = atMs + minutes * MINUTE_MS - work.tookMs;
+    events.push(
+      operationOf(random, { ...work, atMs, description: 'Evacuating cluster member' }),
+      operationOf(random, { ...work, atMs: backAtMs, description: 'Restoring cluster member' }),
+    );
+  }
+  const wasRecorded = ({ atMs }: NewOccurrence): boolean =>
+    atMs < endMs && (atMs < past.stopped.fromMs || atMs >= past.stopped.toMs);
+  return events.filter(wasRecorded).toSorted((a, b) => a.atMs - b.atMs);
+}
+
+/** The events from which Rollcall concludes that an instance has stopped without a request. */
+export function unexpectedStopEvents(now: DemoClusterState, past: DemoTimeline): LifecycleEvent[] {
+  return now.instances
+    .filter(({ project, name }) => project === 'default' && name === UNEXPECTED_STOP.name)
+    .flatMap((instance) => [
+      eventOf('instance-shutdown', instance, past.unexpectedStop.fromMs, null),
+      eventOf('instance-started', instance, past.unexpectedStop.toMs),
+    ]);
+}
+
+const occurrenceOf = (event: LifecycleEvent): NewOccurrence => ({
+  kind: 'lifecycle',
+  atMs: event.atMs,
+  member: event.location,
+  event,
+});
+
+function eventOf(
+  action: string,
+  { name, project, location }: Instance,
+  atMs: number,
+  requestor: LifecycleEvent['requestor'] = REQUESTOR,
+): LifecycleEvent {
+  return {
+    atMs,
+    action,
+    source: `/1.0/instances/${name}`,
+    subject: name,
+    project,
+    location,
+    requestor,
+  };
+}
+
+function operationOf(random: Random, work: OperationSpec): NewOccurrence {
+  const { atMs, tookMs, member, description, source, err = '' } = work;
+  const operation: Operation = {
+    id: seededUuid(random),
+    class: 'task',
+    description,
+    status: err === '' ? 'Success' : 'Failure',
+    status_code: err === '' ? 200 : 400,
+    location: member,
+    may_cancel: false,
+    err,
+    createdAtMs: atMs,
+    updatedAtMs: atMs + tookMs,
+    progress: null,
+    subjects: [source],
+    requestor: REQUESTOR.username,
+  };
+  return { kind: 'operation', atMs: atMs + tookMs, member, operation };
+}

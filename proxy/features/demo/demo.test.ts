@@ -1,0 +1,226 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { entryReportedBy } from '../../core/domain/account/deliveries.ts';
+import { collectExportData } from '../review/collect.ts';
+import { toReviewResponse } from '../review/formats.ts';
+import { valueOf } from '../../core/history/testing/store-suite.ts';
+import type { IncidentResponse, IncidentSummary } from '../../core/wire/incident.ts';
+import type { ReviewResponse } from '../../core/wire/review.ts';
+import { listResolvedIncidents, readIncident } from '../../core/history/read/incidents.ts';
+import { createRecordParser } from '../../core/history/read/record-parser.ts';
+import { createHistoryReader } from '../../core/history/read/reader.ts';
+import { openSqlite } from '../../core/history/sqlite.ts';
+import type { HistoryStore } from '../../core/history/store.ts';
+import { assess } from '../../core/domain/verdict/assess.ts';
+import { availability } from '../../core/domain/summary/availability.ts';
+import { firstSnapshot } from '../../core/cluster/state/snapshot.ts';
+import type { ChangeKind } from '../../core/wire/change.ts';
+import { type Demo, startDemo } from './demo.ts';
+import { readOnce } from './read-once.ts';
+
+const DAY_MS = 86_400_000;
+const BEATS = { rollCallIntervalMs: 2000, probeIntervalMs: 2000 };
+
+let demo: Demo;
+let store: HistoryStore;
+let endMs: number;
+
+beforeAll(async () => {
+  const opened = await openSqlite(':memory:');
+  if (!opened.ok) throw new Error(opened.error.message);
+  store = opened.value;
+  demo = await startDemo(() => (endMs = Date.now()));
+  expect(await demo.writeHistory(store, BEATS)).toBeNull();
+});
+
+afterAll(async () => {
+  await demo.close();
+  await store.close();
+});
+
+const pastOf = () =>
+  createHistoryReader({
+    store,
+    cluster: 'demo',
+    empty: (atMs) => firstSnapshot({ key: 'demo', name: 'demo', demo: true, ...BEATS }, atMs),
+    runningOperations: () => [],
+    onUnreadable: (rows) => expect(rows).toEqual([]),
+    now: () => endMs,
+  });
+
+const parse = createRecordParser({ error: (details) => expect.fail(JSON.stringify(details)) });
+
+/** Newest first. */
+async function listIncidents(): Promise<IncidentSummary[]> {
+  const filter = { clusters: ['demo'], severities: [], fromMs: undefined, toMs: undefined };
+  return valueOf(await listResolvedIncidents(store, filter, { afterId: undefined, limit: 100 }, parse));
+}
+
+async function reviewOf(id: string): Promise<ReviewResponse & { incident: IncidentResponse }> {
+  const incident = valueOf(await readIncident(store, id, parse));
+  if (incident === null) throw new Error(`there is no incident ${id}`);
+  const range = { fromMs: incident.startedAtMs, toMs: (incident.endedAtMs ?? 0) + 3000 };
+  const data = valueOf(
+    await collectExportData({ key: 'demo', history: pastOf() }, store, range, endMs, incident),
+  );
+  const { cluster } = firstSnapshot({ key: 'demo', name: 'demo', demo: true, ...BEATS }, endMs);
+  const report = { ...range, ...data, ...BEATS, cluster, zone: 'UTC', links: [], madeAtMs: endMs };
+  return { ...toReviewResponse(report), incident };
+}
+
+describe('an incident of the demo', () => {
+  test('has a known outcome for each instance that its member was running', async () => {
+    const reviews = await Promise.all((await listIncidents()).map(({ id }) => reviewOf(id)));
+    const instances = reviews.flatMap((each) => each.instances).filter(({ effect }) => effect === 'unknown');
+    expect(new Set(instances.map(({ outcome }) => outcome))).toEqual(
+      new Set(['keptRunning', 'restarted', 'healed', 'failed']),
+    );
+  });
+
+  test('follows a failure through healing, an acknowledgment and a restore', async () => {
+    const [latest] = await listIncidents();
+    const { facts, log = [], lanes, incident } = await reviewOf(latest?.id ?? '');
+    expect(facts).toMatchObject({
+      trigger: { value: 'rowan became unavailable', detail: 'Its host rebooted' },
+      longestOutage: { value: expect.stringContaining(lanes[1]?.subject.name ?? '?') },
+      resolution: 'rowan was restored by ana',
+    });
+    expect(lanes.at(-1)?.label).toMatch(/^1 min \d+ s, restarted on /);
+    expect(incident.acknowledgment?.by).toBe('ana');
+    const changes = incident.deliveries.filter(({ kind }) => kind !== 'acknowledged');
+    const reported = changes.toSorted((a, b) => a.atMs - b.atMs).map((each) => entryReportedBy(each, log));
+    expect([reported[0], reported.at(-1)]).toEqual([log[0], log.at(-1)]);
+    expect(reported).not.toContain(undefined);
+  });
+});
+
+describe('the demo history', () => {
+  test('has one quorum loss, with a matching verdict and a note', async () => {
+    const past = pastOf();
+    const statusHistory = await past.statusHistory(endMs - 30 * DAY_MS, endMs, endMs);
+    if (!statusHistory.ok) throw new Error(statusHistory.error.message);
+    const critical = statusHistory.value?.levels.filter(({ level }) => level === 'critical') ?? [];
+    expect(critical).toHaveLength(1);
+    const atMs = (critical[0]?.fromMs ?? 0) + 60_000;
+
+    const then = await past.view(atMs);
+    if (!then.ok) throw new Error(then.error.message);
+    const { snapshot } = then.value.view;
+    expect(snapshot.cluster.demo).toBe(true);
+    expect(assess(snapshot, snapshot.observedAtMs).sentence).toMatch(/^Quorum is lost: 1 of 3 voters/);
+    const notes = await store.notes('demo', atMs, atMs + 1, false);
+    expect(notes).toMatchObject({ ok: true, value: [{ text: expect.stringContaining('Quorum lost') }] });
+  });
+
+  test('has a resolved incident for each outage', async () => {
+    const incidents = await listIncidents();
+    const minutesOf = (title: RegExp): number[] =>
+      incidents
+        .filter((incident) => title.test(incident.title))
+        .map(({ startedAtMs, endedAtMs }) => Math.round(((endedAtMs ?? 0) - startedAtMs) / 60_000));
+    expect(minutesOf(/quorum/i)).toEqual([7]);
+    expect(minutesOf(/^elm is offline/)).toEqual([38]);
+    expect(minutesOf(/git-4/)).toEqual([23]);
+  });
+
+  test('has outages, evacuations, a full pool and changes of the leader', async () => {
+    const changes = await pastOf().changes({ fromMs: endMs - 30 * DAY_MS, toMs: endMs, limit: 1000 });
+    if (!changes.ok) throw new Error(changes.error.message);
+    const of = (kind: ChangeKind) => changes.value.items.filter((change) => change.kind === kind);
+    const statuses = of('status').map(({ after }) => after);
+    expect(statuses.filter((status) => status === 'Evacuated')).toHaveLength(4);
+    expect(statuses.filter((status) => status === 'Offline').length).toBeGreaterThan(5);
+    expect(of('leader').map(({ after }) => after)).toEqual(['ash', 'cedar']);
+    expect(of('verdict').map(({ note }) => note)).toContainEqual(expect.stringMatching(/96\s?% full/));
+  });
+
+  test('has only the reboots of its story', async () => {
+    const range = { fromMs: endMs - 30 * DAY_MS, toMs: endMs + 1, limit: 1000 };
+    const reboots = valueOf(await pastOf().changes(range)).items.filter(({ kind }) => kind === 'reboot');
+    expect(reboots.map(({ member }) => member)).toEqual(['rowan', 'elm', 'cedar', 'birch']);
+  });
+
+  test('ends with the uptimes of the live cluster', async () => {
+    const live = await readOnce(demo.cluster, { key: 'demo', name: 'demo', demo: true, ...BEATS });
+    const days = live?.snapshot.members.map(({ vitals }) => ((vitals.uptimeS ?? 0) / 86_400).toFixed(1));
+    expect(days?.slice(1)).toEqual(['25.3', '10.2', '4.2', '0.2']);
+  });
+
+  test.each([
+    ['instance-problem', 'ash', 'instance-stopped', /git-4 stopped .*without a request.*out of memory/],
+    ['pool', 'cedar', 'pool-unavailable', /remote is unavailable on cedar\. 4 instances depend on it/],
+  ])(
+    'has one change of the kind %s on %s that degrades the cluster',
+    async (kind, member, code, sentence) => {
+      const changes = await pastOf().changes({ fromMs: endMs - 30 * DAY_MS, toMs: endMs, limit: 1000 });
+      if (!changes.ok) throw new Error(changes.error.message);
+      const [ended, began, ...others] = changes.value.items.filter(
+        (change) => change.kind === kind && change.member === member,
+      );
+      expect([ended?.after, others]).toEqual([expect.stringContaining('no longer'), []]);
+      const then = await pastOf().view((began?.atMs ?? 0) + 300_000);
+      if (!then.ok) throw new Error(then.error.message);
+      const { snapshot } = then.value.view;
+      const verdict = assess(snapshot, snapshot.observedAtMs);
+      expect(verdict).toMatchObject({ level: 'degraded', sentence: expect.stringMatching(sentence) });
+      expect(verdict.reasons[0]?.code).toBe(code);
+    },
+  );
+
+  test('ends healthy', async () => {
+    const then = await pastOf().view(endMs);
+    if (!then.ok) throw new Error(then.error.message);
+    expect(assess(then.value.view.snapshot, endMs).level).toBe('ok');
+  });
+
+  test.each([0.01, 0.5, 29])('has instance usage %d days ago', async (days) => {
+    const fromMs = Math.round(endMs - days * DAY_MS);
+    const instance = { project: 'default', name: 'git-4' };
+    await expect
+      .poll(() => store.usage({ cluster: 'demo', fromMs, toMs: fromMs + 1, instance }), { timeout: 60_000 })
+      .toMatchObject({ value: { items: [{ member: 'ash', cpuCores: expect.any(Number) }] } });
+  });
+
+  test('has the last heartbeat time in the message of an Offline member', async () => {
+    const changes = await pastOf().changes({ fromMs: endMs - 30 * DAY_MS, toMs: endMs, limit: 1000 });
+    if (!changes.ok) throw new Error(changes.error.message);
+    const offline = changes.value.items.filter(({ kind, after }) => kind === 'status' && after === 'Offline');
+    expect(offline).not.toEqual([]);
+    for (const { atMs, member } of offline) {
+      const then = await pastOf().view(atMs);
+      if (!then.ok) throw new Error(then.error.message);
+      const { message = '' } =
+        then.value.view.snapshot.members.find(({ server_name }) => server_name === member) ?? {};
+      const [, day, time] =
+        /^No heartbeat for 20\.\d+s \((\S+) ([\d:]+)[\d.]* \+0000 UTC\)$/.exec(message) ?? [];
+      const sinceMs = atMs - Date.parse(`${day}T${time}Z`);
+      expect(Math.floor(sinceMs / 1000)).toBe(20);
+    }
+  });
+
+  test('has an availability between 99% and 100%', async () => {
+    const [fromMs, toMs] = [endMs - 30 * DAY_MS, endMs];
+    const statusHistory = await pastOf().statusHistory(fromMs, toMs, toMs);
+    if (!statusHistory.ok || statusHistory.value === undefined) throw new Error('there are no statusHistory');
+    const { cluster, members } = availability(statusHistory.value, fromMs, toMs);
+    for (const share of [cluster.availableShare, members.find(({ member }) => member === 'elm')?.upShare]) {
+      expect(share).toBeGreaterThan(0.99);
+      expect(share).toBeLessThan(1);
+    }
+  });
+
+  test('has past verdicts that match its timeline', async () => {
+    const past = pastOf();
+    const statusHistory = await past.statusHistory(endMs - 30 * DAY_MS, endMs, endMs);
+    if (!statusHistory.ok) throw new Error(statusHistory.error.message);
+    const levels = statusHistory.value?.levels ?? [];
+    expect(levels.length).toBeGreaterThan(10);
+    for (const [index, { fromMs, level }] of levels.entries()) {
+      const atMs = Math.round((fromMs + (levels[index + 1]?.fromMs ?? endMs)) / 2);
+      const then = await past.view(atMs);
+      if (!then.ok) throw new Error(then.error.message);
+      if (then.value.moment.blind?.cause === 'not-running') continue;
+      const { snapshot } = then.value.view;
+      expect([atMs, assess(snapshot, snapshot.observedAtMs).level]).toEqual([atMs, level]);
+    }
+  });
+});

@@ -1,0 +1,94 @@
+/** The effect of the demo's incidents on its instances and storage pools, as the server would list them. */
+import { isRunningStatus } from '../../core/domain/instances/instance.ts';
+import { asUnknown } from '../../core/domain/instances/unknown-instances.ts';
+import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
+import type { Instance } from '../../core/wire/instance.ts';
+import type { Member } from '../../core/wire/snapshot.ts';
+import {
+  ABSENCES,
+  HEALING,
+  LOST_POOL,
+  STORY_MS,
+  UNEXPECTED_STOP,
+  healingOf,
+  isIn,
+  periodOf,
+} from './story.ts';
+
+/** A state of an instance, which lasts until the next one. */
+type Phase = { atMs: number; instance: Instance };
+
+/** A server starts instances one after another. */
+const START_INTERVAL_MS = 2 * SECOND_MS;
+/** A restore starts the instances that have stayed before it moves the others back. */
+const MOVE_BACK_AFTER_MS = 12 * SECOND_MS;
+
+const isOnSharedPool = ({ pools }: Instance): boolean =>
+  pools?.every((pool) => pool === LOST_POOL.pool) ?? false;
+
+/** `instances` are the instances at `endMs`, the end of the generated history. */
+export function createInstanceStory(instances: readonly Instance[], endMs: number) {
+  const unexpectedStop = periodOf(UNEXPECTED_STOP, endMs);
+  const healing = healingOf(endMs);
+  const rebootedAtMs = periodOf(LOST_POOL, endMs).fromMs + LOST_POOL.rebootMinutes * MINUTE_MS;
+  const lostPool = { fromMs: rebootedAtMs, toMs: rebootedAtMs + LOST_POOL.minutes * MINUTE_MS };
+  const dependents = instances.filter(
+    ({ location, pools }) => location === LOST_POOL.member && pools?.includes(LOST_POOL.pool),
+  );
+  const running = instances.filter(({ status }) => isRunningStatus(status));
+
+  const phasesOf = (live: Instance): Phase[] => {
+    const lastUsedAtMs = live.lastUsedAtMs && Math.min(live.lastUsedAtMs, endMs - STORY_MS - DAY_MS);
+    let current: Instance = { ...live, lastUsedAtMs };
+    const phases = [{ atMs: -Infinity, instance: current }];
+    const turn = running.filter(({ location }) => location === live.location).indexOf(live);
+    const delayMs = (turn + 1) * START_INTERVAL_MS;
+    const list = (atMs: number, instance = current): void => void phases.push({ atMs, instance });
+    const stop = (atMs: number): void =>
+      list(atMs, { ...current, status: 'Stopped', stoppedWithMember: true });
+    const start = (atMs: number, place: Partial<Instance> = {}): void => {
+      current = { ...live, lastUsedAtMs: atMs };
+      list(atMs, { ...current, ...place });
+    };
+    for (const absence of ABSENCES.filter(({ member }) => member === live.location)) {
+      const { fromMs, toMs } = periodOf(absence, endMs);
+      const isHealed = fromMs === healing.fromMs;
+      if (absence.kind !== 'evacuated') list(fromMs, asUnknown(current, fromMs));
+      if (turn === -1 || absence.kind === 'unreachable') list(toMs);
+      else if (isHealed && isOnSharedPool(live)) {
+        const location = HEALING.targets[turn % HEALING.targets.length] ?? live.location;
+        start(healing.healedAtMs + delayMs, { location, evacuatedFrom: live.location });
+        start(healing.restore.fromMs + MOVE_BACK_AFTER_MS + delayMs);
+      } else {
+        stop(absence.kind === 'evacuated' ? fromMs : toMs);
+        const awaitsPool = toMs === lostPool.fromMs && dependents.includes(live);
+        start((isHealed ? healing.restore.fromMs : awaitsPool ? lostPool.toMs : toMs) + delayMs);
+      }
+    }
+    if (live.project === 'default' && live.name === UNEXPECTED_STOP.name) {
+      list(unexpectedStop.fromMs, { ...current, status: 'Stopped' });
+      start(unexpectedStop.toMs);
+    }
+    return phases;
+  };
+  const phases = new Map(instances.map((instance) => [instance, phasesOf(instance)]));
+
+  return {
+    unexpectedStop,
+    changes: [unexpectedStop, lostPool].flatMap(({ fromMs, toMs }) => [{ atMs: fromMs }, { atMs: toMs }]),
+
+    instanceAt: (instance: Instance, atMs: number): Instance =>
+      phases.get(instance)?.findLast((phase) => phase.atMs <= atMs)?.instance ?? instance,
+
+    memberFields(member: string, atMs: number): Pick<Member, 'unavailable'> {
+      if (member !== LOST_POOL.member || !isIn(lostPool, atMs)) return {};
+      const names = dependents.map(({ project, name }) => ({ project, name }));
+      const since = { atMs: lostPool.fromMs, witnessed: true };
+      return {
+        unavailable: [
+          { kind: 'pool', name: LOST_POOL.pool, since, instances: { count: names.length, names } },
+        ],
+      };
+    },
+  };
+}

@@ -1,0 +1,64 @@
+/** Generates the CPU and memory history of the demo's instances, so that it continues in the live values. */
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../core/domain/time.ts';
+import type { UsageSample } from '../../core/history/store.ts';
+import { demoSeed } from '../../sim/demo.ts';
+import { seededUsage } from '../../sim/instances/usage.ts';
+import type { Instance } from '../../core/wire/instance.ts';
+import { UNEXPECTED_STOP } from './story.ts';
+import type { DemoClusterState, DemoTimeline } from './timeline.ts';
+
+/** How long memory grows before the unexpected stop. */
+const LEAK_MS = 9 * HOUR_MS;
+
+const floorTo = (atMs: number, stepMs: number): number => atMs - (atMs % stepMs);
+
+/** Yields one batch per period, newest first, at the steps that the store keeps for data of that age. */
+export function* usageBatches(
+  now: DemoClusterState,
+  past: DemoTimeline,
+  endMs: number,
+): Generator<UsageSample[], undefined> {
+  const batch = (fromMs: number, toMs: number, stepMs: number): UsageSample[] =>
+    Array.from({ length: Math.ceil((toMs - fromMs) / stepMs) }, (_, index) => fromMs + index * stepMs)
+      .filter((atMs) => atMs >= past.firstMs && (atMs < past.stopped.fromMs || atMs >= past.stopped.toMs))
+      .flatMap((atMs) =>
+        now.instances
+          .map((instance) => past.instanceAt(instance, atMs))
+          .filter(({ status }) => status === 'Running')
+          .map((instance) => ({ ...sampleOf(instance, atMs, stepMs, past, endMs), stepMs })),
+      );
+  const minutesFromMs = floorTo(endMs - HOUR_MS, HOUR_MS);
+  const hoursToMs = floorTo(endMs - DAY_MS, HOUR_MS);
+  yield batch(minutesFromMs, endMs, MINUTE_MS);
+  yield batch(hoursToMs, minutesFromMs, 5 * MINUTE_MS);
+  for (let dayMs = floorTo(hoursToMs, DAY_MS); dayMs > past.firstMs - DAY_MS; dayMs -= DAY_MS)
+    yield batch(dayMs, Math.min(dayMs + DAY_MS, hoursToMs), HOUR_MS);
+}
+
+function sampleOf(
+  instance: Instance,
+  atMs: number,
+  stepMs: number,
+  past: DemoTimeline,
+  endMs: number,
+): UsageSample {
+  const { project, name, location, limits } = instance;
+  const usage = seededUsage(instance, demoSeed, atMs, atMs + stepMs);
+  // The simulator's limits are whole gibibytes.
+  const memoryTotalBytes = Number.parseInt(limits?.memory ?? '1', 10) * 2 ** 30;
+  // The daily cycle is zero at the end, where the live values take over.
+  const cycle = Math.sin((2 * Math.PI * (atMs - endMs)) / DAY_MS);
+  const usual = usage.memoryBytes * (1 + 0.1 * cycle);
+  const untilStopMs = past.unexpectedStop.fromMs - atMs;
+  const isLeaking = name === UNEXPECTED_STOP.name && untilStopMs > 0 && untilStopMs < LEAK_MS;
+  const leaked = isLeaking ? (memoryTotalBytes - usual) * (1 - untilStopMs / LEAK_MS) : 0;
+  return {
+    project,
+    name,
+    member: location,
+    atMs,
+    cpuCores: usage.cpuCores * (1 + 0.4 * cycle),
+    memoryBytes: usual + leaked,
+    memoryTotalBytes,
+  };
+}

@@ -1,0 +1,129 @@
+/** The fictional incidents in the 30 days before the demo starts. */
+import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
+
+export const STORY_MS = 30 * DAY_MS;
+/** The time from a boot to the daemon's first response. */
+export const BOOT_MS = 25 * SECOND_MS;
+
+type StoryPeriod = { daysAgo: number; minutes: number };
+
+export type DemoPeriod = { fromMs: number; toMs: number };
+
+/** `endMs` is the end of the generated history. */
+export function periodOf({ daysAgo, minutes }: StoryPeriod, endMs: number): DemoPeriod {
+  const fromMs = Math.round(endMs - daysAgo * DAY_MS);
+  return { fromMs, toMs: fromMs + minutes * MINUTE_MS };
+}
+
+export const isIn = ({ fromMs, toMs }: DemoPeriod, atMs: number): boolean => fromMs <= atMs && atMs < toMs;
+
+/** An `unreachable` member has lost its network, a `rebooted` one its power. An `evacuated` one is in maintenance. */
+export type MemberAbsence = StoryPeriod & { member: string; kind: 'unreachable' | 'rebooted' | 'evacuated' };
+
+const flapping = (member: string, daysAgo: number, times: number): MemberAbsence[] =>
+  Array.from({ length: times }, (_, index) => ({
+    member,
+    kind: 'unreachable',
+    daysAgo: daysAgo - (index * 2.5 * MINUTE_MS) / DAY_MS,
+    minutes: 1,
+  }));
+
+/** Two of the three voters are unreachable, so the cluster database stops. */
+export const NO_QUORUM: StoryPeriod = { daysAgo: 11.6, minutes: 7 };
+
+/** The member reboots, and comes back without the pool for `minutes`. */
+export const LOST_POOL = { member: 'cedar', pool: 'remote', daysAgo: 10.2, rebootMinutes: 3, minutes: 41 };
+
+/** The instance runs out of memory and stays stopped for `minutes`. It is in the default project. */
+export const UNEXPECTED_STOP = { name: 'git-4', daysAgo: 0.7, minutes: 23 };
+
+/** The member loses power for `minutes`. The cluster restarts its instances on `targets`, except the local ones. */
+export const HEALING = { member: 'rowan', targets: ['ash', 'birch'], daysAgo: 0.2, minutes: 3.25 };
+
+/** `enabled` is the time in which the cluster has healing turned on. */
+export type HealingTimes = { enabled: DemoPeriod; fromMs: number; healedAtMs: number; restore: DemoPeriod };
+
+export function healingOf(endMs: number): HealingTimes {
+  const { fromMs } = periodOf(HEALING, endMs);
+  const after = (seconds: number): number => fromMs + seconds * SECOND_MS;
+  return {
+    enabled: { fromMs: endMs - 2 * DAY_MS, toMs: endMs },
+    fromMs,
+    healedAtMs: after(64),
+    restore: { fromMs: after(772), toMs: after(806) },
+  };
+}
+
+/** Those of one member are sorted oldest first. */
+export const ABSENCES: readonly MemberAbsence[] = [
+  { member: 'birch', kind: 'rebooted', daysAgo: 25.3, minutes: 9 },
+  { member: 'cedar', kind: 'evacuated', daysAgo: 21.6, minutes: 145 },
+  ...flapping('rowan', 17.4, 5),
+  { member: 'birch', kind: 'unreachable', ...NO_QUORUM },
+  { member: 'cedar', kind: 'unreachable', ...NO_QUORUM },
+  {
+    member: LOST_POOL.member,
+    kind: 'rebooted',
+    daysAgo: LOST_POOL.daysAgo,
+    minutes: LOST_POOL.rebootMinutes,
+  },
+  { member: 'rowan', kind: 'evacuated', daysAgo: 8.9, minutes: 50 },
+  { member: 'elm', kind: 'rebooted', daysAgo: 4.2, minutes: 38 },
+  { member: 'elm', kind: 'evacuated', daysAgo: 1.7, minutes: 35 },
+  { ...HEALING, kind: 'rebooted' },
+];
+
+/** Each is given `minutes` after the start of its incident. */
+export const ACKNOWLEDGMENTS: readonly (StoryPeriod & { by: string; comment: string })[] = [
+  { daysAgo: NO_QUORUM.daysAgo, minutes: 1.5, by: 'ben', comment: 'Calling the network team' },
+  { daysAgo: LOST_POOL.daysAgo, minutes: 9.2, by: 'ana', comment: '' },
+  { daysAgo: 4.2, minutes: 4.4, by: 'ben', comment: 'On my way to hall A' },
+  { daysAgo: HEALING.daysAgo, minutes: 5.6, by: 'ana', comment: 'Checking the power supply first' },
+];
+
+/** Each entry names the member that becomes database leader at that time. */
+export const LEADERS: readonly { member: string; daysAgo: number }[] = [
+  { member: 'birch', daysAgo: 30 },
+  { member: 'cedar', daysAgo: 25.3 },
+  { member: 'ash', daysAgo: 11.6 },
+];
+
+/** How full the `local` pool on the member elm is (0 to 1). Each entry applies until the next one. */
+export const POOL_USAGE: readonly { share: number; daysAgo: number }[] = [
+  { share: 0.78, daysAgo: 30 },
+  { share: 0.86, daysAgo: 19 },
+  { share: 0.92, daysAgo: 16 },
+  { share: 0.96, daysAgo: 14.6 },
+  { share: 0.74, daysAgo: 14.1 },
+  { share: 0.81, daysAgo: 7 },
+];
+
+export const STOPPED: StoryPeriod = { daysAgo: 6.3, minutes: 4 };
+
+export const NOTES: readonly (StoryPeriod & { text: string })[] = [
+  {
+    daysAgo: 21.6,
+    minutes: 145,
+    text: 'Installing a second graphics card in cedar.',
+  },
+  {
+    daysAgo: 14.6,
+    minutes: 720,
+    text: 'Old backups filled the pool **local** of elm. They are kept for 7 days from now on.',
+  },
+  {
+    ...NO_QUORUM,
+    text: [
+      '**Quorum lost for 7 minutes.** The switch between hall B and hall C was restarted, so birch and cedar were cut off.',
+      '',
+      '- Instances kept running, but could not be started, stopped or moved.',
+      '- To do: add a second link between the halls, so that two voters never depend on one switch.',
+    ].join('\n'),
+  },
+  {
+    daysAgo: LOST_POOL.daysAgo,
+    minutes: LOST_POOL.rebootMinutes + LOST_POOL.minutes,
+    text: 'cedar rebooted without its Ceph keyring, so the pool **remote** did not mount. Restored the keyring.',
+  },
+  { daysAgo: 6.3, minutes: 4, text: 'Rollcall updated.' },
+];

@@ -1,0 +1,56 @@
+/** Loads the history of a time range for all export formats. */
+import { incidentsDuring } from '../../core/history/read/incidents.ts';
+import type { Cluster } from '../../core/cluster/cluster.ts';
+import type { Situation } from '../../core/domain/problems/situation.ts';
+import { assessAtTime } from '../../core/domain/verdict/assess.ts';
+import type { HistoryReader } from '../../core/history/history.ts';
+import { catchStoreErrors, unwrap } from '../../core/history/read/store-reads.ts';
+import type { HistoryStore, StoreFailure } from '../../core/history/store.ts';
+import { type Result, err } from '../../core/util/result.ts';
+import { NO_HISTORY } from '../../core/http/request/at.ts';
+import type { Range } from '../../core/http/request/range.ts';
+import type { IncidentResponse } from '../../core/wire/incident.ts';
+import type { Verdict } from '../../core/wire/verdict.ts';
+import { investigate } from './findings.ts';
+import { readLists } from './lists.ts';
+import type { Report } from './report-data.ts';
+
+export type ExportData = Pick<Report, 'rangeHistory' | 'cut' | 'start' | 'end' | 'findings' | 'incident'>;
+
+export async function collectExportData(
+  { key, history }: Pick<Cluster, 'key' | 'history'>,
+  store: HistoryStore,
+  range: Range,
+  nowMs: number,
+  incident: IncidentResponse | null = null,
+  situation: Situation | null = null,
+): Promise<Result<ExportData, StoreFailure>> {
+  const { fromMs, toMs } = range;
+  const read = await history.statusHistory(fromMs, toMs, nowMs);
+  if (!read.ok) return read;
+  const statusHistory = read.value;
+  if (statusHistory === undefined) return err(NO_HISTORY);
+  return catchStoreErrors(async () => {
+    const { cut, ...lists } = await readLists({ key, history }, store, { fromMs, toMs });
+    const notes = await unwrap(store.notes(key, fromMs, toMs, false));
+    const start = await verdictAt(history, Math.min(fromMs, nowMs));
+    const end = await verdictAt(history, Math.min(toMs, nowMs));
+    const incidents = incident === null ? await unwrap(incidentsDuring(store, key, range)) : [];
+    const rangeHistory = { ...lists, statusHistory, notes };
+    return {
+      rangeHistory,
+      cut,
+      start,
+      end,
+      incident,
+      findings: await investigate(history, statusHistory, range, nowMs, incident, incidents, situation),
+    };
+  });
+}
+
+/** Returns null if recording had not started at that time. */
+async function verdictAt(past: HistoryReader, atMs: number): Promise<Verdict | null> {
+  const { view, moment } = await unwrap(past.view(atMs));
+  if (moment.state === 'before') return null;
+  return assessAtTime(view.snapshot, moment);
+}

@@ -1,0 +1,104 @@
+/** States the trigger, the longest outage and the resolution of an incident, each in a few words. */
+import { isOpenSpan } from '../../core/domain/account/account.ts';
+import { needsRestore } from '../../core/domain/account/next-step.ts';
+import { actorClauses } from '../../core/domain/account/outcome.ts';
+import { isHostOutage, startEventOf, triggersOf } from '../../core/domain/account/summary.ts';
+import { titleOf } from '../../core/domain/account/title.ts';
+import { clauseOfAlike, inState, membersOf } from '../../core/domain/account/topics.ts';
+import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
+import { predicateOf } from '../../core/domain/problems/describe.ts';
+import { textParam } from '../../core/domain/problems/kind.ts';
+import { nameList } from '../../core/domain/problems/phrases.ts';
+import { counted } from '../../core/domain/summary/phrases.ts';
+import { capitalize, leading } from '../../core/domain/text/clause.ts';
+import { MINUTE_MS } from '../../core/domain/time.ts';
+import type { Account } from '../../core/wire/account.ts';
+import type { IncidentFact, IncidentFacts, ReviewLane } from '../../core/wire/review.ts';
+import type { Findings } from './findings.ts';
+import { byImpact } from './lanes.ts';
+
+type Context = Pick<Findings, 'preceding' | 'instanceAccess'>;
+
+/** Problems that begin or end within this time of each other count as one event. */
+const SAME_EVENT_MS = MINUTE_MS;
+
+function triggerOf(account: Account, { preceding }: Context): IncidentFact | null {
+  const [first, ...later] = triggersOf(account) ?? [];
+  if (first === undefined) return null;
+  const others = later.filter(({ startedAtMs }) => startedAtMs - first.startedAtMs < SAME_EVENT_MS);
+  const members = membersOf([first, ...others]);
+  const rebooted = isHostOutage(first) ? members.filter((each) => account.rebooted.includes(each)) : [];
+  const details = [
+    !first.witnessed && 'Rollcall did not see it begin',
+    preceding !== null && `Shortly after ${preceding}`,
+    first.params.outOfMemory !== undefined && 'It was out of memory',
+    first.flapping && 'It failed repeatedly',
+    rebooted.length > 0 && `${members.length === 1 ? 'Its host' : nameList(rebooted)} rebooted`,
+  ];
+  const predicate = startEventOf(first) ?? predicateOf(first, 'past');
+  return {
+    value: leading(clauseOfAlike([first, ...others], predicate, nameList)),
+    detail: details.find((each) => typeof each === 'string') ?? '',
+  };
+}
+
+function nameOf({ subject: { kind, name, project = 'default' } }: ReviewLane): string {
+  if (name === null) return 'The cluster';
+  const qualified = qualifiedName({ project, name });
+  return kind === 'member' || kind === 'instance' ? qualified : `${qualified} (${kind})`;
+}
+
+/** That of an instance comes first, because users notice it. */
+function longestOutageOf(
+  account: Account,
+  lanes: readonly ReviewLane[],
+  { instanceAccess }: Context,
+  nowMs: number,
+): IncidentFact | null {
+  const down = lanes.filter(({ outage }) => outage !== undefined).toSorted(byImpact(nowMs));
+  const instance = down.find(({ subject }) => subject.kind === 'instance');
+  const longest = instance ?? down[0];
+  const isUnseen = instanceAccess === 'none' || inState(account, 'unknown').length > 0;
+  if (longest === undefined) {
+    const isUnknown =
+      isUnseen || [...account.open, ...account.ended].some(({ severity }) => severity === 'unknown');
+    return isUnknown ? null : { value: 'None', detail: 'Nothing was seen down' };
+  }
+  const { subject, outage, label } = longest;
+  const others = down.filter((each) => each.subject.kind === 'instance' && each.outage === null).length - 1;
+  const length =
+    outage === null || outage === undefined
+      ? `still down${others > 0 ? `, like ${counted(others, 'other')}` : ''}`
+      : outage;
+  // Name the kind of cluster outage, such as a loss of quorum, because instances usually keep running.
+  const detail = capitalize(subject.kind === 'cluster' ? label : length);
+  return {
+    value: nameOf(longest),
+    detail: instance === undefined && isUnseen ? `${detail}, unknown for instances` : detail,
+  };
+}
+
+/** Describes the last problems to end, and the restore that ended them. */
+function resolutionOf(account: Account): string | null {
+  const spans = [...account.open, ...account.ended, ...account.instances];
+  if (spans.some(isOpenSpan)) return null;
+  const fromMs = Math.max(...account.ended.map(({ endedAtMs }) => endedAtMs ?? 0)) - SAME_EVENT_MS;
+  const last = account.ended.filter(({ endedAtMs }) => (endedAtMs ?? 0) >= fromMs);
+  const causes = new Set(last.map((each) => textParam(each, 'causeMember')));
+  const ended = account.ended.filter(
+    (each) => last.includes(each) || (needsRestore(each) && causes.has(each.subject.member ?? '')),
+  );
+  const clause = actorClauses({ ...account, ended })[0] ?? titleOf({ ...account, ended });
+  return clause && leading(clause);
+}
+
+export const factsOf = (
+  account: Account,
+  lanes: readonly ReviewLane[],
+  context: Context,
+  nowMs: number,
+): IncidentFacts => ({
+  trigger: triggerOf(account, context),
+  longestOutage: longestOutageOf(account, lanes, context, nowMs),
+  resolution: resolutionOf(account),
+});

@@ -1,0 +1,127 @@
+/** Reads the facts for a report's opening paragraph: trigger, impact, recovery and access. */
+import { isLimitedToProjects } from '../../core/domain/access/grant.ts';
+import { accountOfEpisode } from '../../core/domain/account/recorded.ts';
+import { endOf, isMemberOutage, isReported, problemsWithin } from '../../core/domain/problems/interval.ts';
+import type { Situation } from '../../core/domain/problems/situation.ts';
+import { type Episode, episodeOfIncident, episodesOf } from '../../core/domain/summary/episodes.ts';
+import { MINUTE_MS } from '../../core/domain/time.ts';
+import type { HistoryReader } from '../../core/history/history.ts';
+import { distinctInstances, readMemberImpact, readProblemImpact } from '../../core/history/read/impact.ts';
+import { unwrap } from '../../core/history/read/store-reads.ts';
+import type { Interruption } from '../../core/history/read/transitions.ts';
+import type { Range } from '../../core/http/request/range.ts';
+import type { Account } from '../../core/wire/account.ts';
+import type { Incident, IncidentSummary } from '../../core/wire/incident.ts';
+import type { AffectedInstance, ReviewResponse } from '../../core/wire/review.ts';
+import type { StatusHistory } from '../../core/wire/series.ts';
+import { readPreceding } from './preceding.ts';
+
+export type Findings = {
+  /** Worst first. */
+  episodes: Episode[];
+  /** The account of each episode. */
+  accounts: Account[];
+  /** Every affected instance once, including those of the other episodes. */
+  instances: AffectedInstance[];
+  /** The recorded interruptions of instances, if a member was down. */
+  interruptions: Interruption[];
+  /** What may have caused the first episode, as a clause. */
+  preceding: string | null;
+  instanceAccess: ReviewResponse['instanceAccess'];
+  hasEvents: boolean;
+};
+
+type Past = Pick<HistoryReader, 'view' | 'instances' | 'transitions' | 'changes' | 'occurrences'>;
+
+/** A reboot is detected within this time after the member's return. */
+const RESTART_DETECTION_MS = MINUTE_MS;
+
+/**
+ * Call within `catchStoreErrors`. `statusHistory` must cover `range`, and `incidents` are those in it. `situation` is the
+ * current state, for an open incident.
+ */
+export async function investigate(
+  past: Past,
+  statusHistory: StatusHistory,
+  range: Range,
+  nowMs: number,
+  incident: Incident | null,
+  incidents: readonly IncidentSummary[] = [],
+  situation: Situation | null = null,
+): Promise<Findings> {
+  const records = problemsWithin(statusHistory, range.fromMs, range.toMs);
+  const episodes =
+    incident === null
+      ? episodesOf(records, incidents, range.fromMs, nowMs)
+      : episodeOfIncident(incident, records, nowMs);
+  const [worst, ...others] = episodes;
+  const impacts = await readMemberImpact(past, worst?.problems ?? [], records, nowMs);
+  const otherImpacts = await readMemberImpact(
+    past,
+    others.flatMap(({ problems }) => problems),
+    records,
+    nowMs,
+  );
+  const own = await readProblemImpact(past, worst?.problems ?? []);
+  const ofWorst = [...impacts.flatMap((each) => each.instances), ...own];
+  const affected = [
+    ...ofWorst,
+    ...otherImpacts.flatMap((each) => each.instances),
+    ...(await readProblemImpact(past, incident === null ? records.filter(isReported) : [])),
+  ];
+  const first = worst?.problems[0];
+  const accounts = episodes.map((each) =>
+    accountOfEpisode(each, records, each === worst ? ofWorst : [], situation),
+  );
+  // A member without instances has no workload whose record would show its reboot.
+  if (worst && accounts[0]) {
+    const hosts = impacts.flatMap(({ member, hostRebooted }) => (hostRebooted === true ? member : []));
+    const rebooted = [...accounts[0].rebooted, ...hosts, ...(await readReboots(past, worst, nowMs))];
+    accounts[0] = { ...accounts[0], rebooted: [...new Set(rebooted)] };
+  }
+  const recordedByMs = Math.min(nowMs, range.toMs + RESTART_DETECTION_MS);
+  const hasOutage = impacts.length + otherImpacts.length > 0;
+  return {
+    episodes,
+    accounts,
+    instances: distinctInstances(affected),
+    interruptions: hasOutage
+      ? (await unwrap(past.transitions(range.fromMs, recordedByMs))).interruptions
+      : [],
+    preceding: first?.since.witnessed === true ? await readPreceding(past, first) : null,
+    ...(await readAccess(
+      past,
+      Math.min((worst?.since.atMs ?? range.toMs) - 1, nowMs),
+      Math.min(range.toMs, nowMs),
+    )),
+  };
+}
+
+async function readReboots(past: Past, episode: Episode, nowMs: number): Promise<string[]> {
+  const members = new Set(episode.problems.filter(isMemberOutage).map(({ subject }) => subject.member));
+  if (members.size === 0) return [];
+  const toMs = Math.min(endOf(episode), nowMs) + RESTART_DETECTION_MS;
+  const { items } = await unwrap(
+    past.changes({ fromMs: episode.since.atMs, toMs, kinds: ['reboot'], limit: 1000 }),
+  );
+  return items.flatMap(({ member }) => (members.has(member) && member) || []);
+}
+
+/** Uses the time before the failure, or `endMs` if recording had not started by then. */
+async function readAccess(
+  past: Past,
+  atMs: number,
+  endMs: number,
+): Promise<Pick<Findings, 'instanceAccess' | 'hasEvents'>> {
+  const before = await unwrap(past.view(atMs));
+  const isKnown = before.view.snapshot.rings.instances.status !== 'pending';
+  const { rings: slowPolls, trust } = (isKnown ? before : await unwrap(past.view(endMs))).view.snapshot;
+  const isDenied = ({ status }: { status: string }): boolean =>
+    status === 'refused' || status === 'unsupported';
+  const isUnread = slowPolls.instances.status === 'failed' && slowPolls.instances.observedAtMs === null;
+  const visible = isLimitedToProjects(trust.grant) ? 'some-projects' : 'all';
+  return {
+    instanceAccess: isDenied(slowPolls.instances) || isUnread ? 'none' : visible,
+    hasEvents: !isDenied(slowPolls.events),
+  };
+}

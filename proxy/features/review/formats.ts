@@ -1,0 +1,136 @@
+/** Writes a report as Markdown, CSV or JSON. */
+import { type ChronicleEntry, chronicle } from '../../core/domain/activity/chronicle.ts';
+import { type Csv, csvOf, timeCell } from '../../core/domain/text/csv.ts';
+import { foldMoveOccurrences } from '../../core/domain/instances/instance-events.ts';
+import { problemsWithin } from '../../core/domain/problems/interval.ts';
+import { unrecordedIn } from '../../core/domain/summary/intervals.ts';
+import { problemsIn } from '../../core/domain/summary/summary.ts';
+import type { ExportResponse } from './wire/export.ts';
+import type { ReviewResponse } from '../../core/wire/review.ts';
+import { describeAction } from '../../core/domain/activity/action.ts';
+import { actionsIn } from './actions.ts';
+import { openingParagraph } from './opening.ts';
+import { incidentReport, summaryOf } from './report.ts';
+import type { Report } from './report-data.ts';
+import { factsOf } from './facts.ts';
+import { lanesOf } from './lanes.ts';
+import { logOf } from './log.ts';
+import { transitionsOf } from './transitions.ts';
+
+export type Format = 'md' | 'csv' | 'json';
+
+export const WRITERS: Readonly<Record<Format, (report: Report) => string>> = {
+  md: incidentReport,
+  csv: (report) => csvOf(csvOfEntries(report)),
+  json: (report) => `${JSON.stringify(toExportResponse(report), null, 2)}\n`,
+};
+
+function toExportResponse(report: Report): ExportResponse {
+  const { rangeHistory, cluster, fromMs, toMs, madeAtMs, cut, start, end, incident, findings } = report;
+  const { statusHistory, changes, occurrences, notes } = rangeHistory;
+  return {
+    cluster,
+    fromMs,
+    toMs,
+    madeAtMs,
+    cut,
+    start,
+    end,
+    summary: summaryOf(report).map(({ text }) => text),
+    problems: problemsIn(rangeHistory, fromMs, toMs),
+    trails: statusHistory,
+    changes: [...changes],
+    events: foldMoveOccurrences(occurrences),
+    notes: [...notes],
+    instances: findings.instances,
+    ...(incident !== null && { incident }),
+  };
+}
+
+/** Returns one CSV row per entry. The `data` column contains the full record as JSON. */
+function csvOfEntries({ rangeHistory, fromMs, toMs, cut }: Report): Csv {
+  const rows = chronicle(rangeHistory, fromMs, toMs).map((entry) => [
+    timeCell(entry.atMs),
+    timeCell(entry.untilMs),
+    entry.source,
+    entry.kind,
+    entry.member,
+    entry.text,
+    entry.evidence,
+    dataOf(entry),
+  ]);
+  // No change in the range records the start of these problems.
+  const earlierRows = problemsIn(rangeHistory, fromMs, toMs)
+    .filter((period) => period.fromMs !== null && period.fromMs < fromMs)
+    .map((period) => [
+      timeCell(period.fromMs),
+      timeCell(period.toMs),
+      'problem',
+      period.kind,
+      period.member,
+      period.text,
+      period.detail,
+      JSON.stringify(period),
+    ]);
+  const truncationRow = [
+    timeCell(fromMs),
+    null,
+    'rollcall',
+    'cut',
+    null,
+    'older entries omitted: too many to export',
+    null,
+    null,
+  ];
+  return {
+    header: ['at', 'until', 'source', 'kind', 'member', 'what', 'evidence', 'data'],
+    rows: [...(cut ? [truncationRow] : []), ...earlierRows, ...rows],
+  };
+}
+
+const dataOf = ({ item }: ChronicleEntry): string => JSON.stringify(item);
+
+export function toReviewResponse(report: Report): ReviewResponse {
+  const {
+    fromMs,
+    toMs,
+    incident,
+    findings,
+    rangeHistory: { statusHistory },
+    madeAtMs: nowMs,
+  } = report;
+  const problems = findings.episodes.flatMap((episode) => episode.problems);
+  const records = problemsWithin(statusHistory, fromMs, toMs);
+  const [account] = findings.accounts;
+  const actions = actionsIn(report);
+  const lanes = lanesOf({
+    problems,
+    records,
+    instances: findings.instances,
+    interruptions: findings.interruptions,
+    groups: account?.instances ?? [],
+    gaps: unrecordedIn(statusHistory, fromMs, toMs),
+    nowMs,
+  });
+  return {
+    fromMs,
+    toMs,
+    opening: openingParagraph(report),
+    ...(account && { account }),
+    summary: summaryOf(report),
+    instances: findings.instances,
+    instanceAccess: findings.instanceAccess,
+    lanes,
+    ...(incident &&
+      account && {
+        facts: factsOf(account, lanes, findings, nowMs),
+        log: logOf({ account, problems, records, actions }),
+      }),
+    transitions: transitionsOf(problems, records),
+    actions: actions.map(({ action }) => ({
+      startedAtMs: action.startedAtMs,
+      text: describeAction(action),
+      error: action.message,
+    })),
+  };
+}

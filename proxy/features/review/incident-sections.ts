@@ -1,0 +1,96 @@
+/** The sections of a report that list an incident's problems, history, notifications and instances. */
+import { instanceLabel } from '../../core/domain/instances/instance.ts';
+import { counted } from '../../core/domain/summary/phrases.ts';
+import type { IncidentResponse } from '../../core/wire/incident.ts';
+import type { AffectedInstance } from '../../core/wire/review.ts';
+import { type Clock, section, table } from './layout.ts';
+import { markdownText } from './markdown-text.ts';
+import { formatLength, pastClause } from '../../core/domain/problems/interval.ts';
+import type { EpisodeProblem } from '../../core/domain/summary/episodes.ts';
+
+const EFFECT_LABELS: Readonly<Record<AffectedInstance['effect'], string>> = {
+  unknown: 'Last seen running; state unknown while the member was down',
+  'probably-running': 'Last seen running; probably kept running without the daemon',
+  stopped: 'Stopped shortly before the member went down',
+  dependent: 'Depended on an unavailable pool or network',
+  problem: 'Stopped or failed',
+  degraded: 'Had a problem other than downtime',
+};
+
+const OUTCOME_LABELS: Readonly<Record<NonNullable<AffectedInstance['outcome']>, string>> = {
+  keptRunning: 'Kept running',
+  restarted: 'Went down with its member and restarted',
+  healed: 'Restarted on another member',
+  failed: 'Went down with its member and did not restart by itself',
+  removed: 'Lost when its member was removed',
+};
+
+export const incidentSections = (incident: IncidentResponse, clock: Clock): string[] => [
+  section('Acknowledgment', acknowledgment(incident, clock)),
+  section('Updates', updates(incident, clock)),
+  section('Notifications', notifications(incident, clock)),
+];
+
+export function problemTable(
+  problems: readonly EpisodeProblem[],
+  clock: Clock,
+  nowMs: number,
+  omittedProblems = 0,
+): string {
+  if (problems.length === 0) return '';
+  const rows = problems.map((problem) => {
+    const { level, since, end, isRepeated } = problem;
+    return [
+      markdownText(`${pastClause(problem)}${isRepeated === true ? ' (flapping)' : ''}`),
+      level,
+      `${clock.both(since.atMs)}${since.witnessed ? '' : ' or earlier'}`,
+      end === undefined
+        ? 'ongoing'
+        : `${clock.both(end.atMs)}${end.afterMs === undefined ? '' : ' or earlier'}${end.outcome === 'recovered' ? '' : ` (${end.outcome})`}`,
+      formatLength(problem, nowMs),
+    ];
+  });
+  const omitted = omittedProblems === 0 ? '' : `\n\nNot listed: ${counted(omittedProblems, 'more problem')}.`;
+  return table(['Description', 'Severity', 'Start', 'End', 'Duration'], rows) + omitted;
+}
+
+function acknowledgment({ history, acknowledgment: given }: IncidentResponse, clock: Clock): string {
+  // The updates list an acknowledgment that a later problem cleared.
+  if (given === null)
+    return history.some(({ kind }) => kind === 'acknowledged') ? '' : 'The incident was not acknowledged.';
+  const comment = given.comment === '' ? '.' : `: ${markdownText(given.comment)}`;
+  return `${clock.both(given.atMs)}, by ${markdownText(given.by ?? 'an operator')}${comment}`;
+}
+
+/** Other sections have the start, the end and the current acknowledgment. */
+function updates({ history, acknowledgment: given }: IncidentResponse, clock: Clock): string {
+  const rows = history
+    .filter(({ kind }) => kind !== 'opened' && kind !== 'resolved')
+    .filter(({ kind, atMs }) => kind !== 'acknowledged' || atMs !== given?.atMs)
+    .map(({ atMs, text }) => [...clock.cells(atMs), markdownText(text)]);
+  return rows.length === 0 ? '' : table([...clock.titles, 'Update'], rows);
+}
+
+function notifications({ deliveries }: IncidentResponse, clock: Clock): string {
+  if (deliveries.length === 0) return 'None.';
+  const rows = deliveries.map(({ atMs, channel, title, state, error }) => [
+    ...clock.cells(atMs),
+    markdownText(channel ?? 'hidden'),
+    markdownText(title),
+    markdownText(error === null ? state : `${state}: ${error}`),
+  ]);
+  return table([...clock.titles, 'Channel', 'Title', 'Delivery'], rows);
+}
+
+export function instanceTable(instances: readonly AffectedInstance[]): string {
+  const rows = instances.map((each) => [
+    markdownText(instanceLabel(each)),
+    markdownText(each.member ?? ''),
+    effectLabel(each),
+  ]);
+  return rows.length === 0 ? '' : table(['Instance', 'Member', 'Impact'], rows);
+}
+
+/** Describes how an instance was affected, for the report. */
+const effectLabel = ({ effect, outcome }: AffectedInstance): string =>
+  outcome === undefined ? EFFECT_LABELS[effect] : OUTCOME_LABELS[outcome];

@@ -1,0 +1,259 @@
+/** Builds the chart of a review: one lane for each affected subject. */
+import { isInstanceOutage } from '../../core/domain/account/instance-groups.ts';
+import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
+import {
+  endOf,
+  formatLength,
+  isMemberOutage,
+  isReported,
+  knownDuration,
+  knownUntil,
+  overlaps,
+} from '../../core/domain/problems/interval.ts';
+import { KINDS } from '../../core/domain/problems/registry.ts';
+import { isFromSensor } from '../../core/domain/problems/sensor-reading.ts';
+import { type EpisodeProblem, worstFirst } from '../../core/domain/summary/episodes.ts';
+import { impactLabel } from '../../core/domain/summary/incident-impact.ts';
+import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
+import { type Interruption, hostDowntimeOf } from '../../core/history/read/transitions.ts';
+import type { InstanceGroup } from '../../core/wire/account.ts';
+import type { ProblemSubject } from '../../core/wire/incident.ts';
+import type { ProblemRecord } from '../../core/wire/problem.ts';
+import type { AffectedInstance, ReviewBar, ReviewLane } from '../../core/wire/review.ts';
+
+/** `problems` are those of the incident, and `records` all that were recorded during it. */
+type LaneSources = {
+  problems: readonly EpisodeProblem[];
+  records: readonly ProblemRecord[];
+  instances: readonly AffectedInstance[];
+  interruptions: readonly Interruption[];
+  /** Those of the account, which knows whether the instances of a member that is still away are down. */
+  groups: readonly InstanceGroup[];
+  /** The periods without history, oldest first. */
+  gaps: readonly { fromMs: number; toMs: number }[];
+  nowMs: number;
+};
+
+/** An instance keeps its lane when it moves to another member. */
+const laneKey = ({ kind, name, project = 'default', member }: ProblemSubject): string =>
+  `${kind} ${qualifiedName({ project, name: name ?? '' })} ${kind === 'instance' ? '' : member}`;
+
+const isOutage = (problem: ProblemRecord): boolean => isMemberOutage(problem) || problem.code === 'rebooted';
+const isWorkload = ({ code }: ProblemRecord): boolean => code === 'workload-down';
+const isUnavailable = ({ code, subject }: ProblemRecord): boolean => code === `${subject.kind}-unavailable`;
+
+function stateOf(problem: ProblemRecord): ReviewBar['state'] {
+  if (problem.level === 'unknown') return 'unknown';
+  if (problem.subject.kind === 'instance') return isFromSensor(problem) ? 'degraded' : 'down';
+  return isOutage(problem) || isUnavailable(problem) || problem.level === 'critical' ? 'down' : 'degraded';
+}
+
+const bar = (state: ReviewBar['state'], fromMs: number, toMs: number): ReviewBar[] =>
+  fromMs < toMs ? [{ state, fromMs, toMs: toMs === Infinity ? null : toMs }] : [];
+
+/** The time between the last evidence and the end is unknown. */
+function barsOf(problem: ProblemRecord, state = stateOf(problem), endMs = endOf(problem)): ReviewBar[] {
+  const knownMs = Math.min(knownUntil(problem, Infinity), endMs);
+  return [...bar(state, problem.since.atMs, knownMs), ...bar('unknown', knownMs, endMs)];
+}
+
+/** A problem that was seen before and after a data gap may not have lasted through it. */
+function splitAtGaps({ state, fromMs, toMs }: ReviewBar, gaps: LaneSources['gaps']): ReviewBar[] {
+  const endMs = toMs ?? Infinity;
+  const inside = gaps.filter((gap) => gap.fromMs > fromMs && gap.toMs < endMs);
+  const starts = [fromMs, ...inside.flatMap((gap) => [gap.fromMs, gap.toMs])];
+  return starts.flatMap((atMs, index) =>
+    bar(index % 2 === 0 ? state : 'unknown', atMs, starts[index + 1] ?? endMs),
+  );
+}
+
+const isCovered = ({ fromMs, toMs }: ReviewBar, bars: readonly ReviewBar[]): boolean =>
+  bars.some(
+    (each) => each.state === 'down' && each.fromMs <= fromMs && (each.toMs ?? Infinity) >= (toMs ?? Infinity),
+  );
+
+/** Joins the bars of one state that overlap, so that their time counts once. */
+function joinBars(bars: readonly ReviewBar[]): ReviewBar[] {
+  const result: ReviewBar[] = [];
+  for (const next of bars.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    const last = result.findLast(({ state }) => state === next.state);
+    if (last === undefined || (last.toMs ?? Infinity) <= next.fromMs) result.push({ ...next });
+    else last.toMs = last.toMs === null || next.toMs === null ? null : Math.max(last.toMs, next.toMs);
+  }
+  return result;
+}
+
+/** Returns the bars that an instance gets from the problems of its member. */
+function inheritedBars(
+  { effect, outcome }: AffectedInstance,
+  ofMember: readonly ProblemRecord[],
+  nowMs: number,
+): ReviewBar[] {
+  if (effect === 'problem' || effect === 'degraded') return [];
+  if (effect === 'dependent')
+    return ofMember.filter(isUnavailable).flatMap((each) => barsOf(each, 'degraded'));
+  const workloads = ofMember.filter(isWorkload);
+  // The outcome describes the longest outage. If all members fail together, only their workloads are recorded.
+  const [longest, ...others] = (ofMember.some(isOutage) ? ofMember.filter(isOutage) : workloads).toSorted(
+    (a, b) => knownDuration(b, nowMs) - knownDuration(a, nowMs),
+  );
+  const rest = others.flatMap((each) => barsOf(each, 'unknown'));
+  if (longest === undefined || outcome === 'keptRunning') return rest;
+  // Only the return of the member's last instance is recorded, and that of the last healed one.
+  const workload =
+    workloads.findLast((each) => overlaps(each, longest.since.atMs, endOf(longest))) ?? longest;
+  const { healedAfterMs } = workload.params;
+  const backMs =
+    outcome === 'healed' && typeof healedAfterMs === 'number'
+      ? workload.since.atMs + healedAfterMs
+      : endOf(workload);
+  return [
+    ...rest,
+    ...barsOf(longest, outcome !== undefined || effect === 'stopped' ? 'down' : 'unknown', backMs),
+  ];
+}
+
+/** A lane without its subject. */
+type Course = Omit<ReviewLane, 'subject'>;
+
+const joined = (...parts: (string | null)[]): string => parts.filter(Boolean).join(', ');
+
+/** An instance that has recovered is described by who started it. */
+function wordOf({ code, params, end }: ProblemRecord): string {
+  if (!isInstanceOutage({ code }) || end?.outcome !== 'recovered') return KINDS[code].label;
+  if (typeof params.by === 'string') return `started by ${params.by}`;
+  return code === 'instance-not-restarted' ? '' : KINDS[code].label;
+}
+
+/** Returns null while the problem is open. The subject may have been healthy during a data gap. */
+function lengthOf(problem: ProblemRecord, { gaps, nowMs }: LaneSources): string | null {
+  const { since, end } = problem;
+  if (end === undefined) return null;
+  const isExact = since.witnessed && end.afterMs === undefined;
+  const hasGap = gaps.some(({ fromMs, toMs }) => overlaps(problem, fromMs, toMs));
+  return `${isExact && hasGap ? 'at most ' : ''}${formatLength(problem, nowMs)}`;
+}
+
+/** Returns undefined without problems. */
+function courseOfProblems(problems: readonly ProblemRecord[], sources: LaneSources): Course | undefined {
+  const { nowMs } = sources;
+  const [worst] = problems.toSorted(worstFirst(nowMs));
+  if (worst === undefined) return undefined;
+  const count = problems.filter(({ key }) => key === worst.key).length;
+  const [longest] = problems
+    .filter((each) => stateOf(each) === 'down')
+    .toSorted((a, b) => knownDuration(b, nowMs) - knownDuration(a, nowMs));
+  return {
+    label:
+      count > 1
+        ? `${KINDS[worst.code].label}, ${count} times`
+        : joined(lengthOf(worst, sources), wordOf(worst)),
+    bars: problems.flatMap((each) => barsOf(each)),
+    ...(longest && { outage: lengthOf(longest, sources) }),
+  };
+}
+
+/** Returns undefined unless the instance is known to have gone down with its host, and runs again. */
+function courseOfRestart(interruption: Interruption, nowMs: number): Course | undefined {
+  const { by, state } = interruption.record;
+  const [known] = hostDowntimeOf(interruption);
+  if (known === undefined || state.is !== 'running' || by?.kind !== 'outage' || !by.downSince)
+    return undefined;
+  const { atMs } = state.since;
+  const end = { atMs, ...(known.toMs < atMs && { afterMs: known.toMs }), outcome: 'recovered' } as const;
+  const outage = formatLength({ since: by.downSince, end }, nowMs);
+  return {
+    label: `${outage}, restarted${state.result === 'healed' ? ` on ${state.on}` : ''}`,
+    bars: [...bar('down', known.fromMs, known.toMs), ...bar('unknown', known.toMs, atMs)],
+    outage,
+  };
+}
+
+/** Without a record of its own, the downtime of an instance is bounded by that of its member's workload. */
+function courseOfMember(instance: AffectedInstance, bars: ReviewBar[], isDown: boolean): Course {
+  if (isDown)
+    return {
+      label: 'down',
+      bars: bars.map((each) => (each.toMs === null ? { ...each, state: 'down' } : each)),
+      outage: null,
+    };
+  const label = impactLabel(instance);
+  const index = bars.findIndex(({ state }) => state === 'down');
+  const [fromMs, toMs] = [bars[index]?.fromMs, bars.at(-1)?.toMs];
+  if (fromMs === undefined || toMs === undefined) return { label, bars };
+  if (toMs === null) return { label, bars, outage: null };
+  if (instance.outcome !== 'restarted' && instance.outcome !== 'healed')
+    return { label, bars, outage: 'an unknown time' };
+  const outage = `up to ${formatPreciseDuration(toMs - fromMs)}`;
+  return { label: `${outage}, ${label}`, bars, outage };
+}
+
+const timeIn = ({ bars }: Pick<ReviewLane, 'bars'>, state: ReviewBar['state'], nowMs: number): number =>
+  bars.reduce((sum, each) => sum + (each.state === state ? (each.toMs ?? nowMs) - each.fromMs : 0), 0);
+
+/** Sorts by the time down, then by the time in an unknown state, then by the time degraded. */
+export const byImpact =
+  (nowMs: number) =>
+  (a: Pick<ReviewLane, 'bars'>, b: Pick<ReviewLane, 'bars'>): number =>
+    (['down', 'unknown', 'degraded'] as const).reduce(
+      (order, state) => order || timeIn(b, state, nowMs) - timeIn(a, state, nowMs),
+      0,
+    );
+
+/** Returns the cluster's lanes first, and then each member followed by what it hosts, both sorted by impact. */
+export function lanesOf(sources: LaneSources): ReviewLane[] {
+  const { problems, records, instances, interruptions, groups, gaps, nowMs } = sources;
+  const byKey = Map.groupBy(records, ({ key }) => key);
+  // An incident joins the occurrences of a problem, and does not store when an open one was last observed.
+  const occurrences = problems
+    .filter((each) => !isWorkload(each))
+    .flatMap((problem) => {
+      const own =
+        byKey.get(problem.key)?.filter((each) => overlaps(each, problem.since.atMs, endOf(problem))) ?? [];
+      return own.length > (problem.end === undefined ? 0 : 1) ? own : [problem];
+    });
+  const lanes = new Map<string, ReviewLane>();
+  for (const [key, own] of Map.groupBy(occurrences, ({ subject }) => laneKey(subject))) {
+    const course = courseOfProblems(own, sources);
+    if (own[0] && course) lanes.set(key, { subject: own[0].subject, ...course });
+  }
+  const byMember = Map.groupBy(
+    [...occurrences, ...records.filter(isWorkload)],
+    ({ subject }) => subject.member,
+  );
+  // An instance that is not watched has records, but no problem in the incident.
+  const recorded = Map.groupBy(records.filter(isReported), ({ subject }) => laneKey(subject));
+  const interrupted = Map.groupBy(interruptions, ({ record }) => `${record.member} ${qualifiedName(record)}`);
+  const lost = new Set(groups.flatMap((each) => (each.state === 'down' && !each.problem ? each.member : [])));
+  for (const instance of instances) {
+    const { project, name, member, outcome, effect } = instance;
+    const subject: ProblemSubject = { kind: 'instance', project, name, member };
+    const key = laneKey(subject);
+    const ofMember = byMember.get(member) ?? [];
+    const inherited = inheritedBars(instance, ofMember, nowMs);
+    const own = lanes.get(key) ?? courseOfProblems(recorded.get(key) ?? [], sources);
+    const [restart, ...others] = (interrupted.get(`${member} ${qualifiedName(instance)}`) ?? [])
+      .flatMap((each) => courseOfRestart(each, nowMs) ?? [])
+      .filter(({ bars }) =>
+        bars.some(({ fromMs, toMs }) => ofMember.some((each) => overlaps(each, fromMs, toMs ?? Infinity))),
+      )
+      .toSorted(byImpact(nowMs));
+    const isDown = lost.has(member) && outcome === undefined && effect !== 'dependent';
+    const course = own
+      ? { ...own, bars: [...inherited.filter((each) => !isCovered(each, own.bars)), ...own.bars] }
+      : restart
+        ? { ...restart, bars: [restart, ...others].flatMap(({ bars }) => bars) }
+        : courseOfMember(instance, inherited, isDown);
+    lanes.set(key, { ...course, subject });
+  }
+  const sorted = [...lanes.values()]
+    .map((lane) => ({ ...lane, bars: joinBars(lane.bars).flatMap((each) => splitAtGaps(each, gaps)) }))
+    .toSorted(
+      (a, b) =>
+        Number(b.subject.member === null) - Number(a.subject.member === null) || byImpact(nowMs)(a, b),
+    );
+  const isMember = ({ subject }: ReviewLane): number => Number(subject.kind === 'member');
+  return [...Map.groupBy(sorted, ({ subject }) => subject.member).values()].flatMap((own) =>
+    own.toSorted((a, b) => isMember(b) - isMember(a)),
+  );
+}

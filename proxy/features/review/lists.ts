@@ -1,0 +1,89 @@
+/** Loads the changes and events of a range. The lists are capped, but they still yield complete totals. */
+import type { Cluster } from '../../core/cluster/cluster.ts';
+import { shapeOf } from '../../core/domain/members/member-status.ts';
+import type { RangeHistory } from '../../core/domain/summary/summary.ts';
+import { unwrap } from '../../core/history/read/store-reads.ts';
+import type { HistoryStore, Page, StoreResult } from '../../core/history/store.ts';
+import type { Range } from '../../core/http/request/range.ts';
+import { ChangeKind, type RecordedChange } from '../../core/wire/change.ts';
+
+/** A longer list would be slow to export and too long to read. */
+const MAX_ITEMS = 20_000;
+const PAGE_ITEMS = 1000;
+
+/** The summary takes these from the status history, or ignores them. */
+const UNCOUNTED_KINDS: ReadonlySet<ChangeKind> = new Set([
+  'answering',
+  'message',
+  'part',
+  'leader',
+  'verdict',
+]);
+const COUNTED_KINDS = ChangeKind.options.filter((kind) => !UNCOUNTED_KINDS.has(kind));
+
+function isCounted({ kind, before, after }: RecordedChange): boolean {
+  return (
+    kind !== 'status' || [before, after].some((status) => status !== null && shapeOf(status) === 'evacuated')
+  );
+}
+
+type Lists = Required<Pick<RangeHistory, 'changes' | 'occurrences' | 'unlisted'>> & { cut: boolean };
+
+/**
+ * Returns the newest `MAX_ITEMS` changes and events, oldest first. Of the older ones, it loads the rare
+ * kinds that a summary describes and lets the store count the rest. Call within `catchStoreErrors`.
+ */
+export async function readLists(
+  { key, history }: Pick<Cluster, 'key' | 'history'>,
+  store: HistoryStore,
+  range: Range,
+): Promise<Lists> {
+  const query = { ...range, limit: PAGE_ITEMS };
+  const changes = await readNewest((cursor) => history.changes({ ...query, cursor }));
+  const events = await readNewest((cursor) => history.occurrences({ ...query, cursor }));
+  const olderChanges = await readRest(changes.next, isCounted, (cursor) =>
+    history.changes({ ...query, cursor, kinds: COUNTED_KINDS }),
+  );
+  const olderActions = await readRest(
+    events.next,
+    () => true,
+    (cursor) => history.occurrences({ ...query, cursor, kinds: ['action'] }),
+  );
+  const counts =
+    events.next === null
+      ? []
+      : await unwrap(store.countOccurrences({ ...range, cluster: key, cursor: events.next }));
+  return {
+    changes: [...changes.items, ...olderChanges].toReversed(),
+    occurrences: [...events.items, ...olderActions].toReversed(),
+    unlisted: counts.filter(({ category }) => category !== 'action'),
+    cut: changes.next !== null || events.next !== null,
+  };
+}
+
+type PageReader<T> = (cursor: string | undefined) => StoreResult<Page<T>>;
+
+async function readNewest<T>(readPage: PageReader<T>): Promise<Page<T>> {
+  const items: T[] = [];
+  let next: string | null = null;
+  do {
+    const page: Page<T> = await unwrap(readPage(next ?? undefined));
+    items.push(...page.items);
+    next = page.next;
+  } while (next !== null && items.length < MAX_ITEMS);
+  return { items, next };
+}
+
+async function readRest<T>(
+  cursor: string | null,
+  matches: (item: T) => boolean,
+  readPage: PageReader<T>,
+): Promise<T[]> {
+  const items: T[] = [];
+  for (let next = cursor; next !== null;) {
+    const page: Page<T> = await unwrap(readPage(next));
+    items.push(...page.items.filter(matches));
+    next = page.next;
+  }
+  return items;
+}

@@ -1,0 +1,115 @@
+/** Writes the opening paragraph of a report from the accounts of its incidents. */
+import { isOpenSpan } from '../../core/domain/account/account.ts';
+import { summaryOf } from '../../core/domain/account/summary.ts';
+import { pastTitleOf, titleOf } from '../../core/domain/account/title.ts';
+import { longList } from '../../core/domain/account/topics.ts';
+import {
+  endOf,
+  formatLength,
+  isFault,
+  isReported,
+  pastClause,
+  problemsWithin,
+} from '../../core/domain/problems/interval.ts';
+import type { FormatTime } from '../../core/domain/problems/situation.ts';
+import { unrecordedIn } from '../../core/domain/summary/intervals.ts';
+import { counted } from '../../core/domain/summary/phrases.ts';
+import { capitalize, leading } from '../../core/domain/text/clause.ts';
+import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
+import { createParagraphClock } from '../../core/domain/text/local-time.ts';
+import { isUnrecordedGap } from '../../core/domain/verdict/recording-gap.ts';
+import type { Account } from '../../core/wire/account.ts';
+import { DATA_GAP_LABELS } from '../../core/domain/text/data-gap.ts';
+import type { Passage } from '../../core/wire/review.ts';
+import { describeActions } from './actions.ts';
+import type { Report } from './report-data.ts';
+
+/** Further incidents of a range, and further instances that are not watched, are counted. */
+const MAX_DESCRIBED = 3;
+
+export function headlineOf(account: Account): string {
+  const isOpen = account.open.length > 0 || account.instances.some(isOpenSpan);
+  const clause = isOpen ? titleOf(account) : pastTitleOf(account);
+  return clause === null ? 'An incident was recorded' : leading(clause);
+}
+
+export function openingParagraph(report: Report): Passage[] {
+  const { incident, findings, rangeHistory, fromMs, toMs, zone, madeAtMs: nowMs } = report;
+  const unrecordedMs = unrecordedIn(rangeHistory.statusHistory, fromMs, toMs).reduce(
+    (sum, gap) => sum + gap.toMs - gap.fromMs,
+    0,
+  );
+  if (incident === null && unrecordedMs >= Math.min(toMs, rangeHistory.statusHistory.nowMs) - fromMs)
+    return [{ text: 'No data for this time range.' }];
+  const [account] = findings.accounts;
+  const time = createParagraphClock(zone);
+  const doubts = describeUnseen(report, unrecordedMs);
+  const summary = account ? summaryOf(account, { time, nowMs, preceding: findings.preceding, doubts }) : [];
+  const passages = summary.map((text) => ({ text }));
+  if (incident !== null) return account ? passages : [{ lead: incident.title, text: '.' }];
+  return [
+    ...(account ? [{ lead: headlineOf(account), text: '.' }] : []),
+    ...passages,
+    ...describeRange(report, time),
+    ...(account || doubts.length === 0 ? [] : [{ text: `${capitalize(doubts.join('; '))}.` }]),
+  ];
+}
+
+/** Describes what a range has beside its worst incident. */
+function describeRange(report: Report, time: FormatTime): Passage[] {
+  const { rangeHistory, fromMs, toMs, madeAtMs, findings } = report;
+  const [worst, ...others] = findings.episodes;
+  const problems = problemsWithin(rangeHistory.statusHistory, fromMs, toMs);
+  const unwatched = problems.filter((each) => isReported(each) && !isFault(each));
+  const maintained = new Set(problems.flatMap(({ planned, subject }) => (planned && subject.member) || []));
+  const isPartial =
+    worst !== undefined && (worst.since.atMs < fromMs || Math.min(endOf(worst), madeAtMs) > toMs);
+  const which = others.length > MAX_DESCRIBED ? `, of which these ${MAX_DESCRIBED} were the worst` : '';
+  const sentences = (...texts: (string | false)[]): Passage[] =>
+    texts.flatMap((text) => (text === false ? [] : { text }));
+  return [
+    ...sentences(
+      isPartial && 'This report covers only part of the incident.',
+      others.length > 0 && `This range has ${counted(others.length, 'more incident')}${which}.`,
+    ),
+    ...findings.accounts.slice(1, MAX_DESCRIBED + 1).map((account, index) => ({
+      lead: headlineOf(account),
+      text: `, from ${time(others[index]?.since.atMs ?? fromMs)}.`,
+    })),
+    ...sentences(
+      ...unwatched
+        .slice(0, MAX_DESCRIBED)
+        .map(
+          (each) => `${pastClause(each)} for ${formatLength(each, madeAtMs)}, from ${time(each.since.atMs)}.`,
+        ),
+      unwatched.length > MAX_DESCRIBED &&
+        `The table lists ${counted(unwatched.length - MAX_DESCRIBED, 'more problem')}.`,
+      worst === undefined && unwatched.length === 0 && 'No outage was recorded.',
+      maintained.size > 0 && `There was planned work on ${longList([...maintained])}.`,
+      ...describeActions(report, time),
+    ),
+  ];
+}
+
+/** Returns a clause for each thing that Rollcall could not see. */
+function describeUnseen(
+  { rangeHistory: { statusHistory }, findings, fromMs, toMs }: Report,
+  unrecordedMs: number,
+): string[] {
+  const endMs = Math.min(toMs, statusHistory.nowMs);
+  const gaps = statusHistory.blind
+    .map((gap) => ({ ...gap, ms: Math.min(gap.toMs ?? endMs, endMs) - Math.max(gap.fromMs, fromMs) }))
+    .filter(({ ms }) => ms > 0);
+  const causes = new Set([
+    ...((statusHistory.firstMs ?? Infinity) > fromMs ? ['recording had not started'] : []),
+    ...gaps.filter(isUnrecordedGap).map(({ cause }) => DATA_GAP_LABELS[cause]),
+  ]);
+  return [
+    unrecordedMs > 0 &&
+      `there is no data for ${formatPreciseDuration(unrecordedMs)} (${[...causes].join(', ')})`,
+    findings.instanceAccess === 'none' &&
+      'Rollcall could not read the instances, so any impact on them is unknown',
+    findings.instanceAccess === 'some-projects' && 'Rollcall could see only the instances of some projects',
+    !findings.hasEvents && "Rollcall had no access to the cluster's events",
+  ].filter((clause) => clause !== false);
+}

@@ -1,0 +1,27 @@
+import type { ClusterIdentity } from '../../core/wire/snapshot.ts';
+import type { RangeHistory } from '../../core/domain/summary/summary.ts';
+import type { Verdict } from '../../core/wire/verdict.ts';
+import type { IncidentResponse } from '../../core/wire/incident.ts';
+import type { Findings } from './findings.ts';
+
+export type Report = {
+  cluster: ClusterIdentity;
+  fromMs: number;
+  toMs: number;
+  /** A valid IANA time zone, such as `Europe/Berlin`. */
+  zone: string;
+  rangeHistory: RangeHistory;
+  /** Whether older entries were omitted because there are too many. */
+  cut: boolean;
+  /** The verdicts at the start and end of the range. Null if recording had not started. */
+  start: Verdict | null;
+  end: Verdict | null;
+  findings: Findings;
+  /** The incident that the range belongs to, or null for a report of a time range. */
+  incident: IncidentResponse | null;
+  rollCallIntervalMs: number;
+  probeIntervalMs: number;
+  /** Absolute links to the matching dashboard pages. */
+  links: readonly { label: string; url: string }[];
+  madeAtMs: number;
+};

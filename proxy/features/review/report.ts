@@ -1,0 +1,203 @@
+/** Renders a time range as a Markdown incident report. All text from the cluster is escaped. */
+import { formatUtc } from '../../core/domain/text/utc.ts';
+import {
+  type Availability,
+  availability,
+  formatDurationShare,
+} from '../../core/domain/summary/availability.ts';
+import { formatShare } from '../../core/domain/text/share.ts';
+import { type ChronicleEntry, chronicle } from '../../core/domain/activity/chronicle.ts';
+import { distinctChanges } from '../../core/domain/activity/distinct.ts';
+import { withOutcome } from '../../core/domain/activity/problem-changes.ts';
+import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
+import { markdownQuote, markdownText } from './markdown-text.ts';
+import { type RangeHistory, summarize } from '../../core/domain/summary/summary.ts';
+import { type EventCategory, categoryOf } from '../../core/domain/summary/event-counts.ts';
+import { summaryList } from '../../core/domain/summary/rank.ts';
+import type { ProblemRecord } from '../../core/wire/problem.ts';
+import type { Verdict } from '../../core/wire/verdict.ts';
+import { productName } from '../../core/domain/members/member-status.ts';
+import { plainMessage } from '../../core/domain/text/plain-message.ts';
+import { foldMoveOccurrences } from '../../core/domain/instances/instance-events.ts';
+import type { Passage, SummaryEntry } from '../../core/wire/review.ts';
+import { incidentSections, instanceTable, problemTable } from './incident-sections.ts';
+import { type Clock, clockOf, section, table } from './layout.ts';
+import { headlineOf, openingParagraph } from './opening.ts';
+import { endOf, isReported, overlaps, problemsWithin } from '../../core/domain/problems/interval.ts';
+import type { Report } from './report-data.ts';
+
+export function incidentReport(report: Report): string {
+  const { fromMs, toMs, zone, rangeHistory, incident } = report;
+  const clock = clockOf(zone);
+  const [account] = report.findings.accounts;
+  const range = `${formatUtc(fromMs).slice(0, 16)} to ${formatUtc(toMs).slice(0, 16)} UTC`;
+  const sections = [
+    `# ${markdownText(report.cluster.name)}: ${incident && account ? markdownText(headlineOf(account)) : range}`,
+    openingParagraph(report).map(formatPassage).join(' '),
+    head(report, clock),
+    ...problemSections(report, clock),
+    ...(incident === null ? [] : incidentSections(incident, clock)),
+    section('Affected instances', instanceTable(report.findings.instances)),
+    section('Changes', changes(report, clock)),
+    section('Notes', notes(rangeHistory, clock)),
+    section('Status at start and end', verdicts(report, clock)),
+    section('Availability', availabilitySection(availability(rangeHistory.statusHistory, fromMs, toMs))),
+    section('Data collection', dataCollection(report, clock)),
+  ];
+  return `${sections.filter((text) => text !== '').join('\n\n')}\n`;
+}
+
+const formatPassage = ({ lead, text }: Passage): string =>
+  `${lead === undefined ? '' : `**${markdownText(lead)}**`}${markdownText(text)}`;
+
+function head({ cluster, fromMs, toMs, zone, incident }: Report, clock: Clock): string {
+  const endMs = incident?.endedAtMs ?? toMs;
+  const version = cluster.serverVersion === null ? '' : ` ${markdownText(cluster.serverVersion)}`;
+  const lines = [
+    [
+      `- Cluster: ${markdownText(cluster.name)}, ${productName(cluster)}${version}`,
+      ...(incident === null ? [] : [`- Incident: ${markdownText(`${incident.id} (${incident.severity})`)}`]),
+      `- From: ${clock.both(fromMs)}`,
+      `- To: ${clock.both(endMs)}, ${formatPreciseDuration(endMs - fromMs)} later`,
+      `- Time zone: ${zone === 'UTC' ? 'UTC' : `UTC, and ${markdownText(zone)}`}`,
+    ].join('\n'),
+  ];
+  if (cluster.demo) lines.push('**This cluster is simulated. None of its data is real.**');
+  return lines.join('\n\n');
+}
+
+/** An incident lists its problems in a section of their own, with the recurrences joined. */
+export function summaryOf({ rangeHistory, fromMs, toMs, incident }: Report): SummaryEntry[] {
+  const { statusHistory } = rangeHistory;
+  const listed = new Set(
+    incident?.problems
+      .filter(({ subject }) => ['member', 'cluster'].includes(subject.kind))
+      .flatMap(({ key, cause, causedBy }) => (cause === 'rebooted' ? [key, causedBy] : key)),
+  );
+  const problems = statusHistory.problems?.filter(({ key }) => !listed.has(key)) ?? [];
+  return summarize({ ...rangeHistory, statusHistory: { ...statusHistory, problems } }, fromMs, toMs);
+}
+
+/** The summary omits the problems that the two tables list. */
+function problemSections(report: Report, clock: Clock): string[] {
+  const { rangeHistory, fromMs, toMs, madeAtMs, incident, findings } = report;
+  const all = problemsWithin(rangeHistory.statusHistory, fromMs, toMs);
+  const problems = incident === null ? all.filter(isReported) : (findings.episodes[0]?.problems ?? []);
+  const work = all.filter(({ planned }) => planned);
+  const listed = Map.groupBy([...problems, ...work], ({ key }) => key);
+  // An incident has its own times for a problem and joins its recurrences, so their IDs can differ.
+  const isListed = (problem: ProblemRecord): boolean =>
+    (listed.get(problem.key) ?? []).some(
+      (row) => row === problem || overlaps(problem, row.since.atMs, endOf(row)),
+    );
+  const statusHistory = { ...rangeHistory.statusHistory, problems: all.filter((each) => !isListed(each)) };
+  const lines = summaryOf({ ...report, rangeHistory: { ...rangeHistory, statusHistory } });
+  const empty = incident === null && listed.size === 0 ? 'Nothing happened, and no data is missing.' : '';
+  return [
+    section('Problems', problemTable(problems, clock, madeAtMs, incident?.omittedProblems)),
+    section('Planned work', problemTable(work, clock, madeAtMs)),
+    section(
+      listed.size === 0 ? 'Summary' : 'Other activity',
+      lines.length === 0 ? empty : summaryList(lines, ({ text }) => markdownText(text)),
+    ),
+  ];
+}
+
+const statusOf = ({ sentence, quorum, reasons }: Verdict): string =>
+  reasons[0]?.code === 'quorum-lost' ? sentence : `${sentence} ${quorum.sentence}`;
+
+function verdicts({ start, end, fromMs, toMs }: Report, clock: Clock): string {
+  const row = (atMs: number, verdict: Verdict | null): string[] => [
+    ...clock.cells(atMs),
+    verdict?.level ?? 'none',
+    verdict === null ? 'no data: recording had not started' : markdownText(statusOf(verdict)),
+  ];
+  return table([...clock.titles, 'Cluster status', 'Description'], [row(fromMs, start), row(toMs, end)]);
+}
+
+const LISTED_EVENTS: ReadonlySet<EventCategory> = new Set(['action', 'move', 'operation-failed']);
+
+/** Other entries are counted in the summary, and listed in the CSV and JSON formats. */
+function changes({ rangeHistory, fromMs, toMs, cut }: Report, clock: Clock): string {
+  const occurrences = foldMoveOccurrences(rangeHistory.occurrences).filter((each) =>
+    LISTED_EVENTS.has(categoryOf(each)),
+  );
+  const distinct = distinctChanges(rangeHistory.changes).map(withOutcome);
+  const entries = chronicle({ ...rangeHistory, changes: distinct, occurrences, notes: [] }, fromMs, toMs);
+  if (entries.length === 0) return 'None.';
+  const rows = entries.map((entry) => [
+    ...clock.cells(entry.atMs),
+    markdownText(entry.member ?? 'cluster'),
+    ...changeCells(entry).map(markdownText),
+  ]);
+  const whole = table([...clock.titles, 'Member', 'Change', 'Details'], rows);
+  return cut
+    ? `**The oldest changes are omitted because there are too many for one report. The summary counts all of them.**\n\n${whole}`
+    : whole;
+}
+
+function changeCells(entry: ChronicleEntry): [what: string, why: string] {
+  const { text, atMs, untilMs } = entry;
+  const evidence = entry.evidence === null ? null : plainMessage(entry.evidence);
+  if (entry.source === 'blind') {
+    const long =
+      untilMs === null ? 'until the end of the range' : `for ${formatPreciseDuration(untilMs - atMs)}`;
+    return [`${text} ${long}`, evidence ?? ''];
+  }
+  if (entry.source !== 'change' || entry.item.sinceMs === null) return [text, evidence ?? ''];
+  const since = `detected at this time; occurred after ${formatUtc(entry.item.sinceMs)} UTC`;
+  return [text, evidence === null || evidence === '' ? since : `${evidence} (${since})`];
+}
+
+function notes({ notes: all }: RangeHistory, clock: Clock): string {
+  const sorted = all.filter(({ deleted }) => !deleted).toSorted((a, b) => a.fromMs - b.fromMs);
+  return sorted
+    .map(({ fromMs, toMs, author, text }) => {
+      const until = toMs === null ? '' : ` to ${clock.both(toMs)}`;
+      const by = author === null ? '' : `, by ${markdownText(author)}`;
+      return `${clock.both(fromMs)}${until}${by}:\n\n${markdownQuote(text)}`;
+    })
+    .join('\n\n');
+}
+
+function availabilitySection({ members, cluster, allMs }: Availability): string {
+  if (cluster.unrecordedMs >= allMs) return 'No data for this time range.';
+  const rows = members.map(({ member, presentMs, probe, upShare, onlineShare }) => [
+    markdownText(member),
+    formatShare(upShare),
+    formatDurationShare(probe.unknown, presentMs),
+    formatShare(onlineShare),
+  ]);
+  const titles = ['Member', 'Reachable', 'No data for', 'Reported online'];
+  const { levels, unrecordedMs, availableShare } = cluster;
+  const whole =
+    `The cluster was available for ${formatShare(availableShare)} of the time with a known status: degraded for ` +
+    `${formatPreciseDuration(levels.degraded)}, critical for ${formatPreciseDuration(levels.critical)}. The status was unknown for ` +
+    `${formatPreciseDuration(levels.unknown)}. There is no data for ${formatDurationShare(unrecordedMs, allMs)} of ${formatPreciseDuration(allMs)}.`;
+  return members.length === 0 ? whole : `${whole}\n\n${table(titles, rows)}`;
+}
+
+function dataCollection(
+  { rangeHistory, rollCallIntervalMs, probeIntervalMs, links, madeAtMs }: Report,
+  clock: Clock,
+): string {
+  const { firstMs } = rangeHistory.statusHistory;
+  const record =
+    firstMs === null
+      ? 'There is no data from this cluster.'
+      : `The history begins at ${clock.both(firstMs)}.`;
+  const lines = [
+    `- Rollcall read the cluster's member list every ${seconds(rollCallIntervalMs)}, and probed each member ` +
+      `every ${seconds(probeIntervalMs)}. Times are from the clock of the Rollcall host.`,
+    `- ${record}`,
+    ...links.map(({ label, url }) => `- [${markdownText(label)}](<${href(url)}>)`),
+    `- Generated at ${clock.both(madeAtMs)}.`,
+  ];
+  return lines.join('\n');
+}
+
+const seconds = (ms: number): string => `${ms / 1000} s`;
+
+/** Percent-encodes invisible characters and those that would end a Markdown link. */
+const href = (url: string): string =>
+  url.toWellFormed().replaceAll(/[^!-~]|[<>|\\`]/gu, (character) => encodeURIComponent(character));

@@ -1,0 +1,218 @@
+/** `/api/clusters/:cluster/export` and `/review`: the history of a time range or of one incident. */
+import type { FastifyBaseLogger, FastifyInstance, FastifyRequest } from 'fastify';
+import * as z from 'zod/mini';
+import type { Clusters } from '../../core/cluster/clusters.ts';
+import type { HistoryStore } from '../../core/history/store.ts';
+import { viewerOf } from '../../core/http/plugins/authorize.ts';
+import { apiError } from '../../core/http/plugins/errors.ts';
+import { historyUnavailable } from '../../core/http/request/at.ts';
+import { resolveCluster } from '../../core/http/request/cluster.ts';
+import { SingleParam, quoted } from '../../core/http/request/query.ts';
+import { type Range, parseRangeParams } from '../../core/http/request/range.ts';
+import { situationOf } from '../../core/domain/problems/situation.ts';
+import { formatRfc3339 } from '../../core/domain/text/rfc3339.ts';
+import { type Result, err, ok } from '../../core/util/result.ts';
+import { ApiError } from '../../core/wire/api.ts';
+import { ExportResponse } from './wire/export.ts';
+import type { IncidentResponse } from '../../core/wire/incident.ts';
+import { ReviewResponse } from '../../core/wire/review.ts';
+import { collectExportData } from './collect.ts';
+import { resolveTimeZone } from '../../core/util/time-zone.ts';
+import { type Format, WRITERS, toReviewResponse } from './formats.ts';
+import { readClusterIncident } from './read-incident.ts';
+import type { Report } from './report-data.ts';
+
+const ScopeQuery = z.object({ from: SingleParam, to: SingleParam, incident: SingleParam, zone: SingleParam });
+const ExportQuery = z.extend(ScopeQuery, { format: SingleParam });
+
+const SCOPE_DESCRIPTION =
+  'The `from` and `to` parameters (RFC 3339) select up to 400 days; the default is the last day. The `incident` parameter selects one incident instead. The `zone` parameter is the IANA time zone of the summary, by default the `timeZone` setting.';
+
+const CONTENT_TYPES: Readonly<Record<Format, string>> = {
+  md: 'text/markdown; charset=utf-8',
+  csv: 'text/csv; charset=utf-8',
+  json: 'application/json; charset=utf-8',
+};
+
+export type ExportRoutesDeps = {
+  clusters: Clusters;
+  store: HistoryStore;
+  /** The base path of the public URL. */
+  root: string;
+  timeZone: string;
+  log: FastifyBaseLogger;
+  now(): number;
+};
+
+/** A recovery and the restart behind it are recorded shortly after the response that ends a problem. */
+const RECORDING_LAG_MS = 3000;
+
+type Rejection = { status: 400 | 404 | 503; body: ApiError };
+const ERRORS = { 400: ApiError, 404: ApiError, 503: ApiError };
+
+export function registerExport(app: FastifyInstance, deps: ExportRoutesDeps): void {
+  app.get(
+    '/api/clusters/:cluster/export',
+    {
+      config: { access: 'viewer' },
+      schema: {
+        tags: ['history'],
+        summary: 'Export the history of a time range or an incident as a file',
+        description:
+          `${SCOPE_DESCRIPTION} The \`format\` parameter is \`md\` (the default), \`csv\` or \`json\`. ` +
+          'The tables of the Markdown report show the time zone in addition to UTC.',
+        querystring: ExportQuery,
+        response: { 200: FILE, ...ERRORS },
+      },
+    },
+    async (request, reply) => {
+      const { format = 'md' } = ExportQuery.parse(request.query);
+      if (format !== 'md' && format !== 'csv' && format !== 'json') {
+        const message = `The format ${quoted(format)} is not supported.`;
+        return reply.code(400).send(apiError('bad-format', message, 'Use md, csv or json.'));
+      }
+      const report = await loadReport(request, deps);
+      if (!report.ok) return reply.code(report.error.status).send(report.error.body);
+      const name = fileName(report.value.cluster.key, report.value, format);
+      return reply
+        .header('cache-control', 'no-store')
+        .header('content-disposition', `attachment; filename="${name}"`)
+        .type(CONTENT_TYPES[format])
+        .send(Buffer.from(WRITERS[format](report.value)));
+    },
+  );
+  app.get(
+    '/api/clusters/:cluster/review',
+    {
+      config: { access: 'viewer' },
+      schema: {
+        tags: ['history'],
+        summary: 'Get the summary and impact of a time range or an incident',
+        description: SCOPE_DESCRIPTION,
+        querystring: ScopeQuery,
+        response: { 200: ReviewResponse, ...ERRORS },
+      },
+    },
+    async (request, reply) => {
+      const report = await loadReport(request, deps);
+      if (!report.ok) return reply.code(report.error.status).send(report.error.body);
+      return reply.header('cache-control', 'no-store').send(toReviewResponse(report.value));
+    },
+  );
+}
+
+async function loadReport(
+  request: FastifyRequest,
+  deps: ExportRoutesDeps,
+): Promise<Result<Report, Rejection>> {
+  const { zone: named = deps.timeZone } = ScopeQuery.parse(request.query);
+  const zone = resolveTimeZone(named);
+  if (zone === null) {
+    const remedy = 'Use an IANA name such as Europe/Berlin, or UTC.';
+    return err({
+      status: 400,
+      body: apiError('bad-zone', `There is no time zone ${quoted(named)}.`, remedy),
+    });
+  }
+  const cluster = resolveCluster(request, deps.clusters);
+  if (!cluster.ok) return err({ status: 404, body: cluster.error });
+  const { key, view } = cluster.value;
+  const nowMs = deps.now();
+  const scope = await resolveScope(request, key, nowMs, deps);
+  if (!scope.ok) return scope;
+  const { range, incident } = scope.value;
+  const { snapshot } = view();
+  const situation = incident?.endedAtMs === null ? situationOf(snapshot, nowMs) : null;
+  const collected = await collectExportData(cluster.value, deps.store, range, nowMs, incident, situation);
+  if (!collected.ok) return err({ status: 503, body: historyUnavailable(collected.error) });
+  return ok({
+    ...range,
+    ...collected.value,
+    zone,
+    cluster: snapshot.cluster,
+    rollCallIntervalMs: snapshot.rollCallIntervalMs,
+    probeIntervalMs: snapshot.probeIntervalMs,
+    links: linksTo(request, deps.root, key, range, incident),
+    madeAtMs: nowMs,
+  });
+}
+
+async function resolveScope(
+  request: FastifyRequest,
+  cluster: string,
+  nowMs: number,
+  deps: ExportRoutesDeps,
+): Promise<Result<{ range: Range; incident: IncidentResponse | null }, Rejection>> {
+  const { incident: id, from, to } = ScopeQuery.parse(request.query);
+  if (id === undefined) {
+    const range = parseRangeParams({ from, to }, nowMs);
+    return range.ok ? ok({ range: range.value, incident: null }) : err({ status: 400, body: range.error });
+  }
+  if (from !== undefined || to !== undefined) {
+    const body = apiError(
+      'bad-range',
+      'An incident has its own time range.',
+      'Use either incident, or from and to.',
+    );
+    return err({ status: 400, body });
+  }
+  const read = await readClusterIncident(deps, cluster, id, viewerOf(request));
+  if (!read.ok) return err({ status: 503, body: historyUnavailable(read.error) });
+  const incident = read.value;
+  const snapshot = deps.clusters.get(cluster)?.view().snapshot;
+  if (incident === null && (snapshot?.incident?.id === id || snapshot?.recording.state === 'failing')) {
+    const message = `the incident has not been stored (${snapshot.recording.reason ?? 'the write is pending'})`;
+    return err({ status: 503, body: historyUnavailable({ kind: 'failed', message }) });
+  }
+  if (incident === null) {
+    const message = `The cluster ${quoted(cluster)} has no incident ${quoted(id)}.`;
+    return err({
+      status: 404,
+      body: apiError('unknown-incident', message, 'See /api/incidents for the IDs.'),
+    });
+  }
+  const toMs = Math.min(nowMs, (incident.endedAtMs ?? nowMs) + RECORDING_LAG_MS);
+  return ok({ range: { fromMs: incident.startedAtMs, toMs }, incident });
+}
+
+const FILE = {
+  description: 'The exported file',
+  content: {
+    'text/markdown': { schema: z.string() },
+    'text/csv': { schema: z.string() },
+    'application/json': { schema: ExportResponse },
+  },
+};
+
+/**
+ * Returns a name such as `rollcall-prod-20261120T0300Z-20261120T0330Z.md`, using only characters that never
+ * need escaping.
+ */
+function fileName(cluster: string, { fromMs, toMs }: Range, format: Format): string {
+  const name = cluster.replaceAll(/[^\w.-]+/g, '-').slice(0, 60);
+  const formatTime = (atMs: number): string =>
+    `${new Date(atMs).toISOString().slice(0, 16).replaceAll(/[-:]/g, '')}Z`;
+  return `rollcall-${name}-${formatTime(fromMs)}-${formatTime(toMs)}.${format}`;
+}
+
+/** Links to the dashboard pages for the range, based on the request's host. */
+function linksTo(
+  request: FastifyRequest,
+  root: string,
+  cluster: string,
+  { fromMs, toMs }: Range,
+  incident: IncidentResponse | null,
+): Report['links'] {
+  const secure = request.headers['x-forwarded-proto'] === 'https' || request.protocol === 'https';
+  const origin = `${secure ? 'https' : 'http'}://${request.host}${root}`;
+  const base = `${origin}/clusters/${encodeURIComponent(cluster)}`;
+  const [from, to] = [formatRfc3339(fromMs), formatRfc3339(toMs)];
+  return [
+    ...(incident === null
+      ? []
+      : [{ label: 'Incident page', url: `${origin}/incidents/${encodeURIComponent(incident.id)}` }]),
+    { label: 'Timeline for this range', url: `${base}/timeline?from=${from}&to=${to}` },
+    { label: 'Cluster at the start of the range', url: `${base}?at=${from}` },
+    { label: 'Cluster at the end of the range', url: `${base}?at=${to}` },
+  ];
+}

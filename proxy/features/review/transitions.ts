@@ -1,0 +1,95 @@
+/** Describes the start and the end of each problem, for the log of a review. */
+import { needsRestore } from '../../core/domain/account/next-step.ts';
+import { clauseOf, predicateOf } from '../../core/domain/problems/describe.ts';
+import { endOf, isMemberOutage, isRetrospective, overlaps } from '../../core/domain/problems/interval.ts';
+import { type Predicate, did, is, textParam, was } from '../../core/domain/problems/kind.ts';
+import { describeOutcome } from '../../core/domain/problems/outcomes.ts';
+import { SECOND_MS } from '../../core/domain/time.ts';
+import type { ProblemRecord } from '../../core/wire/problem.ts';
+import type { ProblemTransition } from '../../core/wire/review.ts';
+
+type Edge = Omit<ProblemTransition, 'text' | 'problems'> & { problem: ProblemRecord; predicate: Predicate };
+
+function recoveryOf(problem: ProblemRecord, hasRebooted: boolean): Predicate {
+  const by = textParam(problem, 'by');
+  if (needsRestore(problem) && by !== '') return was(`restored by ${by}`);
+  return hasRebooted || problem.code === 'rebooted'
+    ? is('back after a reboot')
+    : predicateOf(problem, 'resolved');
+}
+
+function edgesOf(problem: ProblemRecord, seenAtMs: number, hasRebooted: boolean): Edge[] {
+  const { code, level, since, end } = problem;
+  const edges: Edge[] = [];
+  // A workload goes down with its member, so only its return is news.
+  if (code !== 'workload-down')
+    edges.push({
+      ...since,
+      visibleAtMs: isRetrospective(problem) ? since.atMs : Math.max(since.atMs, seenAtMs),
+      level: level === 'notice' ? 'degraded' : level,
+      problem,
+      // The record of a reboot begins when the host went down, if that was observed.
+      predicate: code === 'rebooted' && since.witnessed ? did('went down') : predicateOf(problem, 'present'),
+    });
+  if (end !== undefined && end.outcome !== 'superseded')
+    edges.push({
+      atMs: end.atMs,
+      witnessed: end.afterMs === undefined,
+      visibleAtMs: end.atMs,
+      level: end.outcome === 'recovered' ? 'ok' : null,
+      problem,
+      predicate:
+        end.outcome === 'recovered'
+          ? recoveryOf(problem, hasRebooted)
+          : describeOutcome(end.outcome, problem),
+    });
+  return edges;
+}
+
+/** A member's transition precedes the simultaneous ones that it causes. */
+const rankOf = ({ problem }: Edge): number => (isMemberOutage(problem) ? 0 : 1);
+
+/** A server starts instances one after another. */
+const START_SPREAD_MS = 30 * SECOND_MS;
+
+const isSameEntry = (first: Edge, { atMs, level, problem }: Edge): boolean =>
+  atMs - first.atMs < (level === 'ok' && problem.subject.kind === 'instance' ? START_SPREAD_MS : SECOND_MS);
+
+/**
+ * Subjects with the same transition share an entry, at the last of their times. `records` have the detection
+ * times, and `reboots` are the outages in which a host rebooted.
+ */
+export function transitionsOf(
+  problems: readonly ProblemRecord[],
+  records: readonly ProblemRecord[],
+  reboots: readonly ProblemRecord[] = [],
+): ProblemTransition[] {
+  const byKey = Map.groupBy(records, ({ key }) => key);
+  const edges = problems.flatMap((problem) => {
+    const record = byKey.get(problem.key)?.find((each) => overlaps(each, problem.since.atMs, endOf(problem)));
+    return edgesOf(problem, (record ?? problem).seenAtMs, reboots.includes(problem));
+  });
+  const groups: Edge[][] = [];
+  const latest = new Map<string, Edge[]>();
+  for (const edge of edges.toSorted((a, b) => a.atMs - b.atMs || rankOf(a) - rankOf(b))) {
+    const id = [edge.witnessed, edge.problem.code, edge.predicate[0]].join(' ');
+    const group = latest.get(id);
+    if (group?.[0] && isSameEntry(group[0], edge)) group.push(edge);
+    else {
+      const added = [edge];
+      groups.push(added);
+      latest.set(id, added);
+    }
+  }
+  const transitions = groups.flatMap((group) =>
+    group.slice(-1).map(({ problem: _problem, predicate, ...last }) => ({
+      ...last,
+      text: clauseOf(
+        group.map(({ problem }) => problem),
+        predicate,
+      ),
+      problems: group.map(({ problem }) => problem.key),
+    })),
+  );
+  return transitions.toSorted((a, b) => a.atMs - b.atMs);
+}

@@ -1,0 +1,128 @@
+/**
+ * Replaces a cluster's pinned certificate, for example after `lxc cluster update-certificate`. Every member
+ * that responds must present the certificate whose fingerprint the operator supplied.
+ */
+import { storedPinFile } from '../../../core/config/stored-pin.ts';
+import { parseFingerprint } from '../../../core/config/values.ts';
+import { createLxdClient } from '../../../core/lxd/client.ts';
+import type { PinnedIdentity } from '../../../core/lxd/pinned-connector.ts';
+import { type Result, err, ok } from '../../../core/util/result.ts';
+import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
+import { findCluster, loadIdentity } from './configured-cluster.ts';
+import { discoverCluster, ENROLL_CLIENT_OPTIONS } from './discover.ts';
+import type { EnrollFileSystem } from './file-system.ts';
+import { setInCluster } from './edit-config.ts';
+
+export type AcceptRequest = {
+  name: string;
+  /** The fingerprint as the user entered it, not yet validated. */
+  fingerprint: string;
+  /** Absolute path. */
+  configPath: string;
+  /** The data directory, which may contain a stored certificate fingerprint. Null if unknown. */
+  dataDir?: string | null;
+  place: EnrollFileSystem;
+  pause(ms: number): Promise<void>;
+};
+
+export type AcceptedCertificate = {
+  name: string;
+  fingerprint: string;
+  oldFingerprint: string;
+  /** The servers that present the new certificate. */
+  presenting: string[];
+  unreachable: string[];
+  /** Absolute path of the updated file. */
+  file: string;
+};
+
+export async function accept(request: AcceptRequest): Promise<Result<AcceptedCertificate, EnrollFailure>> {
+  const { name, configPath, place, dataDir = null } = request;
+  const fingerprint = parseFingerprint(request.fingerprint);
+  if (!fingerprint.ok) {
+    const remedy = 'use the 64-digit certificate_fingerprint from "lxc info" on a member';
+    return err(configFailure(`--accept ${fingerprint.what}`, remedy));
+  }
+  const found = findCluster(place, configPath, name, dataDir);
+  if (!found.ok) return found;
+  const cluster = found.value;
+  if (cluster.pin === fingerprint.value)
+    return err(configFailure(`this certificate of ${name} is already pinned`, 'there is nothing to accept'));
+  const identity = loadIdentity(place, cluster.files, fingerprint.value);
+  if (!identity.ok) return identity;
+
+  const check = await checkServers(request, cluster.endpoints, identity.value);
+  if (!check.ok) return check;
+  const { presenting, unreachable, certPem } = check.value;
+  const file = cluster.files.serverCert ?? configPath;
+  try {
+    // Read the configuration again, in case it was edited in the meantime.
+    if (cluster.files.serverCert === null) {
+      const pinned = setInCluster(request, 'serverFingerprint', fingerprint.value);
+      if (!pinned.ok) return err(configFailure(pinned.error, 'then try again'));
+    } else place.replace(file, certPem);
+    // Delete any stored fingerprint, so that it cannot override the accepted certificate.
+    if (dataDir !== null) place.remove(storedPinFile(dataDir, cluster.id));
+  } catch (error) {
+    return err(
+      configFailure(`${file} cannot be written: ${reasonOf(error)}`, 'make it writable and try again'),
+    );
+  }
+  return ok({
+    name,
+    fingerprint: fingerprint.value,
+    oldFingerprint: cluster.pin,
+    presenting,
+    unreachable,
+    file,
+  });
+}
+
+type CertificateCheck = { presenting: string[]; unreachable: string[]; certPem: string };
+
+/**
+ * Verifies the certificate of every configured endpoint and discovered member. No request is sent to a server
+ * whose certificate differs.
+ */
+async function checkServers(
+  { name, pause }: AcceptRequest,
+  endpoints: readonly string[],
+  identity: PinnedIdentity,
+): Promise<Result<CertificateCheck, EnrollFailure>> {
+  const check: CertificateCheck = { presenting: [], unreachable: [], certPem: '' };
+  const origins = [...endpoints];
+  for (const origin of origins) {
+    const client = createLxdClient(identity, ENROLL_CLIENT_OPTIONS);
+    const response = await client.get(origin, '/1.0', { deadlineMs: 30_000 });
+    check.certPem ||= client.serverCertPem() ?? '';
+    const learned =
+      response.ok && check.presenting.length === 0
+        ? await discoverCluster(client, origin, identity.clientCertPem, pause)
+        : null;
+    await client.close();
+    if (!response.ok && response.error.kind === 'pin-mismatch') {
+      const remedy = `nothing was changed; compare the fingerprint with the output of "lxc info" on a member of ${name}`;
+      return err(
+        serverFailure(
+          `${origin} does not present the specified certificate: ${response.error.message}`,
+          remedy,
+        ),
+      );
+    }
+    if (!response.ok) {
+      check.unreachable.push(origin);
+      continue;
+    }
+    check.presenting.push(origin);
+    if (learned?.ok === true)
+      origins.push(...learned.value.endpoints.filter((each) => !origins.includes(each)));
+  }
+  return check.presenting.length > 0
+    ? ok(check)
+    : err(
+        serverFailure(
+          `no server of ${name} is responding`,
+          'nothing was changed; try again when one is reachable',
+        ),
+      );
+}

@@ -1,0 +1,86 @@
+/** Discovers a cluster's product, member addresses and granted access once the certificate is trusted. */
+import type { LxdClient } from '../../../core/lxd/client.ts';
+import { type ListedMember, originOf } from '../../../core/lxd/endpoints.ts';
+import { findMember } from '../../../core/lxd/find-member.ts';
+import { IDENTITIES_EXTENSION, fetchGrant } from '../../../core/lxd/read/grant.ts';
+import { type ServerInfo, fetchMembers, fetchServer } from '../../../core/lxd/read/cluster.ts';
+import { type Result, ok } from '../../../core/util/result.ts';
+import type { Grant } from '../../../core/wire/grant.ts';
+import type { Failure } from '../../../core/wire/snapshot.ts';
+import { fingerprintOf } from './client-pair.ts';
+
+export type DiscoveredCluster = Pick<ServerInfo, 'product' | 'version'> & {
+  /**
+   * The origin of every member, starting with the one that was contacted. A standalone server has only one.
+   */
+  endpoints: string[];
+  /** The certificate's access level, or null if the server does not report it. */
+  grant: Grant | null;
+  extensions: ReadonlySet<string>;
+  /** Whether the server supports fine-grained authorization. */
+  hasIdentities: boolean;
+};
+
+/** Enrollment uses a longer connect timeout, because waiting is better than making the user start over. */
+export const ENROLL_CLIENT_OPTIONS = { connectTimeoutMs: 5000 };
+
+const OPTIONS = { deadlineMs: 10_000 };
+/** A member may take a few seconds to start trusting a new certificate. */
+const MAX_ATTEMPTS = 10;
+const RETRY_DELAY_MS = 1000;
+/** Probing this many members is enough, because Rollcall discovers the rest at runtime. */
+const MAX_PROBED = 16;
+const PROBE_TIMEOUT_MS = 2000;
+
+export async function discoverCluster(
+  client: LxdClient,
+  origin: string,
+  clientCertPem: string,
+  pause: (ms: number) => Promise<void>,
+): Promise<Result<DiscoveredCluster, Failure>> {
+  let server = await fetchServer(client, origin, OPTIONS);
+  for (let tries = 1; tries < MAX_ATTEMPTS && !server.ok && server.error.kind === 'untrusted'; tries += 1) {
+    await pause(RETRY_DELAY_MS);
+    server = await fetchServer(client, origin, OPTIONS);
+  }
+  if (!server.ok) return server;
+  const { product, version, clustered, serverName, apiExtensions: extensions } = server.value.value;
+  const members = clustered ? await fetchMembers(client, origin, OPTIONS) : null;
+  if (members?.ok === false) return members;
+  const listed = (members?.value.value ?? []).filter(({ server_name }) => server_name !== serverName);
+  const tried = await Promise.all(
+    listed.slice(0, MAX_PROBED).map((member) => reachableOrigin(client, origin, member)),
+  );
+  const others = [...tried, ...listed.slice(MAX_PROBED).map(({ url }) => originOf(url))];
+  const endpoints = [...new Set([origin, ...others.filter((other) => other !== null)])];
+  const fingerprint = fingerprintOf(clientCertPem);
+  const grant = await fetchGrant(client, origin, { fingerprint, extensions }, OPTIONS);
+  return ok({
+    product,
+    version,
+    endpoints,
+    grant: grant.ok ? grant.value.value : null,
+    extensions,
+    hasIdentities: extensions.has(IDENTITIES_EXTENSION),
+  });
+}
+
+/**
+ * Finds a reachable origin for a member, whose listed address may be on a private network. Falls back to the
+ * listed address.
+ */
+async function reachableOrigin(client: LxdClient, via: string, member: ListedMember): Promise<string | null> {
+  const listed = originOf(member.url);
+  const options = { deadlineMs: PROBE_TIMEOUT_MS };
+  if (listed !== null && (await fetchServer(client, listed, options)).ok) return listed;
+  const signal = AbortSignal.timeout(OPTIONS.deadlineMs);
+  const { direct } = await findMember(
+    client,
+    member.server_name,
+    { via: [via], others: noOtherOrigins },
+    { signal },
+  );
+  return direct?.origin ?? listed;
+}
+
+const noOtherOrigins = (): Promise<string[]> => Promise.resolve([]);

@@ -1,0 +1,56 @@
+/** Writes the files of a new key, and takes over those that an interrupted run left. */
+import { type Result, err, ok } from '../../../core/util/result.ts';
+import { type EnrollFailure, configFailure, reasonOf } from './failure.ts';
+import type { EnrollFileSystem } from './file-system.ts';
+import type { Progress } from './progress.ts';
+
+const unwritable = (path: string, reason: string): Result<never, EnrollFailure> =>
+  err(
+    configFailure(
+      `${path} cannot be written: ${reason}`,
+      'remove or move it, or use another --name or --config',
+    ),
+  );
+
+/** `texts` maps paths to their content. `steps` are recorded with the paths, before anything is written. */
+export function writeKeyFiles(
+  place: EnrollFileSystem,
+  progress: Progress,
+  texts: ReadonlyMap<string, string>,
+  steps: Parameters<Progress['record']>[0],
+): Result<null, EnrollFailure> {
+  const { files: earlier = [], pair: earlierPair } = progress.read();
+  const created: string[] = [];
+  let path = '';
+  try {
+    // A kill can leave a file incomplete. Any other content was put there by someone else.
+    const leftovers = earlier.filter((each) => {
+      path = each;
+      const found = place.read(each);
+      return found !== null && [...texts.values()].some((text) => text.startsWith(found));
+    });
+    for (path of texts.keys())
+      if (!leftovers.includes(path) && place.read(path) !== null)
+        return unwritable(path, 'the file already exists');
+    for (path of leftovers) if (place.read(path) !== texts.get(path)) place.remove(path);
+    const recorded = progress.record({ ...steps, files: [...texts.keys()] });
+    if (!recorded.ok) return recorded;
+    for (const [each, text] of texts) {
+      path = each;
+      if (place.read(path) !== null) continue;
+      place.create(path, text);
+      created.push(path);
+    }
+    return ok(null);
+  } catch (error) {
+    for (const each of created) place.remove(each);
+    if (earlierPair === undefined) progress.clear();
+    return unwritable(path, reasonOf(error));
+  }
+}
+
+/** Call it only if the server does not trust the key and the configuration does not list it. */
+export function discardKeyFiles(place: EnrollFileSystem, progress: Progress): void {
+  for (const path of progress.read().files ?? []) place.remove(path);
+  progress.clear();
+}

@@ -1,0 +1,91 @@
+/** Prepares the authorization scriptlet for a configured Incus cluster. It changes nothing. */
+import {
+  RESTRICTED_TOKEN,
+  SCRIPTLET_EXTENSION,
+  VIEWER_TOKEN,
+  metricsCommand,
+} from '../../../core/domain/access/grant.ts';
+import { type LxdClient, createLxdClient } from '../../../core/lxd/client.ts';
+import { IDENTITIES_EXTENSION } from '../../../core/lxd/read/grant.ts';
+import { fetchTrustStore } from '../../../core/lxd/read/trust-store.ts';
+import { INVOCATION } from '../../../core/util/invocation.ts';
+import { type Result, err, ok } from '../../../core/util/result.ts';
+import { type ConfiguredCluster, findCluster, loadIdentity } from './configured-cluster.ts';
+import { ENROLL_CLIENT_OPTIONS } from './discover.ts';
+import { type EnrollFailure, serverFailure } from './failure.ts';
+import type { EnrollFileSystem } from './file-system.ts';
+import { REQUEST_OPTIONS, firstResponding } from './first-responding.ts';
+import { scriptletInstaller } from './scriptlet-installer.ts';
+
+export type ScriptletRequest = {
+  name: string;
+  /** Absolute path. */
+  configPath: string;
+  dataDir: string | null;
+  place: EnrollFileSystem;
+};
+
+export type PreparedScriptlet = {
+  /** A shell script that contains and installs the scriptlet. */
+  installer: string;
+  /** True if the server passes the current restrictions of a directly connected client to the scriptlet. */
+  seesRestrictions: boolean;
+  /** True if only restricted certificates are subject to the scriptlet. */
+  hasRouting: boolean;
+};
+
+export async function prepareScriptlet({
+  name,
+  configPath,
+  dataDir,
+  place,
+}: ScriptletRequest): Promise<Result<PreparedScriptlet, EnrollFailure>> {
+  const cluster = findCluster(place, configPath, name, dataDir);
+  if (!cluster.ok) return cluster;
+  const identity = loadIdentity(place, cluster.value.files, cluster.value.pin);
+  if (!identity.ok) return identity;
+  const client = createLxdClient(identity.value, ENROLL_CLIENT_OPTIONS);
+  try {
+    return await prepare(client, cluster.value);
+  } finally {
+    await client.close();
+  }
+}
+
+async function prepare(
+  client: LxdClient,
+  cluster: ConfiguredCluster,
+): Promise<Result<PreparedScriptlet, EnrollFailure>> {
+  const { name, id } = cluster;
+  const responding = await firstResponding(client, cluster);
+  if (!responding.ok) return responding;
+  const { origin, server } = responding.value;
+  const extensions = server.apiExtensions;
+  if (!extensions.has(SCRIPTLET_EXTENSION)) {
+    const remedy = extensions.has(IDENTITIES_EXTENSION)
+      ? `use a read-only identity instead: ${VIEWER_TOKEN}`
+      : `add a metrics certificate instead: ${metricsCommand(id, INVOCATION.command)}`;
+    return err(serverFailure(`${name} does not support authorization scriptlets`, remedy));
+  }
+  const trustStore = await fetchTrustStore(client, origin, REQUEST_OPTIONS);
+  if (!trustStore.ok) {
+    const what = `the trust store of ${name} cannot be read: ${trustStore.error.message}`;
+    return err(serverFailure(what, `run ${INVOCATION.command} doctor for details`));
+  }
+  const fingerprint = client.clientFingerprint();
+  const own = trustStore.value.value.find((each) => each.fingerprint === fingerprint);
+  // Any other certificate would regain write access as soon as the scriptlet is removed or bypassed.
+  if (own?.restricted !== true || own.projects.length > 0)
+    return err(
+      serverFailure(
+        `the scriptlet requires a restricted certificate with no projects, and the one for ${name} has more rights`,
+        `create a token with "${RESTRICTED_TOKEN.incus}", then run: ${INVOCATION.command} enroll --renew ${id} TOKEN`,
+      ),
+    );
+  const hasRouting = extensions.has('authorization_client_routing');
+  return ok({
+    installer: scriptletInstaller({ fingerprint, trustStore: trustStore.value.value, hasRouting }),
+    seesRestrictions: extensions.has('authorization_scriptlet_cert'),
+    hasRouting,
+  });
+}

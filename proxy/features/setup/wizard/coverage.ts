@@ -1,0 +1,53 @@
+/** Reads what Rollcall's own certificate can see on a cluster. */
+import type { ClusterConfig } from '../../../core/config/config.ts';
+import { ENROLL_CLIENT_OPTIONS } from '../enroll/discover.ts';
+import { REQUEST_OPTIONS, firstResponding } from '../enroll/first-responding.ts';
+import { createLxdClient } from '../../../core/lxd/client.ts';
+import { type ServerInfo, fetchMembers } from '../../../core/lxd/read/cluster.ts';
+import { fetchGrant } from '../../../core/lxd/read/grant.ts';
+import { fetchAllInstances } from '../../../core/lxd/read/instances.ts';
+import { type PermissionReport, checkPermissions } from '../../../core/lxd/read/permissions.ts';
+import type { ReadResult } from '../../../core/lxd/read/read.ts';
+import { INVOCATION } from '../../../core/util/invocation.ts';
+import type { Grant } from '../../../core/wire/grant.ts';
+import type { Instance } from '../../../core/wire/instance.ts';
+import { SetupError, orThrow } from './error.ts';
+
+/** `grant` and `instances` are null if the certificate may not read them. */
+export type Coverage = {
+  server: ServerInfo;
+  /** Null for a standalone server. */
+  memberCount: number | null;
+  grant: Grant | null;
+  instances: Instance[] | null;
+  rights: PermissionReport;
+};
+
+export async function readCoverage(cluster: ClusterConfig): Promise<Coverage> {
+  const client = createLxdClient(cluster, ENROLL_CLIENT_OPTIONS);
+  async function unlessDenied<T>(request: ReadResult<T>): Promise<T | null> {
+    const response = await request;
+    if (response.ok) return response.value.value;
+    const { kind, message } = response.error;
+    if (kind === 'forbidden' || kind === 'not-found') return null;
+    throw new SetupError(
+      `${cluster.name} cannot be read: ${message}; run ${INVOCATION.command} doctor for details`,
+    );
+  }
+  try {
+    const { origin, server } = orThrow(await firstResponding(client, cluster));
+    const identity = { fingerprint: client.clientFingerprint(), extensions: server.apiExtensions };
+    const members = server.clustered
+      ? await unlessDenied(fetchMembers(client, origin, REQUEST_OPTIONS))
+      : null;
+    return {
+      server,
+      memberCount: members?.length ?? null,
+      grant: await unlessDenied(fetchGrant(client, origin, identity, REQUEST_OPTIONS)),
+      instances: await unlessDenied(fetchAllInstances(client, origin, REQUEST_OPTIONS)),
+      rights: await checkPermissions(client, origin, server.apiExtensions),
+    };
+  } finally {
+    await client.close();
+  }
+}

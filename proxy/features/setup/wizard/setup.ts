@@ -1,0 +1,116 @@
+/** `rollcall setup`: asks its questions, shows the missing changes, applies them and reports the result. */
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { clusterVariablesIn } from '../../../core/config/environment.ts';
+import { DEFAULT_FILE } from '../../../core/config/parse-config.ts';
+import { configErrorOutput } from '../../../core/cli/check.ts';
+import { EXIT, type Output, errorOutput, successOutput } from '../../../core/cli/output.ts';
+import { type Installation, providesService } from '../service/installation.ts';
+import { CONFIG_FILE } from '../service/unit.ts';
+import { planActions } from './actions.ts';
+import { planChannel, planHeartbeat } from './alerts.ts';
+import { usesSelfSigned } from './certificate.ts';
+import { type Change, applyChanges, showChanges } from './changes.ts';
+import { type Setup, readConfig, readSettings } from './context.ts';
+import { readCoverage } from './coverage.ts';
+import { createPlainDialog, createTerminalDialog } from './dialog.ts';
+import { SetupError } from './error.ts';
+import { planInstances } from './instances.ts';
+import { planNetwork } from './network.ts';
+import { planOperator } from './operator.ts';
+import { describeNextStep, ensureServing } from './service.ts';
+import { describeSelfSigned, summarize } from './summary.ts';
+import { type Target, askName, enrolled, planEnrollment, selectTarget } from './target.ts';
+
+type SetupRequest = Pick<Setup, 'given' | 'env' | 'cwd' | 'configCwd'> & {
+  installation: Installation;
+  streams: Pick<NodeJS.Process, 'stdin' | 'stdout' | 'stderr'>;
+};
+
+export async function setupCommand({ installation, streams, ...request }: SetupRequest): Promise<Output> {
+  const { given, cwd } = request;
+  const { stdin, stdout, stderr } = streams;
+  // A closed pipe or a lost SSH session must not end the process in the middle of a change.
+  for (const stream of [stdout, stderr]) stream.on('error', () => {});
+  const configPath = resolve(cwd, given.values.config ?? DEFAULT_FILE);
+  const isService =
+    configPath === CONFIG_FILE && providesService(installation) && existsSync('/run/systemd/system');
+  const prompts = stdin.isTTY && stdout.isTTY && !given.switches.has('yes');
+  const dialog = prompts ? await createTerminalDialog() : createPlainDialog(stdout, stderr);
+  return runSetup({ ...request, configPath, isService, dialog });
+}
+
+async function runSetup(setup: Setup): Promise<Output> {
+  try {
+    return checkConfiguration(setup) ?? (await planAndApply(setup));
+  } catch (error) {
+    if (!(error instanceof SetupError)) throw error;
+    return { exitCode: error.exitCode, stdout: '', stderr: `rollcall: ${error.message}\n` };
+  }
+}
+
+function checkConfiguration(setup: Setup): Output | null {
+  const variables = clusterVariablesIn(setup.env).join(', ');
+  if (variables !== '')
+    return errorOutput(`${variables} define a cluster, which setup cannot edit; unset them`);
+  const settings = readSettings(setup);
+  if (settings.ok) return null;
+  // Setup can replace a damaged or missing certificate.
+  const replacesTls = usesSelfSigned(setup) || 'tls-cert' in setup.given.values;
+  return replacesTls && settings.problems.every(({ key }) => key.startsWith('tls.'))
+    ? null
+    : configErrorOutput(settings);
+}
+
+async function planAndApply(setup: Setup): Promise<Output> {
+  const { dialog, given } = setup;
+  const target = await selectTarget(setup);
+  const changes = await plan(setup, target);
+  showChanges(dialog, changes);
+  if (
+    given.switches.has('dry-run') ||
+    (changes.length > 0 && !(await dialog.confirm('Apply these changes?', true)))
+  ) {
+    dialog.close('Nothing was changed.');
+    return successOutput('');
+  }
+  const failures = await applyChanges(dialog, changes);
+  if (setup.isService && (await ensureServing(setup))) dialog.done('Restarted Rollcall.');
+  else if (changes.length === 0) dialog.done('Nothing was changed.');
+  await report(setup, target);
+  return failures === 0
+    ? successOutput('')
+    : errorOutput(
+        `${failures} of ${changes.length} changes failed; correct the errors above and run setup again`,
+        EXIT.failed,
+      );
+}
+
+async function plan(setup: Setup, target: Target): Promise<Change[]> {
+  const name = await askName(setup, target);
+  const { changes: instances, options } = await planInstances(setup, target);
+  const enrollment = planEnrollment(setup, target, { name, options });
+  const operator = await planOperator(setup);
+  const network = await planNetwork(setup);
+  const actions = await planActions(setup, target);
+  const alerts = [...(await planChannel(setup)), ...(await planHeartbeat(setup))];
+  // The scriptlet copies the trust store, so it follows the actions certificate. The network change restarts the
+  // service, so it comes last.
+  return [...enrollment, ...operator, ...actions, ...instances, ...alerts, ...network];
+}
+
+async function report(setup: Setup, target: Target): Promise<void> {
+  const { dialog } = setup;
+  const [config, cluster] = [readConfig(setup), enrolled(setup, target)];
+  const { monitored, missing } = summarize(
+    config,
+    cluster,
+    await readCoverage(cluster),
+    target.admin !== null,
+  );
+  dialog.section('Monitored', monitored);
+  if (missing.length > 0) dialog.section('Not monitored', missing);
+  if (config.tls !== null && usesSelfSigned(setup))
+    dialog.section('Self-signed certificate', describeSelfSigned(config.tls));
+  dialog.close(describeNextStep(setup, config));
+}

@@ -1,0 +1,71 @@
+import { lazy } from 'react';
+import { Outlet, useParams } from 'react-router';
+import type { Recording } from '~wire/history-point.ts';
+import { useFollow } from '../../core/api/live-context.tsx';
+import { StatusShape } from '../../core/components/StatusShape.tsx';
+import { SinceWhen } from '../../core/components/time/Timestamp.tsx';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
+import { MaintenanceRunLine } from './MaintenanceRunLine.tsx';
+import { StaleBanner } from './StaleBanner.tsx';
+import { useDashboard } from '../../core/components/useDashboard.ts';
+import { Suspense } from '../../ui/Suspense.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { useAt } from '../../core/url/at.tsx';
+
+const ActionRuns = lazy(async () => ({
+  default: (await import('../../features/actions/ActionRuns.tsx')).ActionRuns,
+}));
+
+/**
+ * Layout for all cluster pages. Subscribes to live updates, even in a historical view, and warns when data is
+ * stale.
+ */
+export function ClusterFrame() {
+  const { cluster = '', run: openRun } = useParams();
+  useFollow(cluster);
+  const live = useAt() === 'live';
+  const dashboard = useDashboard(cluster);
+  const { snapshot } = dashboard.view;
+  const { recording, cluster: identity, actions = [], maintenanceRun } = snapshot;
+  return (
+    <div
+      data-stale={dashboard.stale || undefined}
+      className="cluster-frame flex w-full flex-1 flex-col gap-4 px-3 py-3 md:px-6 md:py-4"
+    >
+      <p role="status" className="sr-only">
+        {`Cluster ${identity.name}: ${LEVEL_STYLES[dashboard.verdict.level].label}`}
+      </p>
+      {live && <StaleBanner board={dashboard} />}
+      {live && recording.state === 'failing' && (
+        <RecordingNote recording={recording} nowMs={dashboard.nowMs} />
+      )}
+      {live && maintenanceRun !== undefined && maintenanceRun.id !== openRun && (
+        <MaintenanceRunLine run={maintenanceRun} stale={dashboard.stale} />
+      )}
+      <Outlet />
+      {live && actions.length > 0 && (
+        <Suspense>
+          <ActionRuns snapshot={snapshot} nowMs={dashboard.nowMs} />
+        </Suspense>
+      )}
+    </div>
+  );
+}
+
+/** Warns that history is not being recorded and shows the reason. */
+function RecordingNote({ recording, nowMs }: { recording: Recording; nowMs: number }) {
+  const { sinceMs, reason } = recording;
+  return (
+    <section
+      aria-label="Recording"
+      className="tone-attention tint-tone flex flex-wrap items-center gap-x-3 gap-y-1 rounded-md border border-line border-l-[6px] border-l-(--glow) px-4 py-2.5"
+    >
+      <StatusShape shape="attention" className="size-4" />
+      <p className="font-semibold">
+        History is not being recorded <SinceWhen of={{ sinceMs }} nowMs={nowMs} />
+        <UntrustedText prefix=": " text={reason} full />
+      </p>
+      <p className="text-soft">Live data is not affected. Recording resumes automatically.</p>
+    </section>
+  );
+}

@@ -1,0 +1,53 @@
+import type { ClusterSummary } from '~wire/api.ts';
+import { useInstallation } from '../../core/api/installation.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
+import { usePaths } from '../../core/url/paths.ts';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { Button, ButtonLink } from '../../ui/Button.tsx';
+import { Icon } from '../../ui/Icon.tsx';
+import { Popover, closePopover } from '../../ui/Popover.tsx';
+import { StatusShape } from '../../core/components/StatusShape.tsx';
+
+/** `current` is null on pages that cover all clusters. */
+type ClusterMenuProps = { current: string | null; name: string; clusters: readonly ClusterSummary[] };
+
+/** Shows the current cluster and lets the user switch to another. */
+export function ClusterMenu({ current, name, clusters }: ClusterMenuProps) {
+  const paths = usePaths();
+  const { canAddCluster } = useInstallation();
+  const more = [
+    ...(clusters.length > 1 ? [{ to: paths.home, label: 'All clusters' }] : []),
+    ...(canAddCluster ? [{ to: paths.enrol, label: 'Add cluster' }] : []),
+  ];
+  return (
+    <div className="flex min-w-0">
+      <Button look="ghost" popoverTarget="clusters" className="h-7 font-semibold">
+        <span className="sr-only">Cluster: </span>
+        <UntrustedText text={name} className="one-line" />
+        <Icon name="chevron" className="text-faint" />
+      </Button>
+      <Popover id="clusters" role="navigation" label="Clusters" className="min-w-64">
+        {clusters.map((cluster) => (
+          <ButtonLink
+            look="menu"
+            key={cluster.key}
+            to={paths.cluster(cluster.key)}
+            aria-current={cluster.key === current || undefined}
+            onClick={closePopover}
+          >
+            <StatusShape shape={LEVEL_STYLES[cluster.level].shape} />
+            <UntrustedText text={cluster.name} className="one-line min-w-0 flex-1" />
+            <span className="text-sm font-normal text-faint">{LEVEL_STYLES[cluster.level].label}</span>
+          </ButtonLink>
+        ))}
+        <div className="sticky -bottom-1.5 mt-1 border-t border-line bg-surface py-1 empty:hidden">
+          {more.map(({ to, label }) => (
+            <ButtonLink look="menu" key={to} to={to} onClick={closePopover} className="text-accent">
+              {label}
+            </ButtonLink>
+          ))}
+        </div>
+      </Popover>
+    </div>
+  );
+}

@@ -1,0 +1,43 @@
+import { zoneLabel } from '../../lib/time/zone-labels.ts';
+import { Button } from '../../ui/Button.tsx';
+import { Choice } from '../../ui/Choice.tsx';
+import { closePopover } from '../../ui/Popover.tsx';
+import { THEMES, ZONES, useDisplay } from '../../core/url/display.tsx';
+
+const THEME_LABELS = { system: 'System', light: 'Light', dark: 'Dark' } as const;
+
+const ROW = 'flex flex-wrap items-center justify-between gap-x-3 gap-y-1 px-2.5 py-1.5';
+
+/** The entries of the user menu that select the theme and the time zone. */
+export function DisplaySwitches() {
+  const display = useDisplay();
+  const zones = [...new Set([...ZONES, display.zone])];
+  return (
+    <>
+      <div className={ROW}>
+        Theme
+        <Choice
+          label="Theme"
+          options={THEMES}
+          labels={THEME_LABELS}
+          selected={display.theme}
+          onSelect={(theme) => display.choose({ theme })}
+        />
+      </div>
+      <div className={ROW}>
+        Time zone
+        <Choice
+          label="Time zone"
+          options={zones}
+          labels={{ [display.zone]: zoneLabel(display.zone), utc: 'UTC', local: 'Local' }}
+          selected={display.zone}
+          onSelect={(zone) => display.choose({ zone })}
+        />
+      </div>
+      {/* `Keyboard` opens the dialog through `data-shortcut`. */}
+      <Button look="menu" data-shortcut="zones" onClick={closePopover}>
+        Choose time zone…
+      </Button>
+    </>
+  );
+}

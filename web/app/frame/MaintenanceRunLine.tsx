@@ -1,0 +1,38 @@
+import { Link, useParams } from 'react-router';
+import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance/maintenance-run.ts';
+import type { MaintenanceSummary } from '~wire/maintenance-summary.ts';
+
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { usePaths } from '../../core/url/paths.ts';
+import { StatusShape, TONES } from '../../core/components/StatusShape.tsx';
+
+/** Links to the active maintenance run. */
+export function MaintenanceRunLine({ run, stale }: { run: MaintenanceSummary; stale: boolean }) {
+  const { cluster = '' } = useParams();
+  const paths = usePaths();
+  const warning = runWarning(run);
+  const shape = stale ? 'unknown' : warning === null ? 'evacuated' : 'attention';
+  return (
+    <section
+      aria-label="Maintenance run"
+      className={`${TONES[shape]} tint-tone -mb-1 flex items-center gap-2.5 rounded-md border border-line px-5 py-1.5`}
+    >
+      <StatusShape shape={shape} />
+      <p className="min-w-0 md:one-line">
+        <strong className="font-semibold">
+          <UntrustedText text={describeRunPosition(run)} />.
+        </strong>{' '}
+        <span className="text-soft">
+          {stale ? 'Last known state' : 'Now'}: {describeRunStep(run)}.
+          {warning !== null && <UntrustedText prefix=" " text={warning} className="max-md:hidden" />}
+        </span>
+      </p>
+      <Link
+        to={paths.maintenance(cluster, run.id)}
+        className="ml-auto shrink-0 text-accent underline underline-offset-3"
+      >
+        View run
+      </Link>
+    </section>
+  );
+}

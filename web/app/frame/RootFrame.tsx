@@ -1,0 +1,114 @@
+import { type ReactNode, lazy, useLayoutEffect, useMemo } from 'react';
+import { Outlet, ScrollRestoration, useMatch, useNavigation, useSearchParams } from 'react-router';
+import { useReloadProblemAtMs, useStream, useViewer } from '../../core/api/live-context.tsx';
+import { AppHeader } from './AppHeader.tsx';
+import { LoginNotice } from '../../core/components/frame/LoginNotice.tsx';
+import { Menu } from './Menu.tsx';
+import { Shortcuts } from './Shortcuts.tsx';
+import { ClusterProvider } from '../../core/components/useCluster.tsx';
+import { formatFull } from '../../lib/time/instant.ts';
+import { Button } from '../../ui/Button.tsx';
+import { focusMain } from '../../lib/focus-main.ts';
+import { Suspense, useHydrating } from '../../ui/Suspense.tsx';
+import { Loading } from '../../ui/Toast.tsx';
+import { TitleContext } from '../../ui/usePageTitle.ts';
+import { AtProvider, useAt } from '../../core/url/at.tsx';
+import { DisplayProvider, useDisplay } from '../../core/url/display.tsx';
+
+/** Loaded lazily because live pages do not need it. */
+const MomentBanner = lazy(async () => ({
+  default: (await import('../../core/components/moment/HistoryBanner.tsx')).HistoryBanner,
+}));
+
+const ReloadBanner = lazy(async () => ({
+  default: (await import('./ReloadBanner.tsx')).ReloadBanner,
+}));
+
+/** Layout for all pages. Renders the header and provides the appearance and the time selected in the URL. */
+export function RootFrame() {
+  useStream();
+  return (
+    <DisplayProvider>
+      <AtProvider>
+        <Theme />
+        <ClusterProvider>
+          <Controls>
+            <Page />
+          </Controls>
+          <Shortcuts />
+        </ClusterProvider>
+      </AtProvider>
+    </DisplayProvider>
+  );
+}
+
+/** The controls of a server-rendered page need the app. Links work at once. */
+const Controls = ({ children }: { children: ReactNode }) => (
+  <fieldset id="controls" role="none" disabled={useHydrating()}>
+    {children}
+  </fieldset>
+);
+
+function Page() {
+  const at = useAt();
+  const { zone } = useDisplay();
+  const [params] = useSearchParams();
+  const title = useMemo(() => (at === 'live' ? [] : [formatFull(at, zone)]), [at, zone]);
+  return (
+    <TitleContext value={title}>
+      <div data-past={at === 'live' ? undefined : ''} className="flex min-h-dvh flex-col">
+        <SkipLink />
+        <NavigationIndicator />
+        <AppHeader />
+        <Menu />
+        {params.has('at') && (
+          <Suspense fallback={<div className="moment-band" />}>
+            <MomentBanner />
+          </Suspense>
+        )}
+        <LoginNotice className="bg-surface px-5 py-2.5 font-medium" />
+        <ReloadNotice />
+        <Outlet />
+        <ScrollRestoration />
+      </div>
+    </TitleContext>
+  );
+}
+
+/**
+ * A separate component, so that typing in a filter, which navigates on each key, does not re-render the page.
+ */
+const NavigationIndicator = () => useNavigation().state === 'loading' && <Loading />;
+
+/** The settings page shows the problem itself. */
+function ReloadNotice() {
+  const atMs = useReloadProblemAtMs();
+  const isOperator = useViewer()?.role !== 'viewer';
+  const isSettingsPage = useMatch('/settings/*') !== null;
+  if (atMs === null || !isOperator || isSettingsPage) return null;
+  return (
+    <Suspense fallback={null}>
+      <ReloadBanner key={atMs} />
+    </Suspense>
+  );
+}
+
+function Theme() {
+  const { theme } = useDisplay();
+  useLayoutEffect(() => {
+    if (theme === 'system') delete document.documentElement.dataset['theme'];
+    else document.documentElement.dataset['theme'] = theme;
+  }, [theme]);
+  return null;
+}
+
+/** Lets keyboard users skip the header and menu. First in tab order, and visible only while focused. */
+const SkipLink = () => (
+  <Button
+    look="link"
+    onClick={() => focusMain()}
+    className="sr-only focus:not-sr-only focus:fixed focus:z-30 focus:bg-surface focus:p-3"
+  >
+    Skip to content
+  </Button>
+);

@@ -1,0 +1,258 @@
+import type { InstanceMatch } from '~wire/search.ts';
+import { type RankTarget, rankOf, toRankTarget } from '~domain/activity/rank.ts';
+import type { Offer } from '../../features/actions/offers.ts';
+import type { PaletteAction } from './palette-actions.ts';
+import { compareNatural } from '../../lib/text/natural.ts';
+import type { Theme } from '../../core/url/display.tsx';
+import type { Zone } from '../../lib/time/instant.ts';
+import { MEMBER_TABS, type PagePaths } from '../../core/url/paths.ts';
+import { reviewPaths } from '../../core/url/review-paths.ts';
+
+/** Commands that also have a keyboard shortcut. */
+export type ShortcutCommand = 'help' | 'moment' | 'live' | 'zones';
+
+export type PaletteCommand =
+  | { theme: Theme }
+  | { zone: Zone }
+  | { offer: Offer }
+  | 'copy-link'
+  | 'copy-link-to-now'
+  | SessionCommand
+  | ShortcutCommand;
+
+export type SessionCommand = 'log-out' | 'log-out-everywhere';
+
+export type PaletteGroup = 'Pages' | 'Clusters' | 'Members' | 'Instances' | 'Actions';
+
+export type PaletteEntry = {
+  id: string;
+  addresses?: readonly string[];
+  group: PaletteGroup;
+  name: string;
+  /** Secondary text next to the name. */
+  context: string;
+  /** Additional search terms, which are not displayed. */
+  keywords?: string;
+  target: { to: string } | { command: PaletteCommand };
+  /** Hidden until the user types. */
+  searchOnly?: boolean;
+  /** The cluster and member whose status icon the entry shows. */
+  cluster?: string;
+  member?: string;
+};
+
+type PaletteSources = {
+  /**
+   * The clusters to search. `members` is complete for the current cluster, and contains only the search
+   * matches for other clusters.
+   */
+  clusters: readonly { key: string; name: string; members: readonly string[] }[];
+  /** All instances of the current cluster, plus the search results from other clusters. */
+  instances: readonly InstanceMatch[];
+  here: { cluster: string | null; member: string | null; past: boolean };
+  /** Null if the user cannot run actions on the current cluster. */
+  actions: readonly PaletteAction[] | null;
+  /** The user's name, or null if there is no session to log out of. */
+  loggedIn: string | null;
+  canAddCluster: boolean;
+  paths: PagePaths;
+};
+
+const linkEntry = (group: PaletteGroup, name: string, context: string, to: string): PaletteEntry => ({
+  id: `${group} ${to}`,
+  group,
+  name,
+  context,
+  target: { to },
+});
+
+/** The order of this list breaks ties in the search ranking. */
+export const allEntries = (sources: PaletteSources): PaletteEntry[] => [
+  ...pageEntries(sources),
+  ...clusterEntries(sources),
+  ...memberEntries(sources),
+  ...instanceEntries(sources),
+  ...actionEntries(sources.actions ?? []),
+  ...ACTIONS.filter(
+    ({ target }) =>
+      !('command' in target) || target.command !== (sources.here.past ? 'copy-link-to-now' : 'live'),
+  ),
+  ...(sources.loggedIn === null ? [] : sessionEntries(sources.loggedIn)),
+];
+
+function pageEntries({
+  clusters,
+  here: { cluster, member },
+  canAddCluster,
+  paths,
+}: PaletteSources): PaletteEntry[] {
+  const page = (name: string, context: string, to: string, keywords = ''): PaletteEntry => ({
+    ...linkEntry('Pages', name, context, to),
+    keywords,
+  });
+  const pages: PaletteEntry[] = [];
+  if (cluster !== null) {
+    if (member !== null) {
+      pages.push(
+        ...MEMBER_TABS.map((tab) => page(capitalize(tab), member, paths.member(cluster, member, tab))),
+      );
+    }
+    const name = clusters.find(({ key }) => key === cluster)?.name ?? cluster;
+    pages.push(
+      page('Overview', name, paths.cluster(cluster), 'status dashboard'),
+      page('Instances', name, paths.instances(cluster), 'containers virtual machines vms'),
+      page(
+        'Timeline',
+        name,
+        paths.timeline(cluster),
+        'history incident export report notes availability uptime',
+      ),
+      page('Resilience', name, paths.resilience(cluster), 'what if failures capacity healing findings'),
+      page('Maintenance', name, paths.maintenance(cluster), 'rolling reboot update patch runs'),
+      page('Compare two times', name, reviewPaths.compare(cluster, null, null), 'differences diff'),
+      page('Wall', name, paths.wall(cluster)),
+    );
+  }
+  if (cluster === null || clusters.length > 1) {
+    pages.push(
+      page('All clusters', '', paths.home),
+      page('Timeline', 'all clusters', paths.timeline(), 'history changes'),
+      page('Wall', 'all clusters', paths.wall()),
+    );
+  }
+  pages.push(
+    page('Incidents', 'silences, channels', paths.incidents, 'alerts notifications acknowledge outages'),
+    page('Set up a wall display', 'settings, QR code', paths.wallHelp, 'tv kiosk screen alert sound'),
+    ...(canAddCluster ? [page('Add cluster', '', paths.enrol, 'token enrol enroll new connect')] : []),
+    page('Settings', 'clusters, access, storage', paths.settings, 'certificates endpoints actions rights'),
+    page('Access', 'settings', '/settings/access', 'log in login users accounts sso https tls'),
+    page('Tokens and displays', 'settings', '/settings/tokens', 'api links revoke'),
+    page('Storage', 'settings', '/settings/storage', 'database retention record history'),
+    page('About', 'settings', '/settings/about', 'version configuration'),
+    page('Audit log', 'user activity', paths.audit),
+    page('Help', '', paths.help, 'docs manual'),
+  );
+  return pages;
+}
+
+const capitalize = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
+
+const clusterEntries = ({ clusters, paths }: PaletteSources): PaletteEntry[] =>
+  clusters
+    .map(({ key, name }) => ({ ...linkEntry('Clusters', name, '', paths.cluster(key)), cluster: key }))
+    .toSorted((a, b) => compareNatural(a.name, b.name));
+
+/** Members of the current cluster come first. */
+function memberEntries({ clusters, here, actions, paths }: PaletteSources): PaletteEntry[] {
+  // If the user cannot start actions, these search terms find the member page, which shows the equivalent CLI
+  // commands.
+  const keywords = actions === null ? 'commands evacuate restore' : '';
+  const currentFirst = clusters.toSorted(
+    (a, b) =>
+      Number(b.key === here.cluster) - Number(a.key === here.cluster) || compareNatural(a.name, b.name),
+  );
+  return currentFirst.flatMap(({ key, name: context, members }) =>
+    members.toSorted(compareNatural).map((name) => ({
+      ...linkEntry('Members', name, context, paths.member(key, name)),
+      keywords,
+      cluster: key,
+      member: name,
+    })),
+  );
+}
+
+function instanceEntries({ clusters, instances, paths }: PaletteSources): PaletteEntry[] {
+  const names = new Map(clusters.map(({ key, name }) => [key, name]));
+  return instances.map(({ cluster, name, project, location, addresses = [] }) => {
+    const where = names.size > 1 ? `${location}, ${names.get(cluster) ?? cluster}` : location;
+    return {
+      ...linkEntry('Instances', name, where, paths.instance(cluster, project, name)),
+      id: `Instances ${cluster}/${project}/${name}`,
+      keywords: project,
+      addresses,
+    };
+  });
+}
+
+const action = (name: string, context: string, command: PaletteCommand): PaletteEntry => ({
+  id: `Actions ${name}`,
+  group: 'Actions',
+  name,
+  context,
+  target: { command },
+});
+
+export const actionEntries = (actions: readonly PaletteAction[]): PaletteEntry[] =>
+  actions.map(({ offer, context, suggested }) => ({
+    ...action(`${offer.label} ${offer.name}`.trim(), offer.disabledReason ?? context, { offer }),
+    id: `Actions ${JSON.stringify(offer.preset)}`,
+    searchOnly: !suggested,
+  }));
+
+const sessionEntries = (name: string): PaletteEntry[] => [
+  action('Log out', name, 'log-out'),
+  action('Log out everywhere', name, 'log-out-everywhere'),
+];
+
+const ACTIONS: readonly PaletteEntry[] = [
+  action('Return to live', 'time', 'live'),
+  action('Copy link to this view', '', 'copy-link'),
+  action('Copy permalink', 'link to the current time', 'copy-link-to-now'),
+  action('Go to time…', 'past, history', 'moment'),
+  action('Light theme', 'colors', { theme: 'light' }),
+  action('Dark theme', 'colors', { theme: 'dark' }),
+  action('System theme', 'colors', { theme: 'system' }),
+  action('Times in UTC', 'time zone', { zone: 'utc' }),
+  action('Local time', 'time zone', { zone: 'local' }),
+  action('Choose time zone…', '', 'zones'),
+  action('Keyboard shortcuts', 'help', 'help'),
+];
+
+/** Entries that are preprocessed so that searching is fast enough to run on every keystroke. */
+export type PaletteIndex = readonly { entry: PaletteEntry; target: RankTarget }[];
+
+export const toIndex = (entries: readonly PaletteEntry[]): PaletteIndex =>
+  entries.map((entry) => ({
+    entry,
+    target: toRankTarget(
+      entry.name,
+      `${entry.context} ${entry.keywords ?? ''} ${entry.group}`,
+      entry.addresses,
+    ),
+  }));
+
+/** Rendering more results would make typing lag. */
+export const MAX_RESULTS = 50;
+
+/** `hidden` is the number of matches beyond `MAX_RESULTS`. */
+export type PaletteResults = { groups: { value: PaletteGroup; items: PaletteEntry[] }[]; hidden: number };
+
+/** Breaks ties when results are truncated: small groups take priority over large ones. */
+const GROUP_PRIORITY: readonly PaletteGroup[] = ['Pages', 'Actions', 'Clusters', 'Members', 'Instances'];
+/** The display order of groups that match equally well, for example when the query is empty. */
+const GROUP_ORDER: readonly PaletteGroup[] = ['Pages', 'Clusters', 'Members', 'Actions', 'Instances'];
+
+/** Returns the matches, best first within each group. Groups are ordered by their best match. */
+export function find(typed: string, index: PaletteIndex): PaletteResults {
+  const isEmptyQuery = typed.trim() === '';
+  const matches = index.flatMap(({ entry, target }) => {
+    if (isEmptyQuery && entry.searchOnly === true) return [];
+    const rank = rankOf(typed, target);
+    return rank === null ? [] : [{ entry, rank }];
+  });
+  const best = matches
+    .toSorted(
+      (a, b) =>
+        a.rank - b.rank || GROUP_PRIORITY.indexOf(a.entry.group) - GROUP_PRIORITY.indexOf(b.entry.group),
+    )
+    .slice(0, MAX_RESULTS);
+  const groups = GROUP_ORDER.flatMap((value) => {
+    const ofGroup = best.filter(({ entry }) => entry.group === value);
+    const [first] = ofGroup;
+    return first === undefined ? [] : [{ value, rank: first.rank, items: ofGroup.map(({ entry }) => entry) }];
+  });
+  return {
+    groups: groups.toSorted((a, b) => a.rank - b.rank).map(({ value, items }) => ({ value, items })),
+    hidden: matches.length - best.length,
+  };
+}

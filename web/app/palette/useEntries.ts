@@ -1,0 +1,109 @@
+import { useQuery } from '@tanstack/react-query';
+import { useMemo } from 'react';
+import { useParams } from 'react-router';
+import { canLogOut } from '../../lib/access/can-log-out.ts';
+import { actionsQuery } from '../../core/api/cluster-actions.ts';
+import { useInstallation } from '../../core/api/installation.ts';
+import { useNow, useViewer } from '../../core/api/live-context.tsx';
+import { clusterQuery, clustersQuery } from '../../core/api/queries.ts';
+import { clusterInstancesQuery } from '../../core/api/member-queries.ts';
+import { searchQuery } from '../../core/api/search.ts';
+import { pageAssessment } from '../../lib/status/page-assessment.ts';
+import { useStableValue } from '../../ui/useStableValue.ts';
+import { useAt } from '../../core/url/at.tsx';
+import { usePaths } from '../../core/url/paths.ts';
+import { useCluster } from '../../core/components/useCluster.tsx';
+import { clusterPaletteActions, actionsForQuery } from './palette-actions.ts';
+import { type PaletteIndex, allEntries, actionEntries, toIndex } from './entries.ts';
+import { addressesOf } from '~domain/instances/instance.ts';
+
+type Entries = {
+  index: PaletteIndex;
+  /** The state of the search in other clusters, and the number of matches that it omitted. */
+  search: { state: 'done' | 'under way' | 'failed'; more: number };
+};
+
+/** Combines the entries of the current cluster with the proxy's search results for other clusters. */
+export function useEntries(typed: string): Entries {
+  const paths = usePaths();
+  const { cluster: pageCluster = null, member = null } = useParams();
+  const cluster = useCluster() ?? null;
+  const { data: list } = useQuery(clustersQuery());
+  const at = useAt();
+  const viewer = useViewer();
+  const { canAddCluster } = useInstallation();
+  const loggedIn = viewer !== null && canLogOut(viewer) ? (viewer.name ?? viewer.by) : null;
+  const { data: view } = useQuery({ ...clusterQuery(pageCluster ?? '', at), enabled: false });
+  const summaries = list?.clusters ?? [];
+  const hasOtherClusters = summaries.some(({ key }) => key !== pageCluster);
+  const search = useQuery({
+    ...searchQuery(typed.trim(), pageCluster),
+    enabled: hasOtherClusters && typed.trim() !== '',
+    // Keep the previous results while loading, because some of them still match.
+    placeholderData: (before) => before,
+  });
+  const searchResults = typed.trim() === '' ? undefined : search.data;
+  const memberNames = view?.snapshot.members.map(({ server_name }) => server_name) ?? [];
+  // The cluster data changes with every update but the names rarely do, so keep this array stable.
+  const clusters = useStableValue(
+    summaries.map(({ key, name }) => ({
+      key,
+      name,
+      members:
+        key === pageCluster
+          ? memberNames
+          : (searchResults?.members ?? []).filter((each) => each.cluster === key).map((each) => each.name),
+    })),
+  );
+  const { data: instancesResponse } = useQuery({
+    ...clusterInstancesQuery(pageCluster ?? '', at),
+    enabled: pageCluster !== null,
+    // The stream does not invalidate this query once the user leaves the cluster, so do not cache it.
+    gcTime: 0,
+  });
+  const instances = useMemo(
+    () => [
+      ...(instancesResponse?.value ?? []).map((instance) => ({
+        cluster: pageCluster ?? '',
+        name: instance.name,
+        project: instance.project,
+        location: instance.location,
+        addresses: addressesOf(instance),
+      })),
+      ...(searchResults?.instances ?? []),
+    ],
+    [instancesResponse, pageCluster, searchResults],
+  );
+  const { data: actions } = useQuery({
+    ...actionsQuery(pageCluster ?? ''),
+    enabled: pageCluster !== null && at === 'live',
+  });
+  const nowMs = useNow();
+  const offerContext = view && {
+    snapshot: view.snapshot,
+    verdict: pageAssessment(view, nowMs, false).verdict,
+    nowMs,
+  };
+  const mayAct = offerContext !== undefined && actions?.refusal === null;
+  const paletteActions = useStableValue(mayAct ? clusterPaletteActions(offerContext, member) : null);
+  const queryActions = useStableValue(
+    mayAct ? actionsForQuery(typed, instancesResponse?.value ?? [], offerContext, member) : [],
+  );
+  const baseIndex = useMemo(() => {
+    const here = { cluster, member, past: at !== 'live' };
+    return toIndex(
+      allEntries({ clusters, instances, here, actions: paletteActions, loggedIn, canAddCluster, paths }),
+    );
+  }, [clusters, instances, cluster, member, at, paletteActions, loggedIn, canAddCluster, paths]);
+  const index = useMemo(
+    () => [...baseIndex, ...toIndex(actionEntries(queryActions))],
+    [baseIndex, queryActions],
+  );
+  return {
+    index,
+    search: {
+      state: search.isError ? 'failed' : search.isFetching ? 'under way' : 'done',
+      more: searchResults?.more ?? 0,
+    },
+  };
+}

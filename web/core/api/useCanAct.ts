@@ -1,0 +1,10 @@
+import { useQuery } from '@tanstack/react-query';
+import { actionsQuery } from './cluster-actions.ts';
+import { useAt } from '../url/at.tsx';
+
+/** Whether the user may start actions on the cluster. Always false while viewing history. */
+export function useCanAct(cluster: string): boolean {
+  const live = useAt() === 'live';
+  const { data } = useQuery({ ...actionsQuery(cluster), enabled: live && cluster !== '' });
+  return live && data?.refusal === null;
+}

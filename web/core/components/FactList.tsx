@@ -1,0 +1,31 @@
+/** A list of labeled values. Unknown values appear as a dash, never as zero. */
+import type { ReactNode } from 'react';
+import { LongText } from '../../ui/LongText.tsx';
+
+export function FactList({ children }: { children: ReactNode }) {
+  return (
+    <dl className="grid grid-cols-[8.5rem_minmax(0,1fr)] gap-x-4 gap-y-1.5 px-5 py-3 max-sm:grid-cols-[7rem_minmax(0,1fr)]">
+      {children}
+    </dl>
+  );
+}
+
+export function Fact({ label, children }: { label: string; children: ReactNode }) {
+  return (
+    <>
+      <dt className="text-faint">{label}</dt>
+      <dd>{children ?? <Unknown />}</dd>
+    </>
+  );
+}
+
+/** A labeled value that contains untrusted text from the cluster. */
+export function TextFact({ label, text }: { label: string; text: string | null }) {
+  return (
+    <Fact label={label}>
+      {text === null || text === '' ? <Unknown /> : <LongText text={text} label={label} />}
+    </Fact>
+  );
+}
+
+export const Unknown = () => <span className="text-faint">–</span>;

@@ -1,0 +1,49 @@
+import type { ClusterIdentity, PartState } from '~wire/snapshot.ts';
+import { useInvocation } from '../api/installation.ts';
+import { type PollTopic, pollStatusMessage } from '../../lib/status/poll-messages.ts';
+import { DocLink } from '../../ui/DocLink.tsx';
+import { Timestamp } from './time/Timestamp.tsx';
+
+type PollStatusNoteProps = {
+  topic: PollTopic;
+  part: PartState;
+  cluster: ClusterIdentity;
+  nowMs: number;
+  /** Replaces the default name of the missing data in the message, for example with "load". */
+  subject?: string;
+  className?: string;
+};
+
+/** Explains why polled data is missing or stale, and how to fix it. Renders nothing if the poll succeeded. */
+export function PollStatusNote({
+  topic,
+  part,
+  cluster,
+  nowMs,
+  subject,
+  className = 'text-sm text-soft',
+}: PollStatusNoteProps) {
+  const message = pollStatusMessage(topic, part, cluster, useInvocation(), subject);
+  if (message === null) return null;
+  return (
+    <p className={className}>
+      {message}
+      {part.status === 'failed' && part.observedAtMs !== null && (
+        <>
+          {' '}
+          Last updated at <Timestamp atMs={part.observedAtMs} nowMs={nowMs} />.
+        </>
+      )}
+      {part.status === 'refused' && (
+        <>
+          {' '}
+          {part.failure?.kind === 'untrusted' ? (
+            <DocLink page="troubleshooting#common-problems">Troubleshoot</DocLink>
+          ) : (
+            <DocLink page="enrollment#which-token">How to grant access</DocLink>
+          )}
+        </>
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,61 @@
+import { Link, useParams } from 'react-router';
+import type { ReasonSubject } from '~wire/verdict.ts';
+import { splitAtNames } from '../../lib/text/untrusted-text.ts';
+import { keepUnits } from '../../lib/text/keep-units.ts';
+import { usePaths } from '../url/paths.ts';
+
+type SentenceProps = {
+  text: string;
+  members: readonly string[];
+  subjects?: readonly ReasonSubject[] | undefined;
+  /** The member whose page this is. */
+  unlinked?: string | undefined;
+  /** For pages whose URL names no cluster. */
+  cluster?: string;
+};
+
+const PUNCTUATION = /^[.,:;)]+/;
+
+/** A status sentence in which member and instance names link to their pages. */
+export function Sentence({ text, members, subjects = [], unlinked, cluster: given }: SentenceProps) {
+  const paths = usePaths();
+  const { cluster = given ?? '' } = useParams();
+  const links = new Map<string, string | null>();
+  for (const { kind, project = 'default', name } of subjects) {
+    if (kind !== 'instance' || !text.includes(name)) continue;
+    const path = paths.instance(cluster, project, name);
+    links.set(`${project}/${name}`, path);
+    // A name without a project refers to the default project, if an instance there has that name.
+    if (project === 'default' || !links.has(name)) links.set(name, path);
+  }
+  for (const name of members)
+    if (text.includes(name)) links.set(name, name === unlinked ? null : paths.member(cluster, name));
+  const pieces = splitAtNames(text, [...links.keys()]);
+  const punctuationAt = (index: number): string => {
+    const piece = pieces[index];
+    const followsName = piece?.name === false && pieces[index - 1]?.name === true;
+    return followsName ? (PUNCTUATION.exec(piece.text)?.[0] ?? '') : '';
+  };
+  return pieces.map((piece, index) => {
+    if (!piece.name) return keepUnits(piece.text.slice(punctuationAt(index).length));
+    const path = links.get(piece.text) ?? null;
+    return (
+      // Avoids a line break at a hyphen in the name, or before the punctuation that follows it.
+      <span key={index} className="inline-block max-w-full">
+        <bdi>
+          {path === null ? (
+            piece.text
+          ) : (
+            <Link
+              to={path}
+              className="underline decoration-1 underline-offset-[0.18em] decoration-edge hover:decoration-current"
+            >
+              {piece.text}
+            </Link>
+          )}
+        </bdi>
+        {punctuationAt(index + 1)}
+      </span>
+    );
+  });
+}

@@ -1,0 +1,111 @@
+import { useQuery } from '@tanstack/react-query';
+import { type ReactNode, useState } from 'react';
+import type { Display } from '~wire/display.ts';
+import { displaysQuery, revokeDisplay } from '../../api/displays.ts';
+import { useNow } from '../../api/live-context.tsx';
+import { Button } from '../../../ui/Button.tsx';
+import { Failure } from '../../../ui/Failure.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { RelativeTime } from '../time/RelativeTime.tsx';
+import { RevokeDialog } from './RevokeDialog.tsx';
+import { StackedTable } from '../StackedTable.tsx';
+
+type NamedCluster = { key: string; name: string };
+
+/** The clusters that a token or display link can access. */
+export function ClusterScope({
+  scope,
+  clusters,
+}: {
+  scope: Display['clusters'];
+  clusters: readonly NamedCluster[];
+}) {
+  if (scope === 'all') return <>all clusters</>;
+  const names = scope.map((key) => clusters.find((each) => each.key === key)?.name ?? key);
+  return <UntrustedText text={names.join(', ')} />;
+}
+
+type DisplayListProps = {
+  clusters: readonly NamedCluster[];
+  /** Shown if there is no active link. */
+  empty: ReactNode;
+};
+
+const COLUMNS = [
+  { head: 'Name' },
+  { head: 'Clusters' },
+  { head: 'Created' },
+  { head: 'Status' },
+  { head: 'Actions', width: 'w-28', isAction: true },
+];
+
+/** Lists and revokes display links. Revoked links are collapsed below the active ones. */
+export function DisplayList({ clusters, empty }: DisplayListProps) {
+  const nowMs = useNow('live');
+  const { data: displays, error } = useQuery(displaysQuery());
+  const [revoking, setRevoking] = useState<Display | null>(null);
+  const active = displays?.filter(({ revokedAtMs }) => revokedAtMs === null) ?? [];
+  const revoked = displays?.filter(({ revokedAtMs }) => revokedAtMs !== null) ?? [];
+  const rowOf = (display: Display) => ({
+    key: display.id,
+    cells: [
+      <UntrustedText key="name" text={display.name} />,
+      <ClusterScope key="clusters" scope={display.clusters} clusters={clusters} />,
+      <span key="created">
+        <RelativeTime atMs={display.madeAtMs} nowMs={nowMs} />
+        <UntrustedText prefix=" by " text={display.madeBy} />
+      </span>,
+      display.revokedAtMs === null ? (
+        <LastSeen key="status" atMs={display.lastSeenAtMs} nowMs={nowMs} />
+      ) : (
+        <span key="status">
+          revoked <RelativeTime atMs={display.revokedAtMs} nowMs={nowMs} />
+        </span>
+      ),
+      display.revokedAtMs === null ? (
+        <Button
+          key="revoke"
+          look="small"
+          aria-label={`Revoke ${display.name}`}
+          onClick={() => setRevoking(display)}
+        >
+          Revoke
+        </Button>
+      ) : null,
+    ],
+  });
+  return (
+    <>
+      <Failure of={error} className="px-5 py-3" />
+      {active.length > 0 && <StackedTable label="Display links" columns={COLUMNS} rows={active.map(rowOf)} />}
+      {displays !== undefined && active.length === 0 && empty}
+      {revoked.length > 0 && (
+        <details className="border-t border-line text-soft">
+          <summary className="cursor-pointer px-5 py-2">Revoked: {revoked.length}</summary>
+          <StackedTable label="Revoked display links" columns={COLUMNS} rows={revoked.map(rowOf)} />
+        </details>
+      )}
+      {revoking !== null && (
+        <RevokeDialog of={revoking} revoke={revokeDisplay()} onClose={() => setRevoking(null)}>
+          Screens that use this link lose access immediately and will need a new link. This cannot be undone.
+        </RevokeDialog>
+      )}
+    </>
+  );
+}
+
+/**
+ * The last-seen time is stored once an hour, so it has no finer resolution. The extra 10 minutes are a
+ * margin.
+ */
+const LAST_SEEN_RESOLUTION_MS = 70 * 60_000;
+
+function LastSeen({ atMs, nowMs }: { atMs: number | null; nowMs: number }) {
+  if (atMs === null) return <>never opened</>;
+  if (nowMs - atMs < LAST_SEEN_RESOLUTION_MS) return <>seen in the last hour</>;
+  return (
+    <>
+      last seen <RelativeTime atMs={atMs} nowMs={nowMs} />
+    </>
+  );
+}

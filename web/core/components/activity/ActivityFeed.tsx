@@ -1,0 +1,204 @@
+import { Fragment, memo, useDeferredValue, useMemo } from 'react';
+import type { RecordedChange } from '~wire/change.ts';
+import type { RecordedEvent, LifecycleEvent } from '~wire/event.ts';
+import { distinctActivity } from '~domain/activity/distinct.ts';
+import { actorOf } from '~domain/activity/operator.ts';
+import { foldMoves, instanceOf, instancesIn } from '~domain/instances/instance-events.ts';
+import { parseQualifiedName } from '~domain/instances/instance-name.ts';
+import { nameList } from '~domain/problems/phrases.ts';
+import { MINUTE_MS } from '~domain/time.ts';
+import type { Healing } from '../../../lib/activity/activity-healing.ts';
+import { type Activity, mergeActivity, rendersSame } from '../../../lib/activity/activity.ts';
+import { FAILOVER_TITLE, type RoleMove, describeMove } from '../../../lib/activity/failovers.ts';
+import { type NearbyInstances, describeEvents, nameOf } from '../../../lib/activity/format-event.ts';
+import { EmptyState } from '../../../ui/EmptyState.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { ActivityLine, ActivityLines, ChangeDescription } from './ActivityList.tsx';
+import { DocLink } from '../../../ui/DocLink.tsx';
+import { InstanceLink } from '../instances/InstanceLink.tsx';
+import { MaintenanceEntry } from './MaintenanceEntry.tsx';
+import { MemberLink } from '../MemberLink.tsx';
+
+type ActivityFeedProps = {
+  changes: readonly RecordedChange[];
+  events?: readonly RecordedEvent[];
+  nowMs: number;
+  /** Shows only this member's events and omits its name from each line. */
+  member?: string;
+  /** The name of the server software, for sentences about what it did. */
+  product?: string;
+  className?: string;
+};
+
+const NONE: readonly RecordedEvent[] = [];
+
+/** One short line for each thing that happened, newest first. The timeline has the details. */
+export function ActivityFeed(props: ActivityFeedProps) {
+  const { changes, events = NONE, nowMs, member, product = 'The cluster', className = '' } = props;
+  // Merge the events of each instance move before filtering by member, because they come from two different
+  // members.
+  const shown = useMemo(() => {
+    const own = foldMoves(events).filter((event) => member === undefined || involvesMember(event, member));
+    return distinctActivity(changes, own);
+  }, [changes, events, member]);
+  const nearby = useMemo(() => instancesIn(shown.events), [shown]);
+  const lines = useDeferredList(useMemo(() => mergeActivity(shown.changes, shown.events), [shown]));
+  if (lines.length === 0)
+    return (
+      <EmptyState title="No activity yet.">
+        Status changes and events appear here as they happen.{' '}
+        <DocLink page="dashboard#activity-operations-and-warnings">Learn more</DocLink>
+      </EmptyState>
+    );
+  return (
+    <ActivityLines className={className}>
+      {lines.map((line) => (
+        <Line key={line.key} line={line} nowMs={nowMs} member={member} product={product} nearby={nearby} />
+      ))}
+    </ActivityLines>
+  );
+}
+
+type LineProps = {
+  line: Activity;
+  nowMs: number;
+  member: string | undefined;
+  product: string;
+  nearby: NearbyInstances;
+};
+
+/** Memoized because the feed has hundreds of lines and few of them change with each clock tick. */
+const Line = memo(
+  function Line({ line, nowMs, member, product, nearby }: LineProps) {
+    return (
+      <ActivityLine atMs={line.atMs} nowMs={nowMs} brief>
+        {line.kind === 'changes' ? (
+          <ChangeDescription change={line.change} hideMember={line.change.member === member} brief />
+        ) : line.kind === 'failover' ? (
+          <RoleMoves moves={line.moves} />
+        ) : line.kind === 'healing' ? (
+          <HealingSentence healing={line} product={product} />
+        ) : line.kind === 'maintenance' ? (
+          <MaintenanceEntry group={line} member={member} nearby={nearby} />
+        ) : (
+          <Events events={line.events} member={member} nearby={nearby} />
+        )}
+      </ActivityLine>
+    );
+  },
+  (before, after) =>
+    before.member === after.member &&
+    before.nearby.length === after.nearby.length &&
+    before.product === after.product &&
+    // In every time zone, the date changes only on a minute boundary.
+    Math.floor(before.nowMs / MINUTE_MS) === Math.floor(after.nowMs / MINUTE_MS) &&
+    rendersSame(before.line, after.line),
+);
+
+function RoleMoves({ moves }: { moves: readonly RoleMove[] }) {
+  return (
+    <>
+      <p>{FAILOVER_TITLE}</p>
+      <p className="text-faint">
+        {moves.map((move, index) => (
+          <Fragment key={move.member}>
+            {index > 0 && ', '}
+            <MemberLink name={move.member} /> {describeMove(move, index)}
+          </Fragment>
+        ))}
+      </p>
+    </>
+  );
+}
+
+const MAX_NAMED_INSTANCES = 3;
+
+function HealingSentence({ healing: { first, instances }, product }: { healing: Healing; product: string }) {
+  const member = <MemberLink name={first.member ?? ''} className="font-semibold" />;
+  if (instances.length === 0)
+    return (
+      <p>
+        {product} evacuated {member} after its failure
+      </p>
+    );
+  const names = instances.map((name, index) => (
+    <Fragment key={name}>
+      {index > 0 && (index === instances.length - 1 ? ' and ' : ', ')}
+      <InstanceLink instance={parseQualifiedName(name)} label={name} className="font-semibold" />
+    </Fragment>
+  ));
+  return (
+    <p>
+      {product} restarted{' '}
+      {names.length > MAX_NAMED_INSTANCES ? (
+        <>
+          {names.length} instances of {member}
+        </>
+      ) : (
+        names
+      )}{' '}
+      on {names.length === 1 ? 'another member' : 'other members'}
+    </p>
+  );
+}
+
+type EventsProps = Pick<Extract<Activity, { kind: 'events' }>, 'events'> &
+  Pick<LineProps, 'member' | 'nearby'>;
+
+function Events({ events, member, nearby }: EventsProps) {
+  const { before, name, after } = describeEvents(events, nearby);
+  const [newest] = events;
+  const { action, source, location, project, requestor } = newest;
+  const names = [...new Set(events.toReversed().map((event) => nameOf(event, nearby)))];
+  const actor = actorOf(newest);
+  // The label of an instance already includes its project.
+  const showsProject = project !== 'default' && !source.startsWith('/1.0/instances/');
+  return (
+    <>
+      <p className="line-clamp-3 text-pretty">
+        {before}{' '}
+        {name !== '' && <InstanceLink instance={instanceOf(newest)} label={name} className="font-semibold" />}{' '}
+        <UntrustedText text={after} />
+        {action === 'instance-created' && location !== null && location !== member && (
+          <>
+            {' '}
+            on <MemberLink name={location} />
+          </>
+        )}
+        {showsProject && <UntrustedText prefix=" in project " text={project} />}
+        <span
+          className="text-faint"
+          title={
+            requestor === null || actor === null
+              ? undefined
+              : `${requestor.username} from ${requestor.address}`
+          }
+        >
+          <UntrustedText prefix=" by " text={actor} />
+        </span>
+      </p>
+      {name === '' && names.length > 1 && (
+        <p className="line-clamp-1 text-faint">
+          <UntrustedText text={nameList(names)} />
+        </p>
+      )}
+    </>
+  );
+}
+
+/** Enough lines to fill the visible part of the list. */
+const INITIAL_LINES = 25;
+
+/**
+ * Returns the start of the list for the first render and the full list afterwards, so that off-screen lines
+ * do not delay the first paint.
+ */
+const useDeferredList = <T,>(list: readonly T[]): readonly T[] =>
+  useDeferredValue(true, false) ? list : list.slice(0, INITIAL_LINES);
+
+/** Whether the member is the source or the target of the event. */
+const involvesMember = (event: LifecycleEvent, member: string): boolean =>
+  event.location === member ||
+  event.movedTo === member ||
+  event.maintenanceOf === member ||
+  event.source === `/1.0/cluster/members/${encodeURIComponent(member)}`;

@@ -1,0 +1,83 @@
+import { type ReactNode, lazy } from 'react';
+import { formatDuration } from '~domain/text/duration.ts';
+import type { Level } from '~wire/verdict.ts';
+import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { Suspense } from '../../../ui/Suspense.tsx';
+import { Sentence } from '../Sentence.tsx';
+import { StatusShape, TONES } from '../StatusShape.tsx';
+import { SinceWhen } from '../time/Timestamp.tsx';
+import type { ProblemsProps } from './Problems.tsx';
+import { splitReferences } from '../../../lib/manual.ts';
+import { DocLink } from '../../../ui/DocLink.tsx';
+
+/** A healthy cluster needs none of these. */
+const load = () => import('./Problems.tsx');
+const HeadlineButtons = lazy(async () => ({ default: (await load()).HeadlineButtons }));
+const Problems = lazy(async () => ({ default: (await load()).Problems }));
+
+type BandProps = ProblemsProps & {
+  level: Level;
+  /** Shown beside the headline. */
+  tools?: ReactNode;
+};
+
+/** States what is down and what to do about it, at the top of the overview and of a member's page. */
+export function Band(props: BandProps) {
+  const { board, level, items, member, tools, evidence } = props;
+  const [headline] = items;
+  if (headline === undefined) return null;
+  const { title, detail, members, subjects, sinceMs, problems } = headline;
+  const { label, shape } = LEVEL_STYLES[level];
+  const Heading = member === undefined ? 'h1' : 'h2';
+  const names = { members, subjects, unlinked: member };
+  return (
+    <section
+      aria-label="Verdict"
+      className={`${TONES[shape]} ${level === 'unknown' ? 'hatched' : ''} ${level === 'critical' ? 'tint-tone [--tint:12%]' : 'bg-surface'} min-w-0 rounded-md border border-line border-l-4 border-l-(--glow)`}
+    >
+      <div className="flex flex-wrap items-start justify-between gap-x-6 gap-y-2 py-3.5 pr-5 pl-4">
+        <div className="min-w-0 flex-[1_1_32rem]">
+          <Heading className="line-clamp-4 text-verdict font-medium tracking-[-0.012em] text-pretty">
+            <Sentence text={title} {...names} />
+          </Heading>
+          {/* The padding leaves room for the link to the evidence. */}
+          <p
+            className={`text-pretty text-soft md:text-lg ${problems.length > 0 || evidence ? 'md:pr-44' : ''}`}
+          >
+            <StatusShape shape={shape} className="mr-1.5 inline size-3.5 align-[-0.06em]" />
+            <span className="font-semibold text-tone">{label}</span>
+            {sinceMs !== null && sinceMs <= board.nowMs && headline.level !== 'notice' && (
+              <>
+                {' · '}
+                <SinceWhen of={headline} nowMs={board.nowMs} /> ({formatDuration(board.nowMs - sinceMs)})
+              </>
+            )}
+            {detail !== '' && ' · '}
+            {splitReferences(detail).map((part, index) =>
+              typeof part === 'string' ? (
+                <Sentence key={index} text={part} {...names} />
+              ) : (
+                <DocLink key={index} page={part.target}>
+                  Manual: {part.title}
+                </DocLink>
+              ),
+            )}
+          </p>
+        </div>
+        <div className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-2 empty:hidden md:pt-1">
+          {tools}
+          {(problems.length > 0 || board.view.snapshot.incident !== undefined) && (
+            <Suspense>
+              <HeadlineButtons board={board} item={headline} member={member} />
+            </Suspense>
+          )}
+        </div>
+      </div>
+      {(problems.length > 0 || items.length > 1 || evidence !== undefined) && (
+        <Suspense>
+          <Problems {...props} />
+        </Suspense>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,85 @@
+import { type ReactNode, Suspense, lazy, useState } from 'react';
+import { formatInstant } from '../../../lib/time/instant.ts';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { useZone } from '../../url/display.tsx';
+import { Input } from '../../../ui/Field.tsx';
+import { ChartTable } from './ChartTable.tsx';
+import { TableSwitch } from './TableSwitch.tsx';
+import { type ChartData, hasValues, readingOf } from './chart-data.ts';
+
+/** Load the chart library only when there is data to draw. */
+const Chart = lazy(async () => ({ default: (await import('../../../ui/Chart.tsx')).Chart }));
+
+type ChartFigureProps = {
+  chart: ChartData;
+  timesMs: readonly number[];
+  at: number | null;
+  onMove(at: number | null): void;
+  nowMs: number;
+  /** Shown instead of a chart that has no data. */
+  empty: ReactNode;
+};
+
+/** Shows a chart with the values at the crosshair, or the same data as a table. */
+export function ChartFigure({ chart, timesMs, at, onMove, nowMs, empty }: ChartFigureProps) {
+  const zone = useZone();
+  const [asTable, setAsTable] = useState(false);
+  const last = Math.max(timesMs.length - 1, 0);
+  const timeMs = at === null ? undefined : timesMs[at];
+  const when = timeMs === undefined ? 'latest' : formatInstant(timeMs, zone, nowMs);
+  const readings = readingOf(chart, at);
+  const hasData = hasValues(chart);
+  return (
+    <figure aria-label={chart.title} className="flex min-w-0 flex-col gap-1">
+      <figcaption className="flex min-h-7 flex-wrap items-center gap-x-3 gap-y-1">
+        <h3 className="font-semibold">{chart.title}</h3>
+        {chart.note !== null && <span className="text-sm text-faint">{chart.note}</span>}
+        {hasData && <TableSwitch on={asTable} onChange={setAsTable} subject={chart.title} />}
+      </figcaption>
+      {!hasData && empty}
+      {hasData && asTable && <ChartTable chart={chart} timesMs={timesMs} nowMs={nowMs} />}
+      {hasData && !asTable && (
+        <>
+          <p aria-hidden="true" className="flex min-h-[1.125rem] flex-wrap gap-x-4 text-sm text-soft">
+            <span className="text-faint">{when}</span>
+            {chart.lines.map(({ label, color, dash }, index) => (
+              <span key={label} className="flex min-w-0 items-center gap-1.5">
+                <span
+                  className={`w-3.5 shrink-0 border-t-2 ${dash === undefined ? '' : 'border-dashed'}`}
+                  style={{ borderColor: `var(${color})` }}
+                />
+                <UntrustedText text={label} className="one-line max-w-40" />
+                <span className="text-ink">{readings[index]?.text}</span>
+              </span>
+            ))}
+          </p>
+          <div className="relative mt-auto rounded-sm outline-offset-2 outline-accent has-focus-visible:outline-2">
+            {/* This slider lets keyboard and screen reader users move the chart's crosshair. */}
+            <Input
+              type="range"
+              aria-label={`${chart.title} over time`}
+              max={last}
+              value={at ?? last}
+              aria-valuetext={[when, ...readings.map(({ label, text }) => `${label} ${text}`)].join(', ')}
+              onChange={({ target }) => onMove(Number(target.value))}
+              onBlur={() => onMove(null)}
+              className="sr-only size-px! p-0!"
+            />
+            <Suspense fallback={<div className="h-42" />}>
+              <Chart
+                timesMs={timesMs}
+                lines={chart.lines}
+                zone={zone}
+                atLeast={chart.atLeast}
+                format={chart.format}
+                at={at}
+                onMove={onMove}
+                {...(chart.increments !== undefined && { increments: chart.increments })}
+              />
+            </Suspense>
+          </div>
+        </>
+      )}
+    </figure>
+  );
+}

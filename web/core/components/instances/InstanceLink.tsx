@@ -1,0 +1,29 @@
+import { Link, useParams } from 'react-router';
+import type { InstanceRef } from '~wire/instance-problem.ts';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { usePaths } from '../../url/paths.ts';
+import { useCluster } from '../useCluster.tsx';
+
+/** `cluster` defaults to the cluster of the current page. */
+type InstanceLinkProps = {
+  instance: InstanceRef | null;
+  label: string;
+  cluster?: string | undefined;
+  className?: string;
+};
+
+/** Links to an instance's page. The label is plain text if `instance` is null. */
+export function InstanceLink({ instance, label, cluster, className = '' }: InstanceLinkProps) {
+  const current = useCluster();
+  const { cluster: own = current ?? '' } = useParams();
+  const paths = usePaths();
+  if (instance === null) return <UntrustedText text={label} className={className} />;
+  return (
+    <Link
+      to={paths.instance(cluster ?? own, instance.project, instance.name)}
+      className={`hover:text-accent hover:underline ${className}`}
+    >
+      <UntrustedText text={label} />
+    </Link>
+  );
+}

@@ -1,0 +1,285 @@
+import type { UseQueryResult } from '@tanstack/react-query';
+import { type ReactNode, useCallback, useMemo, useState } from 'react';
+import { areInstancesLive } from '~domain/freshness.ts';
+import { describeLongInterval, describeReducedCoverage } from '~domain/instances/instance-coverage.ts';
+import { addressesOf, instanceId } from '~domain/instances/instance.ts';
+import type { InstancesResponse } from '~wire/detail.ts';
+import type { InstanceProblem } from '~wire/instance-problem.ts';
+import type { InstanceUsageResponse } from '~wire/instance-usage.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
+import type { ClusterIdentity, SlowPolls } from '~wire/snapshot.ts';
+import type { Filter } from '../../../lib/rows.ts';
+import { isInAccessNotice } from '../../../lib/access/access-topics.ts';
+import { formatCount } from '../../../lib/text/units.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { EmptyState } from '../../../ui/EmptyState.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { Panel } from '../../../ui/Panel.tsx';
+import { useAt } from '../../url/at.tsx';
+import { FILTER, toggleStatus } from '../../url/filters.ts';
+import { INSTANCE_SORT, type InstanceColumn } from '../../url/instances.ts';
+import { useParam } from '../../url/param.ts';
+import { ActionsMenu } from '../../../features/actions/ActionsMenu.tsx';
+import { instanceOffers } from '../../../features/actions/offers.ts';
+import { useCanAct } from '../../api/useCanAct.ts';
+import { DocLink } from '../../../ui/DocLink.tsx';
+import { QueryStatusNote } from '../QueryStatusNote.tsx';
+import { StatusShape } from '../StatusShape.tsx';
+import { TextFilter } from '../TextFilter.tsx';
+import { InstanceShape } from './InstanceStatus.tsx';
+import { InstancesDenied, NoInstances } from './NoInstances.tsx';
+import { UsageNote } from './UsageNote.tsx';
+import { InstanceTable } from './InstanceTable.tsx';
+import { WatchMenu } from './WatchMenu.tsx';
+import { useInstanceFilter } from './useInstanceFilter.ts';
+import {
+  HAS_PROBLEM,
+  type InstanceRow,
+  UNWATCHED,
+  countStatuses,
+  kindOf,
+  rowFromUsage,
+  sortInstances,
+  statusesOf,
+  toRows,
+} from './instance-rows.ts';
+
+type InstanceListProps = {
+  query: Pick<UseQueryResult<InstancesResponse>, 'error' | 'data'>;
+  usage: Pick<UseQueryResult<InstanceUsageResponse>, 'error' | 'data'>;
+  problems: readonly InstanceProblem[] | undefined;
+  records?: readonly ProblemRecord[] | undefined;
+  polls: SlowPolls;
+  cluster: ClusterIdentity;
+  nowMs: number;
+  columns: readonly InstanceColumn[];
+  title?: string;
+  emptyMessage: string;
+  /** Shown above the table. */
+  note?: ReactNode;
+};
+
+const NONE: readonly never[] = [];
+
+/** The columns that the metrics provide. */
+const METRICS_COLUMNS: ReadonlySet<InstanceColumn> = new Set(['name', 'member', 'project', 'cpu', 'memory']);
+
+/** A filterable, sortable list of instances. */
+export function InstanceList({
+  query,
+  usage,
+  problems = NONE,
+  records,
+  polls,
+  cluster,
+  nowMs,
+  columns,
+  title = 'Instances',
+  emptyMessage,
+  note,
+}: InstanceListProps) {
+  const [filter, setFilter] = useParam(FILTER);
+  const [sort, setSort] = useParam(INSTANCE_SORT);
+  const instances = query.data?.value ?? NONE;
+  const readings = usage.data?.value ?? NONE;
+  const part = query.data?.part;
+  const metricsOnly = part?.status === 'refused' && instances.length === 0 && readings.length > 0;
+  const all = useMemo(
+    () => (metricsOnly ? readings.map(rowFromUsage) : toRows(instances, readings, problems, records)),
+    [metricsOnly, instances, readings, problems, records],
+  );
+  const { rows, isSettled, caveat } = useInstanceFilter(cluster.key, all, filter);
+  const shown = useMemo(() => sortInstances(rows, sort), [rows, sort]);
+  const count =
+    shown.length === all.length || !isSettled
+      ? formatCount(all.length)
+      : `${formatCount(shown.length)} of ${formatCount(all.length)}`;
+  const visibleColumns = useMemo(
+    () =>
+      columns.filter((column) => (metricsOnly ? METRICS_COLUMNS.has(column) : isColumnUseful(column, all))),
+    [columns, all, metricsOnly],
+  );
+  const hasData = metricsOnly || (query.data !== undefined && query.data.value !== null);
+  const maySelect = useAt() === 'live' && !metricsOnly;
+  const mayAct = useCanAct(cluster.key);
+  const [keys, setKeys] = useState<ReadonlySet<string>>(new Set());
+  const onSelect = useCallback(
+    (key: string, isSelected: boolean) =>
+      setKeys(
+        (before) => new Set(isSelected ? [...before, key] : [...before].filter((each) => each !== key)),
+      ),
+    [],
+  );
+  // Actions never apply to selected rows that the filter hides.
+  const selected =
+    keys.size === 0 || !maySelect ? NONE : shown.filter((instance) => keys.has(instanceId(instance)));
+  const isDenied = part !== undefined && isInAccessNotice('instances', part) && all.length === 0;
+  const isOutdated = !areInstancesLive(polls.instances, nowMs);
+  const coverage = describeReducedCoverage(polls, nowMs) ?? describeLongInterval(polls);
+  const tools = (
+    <>
+      <InstanceFilters all={all} filter={filter} onFilter={setFilter} />
+      {/* The summary and the selection share one fixed-size slot, so that selecting never moves the table. */}
+      <div
+        className={`flex h-7 items-center gap-2 text-sm md:ml-auto md:justify-end ${maySelect ? 'w-88 max-w-full' : 'max-md:hidden'}`}
+      >
+        {selected.length === 0 ? (
+          <UntrustedText text={describeKinds(all)} className="one-line text-faint" />
+        ) : (
+          <>
+            <p role="status" className="font-medium whitespace-nowrap">
+              {formatCount(selected.length)} selected
+            </p>
+            <Button
+              look="link"
+              aria-label="Clear selection"
+              onClick={() => setKeys(new Set())}
+              className="h-6 shrink-0"
+            >
+              Clear
+            </Button>
+            <WatchMenu cluster={cluster.key} instances={selected} />
+            {mayAct && (
+              <ActionsMenu
+                about="selected instances"
+                getOffers={(context) => instanceOffers(selected, context, all)}
+              />
+            )}
+          </>
+        )}
+      </div>
+    </>
+  );
+  return (
+    <Panel title={title} count={hasData && !isDenied ? count : ''} tools={hasData && all.length > 0 && tools}>
+      {metricsOnly && (
+        <p className="border-b border-line px-5 py-2.5 text-sm text-soft">
+          Rollcall's certificate can read metrics but cannot list instances. Only running instances are shown,
+          and unexpected stops are not detected.{' '}
+          <DocLink page="enrollment#which-token">Compare the access levels</DocLink>
+        </p>
+      )}
+      {isDenied && <InstancesDenied cluster={cluster} />}
+      {!metricsOnly && !isDenied && part?.status !== 'ok' && (
+        <QueryStatusNote query={query} part={part} topic="instances" cluster={cluster} nowMs={nowMs} />
+      )}
+      {part?.status === 'ok' && (isOutdated || query.error !== null) && (
+        <p role="status" className="border-b border-line px-5 py-2.5 text-sm text-soft">
+          This list may be out of date.{' '}
+          {query.error === null
+            ? 'Rollcall has not read the latest changes yet.'
+            : `Failed to refresh: ${query.error.message}`}
+        </p>
+      )}
+      {coverage !== null && (
+        <p className="border-b border-line px-5 py-2.5 text-sm text-soft">
+          {coverage} <DocLink page="instances#reduced-coverage">About coverage</DocLink>
+        </p>
+      )}
+      {all.length > 0 && note}
+      {all.length > 0 && (
+        <UsageNote query={usage} className="border-b border-line px-5 py-2.5 text-sm text-soft" />
+      )}
+      {all.length > 0 && caveat !== '' && (
+        <p role="status" className="border-b border-line px-5 py-2.5 text-sm text-soft">
+          {caveat}
+        </p>
+      )}
+      {hasData && !isDenied && all.length === 0 && <NoInstances title={emptyMessage} cluster={cluster} />}
+      {all.length > 0 && shown.length === 0 && isSettled && (
+        <EmptyState
+          title="No matching instances."
+          action={
+            <Button onClick={() => setFilter({ text: '', statuses: [] })}>
+              Show all {formatCount(all.length)}
+            </Button>
+          }
+        />
+      )}
+      {shown.length > 0 && (
+        <InstanceTable
+          instances={shown}
+          columns={visibleColumns}
+          sort={sort}
+          onSort={setSort}
+          nowMs={nowMs}
+          selected={maySelect ? keys : undefined}
+          onSelect={onSelect}
+        />
+      )}
+    </Panel>
+  );
+}
+
+/** Hides uninformative columns: most clusters have one architecture, and history has only static addresses. */
+function isColumnUseful(column: InstanceColumn, all: readonly InstanceRow[]): boolean {
+  if (column === 'address') return all.some((instance) => addressesOf(instance).length > 0);
+  if (column === 'cpu' || column === 'memory') return all.some(({ usage }) => usage !== undefined);
+  if (column === 'architecture') return new Set(all.map(({ architecture }) => architecture)).size > 1;
+  return true;
+}
+
+const TRAITS = new Map([
+  [HAS_PROBLEM, 'With a problem'],
+  [UNWATCHED, 'Unwatched'],
+]);
+
+type InstanceFiltersProps = { all: readonly InstanceRow[]; filter: Filter; onFilter(filter: Filter): void };
+
+function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
+  const counts = countStatuses(all);
+  const absentStatuses = filter.statuses.filter(
+    (status) => !TRAITS.has(status) && !counts.some(([counted]) => counted === status),
+  );
+  const traits = [...TRAITS]
+    .map(([trait, label]) => ({
+      trait,
+      label,
+      count: all.filter((row) => statusesOf(row).includes(trait)).length,
+    }))
+    .filter(({ trait, count }) => count > 0 || filter.statuses.includes(trait));
+  return (
+    <>
+      <TextFilter
+        label="Filter instances"
+        placeholder="Text or user.KEY=VALUE"
+        text={filter.text}
+        onChange={(text) => onFilter({ ...filter, text })}
+      />
+      <div role="group" aria-label="Filter by status" className="flex min-w-0 flex-wrap items-center gap-1.5">
+        {[...counts, ...absentStatuses.map((status) => [status, 0] as const)].map(([status, count]) => (
+          <Button
+            look="tool"
+            key={status}
+            aria-pressed={filter.statuses.includes(status)}
+            onClick={() => onFilter(toggleStatus(filter, status))}
+            className="max-w-56"
+          >
+            <InstanceShape status={status} />
+            <UntrustedText text={status} className="one-line" />
+            <span className="text-faint">{formatCount(count)}</span>
+          </Button>
+        ))}
+        {traits.map(({ trait, label, count }) => (
+          <Button
+            look="tool"
+            key={trait}
+            aria-pressed={filter.statuses.includes(trait)}
+            onClick={() => onFilter(toggleStatus(filter, trait))}
+          >
+            {trait === HAS_PROBLEM && <StatusShape shape="attention" className="size-3" />}
+            {label} <span className="text-faint">{formatCount(count)}</span>
+          </Button>
+        ))}
+      </div>
+    </>
+  );
+}
+
+const describeKinds = (all: readonly InstanceRow[]): string =>
+  [...Map.groupBy(all, kindOf)]
+    .flatMap(([kind, group]) => (kind === '' ? [] : pluralize(group.length, kind)))
+    .join(', ');
+
+const pluralize = (count: number, kind: string): string =>
+  `${formatCount(count)} ${kind}${count === 1 ? '' : 's'}`;

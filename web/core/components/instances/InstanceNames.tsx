@@ -1,0 +1,108 @@
+import { Link } from 'react-router';
+import { areInstancesLive, isFresh } from '~domain/freshness.ts';
+import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { memberState } from '~domain/members/conclusion.ts';
+import type { Instance } from '~wire/instance.ts';
+import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import { compareNatural } from '../../../lib/text/natural.ts';
+import { shortenNames, textWidthRem } from '../../../lib/text/short-names.ts';
+import { ShortNamesContext, UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { usePaths } from '../../url/paths.ts';
+import { InstanceLink } from './InstanceLink.tsx';
+import { StatusShape } from '../StatusShape.tsx';
+import { useDashboard } from '../useDashboard.ts';
+import { InstanceShape } from './InstanceStatus.tsx';
+
+type InstanceNamesProps = {
+  member: Member;
+  /** The instances on the member. */
+  instances: readonly Instance[];
+  snapshot: ClusterSnapshot;
+  nowMs: number;
+  max: number;
+  /** Limits the names to one line of this width. */
+  widthRem?: number;
+};
+
+/** The icon and the gaps around a name. */
+const BESIDE_NAME_REM = 2;
+const MORE_LINK_REM = 1.5;
+
+/** The first name is always shown. */
+function countFitting(names: readonly string[], widthRem: number): number {
+  let usedRem = 0;
+  const tooWide = names.findIndex((name, index) => {
+    usedRem += textWidthRem(name) + BESIDE_NAME_REM;
+    return index > 0 && usedRem + (index < names.length - 1 ? MORE_LINK_REM : 0) > widthRem;
+  });
+  return tooWide < 0 ? names.length : tooWide;
+}
+
+/** Names a member's instances: those with a problem first, then the running ones. It renders flex items. */
+export function InstanceNames({
+  member,
+  instances,
+  snapshot,
+  nowMs,
+  max,
+  widthRem = Infinity,
+}: InstanceNamesProps) {
+  const paths = usePaths();
+  // The list still says Running in the first seconds of an outage.
+  const isLive =
+    isFresh(snapshot, snapshot, nowMs) &&
+    areInstancesLive(snapshot.rings.instances, nowMs) &&
+    memberState(member, snapshot, nowMs, false) !== 'offline';
+  // An instance that is down with its member has no problem of its own.
+  const down = useDashboard(snapshot.cluster.key)
+    .briefing.flatMap((item) => item.instances)
+    .flatMap((group) => (group.state === 'down' ? group.instances : []));
+  const failed = new Set([...down, ...(snapshot.instanceProblems ?? [])].map(qualifiedName));
+  const rankOf = (each: Instance): number =>
+    failed.has(qualifiedName(each)) || each.status === 'Error'
+      ? 0
+      : (each.lastKnown ?? each).status === 'Stopped'
+        ? 2
+        : 1;
+  const sorted = instances.toSorted(
+    (a, b) => rankOf(a) - rankOf(b) || compareNatural(qualifiedName(a), qualifiedName(b)),
+  );
+  const names = sorted.map(qualifiedName);
+  const shown = Math.min(max, countFitting(names, widthRem));
+  const more = sorted.length - shown;
+  return (
+    <ShortNamesContext value={shortenNames(names, widthRem - BESIDE_NAME_REM - MORE_LINK_REM)}>
+      {sorted.slice(0, shown).map((each) => {
+        const status = isLive ? each.status : 'Unknown';
+        return (
+          <span
+            key={qualifiedName(each)}
+            title={status}
+            className="relative flex min-w-0 items-center gap-1.5"
+          >
+            {status !== 'Unknown' && rankOf(each) === 0 ? (
+              <StatusShape shape={status === 'Running' ? 'attention' : 'offline'} className="size-3" />
+            ) : (
+              <InstanceShape status={status} />
+            )}
+            <InstanceLink
+              instance={each}
+              label={qualifiedName(each)}
+              className="one-line -outline-offset-2"
+            />
+            <UntrustedText text={status} className="sr-only" />
+          </span>
+        );
+      })}
+      {more > 0 && (
+        <Link
+          to={paths.member(snapshot.cluster.key, member.server_name, 'instances')}
+          aria-label={`+${more} more`}
+          className="relative min-w-6 shrink-0 text-accent -outline-offset-2 hover:underline"
+        >
+          +{more}
+        </Link>
+      )}
+    </ShortNamesContext>
+  );
+}

@@ -1,0 +1,85 @@
+import { useMemo } from 'react';
+import { instanceId } from '~domain/instances/instance.ts';
+import type { Sort } from '../../../lib/rows.ts';
+import { Checkbox } from '../../../ui/Field.tsx';
+import { LongTable } from '../../../ui/LongTable.tsx';
+import { INSTANCE_SORT, type InstanceColumn } from '../../url/instances.ts';
+import { INSTANCE_COLUMN_DEFS } from './instance-columns.tsx';
+import type { InstanceRow } from './instance-rows.ts';
+
+const AGE_REFRESH_MS = 10_000;
+const CHECKBOX_REM = 1.625;
+
+type InstanceTableProps = {
+  instances: readonly InstanceRow[];
+  columns: readonly InstanceColumn[];
+  sort: Sort<InstanceColumn | null>;
+  onSort(sort: Sort<InstanceColumn | null>): void;
+  nowMs: number;
+  /** The keys of the selected rows. Undefined hides the checkboxes. */
+  selected: ReadonlySet<string> | undefined;
+  onSelect(key: string, chosen: boolean): void;
+};
+
+export function InstanceTable(props: InstanceTableProps) {
+  const { instances, columns, sort, onSort, nowMs, selected, onSelect } = props;
+  const wideStatus = useMemo(() => instances.some(hasStatusDetail), [instances]);
+  const isDescribed = useMemo(() => instances.some(hasDescription), [instances]);
+  const filled = useMemo(
+    () => columns.filter((column) => column !== 'description' || isDescribed),
+    [columns, isDescribed],
+  );
+  const looks = useMemo(
+    () => ({
+      ...INSTANCE_COLUMN_DEFS,
+      status: { ...INSTANCE_COLUMN_DEFS.status, ...(wideStatus && { track: '12.5rem' }) },
+      name: {
+        ...INSTANCE_COLUMN_DEFS.name,
+        besideNameRem: selected === undefined ? 0 : CHECKBOX_REM,
+        cell: (instance: InstanceRow) =>
+          selected === undefined ? (
+            INSTANCE_COLUMN_DEFS.name.cell(instance, 0)
+          ) : (
+            <span className="flex h-6 md:h-5 items-center gap-0.5">
+              <Checkbox
+                aria-label={`Select ${instance.name}`}
+                checked={selected.has(instanceId(instance))}
+                onChange={(event) => onSelect(instanceId(instance), event.target.checked)}
+              />
+              <span className="one-line">{INSTANCE_COLUMN_DEFS.name.cell(instance, 0)}</span>
+            </span>
+          ),
+      },
+    }),
+    [selected, onSelect, wideStatus],
+  );
+  return (
+    <LongTable
+      label="Instances"
+      rows={instances}
+      keyOf={instanceId}
+      columns={filled}
+      columnDefs={looks}
+      head="name"
+      rowClassName={compactRow}
+      // Round the time, so that rows do not re-render on every clock tick.
+      nowMs={nowMs - (nowMs % AGE_REFRESH_MS)}
+      sort={sort}
+      onSort={(column) => onSort(INSTANCE_SORT.next(sort, column))}
+      estimateHeightPx={guessPx}
+      // Leaves room for the page header and a note, so that the last row can scroll into the window.
+      className="md:max-h-[max(20rem,100dvh-17rem)]"
+    />
+  );
+}
+
+const compactRow = (): string => 'compact-row';
+
+const hasDescription = ({ description, ephemeral, stateful }: InstanceRow): boolean =>
+  description !== '' || ephemeral || stateful;
+
+const hasStatusDetail = ({ problem, quiet, lastKnown }: InstanceRow): boolean =>
+  (problem ?? quiet ?? lastKnown) !== undefined;
+
+const guessPx = (instance: InstanceRow, stacked: boolean): number =>
+  stacked ? 65 : 35 + (hasStatusDetail(instance) ? 18 : 0);

@@ -1,0 +1,29 @@
+import { MINUTE_MS } from '~domain/time.ts';
+import type { InstanceUsage } from '~wire/instance-usage.ts';
+import { formatBytes, formatCpu } from '../../../lib/text/units.ts';
+import { useAt } from '../../url/at.tsx';
+import { DatedValue } from '../time/DatedValue.tsx';
+import { Unknown } from '../FactList.tsx';
+
+export type UsageMetric = 'cpu' | 'memory';
+
+/** Usage is read once a minute, and stored at a lower resolution. */
+const LIVE = { everyMs: MINUTE_MS };
+const STORED = { everyMs: 5 * MINUTE_MS };
+
+export const usageOf = (usage: InstanceUsage, metric: UsageMetric): number | null =>
+  metric === 'cpu' ? usage.cpuCores : usage.memoryBytes;
+
+type UsageValueProps = { usage: InstanceUsage | undefined; metric: UsageMetric; nowMs: number };
+
+/** An instance's CPU or memory usage, dimmed once it is stale. */
+export function UsageValue({ usage, metric, nowMs }: UsageValueProps) {
+  const live = useAt() === 'live';
+  const value = usage === undefined ? null : usageOf(usage, metric);
+  if (usage === undefined || value === null) return <Unknown />;
+  return (
+    <DatedValue atMs={usage.observedAtMs} poll={live ? LIVE : STORED} nowMs={nowMs}>
+      {metric === 'cpu' ? formatCpu(value) : formatBytes(value)}
+    </DatedValue>
+  );
+}

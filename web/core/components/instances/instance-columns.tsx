@@ -1,0 +1,206 @@
+import type { ReactNode } from 'react';
+import { addressesOf } from '~domain/instances/instance.ts';
+import { KINDS } from '~domain/problems/registry.ts';
+import { MINUTE_MS } from '~domain/time.ts';
+import type { InstanceProblemKind } from '~wire/instance-problem.ts';
+import type { Instance } from '~wire/instance.ts';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import type { TableColumn } from '../../../ui/TableRow.tsx';
+import type { InstanceColumn } from '../../url/instances.ts';
+import { Unknown } from '../FactList.tsx';
+import { StatusShape } from '../StatusShape.tsx';
+import { InstanceLink } from './InstanceLink.tsx';
+import { MemberLink } from '../MemberLink.tsx';
+import { RelativeTime } from '../time/RelativeTime.tsx';
+import { Timestamp } from '../time/Timestamp.tsx';
+import { UsageValue, usageOf } from './UsageValue.tsx';
+import { InstanceStatus } from './InstanceStatus.tsx';
+import { type InstanceRow, isUp, kindOf, shownStatus } from './instance-rows.ts';
+import { describeReason } from '~domain/instances/instance-reason.ts';
+
+const PROBLEM_LABELS: Readonly<Record<InstanceProblemKind, string>> = {
+  stopped: 'Unexpected stop',
+  'not-restarted': 'Did not come back',
+  error: 'Failed',
+  'restart-loop': 'Restart loop',
+  frozen: 'Stays frozen',
+};
+
+/** A value on the second line of a narrow row. It is omitted there if it is empty. */
+const SECOND_LINE =
+  'max-md:order-5 max-md:text-sm max-md:leading-6 max-md:text-soft max-md:has-data-empty:hidden';
+
+const EMPTY = (
+  <span data-empty="">
+    <Unknown />
+  </span>
+);
+
+export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<InstanceRow>>> = {
+  name: {
+    label: 'Name',
+    track: 'minmax(8rem,1fr)',
+    narrow: 'max-md:flex-1 max-md:leading-6',
+    nameOf: ({ name }) => name,
+    cell: (instance) => <InstanceLink instance={instance} label={instance.name} />,
+  },
+  member: {
+    label: 'Member',
+    track: 'minmax(5rem,.8fr)',
+    narrow: SECOND_LINE,
+    nameOf: ({ location }) => location,
+    cell: ({ location }) => (location === '' ? EMPTY : <MemberLink name={location} />),
+  },
+  project: {
+    label: 'Project',
+    track: 'minmax(4rem,.6fr)',
+    narrow: SECOND_LINE,
+    nameOf: ({ project }) => project,
+    cell: ({ project }) => textCell(project),
+  },
+  type: { label: 'Type', track: '6.5rem', cell: (instance) => textCell(kindOf(instance)) },
+  status: {
+    label: 'Status',
+    track: '6.5rem',
+    // The status goes on the first line and its details on the second.
+    narrow: 'max-md:contents',
+    cell: (instance, nowMs) => <Status instance={instance} nowMs={nowMs} />,
+  },
+  address: {
+    label: 'Address',
+    track: 'minmax(6.5rem,.7fr)',
+    cell: (instance, nowMs) => <Addresses instance={instance} nowMs={nowMs} />,
+  },
+  cpu: {
+    label: 'CPU',
+    track: '3.25rem',
+    cell: ({ usage }, nowMs) => <UsageValue usage={usage} metric="cpu" nowMs={nowMs} />,
+  },
+  memory: {
+    label: 'Memory',
+    track: '4.5rem',
+    narrow: SECOND_LINE,
+    cell: ({ usage }, nowMs) => memoryCell(usage, nowMs),
+  },
+  started: {
+    label: 'Last start',
+    track: 'minmax(6.5rem,.7fr)',
+    cell: (instance, nowMs) => <LastStart instance={instance} nowMs={nowMs} />,
+  },
+  created: {
+    label: 'Created',
+    track: 'minmax(6.5rem,.7fr)',
+    cell: ({ createdAtMs }, nowMs) => ago(createdAtMs, nowMs),
+  },
+  architecture: { label: 'Architecture', track: '6rem', cell: ({ architecture }) => textCell(architecture) },
+  profiles: {
+    label: 'Profiles',
+    track: 'minmax(4rem,.6fr)',
+    cell: ({ profiles }) => textCell(profiles.join(', ')),
+  },
+  description: {
+    label: 'Description',
+    track: 'minmax(5rem,1.2fr)',
+    cell: (instance) => <Description instance={instance} />,
+  },
+};
+
+/** The stacked layout has no column headers, so the value gets a label there. */
+const memoryCell = (usage: InstanceRow['usage'], nowMs: number): ReactNode =>
+  usage === undefined || usageOf(usage, 'memory') === null ? (
+    EMPTY
+  ) : (
+    <>
+      <span aria-hidden="true" className="text-faint md:hidden">
+        {'Memory '}
+      </span>
+      <UsageValue usage={usage} metric="memory" nowMs={nowMs} />
+    </>
+  );
+
+/** Addresses are normally read more often. Older ones show their age. */
+const RECENT_ADDRESSES_MS = 15 * MINUTE_MS;
+
+function Addresses({ instance, nowMs }: { instance: Instance; nowMs: number }) {
+  const readAtMs = instance.currentAddresses?.observedAtMs ?? nowMs;
+  return (
+    <>
+      {textCell(addressesOf(instance).join(', '))}
+      {nowMs - readAtMs > RECENT_ADDRESSES_MS && (
+        <span className="block text-sm text-faint">{ago(readAtMs, nowMs)}</span>
+      )}
+    </>
+  );
+}
+
+function Status({ instance, nowMs }: { instance: InstanceRow; nowMs: number }) {
+  const { reason, lastKnown, problem, quiet } = instance;
+  return (
+    <>
+      <InstanceStatus status={shownStatus(instance)} />
+      {reason && lastKnown === undefined && (
+        <span className="block text-sm whitespace-normal text-soft empty:hidden max-md:order-6 max-md:ml-auto">
+          <UntrustedText text={describeReason(reason, nowMs)} />
+        </span>
+      )}
+      {lastKnown !== undefined && (
+        <span className="block text-sm whitespace-normal text-soft max-md:order-6 max-md:ml-auto">
+          was{' '}
+          <UntrustedText text={lastKnown.status === 'Error' ? 'in error' : lastKnown.status.toLowerCase()} />{' '}
+          at <Timestamp atMs={lastKnown.atMs} nowMs={Math.max(nowMs, lastKnown.atMs)} />
+        </span>
+      )}
+      {(problem ?? quiet) !== undefined && (
+        <div className="max-md:order-6 max-md:ml-auto">
+          <ProblemMark problem={problem} quiet={quiet} />
+        </div>
+      )}
+    </>
+  );
+}
+
+const textCell = (text: string): ReactNode => (text === '' ? <Unknown /> : <UntrustedText text={text} />);
+
+/** `nowMs` can lag by a few seconds, so it is clamped to avoid showing a time in the future. */
+const ago = (atMs: number | null, nowMs: number): ReactNode =>
+  atMs === null ? <Unknown /> : <RelativeTime atMs={atMs} nowMs={Math.max(nowMs, atMs)} focusable={false} />;
+
+/** Shows when the instance last started. The time is dimmed if the instance is no longer running. */
+function LastStart({ instance, nowMs }: { instance: Instance; nowMs: number }) {
+  // For an instance on an offline member, LXD reports neither the creation time nor the last start time.
+  if (instance.lastUsedAtMs === null) {
+    return instance.createdAtMs === null ? <Unknown /> : <span className="text-faint">never</span>;
+  }
+  return (
+    <span className={isUp(instance) ? '' : 'text-faint'}>
+      <span className="sr-only">{isUp(instance) ? 'up, started ' : 'last started '}</span>
+      {ago(instance.lastUsedAtMs, nowMs)}
+    </span>
+  );
+}
+
+function Description({ instance: { description, ephemeral, stateful } }: { instance: Instance }) {
+  const marks = [ephemeral && 'ephemeral', stateful && 'with saved state'].filter((mark) => mark !== false);
+  if (marks.length === 0) return textCell(description);
+  return (
+    <>
+      <span className="text-soft">{marks.join(', ')}</span>
+      <UntrustedText prefix=" · " text={description} />
+    </>
+  );
+}
+
+/** A short label for each open problem. It is gray if the problem does not affect the cluster status. */
+function ProblemMark({ problem, quiet = [] }: Pick<InstanceRow, 'problem' | 'quiet'>) {
+  const marks = new Map(problem && [[PROBLEM_LABELS[problem.kind], problem.watched]]);
+  for (const { code, level } of quiet) marks.set(KINDS[code].label, level !== 'notice');
+  return [...marks].map(([label, watched]) => (
+    <span
+      key={label}
+      className={`flex items-center gap-2 text-sm ${watched ? 'font-semibold' : 'text-soft'}`}
+    >
+      <StatusShape shape="attention" past={!watched} className="size-3" />
+      <span className="first-letter:uppercase">{label}</span>
+    </span>
+  ));
+}

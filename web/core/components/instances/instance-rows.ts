@@ -1,0 +1,141 @@
+import { addressesOf, instanceId } from '~domain/instances/instance.ts';
+import type { Instance } from '~wire/instance.ts';
+import type { InstanceProblem } from '~wire/instance-problem.ts';
+import type { InstanceUsage } from '~wire/instance-usage.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
+import { compareNatural } from '../../../lib/text/natural.ts';
+import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../../lib/rows.ts';
+import type { InstanceColumn } from '../../url/instances.ts';
+import { quietFailuresOf } from './quiet-failures.ts';
+
+export type InstanceRow = Instance & {
+  usage?: InstanceUsage | undefined;
+  problem?: InstanceProblem | undefined;
+  quiet?: ProblemRecord[] | undefined;
+};
+
+/** The value of the status filter that matches instances with an open problem. */
+export const HAS_PROBLEM = 'problem';
+
+/** The value of the status filter that matches instances that are not watched. */
+export const UNWATCHED = 'unwatched';
+
+/** The server cannot report the status of an instance whose host it has given up. */
+export const shownStatus = ({ status, downWithHost }: Instance): string => (downWithHost ? 'Down' : status);
+
+const hasProblem = ({ problem, quiet }: InstanceRow): boolean => (problem ?? quiet) !== undefined;
+
+/** A reading can be a minute old, so it does not apply to an instance that has since stopped or moved. */
+export const usageApplies = ({ status, location }: Instance, usage: InstanceUsage): boolean =>
+  ['Running', 'Ready', 'Frozen'].includes(status) && usage.member === location;
+
+export function toRows(
+  instances: readonly Instance[],
+  readings: readonly InstanceUsage[],
+  problems: readonly InstanceProblem[],
+  records?: readonly ProblemRecord[],
+): InstanceRow[] {
+  const usageByKey = new Map(readings.map((usage) => [instanceId(usage), usage]));
+  const quietByKey = quietFailuresOf(records);
+  const problemByKey = new Map(problems.map((problem) => [instanceId(problem), problem]));
+  return instances.map((instance) => {
+    const key = instanceId(instance);
+    const usage = usageByKey.get(key);
+    return {
+      ...instance,
+      usage: usage !== undefined && usageApplies(instance, usage) ? usage : undefined,
+      problem: problemByKey.get(key),
+      quiet: quietByKey.get(key),
+    };
+  });
+}
+
+/** Builds a row from a reading, for a certificate that can read metrics but cannot list instances. */
+export const rowFromUsage = (usage: InstanceUsage): InstanceRow => ({
+  name: usage.name,
+  project: usage.project,
+  location: usage.member,
+  status: 'Running',
+  type: '',
+  architecture: '',
+  description: '',
+  ephemeral: false,
+  stateful: false,
+  profiles: [],
+  createdAtMs: null,
+  lastUsedAtMs: null,
+  usage,
+});
+
+export const kindOf = ({ type }: Pick<Instance, 'type'>): string =>
+  type === 'virtual-machine' ? 'virtual machine' : type;
+
+/** Whether the instance has been up since its last start. */
+export const isUp = ({ status, lastUsedAtMs }: Pick<Instance, 'status' | 'lastUsedAtMs'>): boolean =>
+  (status === 'Running' || status === 'Frozen') && lastUsedAtMs !== null;
+
+const searchableFields = (instance: Instance): string[] => [
+  instance.name,
+  instance.location,
+  instance.project,
+  kindOf(instance),
+  instance.status,
+  instance.architecture,
+  instance.description,
+  ...instance.profiles,
+  ...addressesOf(instance),
+];
+
+export const statusesOf = (row: InstanceRow): string[] => [
+  row.status,
+  shownStatus(row),
+  ...(hasProblem(row) ? [HAS_PROBLEM] : []),
+  ...(row.watched === false ? [UNWATCHED] : []),
+];
+
+export const filterInstances = (instances: readonly InstanceRow[], filter: Filter): InstanceRow[] =>
+  filterRows(instances, filter, statusesOf, searchableFields);
+
+const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>> = {
+  name: ({ name }) => name,
+  member: ({ location }) => location,
+  project: ({ project }) => project,
+  type: kindOf,
+  status: shownStatus,
+  address: (instance) => addressesOf(instance)[0] ?? null,
+  cpu: ({ usage }) => usage?.cpuCores ?? null,
+  memory: ({ usage }) => usage?.memoryBytes ?? null,
+  started: ({ lastUsedAtMs }) => lastUsedAtMs,
+  created: ({ createdAtMs }) => createdAtMs,
+  architecture: ({ architecture }) => architecture,
+  profiles: ({ profiles }) => profiles.join(', '),
+  description: ({ description }) => description,
+};
+
+/** Stopped and Frozen are normal states, so they rank with Running. */
+function severityRank({ problem, quiet, status, downWithHost }: InstanceRow): number {
+  if (problem?.watched === true || downWithHost) return 0;
+  if (quiet?.some(({ level }) => level !== 'notice') === true) return 1;
+  if ((problem ?? quiet) !== undefined || status === 'Error') return 2;
+  return status === 'Unknown' ? 3 : 4;
+}
+
+/** Without a column, sorts worst first and then by name. Ties are ordered by project and name. */
+export function sortInstances(
+  instances: readonly InstanceRow[],
+  { column, descending }: Sort<InstanceColumn | null>,
+): InstanceRow[] {
+  const byName = instances.toSorted(
+    (a, b) => compareNatural(a.project, b.project) || compareNatural(a.name, b.name),
+  );
+  if (column === null)
+    return byName.toSorted((a, b) => severityRank(a) - severityRank(b) || compareNatural(a.name, b.name));
+  return sortRows(byName, KEYS[column], descending);
+}
+
+/** Counts the instances per status, with the most frequent status first. */
+export function countStatuses(instances: readonly Instance[]): [status: string, count: number][] {
+  const counts = new Map<string, number>();
+  for (const status of instances.map(shownStatus)) counts.set(status, (counts.get(status) ?? 0) + 1);
+  return [...counts].toSorted(([a, m], [b, n]) => n - m || compareNatural(a, b));
+}

@@ -1,0 +1,41 @@
+import { useQuery } from '@tanstack/react-query';
+import { useMemo } from 'react';
+import { instanceId } from '~domain/instances/instance.ts';
+import { splitUserTerms } from '~domain/instances/user-filter.ts';
+import { instanceMatchesQuery } from '../../api/instance-queries.ts';
+import type { Filter } from '../../../lib/rows.ts';
+import { formatCount } from '../../../lib/text/units.ts';
+import { useAt } from '../../url/at.tsx';
+import { type InstanceRow, filterInstances } from './instance-rows.ts';
+
+type Filtered = {
+  rows: InstanceRow[];
+  /** False while the proxy has not matched the `user.*` terms. `rows` is then empty. */
+  isSettled: boolean;
+  /** What the `user.*` terms could not take into account. It can be empty. */
+  caveat: string;
+};
+
+/** The proxy matches `user.KEY=VALUE` terms, because it does not reveal the values. */
+export function useInstanceFilter(cluster: string, all: readonly InstanceRow[], filter: Filter): Filtered {
+  const at = useAt();
+  const { terms, rest } = splitUserTerms(filter.text);
+  const hasTerms = terms.length > 0;
+  const { data, error } = useQuery({ ...instanceMatchesQuery(cluster, terms, at), enabled: hasTerms });
+  return useMemo(() => {
+    const candidates = filterInstances(all, { ...filter, text: rest });
+    if (!hasTerms) return { rows: candidates, isSettled: true, caveat: '' };
+    if (error !== null) return { rows: [], isSettled: false, caveat: `Failed to filter: ${error.message}` };
+    if (data === undefined) return { rows: [], isSettled: false, caveat: 'Filtering…' };
+    const among = (ids: ReadonlySet<string>): InstanceRow[] =>
+      candidates.filter((row) => ids.has(instanceId(row)));
+    const unknown = data.part.observedAtMs === null ? candidates : among(new Set(data.unknown));
+    const caveats = [
+      at !== 'live' &&
+        'History has no user.* keys. The filter uses the current ones, and misses instances that were deleted or renamed since.',
+      unknown.length > 0 &&
+        `Omitted because their user.* keys are not known: ${formatCount(unknown.length)}.`,
+    ];
+    return { rows: among(new Set(data.matches)), isSettled: true, caveat: caveats.filter(Boolean).join(' ') };
+  }, [all, filter, rest, hasTerms, data, error, at]);
+}

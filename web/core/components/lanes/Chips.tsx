@@ -1,0 +1,39 @@
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
+import { StatusShape, TONES } from '../StatusShape.tsx';
+import { type Bounds, type ValueInterval, toPx, within } from '../../../lib/time/intervals.ts';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import type { Bands } from './bands.ts';
+
+/** Intervals narrower than this get no label, because the label would hide the whole interval. */
+const MIN_WIDTH_PX = 140;
+
+type ChipsProps<T> = {
+  intervals: readonly ValueInterval<T>[];
+  bounds: Bounds;
+  widthPx: number;
+  bands: Bands;
+  /** Returns null for intervals that get no label. */
+  labelOf(interval: ValueInterval<T>): { shape: StatusShapeKind; label: string } | null;
+};
+
+/** Labels the intervals that are wide enough. */
+export function Chips<T>({ intervals, bounds, widthPx, bands, labelOf }: ChipsProps<T>) {
+  return within(intervals, bounds).map((interval) => {
+    const { fromMs, toMs } = interval;
+    const x = Math.max(0, toPx(fromMs, bounds, widthPx));
+    const roomPx = Math.min(widthPx, toPx(toMs, bounds, widthPx)) - x;
+    const chip = roomPx < MIN_WIDTH_PX ? null : labelOf(interval);
+    if (chip === null) return null;
+    const { top, height } = bands.offline;
+    return (
+      <span
+        key={fromMs}
+        style={{ left: x + 3, top, height, maxWidth: roomPx - 6 }}
+        className={`${TONES[chip.shape]} absolute flex items-center gap-1 rounded-sm bg-surface px-1 text-xs font-medium text-tone`}
+      >
+        <StatusShape shape={chip.shape} className="size-2.5" />
+        <UntrustedText text={chip.label} className="one-line" />
+      </span>
+    );
+  });
+}

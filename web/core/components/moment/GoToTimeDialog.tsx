@@ -1,0 +1,68 @@
+import { useLocation, useNavigate, useSearchParams } from 'react-router';
+import { useNow, useReadClock } from '../../api/live-context.tsx';
+import { formatFull } from '../../../lib/time/instant.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { CopyButton } from '../../../ui/CopyButton.tsx';
+import { Modal } from '../../../ui/Modal.tsx';
+import { useAt, withAt } from '../../url/at.tsx';
+import { permalinkAt } from '../../url/permalink.ts';
+import { useZone } from '../../url/display.tsx';
+import { TimeField } from './TimeField.tsx';
+import { HOUR_MS, MINUTE_MS } from '~domain/time.ts';
+
+const PRESETS = [
+  { label: '5 minutes ago', agoMs: 5 * MINUTE_MS },
+  { label: '1 hour ago', agoMs: HOUR_MS },
+  { label: '24 hours ago', agoMs: 24 * HOUR_MS },
+  { label: '7 days ago', agoMs: 7 * 24 * HOUR_MS },
+] as const;
+
+/** Lets the user enter a time or pick a preset, then shows the current page at that time. */
+export function GoToTimeDialog({ onClose }: { onClose(): void }) {
+  const navigate = useNavigate();
+  const { pathname } = useLocation();
+  const [params] = useSearchParams();
+  const at = useAt();
+  const zone = useZone();
+  const presentMs = useNow('live');
+  const readClock = useReadClock();
+  const go = (atMs: number): void => {
+    void navigate({ pathname, search: withAt(params, atMs).toString() }, { preventScrollReset: true });
+    onClose();
+  };
+  return (
+    <Modal label="Go to time" onClose={onClose}>
+      <div className="flex flex-col gap-3 overflow-y-auto px-5 py-4">
+        <p className="text-soft">
+          View this page at an earlier time. You can also paste a timestamp from a log.
+        </p>
+        <TimeField inDialog onGo={go} {...(at !== 'live' && { atMs: at })} />
+        <ul className="flex flex-wrap gap-2 pt-1">
+          {PRESETS.map(({ label, agoMs }) => (
+            <li key={label}>
+              <Button
+                look="tool"
+                title={formatFull(presentMs - agoMs, zone)}
+                onClick={() => go(toSecond(presentMs - agoMs))}
+              >
+                {label}
+              </Button>
+            </li>
+          ))}
+        </ul>
+        {at === 'live' && (
+          <p className="flex flex-wrap items-center gap-3 border-t border-line pt-3 text-soft">
+            Share this page at the current time:
+            <CopyButton
+              text={() => permalinkAt(readClock())}
+              label="Copy permalink"
+              caption="Copy permalink"
+            />
+          </p>
+        )}
+      </div>
+    </Modal>
+  );
+}
+
+const toSecond = (atMs: number): number => atMs - (atMs % 1000);

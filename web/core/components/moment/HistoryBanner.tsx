@@ -1,0 +1,112 @@
+import { useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { Link, useNavigate, useParams, useSearchParams } from 'react-router';
+import { useNow } from '../../api/live-context.tsx';
+import { clusterQuery } from '../../api/queries.ts';
+import { formatFull } from '../../../lib/time/instant.ts';
+import { formatRelative } from '../../../lib/time/relative.ts';
+import { type At, invalidAt, useAt, withAt } from '../../url/at.tsx';
+import { useZone } from '../../url/display.tsx';
+import { reviewPaths } from '../../url/review-paths.ts';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { Icon } from '../../../ui/Icon.tsx';
+import { TimeField } from './TimeField.tsx';
+import { TimeSteps } from './TimeSteps.tsx';
+import { DataGapNote, DataAge, UnreadableNote } from './DataAge.tsx';
+
+const link = 'underline decoration-current/50 underline-offset-3 hover:decoration-current';
+
+/** The banner on pages that show history: the selected time, the state of its data, and time navigation. */
+export function HistoryBanner() {
+  const at = useAt();
+  return at === 'live' ? <InvalidTimeBanner /> : <SelectedTimeBanner atMs={at} />;
+}
+
+/** Shown when the time in the URL is invalid. The page then shows live data. */
+function InvalidTimeBanner() {
+  const [params] = useSearchParams();
+  return (
+    <BannerFrame>
+      <p className="min-w-0">
+        <strong>Showing live data.</strong> The URL contains “
+        <UntrustedText text={invalidAt(params) ?? ''} />
+        ”, which is not a valid time. Use the format 2026-11-20T03:12:07Z.
+      </p>
+      <GoToTime />
+      <Link to={{ search: withAt(params, 'live').toString() }} replace className={link}>
+        Stay live
+      </Link>
+    </BannerFrame>
+  );
+}
+
+/** The range that the timeline link shows on each side of the selected time. */
+const TIMELINE_MARGIN_MS = 30 * 60_000;
+
+function SelectedTimeBanner({ atMs }: { atMs: number }) {
+  const zone = useZone();
+  const presentMs = useNow('live');
+  const [params] = useSearchParams();
+  const { cluster } = useParams();
+  const { data: view } = useQuery({ ...clusterQuery(cluster ?? '', atMs), enabled: false });
+  const gap = view?.moment?.blind ?? null;
+  const unreadable = view?.moment?.unreadable ?? 0;
+  const range = { fromMs: atMs - TIMELINE_MARGIN_MS, toMs: Math.min(atMs + TIMELINE_MARGIN_MS, presentMs) };
+  return (
+    <BannerFrame isInGap={gap !== null}>
+      <div className="flex min-w-0 flex-1 basis-72 flex-wrap items-baseline gap-x-2">
+        <h2 className="text-lg">
+          <Icon name="clock" className="mr-2 -mt-0.5" />
+          Viewing{' '}
+          <time dateTime={new Date(atMs).toISOString()} className="font-semibold whitespace-nowrap">
+            {formatFull(atMs, zone)}
+          </time>
+        </h2>
+        <p className="text-sm">
+          {atMs > presentMs ? 'This time is in the future.' : formatRelative(atMs, presentMs)}
+          {view !== undefined && <DataAge view={view} atMs={atMs} />}
+        </p>
+      </div>
+      <TimeSteps atMs={atMs} presentMs={presentMs} cluster={cluster ?? null} view={view} />
+      <GoToTime atMs={atMs} />
+      <p className="flex flex-wrap gap-x-4 text-sm">
+        {cluster !== undefined && range.fromMs < range.toMs && (
+          <Link to={reviewPaths.timelineAt(cluster, range, { fromMs: atMs, toMs: atMs })} className={link}>
+            Show in timeline
+          </Link>
+        )}
+        {cluster !== undefined && atMs < presentMs && (
+          <Link to={reviewPaths.compare(cluster, atMs, null)} className={link}>
+            Compare with now
+          </Link>
+        )}
+        <Link to={{ search: withAt(params, 'live').toString() }} className={`${link} font-semibold`}>
+          Return to live
+        </Link>
+      </p>
+      {gap !== null && <DataGapNote gap={gap} atMs={atMs} />}
+      {unreadable > 0 && <UnreadableNote count={unreadable} />}
+    </BannerFrame>
+  );
+}
+
+/** Shows the current page at the entered time. */
+function GoToTime({ atMs }: { atMs?: number }) {
+  const navigate = useNavigate();
+  const [params] = useSearchParams();
+  const go = (at: At): void =>
+    void navigate({ search: withAt(params, at).toString() }, { preventScrollReset: true });
+  return <TimeField key={atMs} onGo={go} {...(atMs !== undefined && { atMs })} />;
+}
+
+/** `isInGap` is true if the selected time is in a data gap. */
+function BannerFrame({ isInGap = false, children }: { isInGap?: boolean; children: ReactNode }) {
+  return (
+    <section
+      aria-label="Selected time"
+      className={`moment-band flex flex-wrap items-center gap-x-5 gap-y-2 px-4 py-2 md:px-6 ${isInGap ? 'moment-gap' : ''}`}
+    >
+      {children}
+    </section>
+  );
+}

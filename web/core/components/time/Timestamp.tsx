@@ -1,0 +1,46 @@
+import { formatDuration } from '~domain/text/duration.ts';
+import type { Since } from '~wire/snapshot.ts';
+import { formatInstant } from '../../../lib/time/instant.ts';
+import { useZone } from '../../url/display.tsx';
+
+type TimestampProps = { atMs: number; nowMs: number };
+
+/** An absolute time with its time zone. The tooltip shows the relative time. */
+export function Timestamp({ atMs, nowMs }: TimestampProps) {
+  const zone = useZone();
+  return (
+    <time dateTime={new Date(atMs).toISOString()} title={`${formatDuration(nowMs - atMs)} ago`}>
+      {formatInstant(atMs, zone, nowMs)}
+    </time>
+  );
+}
+
+export type Start = { sinceMs: number | null; witnessed?: boolean };
+
+/** Shows when a problem or status began. Renders nothing if the start time is unknown. */
+export function SinceWhen({ of: { sinceMs, witnessed }, nowMs }: { of: Start; nowMs: number }) {
+  if (sinceMs === null || sinceMs > nowMs) return null;
+  return (
+    <>
+      {witnessed === false ? 'since before ' : 'since '}
+      <Timestamp atMs={sinceMs} nowMs={nowMs} />
+    </>
+  );
+}
+
+/** The duration of a state. If the state predates the proxy's start, the duration is a lower bound. */
+export function ElapsedTime({ since, nowMs }: { since: Since; nowMs: number }) {
+  const zone = useZone();
+  const duration = formatDuration(nowMs - since.atMs);
+  const exact = formatInstant(since.atMs, zone, nowMs);
+  return (
+    <time
+      dateTime={new Date(since.atMs).toISOString()}
+      title={since.witnessed ? `since ${exact}` : `since before ${exact}, when recording started`}
+    >
+      {!since.witnessed && <span className="sr-only">at least </span>}
+      {duration}
+      {!since.witnessed && <span aria-hidden="true">+</span>}
+    </time>
+  );
+}

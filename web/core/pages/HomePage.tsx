@@ -1,0 +1,90 @@
+import { useInstallation } from '../api/installation.ts';
+import { CommandLine } from '../components/CommandLine.tsx';
+import { formatCount } from '../../lib/text/units.ts';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
+import { clustersSentence } from '../../lib/status/clusters-sentence.ts';
+import { Button, ButtonLink } from '../../ui/Button.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
+import { Select } from '../../ui/Field.tsx';
+import { Icon } from '../../ui/Icon.tsx';
+import { useLevelIcon } from '../components/frame/useLevelIcon.ts';
+import { usePageTitle } from '../../ui/usePageTitle.ts';
+import { useAt } from '../url/at.tsx';
+import { useGrouping } from '../url/fleet.ts';
+import { usePaths } from '../url/paths.ts';
+import { ClusterGroups } from './fleet/ClusterGroups.tsx';
+import { labelNames } from './fleet/labels.ts';
+import { useClusters } from './fleet/useClusters.ts';
+
+/** Lists all clusters, most severe status first. */
+export function HomePage() {
+  const { clusters, proxyLost, nowMs } = useClusters(useAt());
+  const [requestedLabel, setGrouping] = useGrouping();
+  const labels = labelNames(clusters);
+  const label = labels.includes(requestedLabel) ? requestedLabel : '';
+  const worst = clusters[0];
+  const levelStyle = LEVEL_STYLES[worst?.level ?? 'unknown'];
+  usePageTitle(...(worst === undefined ? [] : [`${levelStyle.glyph} ${levelStyle.label}`]), 'Clusters');
+  useLevelIcon(worst?.level ?? 'ok');
+
+  if (worst === undefined) return <NoClusters />;
+  const members = clusters.reduce((sum, { memberCount }) => sum + memberCount, 0);
+  return (
+    <main className="flex flex-col gap-5 px-3 py-5 md:px-6 md:py-7">
+      <header className="flex flex-wrap items-end gap-x-6 gap-y-3">
+        <div className="min-w-0 flex-1 basis-72">
+          <h1 className="text-verdict font-medium text-pretty">
+            {clustersSentence(
+              clusters.map(({ level }) => level),
+              proxyLost,
+            )}
+          </h1>
+          <p className="text-soft">
+            {formatCount(clusters.length)} clusters, {formatCount(members)} members
+          </p>
+        </div>
+        <Button data-shortcut="palette" className="max-sm:flex-1">
+          <Icon name="search" className="size-3.5" />
+          Find a member or instance
+        </Button>
+        {labels.length > 0 && (
+          <label className="flex items-center gap-2 text-sm text-soft">
+            Group by
+            <Select
+              value={label}
+              onChange={({ target }) => setGrouping(target.value)}
+              className="w-36 text-base text-ink"
+            >
+              <option value="">None</option>
+              {labels.map((name) => (
+                <option key={name}>{name}</option>
+              ))}
+            </Select>
+          </label>
+        )}
+      </header>
+      <ClusterGroups clusters={clusters} label={label} proxyLost={proxyLost} nowMs={nowMs} />
+    </main>
+  );
+}
+
+function NoClusters() {
+  const paths = usePaths();
+  const { canAddCluster, command } = useInstallation();
+  return (
+    <main className="mx-auto flex w-full max-w-[44rem] flex-col gap-4 px-5 py-16">
+      <h1 className="text-verdict font-medium">No clusters yet</h1>
+      <p className="text-lg text-soft">
+        Rollcall connects to a cluster with a trust token.{' '}
+        <DocLink page="enrollment">How to add a cluster</DocLink>
+      </p>
+      {canAddCluster ? (
+        <ButtonLink look="primary" to={paths.enrol} className="self-start">
+          Add a cluster
+        </ButtonLink>
+      ) : (
+        <CommandLine description="Run on the Rollcall host" command={`${command} enroll TOKEN`} />
+      )}
+    </main>
+  );
+}

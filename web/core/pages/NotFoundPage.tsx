@@ -1,0 +1,18 @@
+import { useLocation } from 'react-router';
+import { KnownClusters } from '../components/KnownClusters.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { Prose } from '../../ui/Prose.tsx';
+import { usePageTitle } from '../../ui/usePageTitle.ts';
+
+export function NotFoundPage() {
+  const { pathname } = useLocation();
+  usePageTitle('Page not found');
+  return (
+    <Prose title="Page not found">
+      <p>
+        There is no page at <UntrustedText text={pathname} className="font-mono text-base" />.
+      </p>
+      <KnownClusters />
+    </Prose>
+  );
+}

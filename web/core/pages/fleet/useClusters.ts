@@ -1,0 +1,24 @@
+import { useSuspenseQuery } from '@tanstack/react-query';
+import type { ClusterSummary } from '~wire/api.ts';
+import { knownProblemsFirst } from '~domain/verdict/cluster-order.ts';
+import { useConnection, useNow } from '../../api/live-context.tsx';
+import { clustersQuery } from '../../api/queries.ts';
+import { pageSummary } from '../../../lib/status/page-assessment.ts';
+import type { At } from '../../url/at.tsx';
+
+type Clusters = {
+  /** Sorted by last reported severity, so losing the connection to the proxy does not reorder the list. */
+  clusters: readonly ClusterSummary[];
+  proxyLost: boolean;
+  nowMs: number;
+};
+
+export function useClusters(at: At): Clusters {
+  const nowMs = useNow(at);
+  const proxyLost = useConnection().state === 'lost' && at === 'live';
+  const { data } = useSuspenseQuery(clustersQuery(at));
+  const clusters = data.clusters
+    .toSorted(knownProblemsFirst)
+    .map((summary) => pageSummary(summary, at === 'live' ? data.nowMs : at, nowMs, proxyLost));
+  return { clusters, proxyLost, nowMs };
+}

@@ -1,0 +1,70 @@
+import type { ReactNode } from 'react';
+import { addressesOf } from '~domain/instances/instance.ts';
+import type { SnapshotSummary } from '~wire/inspection.ts';
+import type { Instance } from '~wire/instance.ts';
+import { Fact, Unknown } from '../../components/FactList.tsx';
+import { RelativeTime } from '../../components/time/RelativeTime.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+
+const REASONS: Readonly<Record<NonNullable<SnapshotSummary['unmonitored']>, string>> = {
+  ignored: 'turned off in the configuration',
+  unparsable: 'Rollcall cannot interpret the schedule',
+  untimed: 'the server finds no run times in the schedule',
+  expiry: 'snapshots may expire before Rollcall sees them',
+  inactive: 'the instance is not known to be running',
+  unread: 'Rollcall has not been able to read the snapshots',
+  timeout: 'reading the snapshots timed out, so Rollcall tries less often',
+};
+
+const Note = ({ children }: { children: ReactNode }) => (
+  <span className="block text-sm text-faint">{children}</span>
+);
+
+const ReadAt = ({ atMs, nowMs }: { atMs: number; nowMs: number }) => (
+  <Note>
+    Read <RelativeTime atMs={atMs} nowMs={Math.max(nowMs, atMs)} />
+  </Note>
+);
+
+export function AddressFact({ instance, nowMs }: { instance: Instance; nowMs: number }) {
+  const { currentAddresses: current, addresses } = instance;
+  return (
+    <Fact label="Addresses">
+      {current || addresses ? (
+        <UntrustedText text={addressesOf(instance).join(', ') || 'none'} />
+      ) : (
+        <Unknown />
+      )}
+      {current ? (
+        <ReadAt atMs={current.observedAtMs} nowMs={nowMs} />
+      ) : (
+        addresses && <Note>As configured</Note>
+      )}
+    </Fact>
+  );
+}
+
+export function SnapshotFacts({ snapshots, nowMs }: { snapshots: SnapshotSummary; nowMs: number }) {
+  const { schedule, lastAtMs, observedAtMs, nextAtMs, unmonitored } = snapshots;
+  return (
+    <>
+      <Fact label="Snapshots">
+        <UntrustedText text={schedule} />
+        {unmonitored !== null && <Note>Not monitored: {REASONS[unmonitored]}.</Note>}
+      </Fact>
+      {observedAtMs !== null && (
+        <Fact label="Last snapshot">
+          {lastAtMs === null ? 'none' : <Timestamp atMs={lastAtMs} nowMs={nowMs} />}
+          <ReadAt atMs={observedAtMs} nowMs={nowMs} />
+        </Fact>
+      )}
+      {nextAtMs !== null && (
+        <Fact label="Next snapshot">
+          <Timestamp atMs={nextAtMs} nowMs={nowMs} />
+          <Note>{schedule.includes(' ') ? 'Estimated for a server in UTC' : 'Estimated'}</Note>
+        </Fact>
+      )}
+    </>
+  );
+}

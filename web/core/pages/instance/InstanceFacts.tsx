@@ -1,0 +1,117 @@
+import type { Instance } from '~wire/instance.ts';
+import type { InstanceHistory } from '~wire/instance-history.ts';
+import type { InstanceUsage } from '~wire/instance-usage.ts';
+import { Fact, FactList, TextFact } from '../../components/FactList.tsx';
+import { UsageValue } from '../../components/instances/UsageValue.tsx';
+import { kindOf } from '../../components/instances/instance-rows.ts';
+import { MemberLink } from '../../components/MemberLink.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
+import { Panel } from '../../../ui/Panel.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { useAt } from '../../url/at.tsx';
+import { AddressFact, SnapshotFacts } from './InspectionFacts.tsx';
+
+type InstanceFactsProps = {
+  instance: Instance;
+  usage: InstanceUsage | undefined;
+  isUsageLoading: boolean;
+  history: InstanceHistory;
+  nowMs: number;
+};
+
+const METRICS = { memory: 'memory limit', disk: 'disk space', oom: 'OOM kills' } as const;
+
+const DECIDERS = {
+  operator: 'Chosen in Rollcall by ',
+  'user.rollcall.watch': 'Set by user.rollcall.watch on the instance or a profile',
+  'watch.exclude': "Set by watch.exclude in Rollcall's configuration",
+  'watch.include': "Set by watch.include in Rollcall's configuration",
+  'boot.autostart': 'Set by boot.autostart on the instance or a profile',
+  default: 'No setting includes it',
+} as const;
+
+export function InstanceFacts({ instance, usage, isUsageLoading, history, nowMs }: InstanceFactsProps) {
+  const { snapshots, watched, decidedBy = 'default', choice, userConfig = {} } = history;
+  const { location, evacuatedFrom, limits, pools, networks, createdAtMs, lastUsedAtMs } = instance;
+  const live = useAt() === 'live';
+  // The server omits the configuration of an instance on an unreachable member.
+  const hasConfig = createdAtMs !== null;
+  const time = (atMs: number | null) => (atMs === null ? null : <Timestamp atMs={atMs} nowMs={nowMs} />);
+  const limit = (text: string | undefined) =>
+    text !== undefined ? (
+      <UntrustedText text={text} />
+    ) : hasConfig ? (
+      <span className="text-soft">none</span>
+    ) : null;
+  const unmonitored = [
+    ...(usage ? (usage.unmonitored ?? []).map((metric) => METRICS[metric]) : Object.values(METRICS)),
+    // The server keeps listing such a VM as Running.
+    ...(instance.type === 'virtual-machine' ? ['kernel panics'] : []),
+  ];
+  const traits = [
+    kindOf(instance),
+    instance.architecture,
+    instance.ephemeral ? 'ephemeral' : '',
+    instance.stateful ? 'with saved state' : '',
+  ];
+  return (
+    <Panel title="Details" {...(instance.status === 'Unknown' && { count: 'last known' })}>
+      <FactList>
+        <Fact label="Member">{location === '' ? null : <MemberLink name={location} />}</Fact>
+        {evacuatedFrom !== undefined && (
+          <Fact label="Evacuated from">
+            <MemberLink name={evacuatedFrom} />
+          </Fact>
+        )}
+        <TextFact label="Project" text={instance.project} />
+        <TextFact label="Type" text={traits.filter((trait) => trait !== '').join(', ')} />
+        {instance.description !== '' && <TextFact label="Description" text={instance.description} />}
+        <AddressFact instance={instance} nowMs={nowMs} />
+        {usage !== undefined && (
+          <>
+            <Fact label="CPU used">
+              <UsageValue usage={usage} metric="cpu" nowMs={nowMs} />
+            </Fact>
+            <Fact label="Memory used">
+              <UsageValue usage={usage} metric="memory" nowMs={nowMs} />
+            </Fact>
+          </>
+        )}
+        {live && !isUsageLoading && instance.status === 'Running' && unmonitored.length > 0 && (
+          <Fact label="Not monitored">
+            {unmonitored.join(', ')}
+            <span className="block text-sm text-faint">Not available from the server.</span>
+          </Fact>
+        )}
+        <Fact label="CPU limit">{limit(limits?.cpu)}</Fact>
+        <Fact label="Memory limit">{limit(limits?.memory)}</Fact>
+        {pools !== undefined && <TextFact label="Storage pools" text={pools.join(', ')} />}
+        {networks !== undefined && <TextFact label="Networks" text={networks.join(', ')} />}
+        <TextFact label="Profiles" text={instance.profiles.join(', ')} />
+        {Object.entries(userConfig).map(([key, value]) => (
+          <TextFact key={key} label={key} text={value} />
+        ))}
+        <Fact label="Watched">
+          {watched ? 'Yes' : 'No'}
+          <span className="block text-sm text-faint">
+            {DECIDERS[decidedBy]}
+            {choice && (
+              <>
+                {choice.by === null ? 'an operator' : <UntrustedText text={choice.by} />}, {time(choice.atMs)}
+              </>
+            )}
+            .{' '}
+            {!live
+              ? 'This is the current setting.'
+              : watched
+                ? 'Its problems affect the cluster status.'
+                : 'Its problems are notices only.'}
+          </span>
+        </Fact>
+        {snapshots !== undefined && <SnapshotFacts snapshots={snapshots} nowMs={nowMs} />}
+        <Fact label="Last start">{lastUsedAtMs === null && hasConfig ? 'never' : time(lastUsedAtMs)}</Fact>
+        <Fact label="Created">{time(createdAtMs)}</Fact>
+      </FactList>
+    </Panel>
+  );
+}

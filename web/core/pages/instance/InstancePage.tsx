@@ -1,0 +1,139 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { useParams } from 'react-router';
+import { instanceId, instanceLabel } from '~domain/instances/instance.ts';
+import type { InstanceRef } from '~wire/instance-problem.ts';
+import { instanceHistoryQuery, instanceSeriesQuery, usageQuery } from '../../api/instance-queries.ts';
+import { prefetchLoader } from '../../api/prefetch-loader.ts';
+import { whyNoUsage } from '../../components/instances/UsageNote.tsx';
+import { usageApplies } from '../../components/instances/instance-rows.ts';
+import { NoHistory } from '../../components/moment/NoHistory.tsx';
+import { ParamLinks } from '../../components/ParamLinks.tsx';
+import { QueryStatusNote } from '../../components/QueryStatusNote.tsx';
+import { useDashboard } from '../../components/useDashboard.ts';
+import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
+import { Failure } from '../../../ui/Failure.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { useAt } from '../../url/at.tsx';
+import { CHART_RANGES, CHART_RANGE_LABELS, INSTANCE_RANGE } from '../../url/chart-range.ts';
+import { useParam } from '../../url/param.ts';
+import { EventsPanel } from './EventsPanel.tsx';
+import { InstanceFacts } from './InstanceFacts.tsx';
+import { InstanceHeader } from './InstanceHeader.tsx';
+import { InstanceNotFound } from './InstanceNotFound.tsx';
+import { PlacementsPanel } from './PlacementsPanel.tsx';
+import { OutagesPanel } from './OutagesPanel.tsx';
+import { UsagePanel } from './UsagePanel.tsx';
+
+export const loadInstance = prefetchLoader(
+  ({ queryClient, cluster, project, instance: name, at, params }) => {
+    const range = INSTANCE_RANGE.read(params);
+    return [
+      queryClient.prefetchQuery(instanceHistoryQuery(cluster, { project, name }, range, at)),
+      queryClient.prefetchQuery(instanceSeriesQuery(cluster, { project, name }, range, at)),
+    ];
+  },
+);
+
+const RANGE_TITLES = {
+  hour: 'Last hour',
+  day: 'Last 24 hours',
+  week: 'Last 7 days',
+  month: 'Last 30 days',
+} as const;
+const RANGE_CHOICES = CHART_RANGES.map((value) => ({
+  value,
+  text: CHART_RANGE_LABELS[value],
+  title: RANGE_TITLES[value],
+}));
+
+/** Shows the state and history of one instance at the selected time. */
+export function InstancePage() {
+  const { cluster = '', project = '', instance: name = '' } = useParams();
+  // The previous data stays visible while another range loads. The key discards it for another instance or time.
+  return (
+    <InstanceView
+      key={`${cluster}/${project}/${name}/${useAt()}`}
+      cluster={cluster}
+      instance={{ project, name }}
+    />
+  );
+}
+
+function InstanceView({ cluster, instance }: { cluster: string; instance: InstanceRef }) {
+  const at = useAt();
+  const [range] = useParam(INSTANCE_RANGE);
+  const dashboard = useDashboard(cluster);
+  const { view, verdict, nowMs } = dashboard;
+  const { snapshot } = view;
+  const query = useQuery({
+    ...instanceHistoryQuery(cluster, instance, range, at),
+    placeholderData: keepPreviousData,
+  });
+  const history = query.data;
+  const value = history?.value ?? null;
+  // Without the instance list, the member is unknown, so the readings of all members are searched.
+  const readings = useQuery({
+    ...usageQuery(cluster, value?.location ?? null, at),
+    enabled: value !== null || history?.part.status === 'refused',
+  });
+  const usage = readings.data?.value?.find(
+    (each) => instanceId(each) === instanceId(instance) && (value === null || usageApplies(value, each)),
+  );
+  useLevelTitle(verdict.level, instanceLabel(instance), snapshot.cluster.name);
+  if (view.moment?.state === 'before')
+    return <NoHistory firstMs={view.moment.firstMs} cluster={snapshot.cluster.name} />;
+  if (history === null) return <InstanceNotFound instance={instance} snapshot={snapshot} nowMs={nowMs} />;
+  if (history === undefined) {
+    return (
+      <main className="px-5 py-4">
+        <h1 className="text-verdict font-medium">
+          <UntrustedText text={instanceLabel(instance)} />
+        </h1>
+        <QueryStatusNote
+          query={query}
+          part={undefined}
+          topic="instances"
+          cluster={snapshot.cluster}
+          nowMs={nowMs}
+          className="text-soft"
+        />
+      </main>
+    );
+  }
+  return (
+    <main className="flex w-full max-w-[120rem] flex-col gap-4">
+      <InstanceHeader history={history} usage={usage} dashboard={dashboard} />
+      {!dashboard.proxyLost && <Failure of={query.error} />}
+      <div className={`grid items-start gap-4 ${value === null ? '' : 'xl:grid-cols-[26rem_minmax(0,1fr)]'}`}>
+        {value !== null && (
+          <InstanceFacts
+            instance={value}
+            usage={usage}
+            isUsageLoading={readings.isPending}
+            history={history}
+            nowMs={nowMs}
+          />
+        )}
+        <div className="flex min-w-0 flex-col gap-4">
+          <OutagesPanel
+            cluster={cluster}
+            history={history}
+            nowMs={nowMs}
+            tools={<ParamLinks label="Time range" param={INSTANCE_RANGE} choices={RANGE_CHOICES} />}
+          />
+          <UsagePanel
+            cluster={cluster}
+            instance={instance}
+            range={range}
+            unavailable={whyNoUsage(readings, at === 'live')}
+            isDenied={readings.data?.part.status === 'refused'}
+            nowMs={nowMs}
+          />
+
+          <PlacementsPanel history={history} nowMs={nowMs} />
+          <EventsPanel history={history} view={view} nowMs={nowMs} />
+        </div>
+      </div>
+    </main>
+  );
+}

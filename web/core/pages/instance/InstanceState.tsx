@@ -1,0 +1,113 @@
+import { Link, useSearchParams } from 'react-router';
+import type { InstanceHistory } from '~wire/instance-history.ts';
+import type { Instance } from '~wire/instance.ts';
+import type { InstanceUsage } from '~wire/instance-usage.ts';
+import { isUp } from '../../components/instances/instance-rows.ts';
+import { MemberLink } from '../../components/MemberLink.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { useAt, withAt } from '../../url/at.tsx';
+import { lastObserved } from './instance-spans.ts';
+import { describeReason } from '~domain/instances/instance-reason.ts';
+
+type InstanceStateProps = {
+  history: InstanceHistory;
+  usage: InstanceUsage | undefined;
+  /** The instance list is too old to show the current state. */
+  stale: boolean;
+  nowMs: number;
+};
+
+const LINK = 'underline decoration-edge decoration-1 underline-offset-[0.18em]';
+
+const onMember = (member: string | null) =>
+  member !== null &&
+  member !== '' && (
+    <>
+      {' '}
+      on <MemberLink name={member} className={LINK} />
+    </>
+  );
+
+/** Describes the state of an instance in one or two sentences. */
+export function InstanceState({ history, usage, stale, nowMs }: InstanceStateProps) {
+  const { value, part } = history;
+  if (value === null) return <MissingState history={history} usage={usage} stale={stale} nowMs={nowMs} />;
+  if (value.downWithHost && !stale) {
+    return (
+      <>
+        Down with <MemberLink name={value.location} className={LINK} />, which the cluster has evacuated.
+        <LastKnown state={value.lastKnown} nowMs={nowMs} />
+      </>
+    );
+  }
+  if (value.status === 'Unknown') {
+    return (
+      <>
+        The state is unknown because <MemberLink name={value.location} className={LINK} /> is unreachable.
+        <LastKnown state={value.lastKnown} nowMs={nowMs} />
+      </>
+    );
+  }
+  if (stale) {
+    const { observedAtMs: atMs } = part;
+    return (
+      <>
+        The state is unknown because the data is out of date.
+        <LastKnown state={atMs === null ? undefined : { status: value.status, atMs }} nowMs={nowMs} />
+      </>
+    );
+  }
+  return (
+    <>
+      <UntrustedText text={value.status === 'Error' ? 'In error' : value.status} />
+      {onMember(value.location)}
+      {value.reason && <UntrustedText prefix=" " text={describeReason(value.reason, nowMs)} />}
+      {isUp(value) && value.lastUsedAtMs !== null && (
+        <>
+          , started at <Timestamp atMs={value.lastUsedAtMs} nowMs={nowMs} />
+        </>
+      )}
+      .
+    </>
+  );
+}
+
+function LastKnown({ state, nowMs }: { state: Instance['lastKnown']; nowMs: number }) {
+  if (state === undefined) return null;
+  return (
+    <>
+      {' '}
+      Last known state: <UntrustedText text={state.status} /> at <Timestamp atMs={state.atMs} nowMs={nowMs} />
+      .
+    </>
+  );
+}
+
+/** The instance is not in the list, either because it does not exist or because the list is unavailable. */
+function MissingState({ history: { part, spans }, usage, nowMs }: InstanceStateProps) {
+  const live = useAt() === 'live';
+  const [params] = useSearchParams();
+  const last = lastObserved(spans);
+  if (usage !== undefined && part.status === 'refused') {
+    return (
+      <>
+        Running{onMember(usage.member)} at <Timestamp atMs={usage.observedAtMs} nowMs={nowMs} />, according to
+        the metrics.
+      </>
+    );
+  }
+  if (part.status !== 'ok' && spans.at(-1)?.state !== 'absent')
+    return 'The state is unknown because the instance list is not available.';
+  if (last === undefined)
+    return live ? 'This instance no longer exists.' : 'This instance did not exist at that time.';
+  return (
+    <>
+      This instance {live ? 'was' : 'had been'} deleted or renamed. It was last seen{onMember(last.member)} at{' '}
+      <Timestamp atMs={last.toMs} nowMs={nowMs} />.{' '}
+      <Link to={{ search: withAt(params, last.toMs - 1).toString() }} className={LINK}>
+        View it at that time
+      </Link>
+    </>
+  );
+}

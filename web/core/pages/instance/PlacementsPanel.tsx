@@ -1,0 +1,46 @@
+import { formatDuration } from '~domain/text/duration.ts';
+import type { InstanceHistory } from '~wire/instance-history.ts';
+import { Unknown } from '../../components/FactList.tsx';
+import { MemberLink } from '../../components/MemberLink.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
+import { DataTable } from '../../../ui/DataTable.tsx';
+import { Panel } from '../../../ui/Panel.tsx';
+import { useAt } from '../../url/at.tsx';
+import { placementsOf } from './instance-spans.ts';
+
+/** Lists the members that hosted the instance in the selected range. */
+export function PlacementsPanel({ history, nowMs }: { history: InstanceHistory; nowMs: number }) {
+  const edge = useAt() === 'live' ? 'now' : 'then';
+  const placements = placementsOf(history.spans);
+  return (
+    <Panel title="Where it ran">
+      {placements.length === 0 ? (
+        <p className="px-5 py-3 text-soft">No data for this time range.</p>
+      ) : (
+        <DataTable
+          label="Members, newest first"
+          rows={placements.toReversed()}
+          keyOf={({ fromMs }) => String(fromMs)}
+          initialRows={10}
+          columns={[
+            {
+              head: 'Member',
+              cell: ({ member }) =>
+                member === '' ? <Unknown /> : <MemberLink name={member} className="whitespace-nowrap" />,
+            },
+            { head: 'First seen', cell: ({ fromMs }) => <Timestamp atMs={fromMs} nowMs={nowMs} /> },
+            {
+              head: 'Last seen',
+              cell: ({ toMs }) => (toMs >= history.toMs ? edge : <Timestamp atMs={toMs} nowMs={nowMs} />),
+            },
+            {
+              head: 'Running',
+              numeric: true,
+              cell: ({ runningMs }) => (runningMs === 0 ? 'never' : formatDuration(runningMs)),
+            },
+          ]}
+        />
+      )}
+    </Panel>
+  );
+}

@@ -1,0 +1,57 @@
+import { useQuery } from '@tanstack/react-query';
+import { useMemo, useState } from 'react';
+import type { InstanceRef } from '~wire/instance-problem.ts';
+import type { SeriesRange } from '~wire/series.ts';
+import { instanceSeriesQuery } from '../../api/instance-queries.ts';
+import { ChartFigure } from '../../components/charts/ChartFigure.tsx';
+import { hasValues } from '../../components/charts/chart-data.ts';
+import { Panel } from '../../../ui/Panel.tsx';
+import { useAt } from '../../url/at.tsx';
+import { MissingUsage } from '../../components/charts/MissingUsage.tsx';
+import { instanceCharts } from './instance-charts.ts';
+
+type UsagePanelProps = {
+  cluster: string;
+  instance: InstanceRef;
+  range: SeriesRange;
+  /** Explains why usage cannot be read. Null if it can. */
+  unavailable: string | null;
+  isDenied: boolean;
+  nowMs: number;
+};
+
+const NO_DATA = 'No data for this time range.';
+
+/** Shows the CPU and memory charts, which share one crosshair. */
+export function UsagePanel({ cluster, instance, range, unavailable, isDenied, nowMs }: UsagePanelProps) {
+  const { data, error } = useQuery(instanceSeriesQuery(cluster, instance, range, useAt()));
+  const [crosshair, setCrosshair] = useState<number | null>(null);
+  const content = useMemo(() => (data === undefined ? undefined : instanceCharts(data)), [data]);
+  return (
+    <Panel title="CPU and memory">
+      {content === undefined ? (
+        <p data-awaited={error === null || undefined} className="px-5 py-3 text-soft">
+          {error === null ? 'Loading…' : `Failed to load: ${error.message}`}
+        </p>
+      ) : content.charts.some(hasValues) ? (
+        <div className="grid gap-x-8 gap-y-5 px-5 py-4 md:grid-cols-2">
+          {content.charts.map((chart) => (
+            <ChartFigure
+              key={chart.title}
+              chart={chart}
+              timesMs={content.timesMs}
+              at={crosshair}
+              onMove={setCrosshair}
+              nowMs={nowMs}
+              empty={<p className="py-2 text-soft">{NO_DATA}</p>}
+            />
+          ))}
+        </div>
+      ) : (
+        <p className="px-5 py-3 text-soft">
+          <MissingUsage reason={unavailable ?? NO_DATA} isDenied={isDenied} />
+        </p>
+      )}
+    </Panel>
+  );
+}

@@ -1,0 +1,81 @@
+import { Link, useSearchParams } from 'react-router';
+import type { RecordedChange } from '~wire/change.ts';
+import { ActivityFeed } from '../../components/activity/ActivityFeed.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
+import { NoHistory } from '../../components/moment/NoHistory.tsx';
+import type { ClusterDashboard } from '../../components/useDashboard.ts';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { Prose } from '../../../ui/Prose.tsx';
+import { type At, withAt } from '../../url/at.tsx';
+import { usePaths } from '../../url/paths.ts';
+
+type MemberNotFoundProps = {
+  name: string;
+  board: Pick<ClusterDashboard, 'view' | 'nowMs'>;
+  at: At;
+  changes: readonly RecordedChange[];
+};
+
+/**
+ * Shown when no member has this name at the selected time, because it was removed or renamed or never
+ * existed.
+ */
+export function MemberNotFound({ name, board: { view, nowMs }, at, changes }: MemberNotFoundProps) {
+  const paths = usePaths();
+  const [params] = useSearchParams();
+  const { cluster, recording, watchedSinceMs } = view.snapshot;
+  const removal = changes.find(({ kind }) => kind === 'member-removed');
+  const renamed = view.changes.find(({ kind, before }) => kind === 'member-renamed' && before === name);
+  if (view.moment?.state === 'before') {
+    return <NoHistory firstMs={view.moment.firstMs} cluster={cluster.name} />;
+  }
+  return (
+    <Prose title={titleOf(removal !== undefined, at)}>
+      <p>
+        <UntrustedText text={name} className="font-medium text-ink" />{' '}
+        {at === 'live' ? 'is not a member of ' : 'was not a member of '}
+        <UntrustedText text={cluster.name} />
+        {removal !== undefined ? (
+          <>
+            : it left at <Timestamp atMs={removal.atMs} nowMs={nowMs} />.
+          </>
+        ) : at === 'live' ? (
+          <>
+            , and has not been since <Timestamp atMs={recording.firstMs ?? watchedSinceMs} nowMs={nowMs} />,
+            when recording started.
+          </>
+        ) : (
+          '.'
+        )}
+      </p>
+      {renamed !== undefined && renamed.member !== null && (
+        <p>
+          {at === 'live' ? 'It is now called ' : 'It was called '}
+          <Link to={paths.member(cluster.key, renamed.member)}>
+            <UntrustedText text={renamed.member} />
+          </Link>
+          .
+        </p>
+      )}
+      {changes.length > 0 && (
+        <div className="rounded-md border border-line bg-surface text-base text-ink">
+          <ActivityFeed changes={changes} nowMs={nowMs} member={name} className="max-h-96" />
+        </div>
+      )}
+      <p className="flex flex-wrap gap-x-5">
+        <Link to={paths.cluster(cluster.key)}>All members{at !== 'live' && ' at that time'}</Link>
+        {removal !== undefined && (
+          <Link to={{ search: withAt(params, removal.sinceMs ?? removal.atMs - 1).toString() }}>
+            View the member before it left
+          </Link>
+        )}
+        {at !== 'live' && <Link to={{ search: withAt(params, 'live').toString() }}>Return to live</Link>}
+      </p>
+    </Prose>
+  );
+}
+
+function titleOf(removal: boolean, at: At): string {
+  if (at === 'live') return removal ? 'This member has left the cluster' : 'Member not found';
+  return removal ? 'This member had left the cluster by then' : 'Member not found at that time';
+}

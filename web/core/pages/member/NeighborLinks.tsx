@@ -1,0 +1,42 @@
+import { useLocation } from 'react-router';
+import type { Member } from '~wire/snapshot.ts';
+import { compareNatural } from '../../../lib/text/natural.ts';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { Icon } from '../../../ui/Icon.tsx';
+import { memberTabOf, usePaths } from '../../url/paths.ts';
+import { ButtonLink } from '../../../ui/Button.tsx';
+
+type NeighborLinksProps = { members: readonly Member[]; current: string; cluster: string };
+
+const LINK = 'max-w-56 min-w-0';
+
+/** Links to the previous and next member in name order, preserving the current tab and query string. */
+export function NeighborLinks({ members, current, cluster }: NeighborLinksProps) {
+  const paths = usePaths();
+  const { pathname, search } = useLocation();
+  const to = (name: string) => {
+    const [path = ''] = paths.member(cluster, name, memberTabOf(pathname)).split('?');
+    return { pathname: path, search };
+  };
+  const names = members.map((member) => member.server_name).toSorted(compareNatural);
+  const at = names.indexOf(current);
+  const [before, after] = [names[at - 1], names[at + 1]];
+  return (
+    <nav aria-label="Other members" className="-mr-1.5 flex min-w-0 gap-1">
+      {before !== undefined && (
+        <ButtonLink look="ghost" to={to(before)} rel="prev" className={LINK}>
+          <Icon name="left" />
+          <span className="sr-only">Previous member: </span>
+          <UntrustedText text={before} className="one-line" />
+        </ButtonLink>
+      )}
+      {after !== undefined && (
+        <ButtonLink look="ghost" to={to(after)} rel="next" className={LINK}>
+          <span className="sr-only">Next member: </span>
+          <UntrustedText text={after} className="one-line" />
+          <Icon name="right" />
+        </ButtonLink>
+      )}
+    </nav>
+  );
+}

@@ -1,0 +1,87 @@
+import { Link } from 'react-router';
+import { ActivityFeed } from '../../../components/activity/ActivityFeed.tsx';
+import { OperationList } from '../../../components/activity/OperationList.tsx';
+import { RecordedSince } from '../../../components/time/RecordedSince.tsx';
+import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
+import { WarningList } from '../../../components/activity/WarningList.tsx';
+import { Panel } from '../../../../ui/Panel.tsx';
+import { reviewPaths } from '../../../url/review-paths.ts';
+import { useMember } from '../member-context.tsx';
+import { changesOf, operationsOn, warningsOn } from './member-filters.ts';
+
+/** Shows the member's recent activity, running operations and warnings. */
+export function EventsTab() {
+  const { cluster, member, at, view, nowMs } = useMember();
+  const { snapshot } = view;
+  const { rings: slowPolls, cluster: identity } = snapshot;
+  const name = member.server_name;
+  const operations = operationsOn(snapshot.operations, name);
+  const warnings = warningsOn(snapshot.warnings, snapshot.members, name);
+  const note = (topic: 'operations' | 'warnings' | 'events') => (
+    <PollStatusNote
+      topic={topic}
+      part={slowPolls[topic]}
+      cluster={identity}
+      nowMs={nowMs}
+      className="border-t border-line px-5 py-2.5 text-sm text-soft first-of-type:border-t-0"
+    />
+  );
+  return (
+    <div className="grid items-start gap-4 md:grid-cols-2">
+      <Panel title="Activity">
+        <ActivityFeed
+          changes={changesOf(view.changes, name)}
+          events={view.events}
+          nowMs={nowMs}
+          member={name}
+          className="max-h-[75dvh]"
+        />
+        {note('events')}
+        <p className="border-t border-line px-5 py-2 text-sm text-faint">
+          <RecordedSince snapshot={snapshot} nowMs={nowMs} />
+          {' · '}
+          <Link
+            to={reviewPaths.memberHistory(cluster, name, at)}
+            className="underline decoration-edge underline-offset-3 hover:text-accent"
+          >
+            View all on the timeline
+          </Link>
+        </p>
+      </Panel>
+      <div className="flex min-w-0 flex-col gap-4">
+        <Panel title="Operations" count={countLabel(operations)}>
+          {operations.length > 0 ? (
+            <OperationList
+              operations={operations}
+              runs={snapshot.actions}
+              cluster={cluster}
+              nowMs={nowMs}
+              member={name}
+            />
+          ) : (
+            slowPolls.operations.status === 'ok' && (
+              <p className="px-5 py-3 text-soft">No running operations.</p>
+            )
+          )}
+          {note('operations')}
+        </Panel>
+        <Panel title="Warnings" count={countLabel(warnings)}>
+          {warnings.length > 0 ? (
+            <WarningList
+              warnings={warnings}
+              members={snapshot.members}
+              cluster={cluster}
+              nowMs={nowMs}
+              member={name}
+            />
+          ) : (
+            slowPolls.warnings.status === 'ok' && <p className="px-5 py-3 text-soft">No warnings.</p>
+          )}
+          {note('warnings')}
+        </Panel>
+      </div>
+    </div>
+  );
+}
+
+const countLabel = (items: readonly unknown[]): string => (items.length === 0 ? '' : String(items.length));

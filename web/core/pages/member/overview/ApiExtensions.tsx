@@ -1,0 +1,48 @@
+import { useState } from 'react';
+import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { Input } from '../../../../ui/Field.tsx';
+
+/** Servers have hundreds of API extensions, so the list is rendered only when expanded. */
+export function ApiExtensions({ extensions }: { extensions: readonly string[] }) {
+  const [open, setOpen] = useState(false);
+  return (
+    <details onToggle={(event) => setOpen(event.currentTarget.open)} className="border-t border-line">
+      <summary className="px-5 py-2.5 text-soft hover:text-ink">{extensions.length} API extensions</summary>
+      {open && <ExtensionList extensions={extensions} />}
+    </details>
+  );
+}
+
+function ExtensionList({ extensions }: { extensions: readonly string[] }) {
+  const [text, setText] = useState('');
+  const matches = extensions.filter((name) => name.includes(text.trim().toLowerCase())).toSorted();
+  return (
+    <div className="flex flex-col gap-2 px-5 pb-3">
+      <Input
+        compact
+        type="search"
+        aria-label="Filter API extensions"
+        placeholder="Filter"
+        value={text}
+        onChange={(event) => setText(event.target.value)}
+        spellCheck={false}
+        className="w-56"
+      />
+      {matches.length === 0 ? (
+        <p className="text-soft">No matching extensions.</p>
+      ) : (
+        <ul
+          tabIndex={0}
+          aria-label="API extensions"
+          className="max-h-64 columns-[15rem] gap-4 overflow-y-auto text-sm"
+        >
+          {matches.map((name) => (
+            <li key={name}>
+              <UntrustedText text={name} />
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,65 @@
+import { useQuery } from '@tanstack/react-query';
+import { reportedStatusOf } from '~domain/members/member-status.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
+import { actionsQuery } from '../../../api/cluster-actions.ts';
+import { CommandLine } from '../../../components/CommandLine.tsx';
+import { whyNotItself } from '../../../../features/actions/offers.ts';
+import { commandsOf } from '../../../../lib/cli.ts';
+import { Message } from '../../../../ui/Message.tsx';
+import { Panel } from '../../../../ui/Panel.tsx';
+import { useMember } from '../member-context.tsx';
+
+/** Lists copyable CLI commands that apply to the member in its current state. */
+export function Commands() {
+  const { at, cluster, member, view, verdict, nowMs } = useMember();
+  const { data: actions } = useQuery({ ...actionsQuery(cluster), enabled: at === 'live' });
+  // The commands act on the live cluster, and all of them need the cluster database.
+  if (at !== 'live' || verdict.quorum.state === 'lost') return null;
+  const { snapshot } = view;
+  const { product, serverVersion } = snapshot.cluster;
+  const isClustered = !isStandalone(snapshot);
+  const commands = commandsOf(product, serverVersion, !isClustered);
+  const { server_name: name, vitals } = member;
+  const pool = vitals.fullestPool?.name;
+  const { word } = reportedStatusOf(member, snapshot, nowMs);
+  return (
+    <Panel title="Commands" count={product === 'incus' ? 'incus' : 'lxc'}>
+      <div className="flex flex-col gap-2.5 px-5 py-3">
+        {whyNotItself(member, snapshot, nowMs) === null && (
+          <>
+            {isClustered && word === 'Online' && (
+              <CommandLine
+                description="Evacuate for maintenance (stops or moves its instances)"
+                command={commands.evacuate(name)}
+              />
+            )}
+            {word === 'Evacuated' && (
+              <CommandLine
+                description="Restore after maintenance (can restart the instances that move back)"
+                command={commands.restore(name)}
+              />
+            )}
+            {typeof actions?.refusal === 'string' && (
+              <p className="text-sm text-soft">
+                <Message text={actions.refusal} />
+              </p>
+            )}
+            <CommandLine description="List its instances" command={commands.instances(name)} />
+            <CommandLine description="Show its hardware" command={commands.resources(name)} />
+            {pool !== undefined && (
+              <CommandLine description="Show its fullest storage pool" command={commands.pool(pool, name)} />
+            )}
+          </>
+        )}
+        {isClustered && (
+          <>
+            <CommandLine description="Show member details" command={commands.member(name)} />
+            <CommandLine description="List all members" command={commands.members()} />
+          </>
+        )}
+        <CommandLine description="List operations" command={commands.operations()} />
+        <CommandLine description="List warnings" command={commands.warnings()} />
+      </div>
+    </Panel>
+  );
+}

@@ -1,0 +1,140 @@
+import { useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import type { MemberState } from '~wire/detail.ts';
+import { share } from '~domain/resources/usage.ts';
+import { detailQuery } from '../../../api/member-queries.ts';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
+import {
+  formatBytes,
+  formatCount,
+  formatLoad,
+  formatShare,
+  formatUptime,
+} from '../../../../lib/text/units.ts';
+import { Panel } from '../../../../ui/Panel.tsx';
+import { MemberQueryNote } from '../MemberQueryNote.tsx';
+import { Fact, FactList, Unknown } from '../../../components/FactList.tsx';
+import { useMember } from '../member-context.tsx';
+import { LastKnownNote, MemberValue, useIsDown } from '../last-known.tsx';
+import { UsageBar } from '../UsageBar.tsx';
+
+export function UsageFacts() {
+  const { cluster, member, at } = useMember();
+  const query = useQuery(detailQuery(cluster, member.server_name, at));
+  const state = query.data?.state;
+  return (
+    <Panel title="Load and memory">
+      <LastKnownNote atMs={state?.part.observedAtMs ?? member.vitals.resourcesAtMs} />
+      <FactList>
+        <MemoryUsed />
+        {state !== undefined && state.value !== null && (
+          <StateFacts sysinfo={state.value.sysinfo} atMs={state.part.observedAtMs} />
+        )}
+      </FactList>
+      <MemberQueryNote
+        query={query}
+        part={state?.part}
+        topic="state"
+        className="border-t border-line px-5 py-2.5 text-sm text-soft"
+      />
+    </Panel>
+  );
+}
+
+/** Shows the CPU count and used memory, which all server versions report. */
+function MemoryUsed() {
+  const { member } = useMember();
+  const { memory, cpuThreads, resourcesAtMs } = member.vitals;
+  const dated = (children: ReactNode) => (
+    <MemberValue atMs={resourcesAtMs} poll="resources">
+      {children}
+    </MemberValue>
+  );
+  return (
+    <>
+      <Fact label="Logical CPUs">{cpuThreads === null ? <Unknown /> : dated(formatCount(cpuThreads))}</Fact>
+      <Fact label="Memory used">
+        {memory === null || memory.usedBytes === null ? (
+          <Unknown />
+        ) : (
+          dated(
+            <>
+              <UsageBar share={share(memory.usedBytes, memory.totalBytes)}>
+                {formatBytes(memory.usedBytes)} of {formatBytes(memory.totalBytes)},{' '}
+                {formatShare(share(memory.usedBytes, memory.totalBytes))}
+              </UsageBar>
+              <span className="block text-sm text-faint">{MEMORY_NOTES[memory.guestRam ?? 'measured']}</span>
+            </>,
+          )
+        )}
+      </Fact>
+    </>
+  );
+}
+
+const MEMORY_NOTES = {
+  measured: 'includes VMs and ZFS cache, excludes page cache',
+  estimated: 'includes VMs (estimated from limits) and ZFS cache, excludes page cache',
+  missing: 'includes ZFS cache, excludes VMs and page cache',
+};
+
+type StateFactsProps = { sysinfo: MemberState['sysinfo']; atMs: number | null };
+
+/** Shows the metrics that require the `cluster_member_state` API extension. */
+function StateFacts({ sysinfo, atMs }: StateFactsProps) {
+  const { nowMs } = useMember();
+  const isDown = useIsDown();
+  const dated = (children: ReactNode) => (
+    <MemberValue atMs={atMs} poll="state">
+      {children}
+    </MemberValue>
+  );
+  const datedOrUnknown = <T,>(value: T | null, format: (value: T) => ReactNode) =>
+    value === null ? <Unknown /> : dated(format(value));
+  const { total_ram, total_swap, free_swap } = sysinfo;
+  return (
+    <>
+      <Fact label="Memory free">
+        {datedOrUnknown(sysinfo.free_ram, (free) => (
+          <>
+            {formatBytes(free)}
+            {total_ram !== null && ` of ${formatBytes(total_ram)}`}
+            <span className="block text-sm text-faint">page cache counts as used</span>
+          </>
+        ))}
+      </Fact>
+      <Fact label="Memory shared">{datedOrUnknown(sysinfo.shared_ram, formatBytes)}</Fact>
+      <Fact label="Buffers">{datedOrUnknown(sysinfo.buffered_ram, formatBytes)}</Fact>
+      <Fact label="Swap used">
+        {total_swap === 0
+          ? dated('no swap')
+          : datedOrUnknown(free_swap, (free) =>
+              total_swap === null
+                ? `${formatBytes(free)} free`
+                : `${formatBytes(total_swap - free)} of ${formatBytes(total_swap)}`,
+            )}
+      </Fact>
+      <Fact label="Load">
+        {datedOrUnknown(sysinfo.load_averages, ([one, five, fifteen]) => (
+          <>
+            {formatLoad(one)} · {formatLoad(five)} · {formatLoad(fifteen)}{' '}
+            <span className="text-faint">over 1, 5 and 15 min</span>
+          </>
+        ))}
+      </Fact>
+      <Fact label="Processes">
+        {datedOrUnknown(sysinfo.processes, (processes) => (
+          <>
+            {formatCount(processes)} <span className="text-faint">threads included</span>
+          </>
+        ))}
+      </Fact>
+      <Fact label="Host uptime">{datedOrUnknown(sysinfo.uptime, formatUptime)}</Fact>
+      {atMs !== null && !isDown && (
+        <Fact label="Updated at">
+          <Timestamp atMs={atMs} nowMs={nowMs} />
+        </Fact>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,81 @@
+import { useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { isStandalone } from '~domain/members/standalone.ts';
+import { detailQuery, hardwareQuery, instancesQuery } from '../../../api/member-queries.ts';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
+import { CopyButton } from '../../../../ui/CopyButton.tsx';
+import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { Panel } from '../../../../ui/Panel.tsx';
+import { memberApiPaths } from '../../../url/member-paths.ts';
+import { apiPaths } from '../../../url/paths.ts';
+import { prefetchLoader } from '../../../api/prefetch-loader.ts';
+import { useMember } from '../member-context.tsx';
+import { RawJson } from './RawJson.tsx';
+
+export const loadRaw = prefetchLoader(({ queryClient, cluster, member, at }) => [
+  queryClient.prefetchQuery(detailQuery(cluster, member, at)),
+  queryClient.prefetchQuery(hardwareQuery(cluster, member, at)),
+  queryClient.prefetchQuery(instancesQuery(cluster, member, at)),
+]);
+
+/** Shows the member's raw data and the API endpoints that return it. */
+export function RawTab() {
+  const { cluster, member, at, nowMs, view } = useMember();
+  const name = member.server_name;
+  const detail = useQuery(detailQuery(cluster, name, at));
+  const hardware = useQuery(hardwareQuery(cluster, name, at));
+  const instances = useQuery(instancesQuery(cluster, name, at));
+  return (
+    <>
+      <Panel title="API endpoints">
+        {at !== 'live' && (
+          <p className="border-b border-line px-5 py-3 text-soft">
+            Raw cluster responses are not stored. This is the data that Rollcall had recorded as of{' '}
+            <Timestamp atMs={at} nowMs={nowMs} />.
+          </p>
+        )}
+        <ul className="flex flex-col gap-1.5 px-5 py-3">
+          {at === 'live' && !isStandalone(view.snapshot) && (
+            <>
+              <Endpoint path={memberApiPaths.lxdMember(cluster, name)}>Member (cluster API)</Endpoint>
+              <Endpoint path={memberApiPaths.lxdState(cluster, name)}>State (cluster API)</Endpoint>
+            </>
+          )}
+          {at === 'live' && (
+            <Endpoint path={memberApiPaths.lxdResources(cluster, name)}>Hardware (cluster API)</Endpoint>
+          )}
+          <Endpoint path={memberApiPaths.member(cluster, name, at)}>
+            {at === 'live' ? 'Member (Rollcall API)' : 'Member (Rollcall history)'}
+          </Endpoint>
+        </ul>
+      </Panel>
+      <RawJson
+        title="Raw JSON"
+        note={at === 'live' ? 'live' : apiPaths.cluster(cluster, at)}
+        value={member}
+        open
+      />
+      <RawJson
+        title="Server, state and pools"
+        note={memberApiPaths.member(cluster, name, at)}
+        value={detail.data}
+      />
+      <RawJson title="Hardware" note={memberApiPaths.hardware(cluster, name, at)} value={hardware.data} />
+      <RawJson title="Instances" note={memberApiPaths.instances(cluster, name, at)} value={instances.data} />
+    </>
+  );
+}
+
+function Endpoint({ path, children }: { path: string; children: ReactNode }) {
+  return (
+    <li className="flex flex-wrap items-center gap-x-4 gap-y-1">
+      <a href={path} className="text-accent underline underline-offset-3">
+        {children}
+      </a>
+      <span className="min-w-0 flex-1 text-sm text-faint">
+        <UntrustedText text={path} full />
+      </span>
+      <CopyButton text={new URL(path, location.href).href} label="Copy URL" />
+    </li>
+  );
+}

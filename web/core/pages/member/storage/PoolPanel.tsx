@@ -1,0 +1,139 @@
+import type { UseQueryResult } from '@tanstack/react-query';
+import type { MemberDetail, MemberPool } from '~wire/detail.ts';
+import type { PoolTotal } from '~wire/snapshot.ts';
+import type { UsageLimits } from '~wire/thresholds.ts';
+import { isNearlyFull, poolLimits } from '~domain/resources/thresholds.ts';
+import { currentUnavailable } from '~domain/resources/unavailable.ts';
+import { share } from '~domain/resources/usage.ts';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
+import { StatusShape } from '../../../components/StatusShape.tsx';
+import { formatBytes, formatCount, formatShare } from '../../../../lib/text/units.ts';
+import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { Panel } from '../../../../ui/Panel.tsx';
+import { MemberQueryNote } from '../MemberQueryNote.tsx';
+import { Unknown } from '../../../components/FactList.tsx';
+import { useMember } from '../member-context.tsx';
+import { LastKnownNote, MemberValue, useIsDown } from '../last-known.tsx';
+import { UsageBar } from '../UsageBar.tsx';
+import { formatDuration } from '~domain/text/duration.ts';
+
+export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
+  const { view, nowMs } = useMember();
+  const { part, value } = query.data?.pools ?? { part: undefined, value: null };
+  const { observedAtMs } = part ?? { observedAtMs: null };
+  const isDown = useIsDown();
+  const totals = new Map(view.snapshot.pools.map((pool) => [pool.name, pool]));
+  return (
+    <Panel title="Storage pools" count={value === null ? '' : formatCount(value.length)}>
+      <LastKnownNote atMs={observedAtMs} />
+      <MemberQueryNote query={query} part={part} topic="pools" />
+      {value !== null && value.length === 0 && <p className="px-5 py-3 text-soft">No storage pools.</p>}
+      {value !== null && value.length > 0 && (
+        <ul>
+          {value.map((pool) => (
+            <Pool key={pool.name} pool={pool} total={totals.get(pool.name)} atMs={observedAtMs} />
+          ))}
+        </ul>
+      )}
+      {!isDown && part?.status === 'ok' && observedAtMs !== null && (
+        <p className="border-t border-line px-5 py-2 text-sm text-faint">
+          Updated at <Timestamp atMs={observedAtMs} nowMs={nowMs} />
+        </p>
+      )}
+    </Panel>
+  );
+}
+
+type PoolProps = { pool: MemberPool; total: PoolTotal | undefined; atMs: number | null };
+
+function Pool({ pool: { name, pool, remote, space, inodes, lastReadAtMs }, total, atMs }: PoolProps) {
+  const { member, view, nowMs } = useMember();
+  const shared = remote ?? total?.remote ?? null;
+  const limits = poolLimits(view.snapshot, name);
+  const unavailable = member.unavailable?.find((each) => each.kind === 'pool' && each.name === name);
+  const isCurrent = currentUnavailable(member, view.snapshot, nowMs).length > 0 && !unavailable?.stale;
+  const isUnread = lastReadAtMs !== undefined;
+  const listed = isUnread ? 'Cannot be read' : pool?.status;
+  const status = unavailable ? `Unavailable${isCurrent ? '' : ' when last checked'}` : listed;
+  return (
+    <li className="grid gap-x-8 gap-y-2 border-t border-line px-5 py-3 first:border-t-0 md:grid-cols-[minmax(0,1.2fr)_minmax(0,1fr)_minmax(0,1fr)]">
+      <div className="min-w-0">
+        <h3 className="flex flex-wrap items-baseline gap-x-2.5 font-semibold">
+          <UntrustedText text={name} />
+          {pool !== null && (
+            <span className="font-normal text-soft">
+              <UntrustedText text={pool.driver} />
+            </span>
+          )}
+          {status !== undefined && <PoolStatus status={status} />}
+        </h3>
+        {pool !== null && pool.description !== '' && (
+          <p className="text-soft">
+            <UntrustedText text={pool.description} />
+          </p>
+        )}
+        <p className="text-sm text-faint">{describePoolScope(shared, total)}</p>
+        {isUnread && (
+          <p className="text-sm text-soft">
+            The figures are from {formatDuration(Math.max(0, nowMs - lastReadAtMs))} ago.
+          </p>
+        )}
+      </div>
+      <MemberValue atMs={lastReadAtMs ?? atMs} poll="pools" stale={isUnread}>
+        <Usage title="Space" limits={limits} usage={space} format={formatBytes} />
+      </MemberValue>
+      <MemberValue atMs={lastReadAtMs ?? atMs} poll="pools" stale={isUnread}>
+        <Usage title="Inodes" limits={limits} usage={inodes} format={formatCount} />
+      </MemberValue>
+    </li>
+  );
+}
+
+/** Describes whether the pool is shared or local and, if local, its cluster-wide usage. */
+function describePoolScope(shared: boolean | null, total: PoolTotal | undefined): string {
+  if (shared === null) return 'It is not known whether this pool is shared.';
+  if (shared) return 'Shared remote storage. All members report the same usage.';
+  if (total === undefined || total.members < 2) return 'Local to this member.';
+  const all = `${formatBytes(total.usedBytes)} of ${formatBytes(total.totalBytes)}`;
+  return `Local to this member. ${all} used across ${total.members} members.`;
+}
+
+/** Shows the pool status, with a warning icon for any status other than Created. */
+function PoolStatus({ status }: { status: string }) {
+  if (status === 'Created') return <span className="text-sm font-normal text-faint">{status}</span>;
+  return (
+    <span className="flex items-center gap-1.5 self-center text-sm">
+      <StatusShape shape="attention" className="size-3" />
+      <UntrustedText text={status} />
+    </span>
+  );
+}
+
+type UsageProps = {
+  title: string;
+  limits: UsageLimits;
+  usage: MemberPool['space'];
+  format(amount: number): string;
+};
+
+/** Shows usage as text and a bar. Drivers without inodes report a total of 0. */
+function Usage({ title, limits, usage, format }: UsageProps) {
+  const label = <span className="block text-sm text-faint">{title}</span>;
+  if (usage === null || usage.total === 0) {
+    return (
+      <p>
+        {label} <Unknown />
+      </p>
+    );
+  }
+  const used = share(usage.used, usage.total);
+  return (
+    <p>
+      {label}
+      <UsageBar share={used}>
+        {isNearlyFull(used, limits) && <StatusShape shape="attention" className="mr-1.5 inline size-3" />}
+        {format(usage.used)} of {format(usage.total)}, {formatShare(used)}
+      </UsageBar>
+    </p>
+  );
+}

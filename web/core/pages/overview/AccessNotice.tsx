@@ -1,0 +1,44 @@
+import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import { useInvocation } from '../../api/installation.ts';
+import { CommandLine } from '../../components/CommandLine.tsx';
+import { DocLink } from '../../../ui/DocLink.tsx';
+import { accessAdvice } from '../../../lib/access/access-notice.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { Popover } from '../../../ui/Popover.tsx';
+
+const POPOVER_ID = 'read-access';
+
+/** Lists the data that Rollcall's certificate cannot read, with the commands that give it read access. */
+export function AccessNotice({ snapshot }: { snapshot: ClusterSnapshot }) {
+  const advice = accessAdvice(snapshot, useInvocation());
+  if (advice === null) return null;
+  return (
+    <dd className="pt-1 text-sm text-soft">
+      <div role="note" aria-label="Limited access">
+        {advice.text}{' '}
+        {advice.steps.length === 0 ? (
+          <DocLink page="enrollment">Learn more</DocLink>
+        ) : (
+          <>
+            <Button look="link" popoverTarget={POPOVER_ID} className="underline underline-offset-3">
+              Get read access
+            </Button>
+            <Popover
+              id={POPOVER_ID}
+              label="Get read access"
+              align="end"
+              className="w-xl [position-try-fallbacks:flip-block]!"
+            >
+              <div className="flex flex-col gap-3 p-2.5">
+                {advice.steps.map((step) => (
+                  <CommandLine key={step.description} {...step} />
+                ))}
+                <DocLink page="enrollment">Certificates and their permissions</DocLink>
+              </div>
+            </Popover>
+          </>
+        )}
+      </div>
+    </dd>
+  );
+}

@@ -1,0 +1,76 @@
+import { lazy } from 'react';
+import { Link } from 'react-router';
+import { productName } from '~domain/members/member-status.ts';
+import type { ClusterView } from '~wire/delta.ts';
+import { RecordedSince } from '../../components/time/RecordedSince.tsx';
+import { Panel } from '../../../ui/Panel.tsx';
+import { Choice } from '../../../ui/Choice.tsx';
+import { Suspense } from '../../../ui/Suspense.tsx';
+import { ACTIVITY, ACTIVITY_KINDS } from '../../url/overview.ts';
+import { useParam } from '../../url/param.ts';
+import { usePaths } from '../../url/paths.ts';
+
+/** Loaded lazily to keep the activity messages out of the initial bundle. */
+const ActivityFeed = lazy(async () => ({
+  default: (await import('../../components/activity/ActivityFeed.tsx')).ActivityFeed,
+}));
+const SourceNotes = lazy(async () => ({ default: (await import('./ActivityNotes.tsx')).SourceNotes }));
+
+type ActivityPanelProps = { view: ClusterView; nowMs: number };
+
+/** Shows recent changes detected by Rollcall and events reported by the cluster. */
+export function ActivityPanel({ view, nowMs }: ActivityPanelProps) {
+  const paths = usePaths();
+  const [filter, setFilter] = useParam(ACTIVITY);
+  const { snapshot } = view;
+  const { key } = snapshot.cluster;
+  const changes =
+    filter === 'events'
+      ? view.changes.filter(({ kind }) => kind === 'maintenance' || kind === 'healing')
+      : view.changes;
+  const events = filter === 'changes' ? [] : view.events;
+  return (
+    <Panel
+      title="Activity"
+      tools={
+        <>
+          <p className="flex-1 text-sm text-faint">
+            <RecordedSince snapshot={snapshot} nowMs={nowMs} />
+          </p>
+          {/* Only a link can set the filter, and this shows that it is set. */}
+          {filter !== 'all' && (
+            <Choice
+              label="Activity type"
+              options={ACTIVITY_KINDS}
+              selected={filter}
+              onSelect={setFilter}
+              labels={FILTER_LABELS}
+            />
+          )}
+          <Link
+            to={paths.timeline(key)}
+            aria-label="All activity"
+            className="min-w-6 text-right leading-6 text-accent hover:underline"
+          >
+            All
+          </Link>
+        </>
+      }
+    >
+      <Suspense fallback={<div className="flex-1" />}>
+        <ActivityFeed
+          changes={changes}
+          events={events}
+          nowMs={nowMs}
+          product={productName(snapshot.cluster)}
+          className="max-h-64 min-h-0 flex-1"
+        />
+      </Suspense>
+      <Suspense>
+        <SourceNotes snapshot={snapshot} nowMs={nowMs} />
+      </Suspense>
+    </Panel>
+  );
+}
+
+const FILTER_LABELS = { all: 'All', changes: 'Changes', events: 'Events' } as const;

@@ -1,0 +1,55 @@
+import { Link } from 'react-router';
+import { type DatabaseRole, databaseRole } from '~domain/database/roles.ts';
+import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import { reportedStatusOf, probeStatusOf, productName } from '~domain/members/member-status.ts';
+import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { usePaths } from '../../url/paths.ts';
+
+type MemberChipProps = {
+  member: Member;
+  snapshot: ClusterSnapshot;
+  nowMs: number;
+  /** The database roles to show as a tag. Omit a role that all members in the list have. */
+  tagged: readonly DatabaseRole[];
+};
+
+/** Shows a member's name between its reported status icon and its probe result. */
+export function MemberChip({ member, snapshot, nowMs, tagged }: MemberChipProps) {
+  const paths = usePaths();
+  const lxd = reportedStatusOf(member, snapshot, nowMs);
+  const probeStatus = probeStatusOf(member.probe, snapshot, nowMs);
+  const role = databaseRole(member.roles);
+  return (
+    <Link
+      to={paths.member(snapshot.cluster.key, member.server_name)}
+      className="flex h-8 max-w-96 items-center gap-2 rounded-sm border border-line bg-sunken px-2.5 hover:border-edge hover:bg-hover"
+    >
+      <StatusShape shape={lxd.shape} />
+      <span className="sr-only">
+        {productName(snapshot.cluster)} reports {lxd.word}:
+      </span>
+      <UntrustedText text={member.server_name} className="one-line min-w-0 font-medium" />
+      {tagged.includes(role) && <RoleTag role={role} stale={lxd.stale} />}
+      {/* When space is limited, truncate the probe result before the name. */}
+      <span className="flex min-w-0 shrink-[999] items-center gap-1 border-l border-line pl-2 text-sm text-soft">
+        <span className="sr-only">probe:</span>
+        {probeStatus.state !== 'answering' && (
+          <StatusShape shape={probeShape(probeStatus)} className="size-3" />
+        )}
+        <span className="one-line">{probeStatus.word}</span>
+      </span>
+    </Link>
+  );
+}
+
+/** Voters get a solid border. A stale role is labeled as the last known one. */
+function RoleTag({ role, stale }: { role: DatabaseRole; stale: boolean }) {
+  const frame = role === 'stand-by' ? 'border-transparent text-faint' : 'border-control text-soft';
+  const look = stale ? 'border-dashed border-edge text-faint' : frame;
+  return (
+    <span className={`shrink-0 rounded-[2px] border px-1 text-xs leading-3.5 ${look}`}>
+      {stale ? `last ${role}` : role}
+    </span>
+  );
+}

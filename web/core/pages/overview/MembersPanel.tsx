@@ -1,0 +1,222 @@
+import { lazy } from 'react';
+import type { RecordedChange } from '~wire/change.ts';
+import { isReadingFresh } from '~domain/freshness.ts';
+import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import type { Verdict } from '~wire/verdict.ts';
+import { reportedStatusOf, probeStatusOf, productName } from '~domain/members/member-status.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
+import { LazyActions } from '../../../features/actions/LazyActions.tsx';
+import { TextFilter } from '../../components/TextFilter.tsx';
+import { isInAccessNotice } from '../../../lib/access/access-topics.ts';
+import { compareNatural } from '../../../lib/text/natural.ts';
+import type { PollTopic } from '../../../lib/status/poll-messages.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { Choice } from '../../../ui/Choice.tsx';
+import { EmptyState } from '../../../ui/EmptyState.tsx';
+import { Panel } from '../../../ui/Panel.tsx';
+import { Popover } from '../../../ui/Popover.tsx';
+import { Suspense } from '../../../ui/Suspense.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { FILTER } from '../../url/filters.ts';
+import {
+  ARRANGEMENT,
+  ARRANGEMENTS,
+  type Arrangement,
+  type Column,
+  DEFAULT_COLUMNS,
+  VISIBLE_COLUMNS,
+  SORT,
+} from '../../url/overview.ts';
+import { useParam } from '../../url/param.ts';
+import { MemberTable } from './MemberTable.tsx';
+import { StatusFilter } from './StatusFilter.tsx';
+import { COLUMN_SOURCES, emptyColumns, pollOf } from './member-empty-columns.ts';
+import { visibleMembers } from './member-rows.ts';
+
+/** Load the menus lazily so that they do not delay the member rows. */
+const SortMenu = lazy(async () => ({ default: (await import('./SortMenu.tsx')).SortMenu }));
+const ColumnsMenu = lazy(async () => ({ default: (await import('./ColumnsMenu.tsx')).ColumnsMenu }));
+const PollStatusNote = lazy(async () => ({
+  default: (await import('../../components/PollStatusNote.tsx')).PollStatusNote,
+}));
+const MemberGroups = lazy(async () => ({ default: (await import('./MemberGroups.tsx')).MemberGroups }));
+
+type MembersPanelProps = {
+  snapshot: ClusterSnapshot;
+  verdict: Verdict;
+  changes: readonly RecordedChange[];
+  nowMs: number;
+};
+
+export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanelProps) {
+  const [filter, setFilter] = useParam(FILTER);
+  const [sort, setSort] = useParam(SORT);
+  const [chosenColumns, setColumns] = useParam(VISIBLE_COLUMNS);
+  const [chosenArrangement, setArrangement] = useParam(ARRANGEMENT);
+  const standalone = isStandalone(snapshot);
+  const empty = emptyColumns(snapshot);
+  const columns = (chosenColumns ?? DEFAULT_COLUMNS.filter((column) => !empty.includes(column))).filter(
+    (column) => !standalone || !CLUSTER_COLUMNS.has(column),
+  );
+  const arrangement = standalone ? 'table' : chosenArrangement;
+  const members = visibleMembers(snapshot, filter, sort, nowMs);
+  const all = snapshot.members.length;
+  const count = members.length === all ? String(all) : `${members.length} of ${all}`;
+  const tools = (
+    <div className="member-tools order-last flex min-w-0 flex-1 items-center justify-end gap-x-2 text-soft">
+      <TextFilter
+        label="Filter members"
+        text={filter.text}
+        onChange={(text) => setFilter({ ...filter, text })}
+      />
+      <Button look="ghost" popoverTarget="member-options" className="h-7 shrink-0">
+        Options
+        {filter.statuses.length > 0 && <span className="text-accent">filtered</span>}
+      </Button>
+      <Popover
+        id="member-options"
+        label="Member options"
+        align="end"
+        className="w-80 flex-col items-start gap-3 p-3! open:flex"
+      >
+        <StatusFilter
+          members={snapshot.members}
+          stale={{
+            lxd: snapshot.members.every((member) => reportedStatusOf(member, snapshot, nowMs).stale),
+            probe: snapshot.members.every(
+              ({ probe }) => probeStatusOf(probe, snapshot, nowMs).state === 'unknown',
+            ),
+          }}
+          filter={filter}
+          onChange={setFilter}
+        />
+        <Choice
+          label="Member view"
+          options={ARRANGEMENTS}
+          labels={ARRANGEMENT_LABELS}
+          selected={arrangement}
+          onSelect={setArrangement}
+        />
+        <div className="flex flex-wrap gap-2 md:hidden">
+          {arrangement === 'table' && (
+            <Suspense>
+              <SortMenu columns={columns} sort={sort} onChange={setSort} />
+            </Suspense>
+          )}
+          <LazyActions />
+        </div>
+      </Popover>
+      <div className="flex items-center gap-x-3 max-md:hidden">
+        {arrangement === 'table' && (
+          <Suspense fallback={<div className="w-17" />}>
+            <ColumnsMenu snapshot={snapshot} nowMs={nowMs} columns={columns} onChange={setColumns} />
+          </Suspense>
+        )}
+        <LazyActions />
+      </div>
+    </div>
+  );
+  return (
+    <Panel
+      title={standalone ? 'Server' : 'Members'}
+      count={standalone ? 'standalone' : count}
+      tools={
+        <>
+          {!standalone && tools}
+          <Versions snapshot={snapshot} />
+        </>
+      }
+    >
+      {members.length === 0 ? (
+        <EmptyState
+          title="No matching members."
+          action={<Button onClick={() => setFilter({ text: '', statuses: [] })}>Show all {all}</Button>}
+        />
+      ) : arrangement === 'table' ? (
+        <MemberTable
+          snapshot={snapshot}
+          members={members}
+          changes={changes}
+          columns={columns}
+          sort={sort}
+          onSort={setSort}
+          nowMs={nowMs}
+        />
+      ) : (
+        <Suspense>
+          <MemberGroups
+            snapshot={snapshot}
+            quorum={verdict.quorum}
+            members={members}
+            arrangement={arrangement}
+            nowMs={nowMs}
+          />
+        </Suspense>
+      )}
+      {/* A standalone server has no Columns menu to explain its hidden columns. */}
+      <MissingNotes
+        snapshot={snapshot}
+        topics={topicsOf(arrangement, standalone ? (chosenColumns ?? DEFAULT_COLUMNS) : columns)}
+        nowMs={nowMs}
+      />
+    </Panel>
+  );
+}
+
+/** The product and its versions, which differ during an upgrade. */
+function Versions({ snapshot: { cluster, members } }: { snapshot: ClusterSnapshot }) {
+  const probed = members.flatMap(({ probe }) => probe.version ?? []);
+  const versions = [...new Set(probed.length > 0 ? probed : [cluster.serverVersion ?? ''])];
+  if (cluster.product === null) return null;
+  return (
+    <p className="one-line max-w-64 text-sm text-faint max-md:hidden">
+      {productName(cluster)} <UntrustedText text={versions.toSorted(compareNatural).join(', ')} />
+    </p>
+  );
+}
+
+/** Columns whose values come from the member list, which a standalone server does not have. */
+const CLUSTER_COLUMNS: ReadonlySet<Column> = new Set([
+  'database',
+  'roles',
+  'failure-domain',
+  'groups',
+  'description',
+]);
+
+const ARRANGEMENT_LABELS = { table: 'Table', domains: 'Failure domains', groups: 'Groups' } as const;
+
+/** Returns the data sources that the current view needs. */
+function topicsOf(arrangement: Arrangement, columns: readonly Column[]): PollTopic[] {
+  if (arrangement === 'domains') return [];
+  if (arrangement === 'groups') return ['groups'];
+  return [...new Set(columns.flatMap((column) => COLUMN_SOURCES[column]?.topic ?? []))];
+}
+
+type MissingNotesProps = { snapshot: ClusterSnapshot; topics: readonly PollTopic[]; nowMs: number };
+
+/** Explains why some data is unavailable. Sources that are still loading get no note. */
+function MissingNotes({ snapshot, topics, nowMs }: MissingNotesProps) {
+  const { cluster, rings: slowPolls } = snapshot;
+  const missing = topics
+    .map((topic) => ({ topic, part: pollOf(snapshot, topic) }))
+    .filter(({ part }) => part.status !== 'pending' && (part.status !== 'ok' || part.failure !== null))
+    .filter(({ topic, part }) => !isInAccessNotice(topic, part))
+    // Skip the note if only some members failed and the others have fresh metrics.
+    .filter(
+      ({ topic, part }) =>
+        topic === 'groups' ||
+        part.status === 'ok' ||
+        !isReadingFresh(part.observedAtMs, slowPolls[topic], nowMs),
+    );
+  if (missing.length === 0) return null;
+  return (
+    <div className="panel-notes shrink-0 border-t border-line px-5 py-2">
+      <Suspense fallback={<p>&nbsp;</p>}>
+        {missing.map(({ topic, part }) => (
+          <PollStatusNote key={topic} topic={topic} part={part} cluster={cluster} nowMs={nowMs} />
+        ))}
+      </Suspense>
+    </div>
+  );
+}

@@ -1,0 +1,95 @@
+import { lazy } from 'react';
+import { Link, useParams } from 'react-router';
+import { isStandalone } from '~domain/members/standalone.ts';
+import { Band } from '../../components/band/Band.tsx';
+import { useDashboard } from '../../components/useDashboard.ts';
+import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
+import { Suspense } from '../../../ui/Suspense.tsx';
+import { usePaths } from '../../url/paths.ts';
+import { ActivityPanel } from './ActivityPanel.tsx';
+import { MembersPanel } from './MembersPanel.tsx';
+import { Trends } from './Trends.tsx';
+
+/** These components are rendered conditionally, so they are loaded lazily. */
+const NoMembersNotice = lazy(async () => ({
+  default: (await import('./NoMembersNotice.tsx')).NoMembersNotice,
+}));
+const Unrecorded = lazy(async () => ({
+  default: (await import('../../components/moment/NoHistory.tsx')).NoHistory,
+}));
+const ChangedCertificate = lazy(async () => ({
+  default: (await import('./ChangedCertificate.tsx')).ChangedCertificate,
+}));
+const RecentIncidents = lazy(async () => ({
+  default: (await import('./RecentIncidents.tsx')).RecentIncidents,
+}));
+const ServicesPanel = lazy(async () => ({ default: (await import('./ServicesPanel.tsx')).ServicesPanel }));
+const OperationsAndWarnings = lazy(async () => ({
+  default: (await import('./OperationsAndWarnings.tsx')).OperationsAndWarnings,
+}));
+
+/** The first major version of LXD and Incus that can have the features in `ServicesPanel`. */
+const MIN_SERVICES_VERSION = 6;
+
+/** Shows the health of a cluster, including the cause, affected members and duration of any problem. */
+export function OverviewPage() {
+  const { cluster = '' } = useParams();
+  const paths = usePaths();
+  const board = useDashboard(cluster);
+  const { view, verdict, briefing, nowMs } = board;
+  const { snapshot, changes, moment } = view;
+  useLevelTitle(verdict.level, snapshot.cluster.name);
+  const hasNoMembers = snapshot.members.length === 0;
+  const hasOperationsOrWarnings = snapshot.operations.length > 0 || snapshot.warnings.length > 0;
+  const hasFault = verdict.level === 'degraded' || verdict.level === 'critical';
+  const outlook = verdict.level === 'ok' && !isStandalone(snapshot) && (
+    <Link to={paths.resilience(cluster)} className="text-accent hover:underline">
+      What if a member fails?
+    </Link>
+  );
+  if (moment?.state === 'before') {
+    return (
+      <Suspense>
+        <Unrecorded firstMs={moment.firstMs} cluster={snapshot.cluster.name} />
+      </Suspense>
+    );
+  }
+  return (
+    <main className="flex flex-1 flex-col gap-3">
+      <Band board={board} level={verdict.level} items={briefing} tools={outlook} />
+      {snapshot.trust.others.length > 0 && (
+        <Suspense>
+          <ChangedCertificate snapshot={snapshot} nowMs={nowMs} />
+        </Suspense>
+      )}
+      {hasNoMembers ? (
+        <Suspense>
+          <NoMembersNotice snapshot={snapshot} verdict={verdict} />
+        </Suspense>
+      ) : (
+        <>
+          <MembersPanel snapshot={snapshot} verdict={verdict} changes={changes} nowMs={nowMs} />
+          <Trends board={board} />
+          <div className="board-lists">
+            {!hasFault && (
+              <Suspense>
+                <RecentIncidents snapshot={snapshot} nowMs={nowMs} />
+              </Suspense>
+            )}
+            <ActivityPanel view={view} nowMs={nowMs} />
+            {hasOperationsOrWarnings && (
+              <Suspense>
+                <OperationsAndWarnings snapshot={snapshot} nowMs={nowMs} />
+              </Suspense>
+            )}
+            {moment === null && parseInt(snapshot.cluster.serverVersion ?? '') >= MIN_SERVICES_VERSION && (
+              <Suspense>
+                <ServicesPanel snapshot={snapshot} nowMs={nowMs} />
+              </Suspense>
+            )}
+          </div>
+        </>
+      )}
+    </main>
+  );
+}

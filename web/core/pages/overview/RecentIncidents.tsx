@@ -1,0 +1,59 @@
+import { useQuery } from '@tanstack/react-query';
+import { Link } from 'react-router';
+import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import { recentIncidentsQuery } from '../../api/overview.ts';
+import { UptimeSummary } from '../../components/UptimeSummary.tsx';
+import { formatDay, formatFull } from '../../../lib/time/instant.ts';
+import { Panel } from '../../../ui/Panel.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { useAt } from '../../url/at.tsx';
+import { useZone } from '../../url/display.tsx';
+import { usePaths } from '../../url/paths.ts';
+
+/** The latest resolved incidents and the availability. */
+export function RecentIncidents({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
+  const { key } = snapshot.cluster;
+  const [paths, zone, at] = [usePaths(), useZone(), useAt()];
+  const { data, isError } = useQuery(recentIncidentsQuery(key, at, snapshot.incident?.id));
+  // In a past view, an incident that ended later was still open.
+  const incidents = data?.items.filter(({ endedAtMs }) => at === 'live' || (endedAtMs ?? Infinity) <= at);
+  const all = (
+    <Link
+      to={`${paths.incidents}?cluster=${encodeURIComponent(key)}`}
+      aria-label="All incidents"
+      className="ml-auto text-accent hover:underline"
+    >
+      All
+    </Link>
+  );
+  return (
+    <Panel title="Recent incidents" tools={all}>
+      <div className="flex min-h-11 flex-col gap-3 px-5 py-3">
+        <ol className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-5 gap-y-3 empty:hidden">
+          {incidents?.map(({ id, title, pastTitle, startedAtMs }) => (
+            <li key={id} className="col-span-2 grid grid-cols-subgrid">
+              <time
+                dateTime={new Date(startedAtMs).toISOString()}
+                title={formatFull(startedAtMs, zone)}
+                className="text-faint"
+              >
+                {formatDay(startedAtMs, zone, nowMs) ?? 'Today'}
+              </time>
+              <Link
+                to={paths.incident(id)}
+                className="line-clamp-2 w-fit font-medium hover:text-accent hover:underline"
+              >
+                <UntrustedText text={pastTitle ?? title} />
+              </Link>
+            </li>
+          ))}
+        </ol>
+        {isError && <p className="text-soft">The incidents could not be loaded.</p>}
+        {!isError && incidents?.length === 0 && <p className="text-soft">No resolved incidents.</p>}
+        <p className="text-soft empty:hidden">
+          <UptimeSummary snapshot={snapshot} />
+        </p>
+      </div>
+    </Panel>
+  );
+}

@@ -1,0 +1,59 @@
+import type { Member } from '~wire/snapshot.ts';
+import { type StatusShapeKind, shapeOf } from '~domain/members/member-status.ts';
+import { StatusShape } from '../../components/StatusShape.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import type { Filter } from '../../../lib/rows.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { toggleStatus } from '../../url/filters.ts';
+import { countStatuses } from './member-rows.ts';
+
+type StatusFilterProps = {
+  members: readonly Member[];
+  /** Whether the reported statuses and the probe results are stale. */
+  stale: { lxd: boolean; probe: boolean };
+  filter: Filter;
+  onChange(filter: Filter): void;
+};
+
+/** Icons for the probe states, matching those in the table rows. */
+const PROBE_SHAPES: ReadonlyMap<string, StatusShapeKind> = new Map([
+  ['silent', 'offline'],
+  ['wrong', 'attention'],
+]);
+
+const PROBE_LABELS: ReadonlyMap<string, string> = new Map([
+  ['silent', 'Unreachable'],
+  ['wrong', 'Unexpected response'],
+]);
+
+function shapeNow(status: string, stale: StatusFilterProps['stale']): StatusShapeKind {
+  const probeShape = PROBE_SHAPES.get(status);
+  if (probeShape !== undefined) return stale.probe ? 'unknown' : probeShape;
+  return stale.lxd ? 'unknown' : shapeOf(status);
+}
+
+/** Shows a toggle with a count for each status. A selected status stays visible without a count. */
+export function StatusFilter({ members, stale, filter, onChange }: StatusFilterProps) {
+  const counts = countStatuses(members);
+  const selectedButAbsent = filter.statuses.filter(
+    (status) => !counts.some(([counted]) => counted === status),
+  );
+  return (
+    <div role="group" aria-label="Filter by status" className="flex min-w-0 flex-wrap items-center gap-1.5">
+      {stale.lxd && <span className="text-sm text-soft">Last known:</span>}
+      {[...counts, ...selectedButAbsent.map((status) => [status, null] as const)].map(([status, count]) => (
+        <Button
+          key={status}
+          look="tool"
+          aria-pressed={filter.statuses.includes(status)}
+          onClick={() => onChange(toggleStatus(filter, status))}
+          className="max-w-56"
+        >
+          <StatusShape shape={shapeNow(status, stale)} className="size-3" />
+          <UntrustedText text={PROBE_LABELS.get(status) ?? status} className="one-line" />
+          <span className="text-faint">{count}</span>
+        </Button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,43 @@
+import { useQuery } from '@tanstack/react-query';
+import type { Trends } from '~wire/trends.ts';
+import { trendsQuery } from '../../api/overview.ts';
+import { Sparkline } from '../../components/charts/Sparkline.tsx';
+import { formatCount, formatShare } from '../../../lib/text/units.ts';
+import { useAt } from '../../url/at.tsx';
+
+export type TrendLineProps = {
+  cluster: string;
+  trend: Exclude<keyof Trends, 'fromMs' | 'stepMs'>;
+  /** Ends the line, because the history has only completed steps. Null if it is unknown. */
+  current: number | null;
+  nowMs: number;
+};
+
+/** Load is usually far below its capacity, where its changes would be invisible. */
+const MIN_LOAD_SCALE = 0.25;
+
+/** One figure over the last 24 hours. All lines share one request. */
+export function TrendLine({ cluster, trend, current, nowMs }: TrendLineProps) {
+  const { data, isError } = useQuery(trendsQuery(cluster, useAt()));
+  if (data === undefined)
+    return isError && <p className="text-sm text-faint">The history could not be loaded.</p>;
+  const recorded = data[trend];
+  // Steps that a failed refresh has missed are a gap. The latest one may still be on its way.
+  const missed = Math.round((nowMs - data.fromMs) / data.stepMs) - recorded.length - 1;
+  const gap = Array.from({ length: Math.min(missed, recorded.length) }, () => null);
+  const values = [...recorded.slice(gap.length), ...gap, current];
+  const known = values.filter((value) => value !== null);
+  const format = (value: number): string =>
+    trend === 'runningInstances' ? formatCount(Math.round(value)) : formatShare(value);
+  const range = `${format(Math.min(...known))} to ${format(Math.max(...known))}`;
+  const summary =
+    known.length === 0 ? 'no data' : known.length < values.length ? `${range}, with gaps` : range;
+  return (
+    <Sparkline
+      values={values}
+      atLeast={trend === 'load' ? MIN_LOAD_SCALE : 1}
+      label={`Last 24 h: ${summary}`}
+      className="size-full"
+    />
+  );
+}

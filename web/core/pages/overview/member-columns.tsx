@@ -1,0 +1,225 @@
+import { type ReactNode, lazy } from 'react';
+import { Link, useParams } from 'react-router';
+import { databaseRole } from '~domain/database/roles.ts';
+import { type StatusShapeKind, formatLatency } from '~domain/members/member-status.ts';
+import { ElapsedTime } from '../../components/time/Timestamp.tsx';
+import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
+import { Suspense } from '../../../ui/Suspense.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import type { TableColumn } from '../../../ui/TableRow.tsx';
+import type { Column } from '../../url/overview.ts';
+import { usePaths } from '../../url/paths.ts';
+import { type MemberRow, otherRoles } from './member-rows.ts';
+import { instancesCell, loadCell, memoryCell, storageCell, uptimeCell } from './metric-cells.tsx';
+
+const StatusStrip = lazy(async () => ({ default: (await import('./member-strip-cell.tsx')).StatusStrip }));
+
+/** Narrow screens have no column headers, so metrics are named. A member that is down omits them. */
+const NARROW_METRIC =
+  'max-md:order-5 max-md:in-[.down-row]:hidden max-md:text-xs max-md:before:whitespace-pre max-md:before:text-faint';
+
+export const nameOf = ({ member }: MemberRow): string => member.server_name;
+
+type ColumnDefs = Readonly<Record<Column, TableColumn<MemberRow>>>;
+
+export const MEMBER_COLUMN_DEFS: ColumnDefs = {
+  name: {
+    label: 'Name',
+    track: 'minmax(4rem,.5fr)',
+    narrow: 'max-md:flex-auto',
+    nameOf,
+    cell: ({ member, hostsRollcall }) => (
+      <>
+        <RowLink name={member.server_name} />
+        {hostsRollcall && <span className="ml-0.5 text-sm font-normal text-faint"> runs Rollcall</span>}
+      </>
+    ),
+  },
+  status: {
+    label: 'Status',
+    track: 'minmax(9.5rem,.5fr)',
+    narrow: 'max-md:order-2',
+    cell: statusCell,
+  },
+  seen: {
+    label: 'Reachable',
+    track: '5.5rem',
+    narrow: 'max-md:order-3 max-md:min-w-11 max-md:in-[.down-row]:order-5',
+    cell: reachableCell,
+  },
+  database: {
+    label: 'Database',
+    track: '4.5rem',
+    narrow: 'max-md:order-1 max-md:text-sm',
+    cell: databaseCell,
+  },
+  load: {
+    label: 'Load',
+    track: 'minmax(5.25rem,.35fr)',
+    narrow: `${NARROW_METRIC} max-md:before:content-['load_']`,
+    cell: loadCell,
+  },
+  memory: {
+    label: 'Memory',
+    track: 'minmax(5.75rem,.35fr)',
+    narrow: `${NARROW_METRIC} max-md:before:content-['memory_']`,
+    cell: memoryCell,
+  },
+  storage: {
+    label: 'Storage',
+    track: 'minmax(5.75rem,.35fr)',
+    narrow: `${NARROW_METRIC} max-md:before:content-['storage_']`,
+    cell: storageCell,
+  },
+  instances: {
+    label: 'Instances',
+    track: 'minmax(8rem,1.7fr)',
+    narrow:
+      'max-md:order-7 max-md:mr-3 max-md:w-full max-md:text-sm max-md:leading-6 max-md:in-[.down-row]:order-5 max-md:in-[.down-row]:w-3/5 max-md:in-[.down-row]:grow',
+    cell: instancesCell,
+  },
+  uptime: { label: 'Uptime', track: '5rem', cell: uptimeCell },
+  version: {
+    label: 'Version',
+    track: '3.5rem',
+    cell: ({ member, unreachable }) => (
+      <span className={unreachable ? 'text-faint' : undefined}>{textCell([member.probe.version ?? ''])}</span>
+    ),
+  },
+  history: {
+    label: 'Last 24 h',
+    track: 'minmax(4.5rem,.6fr)',
+    narrow: 'max-md:order-6 max-md:mr-2 max-md:ml-auto max-md:h-4 max-md:w-14',
+    sortable: false,
+    cell: historyCell,
+  },
+  roles: {
+    label: 'Other roles',
+    track: 'minmax(7rem,.9fr)',
+    cell: ({ member }) => textCell(otherRoles(member)),
+  },
+  'failure-domain': {
+    label: 'Failure domain',
+    track: 'minmax(6.5rem,.7fr)',
+    cell: ({ member }) => textCell([member.failure_domain]),
+  },
+  groups: { label: 'Groups', track: 'minmax(6.5rem,.9fr)', cell: ({ member }) => textCell(member.groups) },
+  architecture: {
+    label: 'Architecture',
+    track: '6.5rem',
+    cell: ({ member }) => textCell([member.architecture]),
+  },
+  description: {
+    label: 'Description',
+    track: 'minmax(9rem,1.4fr)',
+    cell: ({ member }) => textCell([member.description]),
+  },
+  url: { label: 'URL', track: 'minmax(12rem,1.2fr)', cell: ({ member }) => textCell([member.url]) },
+};
+
+/** Widens the columns in which some row has more to say than usual. */
+export function columnDefsFor(rows: readonly MemberRow[]): ColumnDefs {
+  const { name, status, seen } = MEMBER_COLUMN_DEFS;
+  const hasNote = rows.some(({ conclusion }) => conclusion.note !== null);
+  return {
+    ...MEMBER_COLUMN_DEFS,
+    name: rows.some(({ hostsRollcall }) => hostsRollcall) ? { ...name, besideNameRem: 5.25 } : name,
+    status: hasNote ? { ...status, track: 'minmax(13rem,1.2fr)' } : status,
+    seen: rows.every(showsOnlyLatency) ? seen : { ...seen, track: 'minmax(7.5rem,12rem)' },
+  };
+}
+
+const showsOnlyLatency = ({ member, probeStatus }: MemberRow): boolean =>
+  probeStatus.state === 'answering' && member.probe.slow === undefined;
+
+/** The link's click area covers the whole row. */
+function RowLink({ name }: { name: string }) {
+  const { cluster = '' } = useParams();
+  return (
+    <Link
+      to={usePaths().member(cluster, name)}
+      className="outline-none after:absolute after:inset-0 focus-visible:after:outline-2 focus-visible:after:-outline-offset-2 focus-visible:after:outline-accent"
+    >
+      <UntrustedText text={name} />
+    </Link>
+  );
+}
+
+function textCell(items: readonly string[]): ReactNode {
+  const text = items.filter((item) => item !== '').join(', ');
+  return text === '' ? <span className="text-faint">–</span> : <UntrustedText text={text} />;
+}
+
+function historyCell(row: MemberRow, nowMs: number): ReactNode {
+  if (row.history === undefined) return null;
+  if (row.history === null)
+    return (
+      <span title="The history could not be loaded" className="text-faint">
+        –
+      </span>
+    );
+  return (
+    <Suspense>
+      <StatusStrip row={row} history={row.history} nowMs={nowMs} />
+    </Suspense>
+  );
+}
+
+function statusCell({ conclusion: { shape, word, since, note } }: MemberRow, nowMs: number): ReactNode {
+  return (
+    <StatusLabel shape={shape} word={word} strong={shape !== 'online' && shape !== 'unknown'}>
+      {note === null ? since && <ElapsedTime since={since} nowMs={nowMs} /> : <UntrustedText text={note} />}
+    </StatusLabel>
+  );
+}
+
+function databaseCell({ member, lxd, unreachable }: MemberRow): ReactNode {
+  const role = databaseRole(member.roles);
+  return (
+    <span className={role === 'spare' || unreachable || lxd.stale ? 'text-faint' : undefined}>
+      {role === 'leader' && unreachable ? 'was leader' : role}
+    </span>
+  );
+}
+
+function reachableCell(row: MemberRow, nowMs: number): ReactNode {
+  const {
+    member: { probe },
+    probeStatus,
+  } = row;
+  // Healthy members show only their latency. A second icon in every row would add noise.
+  if (showsOnlyLatency(row))
+    return <span className="block max-md:text-right max-md:text-sm">{probeStatus.word}</span>;
+  const showDuration = probeStatus.state === 'silent' || probeStatus.state === 'wrong';
+  return (
+    <StatusLabel
+      shape={probeShape(probeStatus)}
+      word={probeStatus.word}
+      strong={showDuration || probeStatus.slow === true}
+    >
+      {showDuration && <ElapsedTime since={probe.since} nowMs={nowMs} />}
+      {probe.slow && `usually ${formatLatency(probe.slow.usualMs)}`}
+    </StatusLabel>
+  );
+}
+
+type StatusLabelProps = {
+  shape: StatusShapeKind;
+  word: string;
+  strong: boolean;
+  children: ReactNode;
+};
+
+function StatusLabel({ shape, word, strong, children }: StatusLabelProps) {
+  return (
+    <span className="flex gap-2">
+      <span className="flex h-5 shrink-0 items-center">
+        <StatusShape shape={shape} />
+      </span>
+      <span className="flex min-w-0 flex-wrap items-baseline gap-x-2 whitespace-normal">
+        <UntrustedText text={word} className={`line-clamp-2 ${strong ? 'font-semibold' : ''}`} />
+        <span className="text-sm text-faint">{children}</span>
+      </span>
+    </span>
+  );
+}

@@ -1,0 +1,144 @@
+/** Filters and sorts members, and describes the rows of the members table. */
+import { databaseRole } from '~domain/database/roles.ts';
+import type { ClusterSnapshot, Member, SnapshotFrame } from '~wire/snapshot.ts';
+import type { StatusHistory } from '~wire/series.ts';
+import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
+import { type MemberConclusion, conclusionOf } from '~domain/members/conclusion.ts';
+import { reportedStatusOf, probeStatusOf, memberSeverity } from '~domain/members/member-status.ts';
+import { compareNatural } from '../../../lib/text/natural.ts';
+import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../../lib/rows.ts';
+import type { Column } from '../../url/overview.ts';
+
+export type MemberRow = {
+  member: Member;
+  snapshot: ClusterSnapshot;
+  conclusion: MemberConclusion;
+  lxd: ReturnType<typeof reportedStatusOf>;
+  probeStatus: ReturnType<typeof probeStatusOf>;
+  hostsRollcall: boolean;
+  /** True if the member is down or fails its probe, so that its last values no longer describe it. */
+  unreachable: boolean;
+  /** True if the member changed in the last few seconds. */
+  changed: boolean;
+  /** False if the cluster has too many instances to load their names. */
+  namesInstances: boolean;
+  /** The last 24 hours of all members. Undefined while it loads, and null if it is unavailable. */
+  history: StatusHistory | null | undefined;
+};
+
+/** Returns the fields that depend only on the snapshot. */
+export const toRow = (
+  member: Member,
+  snapshot: ClusterSnapshot,
+  nowMs: number,
+): Omit<MemberRow, 'changed' | 'namesInstances' | 'history'> => ({
+  member,
+  snapshot,
+  conclusion: conclusionOf(member, snapshot, nowMs),
+  lxd: reportedStatusOf(member, snapshot, nowMs),
+  probeStatus: probeStatusOf(member.probe, snapshot, nowMs),
+  hostsRollcall: snapshot.cluster.ownHost?.member === member.server_name,
+  unreachable: isUnreachable(member, snapshot, nowMs),
+});
+
+export function isUnreachable(member: Member, frame: SnapshotFrame, nowMs: number): boolean {
+  const { state } = probeStatusOf(member.probe, frame, nowMs);
+  if (state === 'silent' || state === 'wrong') return true;
+  return state !== 'answering' && reportedStatusOf(member, frame, nowMs).shape === 'offline';
+}
+
+/** Roles that the Database column already covers. */
+const DATABASE_ROLES: ReadonlySet<string> = new Set([
+  'database',
+  'database-leader',
+  'database-voter',
+  'database-standby',
+]);
+
+export const otherRoles = (member: Member): string[] =>
+  member.roles.filter((role) => !DATABASE_ROLES.has(role));
+
+/**
+ * Returns the statuses to filter by. The first is the one that is counted, and a failed probe overrides Online.
+ * Stale statuses still match, so that the filter results do not change as data ages.
+ */
+export function statusesOf({ status, probe }: Member): [string, ...string[]] {
+  if (probe.state !== 'silent' && probe.state !== 'wrong') return [status];
+  return status === 'Online' ? [probe.state] : [probe.state, status];
+}
+
+/** Counts each member once. Reported statuses come before probe states. */
+export function countStatuses(members: readonly Member[]): [status: string, count: number][] {
+  const probeStates = new Set(['silent', 'wrong']);
+  const counts = new Map<string, number>();
+  for (const [status] of members.map(statusesOf)) counts.set(status, (counts.get(status) ?? 0) + 1);
+  return [...counts].toSorted(
+    ([a], [b]) => Number(probeStates.has(a)) - Number(probeStates.has(b)) || compareNatural(a, b),
+  );
+}
+
+/** Returns the fields that the text filter searches. */
+const searchFieldsOf = (member: Member): string[] => [
+  member.server_name,
+  member.status,
+  member.message,
+  member.url,
+  member.architecture,
+  member.failure_domain,
+  member.description,
+  databaseRole(member.roles),
+  member.probe.version ?? '',
+  ...member.roles,
+  ...member.groups,
+];
+
+export const filterMembers = (members: readonly Member[], filter: Filter): Member[] =>
+  filterRows(members, filter, statusesOf, searchFieldsOf);
+
+const ROLE_ORDER = { leader: 0, voter: 1, 'stand-by': 2, spare: 3 } as const;
+
+/** Sort key for each column. Unreachable members sort after reachable ones, and unknown metrics sort last. */
+const SORT_KEYS: Readonly<Record<Exclude<Column, 'status'>, (member: Member) => SortKey>> = {
+  name: (member) => member.server_name,
+  seen: ({ probe }) => (probe.state === 'answering' ? (probe.latencyMs ?? 0) : Number.MAX_VALUE),
+  database: (member) => ROLE_ORDER[databaseRole(member.roles)],
+  load: ({ vitals }) => loadPerThread(vitals) ?? vitals.load?.[0] ?? null,
+  memory: ({ vitals }) => memoryShare(vitals),
+  storage: ({ vitals: { fullestPool } }) =>
+    fullestPool === null ? null : share(fullestPool.usedBytes, fullestPool.totalBytes),
+  instances: ({ vitals }) =>
+    (vitals.instances?.unknown ?? 0) > 0 ? null : (vitals.instances?.running ?? null),
+  uptime: ({ vitals }) => vitals.uptimeS,
+  roles: (member) => otherRoles(member).join(', '),
+  'failure-domain': (member) => member.failure_domain,
+  groups: (member) => member.groups.toSorted(compareNatural).join(', '),
+  version: (member) => member.probe.version ?? '',
+  // The history has no order of its own, so it sorts by name.
+  history: (member) => member.server_name,
+  architecture: (member) => member.architecture,
+  description: (member) => member.description,
+  url: (member) => member.url,
+};
+
+/** Ties are sorted by name. */
+export function sortMembers(
+  members: readonly Member[],
+  { column, descending }: Sort<Column | null>,
+  snapshot: ClusterSnapshot,
+  nowMs: number,
+): Member[] {
+  const keyOf = (member: Member): SortKey => {
+    if (column === null) return -memberSeverity(member, snapshot, nowMs);
+    if (column === 'status') return conclusionOf(member, snapshot, nowMs).word;
+    const isBlank = (column === 'load' || column === 'uptime') && isUnreachable(member, snapshot, nowMs);
+    return isBlank ? null : SORT_KEYS[column](member);
+  };
+  return sortRows(sortRows(members, SORT_KEYS.name, false), keyOf, descending);
+}
+
+export const visibleMembers = (
+  snapshot: ClusterSnapshot,
+  filter: Filter,
+  sort: Sort<Column | null>,
+  nowMs: number,
+): Member[] => sortMembers(filterMembers(snapshot.members, filter), sort, snapshot, nowMs);

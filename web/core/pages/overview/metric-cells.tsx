@@ -1,0 +1,194 @@
+/** Metric cells for the members table. Each shows the latest value, or a dash if it is unknown. */
+import { type ReactNode, lazy } from 'react';
+import { formatDuration } from '~domain/text/duration.ts';
+import { areInstancesLive } from '~domain/freshness.ts';
+import { totalInstances } from '~domain/instances/instance.ts';
+import { isNearlyFull, memoryLimits, poolLimits } from '~domain/resources/thresholds.ts';
+import type { UsageLimits } from '~wire/thresholds.ts';
+import type { SlowPolls } from '~wire/snapshot.ts';
+import type { InstanceCounts } from '~wire/member-metrics.ts';
+import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
+import { DatedValue } from '../../components/time/DatedValue.tsx';
+import { StatusShape } from '../../components/StatusShape.tsx';
+import { isExactReadTime } from '../../../lib/time/read-time.ts';
+import { formatBytes, formatLoad, formatShare, formatUptime } from '../../../lib/text/units.ts';
+import { Suspense } from '../../../ui/Suspense.tsx';
+import { Meter } from '../../../ui/Meter.tsx';
+import type { MemberRow } from './member-rows.ts';
+
+const MemberInstances = lazy(async () => ({
+  default: (await import('./MemberInstances.tsx')).MemberInstances,
+}));
+
+type MetricCellProps = {
+  row: MemberRow;
+  nowMs: number;
+  poll: keyof SlowPolls;
+  atMs: number | null;
+  /** Tooltip with more detail. */
+  title?: string;
+  children: ReactNode;
+};
+
+const LINE = 'flex items-center gap-2 max-md:inline-flex';
+
+function MetricCell({ row, nowMs, poll, atMs, title, children }: MetricCellProps) {
+  const { rings: slowPolls } = row.snapshot;
+  if (row.unreachable && atMs !== null && !isExactReadTime(atMs, row.snapshot))
+    return (
+      <span title="last known" className={`reading-old ${LINE}`}>
+        {children}
+        <span className="sr-only">, last known</span>
+      </span>
+    );
+  return (
+    <span title={title} className="md:block">
+      <DatedValue
+        atMs={atMs}
+        poll={slowPolls[poll]}
+        nowMs={nowMs}
+        stale={row.unreachable || (poll === 'instances' && !areInstancesLive(slowPolls.instances, nowMs))}
+        className={LINE}
+      >
+        {children}
+      </DatedValue>
+    </span>
+  );
+}
+
+const unknown = <span className="text-faint">–</span>;
+
+/** Bars are hidden on narrow screens to save space. */
+const BAR = 'w-8 xl:w-10 max-md:hidden [&>span]:bg-soft';
+
+export function loadCell(row: MemberRow, nowMs: number): ReactNode {
+  const { vitals } = row.member;
+  const { load, cpuThreads, stateAtMs } = vitals;
+  if (load === null || row.unreachable) return unknown;
+  const perThread = loadPerThread(vitals);
+  const threads = cpuThreads === null ? '' : `, on ${cpuThreads} logical CPUs`;
+  const title = `${load.map(formatLoad).join(', ')} over 1, 5 and 15 min${threads}`;
+  return (
+    <MetricCell row={row} nowMs={nowMs} poll="state" atMs={stateAtMs} title={title}>
+      {perThread !== null && <Meter share={perThread} className={BAR} />}
+      <span>{perThread === null ? formatLoad(load[0]) : formatShare(perThread)}</span>
+    </MetricCell>
+  );
+}
+
+export function memoryCell(row: MemberRow, nowMs: number): ReactNode {
+  const { vitals } = row.member;
+  const { memory, resourcesAtMs, stateAtMs } = vitals;
+  if (memory === null) return unknown;
+  const used = memoryShare(vitals);
+  if (used === null) {
+    if (memory.freeBytes === null) return unknown;
+    return (
+      <MetricCell row={row} nowMs={nowMs} poll="state" atMs={stateAtMs}>
+        {formatBytes(memory.freeBytes)} free
+      </MetricCell>
+    );
+  }
+  const title = `${formatBytes(used * memory.totalBytes)} of ${formatBytes(memory.totalBytes)} used`;
+  return (
+    <MetricCell row={row} nowMs={nowMs} poll="resources" atMs={resourcesAtMs} title={title}>
+      <Meter share={used} className={BAR} />
+      <Share used={used} limits={memoryLimits(row.snapshot)} />
+    </MetricCell>
+  );
+}
+
+/** Shows a usage percentage, with a warning icon if the resource is nearly full. */
+function Share({ used, limits }: { used: number; limits: UsageLimits }) {
+  if (!isNearlyFull(used, limits)) return <span className="shrink-0">{formatShare(used)}</span>;
+  return (
+    <span className="flex shrink-0 items-center gap-1 font-semibold">
+      {formatShare(used)}
+      <StatusShape shape="attention" className="size-3" />
+      <span className="sr-only">nearly full</span>
+    </span>
+  );
+}
+
+export function storageCell(row: MemberRow, nowMs: number): ReactNode {
+  const { fullestPool: pool, poolsAtMs } = row.member.vitals;
+  if (pool === null) return unknown;
+  const title = `${pool.name}: ${formatBytes(pool.usedBytes)} of ${formatBytes(pool.totalBytes)} used`;
+  return (
+    <MetricCell row={row} nowMs={nowMs} poll="pools" atMs={poolsAtMs} title={title}>
+      <Meter share={share(pool.usedBytes, pool.totalBytes)} className={BAR} />
+      <Share used={share(pool.usedBytes, pool.totalBytes)} limits={poolLimits(row.snapshot, pool.name)} />
+    </MetricCell>
+  );
+}
+
+/** Shows the counts until the names have loaded, and if they cannot be loaded. */
+export function instancesCell(row: MemberRow, nowMs: number): ReactNode {
+  const { instances: counts } = row.member.vitals;
+  if (counts === null) return unknown;
+  if (totalInstances(counts) === 0 && areInstancesLive(row.snapshot.rings.instances, nowMs))
+    return <span className="text-faint">No instances</span>;
+  const fallback = countsCell(row, counts, nowMs);
+  if (!row.namesInstances) return fallback;
+  return (
+    <Suspense fallback={fallback}>
+      <MemberInstances row={row} nowMs={nowMs} fallback={fallback} />
+    </Suspense>
+  );
+}
+
+function countsCell(row: MemberRow, counts: InstanceCounts, nowMs: number): ReactNode {
+  if (counts.unknown !== undefined && counts.unknown > 0) {
+    const { lastKnown } = counts;
+    const title = lastKnown && `${lastKnown.running} running ${formatDuration(nowMs - lastKnown.atMs)} ago`;
+    return (
+      <span title={title} className="text-soft">
+        {counts.unknown} unknown
+      </span>
+    );
+  }
+  return (
+    <MetricCell
+      row={row}
+      nowMs={nowMs}
+      poll="instances"
+      atMs={row.snapshot.rings.instances.observedAtMs}
+      title={describeCounts(counts)}
+    >
+      <span>
+        {counts.running} <span className="text-faint">of {totalInstances(counts)} running</span>
+      </span>
+      {counts.error > 0 && (
+        <span className="flex items-center gap-1 font-semibold">
+          <StatusShape shape="offline" className="size-3" />
+          {counts.error}
+          <span className="sr-only">in error</span>
+        </span>
+      )}
+    </MetricCell>
+  );
+}
+
+function describeCounts(counts: InstanceCounts): string {
+  const { running, stopped, frozen, error, other, containers, virtualMachines } = counts;
+  const statuses = [
+    [running, 'running'],
+    [stopped, 'stopped'],
+    [frozen, 'frozen'],
+    [error, 'in error'],
+    [other, 'in another state'],
+  ] as const;
+  const parts = statuses.flatMap(([count, label]) => (count === 0 ? [] : [`${count} ${label}`]));
+  const kinds = `${containers} containers, ${virtualMachines} virtual machines`;
+  return parts.length === 0 ? 'no instances' : `${parts.join(', ')}; ${kinds}`;
+}
+
+export function uptimeCell(row: MemberRow, nowMs: number): ReactNode {
+  const { uptimeS, stateAtMs } = row.member.vitals;
+  if (uptimeS === null || row.unreachable) return unknown;
+  return (
+    <MetricCell row={row} nowMs={nowMs} poll="state" atMs={stateAtMs}>
+      {formatUptime(uptimeS)}
+    </MetricCell>
+  );
+}

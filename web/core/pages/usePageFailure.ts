@@ -1,0 +1,63 @@
+import { useEffect, useEffectEvent, useRef } from 'react';
+import { useRevalidator, useRouteError } from 'react-router';
+import { ProxyFailure } from '../api/client.ts';
+import { useConnection } from '../api/live-context.tsx';
+import { reloadWhenReachable } from '../api/reload.ts';
+import { usePageTitle } from '../../ui/usePageTitle.ts';
+
+/**
+ * `thrown` is the text of an unexpected exception in the page. It is null for proxy and connection errors.
+ */
+export type PageFailure = {
+  error: unknown;
+  title: string;
+  unknownCluster: boolean;
+  message: string;
+  remedy: string | null;
+  thrown: string | null;
+  retry: () => void;
+};
+
+/**
+ * Describes the current route error, and retries automatically when the connection to the proxy is restored.
+ */
+export function usePageFailure(): PageFailure {
+  const error = useRouteError();
+  const revalidator = useRevalidator();
+  const { state } = useConnection();
+  const failure = error instanceof ProxyFailure ? error : null;
+  const unknownCluster = failure?.code === 'unknown-cluster';
+  const unreachable = failure?.kind === 'unreachable';
+  const title = unknownCluster ? 'Cluster not found' : 'This page could not be loaded';
+  usePageTitle(title);
+
+  const retry = (): void => {
+    // Browsers cache a failed module import for the life of the document, so that case needs a full reload. An
+    // open stream shows that Rollcall is reachable, even if a reverse proxy would reject the health check.
+    if (failure?.kind === 'login' || (failure === null && state === 'live')) location.reload();
+    else if (failure === null) reloadWhenReachable();
+    else void revalidator.revalidate();
+  };
+  // Retry without user input, because the screen may be unattended.
+  const onConnected = useEffectEvent(() => {
+    if (unreachable || failure === null) retry();
+  });
+  const wasLost = useRef(false);
+  useEffect(() => {
+    if (state === 'lost') wasLost.current = true;
+    if (state === 'live' && (wasLost.current || unreachable)) onConnected();
+  }, [state, unreachable]);
+
+  const lost = state === 'lost';
+  return {
+    error,
+    title,
+    unknownCluster,
+    message: failure?.message ?? (lost ? UNREACHABLE_MESSAGE : 'An unexpected error occurred.'),
+    remedy: unknownCluster ? null : (failure?.remedy ?? null),
+    thrown: failure === null && !lost ? String(error) : null,
+    retry,
+  };
+}
+
+const UNREACHABLE_MESSAGE = 'Cannot reach Rollcall. This page will reconnect automatically.';

@@ -1,0 +1,16 @@
+import { Suspense, lazy } from 'react';
+import { Loading } from '../../ui/Toast.tsx';
+import { usePageCluster } from '../../core/components/incidents/useIncidentCluster.ts';
+import type { Offer } from './offers.ts';
+
+const ActionDialog = lazy(async () => ({ default: (await import('./ActionDialog.tsx')).ActionDialog }));
+
+/** Downloads the dialog's code when it is first opened. */
+export function LazyActionDialog({ offer, onClose }: { offer: Offer; onClose(): void }) {
+  const cluster = usePageCluster();
+  return (
+    <Suspense fallback={<Loading />}>
+      <ActionDialog cluster={cluster} offer={offer} onClose={onClose} />
+    </Suspense>
+  );
+}

@@ -1,0 +1,35 @@
+import type { ReactNode } from 'react';
+import { ProxyFailure } from '../../../core/api/client.ts';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { LongText } from '../../../ui/LongText.tsx';
+import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
+
+type NoticeProps = { shape: 'attention' | 'offline'; title: string; children: ReactNode };
+
+export function Notice({ shape, title, children }: NoticeProps) {
+  return (
+    <div
+      role="alert"
+      className={`${TONES[shape]} flex gap-2.5 rounded-sm border border-(--glow) tint-tone px-3 py-2`}
+    >
+      <StatusShape shape={shape} className="mt-[3px] size-3.5" />
+      <div className="min-w-0 break-words">
+        <strong className="font-semibold">{title}</strong> {children}
+      </div>
+    </div>
+  );
+}
+
+export const RefusalNotice = ({ reason }: { reason: string }) => (
+  <Notice shape="offline" title="This action is blocked.">
+    <LongText text={reason} label="Reason" />
+  </Notice>
+);
+
+export const ErrorNotice = ({ error, title }: { error: Error | null; title: string }) =>
+  error !== null && (
+    <Notice shape="offline" title={title}>
+      <LongText text={error.message} label="Error" />
+      {error instanceof ProxyFailure && <UntrustedText text={error.remedy} prefix=" " full />}
+    </Notice>
+  );

@@ -1,0 +1,41 @@
+import { Suspense, lazy, useState } from 'react';
+import type { IncidentSummary } from '~wire/incident.ts';
+import { GatedButton } from '../../../ui/GatedButton.tsx';
+import { Loading } from '../../../ui/Toast.tsx';
+import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
+
+const AcknowledgeDialog = lazy(async () => ({
+  default: (await import('./AcknowledgeDialog.tsx')).AcknowledgeDialog,
+}));
+
+type AcknowledgeButtonProps = {
+  incident: IncidentSummary;
+  look?: 'primary' | 'secondary' | 'tool';
+  className?: string;
+};
+
+/** Shows no button for an incident that is resolved or already acknowledged. */
+export function AcknowledgeButton({ incident, look = 'primary', className = '' }: AcknowledgeButtonProps) {
+  const isOperator = useIsOperator();
+  // Store a copy, so that an update cannot switch the open dialog to another incident or discard the comment.
+  const [opened, setOpened] = useState<IncidentSummary | null>(null);
+  return (
+    <>
+      {incident.endedAtMs === null && incident.acknowledgment === null && (
+        <GatedButton
+          look={look === 'primary' && !isOperator ? 'secondary' : look}
+          disabledReason={isOperator ? null : 'Only operators can acknowledge incidents.'}
+          onClick={() => setOpened(incident)}
+          className={`shrink-0 ${className}`}
+        >
+          Acknowledge
+        </GatedButton>
+      )}
+      {opened !== null && (
+        <Suspense fallback={<Loading />}>
+          <AcknowledgeDialog incident={opened} onClose={() => setOpened(null)} />
+        </Suspense>
+      )}
+    </>
+  );
+}

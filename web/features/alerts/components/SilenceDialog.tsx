@@ -1,0 +1,192 @@
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { useId, useState } from 'react';
+import { HOUR_MS } from '~domain/time.ts';
+import { addSilence } from '../../../core/api/alerts.ts';
+import { useNow, useReadClock } from '../../../core/api/live-context.tsx';
+import { clusterQuery, clustersQuery } from '../../../core/api/queries.ts';
+import { formatDateTimeValue } from '../../../lib/time/date-time-value.ts';
+import { DateTimeField } from '../../../ui/DateTimeField.tsx';
+import { Field, Input, Select } from '../../../ui/Field.tsx';
+import { FormDialog } from '../../../ui/FormDialog.tsx';
+import { useZone } from '../../../core/url/display.tsx';
+import { RecurrenceFields } from './RecurrenceFields.tsx';
+import { SilencePeriod, SilenceSubject } from './SilenceText.tsx';
+import { type SilenceForm, type SilenceScope, nightlyIn, readSilenceForm } from './silence-form.ts';
+
+const DURATIONS = [
+  { hours: 1, label: '1 hour' },
+  { hours: 4, label: '4 hours' },
+  { hours: 24, label: '1 day' },
+  { hours: 168, label: '1 week' },
+] as const;
+
+export function SilenceDialog({ scope, onClose }: { scope: SilenceScope; onClose(): void }) {
+  const zone = useZone();
+  const nowMs = useNow('live');
+  const readClock = useReadClock();
+  const clusters = useQuery(clustersQuery()).data?.clusters ?? [];
+  const request = useMutation(addSilence());
+  const inOneHour = formatDateTimeValue(nowMs + HOUR_MS, zone);
+  const [form, setForm] = useState<SilenceForm>({
+    cluster: scope.cluster ?? clusters[0]?.key ?? '',
+    member: scope.member ?? '',
+    start: null,
+    hours: 1,
+    end: inOneHour,
+    why: '',
+  });
+  const [submitted, setSubmitted] = useState<{ form: SilenceForm; atMs: number } | null>(null);
+  const change = (fields: Partial<SilenceForm>): void => setForm({ ...form, ...fields });
+  const result = readSilenceForm(form, scope.instance, zone, nowMs);
+  const errors = submitted === null ? null : result.errors;
+  const submit = (): void => {
+    // A retry keeps its start, so that the proxy recognizes a request whose response was lost.
+    const atMs = submitted?.form === form ? submitted.atMs : readClock();
+    setSubmitted({ form, atMs });
+    const { draft } = readSilenceForm(form, scope.instance, zone, atMs);
+    if (draft !== null) request.mutate(draft, { onSuccess: onClose });
+  };
+  return (
+    <FormDialog
+      title="Silence notifications"
+      submitLabel="Silence"
+      request={request}
+      onSubmit={submit}
+      onClose={onClose}
+    >
+      <div className="grid items-start gap-4 sm:grid-cols-2">
+        {scope.cluster === undefined && (
+          <Field label="Cluster">
+            {(props) => (
+              <Select
+                {...props}
+                value={form.cluster}
+                onChange={({ target }) => change({ cluster: target.value, member: '' })}
+              >
+                {clusters.map(({ key, name }) => (
+                  <option key={key} value={key}>
+                    {name}
+                  </option>
+                ))}
+                <option value="">All clusters</option>
+              </Select>
+            )}
+          </Field>
+        )}
+        {scope.member === undefined && scope.instance === undefined && (
+          <MemberField
+            form={form}
+            suggested={scope.members ?? []}
+            onChange={(member) => change({ member })}
+          />
+        )}
+        <Field label="Start" className="sm:col-start-1">
+          {(props) => (
+            <Select
+              {...props}
+              value={form.repeat === undefined ? (form.start === null ? 'now' : 'later') : 'repeat'}
+              onChange={({ target }) =>
+                change({
+                  start: target.value === 'later' ? inOneHour : null,
+                  repeat: target.value === 'repeat' ? nightlyIn(zone) : undefined,
+                })
+              }
+            >
+              <option value="now">Now</option>
+              <option value="later">At a set time</option>
+              <option value="repeat">Recurring</option>
+            </Select>
+          )}
+        </Field>
+        {form.start !== null && (
+          <DateTimeField
+            label="Start time"
+            zone={zone}
+            value={form.start}
+            error={errors?.start}
+            onChange={(start) => change({ start })}
+          />
+        )}
+        {form.repeat === undefined ? (
+          <Field label="Duration" className="sm:col-start-1">
+            {(props) => (
+              <Select
+                {...props}
+                value={form.hours ?? ''}
+                onChange={({ target }) => change({ hours: Number(target.value) || null })}
+              >
+                {DURATIONS.map(({ hours, label }) => (
+                  <option key={hours} value={hours}>
+                    {label}
+                  </option>
+                ))}
+                <option value="">Until a set time</option>
+              </Select>
+            )}
+          </Field>
+        ) : (
+          <RecurrenceFields value={form.repeat} onChange={(repeat) => change({ repeat })} />
+        )}
+        {form.repeat === undefined && form.hours === null && (
+          <DateTimeField
+            label="End time"
+            zone={zone}
+            value={form.end}
+            error={errors?.end}
+            onChange={(end) => change({ end })}
+          />
+        )}
+        <Field label="Reason" className="sm:col-span-2">
+          {(props) => (
+            <Input
+              {...props}
+              maxLength={200}
+              placeholder="Optional"
+              value={form.why}
+              onChange={({ target }) => change({ why: target.value })}
+            />
+          )}
+        </Field>
+      </div>
+      {result.draft !== null && (
+        <p className="wrap-anywhere text-soft">
+          No new alerts about <SilenceSubject of={result.draft} />{' '}
+          <SilencePeriod of={result.draft} nowMs={nowMs} />. Problems that remain are reported afterward.
+        </p>
+      )}
+    </FormDialog>
+  );
+}
+
+type MemberFieldProps = { form: SilenceForm; suggested: readonly string[]; onChange(member: string): void };
+
+/** A text input with suggestions, because a cluster can have too many members for a menu. */
+function MemberField({ form: { cluster, member }, suggested, onChange }: MemberFieldProps) {
+  const listId = useId();
+  const { data } = useQuery({ ...clusterQuery(cluster), enabled: cluster !== '' });
+  const names = new Set([...suggested, ...(data?.snapshot.members ?? []).map((each) => each.server_name)]);
+  return (
+    <Field label="Member" hint={cluster === '' ? 'Select a cluster to silence one member.' : undefined}>
+      {(props) => (
+        <>
+          <Input
+            {...props}
+            list={listId}
+            placeholder="All members"
+            spellCheck={false}
+            disabled={cluster === ''}
+            value={member}
+            onChange={({ target }) => onChange(target.value)}
+          />
+          <datalist id={listId}>
+            {[...names].map((name) => (
+              <option key={name} value={name}>
+                {name}
+              </option>
+            ))}
+          </datalist>
+        </>
+      )}
+    </Field>
+  );
+}

@@ -1,0 +1,81 @@
+import { Link } from 'react-router';
+import type { Incident } from '~wire/incident.ts';
+import { StatusShape } from '../../../core/components/StatusShape.tsx';
+import { AcknowledgeButton } from '../components/AcknowledgeButton.tsx';
+import { SilenceButton } from '../components/SilenceButton.tsx';
+import { SilenceNote } from '../components/SilenceNote.tsx';
+import { useClusterName } from '../components/useClusterName.ts';
+import { formatDate, zoneName } from '../../../lib/time/instant.ts';
+import { keepUnits } from '../../../lib/text/keep-units.ts';
+import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { ButtonAnchor } from '../../../ui/Button.tsx';
+import { CopyButton } from '../../../ui/CopyButton.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { usePageTitle } from '../../../ui/usePageTitle.ts';
+import { useDisplay } from '../../../core/url/display.tsx';
+import { pagePaths } from '../../../core/url/paths.ts';
+import { reviewApiPaths } from '../../../core/url/review-paths.ts';
+
+/** `summary` is undefined until it has loaded. */
+export function IncidentHeader({ incident, summary }: { incident: Incident; summary: string | undefined }) {
+  const { id, cluster, severity, currentSeverity, startedAtMs, endedAtMs } = incident;
+  const display = useDisplay();
+  const { zone } = display;
+  const name = useClusterName()(cluster);
+  const isOpen = endedAtMs === null;
+  const title = incident.pastTitle ?? incident.title;
+  usePageTitle(`${isOpen ? 'Open' : 'Resolved'}: ${title}`, name);
+  const members = incident.problems.flatMap((each) =>
+    each.endedAtMs === null ? (each.subject.member ?? []) : [],
+  );
+  const silenced = incident.problems
+    .filter((each) => each.silenced)
+    .map(({ subject: { kind, name: own, project = 'default', member } }) => ({
+      cluster,
+      member,
+      ...(kind === 'instance' && own !== null && { instance: { project, name: own } }),
+    }));
+  const { shape, label } = LEVEL_STYLES[currentSeverity ?? severity];
+  const worst = LEVEL_STYLES[severity].label.toLowerCase();
+  return (
+    <header>
+      <div className="flex flex-wrap items-center justify-between gap-x-6 gap-y-3">
+        <div className="min-w-0 flex-[1_1_28rem]">
+          <p className="text-soft">
+            <StatusShape shape={isOpen ? shape : 'online'} className="mr-1.5 inline size-3 align-[-0.06em]" />
+            <span role="status">
+              {isOpen ? `Open, ${label.toLowerCase()}` : 'Resolved'}
+              {currentSeverity !== severity && `, was ${worst}`}
+            </span>
+            {' · '}
+            <Link
+              to={pagePaths(display).cluster(cluster)}
+              className="underline decoration-edge hover:text-accent"
+            >
+              <UntrustedText text={name} />
+            </Link>
+            {` · ${formatDate(startedAtMs, zone)}, times in ${zoneName(startedAtMs, zone)}`}
+          </p>
+          <h1 className="text-[length:min(var(--text-verdict),1.875rem)] leading-tight font-medium tracking-[-0.012em] wrap-anywhere">
+            <UntrustedText text={keepUnits(title)} />
+          </h1>
+        </div>
+        <div className="flex flex-wrap items-center gap-2 font-medium">
+          <AcknowledgeButton incident={incident} look="secondary" className="bg-surface" />
+          {isOpen && <SilenceButton cluster={cluster} members={[...new Set(members)]} />}
+          {summary !== undefined && (
+            <CopyButton look="secondary" label="Copy summary" caption="Copy summary" text={summary} />
+          )}
+          <ButtonAnchor
+            href={reviewApiPaths.export(cluster, { incident: id }, 'md', zone)}
+            download
+            className="bg-surface"
+          >
+            Download report
+          </ButtonAnchor>
+        </div>
+      </div>
+      {isOpen && silenced.length > 0 && <SilenceNote cluster={cluster} member={null} others={silenced} />}
+    </header>
+  );
+}

@@ -1,0 +1,157 @@
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { Link } from 'react-router';
+import type { IncidentResponse, Delivery } from '~wire/incident.ts';
+import { addNote } from '../../../core/api/actions.ts';
+import { notesQuery } from '../../../core/api/notes.ts';
+import { StatusShape } from '../../../core/components/StatusShape.tsx';
+import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
+import { formatClockOn } from '../../../lib/time/instant.ts';
+import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { Panel } from '../../../ui/Panel.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { useAt } from '../../../core/url/at.tsx';
+import { useDisplay } from '../../../core/url/display.tsx';
+import { pagePaths } from '../../../core/url/paths.ts';
+import { reviewPaths } from '../../../core/url/review-paths.ts';
+import { NoteEditor } from '../../notes/NoteEditor.tsx';
+import { readDraft } from '../../notes/draft.ts';
+import { notesRangeOf, notesWithin } from '../../notes/notes-range.ts';
+import { pinsOf } from '../../notes/pins.ts';
+import { Rows } from './Rows.tsx';
+import { rangeOf, withMargin } from './incident-range.ts';
+import { changeEntry, historyEntry, noteEntry, withDeliveries } from './log-entries.tsx';
+import type { LoadedReview } from './useReview.ts';
+
+const MAX_ENTRIES = 100;
+
+type IncidentLogProps = { incident: IncidentResponse; review: LoadedReview; nowMs: number };
+
+export function IncidentLog({ incident, review: { data, error }, nowMs }: IncidentLogProps) {
+  const { id, cluster, history, deliveries, startedAtMs, endedAtMs } = incident;
+  const [display, at, isOperator] = [useDisplay(), useAt(), useIsOperator()];
+  const range = rangeOf(incident, nowMs);
+  const bounds = withMargin(range, nowMs);
+  const notes = useQuery(notesQuery(cluster, notesRangeOf(bounds), false));
+  const adding = useMutation(addNote(cluster));
+  const [isWriting, setWriting] = useState(() => readDraft(id) !== null);
+  // An open incident's own history is available even if the store is not.
+  const changes = error === null ? data?.log : undefined;
+  const isLoading = data === undefined && error === null;
+  const entries = withDeliveries(
+    [
+      ...(changes ?? []).map(changeEntry),
+      ...history
+        .filter(({ kind }) => (!changes && !isLoading) || kind === 'acknowledged' || kind === 'flapping')
+        .map(historyEntry),
+      ...notesWithin(notes.data ?? [], bounds).map((note) =>
+        noteEntry(note, reviewPaths.timelineOf(cluster, bounds)),
+      ),
+    ],
+    isLoading ? [] : deliveries,
+  );
+  const marked = entries.filter(({ level }) => level !== null);
+  const emphasized = [marked[0], endedAtMs === null ? undefined : marked.at(-1)];
+  const preview = entries.filter(
+    (each, index) => index < MAX_ENTRIES || each.deliveries?.some(isUndelivered),
+  );
+  const tools = (
+    <p className="ml-auto flex items-center gap-4 text-sm text-soft">
+      {deliveries.length === 0 && 'No notifications were sent'}
+      <Button
+        look="tool"
+        disabled={isWriting || !isOperator}
+        title={isOperator ? undefined : 'Only operators can add notes'}
+        onClick={() => setWriting(true)}
+      >
+        Add note
+      </Button>
+    </p>
+  );
+  return (
+    <Panel title="Log" tools={tools}>
+      {isWriting && (
+        <div className="border-b border-line px-5 py-3">
+          <NoteEditor
+            draftKey={id}
+            label="New note"
+            initial=""
+            pins={pinsOf({
+              selectedMs: at === 'live' ? Math.floor(range.toMs) : at,
+              selection: null,
+              bounds: range,
+            })}
+            saving={adding.isPending}
+            error={adding.error?.message ?? null}
+            nowMs={nowMs}
+            onSave={async (text, pin) => {
+              const added = await adding.mutateAsync({ text, ...pin }).catch(() => null);
+              setWriting(added === null);
+              return added !== null;
+            }}
+            onCancel={() => {
+              adding.reset();
+              setWriting(false);
+            }}
+          />
+        </div>
+      )}
+      {notes.error !== null && <p className="px-5 pt-3">Could not load notes: {notes.error.message}</p>}
+      <Rows
+        items={entries}
+        preview={preview}
+        className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-4 md:gap-x-9"
+      >
+        {(entry, index) => {
+          const { atMs, visibleAtMs = atMs, level, body } = entry;
+          return (
+            <li key={index} className="col-span-full grid grid-cols-subgrid items-baseline py-1.25 leading-6">
+              <Link
+                to={pagePaths(display, Math.ceil(visibleAtMs)).cluster(cluster)}
+                className="text-faint hover:text-accent hover:underline max-md:max-w-24"
+              >
+                <span className="sr-only">Dashboard at </span>
+                {formatClockOn(atMs, display.zone, startedAtMs)}
+              </Link>
+              <div className="wrap-anywhere">
+                {level !== null && (
+                  <StatusShape
+                    shape={LEVEL_STYLES[level].shape}
+                    className="mr-1.5 inline size-3 align-[-0.06em]"
+                  />
+                )}
+                {emphasized.includes(entry) ? <strong className="font-semibold">{body}</strong> : body}
+                <Deliveries
+                  deliveries={entry.deliveries ?? []}
+                  time={(ms) => formatClockOn(ms, display.zone, atMs)}
+                />
+              </div>
+            </li>
+          );
+        }}
+      </Rows>
+    </Panel>
+  );
+}
+
+const isUndelivered = ({ state }: Delivery): boolean => state !== 'delivered';
+
+type DeliveriesProps = { deliveries: readonly Delivery[]; time(atMs: number): string };
+
+/** Follows an entry of the log. Channels with the same result are listed together. */
+function Deliveries({ deliveries, time }: DeliveriesProps) {
+  const resultOf = ({ state, atMs, finishedAtMs, error }: Delivery): string =>
+    state === 'delivered'
+      ? `notified at ${time(finishedAtMs ?? atMs)}`
+      : `${state === 'failed' ? 'not notified' : 'not notified yet'}${error === null ? '' : `: ${error}`}`;
+  return [...Map.groupBy(deliveries, resultOf)].map(([result, same]) => (
+    <span key={result} className={same.some(isUndelivered) ? 'font-medium text-attention' : 'text-faint'}>
+      <UntrustedText
+        prefix=" · "
+        text={[...new Set(same.map(({ channel }) => channel ?? 'a channel'))].join(', ')}
+      />{' '}
+      <UntrustedText text={result} full />
+    </span>
+  ));
+}

@@ -1,0 +1,115 @@
+import { useQuery } from '@tanstack/react-query';
+import { Link, useParams } from 'react-router';
+import type { IncidentResponse } from '~wire/incident.ts';
+import { ProxyFailure } from '../../../core/api/client.ts';
+import { incidentQuery } from '../../../core/api/incidents.ts';
+import { useNow } from '../../../core/api/live-context.tsx';
+import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
+import { keepUnits } from '../../../lib/text/keep-units.ts';
+import { stripBidiControls } from '../../../lib/text/untrusted-text.ts';
+import { Prose } from '../../../ui/Prose.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { usePageTitle } from '../../../ui/usePageTitle.ts';
+import { usePaths } from '../../../core/url/paths.ts';
+import { Evidence } from './Evidence.tsx';
+import { ImpactChart } from './ImpactChart.tsx';
+import { IncidentFacts } from './IncidentFacts.tsx';
+import { IncidentHeader } from './IncidentHeader.tsx';
+import { IncidentSteps } from './IncidentSteps.tsx';
+import { IncidentLog } from './IncidentLog.tsx';
+import { rangeOf } from './incident-range.ts';
+import { useReview } from './useReview.ts';
+
+/** The review of one incident. It updates while the incident is open. */
+export function IncidentPage() {
+  const { id = '' } = useParams();
+  const { data: incident, error, dataUpdatedAt } = useQuery(incidentQuery(id));
+  if (incident === undefined)
+    return error === null ? <main aria-busy="true" /> : <LoadFailure error={error} />;
+  // The review is remounted for another incident, so that it never shows the previous one's data.
+  return (
+    <IncidentReview
+      key={incident.id}
+      incident={incident}
+      staleSinceMs={error === null ? null : dataUpdatedAt}
+    />
+  );
+}
+
+function LoadFailure({ error }: { error: Error }) {
+  const isUnknown = error instanceof ProxyFailure && error.code === 'unknown-incident';
+  const title = isUnknown ? 'Incident not found' : 'The incident could not be loaded';
+  usePageTitle(title);
+  return (
+    <Prose title={title}>
+      <p>
+        {isUnknown ? (
+          'No incident that you can see has this ID. The link may be incomplete, or the incident may be older than the stored history.'
+        ) : (
+          <>
+            <bdi>{error.message}</bdi> This page retries automatically.
+          </>
+        )}
+      </p>
+      <p>
+        <Link to={usePaths().incidents} className="text-accent underline">
+          Show all incidents
+        </Link>
+      </p>
+    </Prose>
+  );
+}
+
+/** `staleSinceMs` is the time of the last update if the latest request failed. */
+type IncidentReviewProps = { incident: IncidentResponse; staleSinceMs: number | null };
+
+function IncidentReview({ incident, staleSinceMs }: IncidentReviewProps) {
+  const nowMs = useNow('live');
+  const review = useReview(incident, nowMs);
+  const isOpen = incident.endedAtMs === null;
+  const isStale = staleSinceMs !== null && isOpen;
+  // The duration of an open problem is known only up to the last update.
+  const seenMs = isStale ? staleSinceMs : nowMs;
+  const summary = review.data?.opening.map(({ lead = '', text }) => lead + text).join(' ');
+  return (
+    <main
+      data-stale={isStale || undefined}
+      className="mx-auto flex w-full max-w-[78rem] flex-col gap-3 px-3 py-4 md:px-6 md:py-5"
+    >
+      <IncidentHeader incident={incident} summary={summary} />
+      {isStale && (
+        <p role="alert" className="rounded-md border-2 border-unknown bg-surface px-5 py-2.5 font-semibold">
+          Stale data: last update <Timestamp atMs={staleSinceMs} nowMs={nowMs} />. Retrying automatically.
+        </p>
+      )}
+      <section aria-label="Summary" className="panel rounded-md border border-line bg-surface">
+        <IncidentFacts incident={incident} review={review} nowMs={seenMs} />
+        {isOpen && !isStale && <IncidentSteps cluster={incident.cluster} />}
+        <div className="flex flex-col gap-2 border-t border-line px-5 py-3.5 *:max-w-[100ch]">
+          {review.error !== null && (
+            <p role="alert" className="font-semibold">
+              The summary could not be {summary === undefined ? 'loaded' : 'updated'}:{' '}
+              <bdi>{review.error.message}</bdi>
+            </p>
+          )}
+          <p className="text-[0.9375rem] leading-6 text-pretty wrap-anywhere empty:hidden">
+            <UntrustedText
+              text={keepUnits(stripBidiControls(summary ?? (review.error === null ? 'Loading …' : '')))}
+              full
+            />
+          </p>
+        </div>
+      </section>
+      {review.data !== undefined && review.data.lanes.length > 0 && (
+        <ImpactChart
+          cluster={incident.cluster}
+          lanes={review.data.lanes}
+          range={rangeOf(incident, review.data.toMs)}
+          nowMs={nowMs}
+        />
+      )}
+      <IncidentLog incident={incident} review={review} nowMs={nowMs} />
+      <Evidence incident={incident} summary={review.data?.summary ?? []} nowMs={seenMs} />
+    </main>
+  );
+}

@@ -1,0 +1,47 @@
+import { useQuery } from '@tanstack/react-query';
+import { isFaultItem } from '~domain/briefing/statement.ts';
+import { useFollow } from '../../../core/api/live-context.tsx';
+import { clusterQuery } from '../../../core/api/queries.ts';
+import { ActionRuns } from '../../actions/ActionRuns.tsx';
+import { AffectedInstances } from '../../../core/components/band/AffectedInstances.tsx';
+import { NextStepButton, NextStepText } from '../../../core/components/band/NextStep.tsx';
+import { useDashboard } from '../../../core/components/useDashboard.ts';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+
+/** The overview lists the rest. */
+const MAX_ITEMS = 4;
+
+/** Shows what is down now in the cluster of an open incident, and what to do about it. */
+export function IncidentSteps({ cluster }: { cluster: string }) {
+  const { data } = useQuery(clusterQuery(cluster));
+  return data !== undefined && <LiveSteps cluster={cluster} />;
+}
+
+function LiveSteps({ cluster }: { cluster: string }) {
+  useFollow(cluster);
+  const board = useDashboard(cluster, 'live');
+  const items = board.briefing.filter(isFaultItem).slice(0, MAX_ITEMS);
+  return (
+    <>
+      <ol aria-label="Down now" className="empty:hidden">
+        {items.map((item, index) => (
+          <li
+            key={item.key}
+            className="flex flex-wrap items-center justify-between gap-x-6 gap-y-2 border-t border-line px-5 py-3.5 not-has-[dl,p,bdi,button,a]:hidden"
+          >
+            <div className="flex min-w-0 flex-[1_1_24rem] flex-col gap-2 empty:hidden">
+              {items.length > 1 && <UntrustedText text={item.title} className="leading-6 font-semibold" />}
+              <AffectedInstances
+                groups={item.instances.filter(({ endedAtMs }) => endedAtMs === null)}
+                member={undefined}
+              />
+              <NextStepText board={board} item={item} />
+            </div>
+            <NextStepButton board={board} item={item} look={index === 0 ? 'primary' : 'small'} />
+          </li>
+        ))}
+      </ol>
+      <ActionRuns snapshot={board.view.snapshot} nowMs={board.nowMs} />
+    </>
+  );
+}

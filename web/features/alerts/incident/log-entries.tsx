@@ -1,0 +1,60 @@
+/** Turns the records of an incident into the entries of its log. */
+import type { ReactNode } from 'react';
+import { Link } from 'react-router';
+import { type Reportable, entryReportedBy } from '~domain/account/deliveries.ts';
+import type { Note } from '~wire/history.ts';
+import type { Delivery, IncidentEntry } from '~wire/incident.ts';
+import type { ReviewLogEntry } from '~wire/review.ts';
+import { Markdown } from '../../notes/Markdown.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+
+/** The entry links to the dashboard at `visibleAtMs`, which defaults to `atMs`. */
+export type LogEntry = Reportable & { visibleAtMs?: number; body: ReactNode; deliveries?: Delivery[] };
+
+const entryOf = (atMs: number, body: ReactNode): LogEntry => ({ atMs, level: null, problems: [], body });
+
+export const changeEntry = ({ text, witnessed, error, ...change }: ReviewLogEntry): LogEntry => ({
+  ...change,
+  body: (
+    <>
+      <UntrustedText text={text} full />
+      <span className="font-normal text-soft">
+        {!witnessed && ' (at this time or earlier)'}
+        <UntrustedText prefix=" · " text={error ?? null} full />
+      </span>
+    </>
+  ),
+});
+
+export const historyEntry = ({ atMs, kind, text }: IncidentEntry): LogEntry => ({
+  ...entryOf(atMs, <UntrustedText text={text} full />),
+  kind,
+});
+
+export const noteEntry = ({ fromMs, text, author }: Note, path: string): LogEntry =>
+  entryOf(
+    fromMs,
+    <>
+      <Markdown text={text} />
+      <Link to={path} className="text-faint underline decoration-edge">
+        Note
+        <UntrustedText prefix=" by " text={author} />
+      </Link>
+    </>,
+  );
+
+/** Sorts the entries and attaches the deliveries. A message that reported none of them gets an entry of its own. */
+export function withDeliveries(unsorted: readonly LogEntry[], deliveries: readonly Delivery[]): LogEntry[] {
+  const entries = unsorted.toSorted((a, b) => a.atMs - b.atMs);
+  const byEntry = Map.groupBy(deliveries, (each) => entryReportedBy(each, entries));
+  const messages = Map.groupBy(byEntry.get(undefined) ?? [], ({ atMs, title }) => `${atMs} ${title}`);
+  return [
+    ...entries.map((entry) => ({ ...entry, deliveries: byEntry.get(entry) ?? [] })),
+    ...[...messages.values()].flatMap((copies) =>
+      copies.slice(0, 1).map(({ atMs, title }) => ({
+        ...entryOf(atMs, <UntrustedText prefix="Message: " text={title} />),
+        deliveries: copies,
+      })),
+    ),
+  ].toSorted((a, b) => a.atMs - b.atMs);
+}

@@ -1,0 +1,142 @@
+import { useState } from 'react';
+import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
+import type { ClusterSummary } from '~wire/api.ts';
+import { Severity } from '~wire/incident.ts';
+import { useReadClock } from '../../../core/api/live-context.tsx';
+import { TextFilter } from '../../../core/components/TextFilter.tsx';
+import { formatDateTimeValue, parseDateTimeValue } from '../../../lib/time/date-time-value.ts';
+import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { DateTimeField } from '../../../ui/DateTimeField.tsx';
+import { Field, Select } from '../../../ui/Field.tsx';
+import { useZone } from '../../../core/url/display.tsx';
+import { INCIDENT_RANGES, type IncidentFilter, NO_FILTER, isFiltered } from '../url/incident-filter.ts';
+
+type IncidentFiltersProps = {
+  filter: IncidentFilter;
+  clusters: readonly ClusterSummary[];
+  onChange(filter: IncidentFilter): void;
+};
+
+export function IncidentFilters({ filter, clusters, onChange }: IncidentFiltersProps) {
+  const readClock = useReadClock();
+  const { cluster, severity, range, fromMs, toMs } = filter;
+  const isCustom = fromMs !== null || toMs !== null;
+  const change = (fields: Partial<IncidentFilter>): void => onChange({ ...filter, ...fields });
+  const selectRange = (name: string): void => {
+    const startMs = Math.floor((readClock() - (range?.ms ?? 7 * DAY_MS)) / MINUTE_MS) * MINUTE_MS;
+    change({
+      range: INCIDENT_RANGES.find((each) => each.name === name) ?? null,
+      fromMs: name === 'custom' ? startMs : null,
+      toMs: null,
+    });
+  };
+  return (
+    <div role="search" aria-label="Incident filters" className="flex flex-wrap items-start gap-x-3 gap-y-2">
+      <div className="flex w-full sm:mt-[1.375rem] sm:w-52">
+        <TextFilter
+          label="Member or instance"
+          placeholder="Member or instance"
+          text={filter.q ?? ''}
+          onChange={(text) => change({ q: text || null })}
+        />
+      </div>
+      <Field label="Cluster" className="max-w-56">
+        {(props) => (
+          <Select
+            compact
+            {...props}
+            value={cluster ?? ''}
+            onChange={({ target }) => change({ cluster: target.value || null })}
+          >
+            <option value="">All clusters</option>
+            {clusters.map(({ key, name }) => (
+              <option key={key} value={key}>
+                {name}
+              </option>
+            ))}
+            {cluster !== null && !clusters.some(({ key }) => key === cluster) && (
+              <option value={cluster}>{cluster}</option>
+            )}
+          </Select>
+        )}
+      </Field>
+      <Field label="Severity">
+        {(props) => (
+          <Select
+            compact
+            {...props}
+            value={severity ?? ''}
+            onChange={({ target }) =>
+              change({ severity: Severity.options.find((each) => each === target.value) ?? null })
+            }
+          >
+            <option value="">Any</option>
+            {Severity.options.map((each) => (
+              <option key={each} value={each}>
+                {LEVEL_STYLES[each].label}
+              </option>
+            ))}
+          </Select>
+        )}
+      </Field>
+      <Field label="Time range">
+        {(props) => (
+          <Select
+            compact
+            {...props}
+            value={isCustom ? 'custom' : (range?.name ?? '')}
+            onChange={({ target }) => selectRange(target.value)}
+          >
+            <option value="">All time</option>
+            {INCIDENT_RANGES.map(({ name, label }) => (
+              <option key={name} value={name}>
+                {label}
+              </option>
+            ))}
+            <option value="custom">Custom</option>
+          </Select>
+        )}
+      </Field>
+      {isCustom && (
+        <>
+          <RangeEdge edge="start" filter={filter} onChange={(atMs) => change({ fromMs: atMs })} />
+          <RangeEdge edge="end" filter={filter} onChange={(atMs) => change({ toMs: atMs })} />
+        </>
+      )}
+      {isFiltered(filter) && (
+        <Button look="link" onClick={() => onChange(NO_FILTER)} className="h-8 sm:mt-[1.375rem]">
+          Clear filters
+        </Button>
+      )}
+    </div>
+  );
+}
+
+type RangeEdgeProps = { edge: 'start' | 'end'; filter: IncidentFilter; onChange(atMs: number | null): void };
+
+/** Only valid times reach the URL. Other input stays in the field, with an error. */
+function RangeEdge({ edge, filter: { fromMs, toMs }, onChange }: RangeEdgeProps) {
+  const zone = useZone();
+  const [rejected, setRejected] = useState<{ value: string; error: string } | null>(null);
+  const atMs = edge === 'start' ? fromMs : toMs;
+  const edit = (value: string): void => {
+    // The start cannot be cleared, because a field also reads as empty while the user edits a part of it.
+    const next =
+      value === '' && edge === 'end' ? { atMs: null, error: null } : parseDateTimeValue(value, zone, edge);
+    const [startMs, endMs] = edge === 'start' ? [next.atMs, toMs] : [fromMs, next.atMs];
+    const isReversed = startMs !== null && endMs !== null && endMs <= startMs;
+    const error = next.error ?? (isReversed ? 'The end must be after the start.' : null);
+    setRejected(error === null ? null : { value, error });
+    if (error === null) onChange(next.atMs);
+  };
+  return (
+    <DateTimeField
+      label={edge === 'start' ? 'From' : 'To'}
+      zone={zone}
+      value={rejected?.value ?? (atMs === null ? '' : formatDateTimeValue(atMs, zone))}
+      error={rejected?.error}
+      onChange={edit}
+    />
+  );
+}

@@ -1,0 +1,182 @@
+import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { MemoryRouter } from 'react-router';
+import { describe, expect, it } from 'vitest';
+import { MINUTE, NOW_MS } from '~domain/testing/snapshots.ts';
+import type { AlertsResponse, ChannelState, Silence } from '~wire/alerts.ts';
+import type { IncidentSummary } from '~wire/incident.ts';
+import { alertsQuery } from '../../../core/api/alerts.ts';
+import { incidentsQuery } from '../../../core/api/incidents.ts';
+import { LiveContext, type LiveSources } from '../../../core/api/live-context.tsx';
+import { type Connection, createLive } from '../../../core/api/live.ts';
+import { createUpdates } from '../../../core/api/updates.ts';
+import { SilenceNote } from '../components/SilenceNote.tsx';
+import { createProxyClock } from '../../../lib/time/clock.ts';
+import { IncidentsPage } from './IncidentsPage.tsx';
+
+const OPEN: IncidentSummary = {
+  id: 'a1',
+  cluster: 'prod',
+  title: 'Quorum is lost',
+  severity: 'critical',
+  currentSeverity: 'degraded',
+  startedAtMs: NOW_MS - 5 * MINUTE,
+  endedAtMs: null,
+  acknowledgment: null,
+};
+const ACKNOWLEDGED = {
+  ...OPEN,
+  acknowledgment: { atMs: NOW_MS - MINUTE, by: 'ana', comment: 'new <b>disk' },
+};
+const SILENCE: Silence = {
+  id: 's1',
+  cluster: 'prod',
+  member: 'node-2',
+  fromMs: NOW_MS - MINUTE,
+  toMs: NOW_MS + MINUTE,
+  why: 'new disk',
+  by: 'ana',
+};
+const CHANNEL: ChannelState = { name: 'ops', type: 'slack', waiting: 0, problem: null };
+
+type Scene = Partial<AlertsResponse> & {
+  role?: 'operator' | 'viewer';
+  connection?: 'live' | 'lost';
+  open?: IncidentSummary[];
+  next?: string;
+};
+
+function sourcesOf({ role = 'operator', connection = 'live' }: Scene, queryClient: QueryClient): LiveSources {
+  const clock = createProxyClock(() => ({ monotonicMs: 0, wallMs: NOW_MS }));
+  const live = createLive({
+    queryClient,
+    clock,
+    viewer: { name: 'ana', role, by: 'account' },
+    open: () => expect.unreachable(),
+    random: Math.random,
+    onPossibleLogout() {},
+    onOutdated() {},
+  });
+  const state: Connection =
+    connection === 'live'
+      ? { state: 'live', atMs: NOW_MS }
+      : { state: 'lost', sinceMs: NOW_MS, cause: 'silent' };
+  return {
+    live: { ...live, connection: () => state },
+    clock,
+    updates: createUpdates(() => {}, clock.nowMs),
+    renderedAtMs: NOW_MS,
+  };
+}
+
+function render(scene: Scene, node: ReactNode = <IncidentsPage />): string {
+  const { open = [], next = null, channels = [], silences = [] } = scene;
+  const client = new QueryClient();
+  client.setQueryData(alertsQuery().queryKey, { alerts: [], channels, silences });
+  const all = { q: null, cluster: null, severity: null, fromMs: null, toMs: null };
+  client.setQueryData(incidentsQuery({ ...all, state: 'open' }).queryKey, {
+    pages: [{ items: open, next }],
+    pageParams: [null],
+  });
+  return renderToStaticMarkup(
+    <QueryClientProvider client={client}>
+      <LiveContext value={sourcesOf(scene, client)}>
+        <MemoryRouter>{node}</MemoryRouter>
+      </LiveContext>
+    </QueryClientProvider>,
+  );
+}
+
+const textOf = (scene: Scene, node?: ReactNode): string => render(scene, node).replaceAll(/<[^>]+>/g, '');
+
+describe('the incident list', () => {
+  it('shows the current severity and mentions the highest', () => {
+    expect(textOf({ open: [OPEN] })).toContain(
+      'Degradedprod: Quorum is lostStarted 03:07:07 UTC, open for 5 min, was CriticalAcknowledge',
+    );
+  });
+
+  it('replaces the button with the acknowledgment, whose comment stays text', () => {
+    expect(textOf({ open: [ACKNOWLEDGED] })).toContain(
+      'Acknowledged by ana at 03:11:07 UTC: new &lt;b&gt;diskSilence',
+    );
+  });
+
+  it('lists the most severe open incident first', () => {
+    const critical: IncidentSummary = { ...OPEN, id: 'a2', cluster: 'lab', currentSeverity: 'critical' };
+    expect(textOf({ open: [OPEN, critical] })).toMatch(/lab: .*prod: /);
+  });
+
+  it('does not show the empty state while loading', () => {
+    expect(textOf({})).toMatch(/No open incidents.*HistoryLoading…/);
+  });
+
+  it('offers the next page only if there is one', () => {
+    expect(textOf({ open: [OPEN], next: 'cursor' })).toMatch(/Open 1\+.*Show older incidents/);
+    expect(textOf({ open: [OPEN] })).not.toContain('Show older incidents');
+  });
+
+  it('marks the list as stale when Rollcall is unreachable', () => {
+    expect(textOf({ connection: 'lost' })).toMatch(/OpenStale data.*No open incidents at that time/);
+    expect(render({ open: [OPEN], connection: 'lost' })).not.toContain('tone-attention');
+  });
+
+  it('shows a viewer why controls and panels are unavailable', () => {
+    const scene: Scene = { open: [OPEN], role: 'viewer' };
+    expect(render(scene).match(/aria-disabled="true"/g)).toHaveLength(3);
+    expect(textOf(scene)).toMatch(/Only operators can acknowledge.*Only operators can see silences/);
+  });
+});
+
+describe('channels', () => {
+  const lastError = { atMs: NOW_MS - MINUTE, message: 'connection refused' };
+
+  it.each<[string, Partial<ChannelState>]>([
+    ['Untested', {}],
+    ['Working', { lastDeliveredAtMs: NOW_MS, lastError }],
+    ['Failing', { lastDeliveredAtMs: NOW_MS - 2 * MINUTE, lastError }],
+    ['Failing', { problem: 'connection refused', waiting: 2 }],
+  ])('show %s for %j', (label, state) => {
+    expect(textOf({ channels: [{ ...CHANNEL, ...state }] })).toContain(`ops slack${label}`);
+  });
+
+  it('show the destination, the queue and the last error', () => {
+    expect(
+      textOf({ channels: [{ ...CHANNEL, destination: 'chat.example', waiting: 2, lastError }] }),
+    ).toContain(
+      'Destinationchat.exampleLast deliveryNoneQueue2 messagesLast error03:11:07 UTC: connection refused',
+    );
+  });
+});
+
+describe('silences', () => {
+  const db = { project: 'default', name: 'db-1' };
+  const memberNote = <SilenceNote cluster="prod" member="node-2" />;
+  const instanceNote = <SilenceNote cluster="prod" member="node-2" instance={db} />;
+
+  it.each<[Partial<Silence>, string]>([
+    [{}, 'until 03:13:07 UTC'],
+    [{ fromMs: NOW_MS + 1000 }, 'from 03:12:08 UTC until 03:13:07 UTC'],
+    [{ fromMs: -1e300, toMs: 1e300 }, 'indefinitely'],
+    [{ fromMs: 1e17, toMs: 1e18 }, 'after the year 9999'],
+  ])('show the period of %j', (times, text) => {
+    const silences = [{ ...SILENCE, ...times }];
+    expect(textOf({ silences })).toContain(text);
+    expect(textOf({ silences }, memberNote)).toContain(text);
+  });
+
+  it.each<[Partial<Silence>, boolean, boolean]>([
+    [{}, true, true],
+    [{ cluster: null, member: null }, true, true],
+    [{ member: null, instance: db }, false, true],
+    [{ member: null, instance: { ...db, project: 'other' } }, false, false],
+    [{ member: 'node-3' }, false, false],
+    [{ cluster: 'lab' }, false, false],
+    [{ toMs: NOW_MS }, false, false],
+  ])('%j applies to the member: %s, and to its instance: %s', (fields, ...expected) => {
+    const silences = [{ ...SILENCE, ...fields }];
+    const shown = [memberNote, instanceNote].map((note) => textOf({ silences }, note).includes('Silenced'));
+    expect(shown).toEqual(expected);
+  });
+});

@@ -1,0 +1,60 @@
+import { useQuery } from '@tanstack/react-query';
+import { alertsQuery } from '../../../core/api/alerts.ts';
+import { useNow } from '../../../core/api/live-context.tsx';
+import { EndSilenceButton } from '../components/EndSilenceButton.tsx';
+import { SilenceButton } from '../components/SilenceButton.tsx';
+import { SilencePeriod, SilenceSubject } from '../components/SilenceText.tsx';
+import { hasExpired, isActive } from '../components/silence-state.ts';
+import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
+import { EmptyState } from '../../../ui/EmptyState.tsx';
+import { Panel } from '../../../ui/Panel.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { DocLink } from '../../../ui/DocLink.tsx';
+import { useStaleness } from './useStaleness.tsx';
+
+export function SilencesPanel() {
+  const nowMs = useNow('live');
+  const isOperator = useIsOperator();
+  const query = useQuery(alertsQuery());
+  const { note } = useStaleness(query);
+  const silences = query.data?.silences.filter((each) => !hasExpired(each, nowMs));
+  const tools = (
+    <div className="ml-auto">
+      <SilenceButton look="tool" label="Add silence" />
+    </div>
+  );
+  return (
+    <Panel title="Silences" tools={tools}>
+      {note}
+      {silences?.length === 0 &&
+        (isOperator ? (
+          <EmptyState title="No silences">A silence pauses notifications during planned work.</EmptyState>
+        ) : (
+          <EmptyState
+            title="Only operators can see silences"
+            action={<DocLink page="access#roles">About roles</DocLink>}
+          />
+        ))}
+      {silences !== undefined && silences.length > 0 && (
+        <ul className="divide-y divide-line">
+          {silences.map((silence) => (
+            <li key={silence.id} className="flex flex-wrap items-start gap-x-3 gap-y-1 px-5 py-2.5">
+              <div className="min-w-0 flex-1 wrap-anywhere">
+                <p>
+                  <SilenceSubject of={silence} />
+                  <UntrustedText prefix=": " text={silence.why} />
+                </p>
+                <p className="text-sm text-soft">
+                  {isActive(silence, nowMs) ? 'Active' : 'Scheduled'}{' '}
+                  <SilencePeriod of={silence} nowMs={nowMs} />
+                  <UntrustedText prefix=", set by " text={silence.by} />
+                </p>
+              </div>
+              <EndSilenceButton silence={silence} />
+            </li>
+          ))}
+        </ul>
+      )}
+    </Panel>
+  );
+}

@@ -1,0 +1,42 @@
+import { type ReactNode, useState } from 'react';
+import { useConnection, useNow } from '../../../core/api/live-context.tsx';
+import { StatusShape } from '../../../core/components/StatusShape.tsx';
+import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
+
+/** Three poll intervals. It catches requests that hang and tabs that were suspended. */
+const STALE_AFTER_MS = 15_000;
+
+type PolledQuery = { data: unknown; error: Error | null; dataUpdatedAt: number };
+
+/** `asOfMs` is the time up to which the data is known to be valid. `note` explains missing or stale data. */
+export type Staleness = { stale: boolean; asOfMs: number; note: ReactNode };
+
+export function useStaleness({ data, error, dataUpdatedAt }: PolledQuery): Staleness {
+  const nowMs = useNow('live');
+  const proxyLost = useConnection().state === 'lost';
+  // `dataUpdatedAt` uses the browser's clock, so record the proxy's time whenever it changes.
+  const [loaded, setLoaded] = useState({ dataUpdatedAt, atMs: nowMs });
+  if (loaded.dataUpdatedAt !== dataUpdatedAt) setLoaded({ dataUpdatedAt, atMs: nowMs });
+  if (data === undefined) {
+    const note = (
+      <p data-awaited={error === null || undefined} role="status" className="px-5 py-4 text-soft">
+        {error === null ? 'Loading…' : `Failed to load: ${error.message}`}
+      </p>
+    );
+    return { stale: true, asOfMs: nowMs, note };
+  }
+  if (error === null && !proxyLost && nowMs - loaded.atMs <= STALE_AFTER_MS)
+    return { stale: false, asOfMs: nowMs, note: null };
+  const note = (
+    <p role="status" className="hatched flex items-baseline gap-2 border-b border-line px-5 py-2">
+      <StatusShape shape="unknown" className="size-3.5 translate-y-0.5" />
+      <span>
+        <strong className="font-semibold">
+          Stale data: last update <Timestamp atMs={loaded.atMs} nowMs={nowMs} />.
+        </strong>{' '}
+        {error?.message}
+      </span>
+    </p>
+  );
+  return { stale: true, asOfMs: loaded.atMs, note };
+}

@@ -1,0 +1,64 @@
+import { useParams } from 'react-router';
+import { isOutOfService } from '~domain/maintenance/maintenance.ts';
+import { reportedStatusOf } from '~domain/members/member-status.ts';
+import { isLeader } from '~domain/database/roles.ts';
+import type { Member } from '~wire/snapshot.ts';
+import { StatusShape } from '../../../core/components/StatusShape.tsx';
+import { useDashboard } from '../../../core/components/useDashboard.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { Checkbox } from '../../../ui/Field.tsx';
+import { Panel } from '../../../ui/Panel.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import type { MemberSelection } from '../../resilience/useSelectedMembers.ts';
+
+type MemberPickerProps = { members: readonly Member[]; selection: MemberSelection; disabled: boolean };
+
+export function MemberPicker({ members, selection, disabled }: MemberPickerProps) {
+  const { cluster = '' } = useParams();
+  const { view, nowMs } = useDashboard(cluster);
+  const { selected, ignored, select, toggle } = selection;
+  const all = members
+    .map(({ server_name }) => server_name)
+    .filter((name) => !isOutOfService(name, view.snapshot));
+  const hasAll = selected.length > 0 && all.every((name) => selected.includes(name));
+  return (
+    <Panel
+      title="Members"
+      count={`${selected.length} of ${members.length}`}
+      tools={
+        <Button look="tool" disabled={disabled} onClick={() => select(hasAll ? [] : all)} className="ml-auto">
+          {hasAll ? 'Clear' : 'Select all'}
+        </Button>
+      }
+    >
+      <ul className="divide-y divide-line">
+        {members.map((member) => {
+          const name = member.server_name;
+          const { shape, word } = reportedStatusOf(member, view.snapshot, nowMs);
+          return (
+            <li key={name}>
+              <Checkbox
+                checked={selected.includes(name)}
+                disabled={disabled}
+                onChange={() => toggle(name)}
+                className="px-5 py-2 hover:bg-hover"
+              >
+                <UntrustedText text={name} className="one-line font-medium" />{' '}
+                {isLeader(member.roles) && <span className="shrink-0 text-sm text-faint">leader </span>}
+                <span className="ml-auto flex shrink-0 items-center gap-1.5 text-sm text-soft">
+                  <StatusShape shape={shape} className="size-3" />
+                  <UntrustedText text={word} />
+                </span>
+              </Checkbox>
+            </li>
+          );
+        })}
+      </ul>
+      {ignored.length > 0 && (
+        <p className="border-t border-line px-5 py-2 text-sm text-soft">
+          Not in the cluster: <UntrustedText text={ignored.join(', ')} />
+        </p>
+      )}
+    </Panel>
+  );
+}

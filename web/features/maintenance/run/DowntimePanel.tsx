@@ -1,0 +1,96 @@
+import type { InstanceDowntime, MaintenanceReport } from '~wire/maintenance-run.ts';
+import { InstanceLink } from '../../../core/components/instances/InstanceLink.tsx';
+import { StatusShape } from '../../../core/components/StatusShape.tsx';
+import { formatCount } from '../../../lib/text/units.ts';
+import { EmptyState } from '../../../ui/EmptyState.tsx';
+import { LongTable } from '../../../ui/LongTable.tsx';
+import { Panel } from '../../../ui/Panel.tsx';
+import type { TableColumn } from '../../../ui/TableRow.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { formatDowntime } from './format-downtime.ts';
+
+const isBack = ({ status, location, member }: InstanceDowntime): boolean =>
+  status === 'Running' && location === member;
+
+const COLUMNS = ['name', 'project', 'member', 'downtime', 'interruptions', 'status'] as const;
+
+const COLUMN_DEFS: Readonly<Record<(typeof COLUMNS)[number], TableColumn<InstanceDowntime>>> = {
+  name: {
+    label: 'Instance',
+    track: 'minmax(7rem,1.3fr)',
+    narrow: 'max-md:col-span-3',
+    nameOf: ({ name }) => name,
+    cell: (row) => <InstanceLink instance={row} label={row.name} />,
+  },
+  project: {
+    label: 'Project',
+    track: 'minmax(4rem,0.8fr)',
+    narrow: 'max-md:order-1 max-md:col-span-3 max-md:text-sm',
+    nameOf: ({ project }) => project,
+    cell: ({ project }) => <UntrustedText text={project} className="text-soft" />,
+  },
+  member: {
+    label: 'Member',
+    track: 'minmax(4rem,0.8fr)',
+    nameOf: ({ member }) => member,
+    cell: ({ member }) => <UntrustedText text={member} className="text-soft" />,
+  },
+  downtime: { label: 'Downtime', track: '9rem', narrow: 'max-md:col-span-3', cell: formatDowntime },
+  interruptions: { label: 'Interruptions', track: '5.5rem', cell: ({ interruptions }) => interruptions },
+  status: {
+    label: 'Last observed',
+    track: 'minmax(10rem,1.4fr)',
+    narrow: 'max-md:order-1 max-md:col-span-3 max-md:text-sm',
+    cell: (row) => (
+      <span className={`flex items-center gap-1.5 ${row.status === 'Running' ? 'text-soft' : 'font-medium'}`}>
+        <StatusShape
+          shape={isBack(row) ? 'online' : row.status === 'Running' ? 'evacuated' : 'attention'}
+          className="size-3"
+        />
+        <UntrustedText text={`${row.status} on ${row.location}`} className="one-line" />
+      </span>
+    ),
+  },
+};
+
+const keyOf = ({ project, name, member }: InstanceDowntime): string => `${member}/${project}/${name}`;
+const estimateHeightPx = (_: InstanceDowntime, stacked: boolean): number => (stacked ? 61 : 35);
+
+export function DowntimePanel({ run: { downtime, endedAtMs } }: { run: MaintenanceReport }) {
+  const isActive = endedAtMs === null;
+  const back = downtime.filter(isBack).length;
+  const tools = downtime.length > 0 && !isActive && (
+    <p className="ml-auto text-sm text-soft">
+      {formatCount(back)} of {formatCount(downtime.length)} ended up running on their original member
+    </p>
+  );
+  return (
+    <Panel title={isActive ? 'Downtime so far' : 'Downtime'} tools={tools}>
+      {downtime.length === 0 ? (
+        <EmptyState title={isActive ? 'Nothing to report yet' : 'No instances to report'}>
+          The report covers the instances that were running on a member when it was evacuated.
+        </EmptyState>
+      ) : (
+        <LongTable
+          label="Downtime by instance"
+          rows={downtime}
+          keyOf={keyOf}
+          columns={COLUMNS}
+          columnDefs={COLUMN_DEFS}
+          head="name"
+          estimateHeightPx={estimateHeightPx}
+        />
+      )}
+      {downtime.some(({ isExact, downtimeMs }) => !isExact && downtimeMs !== null) && (
+        <p className="border-t border-line px-5 py-2 text-sm text-soft">
+          “At most” marks an upper bound: Rollcall did not see exactly when the instance stopped or started.
+        </p>
+      )}
+      {!isActive && downtime.some(({ status }) => status !== 'Running') && (
+        <p className="border-t border-line px-5 py-2 text-sm text-soft">
+          Some instances were not running when the run ended. Their downtime after that is not included.
+        </p>
+      )}
+    </Panel>
+  );
+}

@@ -1,0 +1,115 @@
+import { useMemo } from 'react';
+import { Link, NavLink, useParams } from 'react-router';
+import { useInvocation } from '../../core/api/installation.ts';
+import { MANUAL_SECTIONS, ManualIndex } from './components/ManualIndex.tsx';
+import { type ManualPage, isManualPage, manualTitle } from '../../lib/manual.ts';
+import { Panel } from '../../ui/Panel.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { usePageTitle } from '../../ui/usePageTitle.ts';
+import { adaptCommands } from './adapt-commands.ts';
+import { Article } from './Article.tsx';
+import { type ParsedPage, parsePage, plainText } from './parse-page.ts';
+
+/** A page of the manual, or its index. */
+export function DocsPage() {
+  const { page } = useParams();
+  // The proxy never renders the manual. This check keeps its text out of the server bundle.
+  if (import.meta.env.SSR) return null;
+  return page !== undefined && isManualPage(page) ? (
+    <Page key={page} page={page} />
+  ) : (
+    <Index missing={page} />
+  );
+}
+
+function Index({ missing }: { missing: string | undefined }) {
+  const title = missing === undefined ? 'Manual' : 'Page not found';
+  usePageTitle(title);
+  return (
+    <main className="mx-auto flex w-full max-w-[64rem] flex-col gap-5 px-3 py-5 md:px-6 md:py-7">
+      <header>
+        <h1 className="text-verdict font-medium">{title}</h1>
+        {missing !== undefined && (
+          <p className="wrap-anywhere text-soft">
+            The manual has no page named <UntrustedText text={missing} className="font-mono text-sm" />.
+          </p>
+        )}
+      </header>
+      <Panel title="Contents">
+        <ManualIndex />
+      </Panel>
+    </main>
+  );
+}
+
+const SIDEBAR = 'sticky top-28 max-h-[calc(100dvh-8rem)] shrink-0 overflow-y-auto p-1 text-sm print:hidden';
+const ENTRY = 'block rounded-sm px-2 py-1 text-soft hover:bg-hover hover:text-ink';
+
+function Page({ page }: { page: ManualPage }) {
+  usePageTitle(manualTitle(page), 'Manual');
+  const parsed = useMemo(() => parsePage(page), [page]);
+  const rollcall = useInvocation();
+  const [titleAnchor] = parsed.anchors.values();
+  return (
+    <div className="mx-auto flex w-full max-w-[84rem] items-start gap-10 px-4 py-5 md:px-6 md:py-7">
+      <PageList />
+      <main className="flex min-w-0 flex-1 flex-col gap-3.5 pb-10 leading-relaxed break-words">
+        <header>
+          <Link
+            to="/docs"
+            className="inline-block py-0.5 text-sm text-soft hover:text-accent hover:underline"
+          >
+            Manual
+          </Link>
+          <h1 id={titleAnchor} className="scroll-mt-36 text-verdict font-medium">
+            {manualTitle(page)}
+          </h1>
+        </header>
+        {/* The installation page covers every kind of installation, so its commands stay as written. */}
+        <Article
+          parsed={parsed}
+          adapt={(text) => (page === 'install' ? text : adaptCommands(text, rollcall))}
+        />
+      </main>
+      <HeadingList parsed={parsed} />
+    </div>
+  );
+}
+
+const PageList = () => (
+  <nav aria-label="Manual" className={`${SIDEBAR} w-48 space-y-3 max-md:hidden`}>
+    {MANUAL_SECTIONS.map(({ title, pages }) => (
+      <div key={title}>
+        <p className="px-2 py-1 font-semibold">{title}</p>
+        {pages.map(([page]) => (
+          <NavLink
+            key={page}
+            to={`/docs/${page}`}
+            className={`${ENTRY} aria-[current]:bg-accent-tint aria-[current]:font-medium aria-[current]:text-ink`}
+          >
+            {manualTitle(page)}
+          </NavLink>
+        ))}
+      </div>
+    ))}
+  </nav>
+);
+
+function HeadingList({ parsed: { anchors, files } }: { parsed: ParsedPage }) {
+  const headings = [
+    ...[...anchors].flatMap(([token, anchor]) =>
+      token.type === 'heading' && token.depth === 2 ? [{ name: plainText(token), anchor }] : [],
+    ),
+    ...files,
+  ];
+  return (
+    <nav aria-label="On this page" className={`${SIDEBAR} w-48 max-xl:hidden`}>
+      {headings.length > 0 && <p className="px-2 py-1 font-semibold">On this page</p>}
+      {headings.map(({ name, anchor }) => (
+        <Link key={anchor} to={{ hash: anchor }} className={ENTRY}>
+          {name}
+        </Link>
+      ))}
+    </nav>
+  );
+}

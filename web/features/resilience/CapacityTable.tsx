@@ -1,0 +1,75 @@
+import { useMemo } from 'react';
+import type { MemberCapacity } from '~features/resilience/wire/resilience.ts';
+import { InstanceLink } from '../../core/components/instances/InstanceLink.tsx';
+import { MemberLink } from '../../core/components/MemberLink.tsx';
+import { formatBytes } from '../../lib/text/units.ts';
+import { type DataColumn, DataTable } from '../../ui/DataTable.tsx';
+import { LongTable } from '../../ui/LongTable.tsx';
+import type { TableColumn } from '../../ui/TableRow.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+
+type Row = MemberCapacity['instances'][number] & { member: string };
+
+const bytesOrUnknown = (bytes: number | null): string => (bytes === null ? 'Unknown' : formatBytes(bytes));
+
+const MEMBER_COLUMNS: readonly DataColumn<MemberCapacity>[] = [
+  { head: 'Member', cell: ({ member }) => <MemberLink name={member} className="whitespace-nowrap" /> },
+  { head: 'Physical', numeric: true, cell: ({ totalBytes }) => bytesOrUnknown(totalBytes) },
+  { head: 'Committed', numeric: true, cell: ({ committedBytes }) => bytesOrUnknown(committedBytes) },
+  { head: 'Used', numeric: true, cell: ({ usedBytes }) => bytesOrUnknown(usedBytes) },
+];
+
+const BASES = { limit: 'Limit', default: 'Default limit', usage: 'Usage, no limit', unknown: 'No limit' };
+const COLUMNS = ['name', 'project', 'member', 'memory', 'basis'] as const;
+const column = (label: string, cell: TableColumn<Row>['cell']): TableColumn<Row> => ({
+  label,
+  track: 'minmax(6rem,1fr)',
+  narrow: 'max-md:col-span-3',
+  cell,
+});
+const nameColumn = (
+  label: string,
+  field: 'name' | 'project' | 'member',
+  cell: TableColumn<Row>['cell'] = (row) => <UntrustedText text={row[field]} />,
+): TableColumn<Row> => ({ ...column(label, cell), nameOf: (row) => row[field] });
+const COLUMN_DEFS = {
+  name: nameColumn('Instance', 'name', (row) => <InstanceLink instance={row} label={row.name} />),
+  project: nameColumn('Project', 'project'),
+  member: nameColumn('Member', 'member'),
+  memory: column('Committed', ({ bytes }) => bytesOrUnknown(bytes)),
+  basis: column('Basis', ({ basis }) => BASES[basis]),
+};
+
+const keyOf = ({ project, name }: Row): string => `${project}/${name}`;
+const estimateHeightPx = (_: Row, stacked: boolean): number => (stacked ? 85 : 35);
+
+/** The data of the capacity chart. */
+export function CapacityTable({ capacity }: { capacity: readonly MemberCapacity[] }) {
+  const rows = useMemo(
+    () => capacity.flatMap(({ member, instances }) => instances.map((instance) => ({ ...instance, member }))),
+    [capacity],
+  );
+  return (
+    <>
+      <DataTable
+        label="Memory by member"
+        columns={MEMBER_COLUMNS}
+        rows={capacity}
+        keyOf={({ member }) => member}
+        initialRows={20}
+      />
+      {rows.length > 0 && (
+        <LongTable
+          label="Memory by instance"
+          rows={rows}
+          keyOf={keyOf}
+          columns={COLUMNS}
+          columnDefs={COLUMN_DEFS}
+          head="name"
+          estimateHeightPx={estimateHeightPx}
+          className="border-t border-line"
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,173 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { type ReactNode, useState } from 'react';
+import { useParams } from 'react-router';
+import type { FailureScenario } from '~features/resilience/wire/resilience.ts';
+import { scenarioQuery } from './api/resilience.ts';
+import { StatusShape } from '../../core/components/StatusShape.tsx';
+import { formatCount } from '../../lib/text/units.ts';
+import { Button, ButtonLink } from '../../ui/Button.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
+import { EmptyState } from '../../ui/EmptyState.tsx';
+import { Checkbox } from '../../ui/Field.tsx';
+import { Panel } from '../../ui/Panel.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { useAt } from '../../core/url/at.tsx';
+import { usePaths } from '../../core/url/paths.ts';
+import { Disclosure } from './Disclosure.tsx';
+import { Pending } from './Pending.tsx';
+import { useSelectedMembers } from './useSelectedMembers.ts';
+import { ScenarioImpact } from './ScenarioImpact.tsx';
+import { shapeOfScenario, worstFirst } from './severity.ts';
+
+const INITIAL_ROWS = 20;
+
+type ScenariosPanelProps = { scenarios: readonly FailureScenario[]; instancesReadable: boolean };
+
+export function ScenariosPanel({ scenarios, instancesReadable }: ScenariosPanelProps) {
+  const { cluster = '' } = useParams();
+  const paths = usePaths();
+  const members = scenarios.filter(({ kind }) => kind === 'member');
+  const domains = scenarios.filter(({ kind }) => kind === 'domain');
+  const { selected, ignored, select, toggle } = useSelectedMembers(members.map(({ name }) => name));
+  const tools = members.length > 1 && (
+    <div className="ml-auto flex min-h-7 items-center gap-3 text-sm text-soft">
+      {selected.length === 0 && 'Select members to fail together'}
+      {selected.length === 1 && 'Select another member'}
+      {selected.length > 1 && `${selected.length} members selected`}
+      {selected.length + ignored.length > 0 && (
+        <Button look="tool" onClick={() => select([])}>
+          Clear
+        </Button>
+      )}
+    </div>
+  );
+  return (
+    <>
+      <Panel title="Member failures" tools={tools}>
+        {!instancesReadable && (
+          <p className="border-b border-line px-5 py-2 text-soft">
+            Rollcall has no instance list, so these predictions cover only quorum.{' '}
+            <DocLink page="enrollment#which-token">Check the certificate’s permissions</DocLink>
+          </p>
+        )}
+        {members.length === 0 && (
+          <EmptyState
+            title="No member is known to be up"
+            action={<ButtonLink to={paths.cluster(cluster)}>Open the overview</ButtonLink>}
+          >
+            Failures are predicted only for members that are up.
+          </EmptyState>
+        )}
+        <ScenarioList
+          scenarios={members}
+          control={({ name }) =>
+            members.length > 1 && (
+              <Checkbox
+                aria-label={`Select ${name}`}
+                checked={selected.includes(name)}
+                onChange={() => toggle(name)}
+                className="ml-1.5 h-9"
+              />
+            )
+          }
+        />
+        {ignored.length > 0 && (
+          <p className="border-t border-line px-5 py-2 text-sm text-soft">
+            Left out of the selection because they are down or not in the cluster:{' '}
+            <UntrustedText text={ignored.join(', ')} />
+          </p>
+        )}
+        {selected.length > 1 && <JointFailure members={selected} />}
+      </Panel>
+      {domains.length > 0 && (
+        <Panel title="Failure domains">
+          <ScenarioList scenarios={domains} />
+        </Panel>
+      )}
+    </>
+  );
+}
+
+type ScenarioListProps = {
+  scenarios: readonly FailureScenario[];
+  control?: (scenario: FailureScenario) => ReactNode;
+};
+
+function ScenarioList({ scenarios, control }: ScenarioListProps) {
+  const [showsAll, setShowsAll] = useState(false);
+  const shown = worstFirst(scenarios).slice(0, showsAll ? undefined : INITIAL_ROWS);
+  return (
+    <>
+      <ul className="divide-y divide-line">
+        {shown.map((scenario) => (
+          <li key={scenario.name}>
+            <ScenarioRow scenario={scenario}>{control?.(scenario)}</ScenarioRow>
+          </li>
+        ))}
+      </ul>
+      {shown.length < scenarios.length && (
+        <Button
+          look="link"
+          onClick={() => setShowsAll(true)}
+          className="border-t border-line px-5 py-2 text-left"
+        >
+          Show all {formatCount(scenarios.length)}
+        </Button>
+      )}
+    </>
+  );
+}
+
+function ScenarioRow({ scenario, children }: { scenario: FailureScenario; children?: ReactNode }) {
+  const [isOpen, setIsOpen] = useState(false);
+  const { summary } = scenario;
+  const conditionEnd = summary.indexOf(': ') + 1;
+  // If healing is unknown, each outcome is a sentence, and they are easier to compare on separate lines.
+  const [effect = '', ...alternatives] = summary
+    .slice(conditionEnd)
+    .trim()
+    .split(/(?<=\.) (?=With(?:out)? healing)/);
+  return (
+    <>
+      <div className="flex items-start px-3.5">
+        {children}
+        <Disclosure isOpen={isOpen} onToggle={() => setIsOpen(!isOpen)}>
+          <StatusShape shape={shapeOfScenario(scenario)} className="mt-[3px] size-3.5" />
+          <span className="min-w-0">
+            <UntrustedText text={summary.slice(0, conditionEnd)} className="font-semibold" full />{' '}
+            <UntrustedText text={effect} className="text-soft" full />
+            {alternatives.map((text) => (
+              <span key={text} className="block text-soft">
+                <UntrustedText prefix=" " text={text} full />
+              </span>
+            ))}
+          </span>
+        </Disclosure>
+      </div>
+      {isOpen && <ScenarioImpact members={scenario.members} />}
+    </>
+  );
+}
+
+/** While collapsed, it stays in view below a long list, except on a phone, where it would cover the list. */
+function JointFailure({ members }: { members: readonly string[] }) {
+  const { cluster = '' } = useParams();
+  const query = useQuery({ ...scenarioQuery(cluster, members, useAt()), placeholderData: keepPreviousData });
+  return (
+    <div
+      role="group"
+      aria-label="Selected members"
+      aria-busy={query.isPlaceholderData}
+      className="bottom-0 z-10 rounded-b-md border-t border-accent bg-accent-tint md:not-has-aria-expanded:sticky"
+    >
+      <p role="status" className="sr-only">
+        {query.data?.summary}
+      </p>
+      {query.data === undefined || query.isError ? (
+        <Pending query={query} subject="the prediction" />
+      ) : (
+        <ScenarioRow scenario={query.data} />
+      )}
+    </div>
+  );
+}

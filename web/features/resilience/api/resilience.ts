@@ -1,0 +1,24 @@
+/** Queries for failure predictions. `outdated.ts` invalidates the live ones. */
+import { queryOptions } from '@tanstack/react-query';
+import type { Resilience, ScenarioDetail } from '~features/resilience/wire/resilience.ts';
+import type { At } from '../../../core/url/at.tsx';
+import { resilienceApiPaths } from '../../../core/url/resilience.ts';
+import { get } from '../../../core/api/client.ts';
+import { keyOf } from '../../../core/api/queries.ts';
+
+/** Nothing invalidates a prediction after the user leaves its cluster, so it is cached only briefly. */
+const CACHE_OPTIONS = { staleTime: Infinity, gcTime: 5000, refetchOnMount: true } as const;
+
+export const resilienceQuery = (cluster: string, at: At) =>
+  queryOptions({
+    queryKey: keyOf(at, 'cluster', cluster, 'resilience', 'all'),
+    queryFn: ({ signal }) => get<Resilience>(resilienceApiPaths.assessment(cluster, at), signal),
+    ...CACHE_OPTIONS,
+  });
+
+export const scenarioQuery = (cluster: string, members: readonly string[], at: At) =>
+  queryOptions({
+    queryKey: keyOf(at, 'cluster', cluster, 'resilience', 'scenario', ...members),
+    queryFn: ({ signal }) => get<ScenarioDetail>(resilienceApiPaths.scenario(cluster, members, at), signal),
+    ...CACHE_OPTIONS,
+  });

@@ -1,0 +1,82 @@
+import { Link } from 'react-router';
+import { useNow } from '../../../core/api/live-context.tsx';
+import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
+import { useDashboard } from '../../../core/components/useDashboard.ts';
+import { TimeField } from '../../../core/components/moment/TimeField.tsx';
+import { DataAge } from '../../../core/components/moment/DataAge.tsx';
+import { formatFull } from '../../../lib/time/instant.ts';
+import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { formatRelative } from '../../../lib/time/relative.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { Panel } from '../../../ui/Panel.tsx';
+import { type At, withAt } from '../../../core/url/at.tsx';
+import { useZone } from '../../../core/url/display.tsx';
+
+type ComparisonSideProps = {
+  title: string;
+  cluster: string;
+  at: At;
+  onGo(atMs: number): void;
+};
+
+/** One side of the comparison: its time, the quality of the data and the cluster status at that time. */
+export function ComparisonSide({ title, cluster, at, onGo }: ComparisonSideProps) {
+  const zone = useZone();
+  const presentMs = useNow('live');
+  const { view, verdict, nowMs: atMs } = useDashboard(cluster, at);
+  const look = LEVEL_STYLES[verdict.level];
+  const hasData = view.moment?.state !== 'before';
+  const firstMs = view.moment?.firstMs ?? null;
+  const search = withAt(new URLSearchParams(), at).toString();
+  return (
+    <Panel
+      title={title}
+      tools={
+        <Link
+          to={{ pathname: `/clusters/${encodeURIComponent(cluster)}`, search }}
+          className="ml-auto text-sm text-accent hover:underline"
+        >
+          View cluster {at === 'live' ? 'now' : 'at this time'}
+        </Link>
+      }
+    >
+      <div className="flex flex-col gap-2 px-5 py-3">
+        <p>
+          <time dateTime={new Date(atMs).toISOString()} className="mr-2 text-lg font-medium">
+            {at === 'live' ? 'Now' : formatFull(atMs, zone)}
+          </time>{' '}
+          <span className="text-sm text-soft">
+            {at === 'live' ? formatFull(atMs, zone) : formatRelative(atMs, presentMs)}
+            {at !== 'live' && hasData && <DataAge view={view} atMs={atMs} />}
+          </span>
+        </p>
+        {hasData && (
+          <p className="flex gap-2.5">
+            <span className={`${TONES[look.shape]} flex shrink-0 items-center gap-2 self-start`}>
+              <StatusShape shape={look.shape} />
+              <strong className="font-semibold text-tone">{look.label}</strong>
+            </span>
+            <span className="min-w-0 text-soft">
+              <bdi>{verdict.sentence}</bdi>
+            </span>
+          </p>
+        )}
+        {!hasData && (
+          <p className="flex flex-wrap gap-x-3 text-soft">
+            {firstMs === null ? (
+              'No data from this cluster yet.'
+            ) : (
+              <>
+                <span>No data before {formatFull(firstMs, zone)}.</span>
+                <Button look="link" onClick={() => onGo(firstMs)}>
+                  Go to the first record
+                </Button>
+              </>
+            )}
+          </p>
+        )}
+        <TimeField key={at} onGo={onGo} {...(at !== 'live' && { atMs: at })} />
+      </div>
+    </Panel>
+  );
+}

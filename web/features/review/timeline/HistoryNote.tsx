@@ -1,0 +1,37 @@
+import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
+import type { Bounds } from '../../../lib/time/intervals.ts';
+import type { HistoryExtent } from './bounds.ts';
+import type { LoadedHistory } from './useTimelineHistory.ts';
+
+type HistoryNoteProps = { history: LoadedHistory; extent: HistoryExtent; bounds: Bounds };
+
+/** Shows when the history starts and warns if the displayed data is incomplete. */
+export function HistoryNote({ history, extent, bounds }: HistoryNoteProps) {
+  const { cutAtMs, unreadable, pending, failure } = history;
+  const { firstMs, nowMs } = extent;
+  return (
+    <div className="text-sm text-faint">
+      <p>
+        Recorded since <Timestamp atMs={firstMs} nowMs={nowMs} />; no earlier data.{' '}
+        <span role="status">{pending && failure === null && 'Loading history…'}</span>
+      </p>
+      {failure !== null && (
+        <p role="alert" className="text-ink">
+          Could not load history, so the timeline may be incomplete: {failure.message}
+        </p>
+      )}
+      {unreadable > 0 && (
+        <p className="text-ink">
+          This version of Rollcall cannot read {unreadable} {unreadable === 1 ? 'record' : 'records'} in this
+          time range, so the timeline is incomplete.
+        </p>
+      )}
+      {cutAtMs !== null && cutAtMs > bounds.fromMs && (
+        <p className="text-soft">
+          Too many events to show. Some events before <Timestamp atMs={cutAtMs} nowMs={nowMs} /> are hidden.
+          Zoom in to see them.
+        </p>
+      )}
+    </div>
+  );
+}

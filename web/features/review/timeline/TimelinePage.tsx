@@ -1,0 +1,220 @@
+import type { QueryClient } from '@tanstack/react-query';
+import { Suspense, lazy, useMemo, useState } from 'react';
+import { type LoaderFunction, useParams } from 'react-router';
+import { formatDuration } from '~domain/text/duration.ts';
+import { statusSourceName } from '~domain/members/member-status.ts';
+import { clusterQuery } from '../../../core/api/queries.ts';
+import { ClusterTitle } from '../../../core/components/ClusterTitle.tsx';
+import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
+import { PollStatusNote } from '../../../core/components/PollStatusNote.tsx';
+import { useDashboard } from '../../../core/components/useDashboard.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { Panel } from '../../../ui/Panel.tsx';
+import { useStableValue } from '../../../ui/useStableValue.ts';
+import { useLevelTitle } from '../../../core/components/frame/useLevelIcon.ts';
+import { useAt } from '../../../core/url/at.tsx';
+import { useTimelineView } from '../url/period.ts';
+import { withBasePath } from '../../../core/url/base-path.ts';
+import { reviewPaths } from '../../../core/url/review-paths.ts';
+import { ExportMenu } from './toolbar/ExportMenu.tsx';
+import { NoLanes } from './lanes/NoLanes.tsx';
+import { SelectionBar } from './toolbar/SelectionBar.tsx';
+import { FilterTools } from './toolbar/FilterTools.tsx';
+import { Lanes } from './lanes/Lanes.tsx';
+import { Legend } from './lanes/Legend.tsx';
+import { PeriodTools } from './toolbar/PeriodTools.tsx';
+import { HistoryNote } from './HistoryNote.tsx';
+import { TimelineTable } from './TimelineTable.tsx';
+import { TrackTextures } from '../../../core/components/lanes/Track.tsx';
+import { ViewTools } from './toolbar/ViewTools.tsx';
+import { laneHeightPx } from './lanes/geometry.ts';
+import type { DragMode } from './navigation/gesture.ts';
+import { NotesRow } from './notes/NotesRow.tsx';
+import { useLanes } from './lanes/useLanes.ts';
+
+export const loadTimeline =
+  (queryClient: QueryClient): LoaderFunction =>
+  async ({ params: { cluster = '' } }) => {
+    await queryClient.ensureQueryData(clusterQuery(cluster));
+    return null;
+  };
+
+/** Loaded lazily so that the timeline itself renders first. */
+const Review = lazy(async () => ({ default: (await import('./review/Review.tsx')).Review }));
+const CopySummary = lazy(async () => ({ default: (await import('./review/Review.tsx')).CopySummary }));
+
+/** How often the summary and availability are recomputed while the range follows the current time. */
+const REVIEW_STEP_MS = 10_000;
+
+/** Shows a cluster's history: member status, database leader and cluster status on one time axis. */
+export function TimelinePage() {
+  const { cluster = '' } = useParams();
+  const at = useAt();
+  // Use live data even when a past time is selected, because the timeline extends to the present.
+  const dashboard = useDashboard(cluster, 'live');
+  const { view: clusterView, verdict, nowMs } = dashboard;
+  const { snapshot } = clusterView;
+  useLevelTitle(verdict.level, 'Timeline', snapshot.cluster.name);
+  const view = useTimelineView();
+  const [dragMode, setDragMode] = useState<DragMode>('mark');
+  const [showsOptions, setShowsOptions] = useState(false);
+
+  const { extent, bounds, loaded, filter, history, namesInRange, names, timeline } = useLanes(
+    cluster,
+    view,
+    dashboard,
+  );
+  const { sources, statusHistory, live } = loaded;
+  const count =
+    names.length === namesInRange.length
+      ? String(namesInRange.length)
+      : `${names.length} of ${namesInRange.length}`;
+
+  const step = (ms: number): number =>
+    view.period.kind === 'last' ? Math.floor(ms / REVIEW_STEP_MS) * REVIEW_STEP_MS : ms;
+  const [reviewFromMs, reviewToMs] = [step(bounds.fromMs), step(bounds.toMs)];
+  const reviewBounds = useMemo(
+    () => ({ fromMs: reviewFromMs, toMs: reviewToMs }),
+    [reviewFromMs, reviewToMs],
+  );
+  const reviewHistory = useMemo(
+    () =>
+      statusHistory && {
+        statusHistory: live
+          ? {
+              ...statusHistory,
+              toMs: Math.max(statusHistory.toMs, reviewToMs),
+              nowMs: Math.max(statusHistory.nowMs, reviewToMs),
+            }
+          : statusHistory,
+        changes: sources.changes,
+        occurrences: sources.occurrences,
+        completeFromMs: loaded.cutAtMs ?? -Infinity,
+      },
+    [statusHistory, live, sources, loaded.cutAtMs, reviewToMs],
+  );
+  const selection = useStableValue(view.selection);
+  // Mark demo data in copied and printed reports too.
+  const name = snapshot.cluster.name + (snapshot.cluster.demo ? ' (DEMO)' : '');
+  const product = statusSourceName(snapshot);
+  const selectedMs = at === 'live' ? null : at;
+  const reviewNowMs = Math.floor(nowMs / REVIEW_STEP_MS) * REVIEW_STEP_MS;
+  const link =
+    location.origin + withBasePath(reviewPaths.timelineOf(cluster, reviewBounds, selection ?? undefined));
+  const { review, copySummary } = useMemo(() => {
+    if (reviewHistory === null) return { review: null, copySummary: null };
+    const props = {
+      cluster,
+      name,
+      product,
+      history: reviewHistory,
+      bounds: reviewBounds,
+      selection,
+      selectedMs,
+      link,
+      nowMs: reviewNowMs,
+    };
+    return {
+      review: (
+        <Suspense>
+          <Review {...props} />
+        </Suspense>
+      ),
+      copySummary: (
+        <Suspense>
+          <CopySummary {...props} />
+        </Suspense>
+      ),
+    };
+  }, [cluster, name, product, reviewHistory, reviewBounds, selection, selectedMs, link, reviewNowMs]);
+  const filterCount = [
+    filter.member !== '',
+    filter.text !== '',
+    filter.kinds.length > 0,
+    view.lanes !== 'all',
+  ].filter(Boolean).length;
+  const tools = (
+    <>
+      <p className="text-sm text-soft">
+        <Timestamp atMs={bounds.fromMs} nowMs={nowMs} /> to{' '}
+        {view.period.kind === 'last' ? 'now' : <Timestamp atMs={bounds.toMs} nowMs={nowMs} />},{' '}
+        {formatDuration(bounds.toMs - bounds.fromMs)}
+      </p>
+      <div className="timeline-option ml-auto flex items-center gap-2">
+        <ViewTools view={view} dragMode={dragMode} onDragModeChange={setDragMode} />
+      </div>
+    </>
+  );
+  return (
+    <main className="review-board" data-options={showsOptions}>
+      <TrackTextures />
+      <header className="flex flex-wrap items-end gap-2 *:first:grow max-sm:*:last:contents">
+        <ClusterTitle cluster={snapshot.cluster.name} title="Timeline" />
+        <PeriodTools view={view} bounds={bounds} extent={extent}>
+          <Button
+            look="tool"
+            aria-expanded={showsOptions}
+            onClick={() => setShowsOptions(!showsOptions)}
+            className="sm:hidden"
+          >
+            {filterCount === 0 ? 'Options' : `Options (${filterCount})`}
+          </Button>
+          <ExportMenu
+            cluster={cluster}
+            bounds={reviewBounds}
+            selection={selection}
+            link={link}
+            nowMs={nowMs}
+            copySummary={copySummary}
+          />
+        </PeriodTools>
+      </header>
+      <Panel title="Members" count={count} tools={tools}>
+        {/* The selection shares this row, so that on wide screens it does not move the lanes under the pointer. */}
+        <div
+          className={`flex shrink-0 flex-wrap items-center border-line sm:border-b ${showsOptions || selection !== null ? 'border-b' : ''}`}
+        >
+          <FilterTools view={view} />
+          <SelectionBar cluster={cluster} at={at} view={view} extent={extent} />
+        </div>
+        {view.form === 'lanes' ? (
+          <Lanes
+            key={laneHeightPx(names.length)}
+            timeline={timeline}
+            cluster={cluster}
+            view={view}
+            bounds={bounds}
+            extent={extent}
+            at={at}
+            dragMode={dragMode}
+            notes={(line) => <NotesRow {...line} cluster={cluster} committedBounds={bounds} />}
+          />
+        ) : (
+          <TimelineTable
+            cluster={cluster}
+            timeline={timeline}
+            history={history}
+            filter={filter}
+            bounds={bounds}
+            live={view.period.kind === 'last'}
+            nowMs={nowMs}
+          />
+        )}
+        {timeline.lanes.length === 0 && !loaded.pending && (
+          <NoLanes view={view} hasData={namesInRange.length > 0} />
+        )}
+        <footer className="flex shrink-0 flex-col gap-1 border-t border-line px-5 py-2">
+          {view.form === 'lanes' && <Legend timeline={timeline} bounds={bounds} />}
+          <HistoryNote history={loaded} extent={extent} bounds={bounds} />
+          <PollStatusNote
+            topic="events"
+            part={snapshot.rings.events}
+            cluster={snapshot.cluster}
+            nowMs={nowMs}
+          />
+        </footer>
+      </Panel>
+      {review}
+    </main>
+  );
+}

@@ -1,0 +1,90 @@
+/** Converts the time range in the URL to start and end timestamps, and computes pan and zoom steps. */
+import type { Bounds } from '../../../lib/time/intervals.ts';
+import type { Period, Range } from '../url/period.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '~domain/time.ts';
+
+const RANGE_MS: Readonly<Record<Exclude<Range, 'all'>, number>> = {
+  '15m': 15 * MINUTE_MS,
+  '1h': HOUR_MS,
+  '6h': 6 * HOUR_MS,
+  '24h': DAY_MS,
+  '7d': 7 * DAY_MS,
+  '30d': 30 * DAY_MS,
+};
+
+const MIN_PRESET_MS = MINUTE_MS;
+/** Zoom limit. Members are polled every two seconds, so a shorter range would add no detail. */
+const MIN_RANGE_MS = 10_000;
+
+/** The time range that can have data, from the first record to now. */
+export type HistoryExtent = { firstMs: number; nowMs: number };
+
+/**
+ * Returns the start and end of the visible range. A relative range such as "last hour" starts no earlier than
+ * the first record, but spans at least a minute.
+ */
+export function boundsOf(period: Period, { firstMs, nowMs }: HistoryExtent): Bounds {
+  if (period.kind === 'between') return { fromMs: period.fromMs, toMs: period.toMs };
+  const sinceMs = period.range === 'all' ? firstMs : nowMs - RANGE_MS[period.range];
+  return { fromMs: Math.min(Math.max(sinceMs, firstMs), nowMs - MIN_PRESET_MS), toMs: nowMs };
+}
+
+const asPeriod = ({ fromMs, toMs }: Bounds): Period => ({ kind: 'between', fromMs, toMs });
+
+/**
+ * Returns the period between two times given in either order, kept within the history and at least
+ * `MIN_RANGE_MS` long.
+ */
+export function periodBetween(aMs: number, bMs: number, extent: HistoryExtent): Period {
+  const lengthMs = Math.max(Math.abs(bMs - aMs), MIN_RANGE_MS);
+  const middleMs = (aMs + bMs) / 2;
+  return asPeriod(clampRange(middleMs - lengthMs / 2, lengthMs, extent));
+}
+
+/** Returns the range of `lengthMs` within the history that starts closest to `fromMs`. */
+function clampRange(fromMs: number, lengthMs: number, { firstMs, nowMs }: HistoryExtent): Bounds {
+  const latestMs = Math.max(firstMs, nowMs - lengthMs);
+  const startMs = Math.round(Math.min(Math.max(fromMs, firstMs), latestMs));
+  return { fromMs: startMs, toMs: Math.round(startMs + lengthMs) };
+}
+
+/** Shifts the range by `byMs`, stopping at either end of the history. */
+export const panBounds = ({ fromMs, toMs }: Bounds, byMs: number, extent: HistoryExtent): Bounds =>
+  clampRange(fromMs + byMs, toMs - fromMs, extent);
+
+/**
+ * Scales the range by `factor` around `aroundMs`. The length is clamped between `MIN_RANGE_MS` and the whole
+ * history.
+ */
+export function zoomBounds(
+  { fromMs, toMs }: Bounds,
+  aroundMs: number,
+  factor: number,
+  extent: HistoryExtent,
+): Bounds {
+  const maxLengthMs = Math.max(extent.nowMs - extent.firstMs, MIN_PRESET_MS);
+  const lengthMs = Math.min(Math.max((toMs - fromMs) * factor, MIN_RANGE_MS), maxLengthMs);
+  const share = (aroundMs - fromMs) / (toMs - fromMs);
+  return clampRange(aroundMs - share * lengthMs, lengthMs, extent);
+}
+
+/** Shifts the range earlier (-1) or later (1) by half its length. Returns null at the end of the history. */
+export function shiftPeriod(bounds: Bounds, direction: -1 | 1, extent: HistoryExtent): Period | null {
+  const atTheEnd = direction === -1 ? bounds.fromMs <= extent.firstMs : bounds.toMs >= extent.nowMs;
+  if (atTheEnd) return null;
+  return asPeriod(panBounds(bounds, (direction * (bounds.toMs - bounds.fromMs)) / 2, extent));
+}
+
+/** Halves the range and centers it on `aroundMs`. Returns null at the minimum length. */
+export function zoomIn({ fromMs, toMs }: Bounds, aroundMs: number, extent: HistoryExtent): Period | null {
+  const lengthMs = Math.max((toMs - fromMs) / 2, MIN_RANGE_MS);
+  return lengthMs >= toMs - fromMs ? null : asPeriod(clampRange(aroundMs - lengthMs / 2, lengthMs, extent));
+}
+
+/** Doubles the range, up to the whole history. Returns null if the whole history is already visible. */
+export function zoomOut({ fromMs, toMs }: Bounds, extent: HistoryExtent): Period | null {
+  const lengthMs = (toMs - fromMs) * 2;
+  if (fromMs <= extent.firstMs && toMs >= extent.nowMs) return null;
+  if (lengthMs >= extent.nowMs - extent.firstMs) return { kind: 'last', range: 'all' };
+  return asPeriod(clampRange(fromMs - lengthMs / 4, lengthMs, extent));
+}

@@ -1,0 +1,160 @@
+/** Merges changes, lifecycle events, operations, warnings and incidents into one list of timeline events. */
+import type { IncidentSummary } from '~wire/incident.ts';
+import type { ChangeKind, RecordedChange } from '~wire/change.ts';
+import { describeChange } from '~domain/activity/change.ts';
+import type { LifecycleEvent } from '~wire/event.ts';
+import { foldMoves, instancesIn } from '~domain/instances/instance-events.ts';
+import { PROBLEM_CHANGES } from '~domain/activity/problem-changes.ts';
+import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
+import { isMemberOutage, isReported, occurrenceId } from '~domain/problems/interval.ts';
+import { atWorst, isWithdrawn } from '~domain/problems/record.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
+import { levelShape } from '../../../../core/components/lanes/member-lanes.ts';
+import { type NearbyInstances, eventWording } from '../../../../lib/activity/format-event.ts';
+import type { TimelineKind } from '../../url/timeline-filter.ts';
+import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
+import { foldRuns } from './maintenance-runs.ts';
+import { actionSpans, operationSpans } from './operations.ts';
+import { warningSpans } from './warnings.ts';
+import type { EventSources } from './event-sources.ts';
+import { actorOf } from '~domain/activity/operator.ts';
+
+const KINDS: Readonly<Record<ChangeKind, TimelineKind>> = {
+  'member-added': 'members',
+  'member-removed': 'members',
+  'member-renamed': 'members',
+  status: 'status',
+  message: 'status',
+  answering: 'answers',
+  roles: 'roles',
+  leader: 'leader',
+  groups: 'config',
+  'failure-domain': 'config',
+  description: 'config',
+  config: 'config',
+  architecture: 'config',
+  url: 'config',
+  version: 'config',
+  'cluster-groups': 'config',
+  part: 'answers',
+  certificate: 'answers',
+  pin: 'config',
+  verdict: 'verdict',
+  maintenance: 'operations',
+  reboot: 'status',
+  'daemon-restart': 'status',
+  kernel: 'config',
+  pool: 'status',
+  network: 'status',
+  'instance-problem': 'events',
+  healing: 'status',
+};
+
+/** The timeline draws these kinds of change as intervals, so they are not also listed as events. */
+const INTERVAL_KINDS: ReadonlySet<ChangeKind> = new Set([
+  'status',
+  'answering',
+  'leader',
+  'verdict',
+  ...PROBLEM_CHANGES,
+]);
+
+/**
+ * An event about a member is drawn in that member's row. Other events are drawn in the row of the member that
+ * handled them.
+ */
+const MEMBERS_PATH = '/1.0/cluster/members/';
+
+const fromChange = (change: RecordedChange): TimelineEvent =>
+  createTimelineEvent({
+    key: `change-${change.id}`,
+    kind: KINDS[change.kind],
+    atMs: change.atMs,
+    sinceMs: change.sinceMs,
+    member: change.member,
+    text: describeChange(change),
+  });
+
+/**
+ * The same event has different IDs in the history and the live view, so the key is built from its content.
+ */
+const eventKey = ({ atMs, action, source, project }: LifecycleEvent): string =>
+  `event-${atMs} ${action} ${project} ${source}`;
+
+function fromEvent(event: LifecycleEvent, nearby: NearbyInstances): TimelineEvent {
+  return createTimelineEvent({
+    key: eventKey(event),
+    kind: 'events',
+    atMs: event.atMs,
+    member: event.source.startsWith(MEMBERS_PATH) ? event.subject : (event.location ?? event.movedTo ?? null),
+    text: eventWording(event, nearby).text,
+    by: actorOf(event),
+  });
+}
+
+const fromIncident = ({
+  id,
+  severity,
+  title,
+  pastTitle,
+  startedAtMs,
+  endedAtMs,
+}: IncidentSummary): TimelineEvent =>
+  createTimelineEvent({
+    key: `incident-${id}`,
+    kind: 'alerts',
+    atMs: startedAtMs,
+    endMs: endedAtMs,
+    text: `Incident: ${pastTitle ?? title}`,
+    shape: levelShape(severity),
+    incident: id,
+  });
+
+/** Returns the latest version of each problem, in its most serious phase. */
+export const latestProblems = ({ problems = [] }: Pick<EventSources, 'problems'>): ProblemRecord[] =>
+  [...new Map(problems.map((each) => [occurrenceId(each), each])).values()]
+    .filter((each) => !isWithdrawn(each))
+    .map(atWorst);
+
+/** A member's outage gets no entry, because the table lists its status and probe. */
+function fromProblem(problem: ProblemRecord): TimelineEvent[] {
+  if (!isReported(problem) || isMemberOutage(problem)) return [];
+  const { subject, since, end, level } = problem;
+  const clause = clauseOf([problem], predicateOf(problem, end === undefined ? 'present' : 'past'));
+  return [
+    createTimelineEvent({
+      key: `problem-${occurrenceId(problem)}`,
+      kind: subject.kind === 'instance' ? 'events' : 'status',
+      atMs: since.atMs,
+      endMs: end?.afterMs ?? end?.atMs ?? null,
+      member: subject.member,
+      text: end?.afterMs === undefined ? clause : `${clause} (end not observed)`,
+      shape: level === 'critical' ? 'offline' : 'attention',
+      problem,
+    }),
+  ];
+}
+
+/** Returns the deduplicated events, sorted by start time, oldest first. */
+export function collectEvents(sources: EventSources, expandsRuns = false): TimelineEvent[] {
+  const { spans, rest } = foldRuns(sources, expandsRuns);
+  const { changes, occurrences, incidents = [], live } = rest;
+  const received = [
+    ...(live?.events ?? []),
+    ...occurrences.flatMap((occurrence) => (occurrence.kind === 'lifecycle' ? occurrence.event : [])),
+  ];
+  const events = foldMoves([...new Map(received.map((event) => [eventKey(event), event])).values()]);
+  const nearby = instancesIn(events);
+  const all = [
+    ...[...(live?.changes ?? []), ...changes].filter(({ kind }) => !INTERVAL_KINDS.has(kind)).map(fromChange),
+    ...events.map((event) => fromEvent(event, nearby)),
+    ...spans,
+    ...latestProblems(sources).flatMap(fromProblem),
+    ...operationSpans(occurrences, live?.operations ?? []),
+    ...actionSpans(occurrences, live?.actions ?? []),
+    ...warningSpans(occurrences, live?.warnings ?? [], live?.members ?? []),
+    ...incidents.map(fromIncident),
+  ];
+  const unique = new Map(all.map((each) => [each.key, each]));
+  return [...unique.values()].toSorted((a, b) => a.atMs - b.atMs);
+}

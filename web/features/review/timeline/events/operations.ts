@@ -1,0 +1,89 @@
+/** Converts operations and operator actions to timeline events that span from request to completion. */
+import {
+  type DescribedAction,
+  describeAction,
+  memberOfAction,
+  partsOfAction,
+} from '~domain/activity/action.ts';
+import type { ActionRun } from '~wire/action.ts';
+import type { Occurrence } from '~wire/occurrence.ts';
+import type { Operation } from '~wire/operation.ts';
+import { isFinal } from '~domain/activity/operation.ts';
+import { subjectLabels } from '../../../../lib/activity/progress.ts';
+import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
+
+const FAILURE = 400;
+const SUCCESS = 200;
+
+/**
+ * Combines live and recorded operations. Recorded ones come last, so they win when the caller deduplicates by
+ * key.
+ */
+export function operationSpans(
+  occurrences: readonly Occurrence[],
+  live: readonly Operation[],
+): TimelineEvent[] {
+  const recorded = occurrences.flatMap((occurrence) =>
+    occurrence.kind === 'operation' ? [toSpan(occurrence.operation, occurrence.atMs, occurrence.member)] : [],
+  );
+  const current = live.map((operation) =>
+    toSpan(
+      operation,
+      isFinal(operation) ? (operation.updatedAtMs ?? operation.createdAtMs) : null,
+      operation.location === '' ? null : operation.location,
+    ),
+  );
+  return [...current, ...recorded].filter((span) => span !== null);
+}
+
+/** `endMs` is null for a running operation. Returns null if the operation has no timestamp. */
+function toSpan(operation: Operation, endMs: number | null, member: string | null): TimelineEvent | null {
+  const atMs = operation.createdAtMs ?? endMs;
+  if (atMs === null) return null;
+  const { id, requestor, status_code: code } = operation;
+  return createTimelineEvent({
+    key: `operation-${id}`,
+    kind: 'operations',
+    atMs,
+    endMs: endMs === null ? null : Math.max(endMs, atMs),
+    member,
+    text: describeOperation(operation),
+    by: requestor,
+    shape: code === FAILURE ? 'offline' : code > SUCCESS ? 'attention' : null,
+  });
+}
+
+/** Includes the outcome unless the operation succeeded: `Creating instance web-1: Failure, no space left`. */
+function describeOperation(operation: Operation): string {
+  const { description, status, status_code: code, err } = operation;
+  const summary = [description, ...subjectLabels(operation)].join(' ');
+  if (code < SUCCESS) return `${summary} (in progress)`;
+  return code === SUCCESS ? summary : `${summary}: ${[status, err].filter((part) => part !== '').join(', ')}`;
+}
+
+/** Combines live and recorded operator actions. */
+export function actionSpans(occurrences: readonly Occurrence[], live: readonly ActionRun[]): TimelineEvent[] {
+  const recorded = occurrences.flatMap((occurrence) =>
+    occurrence.kind === 'action' ? [toActionSpan(occurrence.action, occurrence.atMs, occurrence.member)] : [],
+  );
+  const current = live.map((run) =>
+    toActionSpan({ ...run, ...partsOfAction(run.action) }, run.endedAtMs, memberOfAction(run.action)),
+  );
+  return [...current, ...recorded];
+}
+
+type TimedAction = DescribedAction & Pick<ActionRun, 'id' | 'startedAtMs' | 'message'>;
+
+function toActionSpan(action: TimedAction, endMs: number | null, member: string | null): TimelineEvent {
+  const { id, startedAtMs, state, message } = action;
+  return createTimelineEvent({
+    key: `action-${id}`,
+    kind: 'operations',
+    atMs: startedAtMs,
+    endMs,
+    member,
+    // `by` is omitted because the description starts with the user's name.
+    text: [describeAction(action), message].filter((part) => part !== null).join(': '),
+    shape: state === 'failed' ? 'offline' : state === 'unknown' ? 'attention' : null,
+  });
+}

@@ -1,0 +1,61 @@
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
+import type { Bounds } from '../../../../lib/time/intervals.ts';
+import type { TimelineKind } from '../../url/timeline-filter.ts';
+
+export type TimelineEvent = {
+  key: string;
+  kind: TimelineKind;
+  atMs: number;
+  /** Equals `atMs` for an instantaneous event, and is null for an ongoing one. */
+  endMs: number | null;
+  /** If the event was detected after a data gap, the time of the last observation before the gap. */
+  sinceMs: number | null;
+  /** Null for a cluster-wide event. */
+  member: string | null;
+  text: string;
+  /** The user who caused the event, or null if that is unknown. */
+  by: string | null;
+  /** The status icon, or null if the event is not a problem. */
+  shape: StatusShapeKind | null;
+  /** The maintenance run, incident or problem that the event represents. */
+  maintenanceRun?: string;
+  incident?: string;
+  problem?: ProblemRecord;
+};
+
+export const eventsWithin = (events: readonly TimelineEvent[], { fromMs, toMs }: Bounds): TimelineEvent[] =>
+  events.filter(({ atMs, endMs }) => atMs < toMs && Math.max(endMs ?? Infinity, atMs + 1) > fromMs);
+
+const severityOf = ({ shape }: TimelineEvent): number =>
+  shape === 'offline' ? 2 : shape === 'attention' ? 1 : 0;
+
+/** Sorts the most severe events first. */
+export const bySeverity = (a: TimelineEvent, b: TimelineEvent): number => severityOf(b) - severityOf(a);
+
+type EventFields = Partial<TimelineEvent> & Pick<TimelineEvent, 'kind' | 'text'>;
+
+/** Creates an event, which is instantaneous unless `endMs` is given. */
+export const createTimelineEvent = (
+  fields: EventFields & Pick<TimelineEvent, 'key' | 'atMs'>,
+): TimelineEvent => ({
+  endMs: fields.atMs,
+  sinceMs: null,
+  member: null,
+  by: null,
+  shape: null,
+  ...fields,
+});
+
+/** Creates an event from an interval. An interval that reaches `untilMs` is ongoing. */
+export const eventFromInterval = (
+  { fromMs, toMs }: Bounds,
+  untilMs: number,
+  fields: EventFields,
+): TimelineEvent =>
+  createTimelineEvent({
+    key: `${fromMs} ${fields.member ?? ''} ${fields.text}`,
+    atMs: fromMs,
+    endMs: toMs >= untilMs ? null : toMs,
+    ...fields,
+  });

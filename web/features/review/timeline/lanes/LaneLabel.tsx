@@ -1,0 +1,50 @@
+import { Link } from 'react-router';
+import { StatusShape } from '../../../../core/components/StatusShape.tsx';
+import { intervalAt } from '../../../../core/components/lanes/member-lanes.ts';
+import { Button } from '../../../../ui/Button.tsx';
+import { Icon } from '../../../../ui/Icon.tsx';
+import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import type { TimelineView } from '../../url/period.ts';
+import { statusState } from './lane-states.ts';
+import type { SubjectLane } from './subject-lanes.ts';
+
+type LaneLabelProps = { lane: SubjectLane; to: string; atMs: number; isLeader: boolean; view: TimelineView };
+
+/** Names a lane. A member also has its state at `atMs`, on the button that expands its evidence. */
+export function LaneLabel({ lane, to, atMs, isLeader, view }: LaneLabelProps) {
+  const { name, subject, evidence, states, hasLeft } = lane;
+  if (evidence !== undefined) return <span className="pl-11 text-sm text-soft max-sm:pl-6">{evidence}</span>;
+  const { shape, label } = intervalAt(states, atMs)?.value ?? statusState(null);
+  const isMember = subject.kind === 'member';
+  const isExpanded = view.expanded.includes(name);
+  const role = isMember ? (hasLeft ? 'left' : isLeader && 'leader') : subject.kind;
+  return (
+    <>
+      {isMember && (
+        <Button
+          look="ghost"
+          aria-expanded={isExpanded}
+          title="Server status and probe"
+          onClick={() => view.toggleEvidence(name)}
+          className="shrink-0 text-soft"
+        >
+          <Icon name={isExpanded ? 'chevron' : 'right'} className="size-3" />
+          <StatusShape shape={shape ?? 'unknown'} className="size-3" />
+          <UntrustedText text={`Evidence for ${name}: ${label}`} className="sr-only" />
+        </Button>
+      )}
+      {/* The name has priority. If the role does not fit, it wraps onto a second line that is clipped. */}
+      <span className="flex h-5 min-w-0 flex-1 flex-wrap items-center gap-x-2 gap-y-3 overflow-clip [overflow-clip-margin:4px] first:ml-3">
+        <Link
+          to={to}
+          draggable={false}
+          title={name}
+          className="one-line max-w-full flex-auto font-medium hover:text-accent hover:underline"
+        >
+          <UntrustedText text={name} />
+        </Link>
+        {role && <span className="text-xs text-soft">{role}</span>}
+      </span>
+    </>
+  );
+}

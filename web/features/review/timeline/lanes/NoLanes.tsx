@@ -1,0 +1,32 @@
+import { Button } from '../../../../ui/Button.tsx';
+import { EmptyState } from '../../../../ui/EmptyState.tsx';
+import type { TimelineView } from '../../url/period.ts';
+
+/** Explains why no member is shown. `hasData` is true if the range has members that a filter hides. */
+export function NoLanes({ view, hasData }: { view: TimelineView; hasData: boolean }) {
+  if (!hasData) {
+    return (
+      <EmptyState
+        title="No data for this time."
+        action={
+          <Button onClick={() => view.setPeriod({ kind: 'last', range: 'all' })}>Show all history</Button>
+        }
+      />
+    );
+  }
+  if (view.lanes === 'changed') {
+    return (
+      <EmptyState
+        title="No problems recorded for these members in this time range."
+        action={<Button onClick={() => view.setLanes('all')}>Include healthy members</Button>}
+      />
+    );
+  }
+  const clear = (): void => view.setFilter((current) => ({ ...current, member: '' }));
+  return (
+    <EmptyState
+      title="No member matches the filter."
+      action={<Button onClick={clear}>Clear filter</Button>}
+    />
+  );
+}

@@ -1,0 +1,42 @@
+import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
+import { type Bounds, indexAt, toSegments, within } from '../../../../lib/time/intervals.ts';
+import { Chips } from '../../../../core/components/lanes/Chips.tsx';
+import { Track } from '../../../../core/components/lanes/Track.tsx';
+import { DATA_GAP_LABELS } from '~domain/text/data-gap.ts';
+import { minWidthPx, statusBands } from '../../../../core/components/lanes/bands.ts';
+import { HEAD_ROW_PX } from './geometry.ts';
+import { levelShape } from '../../../../core/components/lanes/member-lanes.ts';
+import type { TimelineData } from '../timeline-data.ts';
+
+const BANDS = statusBands(HEAD_ROW_PX);
+
+type VerdictRowProps = Pick<TimelineData, 'levels' | 'gaps'> & { bounds: Bounds; widthPx: number };
+
+/** Draws the cluster status over time and labels each data gap with its cause. */
+export function VerdictRow({ levels, gaps, bounds, widthPx }: VerdictRowProps) {
+  const isInGap = (atMs: number): boolean => indexAt(gaps, atMs) >= 0;
+  return (
+    <>
+      <svg aria-hidden="true" width={widthPx} height={HEAD_ROW_PX} className="absolute inset-0">
+        <Track pieces={toSegments(levels, levelShape, minWidthPx, bounds, widthPx)} bands={BANDS} />
+      </svg>
+      <Chips
+        intervals={levels}
+        bounds={bounds}
+        widthPx={widthPx}
+        bands={BANDS}
+        labelOf={({ value, fromMs }) =>
+          value === 'ok' || (value === 'unknown' && isInGap(fromMs)) ? null : LEVEL_STYLES[value]
+        }
+      />
+      <Chips
+        // A label would cover an outage that was discovered afterwards.
+        intervals={gaps.filter((gap) => within(levels, gap).every(({ value }) => value !== 'critical'))}
+        bounds={bounds}
+        widthPx={widthPx}
+        bands={BANDS}
+        labelOf={({ value }) => ({ shape: 'unknown', label: DATA_GAP_LABELS[value] })}
+      />
+    </>
+  );
+}

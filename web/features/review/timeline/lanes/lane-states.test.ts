@@ -1,0 +1,44 @@
+import { expect, it } from 'vitest';
+import type { ProblemRecord } from '~wire/problem.ts';
+import { lanesOf } from '../../../../core/components/lanes/member-lanes.ts';
+import { memberStates, problemsByMember } from './lane-states.ts';
+
+const lane = lanesOf({
+  a: [
+    { fromMs: 0, status: 'Online', ours: 'answering' },
+    { fromMs: 10, status: 'Online', ours: 'silent' },
+    { fromMs: 20, status: 'Offline', ours: 'silent' },
+    { fromMs: 30, status: null, ours: 'unknown' },
+    { fromMs: 40, status: 'Online', ours: 'answering' },
+  ],
+})('a');
+const outage: ProblemRecord = {
+  ...{ key: 'member-down/a', code: 'offline', level: 'degraded', params: {}, state: 'present' },
+  ...{ subject: { kind: 'member', name: 'a', member: 'a' }, members: ['a'], seenAtMs: 10 },
+  ...{ since: { atMs: 10, witnessed: true }, end: { atMs: 40, outcome: 'recovered' } },
+};
+const statesWith = (fields: Partial<ProblemRecord>): string[] =>
+  memberStates(lane, problemsByMember([{ ...outage, ...fields }])('a'), 50).map(
+    ({ fromMs, value }) => `${fromMs} ${value.shape}`,
+  );
+
+it('draws an outage as one bar from its first evidence up to a data gap', () => {
+  expect(statesWith({})).toEqual(['0 online', '10 offline', '30 unknown', '40 online']);
+});
+
+it('draws a member hidden by a cut-off problem as unknown', () => {
+  const subject = { kind: 'cluster', name: null, member: null } as const;
+  const states = statesWith({ code: 'cut-off', level: 'critical', subject, params: { hidden: ['a'] } });
+  expect(states).toEqual(['0 online', '10 unknown', '40 online']);
+});
+
+it('draws the known part of a reboot inside a data gap', () => {
+  const end = { afterMs: 35, atMs: 40, outcome: 'recovered' } as const;
+  const states = statesWith({
+    key: 'rebooted/a',
+    code: 'rebooted',
+    since: { atMs: 32, witnessed: true },
+    end,
+  });
+  expect(states.slice(-3)).toEqual(['32 offline', '35 unknown', '40 online']);
+});

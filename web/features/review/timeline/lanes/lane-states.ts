@@ -1,0 +1,121 @@
+/** Reduces the recorded problems of a subject to one state at a time. */
+import { namesHiddenBy } from '~domain/database/cut-off.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
+import { endOf, isMemberOutage, isRetrospective, knownUntil } from '~domain/problems/interval.ts';
+import { KINDS } from '~domain/problems/registry.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
+import {
+  type Lane,
+  type LaneStatus,
+  intervalAt,
+  laneStatusLabel,
+  statusKind,
+} from '../../../../core/components/lanes/member-lanes.ts';
+import { type Bounds, type ValueInterval, indexAt } from '../../../../lib/time/intervals.ts';
+
+/** A state without a shape is not drawn. */
+type LaneState = { shape: StatusShapeKind | null; label: string };
+export type LaneStates = readonly ValueInterval<LaneState>[];
+type Span = ValueInterval<LaneState> & { holdsInGaps?: boolean };
+
+export const statusState = (status: LaneStatus): LaneState => ({
+  shape: statusKind(status),
+  label: laneStatusLabel(status),
+});
+
+const UNKNOWN = statusState(null);
+const WORST_FIRST: readonly LaneState['shape'][] = ['offline', 'attention', 'evacuated', 'unknown'];
+const rankOf = ({ value }: Span): number => WORST_FIRST.indexOf(value.shape);
+
+function shapeOf(problem: ProblemRecord): LaneState['shape'] {
+  const { code, level, planned, subject } = problem;
+  if (planned) return 'evacuated';
+  // Every member is checked after failed probes, so that phase alone proves no outage.
+  if (code === 'checking-resources' || level === 'unknown') return 'unknown';
+  if (level === 'notice') return code === 'slow' || subject.kind === 'instance' ? 'attention' : null;
+  const isDown = isRetrospective(problem) || (isMemberOutage(problem) && code !== 'wrong-answer');
+  return isDown || level === 'critical' ? 'offline' : 'attention';
+}
+
+function spansOf(problem: ProblemRecord): Span[] {
+  if (problem.code === 'cut-off')
+    return [{ fromMs: problem.since.atMs, toMs: endOf(problem), value: UNKNOWN }];
+  const shape = shapeOf(problem);
+  if (shape === null) return [];
+  const label = KINDS[problem.code].label.replace(/^./, (first) => first.toUpperCase());
+  const fromMs = problem.since.atMs;
+  // A problem of unknown duration still gets a mark.
+  const toMs = Math.max(fromMs + 1, knownUntil(problem, Infinity));
+  const isRecovering = problem.state === 'recovering' && problem.end === undefined && !problem.planned;
+  return [
+    { fromMs, toMs, value: { shape, label }, holdsInGaps: isRetrospective(problem) },
+    {
+      fromMs: toMs,
+      toMs: endOf(problem),
+      value: isRecovering ? { shape: 'attention', label: 'Recovering' } : UNKNOWN,
+    },
+  ];
+}
+
+/** `baseAt` returns the state without problems, or null if nothing was observed. It changes only at `edges`. */
+function flatten(
+  problems: readonly ProblemRecord[],
+  edges: readonly Bounds[],
+  baseAt: (atMs: number) => LaneState | null,
+  range: Bounds,
+): LaneStates {
+  const spans = problems.flatMap(spansOf);
+  const starting = Map.groupBy(spans, ({ fromMs }) => fromMs);
+  const times = [...new Set([range, ...edges, ...spans].flatMap(({ fromMs, toMs }) => [fromMs, toMs]))];
+  const states: ValueInterval<LaneState>[] = [];
+  let active: Span[] = [];
+  for (const atMs of times.toSorted((a, b) => a - b)) {
+    active = [...active, ...(starting.get(atMs) ?? [])]
+      .filter(({ toMs }) => toMs > atMs)
+      .toSorted((a, b) => rankOf(a) - rankOf(b));
+    if (atMs < range.fromMs || atMs >= range.toMs) continue;
+    const base = baseAt(atMs);
+    const value = active.find(({ holdsInGaps }) => base !== null || holdsInGaps)?.value ?? base ?? UNKNOWN;
+    const last = states.at(-1);
+    if (last?.value.label === value.label && last.value.shape === value.shape) continue;
+    if (last !== undefined) last.toMs = atMs;
+    states.push({ fromMs: atMs, toMs: range.toMs, value });
+  }
+  return states;
+}
+
+/** Returns a lookup of the problems that decide a member's state. */
+export function problemsByMember(problems: readonly ProblemRecord[]): (name: string) => ProblemRecord[] {
+  const own = Map.groupBy(problems, ({ subject }) => (subject.kind === 'member' ? subject.name : null));
+  const cutOffs = problems.filter(({ code }) => code === 'cut-off');
+  return (name) => [
+    ...(own.get(name) ?? []),
+    ...cutOffs.filter((each) => namesHiddenBy(each).includes(name)),
+  ];
+}
+
+export function memberStates(
+  { status, probe: probes }: Lane,
+  problems: readonly ProblemRecord[],
+  toMs: number,
+): LaneStates {
+  const baseAt = (atMs: number): LaneState | null => {
+    const reported = intervalAt(status, atMs)?.value ?? null;
+    const probe = intervalAt(probes, atMs)?.value ?? 'unknown';
+    if (reported === null && probe === 'unknown') return null;
+    if (reported !== 'Offline') return statusState(reported);
+    // Only a problem marks a member as down. The status lags behind a recovery until the next heartbeat.
+    return probe === 'answering' ? { shape: 'online', label: 'Reachable' } : UNKNOWN;
+  };
+  return flatten(problems, [...status, ...probes], baseAt, { fromMs: status[0]?.fromMs ?? toMs, toMs });
+}
+
+/** For pools, networks and instances that were not down. Their lanes are blank between problems. */
+export function resourceStates(
+  problems: readonly ProblemRecord[],
+  unobserved: readonly Bounds[],
+  range: Bounds,
+): LaneStates {
+  const blank = { shape: null, label: 'No problem recorded' };
+  return flatten(problems, unobserved, (atMs) => (indexAt(unobserved, atMs) < 0 ? blank : null), range);
+}

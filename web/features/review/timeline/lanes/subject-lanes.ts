@@ -1,0 +1,85 @@
+/** Lists the lanes below the cluster-wide rows. */
+import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { overlaps } from '~domain/problems/interval.ts';
+import type { ProblemSubject } from '~wire/incident.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
+import { type Lane, laneProbeLabel, laneProbeShape } from '../../../../core/components/lanes/member-lanes.ts';
+import { type Bounds, within } from '../../../../lib/time/intervals.ts';
+import { compareNatural } from '../../../../lib/text/natural.ts';
+import { type TimelineFilter, includesKind } from '../../url/timeline-filter.ts';
+import { type LaneStates, statusState } from './lane-states.ts';
+import type { TimelineEvent } from '../events/timeline-event.ts';
+import type { InstanceSpans } from '~wire/instance-history.ts';
+import { toSpanIntervals } from '../../../../core/components/instances/span-states.ts';
+
+export type SubjectLane = {
+  key: string;
+  name: string;
+  subject: ProblemSubject;
+  /** Set if the lane shows one source of a member's state. */
+  evidence?: string;
+  hasLeft?: boolean;
+  states: LaneStates;
+  events: readonly TimelineEvent[];
+};
+
+export function evidenceLanes(
+  { key, name, subject }: SubjectLane,
+  { status, probe }: Lane,
+  filter: TimelineFilter,
+): SubjectLane[] {
+  const reported = status.map((each) => ({ ...each, value: statusState(each.value) }));
+  const probed = probe.map(({ value, ...bounds }) => ({
+    ...bounds,
+    value: { shape: value === 'absent' ? null : laneProbeShape(value), label: laneProbeLabel(value) },
+  }));
+  return [
+    ...(includesKind(filter, 'status') ? [{ evidence: 'Server status', states: reported }] : []),
+    ...(includesKind(filter, 'answers') ? [{ evidence: 'Probe', states: probed }] : []),
+  ].map((source) => ({ ...source, key: `${source.evidence}/${key}`, name, subject, events: [] }));
+}
+
+/** An instance keeps its lane when it moves, while a pool or network has one for each member. */
+function nameOf({ kind, name, project = 'default', member }: ProblemSubject): string {
+  const place = kind === 'instance' || member === null ? '' : ` on ${member}`;
+  return qualifiedName({ name: name ?? '', project }) + place;
+}
+
+/** Returns a lane for each instance, pool and network that has a problem within `bounds`. */
+export function resourceLanes(
+  problems: readonly ProblemRecord[],
+  { fromMs, toMs }: Bounds,
+  statesOf: (own: readonly ProblemRecord[]) => LaneStates,
+): SubjectLane[] {
+  return [...Map.groupBy(problems, ({ subject }) => `${subject.kind}/${nameOf(subject)}`)]
+    .flatMap(([key, own]) => {
+      const subject = own.findLast((each) => overlaps(each, fromMs, toMs))?.subject;
+      if (subject === undefined || subject.kind === 'member' || subject.kind === 'cluster') return [];
+      return { key, name: nameOf(subject), subject, states: statesOf(own), events: [] };
+    })
+    .toSorted((a, b) => compareNatural(a.key, b.key));
+}
+
+/** Returns a lane for each instance that was down within `bounds`. Its open span lasts until `liveUntilMs`. */
+export function instanceLanes(
+  loaded: InstanceSpans | undefined,
+  bounds: Bounds,
+  liveUntilMs: number | null,
+): SubjectLane[] {
+  return (loaded?.instances ?? []).flatMap(({ project, name, spans }): SubjectLane[] => {
+    const current = spans.map((span, index) =>
+      index === spans.length - 1 ? { ...span, toMs: Math.max(span.toMs, liveUntilMs ?? 0) } : span,
+    );
+    const outage = within(current, bounds).findLast(({ condition }) => condition === 'down');
+    if (outage === undefined) return [];
+    const subject = { kind: 'instance', name, project, member: outage.member } as const;
+    const label = nameOf(subject);
+    return [{ key: `instance/${label}`, name: label, subject, states: toSpanIntervals(current), events: [] }];
+  });
+}
+
+/** Lists each lane after those of its member. Lanes whose member is not shown come last. */
+export function underMembers(members: readonly SubjectLane[], others: readonly SubjectLane[]): SubjectLane[] {
+  const groups = Map.groupBy([...members, ...others], ({ subject }) => subject.member);
+  return [...groups.values()].flat();
+}

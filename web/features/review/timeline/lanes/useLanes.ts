@@ -1,0 +1,63 @@
+import { useMemo } from 'react';
+import type { ClusterDashboard } from '../../../../core/components/useDashboard.ts';
+import { useStableValue } from '../../../../ui/useStableValue.ts';
+import type { TimelineView } from '../../url/period.ts';
+import { compareNatural } from '../../../../lib/text/natural.ts';
+import { within } from '../../../../lib/time/intervals.ts';
+import { memberStates } from './lane-states.ts';
+import { fetchRangeOf } from '../fetch-range.ts';
+import { type HistoryExtent, boundsOf } from '../bounds.ts';
+import { wasMember } from '../../../../core/components/lanes/member-lanes.ts';
+import { buildHistory, buildTimelineData, collapseWarnings } from '../timeline-data.ts';
+import { useTimelineHistory } from '../useTimelineHistory.ts';
+import { lastingWarnings } from '../events/lasting-warnings.ts';
+import { matchesMember } from '../filter.ts';
+
+/** Loads the history of the view's range and builds the lanes. `dashboard` must be the live one. */
+export function useLanes(cluster: string, view: TimelineView, dashboard: ClusterDashboard) {
+  const { view: clusterView, nowMs } = dashboard;
+  const { snapshot } = clusterView;
+  const firstMs = snapshot.recording.firstMs ?? snapshot.watchedSinceMs;
+  const extent: HistoryExtent = { firstMs, nowMs };
+  const requested = boundsOf(view.period, extent);
+  // Keep the object identity stable so that memoized children do not re-render.
+  const bounds = useMemo(
+    () => ({ fromMs: requested.fromMs, toMs: requested.toMs }),
+    [requested.fromMs, requested.toMs],
+  );
+  const loaded = useTimelineHistory(cluster, fetchRangeOf(bounds, extent), clusterView, nowMs);
+  const { sources, statusHistory, live } = loaded;
+  const filter = useStableValue(view.filter);
+  const fullHistory = useMemo(
+    () => buildHistory(statusHistory, live, sources, filter),
+    [statusHistory, live, sources, filter],
+  );
+  const recorded = { fromMs: Math.max(bounds.fromMs, firstMs), toMs: Math.min(bounds.toMs, nowMs) };
+  const lastingKeys = useStableValue(
+    lastingWarnings(fullHistory.byRow.get('warnings') ?? [], recorded).map(({ key }) => key),
+  );
+  const history = useMemo(() => collapseWarnings(fullHistory, lastingKeys), [fullHistory, lastingKeys]);
+
+  const allNames = useMemo(() => {
+    const now = new Set(snapshot.members.map(({ server_name }) => server_name));
+    return [...new Set([...history.names, ...now])].toSorted(compareNatural);
+  }, [snapshot.members, history]);
+  const namesInRange = allNames.filter((name) => wasMember(history.laneOf(name), bounds));
+  const hasProblem = (name: string): boolean =>
+    within(memberStates(history.laneOf(name), history.problemsOf(name), nowMs), bounds).some(
+      ({ value: { shape } }) => shape !== null && shape !== 'online' && shape !== 'unknown',
+    );
+  const names = namesInRange.filter(
+    (name) => matchesMember(filter, name) && (view.lanes === 'all' || hasProblem(name)),
+  );
+  const timeline = buildTimelineData(
+    names,
+    history,
+    dashboard,
+    filter,
+    bounds,
+    view.expanded,
+    loaded.instances,
+  );
+  return { extent, bounds, loaded, filter, history, namesInRange, names, timeline };
+}

@@ -1,0 +1,17 @@
+import { useMemo } from 'react';
+import { type Ticks, timeTicks } from '../../../../lib/time/time-ticks.ts';
+import { useZone } from '../../../../core/url/display.tsx';
+import type { TimelineScale } from '../navigation/slide.ts';
+
+/** The width of an axis label, which fits a time with seconds. */
+const TICK_LABEL_PX = 88;
+/** With a lower limit, a phone can get a single tick that is too close to the edge for a label. */
+const MIN_TICK_LIMIT = 4;
+
+export function useTicks({ bounds, widthPx }: TimelineScale): Ticks {
+  const zone = useZone();
+  return useMemo(
+    () => timeTicks(bounds, Math.max(MIN_TICK_LIMIT, Math.floor(widthPx / TICK_LABEL_PX)), zone),
+    [bounds, widthPx, zone],
+  );
+}

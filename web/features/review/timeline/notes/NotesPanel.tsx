@@ -1,0 +1,152 @@
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { addNote, editNote } from '../../../../core/api/actions.ts';
+import { useViewer } from '../../../../core/api/live-context.tsx';
+import { keepPreviousForCluster } from '../../api/keep-previous.ts';
+import { notesQuery } from '../../../../core/api/notes.ts';
+import type { Note } from '~wire/history.ts';
+import { DocLink } from '../../../../ui/DocLink.tsx';
+import type { Bounds } from '../../../../lib/time/intervals.ts';
+import { Button } from '../../../../ui/Button.tsx';
+import { EmptyState } from '../../../../ui/EmptyState.tsx';
+import { Panel } from '../../../../ui/Panel.tsx';
+import { NoteEditor } from '../../../notes/NoteEditor.tsx';
+import { NoteItem } from './NoteItem.tsx';
+import { readDraft } from '../../../notes/draft.ts';
+import { notesRangeOf, notesWithin } from '../../../notes/notes-range.ts';
+import { pinsOf } from '../../../notes/pins.ts';
+
+type NotesPanelProps = {
+  cluster: string;
+  bounds: Bounds;
+  selection: Bounds | null;
+  selectedMs: number | null;
+  nowMs: number;
+};
+
+/** Lists the notes in the visible time range. */
+export function NotesPanel({ cluster, bounds, selection, selectedMs, nowMs }: NotesPanelProps) {
+  const draft = `${cluster} new`;
+  const [writing, setWriting] = useState(() => readDraft(draft) !== null);
+  const [withDeleted, setWithDeleted] = useState(false);
+  const query = useQuery({
+    ...notesQuery(cluster, notesRangeOf(bounds), withDeleted),
+    // Keep the previous notes while the new range loads, so that an open editor stays mounted.
+    placeholderData: keepPreviousForCluster(cluster),
+  });
+  const canWrite = useViewer()?.role !== 'viewer';
+  const adding = useMutation(addNote(cluster));
+  const [removed, setRemoved] = useState<Note | null>(null);
+  const notes = notesWithin(query.data ?? [], bounds);
+  const pinTargets = { selectedMs, selection, bounds };
+  return (
+    <Panel
+      title="Notes"
+      {...(notes.length > 0 && { count: String(notes.length) })}
+      tools={
+        <div className="ml-auto flex flex-wrap gap-2">
+          <Button look="tool" aria-pressed={withDeleted} onClick={() => setWithDeleted(!withDeleted)}>
+            Show deleted{' '}
+          </Button>
+          <Button
+            look="tool"
+            disabled={writing || !canWrite}
+            title={canWrite ? undefined : 'Only operators can add notes'}
+            onClick={() => setWriting(true)}
+          >
+            Add note
+          </Button>
+        </div>
+      }
+    >
+      <div className="flex min-h-0 flex-col">
+        {writing && (
+          <div className="border-b border-line px-5 py-3">
+            <NoteEditor
+              draftKey={draft}
+              label="New note"
+              initial=""
+              pins={pinsOf(pinTargets)}
+              saving={adding.isPending}
+              error={adding.error === null ? null : adding.error.message}
+              nowMs={nowMs}
+              onSave={async (text, pin) => {
+                const added = await adding.mutateAsync({ text, ...pin }).catch(() => null);
+                if (added !== null) setWriting(false);
+                return added !== null;
+              }}
+              onCancel={() => {
+                adding.reset();
+                setWriting(false);
+              }}
+            />
+          </div>
+        )}
+        {removed !== null && (
+          <DeletedNotice cluster={cluster} note={removed} onDone={() => setRemoved(null)} />
+        )}
+        {query.error !== null && query.data === undefined && (
+          <p role="alert" className="px-5 py-3">
+            Could not load notes: {query.error.message}
+          </p>
+        )}
+        {notes.length === 0 && !writing && query.data !== undefined && (
+          <EmptyState title="No notes in this time range">
+            {canWrite ? (
+              <>
+                <Button look="link" className="underline underline-offset-3" onClick={() => setWriting(true)}>
+                  Write a note
+                </Button>{' '}
+                to record a cause or an action. All users see it, and exports include it.
+              </>
+            ) : (
+              <>
+                Only operators can add notes. See <DocLink page="access">roles and access</DocLink>.
+              </>
+            )}
+          </EmptyState>
+        )}
+        {notes.length > 0 && (
+          <ol aria-label="Notes in chronological order" className="max-h-[36rem] overflow-y-auto">
+            {notes.map((note) => (
+              <NoteItem
+                key={note.id}
+                cluster={cluster}
+                note={note}
+                pinTargets={pinTargets}
+                nowMs={nowMs}
+                onRemoved={setRemoved}
+              />
+            ))}
+          </ol>
+        )}
+      </div>
+    </Panel>
+  );
+}
+
+type DeletedNoticeProps = { cluster: string; note: Note; onDone(): void };
+
+/** Offers to undo a deletion. `note` is the deleted revision. */
+function DeletedNotice({ cluster, note, onDone }: DeletedNoticeProps) {
+  const restoring = useMutation(editNote(cluster));
+  const { id, revision, fromMs, toMs, text } = note;
+  return (
+    <p role="status" className="flex items-center gap-3 border-b border-line bg-sunken px-5 py-2 text-sm">
+      Note deleted. You can restore it.
+      <Button
+        look="link"
+        disabled={restoring.isPending}
+        onClick={() =>
+          restoring.mutate({ id, edit: { revision, fromMs, toMs, text } }, { onSuccess: onDone })
+        }
+      >
+        Undo
+      </Button>
+      <Button look="ghost" onClick={onDone} className="ml-auto text-soft">
+        Close
+      </Button>
+      {restoring.error !== null && <span role="alert">{restoring.error.message}</span>}
+    </p>
+  );
+}

@@ -1,0 +1,87 @@
+import { type ClusterAvailability, availability } from '~domain/summary/availability.ts';
+import { formatShare } from '~domain/text/share.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
+import type { StatusHistory } from '~wire/series.ts';
+import { Suspense, lazy, useMemo } from 'react';
+import { StatusShape } from '../../../../core/components/StatusShape.tsx';
+import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
+import type { Bounds } from '../../../../lib/time/intervals.ts';
+import { Choice } from '../../../../ui/Choice.tsx';
+import { Panel } from '../../../../ui/Panel.tsx';
+import { useParam } from '../../../../core/url/param.ts';
+import { AVAILABILITY_FORM, AVAILABILITY_FORMS, AVAILABILITY_SORT } from '../../url/review.ts';
+import { AvailabilityTable } from './AvailabilityTable.tsx';
+
+const Calendar = lazy(async () => ({ default: (await import('./Calendar.tsx')).Calendar }));
+
+const VIEW_LABELS = { table: 'Range', calendar: 'By day' } as const;
+
+type AvailabilityPanelProps = {
+  cluster: string;
+  statusHistory: StatusHistory;
+  range: Bounds;
+  product: string;
+  nowMs: number;
+};
+
+/** Shows availability by reported status and by probe, either for the whole range or per day. */
+export function AvailabilityPanel({ cluster, statusHistory, range, product, nowMs }: AvailabilityPanelProps) {
+  const [form, setForm] = useParam(AVAILABILITY_FORM);
+  const [sort, setSort] = useParam(AVAILABILITY_SORT);
+  const stats = useMemo(() => availability(statusHistory, range.fromMs, range.toMs), [statusHistory, range]);
+  return (
+    <Panel
+      title="Availability"
+      tools={
+        <Choice
+          label="Availability view"
+          options={AVAILABILITY_FORMS}
+          labels={VIEW_LABELS}
+          selected={form}
+          onSelect={setForm}
+          className="ml-auto"
+        />
+      }
+    >
+      {form === 'table' ? (
+        <>
+          <ClusterAvailabilityLine stats={stats.cluster} />
+          <AvailabilityTable
+            members={stats.members}
+            product={product}
+            sort={sort}
+            onSort={(column) => setSort(AVAILABILITY_SORT.next(sort, column))}
+          />
+        </>
+      ) : (
+        <Suspense fallback={<p className="px-5 py-6 text-soft">Loading…</p>}>
+          <Calendar cluster={cluster} product={product} nowMs={nowMs} />
+        </Suspense>
+      )}
+    </Panel>
+  );
+}
+
+const LEVELS = ['degraded', 'critical', 'unknown'] as const;
+
+/** Shows the availability of the whole cluster, computed from its recorded health levels. */
+export function ClusterAvailabilityLine({ stats }: { stats: ClusterAvailability }) {
+  const { levels, unrecordedMs, availableShare } = stats;
+  const allMs = Object.values(levels).reduce((sum, ms) => sum + ms, unrecordedMs);
+  if (availableShare === null) return null;
+  return (
+    <p className="flex flex-wrap items-center gap-x-5 gap-y-1 border-b border-line px-5 py-2.5">
+      <span>
+        The cluster was <strong className="font-semibold">available {formatShare(availableShare)}</strong> of
+        the time with a known status
+      </span>
+      {unrecordedMs > 0 && <span className="text-soft">no data for {formatShare(unrecordedMs / allMs)}</span>}
+      {LEVELS.filter((level) => levels[level] > 0).map((level) => (
+        <span key={level} className="flex items-center gap-1.5 text-soft">
+          <StatusShape shape={LEVEL_STYLES[level].shape} className="size-3" />
+          {LEVEL_STYLES[level].label} {formatPreciseDuration(levels[level])}
+        </span>
+      ))}
+    </p>
+  );
+}

@@ -1,0 +1,141 @@
+import { useState } from 'react';
+import { Link } from 'react-router';
+import { parseQualifiedName } from '~domain/instances/instance-name.ts';
+import { formatPeriod } from '~domain/summary/problem-lines.ts';
+import type { SummaryEntry, SummaryLineKind } from '~wire/review.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
+import type { ProblemPeriod } from '~wire/problem-period.ts';
+import type { ReasonSubject } from '~wire/verdict.ts';
+import { Timestamp } from '../../../../core/components/time/Timestamp.tsx';
+import { Sentence } from '../../../../core/components/Sentence.tsx';
+import { StatusShape } from '../../../../core/components/StatusShape.tsx';
+import { formatFull } from '../../../../lib/time/instant.ts';
+import type { Bounds } from '../../../../lib/time/intervals.ts';
+import { Button } from '../../../../ui/Button.tsx';
+import { Panel } from '../../../../ui/Panel.tsx';
+import { useZone } from '../../../../core/url/display.tsx';
+import { reviewPaths } from '../../../../core/url/review-paths.ts';
+import { collapseLines } from './collapse-lines.ts';
+
+type SummaryPanelProps = {
+  cluster: string;
+  lines: readonly SummaryEntry[];
+  range: Bounds;
+  /** True if `range` is the user's selection, false if it is the visible range. */
+  isSelection: boolean;
+  /** Changes and events before this time may be missing. */
+  completeFromMs: number;
+  nowMs: number;
+};
+
+/** Status icon for each kind of line. Other kinds get a plain bullet. */
+const SHAPES: Readonly<Partial<Record<SummaryLineKind, StatusShapeKind>>> = {
+  critical: 'offline',
+  degraded: 'attention',
+  unknown: 'unknown',
+  offline: 'offline',
+  evacuated: 'evacuated',
+  status: 'attention',
+  silent: 'offline',
+  wrong: 'attention',
+  unavailable: 'attention',
+  'instance-problem': 'attention',
+  blind: 'unknown',
+  unrecorded: 'unknown',
+  'failed-operations': 'attention',
+};
+
+export function SummaryPanel(props: SummaryPanelProps) {
+  const { cluster, lines, range, isSelection, completeFromMs, nowMs } = props;
+  return (
+    <Panel
+      title="Summary"
+      count={isSelection ? 'of the selection' : 'of the visible range'}
+      tools={
+        <Link
+          to={reviewPaths.compare(cluster, range.fromMs, range.toMs)}
+          className="ml-auto text-sm text-accent hover:underline"
+        >
+          Compare start and end
+        </Link>
+      }
+    >
+      <CollapsedSummary lines={lines} />
+      {completeFromMs > range.fromMs && (
+        <p className="px-5 pb-3 text-sm text-soft">
+          Too many events. Changes and events before <Timestamp atMs={completeFromMs} nowMs={nowMs} /> are not
+          counted yet.
+        </p>
+      )}
+    </Panel>
+  );
+}
+
+/** Number of lines shown before the list is expanded. */
+const MAX_LINES = 8;
+
+function CollapsedSummary({ lines }: { lines: readonly SummaryEntry[] }) {
+  const [isExpanded, setExpanded] = useState(false);
+  const visible = collapseLines(lines, MAX_LINES);
+  const hiddenCount = lines.length - visible.length;
+  const shown = new Set(visible);
+  const noun = lines.every((line) => line.minor === true || shown.has(line)) ? 'minor items' : 'more items';
+  return (
+    <>
+      <SummaryLines lines={isExpanded ? lines : visible} />
+      {hiddenCount > 0 && (
+        <Button
+          look="link"
+          aria-expanded={isExpanded}
+          onClick={() => setExpanded(!isExpanded)}
+          className="-mt-2 mb-2 ml-11 min-h-6 self-start text-sm"
+        >
+          {isExpanded ? 'Show less' : `Show ${hiddenCount} ${noun}`}
+        </Button>
+      )}
+    </>
+  );
+}
+
+export function SummaryLines({ lines }: { lines: readonly SummaryEntry[] }) {
+  if (lines.length === 0) {
+    return <p className="px-5 py-3">No events or data gaps in this time range.</p>;
+  }
+  return (
+    <ul aria-label="Summary of events" className="flex flex-col gap-1.5 px-5 py-3">
+      {lines.map((line) => (
+        <SummaryLine key={`${line.kind} ${line.text}`} line={line} />
+      ))}
+    </ul>
+  );
+}
+
+function SummaryLine({ line: { kind, text, members, period, minor = false } }: { line: SummaryEntry }) {
+  const shape = kind === 'warnings' && !minor ? 'offline' : SHAPES[kind];
+  return (
+    <li className={`flex gap-2.5 ${minor ? 'text-soft' : kind === 'critical' ? 'font-semibold' : ''}`}>
+      <span className="flex w-3.5 shrink-0 justify-center pt-[3px]">
+        {shape === undefined ? (
+          <span aria-hidden="true" className="mt-[0.4rem] size-1 rounded-full bg-faint" />
+        ) : (
+          <StatusShape shape={shape} />
+        )}
+      </span>
+      <span className="min-w-0">
+        <Sentence text={text} members={members} subjects={period && subjectsOf(period)} />
+        {period !== undefined && <PeriodTimes period={period} />}
+      </span>
+    </li>
+  );
+}
+
+function subjectsOf({ kind, name, member }: ProblemPeriod): ReasonSubject[] {
+  return [{ kind, member, ...parseQualifiedName(name) }];
+}
+
+function PeriodTimes({ period }: { period: ProblemPeriod }) {
+  const zone = useZone();
+  return (
+    <span className="block text-sm text-soft">{formatPeriod(period, (atMs) => formatFull(atMs, zone))}</span>
+  );
+}

@@ -1,0 +1,68 @@
+/** Status icons and labels for one day in the availability calendar. */
+import type { ClusterAvailability, MemberAvailability } from '~domain/summary/availability.ts';
+import { formatShare } from '~domain/text/share.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
+import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
+import { downtimeMs } from './availability-rows.ts';
+
+/** A day with at least this share of downtime (about 14 min) is drawn as offline. */
+const MAJOR_DOWNTIME_SHARE = 0.01;
+/** A day without problems is drawn as unknown if less than this share of it was recorded. */
+const MIN_RECORDED_SHARE = 0.5;
+
+/** Returns null if the member was not in the cluster that day, or if the day is in the future. */
+export function memberDayShape(day: MemberAvailability): StatusShapeKind | null {
+  if (day.presentMs <= 0) return null;
+  const missed = downtimeMs(day) / day.presentMs;
+  if (missed >= MAJOR_DOWNTIME_SHARE) return 'offline';
+  if (missed > 0) return 'attention';
+  return (day.recordedShare ?? 0) < MIN_RECORDED_SHARE ? 'unknown' : 'online';
+}
+
+export function clusterDayShape({ levels, recordedShare }: ClusterAvailability): StatusShapeKind | null {
+  if (recordedShare === null) return null;
+  if (levels.critical > 0) return 'offline';
+  if (levels.degraded > 0) return 'attention';
+  return recordedShare < MIN_RECORDED_SHARE ? 'unknown' : 'online';
+}
+
+const formatDurations = (parts: readonly (readonly [string, number])[]): string[] =>
+  parts.filter(([, ms]) => ms > 0).map(([label, ms]) => `${label} ${formatPreciseDuration(ms)}`);
+
+/** A percentage would be misleading for a day with little data, so a duration is shown instead. */
+const formatUptime = (share: number, recordedShare: number | null, ms: number): string =>
+  (recordedShare ?? 0) < MIN_RECORDED_SHARE ? formatPreciseDuration(ms) : formatShare(share);
+
+export function memberDayLabel(day: MemberAvailability, product: string): string {
+  const { upShare, recordedShare, presentMs, probe, lxd } = day;
+  if (presentMs <= 0) return 'not a member';
+  const reported = formatDurations([
+    ['Offline', lxd.offline],
+    ['Evacuated', lxd.evacuated],
+    ['other', lxd.other],
+  ]);
+  return [
+    `reachable ${formatUptime(upShare ?? 0, recordedShare, probe.answering)}`,
+    ...formatDurations([
+      ['unreachable', probe.silent],
+      ['unexpected response', probe.wrong],
+      ['no data', probe.unknown],
+    ]),
+    ...(reported.length === 0 ? [] : [`${product}: ${reported.join(', ')}`]),
+  ].join(' · ');
+}
+
+export function clusterDayLabel({
+  levels,
+  unrecordedMs,
+  availableShare,
+  recordedShare,
+}: ClusterAvailability): string {
+  if (recordedShare === null) return 'no data';
+  const parts = (['degraded', 'critical', 'unknown'] as const).map(
+    (level) => [LEVEL_STYLES[level].label, levels[level]] as const,
+  );
+  const available = formatUptime(availableShare ?? 0, recordedShare, levels.ok + levels.degraded);
+  return [`available ${available}`, ...formatDurations([...parts, ['no data', unrecordedMs]])].join(' · ');
+}

@@ -1,0 +1,209 @@
+/** Builds the data model that all timeline components share. */
+import type { ClusterView } from '~wire/delta.ts';
+import type { DataGap } from '~wire/history-point.ts';
+import type { StatusHistory } from '~wire/series.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
+import type { Level, Verdict } from '~wire/verdict.ts';
+import { isRetrospective } from '~domain/problems/interval.ts';
+import { levelsOf } from '~domain/summary/availability.ts';
+import { isUnrecordedGap } from '~domain/verdict/recording-gap.ts';
+import { reportedStatusOf } from '~domain/members/member-status.ts';
+import { type Bounds, type ValueInterval, endedAt, toIntervals } from '../../../lib/time/intervals.ts';
+import { type TimelineFilter, includesKind } from '../url/timeline-filter.ts';
+import { HEAD_ROWS, type HeadRow } from './lanes/geometry.ts';
+import type { TimelineEvent } from './events/timeline-event.ts';
+import { type Lane, endLane, lastSeen, lanesOf } from '../../../core/components/lanes/member-lanes.ts';
+import { collectEvents, latestProblems } from './events/collect-events.ts';
+import { memberStates, problemsByMember, resourceStates } from './lanes/lane-states.ts';
+import {
+  type SubjectLane,
+  evidenceLanes,
+  instanceLanes,
+  resourceLanes,
+  underMembers,
+} from './lanes/subject-lanes.ts';
+import { matchesEvent, matchesMember } from './filter.ts';
+import type { EventSources } from './events/event-sources.ts';
+import type { InstanceSpans } from '~wire/instance-history.ts';
+import { hasWords } from '../../../lib/rows.ts';
+
+/** The part of the timeline data that does not change on each clock tick. */
+export type TimelineHistory = {
+  /** Whether the range extends to now and continues with live data. */
+  live: boolean;
+  /** End of the loaded range. */
+  toMs: number;
+  names: readonly string[];
+  laneOf(name: string): Lane;
+  problemsOf(member: string): readonly ProblemRecord[];
+  levels: readonly ValueInterval<Level>[];
+  leaders: readonly ValueInterval<string | null>[];
+  dataGaps: readonly DataGap[];
+  events: readonly TimelineEvent[];
+  /** Cluster-wide events and problems are stored under the null key. */
+  byMember: ReadonlyMap<string | null, TimelineEvent[]>;
+  byRow: ReadonlyMap<HeadRow | 'lanes', TimelineEvent[]>;
+  /** The warnings that last for the whole visible range. */
+  lasting: readonly TimelineEvent[];
+};
+
+const EMPTY_HISTORY: Pick<StatusHistory, 'toMs' | 'blind' | 'members' | 'leaders'> = {
+  toMs: 0,
+  blind: [],
+  members: {},
+  leaders: [],
+};
+
+function rowOf({ kind, problem }: TimelineEvent): HeadRow | 'lanes' {
+  if (problem !== undefined) return problem.subject.kind === 'cluster' ? 'verdict' : 'lanes';
+  if (kind === 'alerts') return 'verdict';
+  return kind === 'warnings' ? kind : 'events';
+}
+
+/** Combines the status history with the events that match the filter. */
+export function buildHistory(
+  statusHistory: StatusHistory | null,
+  live: boolean,
+  sources: EventSources,
+  filter: TimelineFilter,
+): TimelineHistory {
+  const { toMs, members, leaders, blind: dataGaps } = statusHistory ?? EMPTY_HISTORY;
+  const problems = latestProblems(sources);
+  // The recorded levels lack the outages that were discovered afterwards.
+  const levels =
+    statusHistory === null ? [] : levelsOf({ ...statusHistory, problems: problems.filter(isRetrospective) });
+  // A filter that can hide a run must still find the events in it.
+  const expandsRuns = filter.text !== '' || filter.member !== '' || !includesKind(filter, 'operations');
+  const events = collectEvents(sources, expandsRuns).filter((event) => matchesEvent(filter, event));
+  return {
+    live,
+    toMs,
+    names: Object.keys(members),
+    laneOf: lanesOf(members),
+    problemsOf: problemsByMember(problems),
+    levels: toIntervals(levels, ({ level }) => level),
+    leaders: toIntervals(leaders, ({ member }) => member),
+    dataGaps,
+    events,
+    ...groupEvents(events),
+    lasting: [],
+  };
+}
+
+const groupEvents = (events: readonly TimelineEvent[]): Pick<TimelineHistory, 'byMember' | 'byRow'> => ({
+  byMember: Map.groupBy(events, ({ member, problem }) => (problem === undefined ? member : null)),
+  byRow: Map.groupBy(events, rowOf),
+});
+
+/** Moves the warnings with these keys out of the rows. High-severity warnings are also still drawn. */
+export function collapseWarnings(history: TimelineHistory, keys: readonly string[]): TimelineHistory {
+  if (keys.length === 0) return history;
+  const lasting = new Set(keys);
+  return {
+    ...history,
+    ...groupEvents(history.events.filter(({ key, shape }) => !lasting.has(key) || shape === 'offline')),
+    lasting: history.events.filter(({ key }) => lasting.has(key)),
+  };
+}
+
+export type LiveClusterState = { view: Pick<ClusterView, 'snapshot'>; verdict: Verdict; nowMs: number };
+
+export type TimelineData = {
+  /** Each member's evidence, as recorded and extended to `endMs`. */
+  rows: readonly { name: string; lane: Lane; ended: Lane }[];
+  /** A cursor's row counts `headRows` first, then these. */
+  lanes: readonly SubjectLane[];
+  headRows: readonly HeadRow[];
+  levels: readonly ValueInterval<Level>[];
+  leaders: readonly ValueInterval<string | null>[];
+  dataGaps: readonly ValueInterval<DataGap['cause']>[];
+  /** The data gaps in which Rollcall collected no data at all. They are drawn over the lanes. */
+  gaps: TimelineData['dataGaps'];
+  events: readonly TimelineEvent[];
+  lasting: TimelineHistory['lasting'];
+  nowMs: number;
+  /** End of the available data. */
+  endMs: number;
+  eventsIn(row: HeadRow): readonly TimelineEvent[];
+};
+
+const NO_EVENTS: readonly TimelineEvent[] = [];
+
+/** Returns the cluster-wide rows to show. Notes are never filtered out. */
+function headRowsOf(filter: TimelineFilter, { byRow }: TimelineHistory): HeadRow[] {
+  const events = (['members', 'roles', 'config', 'events', 'operations'] as const).some((kind) =>
+    includesKind(filter, kind),
+  );
+  const visible: Readonly<Record<HeadRow, boolean>> = {
+    verdict: includesKind(filter, 'verdict'),
+    events,
+    warnings: byRow.has('warnings'),
+    notes: true,
+  };
+  return HEAD_ROWS.filter((row) => visible[row]);
+}
+
+/** Builds the timeline data for the current time, with one row per name in the given order. */
+export function buildTimelineData(
+  names: readonly string[],
+  history: TimelineHistory,
+  { view, verdict, nowMs }: LiveClusterState,
+  filter: TimelineFilter,
+  bounds: Bounds = { fromMs: 0, toMs: nowMs },
+  expanded: readonly string[] = [],
+  instances?: InstanceSpans,
+): TimelineData {
+  const { snapshot } = view;
+  const { live, toMs: knownToMs } = history;
+  const endMs = live ? nowMs : knownToMs;
+  const present = new Map(snapshot.members.map((member) => [member.server_name, member]));
+  const rows = names.map((name) => {
+    const [member, lane] = [present.get(name), history.laneOf(name)];
+    const seen =
+      live && member ? lastSeen(member, snapshot, nowMs) : { lxdMs: knownToMs, probeMs: knownToMs };
+    return { name, lane, ended: endLane(lane, seen, endMs) };
+  });
+  const memberLanes = rows.flatMap(({ name, ended }) => {
+    const lane: SubjectLane = {
+      key: `member/${name}`,
+      name,
+      subject: { kind: 'member', name, member: name },
+      hasLeft: !present.has(name),
+      states: memberStates(ended, history.problemsOf(name), endMs),
+      events: history.byMember.get(name) ?? NO_EVENTS,
+    };
+    return expanded.includes(name) ? [lane, ...evidenceLanes(lane, ended, filter)] : [lane];
+  });
+  const listMs = snapshot.parts.members.observedAtMs ?? snapshot.observedAtMs;
+  const stale = snapshot.members.some((member) => reportedStatusOf(member, snapshot, nowMs).stale);
+  const untilMs = (lost: boolean): number => (live ? (lost ? listMs : nowMs) : knownToMs);
+  const dataGaps = history.dataGaps.map(({ fromMs, toMs, cause }) => ({
+    fromMs,
+    toMs: toMs ?? endMs,
+    value: cause,
+  }));
+  const unobserved = [...dataGaps, { fromMs: untilMs(stale), toMs: endMs }];
+  const recorded = { fromMs: history.levels[0]?.fromMs ?? endMs, toMs: endMs };
+  const problems = history.byRow.get('lanes')?.flatMap(({ problem }) => problem ?? []) ?? [];
+  const others = resourceLanes(problems, bounds, (own) => resourceStates(own, unobserved, recorded));
+  const down = instanceLanes(instances, bounds, live ? untilMs(stale) : null).filter(
+    ({ name, subject }) => matchesMember(filter, `${subject.member} ${name}`) && hasWords(name, filter.text),
+  );
+  return {
+    rows,
+    lanes: underMembers(memberLanes, [
+      ...down,
+      ...others.filter(({ key }) => down.every((each) => each.key !== key)),
+    ]),
+    headRows: headRowsOf(filter, history),
+    levels: endedAt(history.levels, 'unknown', untilMs(verdict.level === 'unknown'), endMs),
+    leaders: endedAt(includesKind(filter, 'leader') ? history.leaders : [], null, untilMs(stale), endMs),
+    dataGaps,
+    gaps: dataGaps.filter(({ value }) => isUnrecordedGap({ cause: value })),
+    events: history.events,
+    lasting: history.lasting,
+    nowMs,
+    endMs,
+    eventsIn: (row) => history.byRow.get(row) ?? NO_EVENTS,
+  };
+}

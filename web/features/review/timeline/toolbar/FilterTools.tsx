@@ -1,0 +1,80 @@
+import { TextFilter } from '../../../../core/components/TextFilter.tsx';
+import { Button } from '../../../../ui/Button.tsx';
+import { Choice } from '../../../../ui/Choice.tsx';
+import { Checkbox } from '../../../../ui/Field.tsx';
+import { Icon } from '../../../../ui/Icon.tsx';
+import { Popover } from '../../../../ui/Popover.tsx';
+import { LANE_CHOICES, type TimelineView } from '../../url/period.ts';
+import { TIMELINE_KINDS, type TimelineKind, toggleKind, includesKind } from '../../url/timeline-filter.ts';
+
+const KIND_LABELS: Readonly<Record<TimelineKind, string>> = {
+  status: 'Status in LXD or Incus',
+  answers: 'Reachability',
+  verdict: 'Cluster status',
+  leader: 'Database leader',
+  members: 'Members joining and leaving',
+  roles: 'Roles',
+  config: 'Configuration and versions',
+  events: 'Events',
+  operations: 'Operations',
+  warnings: 'Warnings',
+  alerts: 'Incidents',
+};
+
+const LANE_LABELS = { all: 'All members', changed: 'With problems' } as const;
+
+export function FilterTools({ view }: { view: TimelineView }) {
+  const { filter, setFilter: onChange } = view;
+  const { kinds } = filter;
+  return (
+    <div
+      role="group"
+      aria-label="Filter"
+      className="timeline-option flex min-w-0 grow flex-wrap items-center gap-2 px-5 py-2"
+    >
+      <TextFilter
+        label="Filter by member"
+        placeholder="Member"
+        text={filter.member}
+        onChange={(member) => onChange((current) => ({ ...current, member }))}
+      />
+      <TextFilter
+        label="Search events"
+        placeholder="Search events"
+        shortcut={false}
+        text={filter.text}
+        onChange={(text) => onChange((current) => ({ ...current, text }))}
+      />
+      <div>
+        <Button look="tool" popoverTarget="timeline-kinds">
+          <Icon name="columns" className="size-3.5" />
+          {kinds.length === 0 ? 'All types' : `${kinds.length} of ${TIMELINE_KINDS.length} types`}
+        </Button>
+        <Popover id="timeline-kinds" label="Event types">
+          {TIMELINE_KINDS.map((kind) => (
+            <Checkbox
+              key={kind}
+              checked={includesKind(filter, kind)}
+              onChange={() => onChange((current) => toggleKind(current, kind))}
+              className="rounded-sm px-2.5 py-1 hover:bg-hover"
+            >
+              {KIND_LABELS[kind]}
+            </Checkbox>
+          ))}
+          <div className="mt-1 border-t border-line pt-1">
+            <Button look="menu" onClick={() => onChange((current) => ({ ...current, kinds: [] }))}>
+              Show all types
+            </Button>
+          </div>
+        </Popover>
+      </div>
+      <Choice
+        label="Members to show"
+        options={LANE_CHOICES}
+        labels={LANE_LABELS}
+        selected={view.lanes}
+        onSelect={view.setLanes}
+      />
+    </div>
+  );
+}

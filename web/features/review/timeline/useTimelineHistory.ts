@@ -1,0 +1,184 @@
+import { useQuery } from '@tanstack/react-query';
+import { useMemo } from 'react';
+import type { RecordedChange } from '~wire/change.ts';
+import type { ClusterView } from '~wire/delta.ts';
+import type { Occurrence } from '~wire/occurrence.ts';
+import type { StatusHistory } from '~wire/series.ts';
+import {
+  type QueryRange,
+  type PagedList,
+  rangeChangesQuery,
+  rangeEventsQuery,
+  rangeStatusHistoryQuery,
+} from '../../../core/api/history-queries.ts';
+import { rangeIncidentsQuery } from '../../../core/api/incidents.ts';
+import { keepPreviousForCluster } from '../api/keep-previous.ts';
+import { runsQuery } from '../../maintenance/api/maintenance.ts';
+import { useThrottledValue } from '../../../ui/useThrottledValue.ts';
+import type { FetchRange } from './fetch-range.ts';
+import { joinStatusHistory } from './review/join-status-history.ts';
+import type { EventSources } from './events/event-sources.ts';
+import type { InstanceSpans } from '~wire/instance-history.ts';
+import { instanceSpansQuery } from '../../../core/api/instance-queries.ts';
+
+export type LoadedHistory = {
+  statusHistory: StatusHistory | null;
+  /** Whether the range extends to now and continues with live data. */
+  live: boolean;
+  sources: EventSources;
+  /** The instances that were down in the range. */
+  instances: InstanceSpans | undefined;
+  /** Entries before this time may be missing. Null if the response was not truncated. */
+  cutAtMs: number | null;
+  /** The number of changes and events that the proxy could not parse. */
+  unreadable: number;
+  /** True while any of the history requests is loading. */
+  pending: boolean;
+  /** The error of a failed history request, or null if none has failed. */
+  failure: Error | null;
+};
+
+const NO_MEMBERS: ClusterView['snapshot']['members'] = [];
+
+/** Loads the history, and keeps the previous data while a new range is loading. */
+export function useTimelineHistory(
+  cluster: string,
+  { closed, tail }: FetchRange,
+  view: ClusterView,
+  nowMs: number,
+): LoadedHistory {
+  const tailKey = useThrottledValue(tailKeyOf(view), nowMs, REFETCH_INTERVAL_MS);
+  const older = useHistoryPart(cluster, closed && { ...closed, tail: null });
+  const newer = useHistoryPart(cluster, tail && { ...tail, toMs: null, tail: tailKey });
+  const statusHistory = useMemo(
+    () => joinStatusHistory([older.statusHistory, newer.statusHistory], 0),
+    [older.statusHistory, newer.statusHistory],
+  );
+  const { changes, events } = view;
+  const { operations, warnings, actions, problems } = view.snapshot;
+  // Only warnings need the member list. It changes on every poll, so omit it when possible to keep the
+  // `useMemo` below valid.
+  const members = warnings.length === 0 ? NO_MEMBERS : view.snapshot.members;
+  const reachesNow = tail !== null;
+  const incidents = useQuery({
+    ...rangeIncidentsQuery(cluster, (closed ?? tail)?.fromMs ?? 0, reachesNow ? null : (closed?.toMs ?? 1)),
+    placeholderData: (previous) => (previous?.items[0]?.cluster === cluster ? previous : undefined),
+  }).data?.items;
+  const instances = useQuery({
+    ...instanceSpansQuery(cluster, {
+      fromMs: (closed ?? tail)?.fromMs ?? 0,
+      toMs: reachesNow ? null : (closed?.toMs ?? 1),
+      revision: tailKey,
+    }),
+    placeholderData: keepPreviousForCluster(cluster),
+  });
+  const runs = useQuery(runsQuery(cluster)).data?.runs;
+  const sources = useMemo(
+    (): EventSources => ({
+      changes: [...(newer.changes?.items ?? []), ...(older.changes?.items ?? [])],
+      occurrences: [...(newer.events?.items ?? []), ...(older.events?.items ?? [])],
+      incidents,
+      runs,
+      problems: [...(statusHistory?.problems ?? []), ...(reachesNow ? (problems ?? []) : [])],
+      live: reachesNow
+        ? { changes, events, operations, warnings, members, ...(actions && { actions }) }
+        : null,
+    }),
+    [
+      older.changes,
+      older.events,
+      newer.changes,
+      newer.events,
+      incidents,
+      runs,
+      statusHistory,
+      problems,
+      reachesNow,
+      changes,
+      events,
+      operations,
+      warnings,
+      members,
+      actions,
+    ],
+  );
+  const lists = [older.changes, older.events, newer.changes, newer.events];
+  const cuts = [cutOf(older.changes, newer.changes), cutOf(older.events, newer.events)].filter(
+    (cut) => cut !== null,
+  );
+  return {
+    statusHistory,
+    live: newer.statusHistory !== undefined,
+    sources,
+    instances: instances.data,
+    cutAtMs: cuts.length === 0 ? null : Math.max(...cuts),
+    unreadable: lists.reduce((sum, list) => sum + (list?.unreadable ?? 0), 0),
+    pending: older.pending || newer.pending,
+    failure: older.failure ?? newer.failure ?? instances.error,
+  };
+}
+
+type HistoryPart = {
+  statusHistory: StatusHistory | undefined;
+  changes: PagedList<RecordedChange> | undefined;
+  events: PagedList<Occurrence> | undefined;
+  pending: boolean;
+  failure: Error | null;
+};
+
+const EMPTY_RANGE: QueryRange = { fromMs: 0, toMs: 0, tail: null };
+
+/** Loads the history of one time range. A null range disables the queries. */
+function useHistoryPart(cluster: string, requested: QueryRange | null): HistoryPart {
+  const enabled = requested !== null;
+  const range = requested ?? EMPTY_RANGE;
+  const placeholder = keepPreviousForCluster(cluster);
+  const statusHistory = useQuery({
+    ...rangeStatusHistoryQuery(cluster, range),
+    enabled,
+    placeholderData: placeholder,
+  });
+  const changes = useQuery({ ...rangeChangesQuery(cluster, range), enabled, placeholderData: placeholder });
+  const events = useQuery({ ...rangeEventsQuery(cluster, range), enabled, placeholderData: placeholder });
+  const queries = [statusHistory, changes, events];
+  if (!enabled) {
+    return { statusHistory: undefined, changes: undefined, events: undefined, pending: false, failure: null };
+  }
+  return {
+    statusHistory: statusHistory.data,
+    changes: changes.data,
+    events: events.data,
+    pending: queries.some(({ isPending, isPlaceholderData }) => isPending || isPlaceholderData),
+    failure: queries.find(({ error }) => error !== null)?.error ?? null,
+  };
+}
+
+/**
+ * Returns the time before which entries may be missing. If the newer list is truncated, there is a hole
+ * between the two lists, so its cutoff applies.
+ */
+const cutOf = (older: PagedList<unknown> | undefined, newer: PagedList<unknown> | undefined): number | null =>
+  newer?.cutAtMs ?? older?.cutAtMs ?? null;
+
+/**
+ * The minimum interval between refetches of the most recent history. The event stream delivers updates in
+ * between.
+ */
+const REFETCH_INTERVAL_MS = 10_000;
+
+/** Returns a key that changes whenever there may be new history to fetch. */
+function tailKeyOf({ changes, events, snapshot }: ClusterView): string {
+  const operations = snapshot.operations.map(({ id, status_code: code }) => `${id} ${code}`);
+  const warnings = snapshot.warnings.map(({ uuid }) => uuid);
+  const actions = snapshot.actions?.map(({ id, state }) => `${id} ${state}`);
+  return JSON.stringify([
+    changes[0]?.id,
+    events[0]?.id,
+    operations,
+    warnings,
+    actions,
+    snapshot.problems?.map(({ key, code, end }) => [key, code, end?.atMs]),
+    snapshot.endedMaintenanceRun?.id,
+    snapshot.rings.instances.observedAtMs,
+  ]);
+}

@@ -1,0 +1,267 @@
+import { useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { Link } from 'react-router';
+import { csvOf, timeCell } from '~domain/text/csv.ts';
+import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
+import { type AuditEntry, AuditKind } from '~wire/audit.ts';
+import { auditQuery } from './api/audit.ts';
+import { useNow } from '../../core/api/live-context.tsx';
+import { isOperatorOnlyError } from '../../core/api/settings.ts';
+import { DocLink } from '../../ui/DocLink.tsx';
+import { Timestamp } from '../../core/components/time/Timestamp.tsx';
+import { TextFilter } from '../../core/components/TextFilter.tsx';
+import { formatCount } from '../../lib/text/units.ts';
+import { Button } from '../../ui/Button.tsx';
+import { DataTable } from '../../ui/DataTable.tsx';
+import { EmptyState } from '../../ui/EmptyState.tsx';
+import { Failure } from '../../ui/Failure.tsx';
+import { Select } from '../../ui/Field.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { Panel } from '../../ui/Panel.tsx';
+import { AUDIT_DAYS, AUDIT_FILTER } from './url/audit.ts';
+import { useParam } from '../../core/url/param.ts';
+import { reviewPaths } from '../../core/url/review-paths.ts';
+
+const KIND_LABELS: Readonly<Record<AuditKind, string>> = {
+  'log-in': 'logged in',
+  'log-in-refused': 'login denied',
+  'log-out': 'logged out',
+  'log-out-everywhere': 'logged out everywhere',
+  'note-written': 'added a note',
+  'note-edited': 'edited a note',
+  'note-deleted': 'deleted a note',
+  'display-link-made': 'created a display link',
+  'display-link-revoked': 'revoked a display link',
+  'display-link-used': 'used a display link',
+  'token-made': 'created a token',
+  'token-revoked': 'revoked a token',
+  'action-begun': 'started an action',
+  'action-ended': 'action ended',
+  'problem-dismissed': 'dismissed an instance problem',
+  'instance-watch-changed': 'watched or unwatched an instance',
+  'incident-acknowledged': 'acknowledged an incident',
+  'silence-created': 'created a silence',
+  'silence-ended': 'ended a silence',
+  'cluster-added': 'added a cluster',
+  'maintenance-started': 'started rolling maintenance',
+  'maintenance-command': 'sent a maintenance command',
+};
+
+const AUTH_METHOD_LABELS: Readonly<Record<AuditEntry['by'], string>> = {
+  open: 'without login',
+  account: 'by password',
+  oidc: 'by single sign-on',
+  header: 'by reverse proxy',
+  display: 'by display link',
+  token: 'by token',
+};
+
+const DAYS_LABELS = { 1: 'last day', 7: 'last 7 days', 30: 'last 30 days', 365: 'last year' } as const;
+
+const linkClass = 'text-accent underline underline-offset-3';
+
+/** Parses the detail of an action's start or end entry, such as `3f2a9c01 prod: evacuate node-3: done`. */
+function actionOf({ kind, detail }: AuditEntry) {
+  if (kind !== 'action-begun' && kind !== 'action-ended') return null;
+  const [, id, cluster, what] = /^([\da-f]{8}) (\S+): (.*)$/s.exec(detail ?? '') ?? [];
+  return id === undefined || cluster === undefined || what === undefined ? null : { id, cluster, what };
+}
+
+/** Shows the audit log. Available to operators only. */
+export function AuditSection() {
+  const nowMs = useNow('live');
+  const [openedMs] = useState(nowMs);
+  const [filter, setFilter] = useParam(AUDIT_FILTER);
+  const { data, error } = useQuery(auditQuery(openedMs - filter.days * DAY_MS));
+  const filtered = (data?.items ?? []).filter(
+    (entry) =>
+      (filter.kind === null || entry.kind === filter.kind) &&
+      (filter.action === '' || actionOf(entry)?.id === filter.action) &&
+      (entry.name ?? '').toLowerCase().includes(filter.name.trim().toLowerCase()),
+  );
+  const tools = (
+    <>
+      <TextFilter
+        label="Filter by user"
+        placeholder="User"
+        text={filter.name}
+        onChange={(name) => setFilter({ ...filter, name })}
+      />
+      <Select
+        compact
+        aria-label="Event type"
+        value={filter.kind ?? ''}
+        onChange={({ target }) =>
+          setFilter({ ...filter, kind: AuditKind.options.find((kind) => kind === target.value) ?? null })
+        }
+      >
+        <option value="">all events</option>
+        {AuditKind.options.map((kind) => (
+          <option key={kind} value={kind}>
+            {KIND_LABELS[kind]}
+          </option>
+        ))}
+      </Select>
+      <Select
+        compact
+        aria-label="Time range"
+        value={filter.days}
+        onChange={({ target }) =>
+          setFilter({ ...filter, days: AUDIT_DAYS.find((days) => String(days) === target.value) ?? 1 })
+        }
+      >
+        {AUDIT_DAYS.map((days) => (
+          <option key={days} value={days}>
+            {DAYS_LABELS[days]}
+          </option>
+        ))}
+      </Select>
+      <Button
+        look="tool"
+        disabled={filtered.length === 0}
+        onClick={() => saveAsCsv(filtered)}
+        className="ml-auto"
+      >
+        Export as CSV
+      </Button>
+    </>
+  );
+  if (isOperatorOnlyError(error))
+    return (
+      <Panel title="Events">
+        <EmptyState
+          title="The audit log requires access to all clusters"
+          action={<DocLink page="access#roles">About roles</DocLink>}
+        >
+          Your access is limited to some clusters. Ask an operator of all clusters to export the log for you.
+        </EmptyState>
+      </Panel>
+    );
+  const isFiltered = filter.kind !== null || filter.name !== '' || filter.action !== '';
+  const nextStep = isFiltered ? (
+    <Button onClick={() => setFilter({ ...filter, kind: null, name: '', action: '' })}>Clear filters</Button>
+  ) : filter.days < 365 ? (
+    <Button onClick={() => setFilter({ ...filter, days: 365 })}>Show the last year</Button>
+  ) : (
+    <DocLink page="access#the-audit-log">About the audit log</DocLink>
+  );
+  return (
+    <Panel title="Events" count={data === undefined ? '' : formatCount(filtered.length)} tools={tools}>
+      <Failure of={error} className="px-5 py-4" />
+      {data !== undefined && filtered.length === 0 && (
+        <EmptyState
+          title={isFiltered ? 'No matching events.' : `No events in the ${DAYS_LABELS[filter.days]}.`}
+          action={nextStep}
+        >
+          The log records logins, actions and changes to notes, silences, tokens and display links.
+        </EmptyState>
+      )}
+      {filter.action !== '' && filtered.length > 0 && (
+        <ActionFilterBar
+          entries={filtered}
+          nowMs={nowMs}
+          onClear={() => setFilter({ ...filter, action: '' })}
+        />
+      )}
+      {filtered.length > 0 && (
+        <DataTable
+          label="Audit log, newest first"
+          rows={filtered}
+          keyOf={({ id }) => String(id)}
+          initialRows={200}
+          columns={[
+            { head: 'Time', cell: ({ atMs }) => <Timestamp atMs={atMs} nowMs={nowMs} /> },
+            { head: 'User', cell: ({ name }) => (name === null ? '–' : <UntrustedText text={name} />) },
+            { head: 'Event', cell: ({ kind }) => KIND_LABELS[kind] },
+            {
+              head: 'Detail',
+              cell: (entry) => (
+                <Detail
+                  entry={entry}
+                  onChoose={(action) => setFilter({ ...filter, kind: null, name: '', action })}
+                />
+              ),
+            },
+            {
+              head: 'Source',
+              cell: ({ address, by }) => (
+                <>
+                  <UntrustedText text={address} />{' '}
+                  <span className="text-faint">{AUTH_METHOD_LABELS[by]}</span>
+                </>
+              ),
+            },
+          ]}
+        />
+      )}
+      {data !== undefined && data.cutAtMs !== null && (
+        <p className="border-t border-line px-5 py-2 text-soft">
+          More events exist before <Timestamp atMs={data.cutAtMs} nowMs={nowMs} />.
+        </p>
+      )}
+    </Panel>
+  );
+}
+
+/** `onChoose` filters the log to a single action. */
+type DetailProps = { entry: AuditEntry; onChoose(action: string): void };
+
+function Detail({ entry, onChoose }: DetailProps) {
+  const action = actionOf(entry);
+  if (action === null) return entry.detail !== null && <UntrustedText text={entry.detail} />;
+  const { id, cluster, what } = action;
+  return (
+    <>
+      <UntrustedText text={cluster} />: <UntrustedText text={what} />{' '}
+      <Button look="link" onClick={() => onChoose(id)} className="underline underline-offset-3">
+        Show only this action
+      </Button>
+    </>
+  );
+}
+
+type ActionFilterBarProps = { entries: readonly AuditEntry[]; nowMs: number; onClear(): void };
+
+/**
+ * Shown while the log is filtered to one action. Links to the cluster timeline for that action and clears the
+ * filter.
+ */
+function ActionFilterBar({ entries, nowMs, onClear }: ActionFilterBarProps) {
+  const [last, first] = [entries[0], entries.at(-1)];
+  const cluster = last && actionOf(last)?.cluster;
+  const endMs = last?.kind === 'action-ended' ? last.atMs : nowMs;
+  return (
+    <p className="flex flex-wrap gap-x-4 border-b border-line px-5 py-2">
+      {first !== undefined && cluster !== undefined && (
+        <Link
+          to={reviewPaths.timelineOf(cluster, {
+            fromMs: first.atMs - MINUTE_MS,
+            toMs: Math.min(endMs + MINUTE_MS, nowMs),
+          })}
+          className={linkClass}
+        >
+          View the <UntrustedText text={cluster} /> timeline for this action
+        </Link>
+      )}
+      <Button look="link" onClick={onClear} className="underline underline-offset-3">
+        Show all events
+      </Button>
+    </p>
+  );
+}
+
+function saveAsCsv(entries: readonly AuditEntry[]): void {
+  const rows = entries.map(({ atMs, kind, name, by, address, detail }) => [
+    timeCell(atMs),
+    kind,
+    name,
+    by,
+    address,
+    detail,
+  ]);
+  const text = csvOf({ header: ['time', 'kind', 'name', 'by', 'address', 'detail'], rows });
+  const url = URL.createObjectURL(new Blob([text], { type: 'text/csv' }));
+  const link = Object.assign(document.createElement('a'), { href: url, download: 'audit.csv' });
+  link.click();
+  URL.revokeObjectURL(url);
+}

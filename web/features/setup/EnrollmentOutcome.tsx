@@ -1,0 +1,73 @@
+import { useEffect, useRef } from 'react';
+import type { Enrollment } from '~wire/enrollment.ts';
+import { Fact, FactList } from '../../core/components/FactList.tsx';
+import { StatusShape } from '../../core/components/StatusShape.tsx';
+import { describeGrant } from '../../lib/access/certificate-labels.ts';
+import { Message } from '../../ui/Message.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { RestartInstructions } from './RestartInstructions.tsx';
+import { OverviewRedirect } from './OverviewRedirect.tsx';
+
+const PRODUCTS = { lxd: 'LXD', incus: 'Incus' } as const;
+
+/** Shows the result of an enrollment, the certificate's permissions and the next step. */
+export function EnrollmentOutcome({ enrolment, endsDemo }: { enrolment: Enrollment; endsDemo: boolean }) {
+  const { name, key, product, version, members, grant, mayRead, mayNotRead, mayChange, files } = enrolment;
+  const heading = useRef<HTMLHeadingElement>(null);
+  // Move focus to the heading, because the form that had focus was unmounted.
+  useEffect(() => heading.current?.focus(), []);
+  const grantDescription = describeGrant(grant);
+  return (
+    <section aria-label="Result" className="flex flex-col gap-5">
+      <h2
+        ref={heading}
+        tabIndex={-1}
+        className="flex items-center gap-2.5 text-lg font-semibold outline-none"
+      >
+        <StatusShape shape="online" className="size-4" />
+        <span>
+          <UntrustedText text={name} /> added: {PRODUCTS[product]} <UntrustedText text={version} />,{' '}
+          {members === 1 ? 'one server' : `${members} members`}
+        </span>
+      </h2>
+      <div className="rounded-md border border-line bg-surface">
+        <FactList>
+          <Fact label="Certificate">
+            <UntrustedText text={grantDescription.label} className="font-medium" />
+          </Fact>
+          <Fact label="Can read">{mayRead.join(', ') || 'nothing'}</Fact>
+          {mayNotRead.length > 0 && <Fact label="Cannot read">{mayNotRead.join(', ')}</Fact>}
+          <Fact label="Can change">{mayChange.join(', ') || 'nothing'}</Fact>
+          <Fact label="Files written">
+            <ul>
+              {files.map((file) => (
+                <li key={file} className="font-mono text-sm break-all">
+                  <UntrustedText text={file} full />
+                </li>
+              ))}
+            </ul>
+          </Fact>
+        </FactList>
+      </div>
+      {[enrolment.warning, enrolment.better].map(
+        (text) =>
+          text !== null && (
+            <p key={text} className="flex items-baseline gap-2">
+              <StatusShape shape="attention" className="size-3.5 shrink-0 translate-y-0.5" />
+              <Message text={text} />
+            </p>
+          ),
+      )}
+      <div className="flex flex-col gap-2 rounded-md border border-line bg-surface px-5 py-3.5">
+        {enrolment.restart === null ? (
+          <OverviewRedirect cluster={key} stay={enrolment.warning !== null} endsDemo={endsDemo} />
+        ) : (
+          <RestartInstructions title="Restart Rollcall">
+            <UntrustedText text={enrolment.restart} full className="break-words" /> Until then, Rollcall uses
+            the previous configuration.
+          </RestartInstructions>
+        )}
+      </div>
+    </section>
+  );
+}

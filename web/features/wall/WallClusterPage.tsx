@@ -1,0 +1,9 @@
+import { useParams } from 'react-router';
+import { useFollow } from '../../core/api/live-context.tsx';
+import { WallDashboard } from './dashboard/WallDashboard.tsx';
+
+export function WallClusterPage() {
+  const { cluster = '' } = useParams();
+  useFollow(cluster);
+  return <WallDashboard cluster={cluster} />;
+}

@@ -1,0 +1,19 @@
+import { useSuspenseQuery } from '@tanstack/react-query';
+import { useMemo } from 'react';
+import { useConnection, useNow } from '../../../core/api/live-context.tsx';
+import { clustersQuery } from '../../../core/api/queries.ts';
+import { type WallSummary, staleAtMs, wallSummaries } from '../wall-summary.ts';
+
+/**
+ * Returns the cluster summaries, sorted by last reported level (worst first), and the time at which the list
+ * becomes stale.
+ */
+export function useSummaries(): { clusters: readonly WallSummary[]; untilMs: number } {
+  const nowMs = useNow();
+  const proxyLost = useConnection().state === 'lost';
+  const { data } = useSuspenseQuery(clustersQuery());
+  return useMemo(
+    () => ({ clusters: wallSummaries(data, nowMs, proxyLost), untilMs: staleAtMs(data) }),
+    [data, nowMs, proxyLost],
+  );
+}

@@ -1,0 +1,57 @@
+import { type CSSProperties, useMemo } from 'react';
+import { formatDuration } from '~domain/text/duration.ts';
+import { isFresh, staleAfterMs } from '~domain/freshness.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
+import { useConnection } from '../../../core/api/live-context.tsx';
+import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
+import { formatInstant } from '../../../lib/time/instant.ts';
+import { useZone } from '../../../core/url/display.tsx';
+
+/** The member list is overdue after this many poll intervals. */
+const OVERDUE_INTERVALS = 1.5;
+
+/**
+ * Shows the age of the data as text and as a bar. The bar is full while updates arrive on time, shrinks when
+ * one is overdue, and is empty when the data is stale. It uses a CSS animation, so it keeps shrinking if
+ * scripts stop. Only new data restarts the animation.
+ */
+export function WallAge({ board: { view, stale, nowMs, proxyLost } }: { board: ClusterDashboard }) {
+  const { snapshot } = view;
+  const isOpening = useConnection().state === 'opening';
+  const zone = useZone();
+  const { observedAtMs } = snapshot.parts.members;
+  const limitMs = staleAfterMs(snapshot);
+  // A timestamp in the future means that the proxy's clock was set back. The age is unknown, so treat the
+  // data as stale.
+  const isFromFuture = observedAtMs !== null && observedAtMs - nowMs > limitMs;
+  const ageMs = observedAtMs === null || isFromFuture ? limitMs : Math.max(0, nowMs - observedAtMs);
+  const overdueMs = OVERDUE_INTERVALS * snapshot.rollCallIntervalMs;
+  const drainStyle = useMemo(
+    (): CSSProperties => ({
+      animationDuration: `${limitMs - overdueMs}ms`,
+      animationDelay: `${overdueMs - ageMs}ms`,
+    }),
+    // `ageMs` is omitted on purpose: the animation starts from the age on arrival and then runs on its own.
+    // oxlint-disable-next-line react-hooks/exhaustive-deps
+    [observedAtMs, limitMs, overdueMs, isFromFuture],
+  );
+  if (observedAtMs === null) return null;
+  const fresh = !stale && !isFromFuture && isFresh(snapshot.parts.members, snapshot, nowMs);
+  const state = fresh
+    ? 'live · '
+    : stale || proxyLost
+      ? 'not live · '
+      : `probes live · ${isStandalone(snapshot) ? 'data' : 'member list'} `;
+  const age = isFromFuture ? 'age unknown' : `${formatDuration(ageMs)} old`;
+  return (
+    <p aria-label="Data age" className={`min-w-0 text-[1.2em] ${fresh ? 'text-soft' : 'font-semibold'}`}>
+      {isOpening ? `as of ${formatInstant(observedAtMs, zone, nowMs)}` : state + age}
+      <span
+        key={`${observedAtMs} ${isFromFuture}`}
+        aria-hidden="true"
+        style={drainStyle}
+        className="wall-drain mt-[0.1em] block h-[0.12em] bg-accent forced-color-adjust-none"
+      />
+    </p>
+  );
+}

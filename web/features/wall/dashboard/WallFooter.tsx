@@ -1,0 +1,61 @@
+import { isStandalone } from '~domain/members/standalone.ts';
+import type { Quorum } from '~wire/verdict.ts';
+import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
+import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
+import { formatClock, zoneName } from '../../../lib/time/instant.ts';
+import { useZone } from '../../../core/url/display.tsx';
+import { FittingText } from '../text/FittingText.tsx';
+import { WallAge } from './WallAge.tsx';
+import { WallChanges } from './WallChanges.tsx';
+import { useWallDisplay } from '../wall-display.ts';
+
+/** Shows the quorum if a voter is missing and otherwise the latest changes, then the data age and the clock. */
+export function WallFooter({ board }: { board: ClusterDashboard }) {
+  const { view, verdict, stale, nowMs } = board;
+  const { show } = useWallDisplay();
+  const { state, present, voters } = verdict.quorum;
+  const isHeadline = ['quorum-lost', 'electing'].includes(verdict.reasons[0]?.code ?? '');
+  const isAtRisk = state !== 'holds' || present < voters;
+  const showsQuorum =
+    show.includes('quorum') && isAtRisk && !isHeadline && !stale && !isStandalone(view.snapshot);
+  return (
+    <footer className="wall-small flex shrink-0 flex-wrap items-center justify-end gap-x-[1.5em] px-[0.3em]">
+      {showsQuorum && <QuorumNote quorum={verdict.quorum} />}
+      {!showsQuorum && show.includes('activity') && <WallChanges view={view} nowMs={nowMs} />}
+      <WallAge board={board} />
+      {show.includes('clock') && <Clock nowMs={nowMs} />}
+    </footer>
+  );
+}
+
+function QuorumNote({ quorum: { state, present, voters, headroom } }: { quorum: Quorum }) {
+  const shape = state === 'unknown' ? 'unknown' : 'attention';
+  const count = `${present} of ${voters} ${voters === 1 ? 'voter' : 'voters'}`;
+  const outlook = headroom === 0 ? 'no other may fail' : `${headroom} more may fail`;
+  return (
+    <section
+      aria-label="Cluster database"
+      className={`flex min-w-0 flex-[1_1_16em] items-center gap-[0.3em] text-[1.4em] text-tone ${TONES[shape]}`}
+    >
+      <StatusShape shape={shape} className="size-[0.9em]" />
+      <FittingText
+        plain
+        texts={state === 'holds' ? [`${count}: ${outlook}`, count] : [`Quorum: ${state}`]}
+        className="flex-1"
+      />
+    </section>
+  );
+}
+
+function Clock({ nowMs }: { nowMs: number }) {
+  const zone = useZone();
+  return (
+    <time
+      dateTime={new Date(nowMs).toISOString()}
+      className="flex items-center gap-[0.6em] whitespace-nowrap"
+    >
+      <span className="text-[2.4em] font-semibold tracking-tight">{formatClock(nowMs, zone)}</span>{' '}
+      <span className="text-[1.2em] text-soft">{zoneName(nowMs, zone)}</span>
+    </time>
+  );
+}

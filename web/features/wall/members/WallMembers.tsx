@@ -1,0 +1,123 @@
+import { isMemberListCurrent } from '~domain/database/reachability.ts';
+import { productName } from '~domain/members/member-status.ts';
+import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
+import { formatCount } from '../../../lib/text/units.ts';
+import { useSize } from '../../../ui/useSize.ts';
+import { FittingText } from '../text/FittingText.tsx';
+import { WallTile } from './WallTile.tsx';
+import { useWallDisplay } from '../wall-display.ts';
+import { FORMS, MAX_FONT_UNITS, REST_UNITS, type TileGrid, tileGrid } from './wall-grid.ts';
+import { type WallMember, membersWithProblems, wallMembers } from './wall-members.ts';
+import { longestNameEm, nameShortener } from './wall-names.ts';
+
+/** The share of the screen that is assumed until the area is measured. */
+const ESTIMATE = { width: 0.97, widthBesideProblems: 0.35, height: 0.75 } as const;
+/** Members with problems that are set apart leave room for the others. */
+const APART_FONT_UNITS = 1.5;
+/** The space between the two groups. */
+const GAP_UNITS = 0.3;
+
+type WallMembersProps = { board: ClusterDashboard; isBesideProblems: boolean };
+
+/** Fills its area with member tiles. If they have no room for a status, those that need one come first. */
+export function WallMembers({ board, isBesideProblems }: WallMembersProps) {
+  const { snapshot } = board.view;
+  const { area: screen, unitPx, show } = useWallDisplay();
+  const { ref, size } = useSize();
+  if (snapshot.members.length === 0) {
+    const none = `${productName(snapshot.cluster)} lists no members.`;
+    return (
+      <p className="text-soft">{isMemberListCurrent(snapshot, board.nowMs) ? none : 'No member data yet.'}</p>
+    );
+  }
+  const members = wallMembers(board);
+  if (members.length === 0) return null;
+
+  const widthShare = isBesideProblems ? ESTIMATE.widthBesideProblems : ESTIMATE.width;
+  const width = (size?.widthPx ?? screen.widthPx * widthShare) / unitPx;
+  const height = (size?.heightPx ?? screen.heightPx * ESTIMATE.height) / unitPx;
+  const names = snapshot.members.map(({ server_name }) => server_name);
+  const nameEm = longestNameEm(names);
+  const hasNumbers = members.some(({ running, usage }) => running.length + usage.length > 0);
+  const forms = hasNumbers && show.includes('numbers') ? FORMS.withNumbers : FORMS.withoutNumbers;
+  const grid = tileGrid(members.length, nameEm, { width, height }, forms);
+  const apart = grid.shows === 'name' || grid.shown < members.length ? membersWithProblems(members) : [];
+  const others = members.filter((member) => !apart.includes(member));
+
+  const apartArea = { width, height: others.length === 0 ? height : height - GAP_UNITS - REST_UNITS };
+  const apartGrid = tileGrid(apart.length, nameEm, apartArea, FORMS.labeled, APART_FONT_UNITS);
+  const apartHeight = Math.min(
+    apartArea.height,
+    apartGrid.rows * apartGrid.heightEm * apartGrid.fontUnits +
+      (apartGrid.shown < apart.length ? REST_UNITS : 0),
+  );
+  const othersArea = { width, height: height - apartHeight - GAP_UNITS };
+  return (
+    <div ref={ref} style={{ gap: `${GAP_UNITS}em` }} className="flex min-h-0 min-w-0 flex-[37] flex-col">
+      {apart.length > 0 && (
+        <Tiles
+          label="Members with problems"
+          members={apart}
+          grid={apartGrid}
+          names={names}
+          grow={apartHeight}
+        />
+      )}
+      {others.length > 0 && (
+        <Tiles
+          label="Members"
+          members={others}
+          grid={apart.length === 0 ? grid : tileGrid(others.length, nameEm, othersArea, FORMS.unlabeled)}
+          names={names}
+          grow={othersArea.height}
+        />
+      )}
+    </div>
+  );
+}
+
+type TilesProps = {
+  label: string;
+  members: readonly WallMember[];
+  grid: TileGrid;
+  /** The names of all members, including those without a tile here. */
+  names: readonly string[];
+  /** The height, relative to that of the other group. */
+  grow: number;
+};
+
+function Tiles({ label, members, grid, names, grow }: TilesProps) {
+  const { shows, columns, rows, widthEm, heightEm, nameRoomEm, shown } = grid;
+  const shorten = nameShortener(names, nameRoomEm);
+  const rest = members.slice(shown);
+  const more = `and ${formatCount(rest.length)} more`;
+  const [word, ...otherWords] = new Set(rest.map(({ status }) => status.at(-1)));
+  return (
+    <div style={{ flex: `${Math.max(1, grow)} 1 0` }} className="flex min-h-0 flex-col">
+      <div style={{ containerType: 'size' }} className="relative flex-1">
+        <ul
+          aria-label={label}
+          data-form={shows}
+          hidden={shown === 0}
+          style={{
+            // Container units also size the text of a server-rendered page correctly.
+            fontSize: `min(100cqw / ${columns * widthEm}, 100cqh / ${rows * heightEm}, ${MAX_FONT_UNITS}em)`,
+            gap: shows === 'name' ? '0.15em' : '0.3em',
+            gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))`,
+            gridTemplateRows: `repeat(${rows}, minmax(0, 1fr))`,
+          }}
+          className="absolute inset-0 grid"
+        >
+          {members.slice(0, shown).map((member) => (
+            <WallTile key={member.name} member={member} shortName={shorten(member.name)} form={grid} />
+          ))}
+        </ul>
+      </div>
+      {rest.length > 0 && (
+        <p className="wall-small pt-[0.2em] text-soft">
+          <FittingText texts={[otherWords.length === 0 ? `${more}: ${word}` : more, more]} />
+        </p>
+      )}
+    </div>
+  );
+}

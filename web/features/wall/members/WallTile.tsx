@@ -1,0 +1,41 @@
+import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
+import { FittingText } from '../text/FittingText.tsx';
+import type { TileForm } from './wall-grid.ts';
+import type { MemberShape, WallMember } from './wall-members.ts';
+
+type WallTileProps = { member: WallMember; shortName: string; form: TileForm };
+
+/** A member's name and running count, above its memory and storage or any status that needs words. */
+export function WallTile({ member, shortName, form: { shows, secondaryEm } }: WallTileProps) {
+  const { name, icon, status, isCalm, running, usage } = member;
+  const secondary = { fontSize: `${secondaryEm}em` };
+  const showsUsage = shows === 'numbers' && isCalm && usage.length > 0;
+  return (
+    <li
+      aria-label={`${name}: ${status[0]}`}
+      className={`flex min-w-0 flex-col justify-center gap-[0.15em] overflow-hidden rounded-md px-[0.45em] ${tileClasses(icon)}`}
+    >
+      <p className="flex items-center gap-[0.3em]">
+        <StatusShape {...icon} className="size-[0.8em]" />
+        <FittingText texts={[shortName]} className="font-semibold" />
+        {shows === 'numbers' && running.length > 0 && (
+          <span style={secondary} className="flex flex-[1_0_5em] justify-end overflow-hidden text-soft">
+            <FittingText plain texts={[...running, '']} className="text-right" />
+          </span>
+        )}
+      </p>
+      {shows !== 'name' && (
+        <p style={secondary} className={isCalm || icon.past ? 'text-soft' : 'font-medium text-tone'}>
+          <FittingText texts={showsUsage ? usage : status} />
+        </p>
+      )}
+    </li>
+  );
+}
+
+function tileClasses({ shape, past }: MemberShape): string {
+  // A last known status never stands out more than a current one.
+  if (past || shape === 'unknown') return 'tone-unknown border border-dashed border-edge bg-surface';
+  if (shape === 'online') return 'tone-online border border-line bg-surface';
+  return `${TONES[shape]} border-2 border-(--glow) ${shape === 'offline' ? 'loud' : 'tint-tone [--tint:14%]'}`;
+}

@@ -1,0 +1,125 @@
+/** Builds the content of the member tiles. */
+import { isLimitedToProjects } from '~domain/access/grant.ts';
+import { areInstancesLive, isReadingFresh } from '~domain/freshness.ts';
+import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
+import { type MemberConclusion, conclusionOf } from '~domain/members/conclusion.ts';
+import { type StatusShapeKind, productName, shapeOf } from '~domain/members/member-status.ts';
+import { memoryShare, share } from '~domain/resources/usage.ts';
+import { formatDuration } from '~domain/text/duration.ts';
+import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
+import { compareNatural } from '../../../lib/text/natural.ts';
+import { formatCount, formatShare } from '../../../lib/text/units.ts';
+import { splitAtNames } from '../../../lib/text/untrusted-text.ts';
+
+/** A status icon. `past` marks a last known status, which is drawn without color. */
+export type MemberShape = { shape: StatusShapeKind; past: boolean };
+
+/** Each list has alternative texts, from longest to shortest. */
+type TileStatus = {
+  icon: MemberShape;
+  status: string[];
+  /** Whether the member is online and its status has nothing to add. */
+  isCalm: boolean;
+};
+
+/** `running` and `usage` are empty unless they are current. */
+export type WallMember = TileStatus & { name: string; running: string[]; usage: string[] };
+
+type Board = Pick<ClusterDashboard, 'view' | 'briefing' | 'stale' | 'nowMs'>;
+
+/** A last known Online status is drawn as unknown. */
+export const toMemberShape = (shape: StatusShapeKind, past: boolean): MemberShape => ({
+  shape: past && shape === 'online' ? 'unknown' : shape,
+  past,
+});
+
+/** Returns the members by name, without those that the headline already names as down. */
+export function wallMembers(board: Board): WallMember[] {
+  const { view, briefing, stale, nowMs } = board;
+  const { snapshot } = view;
+  const { title = '', members = [] } = briefing[0] ?? {};
+  const stated = new Set(splitAtNames(title, members).flatMap(({ name, text }) => (name ? text : [])));
+  return snapshot.members
+    .toSorted((a, b) => compareNatural(a.server_name, b.server_name))
+    .flatMap((member) => {
+      const { server_name: name } = member;
+      const status = stale ? lastKnownStatus(member, snapshot) : currentStatus(member, board);
+      const { shape, past } = status.icon;
+      if (shape === 'offline' && !past && stated.has(name)) return [];
+      const isLive = !past && shape !== 'unknown' && unreachableSinceMs(member) === null;
+      return {
+        ...status,
+        name,
+        running: isLive ? runningLabels(member, snapshot, nowMs) : [],
+        usage: isLive ? usageLabels(member, snapshot, nowMs) : [],
+      };
+    });
+}
+
+function currentStatus(member: Member, { view: { snapshot, flapping }, nowMs }: Board): TileStatus {
+  const conclusion = conclusionOf(member, snapshot, nowMs);
+  const { word, shape, note } = conclusion;
+  const flaps = flapping.find((each) => each.member === member.server_name);
+  if (flaps === undefined) {
+    const isCalm = shape === 'online' && note === null;
+    const status = isCalm ? [word] : statusLabels(conclusion, snapshot, nowMs);
+    return { icon: { shape, past: false }, status, isCalm };
+  }
+  const count = `flapped ${flaps.times}x`;
+  return {
+    icon: { shape: shape === 'online' ? 'attention' : shape, past: false },
+    status: [`${word}, ${count}`, shape === 'online' ? count : word],
+    isCalm: false,
+  };
+}
+
+function statusLabels(
+  { word, since, note }: MemberConclusion,
+  { cluster }: ClusterSnapshot,
+  nowMs: number,
+): string[] {
+  // From a distance, "LXD reports Online" on a dead member's tile would be read as its status.
+  if (note !== null && !note.startsWith(productName(cluster))) return [`${word} ${note}`, word];
+  return since?.witnessed ? [`${word} for ${formatDuration(nowMs - since.atMs)}`, word] : [word];
+}
+
+function lastKnownStatus(member: Member, snapshot: ClusterSnapshot): TileStatus {
+  const last = conclusionOf(member, snapshot, snapshot.observedAtMs);
+  // If the whole cluster stopped responding, only its last member list says anything about a member.
+  const { word, shape } =
+    last.shape === 'unknown' ? { word: member.status, shape: shapeOf(member.status) } : last;
+  return { icon: toMemberShape(shape, true), status: [`was ${word}`], isCalm: false };
+}
+
+function runningLabels({ vitals: { instances } }: Member, frame: ClusterSnapshot, nowMs: number): string[] {
+  if (instances === null || instances.unknown !== undefined) return [];
+  if (!areInstancesLive(frame.rings.instances, nowMs)) return [];
+  const { running, error } = instances;
+  const label = `${formatCount(running)} running`;
+  if (error > 0) return [`${label}, ${formatCount(error)} in error`, `${formatCount(error)} in error`];
+  // Instances may be running in projects that Rollcall cannot read.
+  return running === 0 && isLimitedToProjects(frame.trust.grant) ? [] : [label];
+}
+
+function usageLabels({ vitals }: Member, { rings: slowPolls }: ClusterSnapshot, nowMs: number): string[] {
+  const memory = isReadingFresh(vitals.resourcesAtMs, slowPolls.resources, nowMs)
+    ? memoryShare(vitals)
+    : null;
+  const pool = isReadingFresh(vitals.poolsAtMs, slowPolls.pools, nowMs) ? vitals.fullestPool : null;
+  const storage = pool === null ? null : share(pool.usedBytes, pool.totalBytes);
+  if (memory === null && storage === null) return [];
+  const labelWith = (memoryName: string, storageName: string): string =>
+    [
+      ...(memory === null ? [] : [`${memoryName} ${formatShare(memory)}`]),
+      ...(storage === null ? [] : [`${storageName} ${formatShare(storage)}`]),
+    ].join(' · ');
+  return [labelWith('memory', 'storage'), labelWith('mem', 'disk')];
+}
+
+/** Worst first. The other shapes can be read without a label. */
+const LABELED_SHAPES: readonly StatusShapeKind[] = ['offline', 'attention', 'evacuated'];
+
+/** Returns the members that have or had a problem, worst first. */
+export const membersWithProblems = (members: readonly WallMember[]): WallMember[] =>
+  LABELED_SHAPES.flatMap((shape) => members.filter(({ icon }) => icon.shape === shape));

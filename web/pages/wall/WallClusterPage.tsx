@@ -1,9 +1,0 @@
-import { useParams } from 'react-router';
-import { useFollow } from '../../api/live-context.tsx';
-import { WallDashboard } from './dashboard/WallDashboard.tsx';
-
-export function WallClusterPage() {
-  const { cluster = '' } = useParams();
-  useFollow(cluster);
-  return <WallDashboard cluster={cluster} />;
-}
