@@ -4,7 +4,6 @@ import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
 import {
   endOf,
   formatLength,
-  isMemberOutage,
   isReported,
   knownDuration,
   knownUntil,
@@ -20,6 +19,7 @@ import type { InstanceGroup } from '../../core/wire/account.ts';
 import type { ProblemSubject } from '../../core/wire/incident.ts';
 import type { ProblemRecord } from '../../core/wire/problem.ts';
 import type { AffectedInstance, ReviewBar, ReviewLane } from '../../core/wire/review.ts';
+import { isMemberOutage } from '../../core/domain/problems/record.ts';
 
 /** `problems` are those of the incident, and `records` all that were recorded during it. */
 type LaneSources = {

@@ -1,12 +1,13 @@
 /** Describes the start and the end of each problem, for the log of a review. */
 import { needsRestore } from '../../core/domain/account/next-step.ts';
 import { clauseOf, predicateOf } from '../../core/domain/problems/describe.ts';
-import { endOf, isMemberOutage, isRetrospective, overlaps } from '../../core/domain/problems/interval.ts';
+import { endOf, isRetrospective, overlaps } from '../../core/domain/problems/interval.ts';
 import { type Predicate, did, is, textParam, was } from '../../core/domain/problems/kind.ts';
 import { describeOutcome } from '../../core/domain/problems/outcomes.ts';
 import { SECOND_MS } from '../../core/domain/time.ts';
 import type { ProblemRecord } from '../../core/wire/problem.ts';
 import type { ProblemTransition } from '../../core/wire/review.ts';
+import { isMemberOutage } from '../../core/domain/problems/record.ts';
 
 type Edge = Omit<ProblemTransition, 'text' | 'problems'> & { problem: ProblemRecord; predicate: Predicate };
 

@@ -1,6 +1,5 @@
 /** Connects the states of the instances to the polls and the publisher. */
 import { isWatched } from '../../domain/instances/instance-watch.ts';
-import { deriveInstanceFindings } from '../transitions/instance-findings.ts';
 import {
   type InstanceStates,
   type WantedReading,
@@ -8,7 +7,6 @@ import {
 } from '../transitions/instance-tracker.ts';
 import { type Clock, isWithin } from '../../util/clock.ts';
 import type { MonitoringConfig } from '../../config/config.ts';
-import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
@@ -39,18 +37,16 @@ export type InstanceMonitorDeps = {
   operations: Operations;
   polls(): Pick<ClusterPolls, 'readInstance' | 'refreshUnknown' | 'instancesRequestedAtMs'>;
   monitoring?: (() => MonitoringConfig | undefined) | undefined;
-  dismissed?: (() => ReadonlyMap<string, string | null>) | undefined;
   publishWithin(ms: number): void;
   clock: Clock;
   signal: AbortSignal;
 };
 
-export type InstanceMonitor = Pick<InstanceStates, 'startupOf'> & {
+export type InstanceMonitor = {
+  states: InstanceStates;
   onEvent(event: LifecycleEvent): void;
   /** Updates which instances are Unknown. Call it before the instances are counted. */
   markUnknown(snapshot: ClusterSnapshot): ClusterSnapshot;
-  /** Returns the snapshot with `instanceProblems`. */
-  apply(snapshot: ClusterSnapshot): ObservedSnapshot;
 };
 
 export function createInstanceMonitor(deps: InstanceMonitorDeps): InstanceMonitor {
@@ -140,7 +136,7 @@ export function createInstanceMonitor(deps: InstanceMonitorDeps): InstanceMonito
 
   return {
     onEvent: (event) => states.onEvent(event, clock.nowMs()),
-    startupOf: states.startupOf,
+    states,
     markUnknown(snapshot) {
       // Until the first member list arrives, the members are those from history.
       if (snapshot.parts.members.status === 'pending') return snapshot;
@@ -150,13 +146,5 @@ export function createInstanceMonitor(deps: InstanceMonitorDeps): InstanceMonito
       else recover(outdated);
       return snapshot;
     },
-    apply: deriveInstanceFindings({
-      first,
-      states,
-      instances,
-      watch,
-      dismissed: () => deps.dismissed?.() ?? new Map(),
-      lastOomKillAtMs: details.usage.lastOomKillAtMs,
-    }),
   };
 }

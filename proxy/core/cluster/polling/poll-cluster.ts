@@ -12,9 +12,7 @@ import { createCurrentSnapshot } from '../state/current-snapshot.ts';
 import { createMaintenanceTracker } from '../state/maintenance-tracker.ts';
 import { createMemberConditions } from '../state/member-conditions.ts';
 import type { MemberDetails } from '../state/member-details.ts';
-import { trackDisruptions } from '../transitions/disruptions.ts';
 import { createOperations } from '../state/operations.ts';
-import { batchReboots } from '../transitions/reboot-batches.ts';
 import type { PolledClusterInfo } from '../state/snapshot.ts';
 import { createAvailabilityPoll } from './availability-poll.ts';
 import { startClusterPolls, withDeniedLists } from './cluster-polls.ts';
@@ -47,6 +45,7 @@ import { createCephSensor } from '../sensors/ceph-sensor.ts';
 import { createPollSensor } from '../sensors/poll-sensor.ts';
 import { createPoolSensor } from '../sensors/pool-sensor.ts';
 import { createPollFailures } from './poll-failures.ts';
+import { createConclusion } from '../conclude.ts';
 
 export type ClusterPollingDeps = {
   cluster: PolledClusterInfo;
@@ -159,7 +158,6 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     refreshInstances: () => clusterPolls.refreshInstancesNow(),
   });
 
-  // Every pass over a snapshot, in order. Each may use the results of those above it.
   const publisher: SnapshotPublisher = createSnapshotPublisher({
     ...shared,
     observe: [
@@ -172,30 +170,27 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       (polled) => withDeniedLists(polled, listPoll.extensions(), now()),
       details.mergeInto,
     ],
-    conclude: [
-      (observed) =>
-        maintenance.apply({
-          snapshot: observed,
-          runs: deps.runs?.() ?? [],
-          instances: details.instances.list(),
-          instancesRequestedAtMs: clusterPolls.instancesRequestedAtMs(),
-        }),
-      conditions.apply,
-      trackDisruptions({
-        first: deps.first,
-        wasKilled: deps.wasKilled ?? false,
-        serverOf: details.serverOf,
-        startupOf: instanceMonitor.startupOf,
-        dismissed: () => deps.dismissed?.() ?? new Map(),
-      }),
-      instanceMonitor.apply,
-      batchReboots(deps.first, details.instances.records),
-      availabilityPoll.markUnchecked,
-      (observed, received) => {
-        inspectionPoll.onPublish(observed, received);
-        return { ...observed, readings: readSensors(sensors, observed, deps.monitoring?.()) };
-      },
-    ],
+    conclude: createConclusion({
+      first: deps.first,
+      wasKilled: deps.wasKilled ?? false,
+      maintenance,
+      runs: () => deps.runs?.() ?? [],
+      instances: details.instances,
+      instancesRequestedAtMs: () => clusterPolls.instancesRequestedAtMs(),
+      states: instanceMonitor.states,
+      serverOf: details.serverOf,
+      watch: () => deps.monitoring?.()?.watch,
+      dismissed: () => deps.dismissed?.() ?? new Map(),
+      lastOomKillAtMs: details.usage.lastOomKillAtMs,
+      conditions: conditions.apply,
+      readings: [
+        availabilityPoll.markUnchecked,
+        (observed, received) => {
+          inspectionPoll.onPublish(observed, received);
+          return { ...observed, readings: readSensors(sensors, observed, deps.monitoring?.()) };
+        },
+      ],
+    }),
     attribute: maintenance.attribute,
     onPublish(published, received) {
       deps.publish(published, received);

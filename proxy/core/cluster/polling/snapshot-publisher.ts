@@ -37,8 +37,8 @@ export type SnapshotPublisherDeps = {
   details: MemberDetails;
   /** Their result becomes the unpublished snapshot, so that the polls see it too. */
   observe: readonly Pass[];
-  /** Their result is only published. */
-  conclude: readonly Pass[];
+  /** Its result is only published. */
+  conclude: Pass;
   /** Adds what the passes have learned to an event. */
   attribute(event: LifecycleEvent): LifecycleEvent;
   onPublish(snapshot: ObservedSnapshot, events: readonly LifecycleEvent[]): void;
@@ -78,10 +78,10 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
     dueAtMs = Number.POSITIVE_INFINITY;
     if (signal.aborted) return;
     hasPublished = true;
-    const run = (passes: readonly Pass[], first: ClusterSnapshot): ObservedSnapshot =>
-      passes.reduce<ObservedSnapshot>((result, pass) => pass(result, pendingEvents), first);
-    current.set(run(deps.observe, current.get()));
-    const snapshot = run(deps.conclude, probeDelay.apply(current.get()));
+    current.set(
+      deps.observe.reduce<ObservedSnapshot>((result, pass) => pass(result, pendingEvents), current.get()),
+    );
+    const snapshot = deps.conclude(probeDelay.apply(current.get()), pendingEvents);
     const events = moves.pass(
       pendingEvents.map(deps.attribute),
       details.instances.list(),

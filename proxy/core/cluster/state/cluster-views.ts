@@ -5,9 +5,9 @@ import { MAX_CHANGES, MAX_EVENTS } from '../../domain/activity/limits.ts';
 import type { ClusterView, Delta } from '../../wire/delta.ts';
 import { deltaOf } from '../../domain/delta.ts';
 import type { LifecycleEvent, RecordedEvent } from '../../wire/event.ts';
-import { type TimedVerdict, diff, timedVerdictOf } from '../../domain/activity/diff.ts';
+import { type TimedVerdict, timedVerdictOf } from '../../domain/activity/diff.ts';
 import { flappingOf } from '../../domain/problems/flapping.ts';
-import { trackProblems } from '../problems/tracker.ts';
+import { judge } from '../conclude.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 
 /**
@@ -130,9 +130,9 @@ export function createClusterViews(lastChangeId = 0): ClusterViews {
       const { key } = incoming.cluster;
       const { view: before, shown, judged: was, tracked } = entryOf(key);
       sizes.set(key, incoming.members.length);
-      const snapshot = trackProblems(tracked, incoming);
-      const is = timedVerdictOf(snapshot);
-      const found = diff(before.snapshot, snapshot, was, is).map((change) => ({ ...change, id: ++changeId }));
+      const judged = judge({ snapshot: before.snapshot, tracked, verdict: was }, incoming);
+      const { snapshot, verdict: is } = judged;
+      const found = judged.changes.map((change) => ({ ...change, id: ++changeId }));
       const newEvents = events.map((event): RecordedEvent => ({ ...event, id: ++eventId }));
       const changes = newestFirst(found, before.changes, MAX_CHANGES);
       const view: ClusterView = {

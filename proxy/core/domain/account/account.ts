@@ -12,8 +12,8 @@ import {
   isInstanceOutage,
 } from './instance-groups.ts';
 import { stepsOf } from './next-step.ts';
-import { compareSeriousness, isMemberOutage } from './seriousness.ts';
-import { DATABASE_KEY } from '../problems/record.ts';
+import { compareSeriousness } from './seriousness.ts';
+import { DATABASE_KEY, isMemberOutage } from '../problems/record.ts';
 
 export type AccountSources = {
   /** The current state of the cluster. Omit it for the past. */

@@ -3,8 +3,8 @@ import type { AccountProblem, InstanceGroup, Span } from '../../wire/account.ts'
 import type { AffectedInstance } from '../../wire/review.ts';
 import { instancesIn, countOf, namesIn } from '../instances/instance-lists.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
-import { isMemberOutage } from './seriousness.ts';
 import { POOL_USERS } from '../resources/pool-users.ts';
+import { isMemberOutage } from '../problems/record.ts';
 
 type State = InstanceGroup['state'];
 

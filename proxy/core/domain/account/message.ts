@@ -10,7 +10,6 @@ import { isOpenSpan } from './account.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { stepsOf } from './next-step.ts';
 import { actorClauses, endClauses, instanceResults, movedClause } from './outcome.ts';
-import { isMemberOutage } from './seriousness.ts';
 import type { Title } from './title.ts';
 import {
   type Alike,
@@ -26,6 +25,7 @@ import {
   topicsOf,
 } from './topics.ts';
 import { timeRange } from '../text/time-range.ts';
+import { isMemberOutage } from '../problems/record.ts';
 
 export type MessageContext = {
   situation: Situation | null;

@@ -7,7 +7,7 @@ import { nameList } from '../problems/phrases.ts';
 import { KINDS } from '../problems/registry.ts';
 import type { Situation } from '../problems/situation.ts';
 import { tally } from './instance-groups.ts';
-import { isMemberOutage } from './seriousness.ts';
+import { isMemberOutage } from '../problems/record.ts';
 
 /**
  * `id` stays the same while the work does, although the advice can change. A step is not due while its problem

@@ -7,7 +7,6 @@ import { type Clause, named, words } from '../text/clause.ts';
 import { isOpenSpan } from './account.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { needsRestore } from './next-step.ts';
-import { isMemberOutage } from './seriousness.ts';
 import {
   clauseOfAlike,
   failureWordOf,
@@ -22,6 +21,7 @@ import {
   pastPredicate,
 } from './topics.ts';
 import { POOL_USERS } from '../resources/pool-users.ts';
+import { isMemberOutage } from '../problems/record.ts';
 
 const MAX_TARGETS = 3;
 

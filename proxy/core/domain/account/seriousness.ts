@@ -1,10 +1,9 @@
 /** Ranks the problems of an incident. */
-import { DATABASE_KEY, LEVEL_RANK, UNREACHABLE_KEY, memberDownKey } from '../problems/record.ts';
+import { DATABASE_KEY, LEVEL_RANK, UNREACHABLE_KEY, isMemberOutage } from '../problems/record.ts';
 import type { Problem, Severity } from '../../wire/incident.ts';
 
 type Ranked = Pick<Problem, 'key' | 'subject' | 'severity' | 'causedBy'>;
 
-export const isMemberOutage = ({ key, subject }: Ranked): boolean => key === memberDownKey(subject.member);
 export const isClusterOutage = ({ key }: Ranked): boolean => key === DATABASE_KEY || key === UNREACHABLE_KEY;
 
 /** Whether no server responds. For a standalone server, that is a problem of its only member. */

@@ -9,7 +9,7 @@ import { isOpenSpan } from './account.ts';
 import { isInstanceOutage } from './instance-groups.ts';
 import { needsRestore } from './next-step.ts';
 import { actorClauses, endClauses, instanceResults } from './outcome.ts';
-import { isClusterOutage, isMemberOutage } from './seriousness.ts';
+import { isClusterOutage } from './seriousness.ts';
 import { clusterOutageOf } from './title.ts';
 import {
   type Alike,
@@ -23,6 +23,7 @@ import {
   pastPredicate,
 } from './topics.ts';
 import { timeRange } from '../text/time-range.ts';
+import { isMemberOutage } from '../problems/record.ts';
 
 export type SummaryContext = {
   /** Called in the order of the text, so that it can state the date once. */

@@ -7,7 +7,7 @@ import { type Clause, named, words } from '../text/clause.ts';
 import { isOpenSpan, longestFirst } from './account.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { needsRestore } from './next-step.ts';
-import { isClusterOutage, isMemberOutage } from './seriousness.ts';
+import { isClusterOutage } from './seriousness.ts';
 import {
   type Alike,
   clauseOfAlike,
@@ -26,6 +26,7 @@ import {
   topicsOf,
 } from './topics.ts';
 import { usersClause } from '../resources/pool-users.ts';
+import { isMemberOutage } from '../problems/record.ts';
 
 /** `keys` are the problems that the title states, so that the text below does not repeat it. */
 export type Title = Clause & { keys: ReadonlySet<string> };

@@ -11,9 +11,10 @@ import { type Clause, named, words } from '../text/clause.ts';
 import { isOpenSpan } from './account.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { needsRestore } from './next-step.ts';
-import { isClusterOutage, isMemberOutage } from './seriousness.ts';
+import { isClusterOutage } from './seriousness.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { SECOND_MS } from '../time.ts';
+import { isMemberOutage } from '../problems/record.ts';
 
 /** Problems that share a clause. */
 export type Alike = readonly [AccountProblem, ...AccountProblem[]];

@@ -1,13 +1,13 @@
 /** Writes the line below the title of a briefing item. */
 import type { Account, AccountProblem } from '../../wire/account.ts';
 import { isInstanceOutage } from '../account/instance-groups.ts';
-import { isMemberOutage } from '../account/seriousness.ts';
 import { isNotResponding, membersOf } from '../account/topics.ts';
 import { DATABASE_STOPPED, votersReachable } from '../database/quorum.ts';
 import { nameList } from '../problems/phrases.ts';
 import type { ReasonGroup } from '../problems/reasons.ts';
 import type { Situation } from '../problems/situation.ts';
 import { paragraph } from '../text/clause.ts';
+import { isMemberOutage } from '../problems/record.ts';
 
 type Host = NonNullable<AccountProblem['host']>;
 

@@ -1,9 +1,8 @@
 /** Explains the elections and vacant votes that follow when a member leaves or returns. */
-import type { ProblemRecord } from '../../wire/problem.ts';
 import { isWorkingOnMember } from '../maintenance/maintenance-run.ts';
 import { MINUTE_MS } from '../time.ts';
 import type { ProblemKind } from './kind.ts';
-import { DATABASE_KEY, UNREACHABLE_KEY, memberDownKey } from './record.ts';
+import { DATABASE_KEY, UNREACHABLE_KEY, isMemberOutage } from './record.ts';
 import type { Situation } from './situation.ts';
 
 /** The cluster needs up to this long to elect a leader, record heartbeats and assign roles. */
@@ -17,15 +16,13 @@ export function isHandoverOfRun({ snapshot, memberNamed, nowMs }: Situation): bo
   return nowMs - Math.max(run.stepSinceMs, member.probe.since.atMs, member.statusSince.atMs) < HANDOVER_MS;
 }
 
-const isMemberOutage = ({ key, code, subject }: ProblemRecord): boolean =>
-  key === memberDownKey(subject.member) || code === 'down-for-maintenance';
-
 /** Finds the latest outage that explains the problem. A vote stays vacant for the whole outage of a member. */
 export const precedingOutage: NonNullable<ProblemKind['causedBy']> = ({ code }, others, nowMs) =>
   [...others.values()]
     .filter((other) => {
       if (nowMs - (other.end?.atMs ?? nowMs) >= HANDOVER_MS) return false;
       if (other.key === DATABASE_KEY || other.key === UNREACHABLE_KEY) return true;
-      return isMemberOutage(other) && (code === 'few-voters' || nowMs - other.seenAtMs < HANDOVER_MS);
+      const isAway = isMemberOutage(other) || other.code === 'down-for-maintenance';
+      return isAway && (code === 'few-voters' || nowMs - other.seenAtMs < HANDOVER_MS);
     })
     .toSorted((a, b) => b.seenAtMs - a.seenAtMs)[0];

@@ -2,7 +2,7 @@
 import type { ProblemRecord } from '../../wire/problem.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { clauseOf, predicateOf } from './describe.ts';
-import { atWorst, memberDownKey } from './record.ts';
+import { atWorst } from './record.ts';
 import { KINDS } from './registry.ts';
 
 export type Timed = Pick<ProblemRecord, 'since' | 'end' | 'lastPresentAtMs'>;
@@ -20,9 +20,6 @@ export const problemsWithin = (
   fromMs: number,
   toMs: number,
 ): ProblemRecord[] => problems.filter((each) => overlaps(each, fromMs, toMs)).map(atWorst);
-
-export const isMemberOutage = ({ key, subject }: ProblemRecord): boolean =>
-  key === memberDownKey(subject.member);
 
 /** Whether the problem was already over when it was recorded. It can lie in a data gap. */
 export const isRetrospective = ({ code }: ProblemRecord): boolean => 'detectPast' in KINDS[code];

@@ -7,6 +7,9 @@ export const DATABASE_KEY = 'cluster/database';
 export const UNREACHABLE_KEY = 'cluster/unreachable';
 export const memberDownKey = (name: string | null): string => `member-down/${name}`;
 
+export const isMemberOutage = ({ key, subject }: Pick<ProblemRecord, 'key' | 'subject'>): boolean =>
+  key === memberDownKey(subject.member);
+
 /** A state that lasts this long is stable. An ended problem stays in the snapshot for this time. */
 export const STABLE_MS = 10 * MINUTE_MS;
 

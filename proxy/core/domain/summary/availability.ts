@@ -10,15 +10,8 @@ import { type TimeInterval, intervalsOf } from './intervals.ts';
 import type { Level } from '../../wire/verdict.ts';
 import { shapeOf } from '../members/member-status.ts';
 import { SAME_CHANGE_MS, namesHiddenBy } from '../database/cut-off.ts';
-import {
-  type Timed,
-  isMemberOutage,
-  isRetrospective,
-  knownUntil,
-  overlaps,
-  problemsWithin,
-} from '../problems/interval.ts';
-import { atWorst } from '../problems/record.ts';
+import { type Timed, isRetrospective, knownUntil, overlaps, problemsWithin } from '../problems/interval.ts';
+import { atWorst, isMemberOutage } from '../problems/record.ts';
 
 /**
  * `unknown` means that no probe result was recorded, or that it proves nothing. `absent` means that the server was not a cluster member

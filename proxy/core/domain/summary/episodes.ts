@@ -6,12 +6,11 @@ import {
   endOf,
   isConsequence,
   isFault,
-  isMemberOutage,
   knownDuration,
   knownUntil,
   overlaps,
 } from '../problems/interval.ts';
-import { LEVEL_RANK, UNREACHABLE_KEY } from '../problems/record.ts';
+import { LEVEL_RANK, UNREACHABLE_KEY, isMemberOutage } from '../problems/record.ts';
 import { CODES } from '../problems/registry.ts';
 import { MINUTE_MS } from '../time.ts';
 import type { Incident, IncidentSummary, Problem } from '../../wire/incident.ts';

@@ -6,9 +6,10 @@ import type { SummaryEntry, SummaryLineKind } from '../../wire/review.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { problemOfChange } from '../activity/problem-changes.ts';
-import { endOf, isMemberOutage, isReported, knownUntil, overlaps, pastClause } from '../problems/interval.ts';
+import { endOf, isReported, knownUntil, overlaps, pastClause } from '../problems/interval.ts';
 import { KINDS } from '../problems/registry.ts';
 import { formatNameList, times, uniqueOf } from './phrases.ts';
+import { isMemberOutage } from '../problems/record.ts';
 
 /** Returns the periods of the instance problems and the unavailable pools and networks. */
 export function periodsOf(

@@ -7,15 +7,10 @@ import { unwrap } from './store-reads.ts';
 import { type MemberImpact, impactOf } from './transitions.ts';
 import { readUnrecordedImpact } from '../compat/unrecorded-impact.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
-import {
-  endOf,
-  isMemberOutage,
-  knownDuration,
-  knownUntil,
-  overlaps,
-} from '../../domain/problems/interval.ts';
+import { endOf, knownDuration, knownUntil, overlaps } from '../../domain/problems/interval.ts';
 import { isFromSensor } from '../../domain/problems/sensor-reading.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
+import { isMemberOutage } from '../../domain/problems/record.ts';
 
 type Past = Pick<HistoryReader, 'instances' | 'transitions'>;
 

@@ -6,9 +6,8 @@ import { MINUTE_MS } from '../../../core/domain/time.ts';
 import type { LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import { accountOfTracked, isSideEffect, toAccountProblem } from './tracked-account.ts';
 import type { EndedProblem } from './tracking.ts';
-import { isMemberOutage } from '../../../core/domain/account/seriousness.ts';
 import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
-import { DATABASE_KEY } from '../../../core/domain/problems/record.ts';
+import { DATABASE_KEY, isMemberOutage } from '../../../core/domain/problems/record.ts';
 
 /** What one channel knows of. `revised` has the problems that have escalated, or begun or ceased to flap. */
 export type ChannelView = {

@@ -1,5 +1,5 @@
 /** Reports the outages that were over when they were recorded, such as a fast reboot, in one notification. */
-import { isClusterOutage, isMemberOutage, worstSeverity } from '../../../core/domain/account/seriousness.ts';
+import { isClusterOutage, worstSeverity } from '../../../core/domain/account/seriousness.ts';
 import { endOf, isFault, isRetrospective, occurrenceId } from '../../../core/domain/problems/interval.ts';
 import { coversReboot } from '../../../core/domain/problems/kinds/reboots.ts';
 import { MINUTE_MS } from '../../../core/domain/time.ts';
@@ -19,7 +19,7 @@ import type { Recipient } from './routing.ts';
 import { type EndedProblem, fromRecord, isPending } from './tracking.ts';
 import { describeAlert, wordPastOutages } from './wording.ts';
 import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
-import { isOpenProblem } from '../../../core/domain/problems/record.ts';
+import { isOpenProblem, isMemberOutage } from '../../../core/domain/problems/record.ts';
 import type { SlowPolls } from '../../../core/wire/snapshot.ts';
 
 /** How long an outage waits for a problem that is about to open an incident, so that they share it. */

@@ -1,10 +1,10 @@
 /** Decides which problems concern a channel, and which are silenced. */
 import type { AlertChannel } from '../../../core/config/config.ts';
-import { isMemberOutage, isTotalOutage } from '../../../core/domain/account/seriousness.ts';
+import { isTotalOutage } from '../../../core/domain/account/seriousness.ts';
 import { instancesIn, namesIn } from '../../../core/domain/instances/instance-lists.ts';
 import { OUTCOMES } from '../../../core/domain/instances/workloads.ts';
 import { workloadKey } from '../../../core/domain/problems/kinds/workload.ts';
-import { memberDownKey } from '../../../core/domain/problems/record.ts';
+import { memberDownKey, isMemberOutage } from '../../../core/domain/problems/record.ts';
 import type { Situation } from '../../../core/domain/problems/situation.ts';
 import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { AlertMessage, Silence } from '../../../core/wire/alerts.ts';

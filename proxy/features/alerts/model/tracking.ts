@@ -1,9 +1,14 @@
 /** Decides when the start and the end of each recorded problem are reported. */
-import { isClusterOutage, isMemberOutage } from '../../../core/domain/account/seriousness.ts';
+import { isClusterOutage } from '../../../core/domain/account/seriousness.ts';
 import { namesIn } from '../../../core/domain/instances/instance-lists.ts';
 import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
 import { isConsequence, isFault } from '../../../core/domain/problems/interval.ts';
-import { LEVEL_RANK, isFlapping, isOpenProblem } from '../../../core/domain/problems/record.ts';
+import {
+  LEVEL_RANK,
+  isFlapping,
+  isOpenProblem,
+  isMemberOutage,
+} from '../../../core/domain/problems/record.ts';
 import { KINDS } from '../../../core/domain/problems/registry.ts';
 import type { Situation } from '../../../core/domain/problems/situation.ts';
 import { HOUR_MS, SECOND_MS } from '../../../core/domain/time.ts';

@@ -1,0 +1,62 @@
+/**
+ * The whole decision about what is wrong, in order: the concluding passes, the problem tracker and the comparison
+ * with the previous snapshot. Polling and the demo both run it.
+ */
+import { type TimedVerdict, diff, timedVerdictOf } from '../domain/activity/diff.ts';
+import type { ObservedSnapshot } from '../domain/instances/instance-evidence.ts';
+import type { ActionRun } from '../wire/action.ts';
+import type { ClusterSnapshot } from '../wire/snapshot.ts';
+import type { Pass } from './polling/snapshot-publisher.ts';
+import { trackProblems } from './problems/tracker.ts';
+import type { MaintenanceTracker } from './state/maintenance-tracker.ts';
+import { type DisruptionsDeps, trackDisruptions } from './transitions/disruptions.ts';
+import { type InstanceFindingsDeps, deriveInstanceFindings } from './transitions/instance-findings.ts';
+import { batchReboots } from './transitions/reboot-batches.ts';
+
+export type ConclusionDeps = Omit<DisruptionsDeps, 'startupOf'> &
+  InstanceFindingsDeps & {
+    maintenance: Pick<MaintenanceTracker, 'apply'>;
+    runs(snapshot: ClusterSnapshot): readonly ActionRun[];
+    instancesRequestedAtMs(): number | null;
+    /** Adds each member's condition. */
+    conditions: Pass;
+    /** Adds what sensors and further requests have measured. */
+    readings: readonly Pass[];
+  };
+
+/** Step 1: says what happened to each member and instance. Each pass may use the results of those above it. */
+export function createConclusion(deps: ConclusionDeps): Pass {
+  const { first, instances, maintenance, states } = deps;
+  const passes: readonly Pass[] = [
+    (snapshot) =>
+      maintenance.apply({
+        snapshot,
+        runs: deps.runs(snapshot),
+        instances: instances.list(),
+        instancesRequestedAtMs: deps.instancesRequestedAtMs(),
+      }),
+    deps.conditions,
+    trackDisruptions({ ...deps, startupOf: states.startupOf }),
+    deriveInstanceFindings(deps),
+    batchReboots(first, instances.records),
+    ...deps.readings,
+  ];
+  return (observed, events) => passes.reduce((snapshot, pass) => pass(snapshot, events), observed);
+}
+
+export type Previous = {
+  snapshot: ClusterSnapshot;
+  /** The snapshot from which the tracker continues. It differs from `snapshot` after a clock jump. */
+  tracked: ClusterSnapshot;
+  verdict: TimedVerdict | null;
+};
+
+/** Steps 2 and 3: turns the conclusions into problems, and lists what has changed. */
+export function judge(
+  previous: Previous,
+  concluded: ObservedSnapshot,
+): { snapshot: ClusterSnapshot; verdict: TimedVerdict | null; changes: ReturnType<typeof diff> } {
+  const snapshot = trackProblems(previous.tracked, concluded);
+  const verdict = timedVerdictOf(snapshot);
+  return { snapshot, verdict, changes: diff(previous.snapshot, snapshot, previous.verdict, verdict) };
+}
