@@ -10,6 +10,8 @@ import { clusterQuery, clustersQuery } from '../core/api/queries.ts';
 import { setLocalZone } from '../lib/time/instant.ts';
 import { parseAt } from '../core/url/at.tsx';
 import { type Appearance, DisplayOverride } from '../core/url/display.tsx';
+import { SlotsContext } from '../core/components/slots.tsx';
+import { SLOTS } from './slots.tsx';
 
 type AppProps = {
   queryClient: QueryClient;
@@ -32,7 +34,9 @@ export function App({ queryClient, sources, display, router, onReady }: AppProps
     <QueryClientProvider client={queryClient}>
       <LiveContext value={sources}>
         <DisplayOverride display={display}>
-          <RouterProvider flushSync={flushSync} router={router} />
+          <SlotsContext value={SLOTS}>
+            <RouterProvider flushSync={flushSync} router={router} />
+          </SlotsContext>
         </DisplayOverride>
       </LiveContext>
     </QueryClientProvider>

@@ -223,13 +223,13 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
       path: 'wall',
       errorElement: <NotLoadedPage />,
       hydrateFallbackElement: <></>,
-      lazy: async () => ({ Component: (await import('../features/wall/WallFrame.tsx')).WallFrame }),
+      lazy: async () => ({ Component: (await import('./frame/WallFrame.tsx')).WallFrame }),
       children: [
         {
           // The error boundary is in the same module as `WallFrame`, so it is available whenever `WallFrame`
           // has loaded.
           lazy: async () => ({
-            ErrorBoundary: (await import('../features/wall/WallFrame.tsx')).WallFailed,
+            ErrorBoundary: (await import('./frame/WallFrame.tsx')).WallFailed,
           }),
           children: [
             {

@@ -6,12 +6,11 @@ import { requestorLabel } from '~domain/activity/operator.ts';
 import { progressShare, subjectLabels } from '../../../lib/activity/progress.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Meter } from '../../../ui/Meter.tsx';
-import { ActionButton } from '../../../features/actions/ActionButton.tsx';
-import { cancelOffer } from '../../../features/actions/offers.ts';
 import { useCanAct } from '../../api/useCanAct.ts';
 import { MemberLink } from '../MemberLink.tsx';
 import { Timestamp } from '../time/Timestamp.tsx';
 import { StatusShape } from '../StatusShape.tsx';
+import { RowTools } from '../slots.tsx';
 
 type OperationListProps = {
   operations: readonly Operation[];
@@ -75,7 +74,7 @@ export function OperationList({ operations, runs, cluster, nowMs, member }: Oper
               )}
               {!isFinal(operation) &&
                 (may_cancel && mayAct ? (
-                  <ActionButton offer={cancelOffer(operation)} />
+                  <RowTools kind="operation" operation={operation} />
                 ) : (
                   <span>{may_cancel ? 'cancelable' : 'not cancelable'}</span>
                 ))}

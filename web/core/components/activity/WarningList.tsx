@@ -5,14 +5,13 @@ import { formatCount } from '../../../lib/text/units.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Icon } from '../../../ui/Icon.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { ActionButton } from '../../../features/actions/ActionButton.tsx';
-import { warningOffers } from '../../../features/actions/offers.ts';
 import { useCanAct } from '../../api/useCanAct.ts';
 import { MemberLink } from '../MemberLink.tsx';
 import { Timestamp } from '../time/Timestamp.tsx';
 import { nameList } from '~domain/problems/phrases.ts';
 import { groupWarnings, memberOfWarning } from '~domain/activity/warning.ts';
 import type { Member } from '~wire/snapshot.ts';
+import { RowTools } from '../slots.tsx';
 
 type WarningListProps = {
   warnings: readonly Warning[];
@@ -120,7 +119,7 @@ function Details({ warning, cluster, nowMs, member }: Omit<WarningItemProps, 'co
           project <UntrustedText text={project} />
         </span>
       )}
-      {mayAct && warningOffers(warning).map((offer) => <ActionButton key={offer.label} offer={offer} />)}
+      {mayAct && <RowTools kind="warning" warning={warning} />}
     </p>
   );
 }

@@ -10,39 +10,29 @@ import { Message } from '../../../ui/Message.tsx';
 import { memberApiPaths } from '../../url/member-paths.ts';
 import { usePaths } from '../../url/paths.ts';
 import { CommandLine } from '../CommandLine.tsx';
-import { ActionButton } from '../../../features/actions/ActionButton.tsx';
-import { startOffer } from '../../../features/actions/offers/instances.ts';
-import { evacuateOrRestoreOffer } from '../../../features/actions/offers/maintenance.ts';
-import type { Offer } from '../../../features/actions/offers/offer.ts';
-import { useCanAct } from '../../api/useCanAct.ts';
 import { useIsOperator } from '../incidents/useIsOperator.ts';
 import type { ClusterDashboard } from '../useDashboard.ts';
 import { HostCommands } from './HostCommands.tsx';
 import { commandsFor, stepCommands } from './problem-commands.ts';
+import { BandStep } from '../slots.tsx';
 
 type NextStepProps = { board: ClusterDashboard; item: BriefingItem };
 
-function useOffer({ board: { view, verdict, nowMs }, item }: NextStepProps): Offer | null {
-  const { snapshot } = view;
-  const action = item.nextStep?.action;
-  if (!useCanAct(snapshot.cluster.key) || !action) return null;
-  const context = { snapshot, verdict, nowMs };
-  if (action.kind === 'start') return startOffer(action.instances, context);
-  const member = snapshot.members.find(({ server_name }) => server_name === action.member);
-  return action.kind === 'restore' && member?.status === 'Evacuated'
-    ? evacuateOrRestoreOffer(member, context)
-    : null;
-}
+type NextStepButtonProps = NextStepProps & { look: 'primary' | 'small' };
 
-export function NextStepButton({ board, item, look }: NextStepProps & { look: 'primary' | 'small' }) {
+export const NextStepButton = (props: NextStepButtonProps) => (
+  <BandStep {...props}>
+    <OwnStepButton {...props} />
+  </BandStep>
+);
+
+function OwnStepButton({ board, item, look }: NextStepButtonProps) {
   const paths = usePaths();
-  const offer = useOffer({ board, item });
   const { snapshot, moment } = board.view;
   const cluster = snapshot.cluster.key;
   const action = item.nextStep?.action;
   const pool = item.subjects?.find(({ kind }) => kind === 'pool');
   const poolHost = item.members[0] ?? snapshot.members[0]?.server_name;
-  if (offer !== null) return <ActionButton offer={offer} look={look} namesTarget />;
   if (moment === null && action?.kind === 'dismiss')
     return <DismissButton cluster={cluster} member={action.member} look={look} />;
   if (moment === null && action?.kind === 'resume')
@@ -61,22 +51,24 @@ export function NextStepButton({ board, item, look }: NextStepProps & { look: 'p
 
 /** Advice expires, so a past time has none. */
 export function NextStepText({ board, item }: NextStepProps) {
-  const offer = useOffer({ board, item });
   const { snapshot, moment } = board.view;
-  if (item.nextStep === null || offer !== null || moment !== null) return null;
+  if (item.nextStep === null || moment !== null) return null;
   const { text, action } = item.nextStep;
   const [host, other] = commandsFor(item, snapshot, board.nowMs).hosts;
   const needsDaemon = host !== undefined && other === undefined && isHostUp(host) && host.cause !== 'booting';
   return (
-    <div className="flex flex-wrap items-end gap-x-6 leading-6">
-      <p className="min-w-0 font-medium">
-        <Message text={text} />
-      </p>
-      {needsDaemon && <HostCommands cluster={snapshot.cluster} diagnosis={host} onlyStart />}
-      {stepCommands(action, snapshot).map((each) => (
-        <CommandLine key={each.description} {...each} isBare />
-      ))}
-    </div>
+    <BandStep board={board} item={item}>
+      {' '}
+      <div className="flex flex-wrap items-end gap-x-6 leading-6">
+        <p className="min-w-0 font-medium">
+          <Message text={text} />
+        </p>
+        {needsDaemon && <HostCommands cluster={snapshot.cluster} diagnosis={host} onlyStart />}
+        {stepCommands(action, snapshot).map((each) => (
+          <CommandLine key={each.description} {...each} isBare />
+        ))}
+      </div>
+    </BandStep>
   );
 }
 

@@ -7,7 +7,6 @@ import type { IncidentSummary } from '~wire/incident.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { usePaths } from '../../url/paths.ts';
-import { AcknowledgeButton } from '../../../features/alerts/components/AcknowledgeButton.tsx';
 import { AcknowledgedBy } from '../incidents/AcknowledgedBy.tsx';
 import { Sentence } from '../Sentence.tsx';
 import { StatusShape } from '../StatusShape.tsx';
@@ -17,6 +16,7 @@ import { AffectedInstances } from './AffectedInstances.tsx';
 import { Evidence } from './Evidence.tsx';
 import { NextStepButton, NextStepText } from './NextStep.tsx';
 import { SilencedBy } from '../incidents/SilencedBy.tsx';
+import { BandIncident } from '../slots.tsx';
 
 /** Further rows are collapsed, to keep the members in view. */
 const MAX_FAULTS = 3;
@@ -142,7 +142,7 @@ function OpenIncident({ incident, stale, nowMs }: OpenIncidentProps) {
           <AcknowledgedBy acknowledgment={acknowledgment} nowMs={nowMs} />
         </p>
       )}
-      <AcknowledgeButton incident={incident} look="secondary" className="font-medium" />
+      <BandIncident incident={incident} />
     </div>
   );
 }

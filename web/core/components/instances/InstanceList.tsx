@@ -19,8 +19,6 @@ import { useAt } from '../../url/at.tsx';
 import { FILTER, toggleStatus } from '../../url/filters.ts';
 import { INSTANCE_SORT, type InstanceColumn } from '../../url/instances.ts';
 import { useParam } from '../../url/param.ts';
-import { ActionsMenu } from '../../../features/actions/ActionsMenu.tsx';
-import { instanceOffers } from '../../../features/actions/offers.ts';
 import { useCanAct } from '../../api/useCanAct.ts';
 import { DocLink } from '../../../ui/DocLink.tsx';
 import { QueryStatusNote } from '../QueryStatusNote.tsx';
@@ -43,6 +41,7 @@ import {
   statusesOf,
   toRows,
 } from './instance-rows.ts';
+import { RowTools } from '../slots.tsx';
 
 type InstanceListProps = {
   query: Pick<UseQueryResult<InstancesResponse>, 'error' | 'data'>;
@@ -139,12 +138,7 @@ export function InstanceList({
               Clear
             </Button>
             <WatchMenu cluster={cluster.key} instances={selected} />
-            {mayAct && (
-              <ActionsMenu
-                about="selected instances"
-                getOffers={(context) => instanceOffers(selected, context, all)}
-              />
-            )}
+            {mayAct && <RowTools kind="instances" selected={selected} all={all} />}
           </>
         )}
       </div>

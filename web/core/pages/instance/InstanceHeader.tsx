@@ -7,12 +7,6 @@ import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { useViewer } from '../../api/live-context.tsx';
-import { ActionButton } from '../../../features/actions/ActionButton.tsx';
-import { ActionsMenu } from '../../../features/actions/ActionsMenu.tsx';
-import { instanceOffers } from '../../../features/actions/offers.ts';
-import { useCanAct } from '../../api/useCanAct.ts';
-import { SilenceButton } from '../../../features/alerts/components/SilenceButton.tsx';
-import { SilenceNote } from '../../../features/alerts/components/SilenceNote.tsx';
 import { InstanceShape } from '../../components/instances/InstanceStatus.tsx';
 import { WatchMenu } from '../../components/instances/WatchMenu.tsx';
 import { quietFailuresOf } from '../../components/instances/quiet-failures.ts';
@@ -29,6 +23,7 @@ import { usePaths } from '../../url/paths.ts';
 import { InstanceState } from './InstanceState.tsx';
 import { OpenProblem } from './OpenProblem.tsx';
 import { shownStatus } from '../../components/instances/instance-rows.ts';
+import { HeaderNote, HeaderTools } from '../../components/slots.tsx';
 
 type InstanceHeaderProps = {
   history: InstanceHistory;
@@ -45,11 +40,10 @@ const STATUS_TONES: ReadonlyMap<string, StatusShapeKind> = new Map([
 /** Shows the instance's name, state, open problem and actions. */
 export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProps) {
   const { project, name, value, part } = history;
-  const { view, verdict, nowMs } = dashboard;
+  const { view, nowMs } = dashboard;
   const { cluster, rings: slowPolls, instanceProblems, problems } = view.snapshot;
   const paths = usePaths();
   const live = useAt() === 'live';
-  const canAct = useCanAct(cluster.key);
   const isOperator = useViewer()?.role !== 'viewer';
   const problem = instanceProblems?.find((each) => each.project === project && each.name === name);
   const quiet = quietFailuresOf(problems).get(instanceId(history)) ?? [];
@@ -58,11 +52,6 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
     dashboard.stale || !areInstancesLive({ ...slowPolls.instances, observedAtMs: part.observedAtMs }, nowMs);
   const status = value === null || stale ? 'Unknown' : shownStatus(value);
   const tone = isDegraded && status !== 'Error' ? 'attention' : (STATUS_TONES.get(status) ?? 'unknown');
-  const offers =
-    canAct && value !== null && !stale
-      ? instanceOffers([value], { snapshot: view.snapshot, verdict, nowMs })
-      : [];
-  const start = offers.find(({ preset }) => preset['change'] === 'start');
   return (
     <SubjectHeader
       label="State"
@@ -103,13 +92,9 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
       }
       actions={
         <>
-          {start !== undefined && <ActionButton offer={start} look="primary" />}
           <CopyButton text={name} label="Copy name" caption="Name" />
           {live && value !== null && <WatchMenu cluster={cluster.key} instances={[history]} />}
-          <SilenceButton cluster={cluster.key} instance={{ project, name }} look="tool" />
-          {canAct && value !== null && (
-            <ActionsMenu about={name} getOffers={(context) => instanceOffers([value], context)} />
-          )}
+          <HeaderTools cluster={cluster.key} instance={{ project, name }} value={value} stale={stale} />
         </>
       }
     >
@@ -130,7 +115,7 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
       {quiet.map((each) => (
         <QuietFailure key={each.key} problem={each} stale={stale} nowMs={nowMs} />
       ))}
-      <SilenceNote cluster={cluster.key} member={value?.location ?? null} instance={{ project, name }} />
+      <HeaderNote cluster={cluster.key} member={value?.location ?? null} instance={{ project, name }} />
     </SubjectHeader>
   );
 }

@@ -1,8 +1,5 @@
 import { Link } from 'react-router';
-import { MemberActions } from '../../../features/actions/MemberActions.tsx';
 import { Band } from '../../components/band/Band.tsx';
-import { SilenceButton } from '../../../features/alerts/components/SilenceButton.tsx';
-import { SilenceNote } from '../../../features/alerts/components/SilenceNote.tsx';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { usePaths } from '../../url/paths.ts';
@@ -10,6 +7,7 @@ import { NeighborLinks } from './NeighborLinks.tsx';
 import { StatusSources } from './StatusSources.tsx';
 import { memberBriefing } from './member-briefing.ts';
 import { useMember } from './member-context.tsx';
+import { HeaderNote, HeaderTools } from '../../components/slots.tsx';
 
 /** Shows the member's name and actions, and the band with its problems. */
 export function MemberHeader() {
@@ -34,12 +32,11 @@ export function MemberHeader() {
         <div className="flex flex-wrap items-center gap-2">
           <CopyButton text={name} label="Copy name" caption="Name" />
           <CopyButton text={url} label="Copy URL" caption="URL" />
-          <SilenceButton cluster={cluster} member={name} look="tool" />
-          <MemberActions member={name} />
+          <HeaderTools cluster={cluster} member={name} />
         </div>
       </div>
       <Band board={board} {...memberBriefing(member, board)} member={name} evidence={<StatusSources />} />
-      <SilenceNote cluster={cluster} member={name} />
+      <HeaderNote cluster={cluster} member={name} />
     </>
   );
 }

@@ -3,7 +3,6 @@ import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { Quorum } from '~wire/verdict.ts';
 import { type DomainLossEffect, type VoterSpread, voterSpread } from '~domain/database/voter-spread.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
-import { GroupActions } from '../../../features/actions/MemberActions.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { formatCount } from '../../../lib/text/units.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
@@ -12,6 +11,7 @@ import { useStableValue } from '../../../ui/useStableValue.ts';
 import type { Arrangement } from '../../url/overview.ts';
 import { MemberChip } from './MemberChip.tsx';
 import { type MemberGroup, membersByDomain, membersByGroup } from './member-groups.ts';
+import { RowTools } from '../../components/slots.tsx';
 
 type MemberGroupsProps = {
   snapshot: ClusterSnapshot;
@@ -116,7 +116,7 @@ function LaneHeader({ lane, quorum, group }: LaneHeaderProps) {
         <h3 className="one-line font-semibold">
           {name === null ? 'Ungrouped' : <UntrustedText text={name} />}
         </h3>
-        {group !== null && <GroupActions group={group} />}
+        {group !== null && <RowTools kind="group" name={group} />}
       </div>
       <p className="text-sm text-soft">
         {countPrefix}

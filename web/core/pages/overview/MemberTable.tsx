@@ -4,13 +4,13 @@ import { totalInstances } from '~domain/instances/instance.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { statusStripsQuery } from '../../api/status-strips.ts';
-import { LazyActions } from '../../../features/actions/LazyActions.tsx';
 import type { Sort } from '../../../lib/rows.ts';
 import { LongTable } from '../../../ui/LongTable.tsx';
 import { useAt } from '../../url/at.tsx';
 import { type Column, SORT } from '../../url/overview.ts';
 import { columnDefsFor, nameOf } from './member-columns.tsx';
 import { type MemberRow, toRow } from './member-rows.ts';
+import { RowTools } from '../../components/slots.tsx';
 
 type MemberTableProps = {
   snapshot: ClusterSnapshot;
@@ -69,4 +69,4 @@ export function MemberTable({ snapshot, members, changes, columns, sort, onSort,
 const rowClassOf = ({ changed, unreachable }: MemberRow): string =>
   `compact-row ${changed ? 'just-changed' : ''} ${unreachable ? 'down-row' : ''}`;
 
-const actionsCell = (row: MemberRow): ReactNode => <LazyActions member={nameOf(row)} />;
+const actionsCell = (row: MemberRow): ReactNode => <RowTools kind="member" name={nameOf(row)} />;

@@ -5,7 +5,6 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { reportedStatusOf, probeStatusOf, productName } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
-import { LazyActions } from '../../../features/actions/LazyActions.tsx';
 import { TextFilter } from '../../components/TextFilter.tsx';
 import { isInAccessNotice } from '../../../lib/access/access-topics.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
@@ -32,6 +31,7 @@ import { MemberTable } from './MemberTable.tsx';
 import { StatusFilter } from './StatusFilter.tsx';
 import { COLUMN_SOURCES, emptyColumns, pollOf } from './member-empty-columns.ts';
 import { visibleMembers } from './member-rows.ts';
+import { RowTools } from '../../components/slots.tsx';
 
 /** Load the menus lazily so that they do not delay the member rows. */
 const SortMenu = lazy(async () => ({ default: (await import('./SortMenu.tsx')).SortMenu }));
@@ -103,7 +103,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
               <SortMenu columns={columns} sort={sort} onChange={setSort} />
             </Suspense>
           )}
-          <LazyActions />
+          <RowTools kind="cluster" />
         </div>
       </Popover>
       <div className="flex items-center gap-x-3 max-md:hidden">
@@ -112,7 +112,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
             <ColumnsMenu snapshot={snapshot} nowMs={nowMs} columns={columns} onChange={setColumns} />
           </Suspense>
         )}
-        <LazyActions />
+        <RowTools kind="cluster" />
       </div>
     </div>
   );

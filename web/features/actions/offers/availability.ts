@@ -2,7 +2,6 @@
 import { describeAction, memberOfAction, partsOfAction } from '~domain/activity/action.ts';
 import { runningMaintenance } from '~domain/maintenance/maintenance.ts';
 import { isFinal } from '~domain/activity/operation.ts';
-import { reportedStatusOf, probeStatusOf } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { maintenanceOperations } from './maintenance-history.ts';
@@ -33,21 +32,4 @@ export function whyMemberBusy(member: Member, snapshot: ClusterSnapshot): string
     maintenanceOperations(name, snapshot).find(({ operation }) => !isFinal(operation))?.kind;
   if (running === undefined) return null;
   return `${name} is being ${running === 'evacuate' ? 'evacuated' : 'restored'}.`;
-}
-
-/**
- * Returns a message if the member is unreachable. Use it for actions that the member's own daemon performs,
- * such as an evacuation.
- */
-export function whyMemberUnreachable(
-  member: Member,
-  snapshot: ClusterSnapshot,
-  nowMs: number,
-): string | null {
-  const { shape, word } = reportedStatusOf(member, snapshot, nowMs);
-  const requirement = 'This action runs on the member itself.';
-  if (probeStatusOf(member.probe, snapshot, nowMs).state === 'silent')
-    return `${member.server_name} is not responding. ${requirement}`;
-  if (shape === 'online' || shape === 'evacuated') return null;
-  return `The status of ${member.server_name} is ${word}. ${requirement}`;
 }

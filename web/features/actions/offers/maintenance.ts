@@ -2,9 +2,10 @@
 import { isEvacuationIncomplete } from '~domain/maintenance/maintenance.ts';
 import { rulesFor } from '~domain/placement/rules.ts';
 import type { Member } from '~wire/snapshot.ts';
-import { whyClusterReadOnly, whyMemberBusy, whyMemberUnreachable } from './availability.ts';
+import { whyClusterReadOnly, whyMemberBusy } from './availability.ts';
 import { type EvacuationMode, lastMaintenance } from './maintenance-history.ts';
 import type { Field, FieldOption, Offer, OfferContext } from './offer.ts';
+import { whyMemberUnreachable } from '../../../lib/status/why-unreachable.ts';
 
 const MODES: readonly (FieldOption & { value: EvacuationMode })[] = [
   { value: 'auto', label: 'Auto', description: 'Use each instance’s cluster.evacuate setting.' },

@@ -3,11 +3,11 @@ import { reportedStatusOf } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { actionsQuery } from '../../../api/cluster-actions.ts';
 import { CommandLine } from '../../../components/CommandLine.tsx';
-import { whyNotItself } from '../../../../features/actions/offers.ts';
 import { commandsOf } from '../../../../lib/cli.ts';
 import { Message } from '../../../../ui/Message.tsx';
 import { Panel } from '../../../../ui/Panel.tsx';
 import { useMember } from '../member-context.tsx';
+import { whyMemberUnreachable } from '../../../../lib/status/why-unreachable.ts';
 
 /** Lists copyable CLI commands that apply to the member in its current state. */
 export function Commands() {
@@ -25,7 +25,7 @@ export function Commands() {
   return (
     <Panel title="Commands" count={product === 'incus' ? 'incus' : 'lxc'}>
       <div className="flex flex-col gap-2.5 px-5 py-3">
-        {whyNotItself(member, snapshot, nowMs) === null && (
+        {whyMemberUnreachable(member, snapshot, nowMs) === null && (
           <>
             {isClustered && word === 'Online' && (
               <CommandLine

@@ -1,7 +1,7 @@
 /** Reduces the recorded problems of a subject to one state at a time. */
 import { namesHiddenBy } from '~domain/database/cut-off.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
-import { endOf, isMemberOutage, isRetrospective, knownUntil } from '~domain/problems/interval.ts';
+import { endOf, isRetrospective, knownUntil } from '~domain/problems/interval.ts';
 import { KINDS } from '~domain/problems/registry.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import {
@@ -12,6 +12,7 @@ import {
   statusKind,
 } from '../../../../core/components/lanes/member-lanes.ts';
 import { type Bounds, type ValueInterval, indexAt } from '../../../../lib/time/intervals.ts';
+import { isMemberOutage } from '~domain/problems/record.ts';
 
 /** A state without a shape is not drawn. */
 type LaneState = { shape: StatusShapeKind | null; label: string };

@@ -3,20 +3,20 @@ import { Link, Outlet, useParams, useSearchParams } from 'react-router';
 import { captureDisplayToken } from '../../core/api/display-token.ts';
 import { useConnection, useStream, useViewer } from '../../core/api/live-context.tsx';
 import { LOAD_RETRY_MS, useReloadAfter } from '../../core/api/reload.ts';
-import { useRenewSession } from './api/renew-session.ts';
+import { useRenewSession } from '../../features/wall/api/renew-session.ts';
 import { LoginNotice } from '../../core/components/frame/LoginNotice.tsx';
-import { Shortcuts } from '../../app/frame/Shortcuts.tsx';
+import { Shortcuts } from './Shortcuts.tsx';
 import { ClusterProvider } from '../../core/components/useCluster.tsx';
 import { DisplayOverride } from '../../core/url/display.tsx';
 import { usePaths } from '../../core/url/paths.ts';
 import { type SettingProblem, parseWallSettings } from '../../core/url/wall-settings.ts';
-import { WallSound } from './sound/WallSound.tsx';
-import { WallScreen } from './screen/WallScreen.tsx';
-import { WallUpdate } from './recovery/WallUpdate.tsx';
-import { useIdle } from './screen/useIdle.ts';
-import './wall.css';
+import { WallSound } from '../../features/wall/sound/WallSound.tsx';
+import { WallScreen } from '../../features/wall/screen/WallScreen.tsx';
+import { WallUpdate } from '../../features/wall/recovery/WallUpdate.tsx';
+import { useIdle } from '../../features/wall/screen/useIdle.ts';
+import '../../features/wall/wall.css';
 
-export { WallFailed } from './recovery/WallFailed.tsx';
+export { WallFailed } from '../../features/wall/recovery/WallFailed.tsx';
 
 /** Full-screen layout without controls, configured by URL parameters. Keyboard shortcuts still work. */
 export function WallFrame() {

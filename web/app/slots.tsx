@@ -1,0 +1,34 @@
+/** What the features add to the core's pages. The code is loaded on first use. */
+import { type ComponentType, lazy } from 'react';
+import type { Slots } from '../core/components/slots.tsx';
+import { Suspense } from '../ui/Suspense.tsx';
+
+function onDemand<Props extends object>(load: () => Promise<ComponentType<Props>>): ComponentType<Props> {
+  const Loaded: ComponentType<Props> = lazy(async () => ({ default: await load() }));
+  return (props) => (
+    <Suspense>
+      <Loaded {...props} />
+    </Suspense>
+  );
+}
+
+const actions = () => import('../features/actions/slots.tsx');
+const alerts = () => import('../features/alerts/slots.tsx');
+
+const HeaderActions = onDemand(async () => (await actions()).HeaderActions);
+const HeaderSilence = onDemand(async () => (await alerts()).HeaderSilence);
+
+export const SLOTS: Slots = {
+  BandStep: onDemand(async () => (await actions()).StepAction),
+  BandIncident: onDemand(async () => (await alerts()).BandAcknowledge),
+  HeaderTools: (props) => (
+    <>
+      <HeaderSilence {...props} />
+      <HeaderActions {...props} />
+    </>
+  ),
+  HeaderNote: onDemand(
+    async () => (await import('../features/alerts/components/SilenceNote.tsx')).SilenceNote,
+  ),
+  RowTools: onDemand(async () => (await actions()).RowActions),
+};

@@ -1,0 +1,67 @@
+/** The places in the core's pages that features can fill. `web/app/slots.tsx` fills them. */
+import {
+  type ComponentProps,
+  type ComponentType,
+  type ElementType,
+  type ReactNode,
+  createContext,
+  use,
+} from 'react';
+import type { BriefingItem } from '~wire/briefing.ts';
+import type { IncidentSummary } from '~wire/incident.ts';
+import type { InstanceRef } from '~wire/instance-problem.ts';
+import type { Instance } from '~wire/instance.ts';
+import type { Operation } from '~wire/operation.ts';
+import type { Warning } from '~wire/warning.ts';
+import type { ClusterDashboard } from './useDashboard.ts';
+
+/** Replaces `children` if the user can take the item's next step in Rollcall. Without `look`, it only hides them. */
+export type StepProps = {
+  board: ClusterDashboard;
+  item: BriefingItem;
+  look?: 'primary' | 'small';
+  children: ReactNode;
+};
+
+export type HeaderProps = { cluster: string } & (
+  | { member: string; instance?: undefined }
+  | { instance: InstanceRef; value: Instance | null; stale: boolean }
+);
+
+export type RowProps =
+  | { kind: 'cluster' }
+  | { kind: 'member' | 'group'; name: string }
+  | { kind: 'instances'; selected: readonly Instance[]; all: readonly Instance[] }
+  | { kind: 'operation'; operation: Operation }
+  | { kind: 'warning'; warning: Warning };
+
+export type Slots = {
+  BandStep: ComponentType<StepProps>;
+  BandIncident: ComponentType<{ incident: IncidentSummary }>;
+  HeaderTools: ComponentType<HeaderProps>;
+  HeaderNote: ComponentType<{ cluster: string; member: string | null; instance?: InstanceRef }>;
+  RowTools: ComponentType<RowProps>;
+};
+
+const Empty = () => null;
+
+export const SlotsContext = createContext<Slots>({
+  BandStep: ({ children }) => children,
+  BandIncident: Empty,
+  HeaderTools: Empty,
+  HeaderNote: Empty,
+  RowTools: Empty,
+});
+
+function slot<Name extends keyof Slots>(name: Name): (props: ComponentProps<Slots[Name]>) => ReactNode {
+  return function Slot(props) {
+    const Filling: ElementType = use(SlotsContext)[name];
+    return <Filling {...props} />;
+  };
+}
+
+export const BandStep = slot('BandStep');
+export const BandIncident = slot('BandIncident');
+export const HeaderTools = slot('HeaderTools');
+export const HeaderNote = slot('HeaderNote');
+export const RowTools = slot('RowTools');
