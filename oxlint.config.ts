@@ -2,14 +2,10 @@ import { posix } from 'node:path';
 import { defineConfig, type OxlintOverride } from 'oxlint';
 import type { Boundary } from './bin/check/lint-plugin.ts';
 
-/** The layers of `proxy/`, from top to bottom. A layer may import only the layers below it. `main.ts` is above all of them. */
-const PROXY_LAYERS = [
+/** The layers of `proxy/core/`, from top to bottom. A layer may import only the layers below it. */
+const CORE_LAYERS = [
   'cli',
-  'app',
-  'demo',
-  'sim',
-  'features',
-  'actions',
+  'routes',
   'http',
   'peers',
   'cluster',
@@ -23,28 +19,47 @@ const PROXY_LAYERS = [
   'util',
 ];
 
-function proxyImports(layer: string): string[] {
-  const below = PROXY_LAYERS.slice(PROXY_LAYERS.indexOf(layer) + 1);
-  // The simulator shares no code with the client that it tests.
-  if (layer === 'sim') return ['util'];
+function coreImports(layer: string): string[] {
+  const below = CORE_LAYERS.slice(CORE_LAYERS.indexOf(layer) + 1);
   // These layers also run in the browser.
-  if (layer === 'domain' || layer === 'wire') return below.filter((name) => name !== 'util');
-  return below;
+  return layer === 'domain' || layer === 'wire' ? below.filter((name) => name !== 'util') : below;
 }
 
-/** The siblings that each folder may import. A new folder cannot be imported until it is listed. Tests are exempt. */
-const ALLOWED_IMPORTS: Record<string, Record<string, string[]>> = {
+/** The other features that a feature may import. `boundaries.test.ts` rejects a cycle. */
+export const FEATURE_USES: Record<'proxy' | 'web', Record<string, string[]>> = {
+  proxy: { demo: ['alerts', '../sim'], maintenance: ['actions'], resilience: ['actions'], setup: ['alerts'] },
   web: {
-    pages: ['components', 'ui', 'url', 'api', 'lib'],
-    components: ['ui', 'url', 'api', 'lib'],
-    api: ['url', 'lib'],
-    url: ['lib'],
-    ui: ['lib'],
-    lib: [],
+    alerts: ['actions', 'notes'],
+    maintenance: ['actions', 'resilience'],
+    resilience: ['actions'],
+    review: ['maintenance', 'notes'],
   },
-  proxy: Object.fromEntries(PROXY_LAYERS.map((layer) => [layer, proxyImports(layer)])),
+};
+
+const featureImports = (side: 'proxy' | 'web', shared: string[]): Record<string, string[]> =>
+  Object.fromEntries(Object.entries(FEATURE_USES[side]).map(([name, uses]) => [name, [...uses, ...shared]]));
+
+const WEB_BASE = ['../ui', '../lib'];
+
+/**
+ * The paths that each folder may import, relative to its parent. A later entry replaces an earlier one for the same
+ * file. Tests are exempt.
+ */
+const ALLOWED_IMPORTS: Record<string, Record<string, string[]>> = {
+  web: { features: ['core', 'ui', 'lib'], ui: ['lib'], lib: [] },
+  'web/core': {
+    pages: ['components', 'url', 'api', ...WEB_BASE],
+    components: ['url', 'api', ...WEB_BASE],
+    api: ['url', '../lib'],
+    url: ['../lib'],
+  },
+  'web/features': featureImports('web', ['../core', ...WEB_BASE]),
+  // The simulator shares no code with the client that it tests.
+  proxy: { app: ['core', 'features', 'sim'], features: ['core'], sim: ['core/util'] },
+  'proxy/core': Object.fromEntries(CORE_LAYERS.map((layer) => [layer, coreImports(layer)])),
+  'proxy/features': featureImports('proxy', ['../core']),
   // Stored rows must stay readable in all later versions. A snapshot test guards the schemas that they share.
-  'proxy/history': { stored: ['../wire'] },
+  'proxy/core/history': { stored: ['../wire'] },
   e2e: { specs: ['fixtures', 'fixtures.ts'] },
 };
 
@@ -56,7 +71,7 @@ const boundaries = Object.entries(ALLOWED_IMPORTS).flatMap(([parent, folders]) =
     const boundary: Boundary = {
       folder,
       allowed: siblings.map((sibling) => posix.join(parent, sibling)),
-      isolatesSubfolders: folder === 'proxy/features',
+      isolatesSubfolders: name === 'features',
     };
     return {
       files: [`${folder}/**`],
@@ -80,12 +95,18 @@ const NO_NODE: Restriction = {
 const WEB: Restriction[] = [
   {
     group: ['**/proxy/**', '**/e2e/**', '**/bench/**'],
-    message: 'The web app may import proxy code only through ~wire/* and ~domain/*.',
+    message: 'The web app may import proxy code only through ~wire/*, ~domain/* and ~features/*.',
   },
   NO_NODE,
 ];
+const NO_FEATURE: Restriction = { group: ['~features/**'], message: 'The core must not import a feature.' };
+const NO_SERVER_CODE: Restriction = {
+  group: ['~features/*/*.ts', '~features/*/*/**', '!~features/*/{wire,rules}/**'],
+  message: 'The browser may import only the wire and rules folders of a feature.',
+};
+const NO_PAGE: Restriction = { group: ['**/*Page.tsx'], message: 'Only the routes import a page.' };
 const PROXY: Restriction = {
-  group: ['**/web/**', '**/e2e/**', '**/bench/**', '~wire/*', '~domain/*'],
+  group: ['**/web/**', '**/e2e/**', '**/bench/**', '~wire/*', '~domain/*', '~features/**'],
   message: 'The proxy must not import from web, e2e or bench, or use the aliases of the web app.',
 };
 
@@ -105,32 +126,31 @@ function restrict(files: string, excludeFiles: string[], patterns: Restriction[]
 
 /** Only the last entry that matches a file applies, so a folder repeats the restrictions of its parent. */
 const restrictions = [
-  restrict('web/**', CROSS_BOUNDARY_FILES, WEB),
+  restrict('web/**', CROSS_BOUNDARY_FILES, [...WEB, NO_SERVER_CODE]),
+  restrict('web/{core,lib}/**', TESTS, [...WEB, NO_FEATURE]),
   restrict('web/ui/**', TESTS, [
     ...WEB,
     {
-      group: ['~wire/*', '~domain/*', '@tanstack/react-query'],
+      group: ['~wire/*', '~domain/*', '~features/**', '@tanstack/react-query'],
       message: 'UI primitives are independent of LXD and the query cache.',
     },
   ]),
-  restrict('web/pages/**', TESTS, [
-    ...WEB,
-    { group: ['**/*Page.tsx'], message: 'Only the routes import a page.' },
-  ]),
+  restrict('web/core/pages/**', TESTS, [...WEB, NO_FEATURE, NO_PAGE]),
+  restrict('web/features/**', TESTS, [...WEB, NO_SERVER_CODE, NO_PAGE]),
   restrict('proxy/**', CROSS_BOUNDARY_FILES, [PROXY]),
-  restrict('proxy/{app,features,actions,http,cluster,auth}/**', TESTS, [
+  restrict('proxy/{app,features,core/routes,core/http,core/cluster,core/auth}/**', TESTS, [
     PROXY,
     { group: ['**/history/sqlite.ts', '**/history/postgres.ts'], message: 'Only main.ts selects the store.' },
   ]),
-  restrict('proxy/wire/**', TESTS, [
+  restrict('proxy/{core,features/*}/wire/**', TESTS, [
     PROXY,
     NO_NODE,
     { group: ['zod'], message: 'The browser loads these schemas, so use the smaller zod/mini.' },
   ]),
-  restrict('proxy/domain/**', TESTS, [
+  restrict('proxy/{core/domain,features/*/rules}/**', TESTS, [
     PROXY,
     NO_NODE,
-    { group: ['zod', 'zod/mini'], message: 'Schemas belong in proxy/wire.' },
+    { group: ['zod', 'zod/mini'], message: 'Schemas belong in a wire folder.' },
   ]),
   restrict(
     'e2e/**',
@@ -143,7 +163,8 @@ const restrictions = [
       // A negated pattern exempts an import from all other groups, so this group repeats them.
       group: [
         '**/proxy/**',
-        '!**/proxy/wire/**',
+        '!**/proxy/core/wire/**',
+        '!**/proxy/features/*/wire/**',
         '~domain/*',
         '**/web/**',
         ...GLOBAL_RESTRICTIONS.flatMap(({ group }) => group),
