@@ -75,7 +75,11 @@ export function withConditions(
       (each) => startOf(each) - GRACE_MS.stop <= fromMs && fromMs < each.untilMs,
     );
     // It was presumed down with its host, and later found to have run all along.
-    if (own?.record.state.is === 'running' && own.record.state.result === 'keptRunning')
+    if (
+      own?.diagnosis === undefined &&
+      own?.record.state.is === 'running' &&
+      own.record.state.result === 'keptRunning'
+    )
       return { ...span, condition: 'unknown' };
     if (downWithHost && !(own?.record.by?.kind === 'outage' && own.record.by.downSince)) {
       const lost: InstanceSpan = {
