@@ -18,6 +18,7 @@ import type { StoreFailure, SamplesQuery, SampleRow, Page, ParsedRows, ListQuery
 import type { PlacementFact } from './stored/placement.ts';
 import type { Occurrence, OccurrenceKind } from '../wire/occurrence.ts';
 import type { RecordedChange, ChangeKind } from '../wire/change.ts';
+import type { TrendRange } from '../domain/trend-ranges.ts';
 
 type ReadResult<T> = Promise<Result<T, StoreFailure>>;
 
@@ -61,7 +62,7 @@ export type HistoryReader = InstanceReader & {
   /** Returns the member's metrics for the range that ends at `atMs`. */
   series(member: string, range: SeriesRange, atMs: number): ReadResult<Series | undefined>;
   /** Returns the usage of the day before `atMs`, relative to the capacity that `members` have. */
-  trends(members: readonly Member[], atMs: number): ReadResult<Trends>;
+  trends(members: readonly Member[], atMs: number, range?: TrendRange): ReadResult<Trends>;
   statusHistory(
     fromMs: number,
     toMs: number,
@@ -74,7 +75,7 @@ export type HistoryReader = InstanceReader & {
    */
   problems(fromMs: number, toMs: number, recordedByMs: number): ReadResult<ProblemRecord[]>;
   /** Returns the disruptions of members and the interruptions of instances, as they were recorded by `toMs`. */
-  transitions(fromMs: number, toMs: number): ReadResult<Transitions>;
+  transitions(fromMs: number, toMs: number, kinds?: ('instance-state' | 'member')[]): ReadResult<Transitions>;
   changes(
     query: RangeQuery & { kinds?: readonly ChangeKind[] | undefined },
   ): ReadResult<Page<RecordedChange> & ParsedRows<RecordedChange>>;

@@ -60,8 +60,6 @@ export const InstanceSpan = z.object({
 });
 export type InstanceSpan = z.infer<typeof InstanceSpan>;
 
-export const MAX_SPAN_INSTANCES = 100;
-
 /** Response to `GET /api/clusters/:cluster/instance-spans`. */
 export const InstanceSpans = z.object({
   fromMs: z.number(),

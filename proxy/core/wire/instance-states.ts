@@ -12,3 +12,4 @@ const InstanceState = z.pick(Instance, {
 });
 
 export const InstanceStates = z.extend(InstancesResponse, { value: z.nullable(z.array(InstanceState)) });
+export type InstanceStates = z.infer<typeof InstanceStates>;

@@ -17,6 +17,8 @@ import type { Report } from './report-data.ts';
 
 export type ExportData = Pick<Report, 'rangeHistory' | 'cut' | 'start' | 'end' | 'findings' | 'incident'>;
 
+export const ABANDONED: StoreFailure = { kind: 'failed', message: 'the client has left' };
+
 export async function collectExportData(
   { key, history }: Pick<Cluster, 'key' | 'history'>,
   store: HistoryStore,
@@ -24,12 +26,14 @@ export async function collectExportData(
   nowMs: number,
   incident: IncidentResponse | null = null,
   situation: Situation | null = null,
+  isAbandoned: () => boolean = () => false,
 ): Promise<Result<ExportData, StoreFailure>> {
   const { fromMs, toMs } = range;
   const read = await history.statusHistory(fromMs, toMs, nowMs);
   if (!read.ok) return read;
   const statusHistory = read.value;
   if (statusHistory === undefined) return err(NO_HISTORY);
+  if (isAbandoned()) return err(ABANDONED);
   return catchStoreErrors(async () => {
     const { cut, ...lists } = await readLists({ key, history }, store, { fromMs, toMs });
     const notes = await unwrap(store.notes(key, fromMs, toMs, false));

@@ -1,6 +1,6 @@
 /** Reads the facts for a report's opening paragraph: trigger, impact, recovery and access. */
 import { isLimitedToProjects } from '../../core/domain/access/grant.ts';
-import { accountOfEpisode } from '../../core/domain/account/recorded.ts';
+import { accountOfEpisode, listsInstances } from '../../core/domain/account/recorded.ts';
 import { endOf, isReported, problemsWithin } from '../../core/domain/problems/interval.ts';
 import type { Situation } from '../../core/domain/problems/situation.ts';
 import { type Episode, episodeOfIncident, episodesOf } from '../../core/domain/summary/episodes.ts';
@@ -16,6 +16,7 @@ import type { AffectedInstance, ReviewResponse } from '../../core/wire/review.ts
 import type { StatusHistory } from '../../core/wire/series.ts';
 import { readPreceding } from './preceding.ts';
 import { isMemberOutage } from '../../core/domain/problems/record.ts';
+import { flatMapInTurns } from '../../core/util/take-turns.ts';
 
 export type Findings = {
   /** Worst first. */
@@ -71,9 +72,10 @@ export async function investigate(
     ...(await readProblemImpact(past, incident === null ? records.filter(isReported) : [])),
   ];
   const first = worst?.problems[0];
-  const accounts = episodes.map((each) =>
-    accountOfEpisode(each, records, each === worst ? ofWorst : [], situation),
-  );
+  const lists = records.filter(listsInstances);
+  const accounts = await flatMapInTurns(episodes, (each) => [
+    accountOfEpisode(each, lists, each === worst ? ofWorst : [], situation),
+  ]);
   // A member without instances has no workload whose record would show its reboot.
   if (worst && accounts[0]) {
     const hosts = impacts.flatMap(({ member, hostRebooted }) => (hostRebooted === true ? member : []));
@@ -87,7 +89,7 @@ export async function investigate(
     accounts,
     instances: distinctInstances(affected),
     interruptions: hasOutage
-      ? (await unwrap(past.transitions(range.fromMs, recordedByMs))).interruptions
+      ? (await unwrap(past.transitions(range.fromMs, recordedByMs, ['instance-state']))).interruptions
       : [],
     preceding: first?.since.witnessed === true ? await readPreceding(past, first) : null,
     ...(await readAccess(

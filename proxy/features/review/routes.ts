@@ -16,7 +16,7 @@ import { ApiError } from '../../core/wire/api.ts';
 import { ExportResponse } from './wire/export.ts';
 import type { IncidentResponse } from '../../core/wire/incident.ts';
 import { ReviewResponse } from '../../core/wire/review.ts';
-import { collectExportData } from './collect.ts';
+import { ABANDONED, collectExportData } from './collect.ts';
 import { resolveTimeZone } from '../../core/util/time-zone.ts';
 import { type Format, WRITERS, toReviewResponse } from './formats.ts';
 import { readClusterIncident } from './read-incident.ts';
@@ -123,8 +123,18 @@ async function loadReport(
   const { range, incident } = scope.value;
   const { snapshot } = view();
   const situation = incident?.endedAtMs === null ? situationOf(snapshot, nowMs) : null;
-  const collected = await collectExportData(cluster.value, deps.store, range, nowMs, incident, situation);
+  const isAbandoned = (): boolean => request.socket.destroyed;
+  const collected = await collectExportData(
+    cluster.value,
+    deps.store,
+    range,
+    nowMs,
+    incident,
+    situation,
+    isAbandoned,
+  );
   if (!collected.ok) return err({ status: 503, body: historyUnavailable(collected.error) });
+  if (isAbandoned()) return err({ status: 503, body: historyUnavailable(ABANDONED) });
   return ok({
     ...range,
     ...collected.value,

@@ -53,11 +53,10 @@ export function accountOfEpisode(
   const members = new Set(episode.problems.map(({ subject }) => subject.member));
   const lists = records.filter(
     (each) =>
+      overlaps(each, episode.since.atMs, endOf(episode)) &&
       listsInstances(each) &&
       (each.code === 'workload-down' || !keys.has(each.key)) &&
-      (keys.has(each.causedBy ?? '') ||
-        (each.code === 'workload-down' && members.has(each.subject.member))) &&
-      overlaps(each, episode.since.atMs, endOf(episode)),
+      (keys.has(each.causedBy ?? '') || (each.code === 'workload-down' && members.has(each.subject.member))),
   );
   // An incident can list a workload that the history no longer has.
   const replaced = new Set(lists.map(({ key }) => key));

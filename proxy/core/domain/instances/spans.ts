@@ -11,6 +11,9 @@ export type InstanceOutage = Pick<InstanceSpan, 'fromMs' | 'toMs' | 'member' | '
   isLowerBound: boolean;
 };
 
+/** The limit of one request for spans. */
+export const MAX_SPAN_INSTANCES = 100;
+
 const lengthOf = ({ fromMs, toMs }: Pick<InstanceSpan, 'fromMs' | 'toMs'>): number => toMs - fromMs;
 
 /** The first reading after an event takes a moment, which leaves no real doubt. */

@@ -5,7 +5,7 @@ import { MINUTE_MS } from '../../domain/time.ts';
 import type { Result } from '../../util/result.ts';
 import type { RecordedEvent } from '../../wire/event.ts';
 import type { DataGap } from '../../wire/history-point.ts';
-import { MAX_INSTANCE_EVENTS, MAX_SPAN_INSTANCES } from '../../wire/instance-history.ts';
+import { MAX_INSTANCE_EVENTS } from '../../wire/instance-history.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import { withoutPlacement } from '../../wire/placement.ts';
 import { decodeFacts } from './decode.ts';
@@ -22,6 +22,7 @@ import type { UnreadableRow } from '../stored/read.ts';
 import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
 import { type NamedPeriod, namedPeriods } from './instance-names.ts';
 import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
+import { MAX_SPAN_INSTANCES } from '../../domain/instances/spans.ts';
 
 /** Instances of other projects can have the same name, so one page may not be enough. */
 const EVENT_PAGES = { size: 1000, max: 10 };

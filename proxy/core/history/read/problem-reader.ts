@@ -15,6 +15,7 @@ import { unwrap } from './store-reads.ts';
 import type { Fact, HistoryStore } from '../store.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
 import { unrecordedProblems } from '../compat/unrecorded-problems.ts';
+import { flatMapInTurns } from '../../util/take-turns.ts';
 
 /** Ends a problem whose record stops at `atMs` without an end. */
 const cutOff = (problem: ProblemRecord, afterMs: number, atMs: number): ProblemRecord => ({
@@ -23,18 +24,14 @@ const cutOff = (problem: ProblemRecord, afterMs: number, atMs: number): ProblemR
 });
 
 /** Returns the last version of each occurrence. `facts` are sorted by name and time. */
-function lastVersions(facts: readonly Fact[], unreadable: UnreadableRow[]): ProblemRecord[] {
-  const occurrences = new Map<string, ProblemRecord>();
-  for (const [index, fact] of facts.entries()) {
+async function lastVersions(facts: readonly Fact[], unreadable: UnreadableRow[]): Promise<ProblemRecord[]> {
+  const versions = await flatMapInTurns(facts, (fact, index) => {
     const problem = fact.value === null ? undefined : readRow(KnownProblem, fact, unreadable);
-    if (problem === undefined) continue;
+    if (problem === undefined) return [];
     const next = facts[index + 1];
-    occurrences.set(
-      occurrenceId(problem),
-      next?.name === fact.name ? cutOff(problem, fact.fromMs, next.fromMs) : problem,
-    );
-  }
-  return [...occurrences.values()];
+    return [next?.name === fact.name ? cutOff(problem, fact.fromMs, next.fromMs) : problem];
+  });
+  return [...new Map(versions.map((each) => [occurrenceId(each), each])).values()];
 }
 
 type ProblemReaderDeps = {
@@ -97,7 +94,7 @@ export function createProblemReader({ store, cluster, lanes, snapshotAt }: Probl
   return async ({ fromMs, toMs, nowMs, firstMs, recordedByMs }, unreadable) => {
     if (firstMs === null) return [];
     if (recordedFromMs === Infinity) recordedFromMs = await findFirstRecord(firstMs, nowMs);
-    const recorded = lastVersions(
+    const recorded = await lastVersions(
       await unwrap(store.over(cluster, ['problem'], fromMs, recordedByMs + 1)),
       unreadable,
     );

@@ -278,9 +278,9 @@ export function createHistoryReader({
         const rows = await unwrap(store.samples({ cluster, members: [member], ...stepsOf(range, atMs) }));
         return seriesOf(range, atMs, rows, totals);
       }),
-    trends: (members, atMs) =>
+    trends: (members, atMs, name) =>
       read(async (unreadable) => {
-        const [range, capacities] = [trendRange(atMs), capacitiesOf(members)];
+        const [range, capacities] = [trendRange(atMs, name), capacitiesOf(members)];
         const metrics = [...new Set([...capacities.values()].flatMap((each) => [...each.keys()]))];
         const [last, samples, facts] = await Promise.all([
           unwrap(store.last(cluster)),
@@ -288,19 +288,16 @@ export function createHistoryReader({
           unwrap(store.over(cluster, ['counts', 'rings', 'watch'], range.fromMs, range.toMs)),
         ]);
         const gaps = [...dataGapsOf(facts, unreadable), ...(last === null ? [] : trailingGap(last.atMs))];
-        return trendsOf({ fromMs: range.fromMs, capacities, samples, facts, gaps }, unreadable);
+        return trendsOf({ ...range, capacities, samples, facts, gaps }, unreadable);
       }),
     problems: (fromMs, toMs, recordedByMs) =>
       read(async (unreadable) => {
         const firstMs = (await unwrap(store.last(cluster)))?.firstMs ?? null;
         return readProblems({ fromMs, toMs, nowMs: now(), firstMs, recordedByMs }, unreadable);
       }),
-    transitions: (fromMs, toMs) =>
+    transitions: (fromMs, toMs, kinds = ['instance-state', 'member']) =>
       read(async (unreadable) =>
-        transitionsOf(
-          await unwrap(store.over(cluster, ['instance-state', 'member'], fromMs, toMs + 1)),
-          unreadable,
-        ),
+        transitionsOf(await unwrap(store.over(cluster, kinds, fromMs, toMs + 1)), unreadable),
       ),
     statusHistory: (fromMs, toMs, nowMs, member) =>
       read(async (unreadable) => {

@@ -9,6 +9,7 @@ import type { Fact } from '../store.ts';
 import { MemberFact } from '../stored/member.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
 import { InstanceStateFact } from '../stored/transitions.ts';
+import { flatMapInTurns } from '../../util/take-turns.ts';
 
 /** One interruption of an instance. */
 export type Interruption = {
@@ -44,14 +45,17 @@ export type Transitions = {
   members: { fromMs: number; member: MemberFact }[];
 };
 
-export const transitionsOf = (facts: readonly Fact[], unreadable: UnreadableRow[]): Transitions => ({
+export const transitionsOf = async (
+  facts: readonly Fact[],
+  unreadable: UnreadableRow[],
+): Promise<Transitions> => ({
   interruptions: interruptionsOf(
     facts.filter(({ kind }) => kind === 'instance-state'),
     unreadable,
   ),
-  members: facts.flatMap((fact) => {
+  members: await flatMapInTurns(facts, (fact) => {
     const member = fact.kind === 'member' && fact.value !== null && readRow(MemberFact, fact, unreadable);
-    return member ? { fromMs: fact.fromMs, member } : [];
+    return member ? [{ fromMs: fact.fromMs, member }] : [];
   }),
 });
 

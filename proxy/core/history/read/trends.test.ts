@@ -13,7 +13,7 @@ const capacities = capacitiesOf([
   online('a', [], { vitals: vitals({ cpuThreads: 2, fullestPool }) }),
   online('b', [], { vitals: vitals({ cpuThreads: 8, fullestPool }) }),
 ]);
-const NOTHING = { fromMs, capacities, samples: [], facts: [], gaps: [] };
+const NOTHING = { fromMs, toMs, stepMs, capacities, samples: [], facts: [], gaps: [] };
 
 function sample(member: string, metric: Metric, step: number, value: number): SampleRow {
   const stored = toStoredValue(metric, value);
@@ -72,4 +72,10 @@ it('counts running instances only while they were observed', () => {
   const { runningInstances } = trendsOf({ ...NOTHING, facts, gaps }, []);
   expect(runningInstances.slice(0, 7)).toEqual([5, 4, null, 3, null, 3, null]);
   expect(runningInstances.at(-1)).toBeNull();
+});
+
+it('has a step for each minute of a short range', () => {
+  const range = trendRange(NOW_MS, '15m');
+  const samples = [{ ...sample('a', 'load1', 0, 1), atMs: range.toMs - range.stepMs }];
+  expect(trendsOf({ ...NOTHING, ...range, samples }, []).load).toEqual([...Array(14).fill(null), 0.5]);
 });

@@ -1,7 +1,6 @@
 /** Combines the history of all members into the trends of the overview. */
 import { type Metric, fromStoredValue, poolMetric } from '../../domain/resources/metrics.ts';
 import { poolSpacesOf } from '../../domain/resources/pools.ts';
-import { DAY_MS, MINUTE_MS } from '../../domain/time.ts';
 import type { DataGap } from '../../wire/history-point.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import type { Trends } from '../../wire/trends.ts';
@@ -9,14 +8,14 @@ import type { Fact, SampleRow } from '../store.ts';
 import { SlowPollsFact } from '../stored/cluster.ts';
 import { CountsFact } from '../stored/member.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
+import { TREND_RANGES, type TrendRange } from '../../domain/trend-ranges.ts';
 
-/** The lowest stored resolution, which is the cheapest to read. */
-const STEP_MS = 15 * MINUTE_MS;
-const STEPS = DAY_MS / STEP_MS;
+type Steps = { fromMs: number; toMs: number; stepMs: number };
 
-export function trendRange(atMs: number): { fromMs: number; toMs: number; stepMs: number } {
-  const toMs = atMs - (atMs % STEP_MS);
-  return { fromMs: toMs - DAY_MS, toMs, stepMs: STEP_MS };
+export function trendRange(atMs: number, range: TrendRange = '24h'): Steps {
+  const { lengthMs, stepMs } = TREND_RANGES[range];
+  const toMs = atMs - (atMs % stepMs);
+  return { fromMs: toMs - lengthMs, toMs, stepMs };
 }
 
 /** What 100% of each sampled metric is, by member. */
@@ -37,13 +36,13 @@ export const capacitiesOf = (members: readonly Member[]): Capacities =>
 /** One fraction per step. A step with nothing below the line has no data. */
 type Fractions = { above: number; below: number }[];
 
-const noFractions = (): Fractions => Array.from({ length: STEPS }, () => ({ above: 0, below: 0 }));
+const noFractions = ({ fromMs, toMs, stepMs }: Steps): Fractions =>
+  Array.from({ length: (toMs - fromMs) / stepMs }, () => ({ above: 0, below: 0 }));
 
 const columnOf = (fractions: Fractions): (number | null)[] =>
   fractions.map(({ above, below }) => (below === 0 ? null : Number((above / below).toFixed(3))));
 
-type TrendSources = {
-  fromMs: number;
+type TrendSources = Steps & {
   capacities: Capacities;
   samples: readonly SampleRow[];
   /** The instance counts and the status of their poll. */
@@ -53,11 +52,11 @@ type TrendSources = {
 
 /** Each step covers the members that have a sample in it. */
 export function trendsOf(sources: TrendSources, unreadable: UnreadableRow[]): Trends {
-  const { fromMs, capacities, samples } = sources;
-  const [load, memory, pool] = [noFractions(), noFractions(), noFractions()];
+  const { fromMs, stepMs, capacities, samples } = sources;
+  const [load, memory, pool] = [noFractions(sources), noFractions(sources), noFractions(sources)];
   for (const { member, metric, atMs, sum, count } of samples) {
     const fractions = metric === 'load1' ? load : metric === 'memoryUsed' ? memory : pool;
-    const step = fractions[(atMs - fromMs) / STEP_MS];
+    const step = fractions[(atMs - fromMs) / stepMs];
     const capacity = capacities.get(member)?.get(metric) ?? 0;
     if (step === undefined || capacity === 0 || count === 0) continue;
     const used = fromStoredValue(metric, sum / count);
@@ -71,7 +70,7 @@ export function trendsOf(sources: TrendSources, unreadable: UnreadableRow[]): Tr
   }
   return {
     fromMs,
-    stepMs: STEP_MS,
+    stepMs,
     load: columnOf(load),
     memory: columnOf(memory),
     fullestPool: columnOf(pool),
@@ -80,7 +79,8 @@ export function trendsOf(sources: TrendSources, unreadable: UnreadableRow[]): Tr
 }
 
 /** Weights each count by the time for which it was observed. */
-function runningInstances({ fromMs, facts, gaps }: TrendSources, unreadable: UnreadableRow[]): Fractions {
+function runningInstances(sources: TrendSources, unreadable: UnreadableRow[]): Fractions {
+  const { fromMs, stepMs, facts, gaps } = sources;
   const byMember = new Map<string, number>();
   let [running, openGaps, isListFresh] = [0, 0, false];
   const apply = (fact: Fact): void => {
@@ -93,18 +93,18 @@ function runningInstances({ fromMs, facts, gaps }: TrendSources, unreadable: Unr
       byMember.set(fact.name, count);
     }
   };
-  const fractions = noFractions();
+  const fractions = noFractions(sources);
   const events = [
     ...facts.map((fact) => ({ atMs: fact.fromMs, run: () => apply(fact) })),
     ...gaps.flatMap((gap) => [
       { atMs: gap.fromMs, run: () => void (openGaps += 1) },
       { atMs: gap.toMs ?? Infinity, run: () => void (openGaps -= 1) },
     ]),
-    ...fractions.map((_, index) => ({ atMs: fromMs + (index + 1) * STEP_MS, run: () => {} })),
+    ...fractions.map((_, index) => ({ atMs: fromMs + (index + 1) * stepMs, run: () => {} })),
   ].toSorted((a, b) => a.atMs - b.atMs);
   let sinceMs = fromMs;
   for (const { atMs, run } of events) {
-    const step = fractions[Math.floor((sinceMs - fromMs) / STEP_MS)];
+    const step = fractions[Math.floor((sinceMs - fromMs) / stepMs)];
     if (step !== undefined && atMs > sinceMs && isListFresh && openGaps === 0 && byMember.size > 0) {
       step.above += running * (atMs - sinceMs);
       step.below += atMs - sinceMs;

@@ -9,7 +9,8 @@ import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
 import { LIST_RESPONSES, sendReadError } from '../../http/request/list.ts';
 import { MultiParam, SingleParam, rejectUnknownParams, valuesOf } from '../../http/request/query.ts';
 import { parseRangeParams } from '../../http/request/range.ts';
-import { InstanceSpans, MAX_SPAN_INSTANCES } from '../../wire/instance-history.ts';
+import { InstanceSpans } from '../../wire/instance-history.ts';
+import { MAX_SPAN_INSTANCES } from '../../domain/instances/spans.ts';
 
 const SpansQuery = z.object({ from: SingleParam, to: SingleParam, instance: MultiParam });
 

@@ -9,6 +9,7 @@ import type { Result } from '../../util/result.ts';
 import { ApiError } from '../../wire/api.ts';
 import { Trends } from '../../wire/trends.ts';
 import type { HistoryRoutesDeps } from './history-list.ts';
+import { TREND_RANGE_NAMES, type TrendRange } from '../../domain/trend-ranges.ts';
 
 /**
  * The cost of a read grows with the members, and so does the time for which viewers share it. It expires within
@@ -16,27 +17,31 @@ import type { HistoryRoutesDeps } from './history-list.ts';
  */
 const CACHE_MS_PER_MEMBER = 1000;
 
+const TrendsQuery = z.extend(AtQuery, { range: z.optional(z.enum(TREND_RANGE_NAMES)) });
+
 type TrendsResult = Promise<Result<Trends, StoreFailure>>;
 
 export function registerTrends(app: FastifyInstance, { clusters, now }: HistoryRoutesDeps): void {
-  const cache = new WeakMap<Cluster, { toMs: number; expiresAtMs: number; result: TrendsResult }>();
-  const currentTrends = (cluster: Cluster, nowMs: number): TrendsResult => {
-    const { toMs } = trendRange(nowMs);
+  const cache = new WeakMap<Cluster, { fromMs: number; expiresAtMs: number; result: TrendsResult }>();
+  const currentTrends = (cluster: Cluster, nowMs: number, range: TrendRange): TrendsResult => {
+    const { fromMs } = trendRange(nowMs, range);
     const cached = cache.get(cluster);
-    if (cached?.toMs === toMs && nowMs < cached.expiresAtMs) return cached.result;
+    if (cached?.fromMs === fromMs && nowMs < cached.expiresAtMs) return cached.result;
     const { members } = cluster.view().snapshot;
-    const result = cluster.history.trends(members, nowMs).then((trends) => {
+    const result = cluster.history.trends(members, nowMs, range).then((trends) => {
       if (!trends.ok) cache.delete(cluster);
       return trends;
     });
-    cache.set(cluster, { toMs, expiresAtMs: nowMs + members.length * CACHE_MS_PER_MEMBER, result });
+    cache.set(cluster, { fromMs, expiresAtMs: nowMs + members.length * CACHE_MS_PER_MEMBER, result });
     return result;
   };
-  const trendsAt = async (cluster: Cluster, atMs: number, nowMs: number): TrendsResult => {
-    if (atMs === nowMs) return currentTrends(cluster, nowMs);
-    const past = await cluster.history.view(atMs);
-    return past.ok ? cluster.history.trends(past.value.view.snapshot.members, atMs) : past;
-  };
+  const trendsAt =
+    (range: TrendRange) =>
+    async (cluster: Cluster, atMs: number, nowMs: number): TrendsResult => {
+      if (atMs === nowMs) return currentTrends(cluster, nowMs, range);
+      const past = await cluster.history.view(atMs);
+      return past.ok ? cluster.history.trends(past.value.view.snapshot.members, atMs, range) : past;
+    };
 
   app.get(
     '/api/clusters/:cluster/trends',
@@ -45,11 +50,16 @@ export function registerTrends(app: FastifyInstance, { clusters, now }: HistoryR
       schema: {
         tags: ['history'],
         summary: 'Get the load, memory, fullest pool and running instances of the cluster over 24 hours',
-        querystring: AtQuery,
+        querystring: TrendsQuery,
         response: { 200: Trends, 304: z.null(), 503: ApiError },
       },
     },
     (request, reply) =>
-      sendLiveOrHistorical(request, reply, { clusters, now }, { live: () => null, past: trendsAt }),
+      sendLiveOrHistorical(
+        request,
+        reply,
+        { clusters, now },
+        { live: () => null, past: trendsAt(TrendsQuery.parse(request.query).range ?? '24h') },
+      ),
   );
 }
