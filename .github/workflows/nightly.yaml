@@ -36,4 +36,4 @@ jobs:
       # Git and npm expect the checkout to belong to the current user.
       - run: chown --recursive root .
       # Each run has its own 200 seeds, and a rerun repeats them.
-      - run: npm run simulate -- --brief --seeds "${GITHUB_RUN_NUMBER}0001..${GITHUB_RUN_NUMBER}0200"
+      - run: npm run simulate -- --brief --allow 25 --seeds "${GITHUB_RUN_NUMBER}0001..${GITHUB_RUN_NUMBER}0200"

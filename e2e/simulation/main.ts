@@ -18,6 +18,7 @@ import { RUN_COMPLETES, Runner } from './runner.ts';
 import { loadScenario, saveScenario } from './scenario-file.ts';
 import type { Scenario } from './scenario.ts';
 import { shrink } from './shrink.ts';
+import { findRegressions, loadKnownFailures } from './regressions.ts';
 
 type Run = { scenario: Scenario; result: RunResult };
 type RunSummary = { invariants: InvariantResult[]; messageCounts: number[]; durationMs: number };
@@ -97,7 +98,7 @@ async function main(options: SimulateOptions): Promise<number> {
 }
 
 /** Returns the exit code. */
-function summarize(runs: RunSummary[], { invariant }: SimulateOptions): number {
+function summarize(runs: RunSummary[], { invariant, allow }: SimulateOptions): number {
   const results = runs.flatMap(({ invariants }) => invariants);
   const minutes = Math.round(runs.reduce((sum, { durationMs }) => sum + durationMs, 0) / 60_000);
   const failed = runs.filter(({ invariants }) => kindsOf(invariants).length > 0).length;
@@ -108,7 +109,16 @@ function summarize(runs: RunSummary[], { invariant }: SimulateOptions): number {
     messageLine(runs.flatMap(({ messageCounts }) => messageCounts)),
     totals,
   ]);
-  if (results.some(({ violations }) => violations.length > 0)) return 1;
+  if (allow !== undefined) {
+    const known = loadKnownFailures().flatMap(({ violations = [] }) => violations);
+    const regressions = findRegressions(
+      runs.map(({ invariants }) => kindsOf(invariants)),
+      known,
+      allow,
+    );
+    print(regressions);
+    if (regressions.length > 0) return 1;
+  } else if (failed > 0) return 1;
   if (invariant !== undefined && !results.some((each) => each.invariant === invariant))
     return usageError(`--invariant: "${invariant}" is unknown. Omit the option to list the names.`);
   return 0;

@@ -8,6 +8,7 @@ export const USAGE = `Usage: npm run simulate -- (--seed N | --seeds FROM..TO | 
   --jobs N          Run N seeds at a time (default: one per core)
   --brief           Print one line per violation, without shrinking
   --invariant NAME  Report only this invariant
+  --allow PERCENT   Pass if only known kinds of violation occur, in at most this share of the runs
   --timeline        Print the whole timeline of every run
   --save DIRECTORY  Save each failing scenario for --replay
   --real SERVER     Run one --seed on a real cluster: lxd, incus-6 or incus-7
@@ -22,6 +23,8 @@ export type SimulateOptions = {
   real: (typeof REAL_SERVERS)[number] | undefined;
   jobs: number;
   brief: boolean;
+  /** The share of runs that may have known violations, from 0 to 100. */
+  allow: number | undefined;
   invariant: string | undefined;
   timeline: boolean;
   save: string | undefined;
@@ -35,6 +38,7 @@ const FLAGS = {
   replay: TEXT,
   real: TEXT,
   jobs: TEXT,
+  allow: TEXT,
   invariant: TEXT,
   save: TEXT,
   brief: SWITCH,
@@ -58,11 +62,14 @@ export function parseOptions(args: string[]): Result<SimulateOptions, string> {
   if (seeds === null) return err(`"${seed ?? values.seeds}" is not valid. Use --seed 7 or --seeds 1..200.`);
   const jobs = Number(values.jobs ?? availableParallelism());
   if (!Number.isInteger(jobs) || jobs < 1) return err(`--jobs: "${values.jobs}" is not a positive integer.`);
+  const allow = values.allow === undefined ? undefined : Number(values.allow);
+  if (allow !== undefined && !(allow >= 0 && allow <= 100))
+    return err(`--allow: "${values.allow}" is not a number from 0 to 100.`);
   const real = REAL_SERVERS.find((name) => name === values.real);
   if (real !== values.real)
     return err(`--real: "${values.real}" is unknown. Use ${REAL_SERVERS.join(', ')}.`);
   if (real !== undefined && seed === undefined) return err('--real requires --seed.');
-  return ok({ seeds, replay, real, jobs, brief, invariant, timeline, save });
+  return ok({ seeds, replay, real, jobs, brief, allow, invariant, timeline, save });
 }
 
 function parseSeeds(range: string): number[] | null {

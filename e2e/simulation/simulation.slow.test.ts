@@ -1,17 +1,14 @@
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { allViolations } from './output.ts';
 import { scenarioOf } from './generate.ts';
 import { seedRange } from './options.ts';
 import { Runner } from './runner.ts';
-import { loadScenario } from './scenario-file.ts';
+import { loadKnownFailures } from './regressions.ts';
 
 const runner = new Runner();
 afterAll(() => runner.close());
 
-const directory = join(import.meta.dirname, 'known-failures');
-const known = readdirSync(directory).map((file) => loadScenario(join(directory, file)));
+const known = loadKnownFailures();
 
 // A seed that was saved without shrinking runs with the known failures.
 const scenarios = seedRange(1, 50)
