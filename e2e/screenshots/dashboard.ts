@@ -22,10 +22,7 @@ export async function captureDashboard({ cluster, page, url, watch }: Screenshot
     .waitFor();
   await captureVariants(page, 'healthy', [WIDE_LIGHT]);
   await page.goto(`${url}/clusters/${CLUSTER}/resilience`);
-  await page
-    .getByText(/stays? down \(local storage\)/)
-    .first()
-    .waitFor();
+  await page.getByRole('table', { name: 'If a member fails' }).waitFor();
   await captureVariants(page, 'resilience', [WIDE_DARK]);
   await page.goto(`${url}/settings`);
   await page.getByRole('heading', { level: 1, name: 'Settings' }).waitFor();
@@ -37,7 +34,7 @@ export async function captureDashboard({ cluster, page, url, watch }: Screenshot
   await cluster.freeze(follower);
   await headline(new RegExp(`^${follower} is offline`));
   await page.getByRole('link', { name: 'View incident' }).waitFor();
-  await captureVariants(page, 'offline', [WIDE_DARK, WIDE_LIGHT]);
+  await captureVariants(page, 'offline', [WIDE_LIGHT]);
   await captureWall({ cluster, page, url, watch });
 
   await cluster.thaw(follower);

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startProxy } from '../proxy-process.ts';
-import { WIDE_LIGHT, applyVariant, capture, captureElement } from './capture.ts';
+import { WIDE_DARK, WIDE_LIGHT, captureVariants, applyVariant, capture, captureElement } from './capture.ts';
 import { openPage, withCleanup } from './environment.ts';
 
 /** Captures the views that need a day of history, which a new cluster does not have. */
@@ -20,6 +20,9 @@ export const captureDemo = (): Promise<void> =>
     await page.getByRole('heading', { level: 1, name: /is offline/ }).waitFor({ timeout: 300_000 });
     const members = page.getByRole('region', { name: /^Members/ });
     await captureElement(members, 'members-table.png');
+    await page.getByRole('link', { name: 'View incident' }).waitFor();
+    await captureVariants(page, 'offline', [WIDE_DARK]);
+    await applyVariant(page, WIDE_LIGHT);
 
     await page.getByRole('heading', { level: 1, name: /^All 5 members are online/ }).waitFor();
     await members.getByRole('link', { name: 'ash', exact: true }).click();

@@ -41,11 +41,15 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
   });
 
   await test.step('a row shows the project, type and address', async () => {
+    await panel.getByRole('button', { name: 'Columns' }).click();
+    await page.getByRole('checkbox', { name: 'Type' }).click();
+    await expect(table.getByRole('button', { name: 'Type' })).toBeVisible();
+    await page.keyboard.press('Escape');
     const head = table.getByRole('button', { name: 'Address' });
     await head.click();
     await head.click();
     const first = rows.first();
-    const [, project, type, , address] = await first.getByRole('cell').all();
+    const [, , project, type, address] = await first.getByRole('cell').all();
     await expect(address ?? first).toHaveText(/^10\.42\.\d+\.\d+$/);
     await expect(address ?? first).toBeInViewport({ ratio: 1 });
     const name = await first.getByRole('rowheader').innerText();

@@ -98,7 +98,7 @@ test.describe('while the proxy is unreachable', { tag: '@slow' }, () => {
     await expect(board.title).toHaveText('Timeline');
   });
 
-  test('a banner whose code failed to load shows an error, and the page recovers', async ({
+  test('a banner whose code failed to load shows its own error, and the page stays', async ({
     browser,
     rollcall,
   }) => {
@@ -109,8 +109,10 @@ test.describe('while the proxy is unreachable', { tag: '@slow' }, () => {
     await page.evaluate(
       `history.pushState(null, '', '?at=2026-01-01T12:00:00Z'); dispatchEvent(new PopStateEvent('popstate'))`,
     );
-    await expect(page.getByRole('heading', { level: 1 })).toContainText('could not be loaded');
+    await expect(page.getByRole('alert')).toContainText('This page shows an earlier time');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('No data for this time');
     await page.unrouteAll();
+    await page.reload();
     await expect(page.getByRole('region', { name: 'Selected time' })).toBeVisible();
   });
 

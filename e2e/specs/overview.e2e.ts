@@ -21,7 +21,7 @@ test('shows the verdict, one status per member and how to monitor instances', as
     'Load',
     'Memory',
     'Storage',
-    'Last 24 h',
+    'Last 15 min',
   ]);
   await expect(board.cell('node-1', 'Database')).toHaveText('leader');
   await expect(board.rows.filter({ hasText: 'voter' })).toHaveCount(2);
@@ -91,7 +91,7 @@ test.describe('metrics', () => {
           /^\d+ of 30$/,
         ]);
         await expect(
-          board.totals.getByRole('img', { name: 'Last 24 h: 83% to 83%, with gaps' }),
+          board.totals.getByRole('img', { name: 'Last 15 min: 83% to 83%, with gaps' }),
         ).toBeVisible();
 
         await board.columnHeader('Storage').click();
@@ -158,7 +158,7 @@ historyTest.describe('a cluster with 95 days of history', () => {
       // The history ends with a 10-minute data gap, which must not hide the availability figures.
       await board.open();
       await expect(page.getByRole('region', { name: 'Recent incidents' })).toContainText(
-        /Available [\d.]+% over 24 h \(no data for 0\.\d\d%\), [\d.]+% over 30 days.*, [\d.]+% over 90 days/,
+        /Database available [\d.]+% over 24 h \(no data for 0\.\d\d%\), [\d.]+% over 30 days.*, [\d.]+% over 90 days/,
       );
       await expectNoSlips(page);
       await page.goto('/clusters/prod/members/node-2');

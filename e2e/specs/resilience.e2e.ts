@@ -9,6 +9,9 @@ test('predicts single and joint failures, and follows the cluster', async ({ boa
   await page.getByRole('link', { name: 'What if a member fails?' }).click();
   await expect(page).toHaveTitle(/Resilience · prod/);
   await expect(page.getByRole('main')).toContainText(/Prediction from data of \d\d:\d\d:\d\d UTC/);
+  await expect(failures.getByText('cannot tell whether healing is on')).toHaveCount(1);
+  for (const title of ['Assumptions', 'Memory per member'])
+    await page.locator('summary', { hasText: title }).click();
   await expect(page.getByRole('heading', { name: 'Healing is unknown' })).toBeVisible();
   await expect(lineOf('node-2')).toContainText('quorum holds');
   await expect(page.getByRole('region', { name: 'Memory capacity' }).getByRole('listitem')).toHaveCount(3);

@@ -147,6 +147,7 @@ test('the lanes respond to wheel, drag and click', async ({ page, rollcall }) =>
       await page.mouse.up({ button: 'middle' });
       await expectMoved(2);
 
+      await page.getByRole('button', { name: 'Options' }).click();
       await members.getByRole('button', { name: 'Pan' }).click();
       await pull('left');
       await page.mouse.up();

@@ -129,6 +129,7 @@ test.describe('recorded history', () => {
   test('can be filtered', async ({ page, newVisitor }) => {
     await checkedStep(page, 'keeps both options when two are selected within one frame', async () => {
       const { members } = await openTimeline(page, '?range=7d');
+      await page.getByRole('button', { name: /^Options/ }).click();
       await expect(members.getByRole('button', { name: 'With problems' })).toBeVisible();
       await members.evaluate(async (panel) => {
         for (const name of ['Table', 'With problems']) {
@@ -152,6 +153,7 @@ test.describe('recorded history', () => {
         await filter.getByRole('searchbox', { name: 'Filter by member' }).fill('node-2');
         await expect(lanes.getByRole('link')).toHaveText(['node-2']);
         await expect(members).toContainText('1 of 3');
+        await page.getByRole('button', { name: /^Options/ }).click();
         await filter.getByRole('button', { name: 'All types' }).click();
         for (const kind of ['Cluster status', 'Events', 'Warnings']) {
           const box = page.getByRole('checkbox', { name: kind, exact: true });

@@ -55,6 +55,7 @@ test.describe(() => {
     await expect(entries.first()).toContainText('so far');
     await expectAccessible(page, 'table');
 
+    await page.getByRole('button', { name: 'Options' }).click();
     await page.getByRole('button', { name: 'With problems' }).click();
     await expect(page).toHaveURL(/[?&]lanes=changed\b/);
     await expect(entries.filter({ hasText: 'node-1' }).filter({ hasText: 'Online' })).toHaveCount(0);

@@ -53,7 +53,7 @@ test.describe('with access to instances', () => {
     await sim.control.createInstance({ ...running, name: 'job', ephemeral: true });
     await page.goto('/wall/prod?shift=off');
     await resizeWall(page, WIDE);
-    await expect(tiles.nth(1)).toHaveText(/^node-22 runningmemory \d+% · storage \d+%$/);
+    await expect(tiles.nth(1)).toHaveText(/^node-22 runningdb-1jobmemory \d+% · storage \d+%$/);
 
     await sim.control.cutPower('node-2');
     await expect(title).toContainText('2 instances affected');

@@ -135,7 +135,7 @@ it('undoes the current fault when it is suspended, and starts no other until it 
     }
     return calls.map((call) => call.split(' ')[0] ?? '');
   };
-  expect(await advance(80)).toEqual(['evacuate', 'restore', 'freeze']);
+  expect(await advance(95)).toEqual(['evacuate', 'restore', 'freeze']);
   await scenario.suspend();
   expect(calls.at(-1)).toMatch(/^thaw/);
   expect(await advance(600)).toHaveLength(4);

@@ -152,4 +152,4 @@ const steps: readonly ScenarioStep<ScenarioControl>[] = [
  * in between.
  */
 export const startScenario = (control: ScenarioControl, options: ScenarioOptions = {}): Scenario =>
-  runScenario(control, steps, 15, options);
+  runScenario(control, steps, 30, options);

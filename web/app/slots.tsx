@@ -3,10 +3,13 @@ import { type ComponentType, lazy } from 'react';
 import type { Slots } from '../core/components/slots.tsx';
 import { Suspense } from '../ui/Suspense.tsx';
 
-function onDemand<Props extends object>(load: () => Promise<ComponentType<Props>>): ComponentType<Props> {
+function onDemand<Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+  failure?: null,
+): ComponentType<Props> {
   const Loaded: ComponentType<Props> = lazy(async () => ({ default: await load() }));
   return (props) => (
-    <Suspense>
+    <Suspense failure={failure}>
       <Loaded {...props} />
     </Suspense>
   );
@@ -30,5 +33,6 @@ export const SLOTS: Slots = {
   HeaderNote: onDemand(
     async () => (await import('../features/alerts/components/SilenceNote.tsx')).SilenceNote,
   ),
-  RowTools: onDemand(async () => (await actions()).RowActions),
+  // An error would be repeated in every row.
+  RowTools: onDemand(async () => (await actions()).RowActions, null),
 };

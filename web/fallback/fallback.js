@@ -11,6 +11,7 @@
     'any' in AbortSignal &&
     'popover' in HTMLElement.prototype &&
     CSS.supports('color', 'light-dark(#fff, #000)');
+  if (/\/wall(\/[^/]+)?$/.test(location.pathname)) page.setAttribute('data-wall', '');
   if (!isSupported) page.className = 'stuck too-old';
 
   function hasStarted() {

@@ -25,6 +25,7 @@ const TITLES = {
   problems: 'Problems',
   resilience: 'Resilience',
   'reverse-proxy': 'Reverse proxy',
+  runbooks: 'Runbooks',
   scale: 'High availability',
   security: 'Security model',
   setup: 'Setup',

@@ -18,6 +18,7 @@ import { useIncidentCluster } from '../../core/components/incidents/useIncidentC
 import { DisplaySwitches } from './DisplaySwitches.tsx';
 import { SessionItems } from './SessionItems.tsx';
 import { Icon } from '../../ui/Icon.tsx';
+import { HeaderMenu } from './Menu.tsx';
 
 /** Shows the current cluster, its live status and the age of the data. */
 export function AppHeader() {
@@ -86,12 +87,15 @@ export function AppHeader() {
           <strong className="rounded-sm border border-accent px-1.5 text-xs leading-5 font-semibold tracking-wide text-accent">
             DEMO
           </strong>
-          <span className="max-xl:sr-only">simulated cluster with sample data</span>
+          <span className="max-xl:sr-only min-[88rem]:max-[110rem]:sr-only">
+            simulated cluster with sample data
+          </span>
           <Link to={paths.enrol} className="text-accent underline-offset-3 hover:underline max-md:hidden">
             Add your own
           </Link>
         </p>
       )}
+      <HeaderMenu />
       <div className="ml-auto flex shrink-0 items-center gap-1.5 md:gap-2">
         <ConnectionNote
           observedAtMs={

@@ -11,7 +11,37 @@ import { type NavItemName, useNavItems } from '../../core/components/frame/useNa
 /** The items of the bottom bar. All other items are under "More". */
 const IN_BOTTOM_BAR: ReadonlySet<NavItemName> = new Set(['overview', 'instances', 'timeline', 'incidents']);
 
-/** The main navigation. On narrow screens it is a bottom bar. */
+/** The main navigation of wide screens, where it shares the header's row. Global items are icons. */
+export function HeaderMenu() {
+  const { clusterItems, globalItems } = useNavItems();
+  const items = [...clusterItems, ...globalItems];
+  const current = currentNavItem(items, useLocation().pathname)?.name;
+  return (
+    <nav
+      aria-label="Menu"
+      className="flex shrink-0 grow self-stretch text-sm max-[88rem]:hidden print:hidden"
+    >
+      {items.map(({ name, label, icon, to }) => {
+        const isIcon = !IN_BOTTOM_BAR.has(name) && globalItems.some((each) => each.name === name);
+        return (
+          <Link
+            key={name}
+            to={to}
+            title={isIcon ? label : undefined}
+            aria-current={name === current ? 'page' : undefined}
+            className={`nav-item ${name === 'incidents' ? 'mr-auto' : ''}`}
+          >
+            {isIcon && <Icon name={icon} />}
+            <span className={isIcon ? 'sr-only' : undefined}>{label}</span>
+            {name === 'incidents' && <OpenCount />}
+          </Link>
+        );
+      })}
+    </nav>
+  );
+}
+
+/** The main navigation of other screens. On narrow ones it is a bottom bar. */
 export function Menu() {
   const { clusterItems, globalItems } = useNavItems();
   const items = [...clusterItems, ...globalItems];
@@ -20,7 +50,7 @@ export function Menu() {
   return (
     <nav
       aria-label="Menu"
-      className="flex shrink-0 border-line bg-surface px-2 text-sm max-md:sticky max-md:bottom-0 max-md:z-20 max-md:order-last max-md:mt-auto max-md:h-(--bottom-bar) max-md:border-t md:h-9 md:border-b md:px-4 lg:gap-x-1 print:hidden"
+      className="flex shrink-0 border-line bg-surface px-2 text-sm max-md:sticky max-md:bottom-0 max-md:z-20 max-md:order-last max-md:mt-auto max-md:h-(--bottom-bar) max-md:border-t md:h-9 md:border-b md:px-4 lg:gap-x-1 min-[88rem]:hidden print:hidden"
     >
       {items.map(({ name, label, icon, to }) => (
         <Link

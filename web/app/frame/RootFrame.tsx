@@ -62,7 +62,15 @@ function Page() {
         <AppHeader />
         <Menu />
         {params.has('at') && (
-          <Suspense fallback={<div className="moment-band" />}>
+          <Suspense
+            fallback={<div className="moment-band" />}
+            failure={
+              <p role="alert" className="moment-band px-5 py-2.5 font-medium">
+                This page shows an earlier time. The time controls failed to load. Reload the page to try
+                again.
+              </p>
+            }
+          >
             <MomentBanner />
           </Suspense>
         )}

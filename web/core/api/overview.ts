@@ -9,13 +9,18 @@ import { withBasePath } from '../url/base-path.ts';
 import { apiPaths, atSuffix, suffixOf } from '../url/paths.ts';
 import { get } from './client.ts';
 import { keyOf } from './queries.ts';
+import type { TrendRange } from '~domain/trend-ranges.ts';
 
 const RECENT_INCIDENTS = 4;
 
-export const trendsQuery = (cluster: string, at: At) =>
+export const trendsQuery = (cluster: string, at: At, range: TrendRange) =>
   queryOptions({
-    queryKey: keyOf(at, 'cluster', cluster, 'trends'),
-    queryFn: ({ signal }) => get<Trends>(`${apiPaths.cluster(cluster)}/trends${atSuffix(at)}`, signal),
+    queryKey: keyOf(at, 'cluster', cluster, 'trends', range),
+    queryFn: ({ signal }) =>
+      get<Trends>(
+        `${apiPaths.cluster(cluster)}/trends${atSuffix(at)}${at === 'live' ? '?' : '&'}range=${range}`,
+        signal,
+      ),
     staleTime: MINUTE_MS,
     refetchInterval: at === 'live' && MINUTE_MS,
     refetchOnMount: true,

@@ -27,18 +27,23 @@ function renderSummary(recordedMs: number, missedMs = 0, member?: string): strin
 }
 
 test.each([
-  ['just begun', 10_000, 0, 'Available 99.50% since recording started'],
-  ['begun an hour ago', 60 * MINUTE, 0, 'Available 99.50% since recording started'],
+  ['just begun', 10_000, 0, 'Database available 99.50% since recording started'],
+  ['begun an hour ago', 60 * MINUTE, 0, 'Database available 99.50% since recording started'],
   [
     'of an hour with a gap',
     60 * MINUTE,
     6 * MINUTE,
-    'Available 99.50% since recording started (no data for 10.00%)',
+    'Database available 99.50% since recording started (no data for 10.00%)',
   ],
-  ['of a day', DAY, 0, 'Available 99.50% over 24 h'],
-  ['of a week', 7 * DAY, 0, 'Available 99.50% over 24 h, 99.50% since recording started'],
-  ['of a month', 30 * DAY, 0, 'Available 99.50% over 24 h, 99.50% over 30 days'],
-  ['of a year', 365 * DAY, 0, 'Available 99.50% over 24 h, 99.50% over 30 days, 99.50% over 90 days'],
+  ['of a day', DAY, 0, 'Database available 99.50% over 24 h'],
+  ['of a week', 7 * DAY, 0, 'Database available 99.50% over 24 h, 99.50% since recording started'],
+  ['of a month', 30 * DAY, 0, 'Database available 99.50% over 24 h, 99.50% over 30 days'],
+  [
+    'of a year',
+    365 * DAY,
+    0,
+    'Database available 99.50% over 24 h, 99.50% over 30 days, 99.50% over 90 days',
+  ],
 ])('summarizes a history %s', (_what, recordedMs, missedMs, words) => {
   expect(renderSummary(recordedMs, missedMs)).toBe(words);
 });

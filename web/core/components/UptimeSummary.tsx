@@ -46,5 +46,5 @@ export function UptimeSummary({
     return `${formatShare(share.up)} ${range}${missing}`;
   });
   if (summaries.length === 0) return null;
-  return `${member === undefined ? 'Available' : 'Reachable'} ${summaries.join(', ')}`;
+  return `${member === undefined ? 'Database available' : 'Reachable'} ${summaries.join(', ')}`;
 }

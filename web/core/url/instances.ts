@@ -2,18 +2,20 @@
  * Columns and sort order of instance lists, such as `?sort=status` or `?sort=-name`. The default is by
  * severity, then by name.
  */
-import { sortParam } from './param.ts';
+import { formatList, parseList } from './lists.ts';
+import { type Param, sortParam } from './param.ts';
 
 /** In display order. */
 export const INSTANCE_COLUMNS = [
   'name',
+  'status',
   'member',
   'project',
   'type',
-  'status',
   'address',
   'cpu',
   'memory',
+  'history',
   'started',
   'created',
   'architecture',
@@ -26,3 +28,20 @@ export const INSTANCE_SORT = sortParam('sort', INSTANCE_COLUMNS, { column: null,
   'cpu',
   'memory',
 ]);
+
+const OPTIONAL_COLUMNS: readonly InstanceColumn[] = ['type', 'created', 'profiles'];
+const DEFAULT_COLUMNS = INSTANCE_COLUMNS.filter((column) => !OPTIONAL_COLUMNS.includes(column));
+
+/** The chosen columns, such as `?columns=name,status,type`. */
+export const CHOSEN_COLUMNS: Param<readonly InstanceColumn[]> = {
+  read(params) {
+    const names = parseList(params.get('columns') ?? '');
+    return names.length === 0
+      ? DEFAULT_COLUMNS
+      : INSTANCE_COLUMNS.filter((column) => column === 'name' || names.includes(column));
+  },
+  write(columns) {
+    const text = formatList(INSTANCE_COLUMNS.filter((column) => columns.includes(column)));
+    return { columns: text === formatList(DEFAULT_COLUMNS) ? '' : text };
+  },
+};

@@ -1,7 +1,8 @@
-import { Suspense, lazy } from 'react';
+import { lazy } from 'react';
 import { Loading } from '../../ui/Toast.tsx';
 import { usePageCluster } from '../../core/components/incidents/useIncidentCluster.ts';
 import type { Offer } from './offers.ts';
+import { Suspense } from '../../ui/Suspense.tsx';
 
 const ActionDialog = lazy(async () => ({ default: (await import('./ActionDialog.tsx')).ActionDialog }));
 

@@ -2,7 +2,6 @@ import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { Healing } from '~features/resilience/wire/resilience.ts';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { Message } from '../../ui/Message.tsx';
-import { Panel } from '../../ui/Panel.tsx';
 
 const SOURCES = {
   server: 'Read from the server.',
@@ -12,7 +11,7 @@ const SOURCES = {
 
 function describeHealing({ state, thresholdMs }: Healing): string {
   if (state === 'unknown')
-    return 'Rollcall cannot read the server’s setting, so it shows both outcomes where they differ.';
+    return 'Rollcall cannot read the server’s setting. Expand a row to see both outcomes.';
   if (state === 'off') return 'Instances stay down until their member returns or you move them.';
   const delay = thresholdMs === null ? '' : ` after ${formatPreciseDuration(thresholdMs)}`;
   return `The cluster moves eligible instances off a failed member${delay}.`;
@@ -20,9 +19,9 @@ function describeHealing({ state, thresholdMs }: Healing): string {
 
 export function AssumptionsPanel({ healing, limits }: { healing: Healing; limits: readonly string[] }) {
   return (
-    <Panel title="Assumptions">
+    <>
       <div className="flex flex-col gap-1 px-5 py-3">
-        <h3 className="font-medium">Healing is {healing.state}</h3>
+        <h2 className="font-medium">Healing is {healing.state}</h2>
         <p className="text-sm text-soft">
           {describeHealing(healing)} {healing.source !== null && SOURCES[healing.source]}{' '}
           <DocLink page="resilience#healing">
@@ -32,7 +31,7 @@ export function AssumptionsPanel({ healing, limits }: { healing: Healing; limits
       </div>
       {limits.length > 0 && (
         <div className="flex flex-col gap-1 border-t border-line px-5 py-3">
-          <h3 className="font-medium">Limits of the prediction</h3>
+          <h2 className="font-medium">Limits of the prediction</h2>
           <ul className="flex list-disc flex-col gap-1 pl-4 text-sm text-soft marker:text-faint">
             {limits.map((limit) => (
               <li key={limit}>
@@ -42,6 +41,6 @@ export function AssumptionsPanel({ healing, limits }: { healing: Healing; limits
           </ul>
         </div>
       )}
-    </Panel>
+    </>
   );
 }

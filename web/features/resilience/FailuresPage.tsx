@@ -7,7 +7,6 @@ import { Notice } from '../actions/dialog/Notice.tsx';
 import { NoHistory } from '../../core/components/moment/NoHistory.tsx';
 import { Timestamp } from '../../core/components/time/Timestamp.tsx';
 import { useDashboard } from '../../core/components/useDashboard.ts';
-import { Badge } from '../../ui/Badge.tsx';
 import { ButtonLink } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Message } from '../../ui/Message.tsx';
@@ -19,6 +18,9 @@ import { AssumptionsPanel } from './AssumptionsPanel.tsx';
 import { CapacityPanel } from './CapacityPanel.tsx';
 import { FindingsPanel } from './FindingsPanel.tsx';
 import { ScenariosPanel } from './ScenariosPanel.tsx';
+import type { ReactNode } from 'react';
+import { TONES } from '../../core/components/StatusShape.tsx';
+import { shapeOfScenario, worstFirst } from './severity.ts';
 
 export const loadFailures = prefetchLoader(({ queryClient, cluster, at }) => [
   queryClient.prefetchQuery(resilienceQuery(cluster, at)),
@@ -32,7 +34,7 @@ export function FailuresPage() {
   if (moment?.state === 'before')
     return <NoHistory firstMs={moment.firstMs} cluster={snapshot.cluster.name} />;
   return (
-    <ResilienceFrame title="Resilience">
+    <ResilienceFrame title="Resilience" hasHeadline>
       {query.data === undefined ? (
         <Pending query={query} subject="the prediction" />
       ) : (
@@ -56,6 +58,7 @@ function Prediction({ resilience, error }: { resilience: Resilience; error: Erro
         <Message text={resilience.summary} />
       </EmptyState>
     );
+  const [worst] = worstFirst(scenarios.filter(({ kind }) => kind === 'member'));
   const isOutdated = stale || error !== null;
   return (
     <div data-stale={isOutdated || undefined} className="flex flex-col gap-3">
@@ -64,27 +67,35 @@ function Prediction({ resilience, error }: { resilience: Resilience; error: Erro
           <Message text={error.message} /> Retrying automatically.
         </Notice>
       )}
-      <div className="flex flex-wrap items-center justify-between gap-x-6 gap-y-1 py-1">
-        <p className="min-w-0 text-lg font-medium text-pretty">
+      <section
+        aria-label="Prediction"
+        className={`${TONES[worst === undefined ? 'unknown' : shapeOfScenario(worst)]} rounded-md border border-line border-l-4 border-l-(--glow) bg-surface py-3.5 pr-5 pl-4`}
+      >
+        <p className="text-verdict font-medium tracking-[-0.012em] text-pretty">
           <Message text={resilience.summary} />
         </p>
-        <p className="flex items-center gap-2 text-sm text-soft">
-          <Badge>{isOutdated ? 'Outdated prediction' : 'Prediction'}</Badge>{' '}
-          <span>
-            from data of <Timestamp atMs={observedAtMs} nowMs={nowMs} />
-          </span>
+        <p className="text-soft md:text-lg">
+          {isOutdated ? 'Outdated prediction' : 'Prediction'} from data of{' '}
+          <Timestamp atMs={observedAtMs} nowMs={nowMs} />
         </p>
-      </div>
-      <div className="grid grid-cols-[minmax(0,1fr)] items-start gap-3 xl:grid-cols-[minmax(0,1fr)_24rem]">
-        <div className="flex flex-col gap-3">
-          <ScenariosPanel scenarios={scenarios} instancesReadable={resilience.instancesReadable} />
-          {capacity.length > 0 && <CapacityPanel capacity={capacity} />}
-        </div>
-        <div className="flex flex-col gap-3">
-          <FindingsPanel findings={findings} />
-          <AssumptionsPanel healing={resilience.healing} limits={resilience.limits} />
-        </div>
-      </div>
+      </section>
+      <ScenariosPanel scenarios={scenarios} instancesReadable={resilience.instancesReadable} />
+      <FindingsPanel findings={findings} />
+      {capacity.length > 0 && (
+        <Collapsed title="Memory per member">
+          <CapacityPanel capacity={capacity} />
+        </Collapsed>
+      )}
+      <Collapsed title="Assumptions">
+        <AssumptionsPanel healing={resilience.healing} limits={resilience.limits} />
+      </Collapsed>
     </div>
   );
 }
+
+const Collapsed = ({ title, children }: { title: string; children: ReactNode }) => (
+  <details className="rounded-md border border-line bg-surface [&>section]:border-0">
+    <summary className="cursor-pointer px-5 py-2.5 text-soft">{title}</summary>
+    {children}
+  </details>
+);

@@ -6,10 +6,20 @@ import { useLevelTitle } from '../../core/components/frame/useLevelIcon.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { useAt, withAt } from '../../core/url/at.tsx';
 
-type ResilienceFrameProps = { title: string; isLiveOnly?: boolean; children: ReactNode };
+type ResilienceFrameProps = {
+  title: string;
+  isLiveOnly?: boolean;
+  hasHeadline?: boolean;
+  children: ReactNode;
+};
 
 /** The heading of the resilience and maintenance pages. */
-export function ResilienceFrame({ title, isLiveOnly = false, children }: ResilienceFrameProps) {
+export function ResilienceFrame({
+  title,
+  isLiveOnly = false,
+  hasHeadline = false,
+  children,
+}: ResilienceFrameProps) {
   const { cluster = '' } = useParams();
   const { view, verdict } = useDashboard(cluster);
   const { name } = view.snapshot.cluster;
@@ -17,7 +27,11 @@ export function ResilienceFrame({ title, isLiveOnly = false, children }: Resilie
   useLevelTitle(verdict.level, title, name);
   return (
     <main className="flex flex-col gap-3">
-      <ClusterTitle cluster={name} title={title} />
+      {hasHeadline ? (
+        <h1 className="-mb-2 text-sm text-soft">{title}</h1>
+      ) : (
+        <ClusterTitle cluster={name} title={title} />
+      )}
       {isLiveOnly && isHistorical ? <LiveOnly /> : children}
     </main>
   );

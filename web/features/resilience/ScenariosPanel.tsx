@@ -3,7 +3,6 @@ import { type ReactNode, useState } from 'react';
 import { useParams } from 'react-router';
 import type { FailureScenario } from '~features/resilience/wire/resilience.ts';
 import { scenarioQuery } from './api/resilience.ts';
-import { StatusShape } from '../../core/components/StatusShape.tsx';
 import { formatCount } from '../../lib/text/units.ts';
 import { Button, ButtonLink } from '../../ui/Button.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
@@ -13,11 +12,10 @@ import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { useAt } from '../../core/url/at.tsx';
 import { usePaths } from '../../core/url/paths.ts';
-import { Disclosure } from './Disclosure.tsx';
 import { Pending } from './Pending.tsx';
 import { useSelectedMembers } from './useSelectedMembers.ts';
-import { ScenarioImpact } from './ScenarioImpact.tsx';
-import { shapeOfScenario, worstFirst } from './severity.ts';
+import { worstFirst } from './severity.ts';
+import { ScenarioTable } from './ScenarioTable.tsx';
 
 const INITIAL_ROWS = 20;
 
@@ -50,6 +48,12 @@ export function ScenariosPanel({ scenarios, instancesReadable }: ScenariosPanelP
             <DocLink page="enrollment#which-token">Check the certificate’s permissions</DocLink>
           </p>
         )}
+        {scenarios.some(({ outcomes }) => outcomes.length > 1) && (
+          <p className="border-b border-line px-5 py-2 text-soft">
+            Rollcall cannot tell whether healing is on. The table assumes that it is. Without it, no instance
+            restarts elsewhere. <DocLink page="resilience#healing">Set it in the configuration</DocLink>
+          </p>
+        )}
         {members.length === 0 && (
           <EmptyState
             title="No member is known to be up"
@@ -59,6 +63,7 @@ export function ScenariosPanel({ scenarios, instancesReadable }: ScenariosPanelP
           </EmptyState>
         )}
         <ScenarioList
+          label="If a member fails"
           scenarios={members}
           control={({ name }) =>
             members.length > 1 && (
@@ -66,7 +71,7 @@ export function ScenariosPanel({ scenarios, instancesReadable }: ScenariosPanelP
                 aria-label={`Select ${name}`}
                 checked={selected.includes(name)}
                 onChange={() => toggle(name)}
-                className="ml-1.5 h-9"
+                className="h-7"
               />
             )
           }
@@ -81,7 +86,7 @@ export function ScenariosPanel({ scenarios, instancesReadable }: ScenariosPanelP
       </Panel>
       {domains.length > 0 && (
         <Panel title="Failure domains">
-          <ScenarioList scenarios={domains} />
+          <ScenarioList label="If a failure domain fails" scenarios={domains} />
         </Panel>
       )}
     </>
@@ -89,22 +94,17 @@ export function ScenariosPanel({ scenarios, instancesReadable }: ScenariosPanelP
 }
 
 type ScenarioListProps = {
+  label: string;
   scenarios: readonly FailureScenario[];
   control?: (scenario: FailureScenario) => ReactNode;
 };
 
-function ScenarioList({ scenarios, control }: ScenarioListProps) {
+function ScenarioList({ label, scenarios, control }: ScenarioListProps) {
   const [showsAll, setShowsAll] = useState(false);
   const shown = worstFirst(scenarios).slice(0, showsAll ? undefined : INITIAL_ROWS);
   return (
     <>
-      <ul className="divide-y divide-line">
-        {shown.map((scenario) => (
-          <li key={scenario.name}>
-            <ScenarioRow scenario={scenario}>{control?.(scenario)}</ScenarioRow>
-          </li>
-        ))}
-      </ul>
+      <ScenarioTable label={label} scenarios={shown} {...(control && { control })} />
       {shown.length < scenarios.length && (
         <Button
           look="link"
@@ -114,37 +114,6 @@ function ScenarioList({ scenarios, control }: ScenarioListProps) {
           Show all {formatCount(scenarios.length)}
         </Button>
       )}
-    </>
-  );
-}
-
-function ScenarioRow({ scenario, children }: { scenario: FailureScenario; children?: ReactNode }) {
-  const [isOpen, setIsOpen] = useState(false);
-  const { summary } = scenario;
-  const conditionEnd = summary.indexOf(': ') + 1;
-  // If healing is unknown, each outcome is a sentence, and they are easier to compare on separate lines.
-  const [effect = '', ...alternatives] = summary
-    .slice(conditionEnd)
-    .trim()
-    .split(/(?<=\.) (?=With(?:out)? healing)/);
-  return (
-    <>
-      <div className="flex items-start px-3.5">
-        {children}
-        <Disclosure isOpen={isOpen} onToggle={() => setIsOpen(!isOpen)}>
-          <StatusShape shape={shapeOfScenario(scenario)} className="mt-[3px] size-3.5" />
-          <span className="min-w-0">
-            <UntrustedText text={summary.slice(0, conditionEnd)} className="font-semibold" full />{' '}
-            <UntrustedText text={effect} className="text-soft" full />
-            {alternatives.map((text) => (
-              <span key={text} className="block text-soft">
-                <UntrustedText prefix=" " text={text} full />
-              </span>
-            ))}
-          </span>
-        </Disclosure>
-      </div>
-      {isOpen && <ScenarioImpact members={scenario.members} />}
     </>
   );
 }
@@ -166,7 +135,7 @@ function JointFailure({ members }: { members: readonly string[] }) {
       {query.data === undefined || query.isError ? (
         <Pending query={query} subject="the prediction" />
       ) : (
-        <ScenarioRow scenario={query.data} />
+        <ScenarioTable label="Joint failure" scenarios={[query.data]} hidesHead />
       )}
     </div>
   );

@@ -7,6 +7,7 @@ const harmless: FailureOutcome = {
   restarts: 2,
   staysDown: [],
   unknown: 0,
+  examples: { restarts: [], staysDown: [] },
   overloads: [],
   summary: '',
 };

@@ -26,6 +26,7 @@ import {
 } from './topics.ts';
 import { timeRange } from '../text/time-range.ts';
 import { isMemberOutage } from '../problems/record.ts';
+import { NO_AUTOSTART, describeFailedOperation } from './why-down.ts';
 
 export type MessageContext = {
   situation: Situation | null;
@@ -60,12 +61,9 @@ function describeDown(groups: readonly InstanceGroup[], account: Account, contex
   const endingOf = (group: InstanceGroup): string => {
     const problem = byKey.get(keyOfGroup(group));
     const { params = {}, code } = problem ?? {};
-    if (problem !== undefined && params.operation !== undefined) {
-      const [requestor, error] = [textParam(problem, 'requestor'), textParam(problem, 'error')];
-      const operation = `The ${textParam(problem, 'operation')}${requestor === '' ? '' : ` by ${requestor}`}`;
-      return error === '' ? `. ${operation} did not finish` : `. ${operation} failed: "${error}"`;
-    }
-    if (params.noAutostart !== undefined) return ', because boot.autostart is false';
+    const operation = problem && describeFailedOperation(problem);
+    if (operation) return `. ${operation}`;
+    if (params.noAutostart !== undefined) return `, ${NO_AUTOSTART}`;
     if (params.outOfMemory !== undefined) return ', and ran out of memory before that';
     if (code !== 'instance-stopped' || params.cause !== undefined) return '';
     return group.witnessed

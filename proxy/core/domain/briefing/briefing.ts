@@ -17,7 +17,7 @@ import { leading } from '../text/clause.ts';
 import { leadingReason } from '../verdict/assess.ts';
 import { healthyItem } from './healthy.ts';
 import { causesOf } from './causes.ts';
-import { detailOf } from './detail.ts';
+import { describeWhyDown, detailOf } from './detail.ts';
 
 /** This fits one line of the overview on a laptop. */
 const MAX_TITLE_LENGTH = 64;
@@ -127,7 +127,10 @@ function ownItem(
   return {
     ...item,
     title,
-    detail: isOneInstance ? `It is on ${nameList(reason.members)}.` : '',
+    detail: [
+      ...(isOneInstance ? [`It is on ${nameList(reason.members)}.`] : []),
+      ...describeWhyDown(account),
+    ].join(' '),
     instances: isOneInstance ? [] : [...down, ...item.instances],
     evidence: facts.evidence,
   };

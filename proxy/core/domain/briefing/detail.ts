@@ -8,6 +8,8 @@ import type { ReasonGroup } from '../problems/reasons.ts';
 import type { Situation } from '../problems/situation.ts';
 import { paragraph } from '../text/clause.ts';
 import { isMemberOutage } from '../problems/record.ts';
+import { NO_AUTOSTART, describeFailedOperation } from '../account/why-down.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
 
 type Host = NonNullable<AccountProblem['host']>;
 
@@ -54,6 +56,17 @@ function describeReason(
   return needsReason || problems.some((each) => !stated.has(each.key)) ? reason.text : '';
 }
 
+/** Says why instances are down, where that is known. An operation is quoted only if it concerns the only one. */
+export function describeWhyDown({ open }: Account): string[] {
+  const down = open.filter(isInstanceOutage);
+  const operation = down.length === 1 && down[0] && describeFailedOperation(down[0]);
+  if (operation) return [`${operation}.`];
+  const names = down.flatMap(({ params, subject: { name, project = 'default' } }) =>
+    params.noAutostart === undefined || name === null ? [] : qualifiedName({ name, project }),
+  );
+  return names.length === 0 ? [] : [`${nameList(names)} did not start, ${NO_AUTOSTART}.`];
+}
+
 /** `stated` has the keys of the problems that the title states. */
 export const detailOf = (
   groups: readonly ReasonGroup[],
@@ -63,6 +76,7 @@ export const detailOf = (
 ): string =>
   paragraph(
     ...groups.map((group) => describeReason(group, stated, account, situation)),
+    ...describeWhyDown(account),
     ...describeHosts(account, stated),
     account.spareVoters === 0 && account.open.some(isMemberOutage) ? 'No other voter may fail.' : '',
   );

@@ -12,6 +12,8 @@ type Subject = Pick<FailureScenario, 'kind' | 'name' | 'members'>;
 type Quorum = FailureScenario['quorum'];
 type HealingVariant = Prediction['outcomes'][number];
 
+const MAX_EXAMPLES = 3;
+
 export function predictFailure(input: ResilienceInput, failed: readonly string[]): Prediction {
   const members = [...new Set(failed)];
   const [only] = members;
@@ -81,7 +83,13 @@ function summarize(
   const staysDown = [...Map.groupBy(instances, ({ cause }) => cause)]
     .flatMap(([cause, { length }]) => (cause === null ? [] : { cause, count: length }))
     .toSorted((a, b) => b.count - a.count || a.cause.localeCompare(b.cause));
+  const examplesOf = (wanted: string) =>
+    instances
+      .filter(({ outcome }) => outcome === wanted)
+      .slice(0, MAX_EXAMPLES)
+      .map(({ project, name }) => ({ project, name }));
   const counts = {
+    examples: { restarts: examplesOf('restarts'), staysDown: examplesOf('stays-down') },
     healing,
     restarts: instances.filter(({ outcome }) => outcome === 'restarts').length,
     staysDown,

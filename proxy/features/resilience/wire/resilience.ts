@@ -48,12 +48,16 @@ export const Overload = z.object({
 });
 export type Overload = z.infer<typeof Overload>;
 
+const Names = z.array(z.object({ project: z.string(), name: z.string() }));
+
 /** The effect of a failure on running instances, with healing either on or off. */
 export const FailureOutcome = z.object({
   healing: z.boolean(),
   restarts: z.number(),
   staysDown: z.array(z.object({ cause: DownCause, count: z.number() })),
   unknown: z.number(),
+  /** The first few instances of each outcome. */
+  examples: z.object({ restarts: Names, staysDown: Names }),
   overloads: z.array(Overload),
   /** Set if healing can crash the leader's daemon. */
   leaderCrash: z.exactOptional(z.object({ losesQuorum: z.boolean() })),

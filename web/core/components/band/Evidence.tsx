@@ -25,11 +25,12 @@ export function Evidence({ board: { view, verdict, nowMs }, item, children }: Ev
   const hasCommands = commands.length + hosts.length > 0;
   if (evidence.length === 0 && !hasCommands && advice === undefined && children === undefined) return null;
   return (
-    <details className="md:-mt-7">
-      <summary className="w-fit cursor-pointer list-none leading-6 text-accent hover:underline md:ml-auto">
+    // Only its content takes the pointer, because the element overlaps the line above.
+    <details className="pointer-events-none md:-mt-7">
+      <summary className="pointer-events-auto w-fit cursor-pointer list-none leading-6 text-accent hover:underline md:ml-auto">
         {hasCommands ? 'Evidence and commands' : advice === undefined ? 'Evidence' : 'What to do'}
       </summary>
-      <div className="flex flex-col gap-2 pt-2 text-soft">
+      <div className="pointer-events-auto flex flex-col gap-2 pt-2 text-soft">
         {evidence.map((text, index) => (
           // The text contains a duration, so as a key it would take the focus from a link inside it.
           <p key={index}>
@@ -45,7 +46,7 @@ export function Evidence({ board: { view, verdict, nowMs }, item, children }: Ev
             Quorum returns once {verdict.quorum.needed} of {verdict.quorum.voters} voters are up. Only if they
             are permanently lost,{' '}
             {/* Only linked, because the commands are harmful while the missing voters can still return. */}
-            <DocLink page="problems#recover-from-quorum-loss">recover the cluster</DocLink>.
+            <DocLink page="runbooks#recover-from-quorum-loss">recover the cluster</DocLink>.
           </p>
         )}
         {children}

@@ -1,4 +1,4 @@
-import { type ReactNode, Suspense, lazy, useState } from 'react';
+import { type ReactNode, lazy, useState } from 'react';
 import { formatInstant } from '../../../lib/time/instant.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useZone } from '../../url/display.tsx';
@@ -6,6 +6,7 @@ import { Input } from '../../../ui/Field.tsx';
 import { ChartTable } from './ChartTable.tsx';
 import { TableSwitch } from './TableSwitch.tsx';
 import { type ChartData, hasValues, readingOf } from './chart-data.ts';
+import { Suspense } from '../../../ui/Suspense.tsx';
 
 /** Load the chart library only when there is data to draw. */
 const Chart = lazy(async () => ({ default: (await import('../../../ui/Chart.tsx')).Chart }));

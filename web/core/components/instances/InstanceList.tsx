@@ -17,7 +17,7 @@ import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { useAt } from '../../url/at.tsx';
 import { FILTER, toggleStatus } from '../../url/filters.ts';
-import { INSTANCE_SORT, type InstanceColumn } from '../../url/instances.ts';
+import { CHOSEN_COLUMNS, INSTANCE_SORT, type InstanceColumn } from '../../url/instances.ts';
 import { useParam } from '../../url/param.ts';
 import { useCanAct } from '../../api/useCanAct.ts';
 import { DocLink } from '../../../ui/DocLink.tsx';
@@ -42,6 +42,8 @@ import {
   toRows,
 } from './instance-rows.ts';
 import { RowTools } from '../slots.tsx';
+import { InstanceColumnsMenu } from './InstanceColumnsMenu.tsx';
+import { useStableValue } from '../../../ui/useStableValue.ts';
 
 type InstanceListProps = {
   query: Pick<UseQueryResult<InstancesResponse>, 'error' | 'data'>;
@@ -93,10 +95,14 @@ export function InstanceList({
     shown.length === all.length || !isSettled
       ? formatCount(all.length)
       : `${formatCount(shown.length)} of ${formatCount(all.length)}`;
-  const visibleColumns = useMemo(
+  const available = useMemo(
     () =>
       columns.filter((column) => (metricsOnly ? METRICS_COLUMNS.has(column) : isColumnUseful(column, all))),
     [columns, all, metricsOnly],
+  );
+  const [chosen] = useParam(CHOSEN_COLUMNS);
+  const visibleColumns = useStableValue(
+    available.filter((column) => chosen.includes(column) || column === sort.column),
   );
   const hasData = metricsOnly || (query.data !== undefined && query.data.value !== null);
   const maySelect = useAt() === 'live' && !metricsOnly;
@@ -142,6 +148,7 @@ export function InstanceList({
           </>
         )}
       </div>
+      <InstanceColumnsMenu available={available} />
     </>
   );
   return (

@@ -73,7 +73,8 @@ export function InstanceNames({
   return (
     <ShortNamesContext value={shortenNames(names, widthRem - BESIDE_NAME_REM - MORE_LINK_REM)}>
       {sorted.slice(0, shown).map((each) => {
-        const status = isLive ? each.status : 'Unknown';
+        const status =
+          each.downWithHost && failed.has(qualifiedName(each)) ? 'Down' : isLive ? each.status : 'Unknown';
         return (
           <span
             key={qualifiedName(each)}

@@ -6,6 +6,10 @@ import { LongTable } from '../../../ui/LongTable.tsx';
 import { INSTANCE_SORT, type InstanceColumn } from '../../url/instances.ts';
 import { INSTANCE_COLUMN_DEFS } from './instance-columns.tsx';
 import type { InstanceRow } from './instance-rows.ts';
+import { formatDuration } from '~domain/text/duration.ts';
+import { HOUR_MS } from '~domain/time.ts';
+import { TrackTextures } from '../lanes/Track.tsx';
+import { STRIP_RANGE_MS, StripsContext, useStrips } from './InstanceStrip.tsx';
 
 const AGE_REFRESH_MS = 10_000;
 const CHECKBOX_REM = 1.625;
@@ -29,10 +33,17 @@ export function InstanceTable(props: InstanceTableProps) {
     () => columns.filter((column) => column !== 'description' || isDescribed),
     [columns, isDescribed],
   );
+  const strips = useStrips(nowMs);
+  const coveredMs = (strips.spans?.toMs ?? Infinity) - (strips.fromMs ?? 0);
+  const shortRange = coveredMs < STRIP_RANGE_MS - 2 * HOUR_MS ? formatDuration(coveredMs) : null;
   const looks = useMemo(
     () => ({
       ...INSTANCE_COLUMN_DEFS,
-      status: { ...INSTANCE_COLUMN_DEFS.status, ...(wideStatus && { track: '12.5rem' }) },
+      status: { ...INSTANCE_COLUMN_DEFS.status, ...(wideStatus && { track: '17rem' }) },
+      history: {
+        ...INSTANCE_COLUMN_DEFS.history,
+        ...(shortRange !== null && { label: `Last ${shortRange}` }),
+      },
       name: {
         ...INSTANCE_COLUMN_DEFS.name,
         besideNameRem: selected === undefined ? 0 : CHECKBOX_REM,
@@ -51,25 +62,28 @@ export function InstanceTable(props: InstanceTableProps) {
           ),
       },
     }),
-    [selected, onSelect, wideStatus],
+    [selected, onSelect, wideStatus, shortRange],
   );
   return (
-    <LongTable
-      label="Instances"
-      rows={instances}
-      keyOf={instanceId}
-      columns={filled}
-      columnDefs={looks}
-      head="name"
-      rowClassName={compactRow}
-      // Round the time, so that rows do not re-render on every clock tick.
-      nowMs={nowMs - (nowMs % AGE_REFRESH_MS)}
-      sort={sort}
-      onSort={(column) => onSort(INSTANCE_SORT.next(sort, column))}
-      estimateHeightPx={guessPx}
-      // Leaves room for the page header and a note, so that the last row can scroll into the window.
-      className="md:max-h-[max(20rem,100dvh-17rem)]"
-    />
+    <StripsContext value={strips}>
+      <TrackTextures />{' '}
+      <LongTable
+        label="Instances"
+        rows={instances}
+        keyOf={instanceId}
+        columns={filled}
+        columnDefs={looks}
+        head="name"
+        rowClassName={compactRow}
+        // Round the time, so that rows do not re-render on every clock tick.
+        nowMs={nowMs - (nowMs % AGE_REFRESH_MS)}
+        sort={sort}
+        onSort={(column) => onSort(INSTANCE_SORT.next(sort, column))}
+        estimateHeightPx={guessPx}
+        // Leaves room for the page header and a note, so that the last row can scroll into the window.
+        className="md:max-h-[max(20rem,100dvh-15rem)]"
+      />
+    </StripsContext>
   );
 }
 
@@ -78,8 +92,7 @@ const compactRow = (): string => 'compact-row';
 const hasDescription = ({ description, ephemeral, stateful }: InstanceRow): boolean =>
   description !== '' || ephemeral || stateful;
 
-const hasStatusDetail = ({ problem, quiet, lastKnown }: InstanceRow): boolean =>
-  (problem ?? quiet ?? lastKnown) !== undefined;
+const hasStatusDetail = ({ problem, quiet, lastKnown, reason }: InstanceRow): boolean =>
+  (problem ?? quiet ?? lastKnown ?? reason) !== undefined;
 
-const guessPx = (instance: InstanceRow, stacked: boolean): number =>
-  stacked ? 65 : 35 + (hasStatusDetail(instance) ? 18 : 0);
+const guessPx = (_instance: InstanceRow, stacked: boolean): number => (stacked ? 65 : 35);

@@ -17,6 +17,7 @@ import { UsageValue, usageOf } from './UsageValue.tsx';
 import { InstanceStatus } from './InstanceStatus.tsx';
 import { type InstanceRow, isUp, kindOf, shownStatus } from './instance-rows.ts';
 import { describeReason } from '~domain/instances/instance-reason.ts';
+import { InstanceStrip } from './InstanceStrip.tsx';
 
 const PROBLEM_LABELS: Readonly<Record<InstanceProblemKind, string>> = {
   stopped: 'Unexpected stop',
@@ -39,10 +40,21 @@ const EMPTY = (
 export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<InstanceRow>>> = {
   name: {
     label: 'Name',
-    track: 'minmax(8rem,1fr)',
+    track: 'minmax(12rem,1.2fr)',
     narrow: 'max-md:flex-1 max-md:leading-6',
     nameOf: ({ name }) => name,
-    cell: (instance) => <InstanceLink instance={instance} label={instance.name} />,
+    cell: (instance) => (
+      <>
+        <InstanceLink instance={instance} label={instance.name} />
+        {instance.watched === false && (
+          <span
+            aria-hidden="true"
+            title="Not watched"
+            className="font-normal text-faint after:content-['_not_watched'] max-md:hidden"
+          />
+        )}
+      </>
+    ),
   },
   member: {
     label: 'Member',
@@ -81,6 +93,12 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
     track: '4.5rem',
     narrow: SECOND_LINE,
     cell: ({ usage }, nowMs) => memoryCell(usage, nowMs),
+  },
+  history: {
+    label: 'Last 30 days',
+    track: '11.5rem',
+    sortable: false,
+    cell: (instance) => <InstanceStrip instance={instance} />,
   },
   started: {
     label: 'Last start',
@@ -136,7 +154,7 @@ function Addresses({ instance, nowMs }: { instance: Instance; nowMs: number }) {
 function Status({ instance, nowMs }: { instance: InstanceRow; nowMs: number }) {
   const { reason, lastKnown, problem, quiet } = instance;
   return (
-    <>
+    <div className="flex flex-wrap items-center gap-x-2 max-md:contents">
       <InstanceStatus status={shownStatus(instance)} />
       {reason && lastKnown === undefined && (
         <span className="block text-sm whitespace-normal text-soft empty:hidden max-md:order-6 max-md:ml-auto">
@@ -155,7 +173,7 @@ function Status({ instance, nowMs }: { instance: InstanceRow; nowMs: number }) {
           <ProblemMark problem={problem} quiet={quiet} />
         </div>
       )}
-    </>
+    </div>
   );
 }
 

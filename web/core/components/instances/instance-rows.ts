@@ -105,6 +105,7 @@ const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>>
   address: (instance) => addressesOf(instance)[0] ?? null,
   cpu: ({ usage }) => usage?.cpuCores ?? null,
   memory: ({ usage }) => usage?.memoryBytes ?? null,
+  history: () => null,
   started: ({ lastUsedAtMs }) => lastUsedAtMs,
   created: ({ createdAtMs }) => createdAtMs,
   architecture: ({ architecture }) => architecture,

@@ -7,12 +7,12 @@ import type { Band, Bands } from './bands.ts';
 /** Paint order. The worst status is drawn on top where segments overlap. */
 const ORDER: readonly StatusShapeKind[] = ['online', 'evacuated', 'unknown', 'attention', 'offline'];
 
-/** Each status also has its own fill: solid, hollow, or a pattern from `TrackTextures`. */
+/** Only unknown is hatched, with the pattern from `TrackTextures`. Planned work is outlined. */
 const FILLS: Readonly<Record<StatusShapeKind, string>> = {
-  online: 'fill-(--mark) opacity-80',
+  online: 'fill-(--mark)',
   evacuated: 'fill-(--mark) [fill-opacity:0.28] stroke-(--mark)',
   unknown: '',
-  attention: '',
+  attention: 'fill-(--mark)',
   offline: 'fill-(--mark)',
 };
 
@@ -38,14 +38,14 @@ export function Track({ pieces, bands }: TrackProps) {
       <path
         key={shape}
         d={pathOf(own, bands[shape])}
-        fill={`url(#${scope}-${shape})`}
+        fill={`url(#${scope}-unknown)`}
         className={`${TONES[shape]} ${FILLS[shape]}`}
       />
     );
   });
 }
 
-/** Defines the hatched and striped fill patterns. */
+/** Defines the hatched fill pattern. */
 export function TrackTextures() {
   const scope = use(PatternScope);
   return (
@@ -60,10 +60,6 @@ export function TrackTextures() {
         >
           <rect width="6" height="6" className="fill-sunken" />
           <rect width="2" height="6" className="fill-unknown-mark opacity-50" />
-        </pattern>
-        <pattern id={`${scope}-attention`} patternUnits="userSpaceOnUse" width="4" height="4">
-          <rect width="4" height="4" className="fill-attention-mark opacity-45" />
-          <rect width="2" height="4" className="fill-attention-mark" />
         </pattern>
       </defs>
     </svg>

@@ -13,10 +13,10 @@ export function statusBands(rowPx: number): Bands {
     return { top: Math.round(middle - height / 2), height };
   };
   return {
-    online: band(0.4),
+    online: { top: Math.round(middle - 1.5), height: 3 },
     evacuated: band(0.72),
     unknown: band(0.72),
-    attention: band(1),
+    attention: band(0.55),
     offline: band(1),
   };
 }

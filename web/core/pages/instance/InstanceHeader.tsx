@@ -24,6 +24,7 @@ import { InstanceState } from './InstanceState.tsx';
 import { OpenProblem } from './OpenProblem.tsx';
 import { shownStatus } from '../../components/instances/instance-rows.ts';
 import { HeaderNote, HeaderTools } from '../../components/slots.tsx';
+import { Link } from 'react-router';
 
 type InstanceHeaderProps = {
   history: InstanceHistory;
@@ -37,11 +38,17 @@ const STATUS_TONES: ReadonlyMap<string, StatusShapeKind> = new Map([
   ['Down', 'offline'],
 ]);
 
+function describeStatus(status: string, hasProblem: boolean): string {
+  if (status === 'Unknown') return 'has an unknown state';
+  if (status === 'Error') return 'is in Error';
+  return status === 'Stopped' && hasProblem ? 'is down' : `is ${status.toLowerCase()}`;
+}
+
 /** Shows the instance's name, state, open problem and actions. */
 export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProps) {
   const { project, name, value, part } = history;
   const { view, nowMs } = dashboard;
-  const { cluster, rings: slowPolls, instanceProblems, problems } = view.snapshot;
+  const { cluster, rings: slowPolls, instanceProblems, problems, incident } = view.snapshot;
   const paths = usePaths();
   const live = useAt() === 'live';
   const isOperator = useViewer()?.role !== 'viewer';
@@ -90,8 +97,14 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
           </span>
         </>
       }
+      state={value === null ? null : describeStatus(status, problem !== undefined)}
       actions={
         <>
+          {incident !== undefined && (isDegraded || status === 'Down') && (
+            <Link to={paths.incident(incident.id)} className="order-first text-accent hover:underline">
+              View incident
+            </Link>
+          )}
           <CopyButton text={name} label="Copy name" caption="Name" />
           {live && value !== null && <WatchMenu cluster={cluster.key} instances={[history]} />}
           <HeaderTools cluster={cluster.key} instance={{ project, name }} value={value} stale={stale} />

@@ -104,16 +104,7 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
     <main className="flex w-full max-w-[120rem] flex-col gap-4">
       <InstanceHeader history={history} usage={usage} dashboard={dashboard} />
       {!dashboard.proxyLost && <Failure of={query.error} />}
-      <div className={`grid items-start gap-4 ${value === null ? '' : 'xl:grid-cols-[26rem_minmax(0,1fr)]'}`}>
-        {value !== null && (
-          <InstanceFacts
-            instance={value}
-            usage={usage}
-            isUsageLoading={readings.isPending}
-            history={history}
-            nowMs={nowMs}
-          />
-        )}
+      <div className={`grid items-start gap-4 ${value === null ? '' : 'xl:grid-cols-[minmax(0,1fr)_26rem]'}`}>
         <div className="flex min-w-0 flex-col gap-4">
           <OutagesPanel
             cluster={cluster}
@@ -133,6 +124,15 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
           <PlacementsPanel history={history} nowMs={nowMs} />
           <EventsPanel history={history} view={view} nowMs={nowMs} />
         </div>
+        {value !== null && (
+          <InstanceFacts
+            instance={value}
+            usage={usage}
+            isUsageLoading={readings.isPending}
+            history={history}
+            nowMs={nowMs}
+          />
+        )}
       </div>
     </main>
   );

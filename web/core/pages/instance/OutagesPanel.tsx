@@ -19,7 +19,7 @@ import { Track } from '../../components/lanes/Track.tsx';
 import { minWidthPx, statusBands } from '../../components/lanes/bands.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
-import { formatShare } from '../../../lib/text/units.ts';
+import { formatShare } from '~domain/text/share.ts';
 import { toSegments } from '../../../lib/time/intervals.ts';
 import { DataTable } from '../../../ui/DataTable.tsx';
 import { Panel } from '../../../ui/Panel.tsx';

@@ -3,7 +3,6 @@ import { useParams } from 'react-router';
 import { usageQuery } from '../../api/instance-queries.ts';
 import { prefetchLoader } from '../../api/prefetch-loader.ts';
 import { clusterInstancesQuery } from '../../api/member-queries.ts';
-import { ClusterTitle } from '../../components/ClusterTitle.tsx';
 import { InstanceList } from '../../components/instances/InstanceList.tsx';
 import { useDashboard } from '../../components/useDashboard.ts';
 import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
@@ -24,7 +23,7 @@ export function InstancesPage() {
   useLevelTitle(verdict.level, 'Instances', identity.name);
   return (
     <main className="flex flex-col gap-4">
-      <ClusterTitle cluster={identity.name} title="Instances" />
+      <h1 className="-mb-3 text-sm text-soft">Instances</h1>
       <InstanceList
         query={useQuery(clusterInstancesQuery(cluster, at))}
         usage={useQuery(usageQuery(cluster, null, at))}

@@ -4,21 +4,23 @@ import { trendsQuery } from '../../api/overview.ts';
 import { Sparkline } from '../../components/charts/Sparkline.tsx';
 import { formatCount, formatShare } from '../../../lib/text/units.ts';
 import { useAt } from '../../url/at.tsx';
+import { TREND_RANGES, type TrendRange } from '~domain/trend-ranges.ts';
 
 export type TrendLineProps = {
   cluster: string;
   trend: Exclude<keyof Trends, 'fromMs' | 'stepMs'>;
   /** Ends the line, because the history has only completed steps. Null if it is unknown. */
   current: number | null;
+  range: TrendRange;
   nowMs: number;
 };
 
 /** Load is usually far below its capacity, where its changes would be invisible. */
 const MIN_LOAD_SCALE = 0.25;
 
-/** One figure over the last 24 hours. All lines share one request. */
-export function TrendLine({ cluster, trend, current, nowMs }: TrendLineProps) {
-  const { data, isError } = useQuery(trendsQuery(cluster, useAt()));
+/** One figure over time. All lines share one request. */
+export function TrendLine({ cluster, trend, current, range: name, nowMs }: TrendLineProps) {
+  const { data, isError } = useQuery(trendsQuery(cluster, useAt(), name));
   if (data === undefined)
     return isError && <p className="text-sm text-faint">The history could not be loaded.</p>;
   const recorded = data[trend];
@@ -36,7 +38,7 @@ export function TrendLine({ cluster, trend, current, nowMs }: TrendLineProps) {
     <Sparkline
       values={values}
       atLeast={trend === 'load' ? MIN_LOAD_SCALE : 1}
-      label={`Last 24 h: ${summary}`}
+      label={`Last ${TREND_RANGES[name].label}: ${summary}`}
       className="size-full"
     />
   );

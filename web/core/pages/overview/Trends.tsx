@@ -7,18 +7,20 @@ import { Suspense } from '../../../ui/Suspense.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import type { TrendLineProps } from './TrendLine.tsx';
 import { type ClusterTotals, NO_TOTALS, totalsOf } from './totals.ts';
+import { TREND_RANGES, fittingRange } from '~domain/trend-ranges.ts';
 
 const TrendLine = lazy(async () => ({ default: (await import('./TrendLine.tsx')).TrendLine }));
 const AccessNotice = lazy(async () => ({ default: (await import('./AccessNotice.tsx')).AccessNotice }));
 
-/** Four cluster-wide figures and their last 24 hours. A figure that excludes members says how many it covers. */
+/** Four cluster-wide figures and their recent history. A figure that excludes members says how many it covers. */
 export function Trends({ board: { view, stale, nowMs } }: { board: ClusterDashboard }) {
   const { snapshot } = view;
   const { cluster, members, rings: slowPolls } = snapshot;
   const { load, memory, pool, instances } = stale ? NO_TOTALS : totalsOf(snapshot, nowMs);
+  const range = fittingRange(snapshot.recording.firstMs, nowMs);
   const card = (label: string, trend: TrendLineProps['trend'], figure: Figure | null): ReactNode => (
     <Card
-      period="24 h"
+      period={TREND_RANGES[range].label}
       label={
         figure === null || figure.of === members.length
           ? label
@@ -32,7 +34,13 @@ export function Trends({ board: { view, stale, nowMs } }: { board: ClusterDashbo
       </dd>
       <dd className="mt-auto h-12 pt-2">
         <Suspense>
-          <TrendLine cluster={cluster.key} trend={trend} current={figure?.value ?? null} nowMs={nowMs} />
+          <TrendLine
+            cluster={cluster.key}
+            trend={trend}
+            range={range}
+            current={figure?.value ?? null}
+            nowMs={nowMs}
+          />
         </Suspense>
       </dd>
     </Card>

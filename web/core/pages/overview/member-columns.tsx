@@ -11,6 +11,7 @@ import type { Column } from '../../url/overview.ts';
 import { usePaths } from '../../url/paths.ts';
 import { type MemberRow, otherRoles } from './member-rows.ts';
 import { instancesCell, loadCell, memoryCell, storageCell, uptimeCell } from './metric-cells.tsx';
+import { TREND_RANGES, fittingRange } from '~domain/trend-ranges.ts';
 
 const StatusStrip = lazy(async () => ({ default: (await import('./member-strip-cell.tsx')).StatusStrip }));
 
@@ -119,11 +120,14 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
 
 /** Widens the columns in which some row has more to say than usual. */
 export function columnDefsFor(rows: readonly MemberRow[]): ColumnDefs {
-  const { name, status, seen } = MEMBER_COLUMN_DEFS;
+  const { name, status, seen, history } = MEMBER_COLUMN_DEFS;
+  const snapshot = rows[0]?.snapshot;
+  const range = snapshot ? fittingRange(snapshot.recording.firstMs, snapshot.observedAtMs) : '24h';
   const hasNote = rows.some(({ conclusion }) => conclusion.note !== null);
   return {
     ...MEMBER_COLUMN_DEFS,
     name: rows.some(({ hostsRollcall }) => hostsRollcall) ? { ...name, besideNameRem: 5.25 } : name,
+    history: { ...history, label: `Last ${TREND_RANGES[range].label}` },
     status: hasNote ? { ...status, track: 'minmax(13rem,1.2fr)' } : status,
     seen: rows.every(showsOnlyLatency) ? seen : { ...seen, track: 'minmax(7.5rem,12rem)' },
   };

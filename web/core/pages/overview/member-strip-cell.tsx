@@ -7,6 +7,7 @@ import { useAt, withAt } from '../../url/at.tsx';
 import { suffixOf } from '../../url/paths.ts';
 import type { MemberRow } from './member-rows.ts';
 import { STRIP_PX, stripOf } from './member-strip.ts';
+import { TREND_RANGES, fittingRange } from '~domain/trend-ranges.ts';
 
 const HEIGHT_PX = 14;
 
@@ -22,14 +23,24 @@ const BANDS: readonly { shape: StatusShapeKind; heightPx: number; fill: string }
 type StatusStripProps = { row: MemberRow; history: StatusHistory; nowMs: number };
 
 /** A member's status over the last 24 hours. Only a dotted line remains where there is no data. */
-export function StatusStrip({ row: { member, lxd, probeStatus }, history, nowMs }: StatusStripProps) {
+export function StatusStrip({
+  row: { member, lxd, probeStatus, snapshot },
+  history,
+  nowMs,
+}: StatusStripProps) {
   const { cluster = '' } = useParams();
   const at = useAt();
   const period: Record<string, string> =
     at === 'live' ? { range: '24h' } : { from: formatRfc3339(at - DAY_MS), to: formatRfc3339(at) };
   const query = withAt(new URLSearchParams({ ...period, member: member.server_name }), at);
   const current = { status: lxd.stale ? null : member.status, ours: probeStatus.state };
-  const { segments, description } = stripOf(history, member.server_name, current, nowMs);
+  const { segments, description } = stripOf(
+    history,
+    member.server_name,
+    current,
+    nowMs,
+    TREND_RANGES[fittingRange(snapshot.recording.firstMs, snapshot.observedAtMs)].lengthMs,
+  );
   return (
     <span className="relative flex h-5 items-center md:mr-3 max-md:h-4 max-md:w-14">
       <svg

@@ -34,9 +34,15 @@ type Strip = { segments: ReadonlyMap<StatusShapeKind, readonly PixelSegment[]>; 
  * `current` is drawn at the right edge, because the history is refreshed less often than the row. Any other
  * time after the end of the history stays empty.
  */
-export function stripOf(history: StatusHistory, member: string, current: Sources, nowMs: number): Strip {
+export function stripOf(
+  history: StatusHistory,
+  member: string,
+  current: Sources,
+  nowMs: number,
+  lengthMs = DAY_MS,
+): Strip {
   const toMs = Math.max(nowMs, history.toMs);
-  const bounds = { fromMs: toMs - DAY_MS, toMs };
+  const bounds = { fromMs: toMs - lengthMs, toMs };
   const recorded = Object.hasOwn(history.members, member) ? (history.members[member] ?? []) : [];
   const spans = recorded.length > 0 ? recorded : [{ ...NO_DATA, fromMs: history.fromMs }];
   const intervals = spans

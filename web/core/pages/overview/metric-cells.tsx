@@ -71,7 +71,9 @@ export function loadCell(row: MemberRow, nowMs: number): ReactNode {
   return (
     <MetricCell row={row} nowMs={nowMs} poll="state" atMs={stateAtMs} title={title}>
       {perThread !== null && <Meter share={perThread} className={BAR} />}
-      <span>{perThread === null ? formatLoad(load[0]) : formatShare(perThread)}</span>
+      <span className={perThread !== null && perThread > 1 ? 'font-semibold text-attention' : undefined}>
+        {perThread === null ? formatLoad(load[0]) : formatShare(perThread)}
+      </span>
     </MetricCell>
   );
 }

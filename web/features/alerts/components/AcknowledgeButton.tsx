@@ -1,8 +1,9 @@
-import { Suspense, lazy, useState } from 'react';
+import { lazy, useState } from 'react';
 import type { IncidentSummary } from '~wire/incident.ts';
 import { GatedButton } from '../../../ui/GatedButton.tsx';
 import { Loading } from '../../../ui/Toast.tsx';
 import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
+import { Suspense } from '../../../ui/Suspense.tsx';
 
 const AcknowledgeDialog = lazy(async () => ({
   default: (await import('./AcknowledgeDialog.tsx')).AcknowledgeDialog,

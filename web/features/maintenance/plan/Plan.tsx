@@ -13,7 +13,7 @@ import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import { formatCount } from '../../../lib/text/units.ts';
 import { Message } from '../../../ui/Message.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { Disclosure } from '../../resilience/Disclosure.tsx';
+import { Disclosure } from './Disclosure.tsx';
 import { GateList, isBlocking } from '../GateList.tsx';
 import { Pending } from '../../resilience/Pending.tsx';
 import { StartRun } from './StartRun.tsx';

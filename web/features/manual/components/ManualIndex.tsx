@@ -10,6 +10,7 @@ export const MANUAL_SECTIONS: readonly ManualSection[] = [
       ['tutorial', 'Follow an outage in the demo'],
       ['dashboard', 'Statuses, quorum and members'],
       ['problems', 'What each status message means'],
+      ['runbooks', 'Restart a daemon, or recover from quorum loss'],
       ['instances', 'Which instance problems are reported'],
       ['incidents', 'Acknowledging and silences'],
       ['incident-review', 'From the timeline to a report'],

@@ -1,10 +1,9 @@
 import type { QueryClient } from '@tanstack/react-query';
-import { Suspense, lazy, useMemo, useState } from 'react';
+import { lazy, useMemo, useState } from 'react';
 import { type LoaderFunction, useParams } from 'react-router';
 import { formatDuration } from '~domain/text/duration.ts';
 import { statusSourceName } from '~domain/members/member-status.ts';
 import { clusterQuery } from '../../../core/api/queries.ts';
-import { ClusterTitle } from '../../../core/components/ClusterTitle.tsx';
 import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import { PollStatusNote } from '../../../core/components/PollStatusNote.tsx';
 import { useDashboard } from '../../../core/components/useDashboard.ts';
@@ -31,6 +30,8 @@ import { laneHeightPx } from './lanes/geometry.ts';
 import type { DragMode } from './navigation/gesture.ts';
 import { NotesRow } from './notes/NotesRow.tsx';
 import { useLanes } from './lanes/useLanes.ts';
+import { Suspense } from '../../../ui/Suspense.tsx';
+import { countIncidents, describeImpact } from './range-headline.ts';
 
 export const loadTimeline =
   (queryClient: QueryClient): LoaderFunction =>
@@ -148,15 +149,19 @@ export function TimelinePage() {
   return (
     <main className="review-board" data-options={showsOptions}>
       <TrackTextures />
-      <header className="flex flex-wrap items-end gap-2 *:first:grow max-sm:*:last:contents">
-        <ClusterTitle cluster={snapshot.cluster.name} title="Timeline" />
+      <header className="flex flex-wrap items-center gap-2 *:first:grow max-sm:*:last:contents">
+        <div className="min-w-0 basis-80 max-sm:basis-full">
+          <h1 className="text-sm text-soft">Timeline</h1>
+          <p className="text-verdict font-medium tracking-[-0.012em]">
+            {countIncidents(sources.incidents ?? [], loaded.hasAllIncidents, bounds)}{' '}
+            {view.period.kind === 'last'
+              ? `in the last ${formatDuration(bounds.toMs - Math.max(bounds.fromMs, extent.firstMs))}`
+              : 'in this range'}
+          </p>
+          <p className="min-h-6 text-soft md:text-lg">{describeImpact(timeline, bounds)}</p>
+        </div>
         <PeriodTools view={view} bounds={bounds} extent={extent}>
-          <Button
-            look="tool"
-            aria-expanded={showsOptions}
-            onClick={() => setShowsOptions(!showsOptions)}
-            className="sm:hidden"
-          >
+          <Button look="tool" aria-expanded={showsOptions} onClick={() => setShowsOptions(!showsOptions)}>
             {filterCount === 0 ? 'Options' : `Options (${filterCount})`}
           </Button>
           <ExportMenu

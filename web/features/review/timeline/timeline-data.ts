@@ -17,6 +17,7 @@ import { collectEvents, latestProblems } from './events/collect-events.ts';
 import { memberStates, problemsByMember, resourceStates } from './lanes/lane-states.ts';
 import {
   type SubjectLane,
+  countLanes,
   evidenceLanes,
   instanceLanes,
   resourceLanes,
@@ -54,9 +55,9 @@ const EMPTY_HISTORY: Pick<StatusHistory, 'toMs' | 'blind' | 'members' | 'leaders
   leaders: [],
 };
 
-function rowOf({ kind, problem }: TimelineEvent): HeadRow | 'lanes' {
+function rowOf({ kind, problem, incident }: TimelineEvent): HeadRow | 'lanes' {
   if (problem !== undefined) return problem.subject.kind === 'cluster' ? 'verdict' : 'lanes';
-  if (kind === 'alerts') return 'verdict';
+  if (kind === 'alerts') return incident === undefined ? 'verdict' : 'incidents';
   return kind === 'warnings' ? kind : 'events';
 }
 
@@ -114,6 +115,8 @@ export type TimelineData = {
   /** A cursor's row counts `headRows` first, then these. */
   lanes: readonly SubjectLane[];
   headRows: readonly HeadRow[];
+  /** Whether events and the leader's line are drawn. */
+  showsTicks: boolean;
   levels: readonly ValueInterval<Level>[];
   leaders: readonly ValueInterval<string | null>[];
   dataGaps: readonly ValueInterval<DataGap['cause']>[];
@@ -130,14 +133,15 @@ export type TimelineData = {
 const NO_EVENTS: readonly TimelineEvent[] = [];
 
 /** Returns the cluster-wide rows to show. Notes are never filtered out. */
-function headRowsOf(filter: TimelineFilter, { byRow }: TimelineHistory): HeadRow[] {
+function headRowsOf(filter: TimelineFilter, { byRow }: TimelineHistory, showsTicks: boolean): HeadRow[] {
   const events = (['members', 'roles', 'config', 'events', 'operations'] as const).some((kind) =>
     includesKind(filter, kind),
   );
   const visible: Readonly<Record<HeadRow, boolean>> = {
     verdict: includesKind(filter, 'verdict'),
-    events,
-    warnings: byRow.has('warnings'),
+    incidents: byRow.has('incidents'),
+    events: showsTicks && events,
+    warnings: showsTicks && byRow.has('warnings'),
     notes: true,
   };
   return HEAD_ROWS.filter((row) => visible[row]);
@@ -152,6 +156,7 @@ export function buildTimelineData(
   bounds: Bounds = { fromMs: 0, toMs: nowMs },
   expanded: readonly string[] = [],
   instances?: InstanceSpans,
+  showsTicks = true,
 ): TimelineData {
   const { snapshot } = view;
   const { live, toMs: knownToMs } = history;
@@ -189,13 +194,22 @@ export function buildTimelineData(
   const down = instanceLanes(instances, bounds, live ? untilMs(stale) : null).filter(
     ({ name, subject }) => matchesMember(filter, `${subject.member} ${name}`) && hasWords(name, filter.text),
   );
+  // Only the current number of instances is known, and a filter hides lanes.
+  const isComplete = live && instances?.omitted === 0 && filter.text === '' && filter.member === '';
   return {
     rows,
     lanes: underMembers(memberLanes, [
       ...down,
       ...others.filter(({ key }) => down.every((each) => each.key !== key)),
+      ...(isComplete
+        ? countLanes(
+            snapshot.members.filter(({ server_name }) => names.includes(server_name)),
+            down,
+          )
+        : []),
     ]),
-    headRows: headRowsOf(filter, history),
+    headRows: headRowsOf(filter, history, showsTicks),
+    showsTicks,
     levels: endedAt(history.levels, 'unknown', untilMs(verdict.level === 'unknown'), endMs),
     leaders: endedAt(includesKind(filter, 'leader') ? history.leaders : [], null, untilMs(stale), endMs),
     dataGaps,

@@ -28,6 +28,7 @@ export type LoadedHistory = {
   sources: EventSources;
   /** The instances that were down in the range. */
   instances: InstanceSpans | undefined;
+  hasAllIncidents: boolean;
   /** Entries before this time may be missing. Null if the response was not truncated. */
   cutAtMs: number | null;
   /** The number of changes and events that the proxy could not parse. */
@@ -60,10 +61,11 @@ export function useTimelineHistory(
   // `useMemo` below valid.
   const members = warnings.length === 0 ? NO_MEMBERS : view.snapshot.members;
   const reachesNow = tail !== null;
-  const incidents = useQuery({
+  const incidentPage = useQuery({
     ...rangeIncidentsQuery(cluster, (closed ?? tail)?.fromMs ?? 0, reachesNow ? null : (closed?.toMs ?? 1)),
     placeholderData: (previous) => (previous?.items[0]?.cluster === cluster ? previous : undefined),
-  }).data?.items;
+  }).data;
+  const incidents = incidentPage?.items;
   const instances = useQuery({
     ...instanceSpansQuery(cluster, {
       fromMs: (closed ?? tail)?.fromMs ?? 0,
@@ -111,6 +113,7 @@ export function useTimelineHistory(
     live: newer.statusHistory !== undefined,
     sources,
     instances: instances.data,
+    hasAllIncidents: incidentPage?.next === null,
     cutAtMs: cuts.length === 0 ? null : Math.max(...cuts),
     unreadable: lists.reduce((sum, list) => sum + (list?.unreadable ?? 0), 0),
     pending: older.pending || newer.pending,

@@ -53,6 +53,9 @@ export const FORM = enumParam('as', FORMS);
 export const LANE_CHOICES = ['all', 'changed'] as const;
 export const LANES = enumParam('lanes', LANE_CHOICES);
 
+/** `?ticks=on` also draws the events and the changes of the leader. */
+const TICKS = enumParam('ticks', ['off', 'on'] as const);
+
 /** A member's name cannot contain a slash. */
 const EVIDENCE: Param<readonly string[]> = {
   read: (params) => params.get('evidence')?.split('/') ?? [],
@@ -64,6 +67,8 @@ export type TimelineView = {
   selection: Selection;
   form: (typeof FORMS)[number];
   lanes: (typeof LANE_CHOICES)[number];
+  ticks: 'off' | 'on';
+  setTicks(ticks: 'off' | 'on'): void;
   filter: TimelineFilter;
   /** The members whose server status and probe are shown. */
   expanded: readonly string[];
@@ -86,6 +91,7 @@ export function useTimelineView(): TimelineView {
   const [selection, setSelection] = useParam(SELECTION, REPLACE_OPTIONS);
   const [form, setForm] = useParam(FORM, REPLACE_OPTIONS);
   const [lanes, setLanes] = useParam(LANES, REPLACE_OPTIONS);
+  const [ticks, setTicks] = useParam(TICKS, FILTER_OPTIONS);
   const [filter, , setFilter] = useParam(TIMELINE_FILTER, FILTER_OPTIONS);
   const [expanded, , setExpanded] = useParam(EVIDENCE, FILTER_OPTIONS);
   const [, setAt] = useParam(AT, REPLACE_OPTIONS);
@@ -94,6 +100,8 @@ export function useTimelineView(): TimelineView {
     selection,
     form,
     lanes,
+    ticks,
+    setTicks,
     filter,
     expanded,
     toggleEvidence: (member) =>

@@ -3,6 +3,7 @@ import type { InstanceGroup } from '~wire/account.ts';
 import { affectedLists } from '../../../lib/status/affected-instances.ts';
 import { formatCount } from '../../../lib/text/units.ts';
 import { FittingText } from '../text/FittingText.tsx';
+import { StatusShape } from '../../../core/components/StatusShape.tsx';
 
 /** A column is as wide as the longest name, within these limits. */
 const COLUMN_LETTERS = { min: 12, max: 48 } as const;
@@ -23,14 +24,20 @@ export function WallAffected({ groups, budget }: WallAffectedProps) {
     const letters = Math.min(longest, COLUMN_LETTERS.max);
     const cells = Math.max(2, Math.floor(budget / lists.length / letters));
     const shown = names.slice(0, total > cells ? cells - 1 : cells);
+    const isRunningAgain = state === 'moved' || state === 'restarted';
     return (
       <div key={state} role="group" aria-label={label} className="mt-[min(1em,4cqh)]">
-        <p>{label}</p>
+        <p className="flex items-center gap-[0.4em]">
+          {(isRunningAgain || state === 'down') && (
+            <StatusShape shape={isRunningAgain ? 'online' : 'offline'} className="size-[0.8em]" />
+          )}
+          {label}
+        </p>
         <div
           style={{
             gridTemplateColumns: `repeat(auto-fill, minmax(min(100%, ${letters * LETTER_EM}em), 1fr))`,
           }}
-          className="grid gap-x-[0.8em] text-[1.35em] leading-[1.45] font-medium"
+          className={`grid gap-x-[0.8em] leading-[1.45] ${isRunningAgain ? '' : 'text-[1.35em] font-semibold'}`}
         >
           {shown.map((name) => (
             <FittingText key={name} texts={[name]} />

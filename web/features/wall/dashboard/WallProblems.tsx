@@ -32,7 +32,7 @@ export function WallProblems({ board }: { board: ClusterDashboard }) {
     <section
       aria-label="Verdict"
       style={{ container: 'problems / size' }}
-      className={`min-w-0 flex-[63] overflow-hidden rounded-md ${verdict.level === 'unknown' ? 'border-2 border-dashed border-unknown bg-surface' : 'loud'} ${verdict.level === 'unknown' && !stale ? 'hatched' : ''}`}
+      className={`min-w-0 flex-[63] overflow-hidden rounded-md ${verdict.level === 'unknown' ? 'border-2 border-dashed border-unknown bg-surface' : 'loud'} ${verdict.level === 'critical' ? 'wall-critical-frame' : ''} ${verdict.level === 'unknown' && !stale ? 'hatched' : ''}`}
     >
       <div className="wall-problems flex h-full flex-col">
         <p className="wall-label flex shrink-0 items-center gap-[0.5em]">

@@ -23,10 +23,10 @@ export function WallVerdict({ board: { view, verdict, briefing }, headline }: Wa
   return (
     <section
       aria-label="Verdict"
-      className={`wall-small shrink-0 rounded-md px-[0.7em] py-[0.4em] ${isPlanned ? 'tone-evacuated tint-tone border-2 border-(--glow) [--tint:14%]' : ''}`}
+      className={`wall-small shrink-0 rounded-md px-[0.7em] py-[0.4em] ${isPlanned ? 'tone-evacuated tint-tone border-2 border-(--glow) [--tint:14%]' : `${TONES[shape]} border border-l-[0.5em] border-line border-l-(--glow) bg-surface`}`}
     >
       <div className="flex flex-wrap items-baseline justify-between gap-x-[1em]">
-        <h1 className="line-clamp-3 text-[length:clamp(1.4em,6.4cqw,2em)] leading-[1.25] font-semibold">
+        <h1 className="line-clamp-3 text-[length:clamp(1.4em,6.4cqw,2.6em)] leading-[1.25] font-semibold">
           <WallSentence text={keepUnits(`${demo ? 'DEMO: ' : ''}${headline.title}`)} />
         </h1>
         <p
@@ -38,7 +38,13 @@ export function WallVerdict({ board: { view, verdict, briefing }, headline }: Wa
         </p>
       </div>
       <p className="line-clamp-4 text-[length:clamp(1em,2cqw,1.15em)] text-soft empty:hidden">
-        <WallSentence text={keepUnits([...faults, withoutReferences(headline.detail)].join(' ').trim())} />
+        <WallSentence
+          text={keepUnits(
+            [...faults, withoutReferences(headline.detail).replace(/ \(Manual: [^)]+\)/, '')]
+              .join(' ')
+              .trim(),
+          )}
+        />
       </p>
     </section>
   );

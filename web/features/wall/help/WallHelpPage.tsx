@@ -1,4 +1,4 @@
-import { Suspense, lazy, useState } from 'react';
+import { lazy, useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { useViewer } from '../../../core/api/live-context.tsx';
 import { ButtonAnchor } from '../../../ui/Button.tsx';
@@ -12,6 +12,7 @@ import { QrCode } from './QrCode.tsx';
 import { WallForm } from './WallForm.tsx';
 import { SCREENS, type ScreenOrientation, WallPreview } from './WallPreview.tsx';
 import { withBasePath } from '../../../core/url/base-path.ts';
+import { Suspense } from '../../../ui/Suspense.tsx';
 
 /** Loaded lazily because only operators can create display links. */
 const DisplayLinks = lazy(async () => ({

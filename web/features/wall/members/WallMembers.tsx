@@ -6,9 +6,17 @@ import { useSize } from '../../../ui/useSize.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import { WallTile } from './WallTile.tsx';
 import { useWallDisplay } from '../wall-display.ts';
-import { FORMS, MAX_FONT_UNITS, REST_UNITS, type TileGrid, tileGrid } from './wall-grid.ts';
+import {
+  FORMS,
+  MAX_FONT_UNITS,
+  REST_UNITS,
+  type TileGrid,
+  formsWithInstances,
+  tileGrid,
+} from './wall-grid.ts';
 import { type WallMember, membersWithProblems, wallMembers } from './wall-members.ts';
 import { longestNameEm, nameShortener } from './wall-names.ts';
+import { useRunningNames } from './useRunningNames.ts';
 
 /** The share of the screen that is assumed until the area is measured. */
 const ESTIMATE = { width: 0.97, widthBesideProblems: 0.35, height: 0.75 } as const;
@@ -24,13 +32,18 @@ export function WallMembers({ board, isBesideProblems }: WallMembersProps) {
   const { snapshot } = board.view;
   const { area: screen, unitPx, show } = useWallDisplay();
   const { ref, size } = useSize();
+  const running = useRunningNames(snapshot, !isBesideProblems && show.includes('numbers'));
   if (snapshot.members.length === 0) {
     const none = `${productName(snapshot.cluster)} lists no members.`;
     return (
       <p className="text-soft">{isMemberListCurrent(snapshot, board.nowMs) ? none : 'No member data yet.'}</p>
     );
   }
-  const members = wallMembers(board);
+  // A member's instances are named only while its count is current.
+  const members = wallMembers(board).map((member) => ({
+    ...member,
+    instances: (member.running.length > 0 && running?.get(member.name)) || [],
+  }));
   if (members.length === 0) return null;
 
   const widthShare = isBesideProblems ? ESTIMATE.widthBesideProblems : ESTIMATE.width;
@@ -40,9 +53,12 @@ export function WallMembers({ board, isBesideProblems }: WallMembersProps) {
   const nameEm = longestNameEm(names);
   const hasNumbers = members.some(({ running, usage }) => running.length + usage.length > 0);
   const forms = hasNumbers && show.includes('numbers') ? FORMS.withNumbers : FORMS.withoutNumbers;
-  const grid = tileGrid(members.length, nameEm, { width, height }, forms);
+  const grid = tileGrid(members.length, nameEm, { width, height }, [
+    ...formsWithInstances(Math.max(...members.map(({ instances }) => instances.length))),
+    ...forms,
+  ]);
   const apart = grid.shows === 'name' || grid.shown < members.length ? membersWithProblems(members) : [];
-  const others = members.filter((member) => !apart.includes(member));
+  const others = members.filter((member) => apart.every(({ name }) => name !== member.name));
 
   const apartArea = { width, height: others.length === 0 ? height : height - GAP_UNITS - REST_UNITS };
   const apartGrid = tileGrid(apart.length, nameEm, apartArea, FORMS.labeled, APART_FONT_UNITS);

@@ -6,14 +6,14 @@ import type { MemberShape, WallMember } from './wall-members.ts';
 type WallTileProps = { member: WallMember; shortName: string; form: TileForm };
 
 /** A member's name and running count, above its memory and storage or any status that needs words. */
-export function WallTile({ member, shortName, form: { shows, secondaryEm } }: WallTileProps) {
+export function WallTile({ member, shortName, form: { shows, secondaryEm, instanceLines } }: WallTileProps) {
   const { name, icon, status, isCalm, running, usage } = member;
   const secondary = { fontSize: `${secondaryEm}em` };
   const showsUsage = shows === 'numbers' && isCalm && usage.length > 0;
   return (
     <li
       aria-label={`${name}: ${status[0]}`}
-      className={`flex min-w-0 flex-col justify-center gap-[0.15em] overflow-hidden rounded-md px-[0.45em] ${tileClasses(icon)}`}
+      className={`flex min-w-0 flex-col gap-[0.15em] overflow-hidden rounded-md px-[0.45em] ${instanceLines === undefined ? 'justify-center' : 'py-[0.3em]'} ${tileClasses(icon)}`}
     >
       <p className="flex items-center gap-[0.3em]">
         <StatusShape {...icon} className="size-[0.8em]" />
@@ -24,12 +24,38 @@ export function WallTile({ member, shortName, form: { shows, secondaryEm } }: Wa
           </span>
         )}
       </p>
+      {instanceLines !== undefined && (
+        <Instances names={member.instances ?? []} cells={2 * instanceLines} fontSize={secondary.fontSize} />
+      )}
       {shows !== 'name' && (
         <p style={secondary} className={isCalm || icon.past ? 'text-soft' : 'font-medium text-tone'}>
           <FittingText texts={showsUsage ? usage : status} />
         </p>
       )}
     </li>
+  );
+}
+
+function Instances({
+  names,
+  cells,
+  fontSize,
+}: {
+  names: readonly string[];
+  cells: number;
+  fontSize: string;
+}) {
+  const shown = names.slice(0, names.length > cells ? cells - 1 : cells);
+  return (
+    <div style={{ fontSize }} className="grid flex-1 grid-cols-2 content-start gap-x-[0.6em] leading-[1.4]">
+      {shown.map((name) => (
+        <p key={name} className="flex min-w-0 items-center gap-[0.35em]">
+          <StatusShape shape="online" className="size-[0.6em]" />
+          <FittingText texts={[name]} />
+        </p>
+      ))}
+      {names.length > shown.length && <p className="text-soft">and {names.length - shown.length} more</p>}
+    </div>
   );
 }
 

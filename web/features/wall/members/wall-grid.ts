@@ -6,6 +6,8 @@
 export type TileForm = {
   /** What a tile has room for besides the name. */
   shows: 'numbers' | 'status' | 'name';
+  /** The number of lines for the names of instances. Each has two. */
+  instanceLines?: number;
   /** The font size of everything but the name. */
   secondaryEm: number;
   /** The minimum width, the width needed beside the name, and the height. All include the gap. */
@@ -50,6 +52,23 @@ export const FORMS = {
   labeled: [STATUS],
   unlabeled: [NAME],
 } as const;
+
+const MAX_INSTANCE_LINES = 6;
+const INSTANCE_LINE_EM = 0.85;
+
+/** Returns the forms that name up to `count` instances of each member, from the most lines to the fewest. */
+export function formsWithInstances(count: number): TileForm[] {
+  const lines = Math.min(Math.ceil(count / 2), MAX_INSTANCE_LINES);
+  return Array.from({ length: lines }, (_, fewer) => ({
+    shows: 'numbers',
+    instanceLines: lines - fewer,
+    secondaryEm: 0.6,
+    widthEm: 11,
+    paddingEm: 6.4,
+    heightEm: 3.4 + (lines - fewer) * INSTANCE_LINE_EM,
+    minFontUnits: 1.7,
+  }));
+}
 
 export const MAX_FONT_UNITS = 3.4;
 /** The height of the line that counts the members without a tile. */

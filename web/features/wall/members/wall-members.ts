@@ -24,7 +24,12 @@ type TileStatus = {
 };
 
 /** `running` and `usage` are empty unless they are current. */
-export type WallMember = TileStatus & { name: string; running: string[]; usage: string[] };
+export type WallMember = TileStatus & {
+  name: string;
+  running: string[];
+  usage: string[];
+  instances?: readonly string[];
+};
 
 type Board = Pick<ClusterDashboard, 'view' | 'briefing' | 'stale' | 'nowMs'>;
 

@@ -91,14 +91,13 @@ function StateFacts({ sysinfo, atMs }: StateFactsProps) {
   );
   const datedOrUnknown = <T,>(value: T | null, format: (value: T) => ReactNode) =>
     value === null ? <Unknown /> : dated(format(value));
-  const { total_ram, total_swap, free_swap } = sysinfo;
+  const { total_swap, free_swap } = sysinfo;
   return (
     <>
       <Fact label="Memory free">
         {datedOrUnknown(sysinfo.free_ram, (free) => (
           <>
             {formatBytes(free)}
-            {total_ram !== null && ` of ${formatBytes(total_ram)}`}
             <span className="block text-sm text-faint">page cache counts as used</span>
           </>
         ))}

@@ -85,6 +85,7 @@ type RowProps = {
 };
 
 const EMPTY_LABELS = {
+  incidents: 'No incident.',
   events: 'No events.',
   warnings: 'No warnings.',
   notes: 'Notes',

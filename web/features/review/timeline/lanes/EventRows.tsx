@@ -16,7 +16,7 @@ const BAR_PX = 6;
 const BAR_STYLES = [
   { shape: null, className: 'fill-soft opacity-70' },
   { shape: 'evacuated', className: 'fill-evacuated-mark/30 stroke-evacuated-mark' },
-  { shape: 'attention', className: 'fill-[url(#timeline-attention)]' },
+  { shape: 'attention', className: 'fill-attention-mark' },
   { shape: 'offline', className: 'fill-offline-mark' },
 ] as const;
 

@@ -20,7 +20,7 @@ export function Gaps({ gaps, bounds, widthPx }: GapsProps) {
       key={x}
       aria-hidden="true"
       style={{ left: x, width: end - x }}
-      className="hatched absolute inset-y-0 border-x border-dashed border-faint bg-unknown/10"
+      className="hatched absolute inset-y-0 bg-unknown/10"
     />
   ));
 }

@@ -6,11 +6,13 @@ import { Axis } from './Axis.tsx';
 import { EventRow } from './EventRows.tsx';
 import { SlideLayer } from '../navigation/SlideLayer.tsx';
 import { VerdictRow } from './VerdictRow.tsx';
-import { AXIS_PX, HEAD_ROW_PX, type HeadRow, headHeightPx } from './geometry.ts';
+import { AXIS_PX, DOWNTIME_PX, HEAD_ROW_PX, type HeadRow, headHeightPx } from './geometry.ts';
 import type { TimelineData } from '../timeline-data.ts';
 import type { RenderedScale, TimelineScale } from '../navigation/slide.ts';
+import { IncidentRow } from './IncidentRow.tsx';
 
 const ROW_LABELS: Readonly<Record<HeadRow, string>> = {
+  incidents: 'Incidents',
   verdict: 'Cluster status',
   events: 'Events',
   warnings: 'Warnings',
@@ -36,18 +38,16 @@ export const HeadRows = memo(function HeadRows(props: HeadRowsProps) {
   const contentOf = (row: HeadRow): ReactNode => {
     if (row === 'verdict') return <VerdictRow {...line} levels={timeline.levels} gaps={timeline.gaps} />;
     if (row === 'notes') return notes(line);
-    return <EventRow {...line} events={timeline.eventsIn(row)} endMs={timeline.endMs} />;
+    const Row = row === 'incidents' ? IncidentRow : EventRow;
+    return <Row {...line} events={timeline.eventsIn(row)} endMs={timeline.endMs} />;
   };
   return (
     <div
       style={{ height: headHeightPx(timeline.headRows.length) }}
-      className="sticky top-0 z-10 overflow-hidden border-b border-edge bg-surface text-sm"
+      className="sticky top-0 z-10 border-b border-edge bg-surface text-sm"
     >
       <div style={{ height: AXIS_PX }} className="flex bg-sunken text-faint">
-        <span
-          style={{ width: labelPx, lineHeight: `${AXIS_PX}px` }}
-          className="shrink-0 border-r border-line pl-5 max-sm:pl-3"
-        >
+        <span style={{ width: labelPx, lineHeight: `${AXIS_PX}px` }} className="shrink-0 pl-5 max-sm:pl-3">
           {zoneName(drawn.bounds.toMs, zone)}
         </span>
       </div>
@@ -57,14 +57,19 @@ export const HeadRows = memo(function HeadRows(props: HeadRowsProps) {
           style={{ height: HEAD_ROW_PX }}
           className={`flex ${activeRow === index ? 'bg-hover' : ''}`}
         >
-          <span
-            style={{ width: labelPx }}
-            className="flex shrink-0 items-center border-r border-line pl-5 text-soft max-sm:pl-3"
-          >
+          <span style={{ width: labelPx }} className="flex shrink-0 items-center pl-5 text-soft max-sm:pl-3">
             {ROW_LABELS[row]}
           </span>
         </div>
       ))}
+      <div
+        style={{ width: DOWNTIME_PX }}
+        className="absolute top-0 -bottom-px left-full border-b border-edge bg-surface max-md:hidden"
+      >
+        <p style={{ lineHeight: `${AXIS_PX}px` }} className="bg-sunken pr-5 text-right text-faint">
+          Down
+        </p>
+      </div>
       <SlideLayer drawn={drawn} moving={moving} leftPx={labelPx}>
         <div style={{ height: AXIS_PX }} className="absolute inset-x-0 top-0 text-faint">
           <Axis {...line} ticks={ticks} stepMs={stepMs} />

@@ -13,11 +13,16 @@ type LaneLabelProps = { lane: SubjectLane; to: string; atMs: number; isLeader: b
 /** Names a lane. A member also has its state at `atMs`, on the button that expands its evidence. */
 export function LaneLabel({ lane, to, atMs, isLeader, view }: LaneLabelProps) {
   const { name, subject, evidence, states, hasLeft } = lane;
-  if (evidence !== undefined) return <span className="pl-11 text-sm text-soft max-sm:pl-6">{evidence}</span>;
+  if (evidence !== undefined)
+    return <span className="one-line pl-11 text-sm text-soft max-sm:pl-6">{evidence}</span>;
   const { shape, label } = intervalAt(states, atMs)?.value ?? statusState(null);
   const isMember = subject.kind === 'member';
   const isExpanded = view.expanded.includes(name);
-  const role = isMember ? (hasLeft ? 'left' : isLeader && 'leader') : subject.kind;
+  const role = isMember
+    ? hasLeft
+      ? 'left'
+      : isLeader && 'leader'
+    : subject.kind !== 'instance' && subject.kind;
   return (
     <>
       {isMember && (
@@ -34,12 +39,12 @@ export function LaneLabel({ lane, to, atMs, isLeader, view }: LaneLabelProps) {
         </Button>
       )}
       {/* The name has priority. If the role does not fit, it wraps onto a second line that is clipped. */}
-      <span className="flex h-5 min-w-0 flex-1 flex-wrap items-center gap-x-2 gap-y-3 overflow-clip [overflow-clip-margin:4px] first:ml-3">
+      <span className="flex h-5 min-w-0 flex-1 flex-wrap items-center gap-x-2 gap-y-3 overflow-clip [overflow-clip-margin:4px] first:ml-11 max-sm:first:ml-6">
         <Link
           to={to}
           draggable={false}
           title={name}
-          className="one-line max-w-full flex-auto font-medium hover:text-accent hover:underline"
+          className={`one-line max-w-full flex-auto hover:text-accent hover:underline ${isMember ? 'font-semibold' : ''}`}
         >
           <UntrustedText text={name} />
         </Link>

@@ -16,13 +16,13 @@ import { EventLinks } from '../events/EventLinks.tsx';
 import { SlideLayer } from '../navigation/SlideLayer.tsx';
 import { Tracks } from './Tracks.tsx';
 import { type HistoryExtent, periodBetween } from '../bounds.ts';
-import { AXIS_PX, HEAD_ROW_PX, headHeightPx, laneHeightPx } from './geometry.ts';
+import { AXIS_PX, DOWNTIME_PX, HEAD_ROW_PX, headHeightPx, laneHeightPx } from './geometry.ts';
 import type { DragMode } from '../navigation/gesture.ts';
 import { type LanePosition, actionForKey } from '../navigation/lane-keys.ts';
 import { intervalAt } from '../../../../core/components/lanes/member-lanes.ts';
 import { type Cursor, cursorMs } from '../navigation/cursor.ts';
 import type { TimelineData } from '../timeline-data.ts';
-import type { SubjectLane } from './subject-lanes.ts';
+import { type SubjectLane, describeDowntime } from './subject-lanes.ts';
 import { eventsWithin } from '../events/timeline-event.ts';
 import { useGestures } from '../navigation/useGestures.ts';
 import type { TimelineScale } from '../navigation/slide.ts';
@@ -215,7 +215,7 @@ export function Lanes({
             return ref(element);
           }}
           style={{ height: headPx + lanes.heightPx }}
-          className={`relative touch-pan-y select-none ${moving || dragMode === 'move' ? 'cursor-grab' : 'cursor-crosshair'}`}
+          className={`relative md:mr-28 touch-pan-y select-none ${moving || dragMode === 'move' ? 'cursor-grab' : 'cursor-crosshair'}`}
           {...gestures.handlers}
           onPointerMove={(event) => {
             const px = event.clientX - event.currentTarget.getBoundingClientRect().left - labelPx;
@@ -231,11 +231,11 @@ export function Lanes({
               <div
                 key={row.key}
                 style={{ top, height: rowPx }}
-                className={`absolute inset-x-0 flex border-b border-line ${activeCursor?.row === index + headRows ? 'bg-hover/60' : row.evidence ? 'bg-sunken' : ''}`}
+                className={`absolute inset-x-0 flex ${activeCursor?.row === index + headRows ? 'bg-hover/60' : row.evidence ? 'bg-sunken' : ''}`}
               >
                 <div
                   style={{ width: labelPx }}
-                  className="flex cursor-default items-center gap-1 border-r border-line px-2 max-sm:pl-0"
+                  className="flex cursor-default items-center gap-1 px-2 max-sm:pl-0"
                 >
                   <LaneLabel
                     lane={row}
@@ -245,6 +245,12 @@ export function Lanes({
                     view={view}
                   />
                 </div>
+                <p
+                  style={{ width: DOWNTIME_PX }}
+                  className="absolute inset-y-0 left-full flex cursor-default items-center justify-end pr-5 text-sm whitespace-nowrap text-soft max-md:hidden"
+                >
+                  {describeDowntime(row, bounds)}
+                </p>
               </div>
             );
           })}

@@ -19,16 +19,16 @@ const SHAPES = [
 /** Explains only the marks that are drawn within `bounds`. */
 export function Legend({ timeline, bounds }: { timeline: TimelineData; bounds: Bounds }) {
   const { lanes, levels, leaders, gaps, headRows } = timeline;
-  const events = eventsWithin([...timeline.eventsIn('events'), ...timeline.eventsIn('warnings')], bounds);
+  const events = eventsWithin(headRows.filter((row) => row !== 'verdict').flatMap(timeline.eventsIn), bounds);
   const shapes = new Set([
     ...within(headRows.includes('verdict') ? levels : [], bounds).map(({ value }) => levelShape(value)),
     ...lanes.flatMap(({ states }) => within(states, bounds).map(({ value }) => value.shape)),
     ...events.map(({ shape }) => shape),
     ...within(gaps, bounds).map(() => 'unknown'),
   ]);
-  const hasLeader = within(leaders, bounds).some(({ value }) =>
-    timeline.rows.some(({ name }) => name === value),
-  );
+  const hasLeader =
+    timeline.showsTicks &&
+    within(leaders, bounds).some(({ value }) => timeline.rows.some(({ name }) => name === value));
   return (
     <div role="group" aria-label="Legend" className="text-sm text-soft">
       <ul className="flex flex-wrap gap-x-4">

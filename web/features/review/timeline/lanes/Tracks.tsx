@@ -32,11 +32,18 @@ export const Tracks = memo(function Tracks(props: TracksProps) {
         if (row === undefined) return null;
         return (
           <div key={row.key} style={{ top, height: rowPx }} className="absolute inset-x-0 overflow-hidden">
-            <StateTrack {...line} states={row.states} events={row.events} rowPx={rowPx} />
+            <StateTrack
+              {...line}
+              states={row.states}
+              events={timeline.showsTicks ? row.events : []}
+              rowPx={rowPx}
+            />
           </div>
         );
       })}
-      <Leadership {...line} leaders={timeline.leaders} rows={rows} rowPx={rowPx} topPx={topPx} />
+      {timeline.showsTicks && (
+        <Leadership {...line} leaders={timeline.leaders} rows={rows} rowPx={rowPx} topPx={topPx} />
+      )}
     </>
   );
 });

@@ -11,12 +11,17 @@ import { type LaneStates, statusState } from './lane-states.ts';
 import type { TimelineEvent } from '../events/timeline-event.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
 import { toSpanIntervals } from '../../../../core/components/instances/span-states.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
+import type { Member } from '~wire/snapshot.ts';
+import { totalInstances } from '~domain/instances/instance.ts';
 
 export type SubjectLane = {
   key: string;
   name: string;
   subject: ProblemSubject;
-  /** Set if the lane shows one source of a member's state. */
+  /** The member that an instance is on at the end of its spans. */
+  isNowOn?: string | null;
+  /** Set if the lane shows one source of a member's state, or counts its other instances. */
   evidence?: string;
   hasLeft?: boolean;
   states: LaneStates;
@@ -74,7 +79,16 @@ export function instanceLanes(
     if (outage === undefined) return [];
     const subject = { kind: 'instance', name, project, member: outage.member } as const;
     const label = nameOf(subject);
-    return [{ key: `instance/${label}`, name: label, subject, states: toSpanIntervals(current), events: [] }];
+    return [
+      {
+        key: `instance/${label}`,
+        name: label,
+        subject,
+        isNowOn: spans.at(-1)?.member ?? null,
+        states: toSpanIntervals(current),
+        events: [],
+      },
+    ];
   });
 }
 
@@ -82,4 +96,29 @@ export function instanceLanes(
 export function underMembers(members: readonly SubjectLane[], others: readonly SubjectLane[]): SubjectLane[] {
   const groups = Map.groupBy([...members, ...others], ({ subject }) => subject.member);
   return [...groups.values()].flat();
+}
+
+/** The time within `bounds` in which the lane's subject was seen down. */
+export const downtimeOf = ({ states }: SubjectLane, bounds: Bounds): number =>
+  within(states, bounds)
+    .filter(({ value }) => value.shape === 'offline')
+    .reduce(
+      (sum, { fromMs, toMs }) => sum + Math.min(toMs, bounds.toMs) - Math.max(fromMs, bounds.fromMs),
+      0,
+    );
+
+export function describeDowntime(lane: SubjectLane, bounds: Bounds): string {
+  const downMs = lane.evidence === undefined ? downtimeOf(lane, bounds) : 0;
+  return downMs === 0 ? '' : formatPreciseDuration(downMs);
+}
+
+/** Returns a line that counts a member's other instances, for each member that has lanes of instances. */
+export function countLanes(members: readonly Member[], down: readonly SubjectLane[]): SubjectLane[] {
+  return members.flatMap(({ server_name: name, vitals: { instances } }): SubjectLane[] => {
+    if (instances === null || down.every(({ subject }) => subject.member !== name)) return [];
+    const count = totalInstances(instances) - down.filter(({ isNowOn }) => isNowOn === name).length;
+    const subject = { kind: 'member', name, member: name } as const;
+    const evidence = `${count} more, not seen down`;
+    return count > 0 ? [{ key: `others/${name}`, name, subject, evidence, states: [], events: [] }] : [];
+  });
 }

@@ -58,6 +58,8 @@ export function useLanes(cluster: string, view: TimelineView, dashboard: Cluster
     bounds,
     view.expanded,
     loaded.instances,
+    // A search or a choice of types is about events.
+    view.ticks === 'on' || filter.text !== '' || filter.kinds.length > 0,
   );
   return { extent, bounds, loaded, filter, history, namesInRange, names, timeline };
 }

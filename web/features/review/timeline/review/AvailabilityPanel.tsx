@@ -2,7 +2,7 @@ import { type ClusterAvailability, availability } from '~domain/summary/availabi
 import { formatShare } from '~domain/text/share.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { StatusHistory } from '~wire/series.ts';
-import { Suspense, lazy, useMemo } from 'react';
+import { lazy, useMemo } from 'react';
 import { StatusShape } from '../../../../core/components/StatusShape.tsx';
 import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
@@ -11,6 +11,7 @@ import { Panel } from '../../../../ui/Panel.tsx';
 import { useParam } from '../../../../core/url/param.ts';
 import { AVAILABILITY_FORM, AVAILABILITY_FORMS, AVAILABILITY_SORT } from '../../url/review.ts';
 import { AvailabilityTable } from './AvailabilityTable.tsx';
+import { Suspense } from '../../../../ui/Suspense.tsx';
 
 const Calendar = lazy(async () => ({ default: (await import('./Calendar.tsx')).Calendar }));
 

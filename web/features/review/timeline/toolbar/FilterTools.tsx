@@ -45,7 +45,7 @@ export function FilterTools({ view }: { view: TimelineView }) {
         text={filter.text}
         onChange={(text) => onChange((current) => ({ ...current, text }))}
       />
-      <div>
+      <div className="timeline-rare">
         <Button look="tool" popoverTarget="timeline-kinds">
           <Icon name="columns" className="size-3.5" />
           {kinds.length === 0 ? 'All types' : `${kinds.length} of ${TIMELINE_KINDS.length} types`}
@@ -74,7 +74,15 @@ export function FilterTools({ view }: { view: TimelineView }) {
         labels={LANE_LABELS}
         selected={view.lanes}
         onSelect={view.setLanes}
+        className="timeline-rare"
       />
+      <Checkbox
+        checked={view.ticks === 'on'}
+        onChange={({ target }) => view.setTicks(target.checked ? 'on' : 'off')}
+        className="timeline-rare text-sm"
+      >
+        Events and leader changes
+      </Checkbox>
     </div>
   );
 }

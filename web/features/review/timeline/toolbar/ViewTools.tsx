@@ -18,7 +18,7 @@ export function ViewTools({ view, dragMode, onDragModeChange }: ViewToolsProps) 
           labels={DRAG_MODE_LABELS}
           selected={dragMode}
           onSelect={onDragModeChange}
-          className="max-sm:hidden"
+          className="timeline-rare max-sm:hidden"
         />
       )}
       <Choice

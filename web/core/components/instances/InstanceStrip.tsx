@@ -1,0 +1,100 @@
+/** The strips of an instance list. The rows on screen share one request. */
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { createContext, use, useEffect, useMemo, useState } from 'react';
+import { useParams } from 'react-router';
+import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { MAX_SPAN_INSTANCES, availabilityOf } from '~domain/instances/spans.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '~domain/time.ts';
+import type { InstanceSpans } from '~wire/instance-history.ts';
+import type { Instance } from '~wire/instance.ts';
+import { formatShare } from '~domain/text/share.ts';
+import { toSegments } from '../../../lib/time/intervals.ts';
+import { instanceSpansQuery } from '../../api/instance-queries.ts';
+import { useAt } from '../../url/at.tsx';
+import { minWidthPx, statusBands } from '../lanes/bands.ts';
+import { Track } from '../lanes/Track.tsx';
+import { toSpanIntervals } from './span-states.ts';
+
+export const STRIP_RANGE_MS = 30 * DAY_MS;
+const [WIDTH_PX, HEIGHT_PX] = [120, 24];
+const BANDS = statusBands(HEIGHT_PX);
+/** Rows that only scroll past are not requested. */
+const SETTLE_MS = 150;
+
+type Strips = {
+  /** Asks for an instance's spans until the returned function is called. A new status reloads them. */
+  want(name: string, status: string): () => void;
+  spans: InstanceSpans | undefined;
+  /** The start of the longest history, so that a short one fills the strips. */
+  fromMs: number | null;
+  isError: boolean;
+};
+
+export const StripsContext = createContext<Strips | null>(null);
+
+export function useStrips(nowMs: number): Strips {
+  const { cluster = '' } = useParams();
+  const at = useAt();
+  const [wanted, setWanted] = useState<readonly (readonly [string, string])[]>([]);
+  const [want] = useState(() => {
+    const rows = new Map<string, string>();
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    return (name: string, status: string) => {
+      rows.set(name, status);
+      clearTimeout(timer);
+      timer = setTimeout(() => setWanted([...rows].slice(0, MAX_SPAN_INSTANCES)), SETTLE_MS);
+      return () => void rows.delete(name);
+    };
+  });
+  const toMs = at === 'live' ? null : at;
+  const range = {
+    fromMs: Math.ceil(((toMs ?? nowMs) - STRIP_RANGE_MS) / HOUR_MS) * HOUR_MS,
+    toMs,
+    revision: [Math.floor(nowMs / MINUTE_MS), wanted],
+  };
+  const { data: spans, isError } = useQuery({
+    ...instanceSpansQuery(
+      cluster,
+      range,
+      wanted.map(([name]) => name),
+    ),
+    enabled: wanted.length > 0,
+    placeholderData: keepPreviousData,
+  });
+  return useMemo(() => {
+    const starts = spans?.instances.flatMap((each) => each.spans[0]?.fromMs ?? []) ?? [];
+    return { want, spans, isError, fromMs: starts.length === 0 ? null : Math.min(...starts) };
+  }, [want, spans, isError]);
+}
+
+export function InstanceStrip({ instance }: { instance: Instance }) {
+  const { want, spans: loaded, fromMs = null, isError } = use(StripsContext) ?? {};
+  const name = qualifiedName(instance);
+  useEffect(() => want?.(name, instance.status), [want, name, instance.status]);
+  if (isError) return <span className="text-faint">Failed to load</span>;
+  const spans = loaded?.instances.find((each) => qualifiedName(each) === name)?.spans;
+  if (loaded === undefined || spans === undefined || fromMs === null) return null;
+  const availability = availabilityOf(spans);
+  const bounds = { fromMs, toMs: loaded.toMs };
+  return (
+    <span className="flex h-5 items-center justify-between gap-2">
+      <svg aria-hidden="true" width={WIDTH_PX} height={HEIGHT_PX} className="mt-1 shrink-0">
+        <path
+          d={`M0 ${BANDS.online.top + 1.5}h${WIDTH_PX}`}
+          strokeDasharray="1 2"
+          className="stroke-control"
+        />
+        <Track
+          pieces={toSegments(toSpanIntervals(spans), ({ shape }) => shape, minWidthPx, bounds, WIDTH_PX)}
+          bands={BANDS}
+        />
+      </svg>
+      {availability !== null && (
+        <span className="text-soft">
+          {formatShare(availability)}
+          <span className="sr-only"> available</span>
+        </span>
+      )}
+    </span>
+  );
+}
