@@ -95,11 +95,11 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
     await sim.control.evacuate('node-5');
     await page.goto(`/clusters/prod/instances?q=${one.name}`);
     const found = rows.filter({ has: page.getByRole('link', { name: one.name, exact: true }) }).first();
-    await expect(found).not.toContainText(/node-5.*Running/);
+    await expect(found).not.toContainText(/Running.*node-5/);
     await page.goto(
       `/clusters/prod/instances?q=${one.name}&status=Running&at=${new Date(healthyMs).toISOString()}`,
     );
-    await expect(found).toContainText(/node-5.*Running/);
+    await expect(found).toContainText(/Running.*node-5/);
     await expect(board.header).toContainText(/history · .+ ago/);
     await page.setViewportSize({ width: 390, height: 844 });
     await expect(rows.first()).toBeVisible();
