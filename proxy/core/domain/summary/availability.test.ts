@@ -15,6 +15,20 @@ const ofNode = (differs: Partial<StatusHistory>) =>
   availability(statusHistoryOf(differs), 0, 1000).members[0];
 
 describe('availability of a member', () => {
+  it('does not count failed probes as downtime once the cluster receives heartbeats again', () => {
+    const spans = [
+      span(0),
+      span(10_000, 'Offline', 'silent'),
+      span(30_000, 'Online', 'silent'),
+      span(90_000),
+    ];
+    const history = statusHistoryOf({ toMs: 100_000, nowMs: 100_000, members: { 'node-1': spans } });
+    expect(availability(history, 0, 100_000).members[0]?.probe).toMatchObject({
+      silent: 20_000,
+      unknown: 60_000,
+    });
+  });
+
   it('is computed separately from probes and LXD statuses', () => {
     expect(
       ofNode({

@@ -150,13 +150,11 @@ function reachability(
   const reboots = own.filter(isRetrospective);
   const cutOffs = problems.filter((each) => namesHiddenBy(each).length > 0);
   const runs: TimeInterval<StatusSpan>[][] = [];
+  // The time in which the cluster confirms an outage says nothing about the failed probes before and after it.
+  const isUnconfirmed = (each: TimeInterval<StatusSpan> | undefined): boolean =>
+    each !== undefined && each.value?.ours !== 'answering' && each.value?.status !== 'Offline';
   for (const interval of intervals) {
-    if (
-      runs.length > 0 &&
-      interval.value?.ours !== 'answering' &&
-      runs.at(-1)?.[0]?.value?.ours !== 'answering'
-    )
-      runs.at(-1)?.push(interval);
+    if (isUnconfirmed(interval) && isUnconfirmed(runs.at(-1)?.[0])) runs.at(-1)?.push(interval);
     else runs.push([interval]);
   }
   return runs.flatMap((run) => {
@@ -167,10 +165,7 @@ function reachability(
           ms + (value?.status === 'Online' && value.ours === 'silent' ? toMs - fromMs : 0),
         0,
       ) > OFFLINE_WITHIN_MS &&
-      !run.some(
-        ({ value, fromMs, toMs }) =>
-          value?.status === 'Offline' || reboots.some((each) => overlaps(each, fromMs, toMs)),
-      );
+      !run.some(({ fromMs, toMs }) => reboots.some((each) => overlaps(each, fromMs, toMs)));
     return run.map(({ fromMs, toMs, value }): TimeInterval<ProbeClass> => {
       const as = (result: ProbeClass | null): TimeInterval<ProbeClass> => ({ fromMs, toMs, value: result });
       const isDuring = (problem: Timed): boolean =>
