@@ -1,6 +1,7 @@
 /** Saves and loads the scenarios that violated an invariant. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { kindsOf, violationsOf } from './output.ts';
 import type { RunResult } from './run.ts';
 import type { Scenario } from './scenario.ts';
@@ -21,7 +22,8 @@ export function saveScenario(
     invariant: kind.split('/')[0] ?? kind,
     seed,
     setup,
-    steps,
+    // A step that was not possible in this run would only mislead.
+    steps: steps.filter((each) => result.log.steps.some(({ step }) => isDeepStrictEqual(step, each))),
   };
   const file = join(directory, `${kind.replaceAll('/', '-')}-${seed}.json`);
   mkdirSync(directory, { recursive: true });

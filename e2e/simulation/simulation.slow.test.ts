@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
 import { allViolations } from './output.ts';
 import { scenarioOf } from './generate.ts';
@@ -10,10 +11,12 @@ afterAll(() => runner.close());
 
 const known = loadKnownFailures();
 
-// A seed that was saved without shrinking runs with the known failures.
+// A seed that fails runs with the known failures.
 const scenarios = seedRange(1, 50)
   .map((seed) => scenarioOf(seed))
-  .filter(({ steps }) => !known.some((saved) => JSON.stringify(saved.steps) === JSON.stringify(steps)));
+  .filter(
+    ({ seed, setup }) => !known.some((saved) => saved.seed === seed && isDeepStrictEqual(saved.setup, setup)),
+  );
 
 test.each(scenarios)('seed $seed causes no violation', async (scenario) => {
   expect(allViolations(scenario.seed, await runner.run(scenario))).toEqual([]);
