@@ -10,7 +10,7 @@ test('links work at once, and other controls are disabled until the app starts',
 }) => {
   await waitUntilHealthy(rollcall);
   const start = await delayChunk(page, 'index');
-  await page.goto('/clusters/prod/members/node-2', { waitUntil: 'commit' });
+  await page.goto('/clusters/prod/members/node-2', { waitUntil: 'domcontentloaded' });
   await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Overview' }).click();
   const sortByName = board.columnHeader('Name');
   await expect(sortByName).toBeDisabled();

@@ -32,7 +32,7 @@ export function WallMembers({ board, isBesideProblems }: WallMembersProps) {
   const { snapshot } = board.view;
   const { area: screen, unitPx, show } = useWallDisplay();
   const { ref, size } = useSize();
-  const running = useRunningNames(snapshot, !isBesideProblems && show.includes('numbers'));
+  const namesByMember = useRunningNames(snapshot, !isBesideProblems && show.includes('numbers'));
   if (snapshot.members.length === 0) {
     const none = `${productName(snapshot.cluster)} lists no members.`;
     return (
@@ -42,7 +42,7 @@ export function WallMembers({ board, isBesideProblems }: WallMembersProps) {
   // A member's instances are named only while its count is current.
   const members = wallMembers(board).map((member) => ({
     ...member,
-    instances: (member.running.length > 0 && running?.get(member.name)) || [],
+    instances: (member.running.length > 0 && namesByMember?.get(member.name)) || [],
   }));
   if (members.length === 0) return null;
 
