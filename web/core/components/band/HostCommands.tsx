@@ -26,7 +26,7 @@ export function HostCommands({ cluster, diagnosis, onlyStart = false }: HostComm
     return (
       <p>
         IncusOS has no shell, so check the host’s console. A reboot stops its instances and can upgrade Incus.
-        See <DocLink page="problems#incusos">IncusOS</DocLink>.
+        See <DocLink page="runbooks#incusos">IncusOS</DocLink>.
       </p>
     );
   if (onlyStart)
