@@ -27,6 +27,6 @@ it('counts only the downtime within the range, and states what is unknown', () =
   const lanes = [downFrom(0, 130_000), downFrom(150_000, 160_000), downFrom(0, 50_000)];
   const levels = [{ fromMs: 180_000, toMs: 300_000, value: 'unknown' as const }];
   expect(describeImpact({ lanes, levels }, BOUNDS)).toBe(
-    "2 instances were down, for up to 30 s in total. The cluster's status is unknown for 20 s.",
+    "2 instances were seen down, the longest for 30 s in total. The cluster's status is unknown for 20 s.",
   );
 });

@@ -1,4 +1,4 @@
-/** Says what happened in the timeline's range. */
+/** Builds the timeline's headline from the incidents and downtime in its range. */
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { counted } from '~domain/summary/phrases.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
@@ -33,8 +33,9 @@ export function describeImpact(
   const [criticalMs, unknownMs] = [timeAt('critical'), timeAt('unknown')];
   const longest = formatPreciseDuration(Math.max(0, ...downtimes));
   return [
-    downtimes.length === 1 && `1 instance was down for ${longest}.`,
-    downtimes.length > 1 && `${downtimes.length} instances were down, for up to ${longest} in total.`,
+    downtimes.length === 1 && `1 instance was seen down for ${longest}.`,
+    downtimes.length > 1 &&
+      `${downtimes.length} instances were seen down, the longest for ${longest} in total.`,
     criticalMs > 0 && `The cluster was critical for ${formatPreciseDuration(criticalMs)}.`,
     unknownMs >= 1000 && `The cluster's status is unknown for ${formatPreciseDuration(unknownMs)}.`,
   ]
