@@ -38,13 +38,7 @@ export function WallVerdict({ board: { view, verdict, briefing }, headline }: Wa
         </p>
       </div>
       <p className="line-clamp-4 text-[length:clamp(1em,2cqw,1.15em)] text-soft empty:hidden">
-        <WallSentence
-          text={keepUnits(
-            [...faults, withoutReferences(headline.detail).replace(/ \(Manual: [^)]+\)/, '')]
-              .join(' ')
-              .trim(),
-          )}
-        />
+        <WallSentence text={keepUnits([...faults, withoutReferences(headline.detail)].join(' ').trim())} />
       </p>
     </section>
   );

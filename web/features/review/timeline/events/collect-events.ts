@@ -106,6 +106,7 @@ const fromIncident = ({
     atMs: startedAtMs,
     endMs: endedAtMs,
     text: `Incident: ${pastTitle ?? title}`,
+    label: pastTitle ?? title,
     shape: levelShape(severity),
     incident: id,
   });

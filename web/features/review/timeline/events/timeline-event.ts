@@ -14,6 +14,8 @@ export type TimelineEvent = {
   /** Null for a cluster-wide event. */
   member: string | null;
   text: string;
+  /** A shorter text, for a row that already names the kind of event. */
+  label?: string;
   /** The user who caused the event, or null if that is unknown. */
   by: string | null;
   /** The status icon, or null if the event is not a problem. */

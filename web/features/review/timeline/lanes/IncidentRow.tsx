@@ -21,7 +21,7 @@ export function IncidentRow({ events, bounds, widthPx, endMs }: IncidentRowProps
       >
         {roomPx >= MIN_LABEL_PX && (
           <span style={{ maxWidth: roomPx }} className="one-line block">
-            <UntrustedText text={event.text.replace(/^Incident: /, '')} />
+            <UntrustedText text={event.label ?? event.text} />
           </span>
         )}
         <span
