@@ -7,7 +7,11 @@ import type { InstanceRef } from '../../core/wire/instance-problem.ts';
 import type { Instance } from '../../core/wire/instance.ts';
 import type { Member } from '../../core/wire/snapshot.ts';
 
-type Seen = { members: readonly Member[]; instances: readonly Instance[] | null; renamedAtMs: number };
+type SubjectLists = {
+  members: readonly Member[];
+  instances: readonly Instance[] | null;
+  renamedAtMs: number;
+};
 
 /**
  * Returns a function that lists the silences whose subject was renamed since its previous call, with the new names.
@@ -16,7 +20,7 @@ type Seen = { members: readonly Member[]; instances: readonly Instance[] | null;
 export function followRenames(
   startedAtMs: number,
 ): (cluster: NamedCluster, silences: readonly Silence[]) => Silence[] {
-  const seen = new Map<string, Seen>();
+  const seen = new Map<string, SubjectLists>();
 
   return (cluster, silences) => {
     const { members } = cluster.view().snapshot;
