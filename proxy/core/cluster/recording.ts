@@ -86,11 +86,12 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
       spans: async (query) => (await flushUpTo(query.toMs)).spans(query),
       placement: async (atMs) => (await flushUpTo(atMs)).placement(atMs),
       hasInstance: past.hasInstance,
-      statusHistory: async (fromMs, toMs, nowMs, member) =>
-        (await flushUpTo(toMs)).statusHistory(fromMs, toMs, nowMs, member),
+      statusHistory: async (fromMs, toMs, ...rest) =>
+        (await flushUpTo(toMs)).statusHistory(fromMs, toMs, ...rest),
       problems: async (fromMs, toMs, recordedByMs) =>
         (await flushUpTo(recordedByMs)).problems(fromMs, toMs, recordedByMs),
-      transitions: async (fromMs, toMs) => (await flushUpTo(toMs)).transitions(fromMs, toMs),
+      transitions: async (fromMs, toMs, ...rest) =>
+        (await flushUpTo(toMs)).transitions(fromMs, toMs, ...rest),
       changes: async (query) => (await flushUpTo(query.toMs)).changes(query),
       occurrences: async (query) => (await flushUpTo(query.toMs)).occurrences(query),
       // These reads do not wait for pending writes, because samples are only recorded once a minute.

@@ -40,6 +40,7 @@ export type InstanceReader = {
     fromMs: number;
     toMs: number;
     instances: readonly InstanceRef[] | null;
+    signal?: AbortSignal;
   }): ReadResult<InstanceSpans>;
   /** Returns true if the instance was recorded at any time on a current member. */
   hasInstance(instance: InstanceRef): ReadResult<boolean>;
@@ -68,6 +69,7 @@ export type HistoryReader = InstanceReader & {
     toMs: number,
     nowMs: number,
     member?: string,
+    signal?: AbortSignal,
   ): ReadResult<StatusHistory | undefined>;
   /**
    * Returns the problems that overlap the range, as they were recorded by `recordedByMs`. Unlike with `statusHistory`,
@@ -75,7 +77,12 @@ export type HistoryReader = InstanceReader & {
    */
   problems(fromMs: number, toMs: number, recordedByMs: number): ReadResult<ProblemRecord[]>;
   /** Returns the disruptions of members and the interruptions of instances, as they were recorded by `toMs`. */
-  transitions(fromMs: number, toMs: number, kinds?: ('instance-state' | 'member')[]): ReadResult<Transitions>;
+  transitions(
+    fromMs: number,
+    toMs: number,
+    kinds?: ('instance-state' | 'member')[],
+    signal?: AbortSignal,
+  ): ReadResult<Transitions>;
   changes(
     query: RangeQuery & { kinds?: readonly ChangeKind[] | undefined },
   ): ReadResult<Page<RecordedChange> & ParsedRows<RecordedChange>>;

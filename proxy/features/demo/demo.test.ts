@@ -64,7 +64,7 @@ async function reviewOf(id: string): Promise<ReviewResponse & { incident: Incide
   );
   const { cluster } = firstSnapshot({ key: 'demo', name: 'demo', demo: true, ...BEATS }, endMs);
   const report = { ...range, ...data, ...BEATS, cluster, zone: 'UTC', links: [], madeAtMs: endMs };
-  return { ...toReviewResponse(report), incident };
+  return { ...(await toReviewResponse(report)), incident };
 }
 
 describe('an incident of the demo', () => {

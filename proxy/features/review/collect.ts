@@ -4,20 +4,28 @@ import type { Cluster } from '../../core/cluster/cluster.ts';
 import type { Situation } from '../../core/domain/problems/situation.ts';
 import { assessAtTime } from '../../core/domain/verdict/assess.ts';
 import type { HistoryReader } from '../../core/history/history.ts';
-import { catchStoreErrors, unwrap } from '../../core/history/read/store-reads.ts';
+import { catchStoreErrors, stopIfAborted, unwrap } from '../../core/history/read/store-reads.ts';
 import type { HistoryStore, StoreFailure } from '../../core/history/store.ts';
 import { type Result, err } from '../../core/util/result.ts';
 import { NO_HISTORY } from '../../core/http/request/at.ts';
 import type { Range } from '../../core/http/request/range.ts';
 import type { IncidentResponse } from '../../core/wire/incident.ts';
 import type { Verdict } from '../../core/wire/verdict.ts';
-import { investigate } from './findings.ts';
+import { investigate, readInterruptions } from './findings.ts';
 import { readLists } from './lists.ts';
 import type { Report } from './report-data.ts';
 
-export type ExportData = Pick<Report, 'rangeHistory' | 'cut' | 'start' | 'end' | 'findings' | 'incident'>;
+export type ExportData = Pick<
+  Report,
+  'rangeHistory' | 'cut' | 'start' | 'end' | 'findings' | 'interruptions' | 'incident'
+>;
 
-export const ABANDONED: StoreFailure = { kind: 'failed', message: 'the client has left' };
+type ExportOptions = {
+  /** The current state, for an open incident. */
+  situation?: Situation | null;
+  hasChart?: boolean;
+  signal?: AbortSignal;
+};
 
 export async function collectExportData(
   { key, history }: Pick<Cluster, 'key' | 'history'>,
@@ -25,30 +33,25 @@ export async function collectExportData(
   range: Range,
   nowMs: number,
   incident: IncidentResponse | null = null,
-  situation: Situation | null = null,
-  isAbandoned: () => boolean = () => false,
+  { situation = null, hasChart = true, signal }: ExportOptions = {},
 ): Promise<Result<ExportData, StoreFailure>> {
   const { fromMs, toMs } = range;
-  const read = await history.statusHistory(fromMs, toMs, nowMs);
+  const read = await history.statusHistory(fromMs, toMs, nowMs, undefined, signal);
   if (!read.ok) return read;
   const statusHistory = read.value;
   if (statusHistory === undefined) return err(NO_HISTORY);
-  if (isAbandoned()) return err(ABANDONED);
   return catchStoreErrors(async () => {
-    const { cut, ...lists } = await readLists({ key, history }, store, { fromMs, toMs });
+    const { cut, ...lists } = await readLists({ key, history }, store, { fromMs, toMs }, signal);
     const notes = await unwrap(store.notes(key, fromMs, toMs, false));
     const start = await verdictAt(history, Math.min(fromMs, nowMs));
     const end = await verdictAt(history, Math.min(toMs, nowMs));
     const incidents = incident === null ? await unwrap(incidentsDuring(store, key, range)) : [];
     const rangeHistory = { ...lists, statusHistory, notes };
-    return {
-      rangeHistory,
-      cut,
-      start,
-      end,
-      incident,
-      findings: await investigate(history, statusHistory, range, nowMs, incident, incidents, situation),
-    };
+    const findings = await investigate(history, statusHistory, range, nowMs, incident, incidents, situation);
+    const interruptions =
+      hasChart && findings.instances.length > 0 ? await readInterruptions(history, range, nowMs, signal) : [];
+    stopIfAborted(signal);
+    return { rangeHistory, cut, start, end, incident, findings, interruptions };
   });
 }
 

@@ -16,17 +16,17 @@ import type { AffectedInstance, ReviewResponse } from '../../core/wire/review.ts
 import type { StatusHistory } from '../../core/wire/series.ts';
 import { readPreceding } from './preceding.ts';
 import { isMemberOutage } from '../../core/domain/problems/record.ts';
-import { flatMapInTurns } from '../../core/util/take-turns.ts';
+
+/** A report describes this many incidents beside the worst, and as many unwatched instances. It counts the rest. */
+export const MAX_DESCRIBED = 3;
 
 export type Findings = {
   /** Worst first. */
   episodes: Episode[];
-  /** The account of each episode. */
+  /** The accounts of the first episodes, which a report describes. */
   accounts: Account[];
   /** Every affected instance once, including those of the other episodes. */
   instances: AffectedInstance[];
-  /** The recorded interruptions of instances, if a member was down. */
-  interruptions: Interruption[];
   /** What may have caused the first episode, as a clause. */
   preceding: string | null;
   instanceAccess: ReviewResponse['instanceAccess'];
@@ -73,24 +73,19 @@ export async function investigate(
   ];
   const first = worst?.problems[0];
   const lists = records.filter(listsInstances);
-  const accounts = await flatMapInTurns(episodes, (each) => [
-    accountOfEpisode(each, lists, each === worst ? ofWorst : [], situation),
-  ]);
+  const accounts = episodes
+    .slice(0, MAX_DESCRIBED + 1)
+    .map((each) => accountOfEpisode(each, lists, each === worst ? ofWorst : [], situation));
   // A member without instances has no workload whose record would show its reboot.
   if (worst && accounts[0]) {
     const hosts = impacts.flatMap(({ member, hostRebooted }) => (hostRebooted === true ? member : []));
     const rebooted = [...accounts[0].rebooted, ...hosts, ...(await readReboots(past, worst, nowMs))];
     accounts[0] = { ...accounts[0], rebooted: [...new Set(rebooted)] };
   }
-  const recordedByMs = Math.min(nowMs, range.toMs + RESTART_DETECTION_MS);
-  const hasOutage = impacts.length + otherImpacts.length > 0;
   return {
     episodes,
     accounts,
     instances: distinctInstances(affected),
-    interruptions: hasOutage
-      ? (await unwrap(past.transitions(range.fromMs, recordedByMs, ['instance-state']))).interruptions
-      : [],
     preceding: first?.since.witnessed === true ? await readPreceding(past, first) : null,
     ...(await readAccess(
       past,
@@ -98,6 +93,18 @@ export async function investigate(
       Math.min(range.toMs, nowMs),
     )),
   };
+}
+
+/** Returns the recorded interruptions of instances in the range. Only the chart of a review needs them. */
+export async function readInterruptions(
+  past: Past,
+  range: Range,
+  nowMs: number,
+  signal: AbortSignal | undefined,
+): Promise<Interruption[]> {
+  const recordedByMs = Math.min(nowMs, range.toMs + RESTART_DETECTION_MS);
+  return (await unwrap(past.transitions(range.fromMs, recordedByMs, ['instance-state'], signal)))
+    .interruptions;
 }
 
 async function readReboots(past: Past, episode: Episode, nowMs: number): Promise<string[]> {

@@ -16,13 +16,20 @@ import { factsOf } from './facts.ts';
 import { lanesOf } from './lanes.ts';
 import { logOf } from './log.ts';
 import { transitionsOf } from './transitions.ts';
+import { inTurn } from '../../core/util/take-turns.ts';
 
 export type Format = 'md' | 'csv' | 'json';
 
-export const WRITERS: Readonly<Record<Format, (report: Report) => string>> = {
+export const WRITERS: Readonly<Record<Format, (report: Report) => Promise<string>>> = {
   md: incidentReport,
-  csv: (report) => csvOf(csvOfEntries(report)),
-  json: (report) => `${JSON.stringify(toExportResponse(report), null, 2)}\n`,
+  async csv(report) {
+    const table = csvOfEntries(report);
+    return inTurn(() => csvOf(table));
+  },
+  async json(report) {
+    const response = toExportResponse(report);
+    return inTurn(() => `${JSON.stringify(response, null, 2)}\n`);
+  },
 };
 
 function toExportResponse(report: Report): ExportResponse {
@@ -90,7 +97,7 @@ function csvOfEntries({ rangeHistory, fromMs, toMs, cut }: Report): Csv {
 
 const dataOf = ({ item }: ChronicleEntry): string => JSON.stringify(item);
 
-export function toReviewResponse(report: Report): ReviewResponse {
+export async function toReviewResponse(report: Report): Promise<ReviewResponse> {
   const {
     fromMs,
     toMs,
@@ -103,21 +110,23 @@ export function toReviewResponse(report: Report): ReviewResponse {
   const records = problemsWithin(statusHistory, fromMs, toMs);
   const [account] = findings.accounts;
   const actions = actionsIn(report);
-  const lanes = lanesOf({
-    problems,
-    records,
-    instances: findings.instances,
-    interruptions: findings.interruptions,
-    groups: account?.instances ?? [],
-    gaps: unrecordedIn(statusHistory, fromMs, toMs),
-    nowMs,
-  });
+  const lanes = await inTurn(() =>
+    lanesOf({
+      problems,
+      records,
+      instances: findings.instances,
+      interruptions: report.interruptions ?? [],
+      groups: account?.instances ?? [],
+      gaps: unrecordedIn(statusHistory, fromMs, toMs),
+      nowMs,
+    }),
+  );
   return {
     fromMs,
     toMs,
-    opening: openingParagraph(report),
+    opening: await inTurn(() => openingParagraph(report)),
     ...(account && { account }),
-    summary: summaryOf(report),
+    summary: await inTurn(() => summaryOf(report)),
     instances: findings.instances,
     instanceAccess: findings.instanceAccess,
     lanes,
@@ -126,7 +135,7 @@ export function toReviewResponse(report: Report): ReviewResponse {
         facts: factsOf(account, lanes, findings, nowMs),
         log: logOf({ account, problems, records, actions }),
       }),
-    transitions: transitionsOf(problems, records),
+    transitions: await inTurn(() => transitionsOf(problems, records)),
     actions: actions.map(({ action }) => ({
       startedAtMs: action.startedAtMs,
       text: describeAction(action),

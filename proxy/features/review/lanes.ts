@@ -4,6 +4,8 @@ import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
 import {
   endOf,
   formatLength,
+  indexByKey,
+  indexProblems,
   isReported,
   knownDuration,
   knownUntil,
@@ -14,12 +16,13 @@ import { isFromSensor } from '../../core/domain/problems/sensor-reading.ts';
 import { type EpisodeProblem, worstFirst } from '../../core/domain/summary/episodes.ts';
 import { impactLabel } from '../../core/domain/summary/incident-impact.ts';
 import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
-import { type Interruption, hostDowntimeOf } from '../../core/history/read/transitions.ts';
+import { type Interruption, type Period, hostDowntimeOf } from '../../core/history/read/transitions.ts';
 import type { InstanceGroup } from '../../core/wire/account.ts';
 import type { ProblemSubject } from '../../core/wire/incident.ts';
 import type { ProblemRecord } from '../../core/wire/problem.ts';
 import type { AffectedInstance, ReviewBar, ReviewLane } from '../../core/wire/review.ts';
 import { isMemberOutage } from '../../core/domain/problems/record.ts';
+import { type TimeIndex, indexByTime } from '../../core/domain/time-index.ts';
 
 /** `problems` are those of the incident, and `records` all that were recorded during it. */
 type LaneSources = {
@@ -30,7 +33,7 @@ type LaneSources = {
   /** Those of the account, which knows whether the instances of a member that is still away are down. */
   groups: readonly InstanceGroup[];
   /** The periods without history, oldest first. */
-  gaps: readonly { fromMs: number; toMs: number }[];
+  gaps: readonly Period[];
   nowMs: number;
 };
 
@@ -58,19 +61,25 @@ function barsOf(problem: ProblemRecord, state = stateOf(problem), endMs = endOf(
 }
 
 /** A problem that was seen before and after a data gap may not have lasted through it. */
-function splitAtGaps({ state, fromMs, toMs }: ReviewBar, gaps: LaneSources['gaps']): ReviewBar[] {
+function splitAtGaps({ state, fromMs, toMs }: ReviewBar, gapsIn: TimeIndex<Period>): ReviewBar[] {
   const endMs = toMs ?? Infinity;
-  const inside = gaps.filter((gap) => gap.fromMs > fromMs && gap.toMs < endMs);
+  const inside = gapsIn(fromMs, endMs).filter((gap) => gap.fromMs > fromMs && gap.toMs < endMs);
   const starts = [fromMs, ...inside.flatMap((gap) => [gap.fromMs, gap.toMs])];
   return starts.flatMap((atMs, index) =>
     bar(index % 2 === 0 ? state : 'unknown', atMs, starts[index + 1] ?? endMs),
   );
 }
 
-const isCovered = ({ fromMs, toMs }: ReviewBar, bars: readonly ReviewBar[]): boolean =>
-  bars.some(
-    (each) => each.state === 'down' && each.fromMs <= fromMs && (each.toMs ?? Infinity) >= (toMs ?? Infinity),
+/** Omits the bars that lie within a downtime of `others`. */
+function uncovered(bars: readonly ReviewBar[], others: readonly ReviewBar[]): ReviewBar[] {
+  const downIn = indexByTime(
+    others.filter(({ state }) => state === 'down'),
+    (each) => each,
   );
+  return bars.filter(({ fromMs, toMs }) =>
+    downIn(fromMs, fromMs + 1).every((each) => (each.toMs ?? Infinity) < (toMs ?? Infinity)),
+  );
+}
 
 /** Joins the bars of one state that overlap, so that their time counts once. */
 function joinBars(bars: readonly ReviewBar[]): ReviewBar[] {
@@ -203,13 +212,13 @@ export const byImpact =
 /** Returns the cluster's lanes first, and then each member followed by what it hosts, both sorted by impact. */
 export function lanesOf(sources: LaneSources): ReviewLane[] {
   const { problems, records, instances, interruptions, groups, gaps, nowMs } = sources;
-  const byKey = Map.groupBy(records, ({ key }) => key);
+  const recordsOf = indexByKey(records);
+  const gapsIn = indexByTime(gaps, (gap) => gap);
   // An incident joins the occurrences of a problem, and does not store when an open one was last observed.
   const occurrences = problems
     .filter((each) => !isWorkload(each))
     .flatMap((problem) => {
-      const own =
-        byKey.get(problem.key)?.filter((each) => overlaps(each, problem.since.atMs, endOf(problem))) ?? [];
+      const own = recordsOf(problem.key, problem);
       return own.length > (problem.end === undefined ? 0 : 1) ? own : [problem];
     });
   const lanes = new Map<string, ReviewLane>();
@@ -221,6 +230,7 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
     [...occurrences, ...records.filter(isWorkload)],
     ({ subject }) => subject.member,
   );
+  const problemsOn = new Map([...byMember].map(([member, own]) => [member, indexProblems(own)]));
   // An instance that is not watched has records, but no problem in the incident.
   const recorded = Map.groupBy(records.filter(isReported), ({ subject }) => laneKey(subject));
   const interrupted = Map.groupBy(interruptions, ({ record }) => `${record.member} ${qualifiedName(record)}`);
@@ -230,24 +240,23 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
     const subject: ProblemSubject = { kind: 'instance', project, name, member };
     const key = laneKey(subject);
     const ofMember = byMember.get(member) ?? [];
+    const problemsIn = problemsOn.get(member) ?? (() => []);
     const inherited = inheritedBars(instance, ofMember, nowMs);
     const own = lanes.get(key) ?? courseOfProblems(recorded.get(key) ?? [], sources);
     const [restart, ...others] = (interrupted.get(`${member} ${qualifiedName(instance)}`) ?? [])
       .flatMap((each) => courseOfRestart(each, nowMs) ?? [])
-      .filter(({ bars }) =>
-        bars.some(({ fromMs, toMs }) => ofMember.some((each) => overlaps(each, fromMs, toMs ?? Infinity))),
-      )
+      .filter(({ bars }) => bars.some(({ fromMs, toMs }) => problemsIn(fromMs, toMs ?? Infinity).length > 0))
       .toSorted(byImpact(nowMs));
     const isDown = lost.has(member) && outcome === undefined && effect !== 'dependent';
     const course = own
-      ? { ...own, bars: [...inherited.filter((each) => !isCovered(each, own.bars)), ...own.bars] }
+      ? { ...own, bars: [...uncovered(inherited, own.bars), ...own.bars] }
       : restart
         ? { ...restart, bars: [restart, ...others].flatMap(({ bars }) => bars) }
         : courseOfMember(instance, inherited, isDown);
     lanes.set(key, { ...course, subject });
   }
   const sorted = [...lanes.values()]
-    .map((lane) => ({ ...lane, bars: joinBars(lane.bars).flatMap((each) => splitAtGaps(each, gaps)) }))
+    .map((lane) => ({ ...lane, bars: joinBars(lane.bars).flatMap((each) => splitAtGaps(each, gapsIn)) }))
     .toSorted(
       (a, b) =>
         Number(b.subject.member === null) - Number(a.subject.member === null) || byImpact(nowMs)(a, b),

@@ -2,7 +2,7 @@
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import { shapeOf } from '../../core/domain/members/member-status.ts';
 import type { RangeHistory } from '../../core/domain/summary/summary.ts';
-import { unwrap } from '../../core/history/read/store-reads.ts';
+import { stopIfAborted, unwrap } from '../../core/history/read/store-reads.ts';
 import type { HistoryStore, Page, StoreResult } from '../../core/history/store.ts';
 import type { Range } from '../../core/http/request/range.ts';
 import { ChangeKind, type RecordedChange } from '../../core/wire/change.ts';
@@ -37,17 +37,26 @@ export async function readLists(
   { key, history }: Pick<Cluster, 'key' | 'history'>,
   store: HistoryStore,
   range: Range,
+  signal?: AbortSignal,
 ): Promise<Lists> {
   const query = { ...range, limit: PAGE_ITEMS };
-  const changes = await readNewest((cursor) => history.changes({ ...query, cursor }));
-  const events = await readNewest((cursor) => history.occurrences({ ...query, cursor }));
-  const olderChanges = await readRest(changes.next, isCounted, (cursor) =>
-    history.changes({ ...query, cursor, kinds: COUNTED_KINDS }),
+  const pages =
+    <T>(read: PageReader<T>): PageReader<T> =>
+    (cursor) => {
+      stopIfAborted(signal);
+      return read(cursor);
+    };
+  const changes = await readNewest(pages((cursor) => history.changes({ ...query, cursor })));
+  const events = await readNewest(pages((cursor) => history.occurrences({ ...query, cursor })));
+  const olderChanges = await readRest(
+    changes.next,
+    isCounted,
+    pages((cursor) => history.changes({ ...query, cursor, kinds: COUNTED_KINDS })),
   );
   const olderActions = await readRest(
     events.next,
     () => true,
-    (cursor) => history.occurrences({ ...query, cursor, kinds: ['action'] }),
+    pages((cursor) => history.occurrences({ ...query, cursor, kinds: ['action'] })),
   );
   const counts =
     events.next === null

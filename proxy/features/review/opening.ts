@@ -23,9 +23,7 @@ import { DATA_GAP_LABELS } from '../../core/domain/text/data-gap.ts';
 import type { Passage } from '../../core/wire/review.ts';
 import { describeActions } from './actions.ts';
 import type { Report } from './report-data.ts';
-
-/** Further incidents of a range, and further instances that are not watched, are counted. */
-const MAX_DESCRIBED = 3;
+import { MAX_DESCRIBED } from './findings.ts';
 
 export function headlineOf(account: Account): string {
   const isOpen = account.open.length > 0 || account.instances.some(isOpenSpan);
@@ -72,7 +70,7 @@ function describeRange(report: Report, time: FormatTime): Passage[] {
       isPartial && 'This report covers only part of the incident.',
       others.length > 0 && `This range has ${counted(others.length, 'more incident')}${which}.`,
     ),
-    ...findings.accounts.slice(1, MAX_DESCRIBED + 1).map((account, index) => ({
+    ...findings.accounts.slice(1).map((account, index) => ({
       lead: headlineOf(account),
       text: `, from ${time(others[index]?.since.atMs ?? fromMs)}.`,
     })),

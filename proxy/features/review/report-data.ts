@@ -3,6 +3,7 @@ import type { RangeHistory } from '../../core/domain/summary/summary.ts';
 import type { Verdict } from '../../core/wire/verdict.ts';
 import type { IncidentResponse } from '../../core/wire/incident.ts';
 import type { Findings } from './findings.ts';
+import type { Interruption } from '../../core/history/read/transitions.ts';
 
 export type Report = {
   cluster: ClusterIdentity;
@@ -17,6 +18,8 @@ export type Report = {
   start: Verdict | null;
   end: Verdict | null;
   findings: Findings;
+  /** Read only for the chart of a review. */
+  interruptions?: Interruption[];
   /** The incident that the range belongs to, or null for a report of a time range. */
   incident: IncidentResponse | null;
   rollCallIntervalMs: number;

@@ -32,7 +32,6 @@ const troubled = snapshotOf({
 });
 
 const NO_FINDINGS: Findings = {
-  interruptions: [],
   episodes: [],
   accounts: [],
   instances: [],
@@ -233,25 +232,25 @@ describe('operator actions', () => {
       ...differs,
     },
   });
-  const paragraphOf = (occurrences: Occurrence[], differs: Partial<Report> = {}): string => {
+  const paragraphOf = async (occurrences: Occurrence[], differs: Partial<Report> = {}): Promise<string> => {
     const whole = incident(differs);
-    const report = incidentReport({ ...whole, rangeHistory: { ...whole.rangeHistory, occurrences } });
+    const report = await incidentReport({ ...whole, rangeHistory: { ...whole.rangeHistory, occurrences } });
     return report.split('\n\n')[1]?.replace(/^No outage was recorded\. | There is no data for .*/g, '') ?? '';
   };
 
-  it('are described with time, user and affected instances', () => {
+  it('are described with time, user and affected instances', async () => {
     const evacuated = acted('evacuate', 5, 7, {
       instances: { moved: 5, stopped: 2, started: 0 },
       stopped: ['db-1', 'mail'],
     });
     const restored = acted('restore', 20, 21, { instances: { moved: 5, stopped: 0, started: 2 } });
-    expect(paragraphOf([evacuated, restored])).toBe(
+    expect(await paragraphOf([evacuated, restored])).toBe(
       'From 04:05:00 CET on 20 Nov 2026 to 04:07:00, ana evacuated node-3: 5 instances moved, 2 stopped (db-1 and mail). ' +
         'From 04:20:00 to 04:21:00, ana restored node-3: 5 instances moved back, 2 started.',
     );
   });
 
-  it('include the failure reason', () => {
+  it('include the failure reason', async () => {
     const failed = acted('evacuate', 5, 5, {
       by: null,
       state: 'failed',
@@ -259,7 +258,7 @@ describe('operator actions', () => {
       instances: { moved: 0, stopped: 3, started: 0 },
       stopped: ['db-1', 'mail'],
     });
-    expect(paragraphOf([failed], { fromMs: FROM_MS - 1440 * MINUTE })).toBe(
+    expect(await paragraphOf([failed], { fromMs: FROM_MS - 1440 * MINUTE })).toBe(
       'At 04:05:00 CET on 20 Nov 2026, an operator tried to evacuate node-3, which failed after 3 instances stopped ' +
         '(db-1, mail and 1 other). Reason: "node-3 went down before the operation completed."',
     );
@@ -267,15 +266,15 @@ describe('operator actions', () => {
 });
 
 describe('a report', () => {
-  it('has one column of times in UTC', () => {
-    const report = incidentReport(incident({ zone: 'UTC' }));
+  it('has one column of times in UTC', async () => {
+    const report = await incidentReport(incident({ zone: 'UTC' }));
     expect(report).toContain('- Time zone: UTC\n');
     expect(report).toContain('| UTC | Member | Change | Details |');
   });
 
-  it('discloses missing data, omitted entries and demo data', () => {
+  it('discloses missing data, omitted entries and demo data', async () => {
     const empty = statusHistoryOf({ fromMs: FROM_MS, toMs: TO_MS, nowMs: TO_MS, firstMs: null });
-    const report = incidentReport(
+    const report = await incidentReport(
       incident({
         rangeHistory: { statusHistory: empty, changes: [change(FROM_MS)], occurrences: [], notes: [] },
         cut: true,
@@ -293,10 +292,10 @@ describe('a report', () => {
     expect(report).not.toContain('## Notes');
   });
 
-  it('states that nothing happened in an uneventful range', () => {
+  it('states that nothing happened in an uneventful range', async () => {
     const quiet = statusHistoryOf({ fromMs: FROM_MS, toMs: TO_MS, nowMs: TO_MS, firstMs: 0 });
     const rangeHistory = { statusHistory: quiet, changes: [], occurrences: [], notes: [] };
-    const report = incidentReport(incident({ rangeHistory }));
+    const report = await incidentReport(incident({ rangeHistory }));
     expect(report).toContain('Nothing happened, and no data is missing.');
     expect(report).toContain('## Changes\n\nNone.');
   });
@@ -474,7 +473,7 @@ const formOf = (markdown: string): string[] =>
     return line === '' ? '' : `${start}${cells}`;
   });
 
-it('keeps its Markdown structure for any text from a cluster', () => {
+it('keeps its Markdown structure for any text from a cluster', async () => {
   const NASTY = [
     '|',
     '\\|',
@@ -499,7 +498,7 @@ it('keeps its Markdown structure for any text from a cluster', () => {
   const hostile = fc
     .array(fc.constantFrom(...NASTY), { minLength: 1, maxLength: 6 })
     .map((parts) => parts.join(''));
-  const of = (text: string): string => {
+  const of = (text: string): Promise<string> => {
     const { rangeHistory } = incident();
     const { statusHistory } = rangeHistory;
     const problems = [problemInterval('offline', text, FROM_MS, TO_MS)];
@@ -540,10 +539,10 @@ it('keeps its Markdown structure for any text from a cluster', () => {
       }),
     );
   };
-  const form = formOf(of('x'));
-  fc.assert(
-    fc.property(hostile, (text) => {
-      const report = of(text);
+  const form = formOf(await of('x'));
+  await fc.assert(
+    fc.asyncProperty(hostile, async (text) => {
+      const report = await of(text);
       expect(formOf(report)).toEqual(form);
       expect(report).not.toMatch(/<(?!https:)|[\u202a-\u202e]|```/);
     }),

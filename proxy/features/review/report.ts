@@ -23,10 +23,11 @@ import type { Passage, SummaryEntry } from '../../core/wire/review.ts';
 import { incidentSections, instanceTable, problemTable } from './incident-sections.ts';
 import { type Clock, clockOf, section, table } from './layout.ts';
 import { headlineOf, openingParagraph } from './opening.ts';
-import { endOf, isReported, overlaps, problemsWithin } from '../../core/domain/problems/interval.ts';
+import { indexByKey, isReported, problemsWithin } from '../../core/domain/problems/interval.ts';
 import type { Report } from './report-data.ts';
+import { inTurn } from '../../core/util/take-turns.ts';
 
-export function incidentReport(report: Report): string {
+export async function incidentReport(report: Report): Promise<string> {
   const { fromMs, toMs, zone, rangeHistory, incident } = report;
   const clock = clockOf(zone);
   const [account] = report.findings.accounts;
@@ -35,13 +36,16 @@ export function incidentReport(report: Report): string {
     `# ${markdownText(report.cluster.name)}: ${incident && account ? markdownText(headlineOf(account)) : range}`,
     openingParagraph(report).map(formatPassage).join(' '),
     head(report, clock),
-    ...problemSections(report, clock),
+    ...(await inTurn(() => problemSections(report, clock))),
     ...(incident === null ? [] : incidentSections(incident, clock)),
     section('Affected instances', instanceTable(report.findings.instances)),
-    section('Changes', changes(report, clock)),
+    section('Changes', await inTurn(() => changes(report, clock))),
     section('Notes', notes(rangeHistory, clock)),
     section('Status at start and end', verdicts(report, clock)),
-    section('Availability', availabilitySection(availability(rangeHistory.statusHistory, fromMs, toMs))),
+    section(
+      'Availability',
+      availabilitySection(await inTurn(() => availability(rangeHistory.statusHistory, fromMs, toMs))),
+    ),
     section('Data collection', dataCollection(report, clock)),
   ];
   return `${sections.filter((text) => text !== '').join('\n\n')}\n`;
@@ -84,12 +88,11 @@ function problemSections(report: Report, clock: Clock): string[] {
   const all = problemsWithin(rangeHistory.statusHistory, fromMs, toMs);
   const problems = incident === null ? all.filter(isReported) : (findings.episodes[0]?.problems ?? []);
   const work = all.filter(({ planned }) => planned);
-  const listed = Map.groupBy([...problems, ...work], ({ key }) => key);
+  const listed = new Set([...problems, ...work]);
+  const rowsOf = indexByKey([...listed]);
   // An incident has its own times for a problem and joins its recurrences, so their IDs can differ.
   const isListed = (problem: ProblemRecord): boolean =>
-    (listed.get(problem.key) ?? []).some(
-      (row) => row === problem || overlaps(problem, row.since.atMs, endOf(row)),
-    );
+    listed.has(problem) || rowsOf(problem.key, problem).length > 0;
   const statusHistory = { ...rangeHistory.statusHistory, problems: all.filter((each) => !isListed(each)) };
   const lines = summaryOf({ ...report, rangeHistory: { ...rangeHistory, statusHistory } });
   const empty = incident === null && listed.size === 0 ? 'Nothing happened, and no data is missing.' : '';

@@ -16,7 +16,7 @@ import { ApiError } from '../../core/wire/api.ts';
 import { ExportResponse } from './wire/export.ts';
 import type { IncidentResponse } from '../../core/wire/incident.ts';
 import { ReviewResponse } from '../../core/wire/review.ts';
-import { ABANDONED, collectExportData } from './collect.ts';
+import { collectExportData } from './collect.ts';
 import { resolveTimeZone } from '../../core/util/time-zone.ts';
 import { type Format, WRITERS, toReviewResponse } from './formats.ts';
 import { readClusterIncident } from './read-incident.ts';
@@ -71,14 +71,14 @@ export function registerExport(app: FastifyInstance, deps: ExportRoutesDeps): vo
         const message = `The format ${quoted(format)} is not supported.`;
         return reply.code(400).send(apiError('bad-format', message, 'Use md, csv or json.'));
       }
-      const report = await loadReport(request, deps);
+      const report = await loadReport(request, deps, { hasChart: false });
       if (!report.ok) return reply.code(report.error.status).send(report.error.body);
       const name = fileName(report.value.cluster.key, report.value, format);
       return reply
         .header('cache-control', 'no-store')
         .header('content-disposition', `attachment; filename="${name}"`)
         .type(CONTENT_TYPES[format])
-        .send(Buffer.from(WRITERS[format](report.value)));
+        .send(Buffer.from(await WRITERS[format](report.value)));
     },
   );
   app.get(
@@ -94,9 +94,9 @@ export function registerExport(app: FastifyInstance, deps: ExportRoutesDeps): vo
       },
     },
     async (request, reply) => {
-      const report = await loadReport(request, deps);
+      const report = await loadReport(request, deps, { hasChart: true });
       if (!report.ok) return reply.code(report.error.status).send(report.error.body);
-      return reply.header('cache-control', 'no-store').send(toReviewResponse(report.value));
+      return reply.header('cache-control', 'no-store').send(await toReviewResponse(report.value));
     },
   );
 }
@@ -104,7 +104,9 @@ export function registerExport(app: FastifyInstance, deps: ExportRoutesDeps): vo
 async function loadReport(
   request: FastifyRequest,
   deps: ExportRoutesDeps,
+  { hasChart }: { hasChart: boolean },
 ): Promise<Result<Report, Rejection>> {
+  const { signal } = request;
   const { zone: named = deps.timeZone } = ScopeQuery.parse(request.query);
   const zone = resolveTimeZone(named);
   if (zone === null) {
@@ -123,18 +125,12 @@ async function loadReport(
   const { range, incident } = scope.value;
   const { snapshot } = view();
   const situation = incident?.endedAtMs === null ? situationOf(snapshot, nowMs) : null;
-  const isAbandoned = (): boolean => request.socket.destroyed;
-  const collected = await collectExportData(
-    cluster.value,
-    deps.store,
-    range,
-    nowMs,
-    incident,
+  const collected = await collectExportData(cluster.value, deps.store, range, nowMs, incident, {
     situation,
-    isAbandoned,
-  );
+    hasChart,
+    signal,
+  });
   if (!collected.ok) return err({ status: 503, body: historyUnavailable(collected.error) });
-  if (isAbandoned()) return err({ status: 503, body: historyUnavailable(ABANDONED) });
   return ok({
     ...range,
     ...collected.value,

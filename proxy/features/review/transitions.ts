@@ -1,7 +1,7 @@
 /** Describes the start and the end of each problem, for the log of a review. */
 import { needsRestore } from '../../core/domain/account/next-step.ts';
 import { clauseOf, predicateOf } from '../../core/domain/problems/describe.ts';
-import { endOf, isRetrospective, overlaps } from '../../core/domain/problems/interval.ts';
+import { indexByKey, isRetrospective } from '../../core/domain/problems/interval.ts';
 import { type Predicate, did, is, textParam, was } from '../../core/domain/problems/kind.ts';
 import { describeOutcome } from '../../core/domain/problems/outcomes.ts';
 import { SECOND_MS } from '../../core/domain/time.ts';
@@ -65,9 +65,9 @@ export function transitionsOf(
   records: readonly ProblemRecord[],
   reboots: readonly ProblemRecord[] = [],
 ): ProblemTransition[] {
-  const byKey = Map.groupBy(records, ({ key }) => key);
+  const recordsOf = indexByKey(records);
   const edges = problems.flatMap((problem) => {
-    const record = byKey.get(problem.key)?.find((each) => overlaps(each, problem.since.atMs, endOf(problem)));
+    const [record] = recordsOf(problem.key, problem);
     return edgesOf(problem, (record ?? problem).seenAtMs, reboots.includes(problem));
   });
   const groups: Edge[][] = [];

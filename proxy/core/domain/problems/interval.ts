@@ -4,6 +4,7 @@ import { formatPreciseDuration } from '../text/duration.ts';
 import { clauseOf, predicateOf } from './describe.ts';
 import { atWorst } from './record.ts';
 import { KINDS } from './registry.ts';
+import { type TimeIndex, indexByTime } from '../time-index.ts';
 
 export type Timed = Pick<ProblemRecord, 'since' | 'end' | 'lastPresentAtMs'>;
 
@@ -13,6 +14,18 @@ export const occurrenceId = ({ key, seenAtMs }: ProblemRecord): string => `${key
 
 export const overlaps = (problem: Timed, fromMs: number, toMs: number): boolean =>
   problem.since.atMs < toMs && endOf(problem) > fromMs;
+
+export const indexProblems = <T extends Timed>(problems: readonly T[]): TimeIndex<T> =>
+  indexByTime(problems, (each) => ({ fromMs: each.since.atMs, toMs: endOf(each) }));
+
+/** The returned function finds the records with a key that overlap a problem. */
+export function indexByKey(
+  records: readonly ProblemRecord[],
+): (key: string, during: Timed) => ProblemRecord[] {
+  const byKey = Map.groupBy(records, ({ key }) => key);
+  const indexes = new Map([...byKey].map(([key, own]) => [key, indexProblems(own)]));
+  return (key, during) => indexes.get(key)?.(during.since.atMs, endOf(during)) ?? [];
+}
 
 /** Returns the problems that overlap the range, each in its most serious phase. */
 export const problemsWithin = (

@@ -32,10 +32,8 @@ export const isWithdrawn = ({ params }: ProblemRecord): boolean => params.isWith
 export const isFlapping = ({ earlierStarts = [] }: ProblemRecord): boolean => earlierStarts.length >= 2;
 
 /** Returns the problem in its most serious phase, which names it in incidents and reports. */
-export const atWorst = <T extends Pick<ProblemRecord, 'worst'>>(problem: T): T => ({
-  ...problem,
-  ...problem.worst,
-});
+export const atWorst = <T extends Pick<ProblemRecord, 'worst'>>(problem: T): T =>
+  problem.worst ? { ...problem, ...problem.worst } : problem;
 
 /** Marks an open problem as not observed after `atMs`. */
 export const asUnobserved = (problem: ProblemRecord, atMs: number): ProblemRecord =>

@@ -10,8 +10,9 @@ import { type TimeInterval, intervalsOf } from './intervals.ts';
 import type { Level } from '../../wire/verdict.ts';
 import { shapeOf } from '../members/member-status.ts';
 import { SAME_CHANGE_MS, namesHiddenBy } from '../database/cut-off.ts';
-import { type Timed, isRetrospective, knownUntil, overlaps, problemsWithin } from '../problems/interval.ts';
+import { indexProblems, isRetrospective, knownUntil, problemsWithin } from '../problems/interval.ts';
 import { atWorst, isMemberOutage } from '../problems/record.ts';
+import { bisect } from '../time-index.ts';
 
 /**
  * `unknown` means that no probe result was recorded, or that it proves nothing. `absent` means that the server was not a cluster member
@@ -89,16 +90,16 @@ type Lanes = {
 
 /** A critical problem counts from its first evidence to its recovery, so that it lasts as long as in a report. */
 export function levelsOf(history: StatusHistory, whileCutOff: Level = 'critical'): StatusHistory['levels'] {
-  let { levels } = history;
+  const levels = [...history.levels];
   for (const problem of problemsWithin(history, history.fromMs, history.toMs)) {
     if (problem.level !== 'critical') continue;
     const [startMs, endMs] = [problem.since.atMs, knownUntil(problem, history.toMs)];
     if (endMs <= startMs) continue;
-    const before = levels.findLastIndex(({ fromMs }) => fromMs < startMs);
-    const last = levels.findLastIndex(({ fromMs }) => fromMs <= endMs);
+    const before = bisect(levels, ({ fromMs }) => fromMs >= startMs) - 1;
+    const last = bisect(levels, ({ fromMs }) => fromMs > endMs) - 1;
     const after = { fromMs: endMs, level: levels[last]?.level ?? 'unknown' };
     const level = problem.code === 'cut-off' ? whileCutOff : 'critical';
-    levels = levels.toSpliced(before + 1, last - before, { fromMs: startMs, level }, after);
+    levels.splice(before + 1, last - before, { fromMs: startMs, level }, after);
   }
   return levels;
 }
@@ -107,7 +108,7 @@ export function levelsOf(history: StatusHistory, whileCutOff: Level = 'critical'
 function withoutHidden(
   lane: Lane<ProbeClass>,
   member: string,
-  { problems = [] }: StatusHistory,
+  problems: readonly ProblemRecord[],
 ): Lane<ProbeClass> {
   const hiding = problems.filter(
     (problem) =>
@@ -122,16 +123,13 @@ function withoutHidden(
       problem.subject.member === member &&
       atWorst(problem).code !== 'checking-resources',
   );
+  const [hidingIn, outagesIn] = [indexProblems(hiding), indexProblems(outages)];
   return lane.map((interval) => {
-    const isDuring = (problem: Timed): boolean => overlaps(problem, interval.fromMs, interval.toMs);
-    const isNear = (problem: Timed): boolean =>
-      overlaps(problem, interval.fromMs - SAME_CHANGE_MS, interval.toMs + SAME_CHANGE_MS);
+    const { fromMs, toMs, value } = interval;
     const isUnproven =
-      (interval.value === 'silent' || interval.value === 'wrong') &&
-      hiding.some(isNear) &&
-      !outages.some(
-        (each) => isDuring(each) && (interval.value === 'silent' || each.code === 'wrong-answer'),
-      );
+      (value === 'silent' || value === 'wrong') &&
+      hidingIn(fromMs - SAME_CHANGE_MS, toMs + SAME_CHANGE_MS).length > 0 &&
+      !outagesIn(fromMs, toMs).some(({ code }) => value === 'silent' || code === 'wrong-answer');
     return isUnproven ? { ...interval, value: 'unknown' } : interval;
   });
 }
@@ -143,12 +141,12 @@ const OFFLINE_WITHIN_MS = 32_000;
 function reachability(
   intervals: readonly TimeInterval<StatusSpan>[],
   member: string,
-  { problems = [] }: StatusHistory,
+  problems: readonly ProblemRecord[],
 ): Lane<ProbeClass> {
   const own = problems.filter(({ subject }) => subject.member === member);
-  const outages = own.filter(isMemberOutage);
-  const reboots = own.filter(isRetrospective);
-  const cutOffs = problems.filter((each) => namesHiddenBy(each).length > 0);
+  const outagesIn = indexProblems(own.filter(isMemberOutage));
+  const rebootsIn = indexProblems(own.filter(isRetrospective));
+  const cutOffsIn = indexProblems(problems.filter((each) => namesHiddenBy(each).length > 0));
   const runs: TimeInterval<StatusSpan>[][] = [];
   // The time in which the cluster confirms an outage says nothing about the failed probes before and after it.
   const isUnconfirmed = (each: TimeInterval<StatusSpan> | undefined): boolean =>
@@ -164,16 +162,16 @@ function reachability(
         (ms, { value, fromMs, toMs }) =>
           ms + (value?.status === 'Online' && value.ours === 'silent' ? toMs - fromMs : 0),
         0,
-      ) > OFFLINE_WITHIN_MS &&
-      !run.some(({ fromMs, toMs }) => reboots.some((each) => overlaps(each, fromMs, toMs)));
+      ) > OFFLINE_WITHIN_MS && !run.some(({ fromMs, toMs }) => rebootsIn(fromMs, toMs).length > 0);
     return run.map(({ fromMs, toMs, value }): TimeInterval<ProbeClass> => {
       const as = (result: ProbeClass | null): TimeInterval<ProbeClass> => ({ fromMs, toMs, value: result });
-      const isDuring = (problem: Timed): boolean =>
-        overlaps(problem, (fromMs + toMs) / 2, (fromMs + toMs) / 2);
+      const middleMs = (fromMs + toMs) / 2;
+      const isInOutage = outagesIn(middleMs, middleMs).length > 0;
       if (value === null) return as(null);
       const { ours: probe, status } = value;
-      if (probe !== 'wrong' && status === 'Offline' && outages.some(isDuring)) return as('silent');
-      const isDoubtful = probe === 'answering' && status === null && [...cutOffs, ...outages].some(isDuring);
+      if (probe !== 'wrong' && status === 'Offline' && isInOutage) return as('silent');
+      const isDoubtful =
+        probe === 'answering' && status === null && (isInOutage || cutOffsIn(middleMs, middleMs).length > 0);
       return as(
         probe === 'pending' || isDoubtful || (probe === 'silent' && isContradicted) ? 'unknown' : probe,
       );
@@ -196,19 +194,30 @@ function withOutages<Class extends string>(
       { ...interval, fromMs: toMs },
     ];
   };
-  return outages.reduce((filled, outage) => filled.flatMap((interval) => fill(interval, outage)), lane);
+  const outagesIn = indexProblems(outages);
+  return lane.flatMap((interval) =>
+    outagesIn(interval.fromMs, interval.toMs).reduce<Lane<Class>>(
+      (parts, outage) => parts.flatMap((part) => fill(part, outage)),
+      [interval],
+    ),
+  );
 }
 
 function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
   const outages = problemsWithin(history, fromMs, toMs).filter(isRetrospective);
+  const byMember = Map.groupBy(history.problems ?? [], ({ subject }) => subject.member);
+  const shared =
+    history.problems?.filter((each) => each.subject.kind === 'cluster' || namesHiddenBy(each).length > 0) ??
+    [];
   return {
     nowMs: history.nowMs,
     members: Object.entries(history.members).map(([member, spans]) => {
       const intervals = intervalsOf(spans, history, fromMs, toMs);
+      const problems = [...shared, ...(byMember.get(member) ?? [])];
       return {
         member,
         probe: withOutages(
-          withoutHidden(reachability(intervals, member, history), member, history),
+          withoutHidden(reachability(intervals, member, problems), member, problems),
           outages.filter(({ subject }) => subject.member === member),
           'silent',
         ),
@@ -305,7 +314,7 @@ function tally<Times extends Record<string, number>>(
   toMs: number,
 ): Times {
   const sums = new Map<string, number>();
-  for (let index = firstEndingAfter(lane, fromMs); index < lane.length; index += 1) {
+  for (let index = bisect(lane, (each) => each.toMs > fromMs); index < lane.length; index += 1) {
     const interval = lane[index];
     if (interval === undefined || interval.fromMs >= toMs) break;
     const key = interval.value ?? unrecorded;
@@ -313,21 +322,6 @@ function tally<Times extends Record<string, number>>(
     sums.set(key, (sums.get(key) ?? 0) + ms);
   }
   return { ...times, ...Object.fromEntries(sums) };
-}
-
-/**
- * Returns the index of the first interval that ends after `atMs`. Uses binary search because
- * `availabilityByDay` searches a long list once for every day.
- */
-function firstEndingAfter(lane: readonly { toMs: number }[], atMs: number): number {
-  let low = 0;
-  let high = lane.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((lane[middle]?.toMs ?? Infinity) > atMs) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }
 
 /** Formats a duration and its percentage of a total, such as `3 min (10.00%)`. */

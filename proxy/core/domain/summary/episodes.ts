@@ -15,6 +15,7 @@ import { CODES } from '../problems/registry.ts';
 import { MINUTE_MS } from '../time.ts';
 import type { Incident, IncidentSummary, Problem } from '../../wire/incident.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
+import { indexByTime } from '../time-index.ts';
 
 /** If `isRepeated` is set, the subject was healthy for parts of the interval. */
 export type EpisodeProblem = ProblemRecord & { isRepeated?: boolean };
@@ -60,13 +61,12 @@ export function episodesOf(
 ): Episode[] {
   const isOld = ({ since }: Timed): boolean => since.atMs < fromMs - BACKGROUND_MS;
   const groups: { isOld: boolean; toMs: number; all: ProblemRecord[] }[] = [];
+  const incidentsIn = indexByTime(incidents, (each) => ({ fromMs: each.startedAtMs, toMs: each.endedAtMs }));
   for (const problem of problems) {
     if (!isFault(problem) && !isConsequence(problem)) continue;
     // The cluster can report an outage after it has ended, which leaves a record without a duration.
     if (problem.state === 'recovering' && endOf(problem) === problem.since.atMs) continue;
-    const incident = incidents.find((each) =>
-      overlaps(problem, each.startedAtMs, each.endedAtMs ?? Infinity),
-    );
+    const [incident] = incidentsIn(problem.since.atMs, endOf(problem));
     const isBackground = incident !== undefined && incident.startedAtMs < fromMs - BACKGROUND_MS;
     const toMs = Math.max(endOf(problem), incident && !isBackground ? (incident.endedAtMs ?? Infinity) : 0);
     const last = groups.at(-1);

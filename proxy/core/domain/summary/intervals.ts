@@ -45,13 +45,22 @@ export function unrecordedIn(
       .filter(isUnrecordedGap)
       .map((gap) => ({ fromMs: gap.fromMs, toMs: gap.toMs ?? Infinity })),
   ];
+  const clipped = all.map((gap) => ({
+    fromMs: Math.max(fromMs, gap.fromMs),
+    toMs: Math.min(endMs, gap.toMs),
+  }));
+  return mergePeriods(clipped.filter((gap) => gap.fromMs < gap.toMs));
+}
+
+/** Joins the periods that overlap or touch. The result is sorted oldest first. */
+export function mergePeriods(
+  periods: readonly { fromMs: number; toMs: number }[],
+): { fromMs: number; toMs: number }[] {
   const merged: { fromMs: number; toMs: number }[] = [];
-  for (const gap of all.toSorted((a, b) => a.fromMs - b.fromMs)) {
-    const cut = { fromMs: Math.max(fromMs, gap.fromMs), toMs: Math.min(endMs, gap.toMs) };
-    if (cut.fromMs >= cut.toMs) continue;
+  for (const { fromMs, toMs } of periods.toSorted((a, b) => a.fromMs - b.fromMs)) {
     const last = merged.at(-1);
-    if (last === undefined || cut.fromMs > last.toMs) merged.push(cut);
-    else last.toMs = Math.max(last.toMs, cut.toMs);
+    if (last === undefined || fromMs > last.toMs) merged.push({ fromMs, toMs });
+    else last.toMs = Math.max(last.toMs, toMs);
   }
   return merged;
 }

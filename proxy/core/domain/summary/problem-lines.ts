@@ -6,7 +6,7 @@ import type { SummaryEntry, SummaryLineKind } from '../../wire/review.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { problemOfChange } from '../activity/problem-changes.ts';
-import { endOf, isReported, knownUntil, overlaps, pastClause } from '../problems/interval.ts';
+import { endOf, indexProblems, isReported, knownUntil, pastClause } from '../problems/interval.ts';
 import { KINDS } from '../problems/registry.ts';
 import { formatNameList, times, uniqueOf } from './phrases.ts';
 import { isMemberOutage } from '../problems/record.ts';
@@ -85,6 +85,7 @@ export function problemLines(
 ): (section: Section) => SummaryEntry[] {
   const periods = periodsOf(problems, changes, toMs);
   const sections = Map.groupBy(problems, sectionOf);
+  const outagesIn = indexProblems(problems.filter(isMemberOutage));
   const isBound = (each: ProblemRecord): boolean =>
     (!each.since.witnessed && each.since.atMs > fromMs) ||
     knownUntil(each, toMs) < Math.min(endOf(each), toMs);
@@ -97,11 +98,8 @@ export function problemLines(
     );
     const period = periods.get(last);
     const down = uniqueOf(
-      (first.level === 'critical' && first.subject.kind === 'cluster' ? problems : [])
-        .filter(
-          (other) =>
-            isMemberOutage(other) && group.some((each) => overlaps(other, each.since.atMs, endOf(each))),
-        )
+      (first.level === 'critical' && first.subject.kind === 'cluster' ? group : [])
+        .flatMap((each) => outagesIn(each.since.atMs, endOf(each)))
         .map(({ subject }) => subject.member),
     ).toSorted();
     const text = [

@@ -1,4 +1,4 @@
-import * as z from 'zod/mini';
+import type * as z from 'zod/mini';
 import type { InstanceRecord } from '../../domain/instances/interruption.ts';
 import type { InstanceProblem } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
@@ -12,7 +12,6 @@ import { InstanceProblemFact, AbsenceFact } from '../stored/instance-problem.ts'
 import { HardwareFact } from '../stored/hardware.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from '../stored/member.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
-import { ProblemFact } from '../stored/problem.ts';
 import { InstanceStateFact } from '../stored/transitions.ts';
 import { WarningFact } from '../stored/warning.ts';
 
@@ -38,9 +37,6 @@ export type DecodedFacts = {
   unreadable: UnreadableRow[];
 };
 
-/** A problem with a code that this version does not know counts as unreadable. */
-export const KnownProblem = z.pipe(ProblemFact, ProblemRecord);
-
 export function decodeFacts(facts: readonly Fact[]): DecodedFacts {
   const unreadable: UnreadableRow[] = [];
   const byKind = Map.groupBy(facts, ({ kind }) => (memberOfInstanceKind(kind) === null ? kind : 'instance'));
@@ -60,7 +56,8 @@ export function decodeFacts(facts: readonly Fact[]): DecodedFacts {
     hardware: new Map(read('hardware', HardwareFact)),
     instances: read('instance', InstanceFact).map(([, value]) => value),
     instanceProblems: read('instance-problem', InstanceProblemFact).map(([, value]) => value),
-    problems: read('problem', KnownProblem).map(([, value]) => value),
+    // A problem with a code that this version does not know counts as unreadable.
+    problems: read('problem', ProblemRecord).map(([, value]) => value),
     records: read('instance-state', InstanceStateFact).map(([, value]) => value),
     absences: read('pending-stop', AbsenceFact).map(([, value]) => value),
     warnings: read('warning', WarningFact).map(([, value]) => value),

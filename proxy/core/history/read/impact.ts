@@ -4,18 +4,50 @@ import { DETECTION_MS } from '../../domain/members/reboot.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import type { HistoryReader } from '../history.ts';
 import { unwrap } from './store-reads.ts';
-import { type MemberImpact, impactOf } from './transitions.ts';
+import { type Downtime, type MemberImpact, type Period, type Transitions, impactOf } from './transitions.ts';
 import { readUnrecordedImpact } from '../compat/unrecorded-impact.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
-import { endOf, knownDuration, knownUntil, overlaps } from '../../domain/problems/interval.ts';
+import { endOf, indexByKey, knownDuration, knownUntil, overlaps } from '../../domain/problems/interval.ts';
 import { isFromSensor } from '../../domain/problems/sensor-reading.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import { isMemberOutage } from '../../domain/problems/record.ts';
+import { mergePeriods } from '../../domain/summary/intervals.ts';
 
 type Past = Pick<HistoryReader, 'instances' | 'transitions'>;
 
 /** The results of an outage are recorded within this time after its last problem has ended. */
 const SETTLE_MS = 2 * MINUTE_MS;
+
+/** A member's longest outage, its workloads and reboots, and the period in which their results were recorded. */
+type LongestOutage = Period & { outage: ProblemRecord; downtime: Downtime; related: ProblemRecord[] };
+
+function longestOutages(
+  problems: readonly ProblemRecord[],
+  records: readonly ProblemRecord[],
+  nowMs: number,
+): LongestOutage[] {
+  const problemsOf = indexByKey(problems);
+  const workloads = records.filter(({ code }) => code === 'workload-down' || code === 'rebooted');
+  // If all members fail together, only their workloads are recorded by member.
+  const ofCluster = workloads.filter((each) => !problemsOf(each.causedBy ?? '', each).every(isMemberOutage));
+  const outages = [
+    ...problems.filter((each) => isMemberOutage(each) || each.code === 'rebooted'),
+    ...ofCluster,
+  ];
+  return [...Map.groupBy(outages, ({ subject }) => subject.member ?? '')].map(([member, own]) => {
+    const outage =
+      own.find(({ end }) => end?.outcome === 'removed') ??
+      own.reduce((a, b) => (knownDuration(b, nowMs) > knownDuration(a, nowMs) ? b : a));
+    const fromMs = outage.since.atMs;
+    // The instances of a host that rebooted in a data gap are first read after its return.
+    const untilMs = endOf(outage) + (outage.code === 'rebooted' ? DETECTION_MS : 0);
+    const related = workloads.filter(
+      (each) => each.subject.member === member && overlaps(each, fromMs, untilMs),
+    );
+    const toMs = Math.min(nowMs, Math.max(...[outage, ...related].map(endOf)) + SETTLE_MS);
+    return { fromMs, toMs, outage, related, downtime: { member, fromMs, toMs: knownUntil(outage, nowMs) } };
+  });
+}
 
 /** Reads each member at the time of its own longest downtime, because members rarely fail at once. */
 export async function readMemberImpact(
@@ -24,58 +56,45 @@ export async function readMemberImpact(
   records: readonly ProblemRecord[],
   nowMs: number,
 ): Promise<MemberImpact[]> {
-  const impacts: MemberImpact[] = [];
-  const byKey = Map.groupBy(problems, ({ key }) => key);
-  const workloads = records.filter(({ code }) => code === 'workload-down' || code === 'rebooted');
-  // If all members fail together, only their workloads are recorded by member.
-  const ofCluster = workloads.filter((each) =>
-    byKey
-      .get(each.causedBy ?? '')
-      ?.some((cause) => !isMemberOutage(cause) && overlaps(each, cause.since.atMs, endOf(cause))),
-  );
-  const outages = [
-    ...problems.filter((each) => isMemberOutage(each) || each.code === 'rebooted'),
-    ...ofCluster,
-  ];
-  if (outages.length === 0) return [];
-  const fromMs = outages.reduce((ms, { since }) => Math.min(ms, since.atMs), nowMs);
-  const toMs = [...outages, ...workloads].reduce((ms, each) => Math.max(ms, endOf(each)), 0) + SETTLE_MS;
-  const { interruptions, members } = await unwrap(past.transitions(fromMs, Math.min(nowMs, toMs)));
-  const versions = Map.groupBy(members, ({ member }) => member.server_name);
-  for (const [member, own] of Map.groupBy(outages, ({ subject }) => subject.member ?? '')) {
-    const outage =
-      own.find(({ end }) => end?.outcome === 'removed') ??
-      own.reduce((a, b) => (knownDuration(b, nowMs) > knownDuration(a, nowMs) ? b : a));
-    const downtime = { member, fromMs: outage.since.atMs, toMs: knownUntil(outage, nowMs) };
-    // The instances of a host that rebooted in a data gap are first read after its return.
-    const untilMs = endOf(outage) + (outage.code === 'rebooted' ? DETECTION_MS : 0);
-    const related = workloads.filter(
-      (each) => each.subject.member === member && overlaps(each, downtime.fromMs, untilMs),
-    );
-    const ownVersions = versions.get(member) ?? [];
-    const impact =
-      impactOf(downtime, ownVersions, interruptions) ??
-      (await readUnrecordedImpact(past, downtime, related, ownVersions));
-    const instances = new Map(impact.instances.map((each) => [instanceKey(each), each]));
-    // Only a forced removal succeeds while a member is down, and it drops the stopped instances too.
-    const lost =
-      outage.end?.outcome === 'removed'
-        ? (await unwrap(past.instances(member, outage.end.atMs - 1)))?.value
-        : null;
-    for (const { project, name } of lost ?? []) {
-      const key = instanceKey({ project, name });
-      instances.set(key, {
-        project,
-        name,
-        member,
-        effect: 'unknown',
-        ...instances.get(key),
-        outcome: 'removed',
-      });
-    }
-    impacts.push({ ...impact, instances: [...instances.values()] });
+  const outages = longestOutages(problems, records, nowMs);
+  const impacts = new Map<LongestOutage, MemberImpact>();
+  // Outages that overlap share one read. The history between the others is skipped.
+  for (const { fromMs, toMs } of mergePeriods(outages)) {
+    const transitions = await unwrap(past.transitions(fromMs, toMs));
+    for (const outage of outages.filter((each) => each.fromMs >= fromMs && each.toMs <= toMs))
+      impacts.set(outage, await readOutageImpact(past, outage, transitions));
   }
-  return impacts;
+  return outages.flatMap((outage) => impacts.get(outage) ?? []);
+}
+
+async function readOutageImpact(
+  past: Past,
+  { outage, downtime, related }: LongestOutage,
+  { interruptions, members }: Transitions,
+): Promise<MemberImpact> {
+  const { member } = downtime;
+  const versions = members.filter((each) => each.member.server_name === member);
+  const impact =
+    impactOf(downtime, versions, interruptions) ??
+    (await readUnrecordedImpact(past, downtime, related, versions));
+  const instances = new Map(impact.instances.map((each) => [instanceKey(each), each]));
+  // Only a forced removal succeeds while a member is down, and it drops the stopped instances too.
+  const lost =
+    outage.end?.outcome === 'removed'
+      ? (await unwrap(past.instances(member, outage.end.atMs - 1)))?.value
+      : null;
+  for (const { project, name } of lost ?? []) {
+    const key = instanceKey({ project, name });
+    instances.set(key, {
+      project,
+      name,
+      member,
+      effect: 'unknown',
+      ...instances.get(key),
+      outcome: 'removed',
+    });
+  }
+  return { ...impact, instances: [...instances.values()] };
 }
 
 /** Returns each instance once. Downtime takes precedence over other problems. */

@@ -82,15 +82,16 @@ export async function listResolvedIncidents(
   const kinds = clusters.map(summaryKind);
   const items: IncidentSummary[] = [];
   let [beforeId] = [afterId ?? [], toMs === undefined ? [] : sortableTime(toMs)].flat().toSorted();
+  const batchSize = severities.length === 0 ? Math.min(limit, BATCH_SIZE) : BATCH_SIZE;
   while (items.length < limit) {
-    const rows = await store.records({ kinds, beforeId, fromMs, limit: BATCH_SIZE });
+    const rows = await store.records({ kinds, beforeId, fromMs, limit: batchSize });
     if (!rows.ok) return rows;
     const summaries = parse(StoredIncidentSummary, rows.value);
     items.push(
       ...summaries.filter(({ severity }) => severities.length === 0 || severities.includes(severity)),
     );
     const ids = [...rows.value.items.map(({ id }) => id), ...rows.value.unreadable.map(({ name }) => name)];
-    if (ids.length < BATCH_SIZE) break;
+    if (ids.length < batchSize) break;
     [beforeId] = ids.toSorted();
   }
   return ok(items.slice(0, limit));

@@ -11,18 +11,19 @@ import { withoutPlacement } from '../../wire/placement.ts';
 import { decodeFacts } from './decode.ts';
 import { instanceKind, instanceName, memberOfLane } from '../facts.ts';
 import type { InstanceReader } from '../history.ts';
-import { type Interruption, interruptionsOf } from './transitions.ts';
+import { type Interruption, interruptionsOf, transitionsOf } from './transitions.ts';
 import { instanceSpans } from './instance-spans.ts';
 import { INSTANCE_RANGES, instanceSeriesOf, usageResponseOf } from './past-usage.ts';
 import { instancesAt } from './rehydrate.ts';
 import { dataGapsOf } from './status-history.ts';
-import { unwrap } from './store-reads.ts';
+import { stopIfAborted, unwrap } from './store-reads.ts';
 import type { Fact, HistoryStore, StoreFailure, UsagePoint, UsageQuery } from '../store.ts';
 import type { UnreadableRow } from '../stored/read.ts';
 import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
 import { type NamedPeriod, namedPeriods } from './instance-names.ts';
 import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
 import { MAX_SPAN_INSTANCES } from '../../domain/instances/spans.ts';
+import { weeklyFacts } from './weekly-facts.ts';
 
 /** Instances of other projects can have the same name, so one page may not be enough. */
 const EVENT_PAGES = { size: 1000, max: 10 };
@@ -165,17 +166,17 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
   };
 
   return {
-    spans: ({ fromMs, toMs, instances }) =>
+    spans: ({ fromMs, toMs, instances, signal }) =>
       read(async (unreadable) => {
         const reader = await spanReader(fromMs, toMs, unreadable);
-        const states = instances
-          ? []
-          : await unwrap(store.over(cluster, ['instance-state'], fromMs, toMs + 1));
-        const refs = instances ?? wereDown(interruptionsOf(states, unreadable));
+        const states = weeklyFacts(store, cluster, ['instance-state'], { fromMs, toMs: toMs + 1, signal });
+        const refs = instances ?? wereDown((await transitionsOf(states, unreadable)).interruptions);
         const found = [];
         // One at a time, so that other requests to the store are served in between.
-        for (const { project, name } of refs.slice(0, MAX_SPAN_INSTANCES))
+        for (const { project, name } of refs.slice(0, MAX_SPAN_INSTANCES)) {
+          stopIfAborted(signal);
           found.push({ project, name, spans: (await reader.read({ project, name })).spans });
+        }
         return { fromMs, toMs, instances: found, omitted: refs.length - found.length };
       }),
     instance: (ref, range, atMs) =>

@@ -1,7 +1,7 @@
 /** Reads the problem intervals of a time range. */
 import { PROBLEM_CHANGES } from '../../domain/activity/problem-changes.ts';
 import type { Detected } from '../../domain/problems/finding.ts';
-import { byStart, endOf, occurrenceId, overlaps } from '../../domain/problems/interval.ts';
+import { byStart, endOf, overlaps } from '../../domain/problems/interval.ts';
 import { isWithdrawn } from '../../domain/problems/record.ts';
 import { situationOf } from '../../domain/problems/situation.ts';
 import { detectUnrecorded } from '../../domain/problems/unrecorded.ts';
@@ -10,29 +10,13 @@ import type { Change } from '../../wire/change.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { StatusHistory } from '../../wire/series.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import { KnownProblem, decodeFacts } from './decode.ts';
-import { unwrap } from './store-reads.ts';
-import type { Fact, HistoryStore } from '../store.ts';
-import { type UnreadableRow, readRow } from '../stored/read.ts';
+import { decodeFacts } from './decode.ts';
+import { stopIfAborted, unwrap } from './store-reads.ts';
+import type { HistoryStore } from '../store.ts';
+import type { UnreadableRow } from '../stored/read.ts';
 import { unrecordedProblems } from '../compat/unrecorded-problems.ts';
-import { flatMapInTurns } from '../../util/take-turns.ts';
-
-/** Ends a problem whose record stops at `atMs` without an end. */
-const cutOff = (problem: ProblemRecord, afterMs: number, atMs: number): ProblemRecord => ({
-  end: { atMs, afterMs: problem.lastPresentAtMs ?? afterMs, outcome: 'unmonitored' },
-  ...problem,
-});
-
-/** Returns the last version of each occurrence. `facts` are sorted by name and time. */
-async function lastVersions(facts: readonly Fact[], unreadable: UnreadableRow[]): Promise<ProblemRecord[]> {
-  const versions = await flatMapInTurns(facts, (fact, index) => {
-    const problem = fact.value === null ? undefined : readRow(KnownProblem, fact, unreadable);
-    if (problem === undefined) return [];
-    const next = facts[index + 1];
-    return [next?.name === fact.name ? cutOff(problem, fact.fromMs, next.fromMs) : problem];
-  });
-  return [...new Map(versions.map((each) => [occurrenceId(each), each])).values()];
-}
+import { cutOff, lastVersions } from './problem-versions.ts';
+import { weeklyFacts } from './weekly-facts.ts';
 
 type ProblemReaderDeps = {
   store: HistoryStore;
@@ -44,6 +28,7 @@ type ProblemReaderDeps = {
 type ProblemRange = Pick<StatusHistory, 'fromMs' | 'toMs' | 'nowMs' | 'firstMs'> & {
   /** Starts and ends are backdated, so the last version can have been written long after the range. */
   recordedByMs: number;
+  signal?: AbortSignal | undefined;
 };
 
 /** Returns the problems that overlap the range, oldest first. Call within `catchStoreErrors`. */
@@ -65,7 +50,12 @@ export function createProblemReader({ store, cluster, lanes, snapshotAt }: Probl
     return foundMs;
   }
 
-  async function readUnrecorded(fromMs: number, toMs: number, nowMs: number): Promise<ProblemRecord[]> {
+  async function readUnrecorded(
+    fromMs: number,
+    toMs: number,
+    nowMs: number,
+    signal: AbortSignal | undefined,
+  ): Promise<ProblemRecord[]> {
     const changes: Change[] = [];
     let cursor: string | undefined;
     do {
@@ -79,6 +69,7 @@ export function createProblemReader({ store, cluster, lanes, snapshotAt }: Probl
       await lanes(fromMs, toMs, nowMs),
       changes.toReversed(),
       async (atMs) => {
+        stopIfAborted(signal);
         const found = detected.get(atMs) ?? [
           ...detectUnrecorded(situationOf(await snapshotAt(atMs), atMs)).values(),
         ];
@@ -91,11 +82,12 @@ export function createProblemReader({ store, cluster, lanes, snapshotAt }: Probl
     return problems.map((each) => (each.end || toMs >= nowMs ? each : { lastPresentAtMs: toMs, ...each }));
   }
 
-  return async ({ fromMs, toMs, nowMs, firstMs, recordedByMs }, unreadable) => {
+  return async ({ fromMs, toMs, nowMs, firstMs, recordedByMs, signal }, unreadable) => {
     if (firstMs === null) return [];
     if (recordedFromMs === Infinity) recordedFromMs = await findFirstRecord(firstMs, nowMs);
     const recorded = await lastVersions(
-      await unwrap(store.over(cluster, ['problem'], fromMs, recordedByMs + 1)),
+      weeklyFacts(store, cluster, ['problem'], { fromMs, toMs: recordedByMs + 1, signal }),
+      toMs,
       unreadable,
     );
     const older =
@@ -104,6 +96,7 @@ export function createProblemReader({ store, cluster, lanes, snapshotAt }: Probl
             Math.max(fromMs - DAY_MS, firstMs),
             Math.min(toMs + DAY_MS, recordedFromMs),
             nowMs,
+            signal,
           )
         : [];
     const carriedOver = recorded.filter(({ since }) => since.atMs < recordedFromMs);

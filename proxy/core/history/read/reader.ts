@@ -29,6 +29,7 @@ import { type MemberRename, dataGapsOf, buildStatusHistory } from './status-hist
 import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
 import { asUnobserved } from '../../domain/problems/record.ts';
 import { createProblemReader } from './problem-reader.ts';
+import { weeklyFacts } from './weekly-facts.ts';
 
 /**
  * Maximum age of a sample that is shown for a given time. It exceeds 15 min, the lowest stored resolution.
@@ -206,13 +207,15 @@ export function createHistoryReader({
     toMs: number,
     nowMs: number,
     unreadable: UnreadableRow[] = [],
+    signal?: AbortSignal,
   ): Promise<StatusHistory> => {
     const renamed = { cluster, fromMs, toMs, kinds: ['member-renamed'] as const, limit: MAX_RENAMES };
-    const [last, facts, changes] = await Promise.all([
+    const [last, weeks, changes] = await Promise.all([
       unwrap(store.last(cluster)),
-      unwrap(store.over(cluster, ['lane', 'watch'], fromMs, toMs)),
+      Array.fromAsync(weeklyFacts(store, cluster, ['lane', 'watch'], { fromMs, toMs, signal })),
       itemsOf(store.changes(renamed), unreadable),
     ]);
+    const facts = weeks.flat();
     const renamings = changes
       .toReversed()
       .flatMap(({ atMs, before, after }): MemberRename[] =>
@@ -295,20 +298,20 @@ export function createHistoryReader({
         const firstMs = (await unwrap(store.last(cluster)))?.firstMs ?? null;
         return readProblems({ fromMs, toMs, nowMs: now(), firstMs, recordedByMs }, unreadable);
       }),
-    transitions: (fromMs, toMs, kinds = ['instance-state', 'member']) =>
+    transitions: (fromMs, toMs, kinds = ['instance-state', 'member'], signal) =>
       read(async (unreadable) =>
-        transitionsOf(await unwrap(store.over(cluster, kinds, fromMs, toMs + 1)), unreadable),
+        transitionsOf(weeklyFacts(store, cluster, kinds, { fromMs, toMs: toMs + 1, signal }), unreadable),
       ),
-    statusHistory: (fromMs, toMs, nowMs, member) =>
+    statusHistory: (fromMs, toMs, nowMs, member, signal) =>
       read(async (unreadable) => {
-        const statusHistory = await readLanes(fromMs, toMs, nowMs, unreadable);
+        const statusHistory = await readLanes(fromMs, toMs, nowMs, unreadable, signal);
         if (member === undefined) {
           const stop = statusHistory.blind.find(
             (gap) => gap.toMs === null && isUnrecordedGap(gap) && toMs >= nowMs,
           );
-          const problems = (await readProblems({ ...statusHistory, recordedByMs: nowMs }, unreadable)).map(
-            (each) => (stop === undefined ? each : asUnobserved(each, stop.fromMs)),
-          );
+          const problems = (
+            await readProblems({ ...statusHistory, recordedByMs: nowMs, signal }, unreadable)
+          ).map((each) => (stop === undefined ? each : asUnobserved(each, stop.fromMs)));
           return { ...statusHistory, levels: await withSentence(statusHistory.levels), problems };
         }
         const spans = new Map(Object.entries(statusHistory.members)).get(member);

@@ -7,6 +7,7 @@ import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
 import { WatchFact } from '../stored/cluster.ts';
 import { LeaderLane, MemberLane, VerdictLane } from '../stored/lanes.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
+import { indexByTime } from '../../domain/time-index.ts';
 
 type Range = { fromMs: number; toMs: number };
 
@@ -27,8 +28,9 @@ export function dataGapsOf(facts: readonly Fact[], unreadable: UnreadableRow[]):
 }
 
 type Interval = { fromMs: number };
-const hasSameValue = (a: Interval, b: Interval): boolean =>
-  JSON.stringify({ ...a, fromMs: 0 }) === JSON.stringify({ ...b, fromMs: 0 });
+/** The values of a lane are flat objects. */
+const hasSameValue = (a: Record<string, unknown>, b: Record<string, unknown>): boolean =>
+  [...Object.keys(a), ...Object.keys(b)].every((key) => key === 'fromMs' || a[key] === b[key]);
 
 function mergeIntervals<T extends Interval>(intervals: readonly T[]): T[] {
   const list: T[] = [];
@@ -55,6 +57,7 @@ export function overlayGaps<T extends Interval>(
     if (gap.toMs !== null) edges.add(gap.toMs);
   }
   const sorted = [...edges].filter((atMs) => atMs >= fromMs && atMs < toMs).toSorted((a, b) => a - b);
+  const gapsIn = indexByTime(gaps, (gap) => gap);
   let next = 0;
   let current: T | undefined;
   const result = sorted.map((atMs): T => {
@@ -63,7 +66,7 @@ export function overlayGaps<T extends Interval>(
       next += 1;
       interval = intervals[next];
     }
-    const isInGap = gaps.some((gap) => gap.fromMs <= atMs && (gap.toMs === null || atMs < gap.toMs));
+    const isInGap = gapsIn(atMs, atMs + 1).length > 0;
     return isInGap || current === undefined ? unknown(atMs) : { ...current, fromMs: atMs };
   });
   return mergeIntervals(result);
@@ -73,8 +76,8 @@ export type MemberRename = { atMs: number; before: string; after: string };
 
 export type StatusHistoryInput = {
   /**
-   * The history records of status changes (kind `lane`) and data gaps (kind `watch`), as returned by
-   * `HistoryStore.over`.
+   * The history records of status changes (kind `lane`) and data gaps (kind `watch`). Those of one
+   * name are sorted by time.
    */
   facts: readonly Fact[];
   /** Member renames, oldest first. */
@@ -101,7 +104,7 @@ export function buildStatusHistory({
     ({ name }) => name,
   );
   const members = new Map<string, StatusSpan[]>();
-  for (const [name, list] of lanes) {
+  for (const [name, list] of [...lanes].toSorted(([a], [b]) => (a < b ? -1 : 1))) {
     const member = memberOfLane(name);
     if (member !== null)
       members.set(

@@ -16,6 +16,10 @@ export const unwrap = async <T>(stored: Promise<Result<T, StoreFailure>>): Promi
   return result.value;
 };
 
+export function stopIfAborted(signal: AbortSignal | undefined): void {
+  if (signal?.aborted) throw new StoreReadError({ kind: 'closed', message: 'the read was canceled' });
+}
+
 export async function catchStoreErrors<T>(work: () => Promise<T>): Promise<Result<T, StoreFailure>> {
   try {
     return ok(await work());

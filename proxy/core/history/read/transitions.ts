@@ -7,9 +7,8 @@ import { OUTCOMES, resultOf } from '../../domain/instances/workloads.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
 import type { Fact } from '../store.ts';
 import { MemberFact } from '../stored/member.ts';
-import { type UnreadableRow, readRow } from '../stored/read.ts';
+import { type UnreadableRow, lazilyCompiled, readRow } from '../stored/read.ts';
 import { InstanceStateFact } from '../stored/transitions.ts';
-import { flatMapInTurns } from '../../util/take-turns.ts';
 
 /** One interruption of an instance. */
 export type Interruption = {
@@ -21,22 +20,37 @@ export type Interruption = {
   diagnosis: Diagnosis | undefined;
 };
 
+const CompiledState = lazilyCompiled(InstanceStateFact);
+
+/** Takes records of kind `instance-state`. Those of one instance must be added in time order. */
+function collectInterruptions(unreadable: UnreadableRow[]): { add(fact: Fact): void; all(): Interruption[] } {
+  const found = new Map<string, Interruption>();
+  const latest = new Map<string, Interruption>();
+  return {
+    add(fact) {
+      const previous = latest.get(fact.name);
+      if (previous?.untilMs === Infinity) previous.untilMs = fact.fromMs;
+      const record = fact.value === null ? undefined : readRow(CompiledState, fact, unreadable);
+      if (record === undefined) return;
+      const { state, noticedAtMs } = record;
+      const id = `${fact.name} ${noticedAtMs}`;
+      const interruption = {
+        record,
+        untilMs: state.is === 'running' || state.is === 'idle' ? state.atMs : Infinity,
+        diagnosis: diagnosisOf(record) ?? found.get(id)?.diagnosis,
+      };
+      found.set(id, interruption);
+      latest.set(fact.name, interruption);
+    },
+    all: () => [...found.values()],
+  };
+}
+
 /** `facts` are of kind `instance-state`, sorted by name and time. */
 export function interruptionsOf(facts: readonly Fact[], unreadable: UnreadableRow[]): Interruption[] {
-  const found = new Map<string, Interruption>();
-  for (const [index, fact] of facts.entries()) {
-    const record = fact.value === null ? undefined : readRow(InstanceStateFact, fact, unreadable);
-    if (record === undefined) continue;
-    const { state, noticedAtMs } = record;
-    const [id, next] = [`${fact.name} ${noticedAtMs}`, facts[index + 1]];
-    const replacedAtMs = next?.name === fact.name ? next.fromMs : Infinity;
-    found.set(id, {
-      record,
-      untilMs: state.is === 'running' || state.is === 'idle' ? state.atMs : replacedAtMs,
-      diagnosis: diagnosisOf(record) ?? found.get(id)?.diagnosis,
-    });
-  }
-  return [...found.values()];
+  const interruptions = collectInterruptions(unreadable);
+  for (const fact of facts) interruptions.add(fact);
+  return interruptions.all();
 }
 
 export type Transitions = {
@@ -45,19 +59,20 @@ export type Transitions = {
   members: { fromMs: number; member: MemberFact }[];
 };
 
-export const transitionsOf = async (
-  facts: readonly Fact[],
+export async function transitionsOf(
+  pages: AsyncIterable<readonly Fact[]>,
   unreadable: UnreadableRow[],
-): Promise<Transitions> => ({
-  interruptions: interruptionsOf(
-    facts.filter(({ kind }) => kind === 'instance-state'),
-    unreadable,
-  ),
-  members: await flatMapInTurns(facts, (fact) => {
-    const member = fact.kind === 'member' && fact.value !== null && readRow(MemberFact, fact, unreadable);
-    return member ? [{ fromMs: fact.fromMs, member }] : [];
-  }),
-});
+): Promise<Transitions> {
+  const interruptions = collectInterruptions(unreadable);
+  const members: Transitions['members'] = [];
+  for await (const facts of pages)
+    for (const fact of facts) {
+      if (fact.kind === 'instance-state') interruptions.add(fact);
+      const member = fact.kind === 'member' && fact.value !== null && readRow(MemberFact, fact, unreadable);
+      if (member) members.push({ fromMs: fact.fromMs, member });
+    }
+  return { interruptions: interruptions.all(), members };
+}
 
 export type Period = { fromMs: number; toMs: number };
 

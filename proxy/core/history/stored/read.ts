@@ -3,6 +3,11 @@ import * as z from 'zod/mini';
 /** A row that this version cannot parse. `name` identifies it within its kind. */
 export type UnreadableRow = { kind: string; name: string; problem: string };
 
+/** Compiles a schema on first use. Long reads parse tens of thousands of rows, but most processes never run one. */
+export function lazilyCompiled<T>(schema: z.ZodMiniType<T>): z.ZodMiniType<T> {
+  return z.lazy(() => z.compile(schema));
+}
+
 /** If the row fails to parse, appends it to `unreadable` and returns undefined. */
 export function readRow<T>(
   schema: z.ZodMiniType<T>,

@@ -49,6 +49,7 @@ export function registerInstanceSpans(
         fromMs: Math.min(range.value.fromMs, nowMs),
         toMs: Math.min(range.value.toMs, nowMs),
         instances: names.length === 0 ? null : names.map(parseQualifiedName),
+        signal: request.signal,
       });
       return spans.ok
         ? sendWithEtag(request, reply, jsonBody(spans.value))

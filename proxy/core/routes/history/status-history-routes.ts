@@ -46,7 +46,7 @@ export function registerStatusHistory(app: FastifyInstance, { clusters, now }: H
       const as = parseResponseFormat(request, format);
       if (!as.ok) return reply.code(400).send(as.error);
       const { fromMs, toMs } = range.value;
-      const result = await cluster.value.history.statusHistory(fromMs, toMs, nowMs, member);
+      const result = await cluster.value.history.statusHistory(fromMs, toMs, nowMs, member, request.signal);
       if (!result.ok) return reply.code(503).send(historyUnavailable(result.error));
       const statusHistory = result.value;
       if (statusHistory === undefined)

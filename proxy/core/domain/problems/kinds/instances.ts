@@ -113,9 +113,9 @@ export const openRecordOf = (
 ): ProblemRecord | undefined =>
   records.find(
     (each) =>
-      each.code === `instance-${kind}` &&
       each.subject.name === name &&
       each.subject.project === project &&
+      each.code === `instance-${kind}` &&
       isOpenProblem(each),
   );
 

@@ -200,11 +200,11 @@ function checkSums(rangeHistory: RangeHistory, pieces: readonly Piece[], fromMs:
 
 type Ends = Readonly<{ start: StateAtTime; end: StateAtTime }>;
 
-function checkFile(found: ExportData, pieces: readonly Piece[], { start, end }: Ends): void {
+async function checkFile(found: ExportData, pieces: readonly Piece[], { start, end }: Ends): Promise<void> {
   const [first, last] = [pieces[0], pieces.at(-1)];
   if (first === undefined || last === undefined) throw new Error('the range is empty');
   const [{ fromMs }, { toMs }] = [first, last];
-  const file = incidentReport({
+  const file = await incidentReport({
     ...found,
     fromMs,
     toMs,
@@ -271,28 +271,42 @@ function checkComparison(pieces: readonly Piece[]): void {
 
 const shares = fc.double({ min: 0, max: 1, noNaN: true });
 
-it('the timeline, availability, export and comparison agree for any range', async () => {
-  await fc.assert(
-    fc.asyncProperty(histories, fc.nat(8), shares, shares, async (history, restartAt, start, end) => {
-      const runs = inTwoRuns(history, restartAt);
-      const viewsMs = runs.flat().map(({ observedAtMs }) => observedAtMs);
-      const [firstMs, lastMs] = [(viewsMs[0] ?? 0) - 1000, (viewsMs.at(-1) ?? 0) + 1];
-      const atMs = (share: number): number => Math.floor(firstMs + share * (lastMs - firstMs));
-      const [fromMs, toMs] = [atMs(Math.min(start, end)), atMs(Math.max(start, end))];
-      fc.pre(fromMs < toMs && runs.length > 0);
+// The timeout is meant for hangs. All cases in one test would need most of it on a busy machine.
+const SEEDS = Array.from({ length: 10 }, (_, index) => index + 1);
 
-      const { past, store } = await record(...runs);
-      const pieces = await piecesOf(past, viewsMs, fromMs, toMs);
-      const found = await collectExportData({ key: 'prod', history: past }, store, { fromMs, toMs }, lastMs);
-      if (!found.ok) throw new Error(found.error.message);
-      const { rangeHistory } = found.value;
-      checkLanes(rangeHistory.statusHistory, pieces);
-      checkOutage(found.value, pieces);
-      const counted = withCriticalProblems(pieces, rangeHistory.statusHistory);
-      checkSums(rangeHistory, counted, fromMs, toMs);
-      checkFile(found.value, counted, { start: await saidAt(past, fromMs), end: await saidAt(past, toMs) });
-      checkComparison(pieces);
-    }),
-    { numRuns: 300 },
-  );
-});
+it.each(SEEDS)(
+  'the timeline, availability, export and comparison agree for any range, seed %i',
+  async (seed) => {
+    await fc.assert(
+      fc.asyncProperty(histories, fc.nat(8), shares, shares, async (history, restartAt, start, end) => {
+        const runs = inTwoRuns(history, restartAt);
+        const viewsMs = runs.flat().map(({ observedAtMs }) => observedAtMs);
+        const [firstMs, lastMs] = [(viewsMs[0] ?? 0) - 1000, (viewsMs.at(-1) ?? 0) + 1];
+        const atMs = (share: number): number => Math.floor(firstMs + share * (lastMs - firstMs));
+        const [fromMs, toMs] = [atMs(Math.min(start, end)), atMs(Math.max(start, end))];
+        fc.pre(fromMs < toMs && runs.length > 0);
+
+        const { past, store } = await record(...runs);
+        const pieces = await piecesOf(past, viewsMs, fromMs, toMs);
+        const found = await collectExportData(
+          { key: 'prod', history: past },
+          store,
+          { fromMs, toMs },
+          lastMs,
+        );
+        if (!found.ok) throw new Error(found.error.message);
+        const { rangeHistory } = found.value;
+        checkLanes(rangeHistory.statusHistory, pieces);
+        checkOutage(found.value, pieces);
+        const counted = withCriticalProblems(pieces, rangeHistory.statusHistory);
+        checkSums(rangeHistory, counted, fromMs, toMs);
+        await checkFile(found.value, counted, {
+          start: await saidAt(past, fromMs),
+          end: await saidAt(past, toMs),
+        });
+        checkComparison(pieces);
+      }),
+      { seed, numRuns: 30 },
+    );
+  },
+);
