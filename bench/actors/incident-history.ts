@@ -1,6 +1,7 @@
-/** Builds a year of history by repeating the resolved incidents that version 1.0.0 recorded. */
+/** Builds a year of history by repeating the resolved incidents that a release recorded. */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import Database from 'better-sqlite3';
 import { DAY_MS } from '../../proxy/core/domain/time.ts';
 import { VIEW_KINDS, instanceKind } from '../../proxy/core/history/facts.ts';
 import { historyFile } from '../../proxy/core/history/location/location.ts';
@@ -14,14 +15,20 @@ import { readReleased } from '../../proxy/testing/released.ts';
 
 const MEMBERS = ['node-1', 'node-2', 'node-3', 'node-4', 'node-5'];
 
+const RECORDINGS = {
+  '1.0.0': { commit: 'f3474e7a', format: 5 },
+  '1.1.0': { commit: '311a6a95', format: 6 },
+} as const;
+export type RecordedVersion = keyof typeof RECORDINGS;
+
 type Recording = { facts: Fact[]; incidents: PastIncident[]; firstMs: number; lastMs: number };
 
-async function readRecording(directory: string): Promise<Recording> {
+async function readRecording(directory: string, version: RecordedVersion): Promise<Recording> {
   const path = join(directory, 'recording.db');
-  await writeFile(path, readReleased('rollcall.db', 'f3474e7a'));
+  await writeFile(path, readReleased('rollcall.db', RECORDINGS[version].commit));
   const store = await unwrap(openSqlite(path));
   const { firstMs = 0, atMs: lastMs = 0 } = (await unwrap(store.last('lxd'))) ?? {};
-  const kinds = [...VIEW_KINDS, 'lane', ...MEMBERS.map(instanceKind)];
+  const kinds = [...VIEW_KINDS, 'lane', 'instance-state', ...MEMBERS.map(instanceKind)];
   const facts = await unwrap(store.over('lxd', kinds, 0, lastMs + 1));
   const { items } = await unwrap(store.records({ kinds: [INCIDENT_KIND] }));
   await store.close();
@@ -37,8 +44,13 @@ function moved(recording: Recording, startMs: number): Recording {
   return JSON.parse(JSON.stringify(recording), move);
 }
 
-export async function writeIncidents(directory: string, cluster: string, count: number): Promise<void> {
-  const recording = await readRecording(directory);
+export async function writeIncidents(
+  directory: string,
+  cluster: string,
+  count: number,
+  version: RecordedVersion,
+): Promise<void> {
+  const recording = await readRecording(directory, version);
   const copies = Math.ceil(count / recording.incidents.length);
   const store = await unwrap(openSqlite(historyFile(directory)));
   const nowMs = Date.now();
@@ -46,7 +58,9 @@ export async function writeIncidents(directory: string, cluster: string, count: 
     const startMs = nowMs - DAY_MS - Math.floor((364 * DAY_MS * (copies - seq)) / copies);
     const { facts, incidents, firstMs, lastMs } = moved(recording, startMs);
     const ends = facts.flatMap((fact) =>
-      fact.kind === 'problem' ? { ...fact, fromMs: lastMs + 1, value: null } : [],
+      fact.kind === 'problem' || fact.kind === 'instance-state'
+        ? { ...fact, fromMs: lastMs + 1, value: null }
+        : [],
     );
     const contents = { cluster, facts: [...facts, ...ends], ...(seq === 1 && { beginsMs: firstMs }) };
     await unwrap(store.write(batch(seq, lastMs + 1, contents)));
@@ -56,4 +70,8 @@ export async function writeIncidents(directory: string, cluster: string, count: 
     await unwrap(store.putRecords(records, nowMs));
   }
   await store.close();
+  // These formats have the same tables, so the release can open the file too.
+  const database = new Database(historyFile(directory));
+  database.pragma(`user_version = ${RECORDINGS[version].format}`);
+  database.close();
 }

@@ -164,7 +164,8 @@ export type ExpectedRecord = { kind: string; id: string; atMs: number | null };
 
 export type RecordsQuery = {
   kinds: readonly string[];
-  id?: string | undefined;
+  /** One ID, or any of several. */
+  id?: string | readonly string[] | undefined;
   beforeId?: string | undefined;
   /** The earliest `atMs`. */
   fromMs?: number | undefined;

@@ -49,6 +49,7 @@ export type Alerting = {
   test(channels: readonly AlertChannel[]): Promise<AlertTestResponse>;
   /** Reloads the stored state, which other proxies may have changed. */
   refresh(): StoreResult<void>;
+  isActive(): boolean;
   /** Starts or stops evaluating and sending. */
   setActive(isActive: boolean): Promise<void>;
   /** Stops immediately, and resolves when the buffered writes are stored or the store has timed out. */
@@ -251,6 +252,7 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
       return results;
     },
     refresh,
+    isActive: () => isActive,
     async setActive(next) {
       wantsActive = next;
       if (!next) dispatcher.setSending((isActive = false));

@@ -1,7 +1,11 @@
 import { measureClockJumps } from '../../core/util/monotonic-clock.ts';
+import { createRecordParser } from '../../core/history/read/record-parser.ts';
 import type { Feature } from '../../core/http/feature.ts';
 import { startAlerting } from './alerting.ts';
 import { channelGauges } from './gauges.ts';
+import { backfillImpacts } from './impact/backfill.ts';
+import { createImpactDerivation } from './impact/derive.ts';
+import { createImpactReader } from './impact/stored.ts';
 import { registerIncidents } from './incident-routes.ts';
 import { registerAlerts } from './routes.ts';
 import { resendOpenAlerts, send } from './send.ts';
@@ -21,8 +25,21 @@ export const alertsFeature: Feature = async (app, deps) => {
   });
   peers?.listen('records', alerting.refresh);
   peers?.onRoleChange((isActive) => void alerting.setActive(isActive));
+  const { incidents, isActive } = alerting;
+  const derive = createImpactDerivation({ ...deps, incidents });
+  const impactsOf = createImpactReader({ ...deps, derive, parse: createRecordParser(deps.log) });
   registerAlerts(app, { ...deps, alerting, channels });
-  registerIncidents(app, { ...deps, alerting, channels });
+  registerIncidents(app, { ...deps, alerting, channels, incidents, derive, impactsOf });
   gauges.push(...channelGauges(alerting, channels));
-  return { ...(peers === null && { start: () => alerting.setActive(true) }), stop: alerting.stop };
+  const stopped = new AbortController();
+  return {
+    async start() {
+      if (peers === null) await alerting.setActive(true);
+      void backfillImpacts({ ...deps, incidents, impactsOf, isActive }, stopped.signal);
+    },
+    stop() {
+      stopped.abort();
+      return alerting.stop();
+    },
+  };
 };

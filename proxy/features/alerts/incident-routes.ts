@@ -21,9 +21,9 @@ import {
   Severity,
 } from '../../core/wire/incident.ts';
 import { visibleChannels } from '../../core/auth/channel-access.ts';
-import { createImpactReader } from './incident-impacts.ts';
+import type { DeriveImpact } from './impact/derive.ts';
 import type { IncidentsQuery } from './incident-queries.ts';
-import { listWithImpact, searchIncidents } from './incident-search.ts';
+import { type ImpactSources, listWithImpact, searchIncidents } from './impact/search.ts';
 import type { AlertRoutesDeps } from './routes.ts';
 import { CSRF_NOTE, saveFailed } from './write-errors.ts';
 
@@ -42,18 +42,19 @@ const ListQuery = z.object({
 /** Large enough for the longest comment in multibyte characters. */
 const BODY_LIMIT = 4096;
 
-export function registerIncidents(app: FastifyInstance, deps: AlertRoutesDeps): void {
-  const { alerting, channels, clusters, audit } = deps;
-  const { incidents } = alerting;
-  const sources = { incidents, impactOf: createImpactReader({ ...deps, incidents }) };
+export function registerIncidents(
+  app: FastifyInstance,
+  deps: AlertRoutesDeps & ImpactSources & { derive: DeriveImpact },
+): void {
+  const { alerting, channels, clusters, audit, incidents } = deps;
 
   const list = (
     query: IncidentsQuery,
     { q = '', impact }: z.infer<typeof ListQuery>,
     signal: AbortSignal,
   ): StoreResult<IncidentsResponse> => {
-    if (q.trim() !== '') return searchIncidents(sources, query, q.trim(), signal);
-    return impact === 'true' ? listWithImpact(sources, query) : incidents.list(query);
+    if (q.trim() !== '') return searchIncidents(deps, query, q.trim(), signal);
+    return impact === 'true' ? listWithImpact(deps, query) : incidents.list(query);
   };
 
   /** Returns null if the incident does not exist or the user cannot see its cluster. */
@@ -74,9 +75,10 @@ export function registerIncidents(app: FastifyInstance, deps: AlertRoutesDeps): 
   const withAccount = async (incident: IncidentResponse): Promise<IncidentWithAccount> => {
     const current = alerting.accountOf(incident.id);
     if (current !== undefined) return { ...incident, account: current };
-    const impact = await sources.impactOf(incident);
-    const account = impact.ok ? impact.value.account : null;
-    return account === null ? incident : { ...withPastTitle(incident, account), account };
+    const derived = await deps.derive(incident);
+    if (!derived.ok) return incident;
+    const { impact, account } = derived.value;
+    return account === null ? incident : { ...withPastTitle(incident, impact.pastTitle), account };
   };
 
   app.get(

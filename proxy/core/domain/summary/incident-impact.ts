@@ -7,8 +7,15 @@ import { qualifiedName } from '../instances/instance-name.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
 import { leading, paragraph } from '../text/clause.ts';
 
-/** `account` is null if the history has nothing about the incident. */
-export type IncidentImpact = { members: string[]; instances: AffectedInstance[]; account: Account | null };
+export type IncidentImpact = {
+  members: string[];
+  /** Qualified names, by the outcome of the instance or else the effect on it. */
+  instances: Record<string, string[]>;
+  /** The subject of the only problem, which the title already names. */
+  titled: { kind: string; name: string } | null;
+  /** Store format 4 has the title of a resolved incident only in the present tense. */
+  pastTitle: string | null;
+};
 
 /** Worst first. The labels have no tense, so they fit open and resolved incidents. */
 const LABELS: Readonly<Record<NonNullable<AffectedInstance['effect' | 'outcome']>, string>> = {
@@ -27,39 +34,46 @@ const LABELS: Readonly<Record<NonNullable<AffectedInstance['effect' | 'outcome']
 
 export const impactLabel = ({ effect, outcome }: AffectedInstance): string => LABELS[outcome ?? effect];
 
+/** `account` is null if the history has nothing about the incident. */
+export function incidentImpactOf(
+  members: string[],
+  affected: readonly AffectedInstance[],
+  account: Account | null,
+): IncidentImpact {
+  const groups = Map.groupBy(affected, ({ effect, outcome }) => outcome ?? effect);
+  const problems = [...(account?.open ?? []), ...(account?.ended ?? [])];
+  const only = problems.length === 1 ? problems[0]?.subject : undefined;
+  const title = account && pastTitleOf(account);
+  return {
+    members,
+    instances: Object.fromEntries([...groups].map(([result, own]) => [result, own.map(qualifiedName)])),
+    titled: only?.name ? { kind: only.kind, name: qualifiedName({ ...only, name: only.name }) } : null,
+    pastTitle: title ? paragraph(leading(title)) : null,
+  };
+}
+
 const contains = (name: string, text: string): boolean => name.toLowerCase().includes(text.toLowerCase());
 
 export const affects = ({ members, instances }: IncidentImpact, text: string): boolean =>
-  [...members, ...instances.map(qualifiedName)].some((name) => contains(name, text));
+  [...members, ...Object.values(instances).flat()].some((name) => contains(name, text));
 
-/** Store format 4 has the title of a resolved incident only in the present tense. */
-export function withPastTitle<T extends IncidentSummary>(incident: T, account: Account | null): T {
-  if (incident.endedAtMs === null || incident.pastTitle !== undefined) return incident;
-  const title = account && pastTitleOf(account);
-  return title ? { ...incident, pastTitle: paragraph(leading(title)) } : incident;
-}
+export const withPastTitle = <T extends IncidentSummary>(incident: T, pastTitle: string | null): T =>
+  incident.endedAtMs === null || pastTitle === null ? incident : { pastTitle, ...incident };
 
 /** Names that contain `searched` come first, because lists are cut. */
 export function withImpact(
   incident: IncidentSummary,
-  { members, instances, account }: IncidentImpact,
+  { members, instances, titled, pastTitle }: IncidentImpact,
   searched: string,
 ): ListedIncident {
   const list = (names: string[]): string =>
     nameList(names.toSorted((a, b) => Number(contains(b, searched)) - Number(contains(a, searched))));
-  const problems = [...(account?.open ?? []), ...(account?.ended ?? [])];
-  // The title names the subject of the only problem.
-  const titled = problems.length === 1 ? problems[0]?.subject : undefined;
   const isTitled = (kind: string, name: string): boolean => titled?.kind === kind && titled.name === name;
-  const groups = Map.groupBy(
-    instances.filter(({ name }) => !isTitled('instance', name)),
-    impactLabel,
-  );
-  const sentences = Object.values(LABELS).flatMap((label) => {
-    const names = groups.get(label)?.map(qualifiedName) ?? [];
+  const sentences = Object.entries(LABELS).flatMap(([result, label]) => {
+    const names = instances[result]?.filter((name) => !isTitled('instance', name)) ?? [];
     return names.length > 0 ? `${instanceCount(names.length)} ${label}: ${list(names)}.` : [];
   });
   if (members.some((name) => !isTitled('member', name)))
     sentences.push(`${members.length === 1 ? 'Member' : 'Members'}: ${list(members)}.`);
-  return { ...withPastTitle(incident, account), impact: sentences.join(' ') };
+  return { ...withPastTitle(incident, pastTitle), impact: sentences.join(' ') };
 }

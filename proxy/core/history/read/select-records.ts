@@ -11,7 +11,7 @@ export function selectRecords(records: Iterable<StoredRecord>, query: RecordsQue
   const matches = [...records].filter(
     (record) =>
       kinds.includes(record.kind) &&
-      (id === undefined || record.id === id) &&
+      (id === undefined || [id].flat().includes(record.id)) &&
       (beforeId === undefined || record.id < beforeId) &&
       (fromMs === undefined || record.atMs >= fromMs),
   );

@@ -8,9 +8,10 @@ import type { Sql } from './tables.ts';
 export async function listRecords(db: Sql, query: RecordsQuery): Promise<ParsedRows<StoredRecord>> {
   const { kinds, id, beforeId, fromMs, limit } = query;
   const found: ParsedRows<StoredRecord> = { items: [], unreadable: [] };
-  if (kinds.length === 0) return found;
+  const ids = typeof id === 'string' ? [id] : id;
+  if (kinds.length === 0 || ids?.length === 0) return found;
   let select = db.selectFrom('records').selectAll().where('kind', 'in', kinds);
-  if (id !== undefined) select = select.where('id', '=', id);
+  if (ids !== undefined) select = select.where('id', 'in', ids);
   if (beforeId !== undefined) select = select.where('id', '<', beforeId);
   if (fromMs !== undefined) select = select.where('at_ms', '>=', fromMs);
   select =

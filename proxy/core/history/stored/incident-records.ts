@@ -9,6 +9,7 @@ export const HISTORY_RECORD_PREFIX = 'incident/';
 
 export const INCIDENT_KIND = `${HISTORY_RECORD_PREFIX}detail`;
 export const ALIAS_KIND = `${HISTORY_RECORD_PREFIX}alias`;
+export const IMPACT_KIND = `${HISTORY_RECORD_PREFIX}impact`;
 export const summaryKind = (cluster: string): string => `${HISTORY_RECORD_PREFIX}summary/${cluster}`;
 export const deliveryKind = (incident: string): string => `${HISTORY_RECORD_PREFIX}delivery/${incident}`;
 
@@ -64,6 +65,20 @@ export const PastIncident = z.extend(StoredIncidentSummary, {
   ),
 });
 export type PastIncident = z.infer<typeof PastIncident>;
+
+/**
+ * What a resolved incident affected. It is derived from the history, so exports omit it. Older releases ignore it,
+ * and delete it with its incident.
+ */
+export const StoredImpact = z.object({
+  incident: text,
+  endedAtMs: z.number(),
+  members: z.array(text),
+  instances: z.record(text, z.array(text)),
+  titled: z.nullable(z.object({ kind: text, name: text })),
+  pastTitle: textOrNull,
+});
+export type StoredImpact = z.infer<typeof StoredImpact>;
 
 /** Redirects the ID of a duplicate incident, which messages may link to, to the incident that was kept. */
 export const StoredAlias = z.object({ incident: text });

@@ -182,6 +182,8 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(await idsOf({})).toEqual(['c', 'b', 'a']);
       expect(await idsOf({ kinds: [] })).toEqual([]);
       expect(await idsOf({ id: 'b' })).toEqual(['b']);
+      expect(await idsOf({ id: ['a', 'c', 'x'] })).toEqual(['c', 'a']);
+      expect(await idsOf({ id: [] })).toEqual([]);
       expect(await idsOf({ fromMs: DAY_0 - 1 })).toEqual(['b', 'a']);
       expect(await idsOf({ limit: 2 })).toEqual(['c', 'b']);
       expect(await idsOf({ limit: 2, beforeId: 'b' })).toEqual(['a']);

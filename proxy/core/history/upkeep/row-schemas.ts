@@ -18,10 +18,12 @@ import { FrameFact, ShutdownFact, SlowPollsFact, WatchFact } from '../stored/clu
 import { HardwareFact } from '../stored/hardware.ts';
 import {
   ALIAS_KIND,
+  IMPACT_KIND,
   INCIDENT_KIND,
   PastIncident,
   StoredAlias,
   StoredDelivery,
+  StoredImpact,
   StoredIncidentSummary,
   deliveryKind,
   summaryKind,
@@ -74,6 +76,7 @@ export function factSchema(kind: string, name: string): z.ZodMiniType | undefine
 const RECORDS = new Map<string, z.ZodMiniType>([
   [STATE_KIND, StoredClusterState],
   [INCIDENT_KIND, PastIncident],
+  [IMPACT_KIND, StoredImpact],
   [ALIAS_KIND, StoredAlias],
   ['alert', StoredAlert],
   ['silence', StoredSilence],
