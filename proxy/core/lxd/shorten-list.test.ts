@@ -10,7 +10,7 @@ const onlyName = (entry: unknown) => ({ name: Object(entry).name });
 
 /** Shortens a text that arrives in chunks of `bytes` bytes. */
 function shorten(text: string, bytes: number): string {
-  const shortener = listShortener(onlyName);
+  const shortener = listShortener((json) => onlyName(JSON.parse(json.toString())));
   const whole = Buffer.from(text);
   const pieces = Array.from({ length: Math.ceil(whole.length / bytes) }, (_, index) =>
     whole.subarray(index * bytes, (index + 1) * bytes),

@@ -12,8 +12,8 @@ const [QUOTE, ESCAPE, OPEN_OBJECT, CLOSE_OBJECT, OPEN_LIST, CLOSE_LIST] = Buffer
 /** Nesting depth of a `metadata` entry: envelope, list, entry. */
 const ENTRY_DEPTH = 3;
 
-/** `shorten` maps a parsed entry to its replacement. */
-export function listShortener(shorten: (entry: unknown) => unknown): Shortener {
+/** `shorten` maps the JSON of an entry to its replacement, and throws if it is invalid. */
+export function listShortener(shorten: (json: Buffer) => unknown): Shortener {
   let depth = 0;
   let inString = false;
   let escaped = false;
@@ -22,7 +22,7 @@ export function listShortener(shorten: (entry: unknown) => unknown): Shortener {
 
   const shortened = (entry: Buffer): Buffer => {
     try {
-      return Buffer.from(JSON.stringify(shorten(JSON.parse(entry.toString()))));
+      return Buffer.from(JSON.stringify(shorten(entry)));
     } catch {
       // Pass invalid JSON through, so that the envelope parser reports the error.
       return entry;
@@ -47,7 +47,8 @@ export function listShortener(shorten: (entry: unknown) => unknown): Shortener {
       } else if (byte === CLOSE_OBJECT || byte === CLOSE_LIST) {
         depth -= 1;
         if (depth !== ENTRY_DEPTH - 1) continue;
-        output.push(shortened(Buffer.concat([...partialEntry, piece.subarray(from, at + 1)])));
+        const end = piece.subarray(from, at + 1);
+        output.push(shortened(partialEntry.length === 0 ? end : Buffer.concat([...partialEntry, end])));
         partialEntry = [];
         from = at + 1;
       }

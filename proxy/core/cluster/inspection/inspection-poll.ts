@@ -127,14 +127,15 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     const nowMs = now();
     let earliestMs = nowMs;
     const consider = (target: Target, part: Part, wantedMs: number): void => {
+      // This runs for every instance, so the checks that most of them fail come first.
+      if (wantedMs >= earliestMs || !accepts({ target, part }) || !isRead(target, part)) return;
       const dueMs = Math.max(wantedMs, target.backoffs[part]?.untilMs ?? 0);
-      if (dueMs < earliestMs && accepts({ target, part })) [next, earliestMs] = [{ target, part }, dueMs];
+      const isPoolBusy = nowMs < (poolsBusyUntilMs.get(poolOf(target.instance)) ?? 0);
+      if (dueMs < earliestMs && !isPoolBusy) [next, earliestMs] = [{ target, part }, dueMs];
     };
     for (const target of targets.values()) {
-      const { instance } = target;
-      if (nowMs < (poolsBusyUntilMs.get(poolOf(instance)) ?? 0)) continue;
-      if (isRead(target, 'snapshots')) consider(target, 'snapshots', target.snapshotsDueMs);
-      if (isRead(target, 'addresses')) consider(target, 'addresses', target.addressesDueMs);
+      consider(target, 'snapshots', target.snapshotsDueMs);
+      consider(target, 'addresses', target.addressesDueMs);
     }
     return next;
   };

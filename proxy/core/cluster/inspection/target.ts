@@ -56,7 +56,7 @@ export const createTarget = (
   addresses: undefined,
   snapshots: undefined,
   addressesDueMs: nowMs + SETTLE_MS,
-  snapshotsDueMs: nowMs + SETTLE_MS,
+  snapshotsDueMs: instance.snapshotPolicy ? nowMs + SETTLE_MS : Infinity,
   backoffs: {},
   newest: null,
   knownSinceMs: nowMs,

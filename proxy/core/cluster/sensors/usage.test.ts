@@ -8,6 +8,7 @@ import type { ProblemRecord } from '../../wire/problem.ts';
 import { trackProblems } from '../problems/tracker.ts';
 import { createInstanceUsage } from '../state/instance-usage.ts';
 import { createInstances } from '../state/instances.ts';
+import { type MetricInput, type MetricResult, createMetricSensor } from './metric-sensor.ts';
 import { readSensors } from './sensor.ts';
 import { createUsageSensors } from './usage.ts';
 
@@ -128,4 +129,30 @@ test('reports OOM kills that repeat, until none was observed for 15 minutes', ()
   restart();
   expect(outcomes(pass(15, { oomKills: 10 }))).toEqual(['recovering']);
   expect(outcomes(pass(1, { oomKills: 10 }))).toEqual(['recovered']);
+});
+
+test('applies a rule only on the members whose instances or metrics have changed', () => {
+  const [web, config] = [instance('web', 'node-2'), {}];
+  const instances = createInstances();
+  instances.replace([DB, web]);
+  const usage = createInstanceUsage(instances.list, () => []);
+  const read = ({ project, name, location }: MonitoredInstance) =>
+    usage.update(location, ok([{ project, name, ...HEALTHY }]), MINUTE, NOW_MS);
+  const assessed: string[] = [];
+  const sensor = createMetricSensor({ instances, usage }, (input: MetricInput): MetricResult => {
+    assessed.push(input.instance.name);
+    return 'recovering';
+  });
+  const assessedAt = (seconds: number) => {
+    sensor({ ...snapshotOf({}), observedAtMs: NOW_MS + seconds * 1000 }, config);
+    return assessed.splice(0);
+  };
+  read(DB);
+  read(web);
+  expect(assessedAt(0)).toEqual(['db', 'web']);
+  expect(assessedAt(10)).toEqual([]);
+  read(web);
+  expect(assessedAt(20)).toEqual(['web']);
+  instances.put({ ...DB, limits: {} });
+  expect(assessedAt(30)).toEqual(['db']);
 });

@@ -1,6 +1,5 @@
 /** The latest CPU and memory readings of instances, by member. */
-import { compareInstances } from '../../domain/instances/instance.ts';
-import { instanceKey } from '../../domain/instances/instance-events.ts';
+import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
 import type { InstanceCounters } from '../../lxd/read/metrics.ts';
 import type { Result } from '../../util/result.ts';
 import type { StoragePool } from '../../wire/detail.ts';
@@ -9,6 +8,7 @@ import type { InstanceUsage, InstanceUsageResponse, MemberUsage } from '../../wi
 import type { MonitoredInstance } from '../../wire/placement.ts';
 import type { Failure, PartState } from '../../wire/snapshot.ts';
 import { PENDING, failedAt, succeededAt } from './part.ts';
+import { createMemberIndexer } from './instances-by-member.ts';
 
 /** A reading is stale after this many poll intervals. */
 const FRESH_INTERVALS = 1.5;
@@ -44,7 +44,7 @@ export type InstanceUsageState = {
   clear(): void;
 };
 
-/** One response, by `instanceKey`. The member has been read without a gap since `sinceMs`. */
+/** One response, by `instanceId`. The member has been read without a gap since `sinceMs`. */
 export type MemberCounters = { atMs: number; sinceMs: number; counters: Map<string, InstanceCounters> };
 
 export const OOM_RETENTION_MS = 15 * 60_000;
@@ -58,6 +58,9 @@ export function createInstanceUsage(
   /** Stored per member, because counters start again when an instance moves. */
   const baselines = new Map<string, MemberCounters>();
   const oomKills = new Map<string, number[]>();
+  const indexOf = createMemberIndexer();
+  const listedOn = (member: string): readonly MonitoredInstance[] =>
+    indexOf(listed()).instances.get(member) ?? [];
 
   const isFresh = ({ part, everyMs }: MemberUsage, nowMs: number): boolean =>
     part.status === 'ok' && Math.abs(nowMs - (part.observedAtMs ?? 0)) <= FRESH_INTERVALS * everyMs;
@@ -68,7 +71,7 @@ export function createInstanceUsage(
       const usage = byMember.get(member);
       if (usage === undefined || !isFresh(usage, nowMs)) continue;
       for (const reading of usage.instances) {
-        const key = instanceKey(reading);
+        const key = instanceId(reading);
         if (reading.observedAtMs >= (latest.get(key)?.observedAtMs ?? 0)) latest.set(key, reading);
       }
     }
@@ -77,8 +80,8 @@ export function createInstanceUsage(
     // A metrics certificate may see projects that the instance list lacks. Their readings are kept.
     const projects = new Set(instances.map(({ project }) => project));
     const unlisted = [...latest.values()].filter(({ project }) => !projects.has(project));
-    const running = instances.flatMap((instance) => {
-      const reading = WITH_PROCESSES.has(instance.status) ? latest.get(instanceKey(instance)) : undefined;
+    const running = members.flatMap(listedOn).flatMap((instance) => {
+      const reading = WITH_PROCESSES.has(instance.status) ? latest.get(instanceId(instance)) : undefined;
       return reading?.member === instance.location ? [reading] : [];
     });
     return [...running, ...unlisted];
@@ -108,17 +111,13 @@ export function createInstanceUsage(
     const recent = elapsedMs <= MAX_RATE_INTERVALS * everyMs ? baseline : undefined;
     const counters = new Map<string, InstanceCounters>();
     baselines.set(member, { atMs: nowMs, sinceMs: recent?.sinceMs ?? nowMs, counters });
-    const instances = new Map(
-      listed()
-        ?.filter(({ location }) => location === member)
-        .map((each) => [instanceKey(each), each]),
-    );
+    const instances = new Map(listedOn(member).map((each) => [instanceId(each), each]));
     return all.map((reported) => {
-      const instance = instances.get(instanceKey(reported));
-      const { rootDisk: _rootDisk, ...withoutDisk } = reported;
-      const current = instance && hasHiddenQuota(instance, reported, pools()) ? withoutDisk : reported;
+      const instance = instances.get(instanceId(reported));
+      const current =
+        instance && hasHiddenQuota(instance, reported, pools()) ? withoutDisk(reported) : reported;
       const { project, name, cpuSeconds, memoryTotalBytes, memoryAvailableBytes } = current;
-      const key = instanceKey(current);
+      const key = instanceId(current);
       const before = recent?.counters.get(key);
       counters.set(key, current);
       if (recent !== undefined && hasNewKills(current, before, recent.atMs))
@@ -171,8 +170,8 @@ export function createInstanceUsage(
     },
     freshMembers: (nowMs) => [...byMember].flatMap(([name, usage]) => (isFresh(usage, nowMs) ? [name] : [])),
     readings,
-    lastOomKillAtMs: (instance) => oomKills.get(instanceKey(instance))?.at(-1) ?? null,
-    oomKillTimes: (instance) => oomKills.get(instanceKey(instance)) ?? [],
+    lastOomKillAtMs: (instance) => oomKills.get(instanceId(instance))?.at(-1) ?? null,
+    oomKillTimes: (instance) => oomKills.get(instanceId(instance)) ?? [],
     counters(member, nowMs) {
       const usage = byMember.get(member);
       return usage !== undefined && isFresh(usage, nowMs) ? baselines.get(member) : undefined;
@@ -190,6 +189,8 @@ export function createInstanceUsage(
     },
   };
 }
+
+const withoutDisk = ({ rootDisk: _rootDisk, ...rest }: InstanceCounters): InstanceCounters => rest;
 
 /** Returns null if the counter was reset, because the time of the restart is unknown. */
 const coresBetween = (before: number | null, after: number | null, elapsedMs: number): number | null =>

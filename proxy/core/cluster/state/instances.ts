@@ -1,13 +1,7 @@
 /** The instances of a cluster: the last fetched list, updated by later events. */
 import type { InstanceRecord } from '../../domain/instances/interruption.ts';
 import { restartOf } from '../../domain/instances/stop-evidence.ts';
-import {
-  NO_INSTANCES,
-  UNKNOWN,
-  compareInstances,
-  countByMember,
-  instanceId,
-} from '../../domain/instances/instance.ts';
+import { NO_INSTANCES, UNKNOWN, compareInstances, instanceId } from '../../domain/instances/instance.ts';
 import { asUnknown, isPlaceholder, unreachableSinceMs } from '../../domain/instances/unknown-instances.ts';
 import type { SavedInstances } from '../../history/resume/saved-instances.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
@@ -15,9 +9,12 @@ import type { Instance } from '../../wire/instance.ts';
 import type { InstanceCounts } from '../../wire/member-metrics.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
+import { createMemberIndexer } from './instances-by-member.ts';
+import { jsonEqual } from '../../domain/members/same-listing.ts';
 
+type InstanceNote = Pick<Instance, 'reason' | 'formerly' | 'downWithHost'>;
 /** By `instanceId`. */
-export type InstanceNotes = ReadonlyMap<string, Pick<Instance, 'reason' | 'formerly' | 'downWithHost'>>;
+export type InstanceNotes = ReadonlyMap<string, InstanceNote>;
 
 /** The optional `readAtMs` is when the request was sent. A response never overwrites a newer one. */
 export type Instances = {
@@ -41,6 +38,8 @@ export type Instances = {
   on(member: string): Instance[];
   /** Returns the same array until an instance changes. Null if the list has not been loaded. */
   list(): readonly Instance[] | null;
+  /** `list` by location. A member keeps its array until one of its instances changes. */
+  byMember(): ReadonlyMap<string, readonly Instance[]>;
   /** Like `list`, but with the notes, for the API and the history. */
   annotated(): readonly Instance[] | null;
   setNotes(notes: InstanceNotes): void;
@@ -62,6 +61,16 @@ export type Instances = {
   clear(): void;
 };
 
+function withNote(instance: Instance, own: InstanceNote | undefined): Instance {
+  // The last known state of an unreachable instance comes from history, with its notes.
+  const { reason: _reason, downWithHost: _downWithHost, ...rest } = instance;
+  if (own?.downWithHost && instance.status === UNKNOWN) return { ...rest, ...own };
+  const hasReason = [instance.status, instance.lastKnown?.status].some(
+    (each) => each === 'Stopped' || each === 'Frozen',
+  );
+  return hasReason ? { ...rest, ...own } : { ...rest, ...(own?.formerly && { formerly: own.formerly }) };
+}
+
 export function createInstances(): Instances {
   let readings: Map<string, Instance> | null = null;
   let listReadAtMs = 0;
@@ -79,11 +88,7 @@ export function createInstances(): Instances {
   let stopEvents = new Map<string, number>();
   /** When each unreachable member became unreachable. */
   let unreachable = new Map<string, number>();
-  /**
-   * Instance counts by member. They are computed lazily and cached, because counting scans thousands of
-   * instances.
-   */
-  let counted: Map<string, InstanceCounts> | null = null;
+  const indexOf = createMemberIndexer();
   let listed: readonly Instance[] | null = null;
   /**
    * The last array passed to `replace`, or null after any later change. It detects an unchanged response,
@@ -91,7 +96,7 @@ export function createInstances(): Instances {
    */
   let given: readonly Instance[] | null = null;
   const changed = (): void => {
-    [counted, listed, given] = [null, null, null];
+    [listed, given] = [null, null];
   };
 
   const readAtMsOf = (id: string): number => singleReadAtMs.get(id) ?? listReadAtMs;
@@ -107,17 +112,16 @@ export function createInstances(): Instances {
   };
   const all = (): readonly Instance[] | null =>
     (listed ??= readings && Array.from(readings, ([id, instance]) => shown(id, instance)));
+  /** An unchanged instance keeps its object, so that the recorder need not compare it. */
+  const noted = new WeakMap<Instance, { own: InstanceNote | undefined; result: Instance }>();
   const withNotes = (instance: Instance): Instance => {
     const own = notes?.get(instanceId(instance));
     if (notes === null || (own === undefined && !('reason' in instance) && !instance.downWithHost))
       return instance;
-    // The last known state of an unreachable instance comes from history, with its notes.
-    const { reason: _reason, downWithHost: _downWithHost, ...rest } = instance;
-    if (own?.downWithHost && instance.status === UNKNOWN) return { ...rest, ...own };
-    const hasReason = [instance.status, instance.lastKnown?.status].some(
-      (each) => each === 'Stopped' || each === 'Frozen',
-    );
-    return hasReason ? { ...rest, ...own } : { ...rest, ...(own?.formerly && { formerly: own.formerly }) };
+    const known = noted.get(instance);
+    const result = known && jsonEqual(known.own, own) ? known.result : withNote(instance, own);
+    noted.set(instance, { own, result });
+    return result;
   };
   const allAnnotated = (): readonly Instance[] | null => {
     const from = all();
@@ -126,7 +130,8 @@ export function createInstances(): Instances {
       annotated = { from, notes, list: from.map(withNotes) };
     return annotated.list;
   };
-  const counts = (): Map<string, InstanceCounts> => (counted ??= countByMember(all() ?? []));
+  const byMember: Instances['byMember'] = () => indexOf(all()).instances;
+  const counts = (): ReadonlyMap<string, InstanceCounts> => indexOf(all()).counts;
 
   /** Replaces the placeholders of members that did not respond with the instances' last known state. */
   const withLastKnown = (list: readonly Instance[]): readonly Instance[] => {
@@ -206,8 +211,8 @@ export function createInstances(): Instances {
       const [singles, listAtMs] = [new Map(singleReadAtMs), listReadAtMs];
       return (id) => singles.get(id) ?? listAtMs;
     },
-    on: (member) =>
-      (allAnnotated() ?? []).filter(({ location }) => location === member).toSorted(compareInstances),
+    on: (member) => (byMember().get(member) ?? []).map(withNotes).toSorted(compareInstances),
+    byMember,
     list: all,
     annotated: allAnnotated,
     setNotes(next) {

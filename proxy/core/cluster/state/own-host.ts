@@ -33,6 +33,15 @@ export function createOwnHostLocator(deps: OwnHostDeps): OwnHostLocator {
   const addresses = new Set<string>();
   const macs = new Set<string>();
   let lastWarning: string | null = null;
+  let scanned: { instances: unknown; macCount: number; own: Candidate | undefined } | undefined;
+
+  const findByMac = (instances: readonly Candidate[]): Candidate | undefined => {
+    if (scanned?.instances === instances && scanned.macCount === macs.size) return scanned.own;
+    // A stopped instance with the same MAC address is a copy.
+    const own = only(instances.filter((each) => each.macs?.some((mac) => macs.has(mac)) && !isStopped(each)));
+    scanned = { instances, macCount: macs.size, own };
+    return own;
+  };
 
   const detect: OwnHostLocator['find'] = ({ members, cluster }, instances) => {
     const identity = deps.networkIdentity?.();
@@ -48,10 +57,7 @@ export function createOwnHostLocator(deps: OwnHostDeps): OwnHostLocator {
       const isConfirmed = member?.probe.state === 'answering' || member?.server_name === recorded;
       return member && isConfirmed ? { member: member.server_name } : undefined;
     }
-    // A stopped instance with the same MAC address is a copy.
-    const instance = only(
-      instances.filter((each) => each.macs?.some((mac) => macs.has(mac)) && !isStopped(each)),
-    );
+    const instance = findByMac(instances);
     if (instance !== undefined) return hostOf(instance);
     // After a start without a link, only the host name shows that this machine made the record.
     return identity.hostname === recorded ? { member: recorded } : undefined;

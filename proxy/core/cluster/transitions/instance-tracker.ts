@@ -282,8 +282,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       for (const { by, state } of records.values())
         if (by?.member === member && state.is === 'running')
           startup.lastStartAtMs = Math.max(startup.lastStartAtMs, state.since.atMs);
-      for (const { location, status, autostartDelayS = 0 } of (hasAccess && instances.list()) || []) {
-        if (location !== member) continue;
+      for (const { status, autostartDelayS = 0 } of (hasAccess && instances.byMember().get(member)) || []) {
         if (status === UNKNOWN) startup.isPossible = false;
         if (isRunningStatus(status)) startup.delayMs = Math.max(startup.delayMs, autostartDelayS * 1000);
       }

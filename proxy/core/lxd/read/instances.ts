@@ -12,20 +12,13 @@ import type {
   SnapshotPolicy,
 } from '../../wire/placement.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
-import { listShortener } from '../shorten-list.ts';
 import type { UserKeys } from '../user-keys.ts';
+import { type LongListReader, createLongListReader } from './long-list.ts';
 import { inProject, readAllProjects } from './projects.ts';
-import {
-  type ReadResult,
-  responseListOf,
-  instant,
-  createResponseCache,
-  read,
-  strings,
-  text,
-} from './read.ts';
+import { type ReadResult, responseListOf, instant, read, strings, text } from './read.ts';
 
-const option = z.string().catch('');
+/** Most options are absent, and a default is much cheaper than a caught error. */
+const option = z.string().default('').catch('');
 const Device = z.object({
   type: option,
   nictype: option,
@@ -257,9 +250,6 @@ const InstanceSchema = z
       };
     },
   );
-const InstanceListSchema = responseListOf(InstanceSchema);
-/** Only the response for all projects is cached, not the per-project responses. */
-const lastInstances = createResponseCache<Instance[]>('cluster');
 
 /** Strips the unused configuration, which appears twice and makes up most of an instance's JSON. */
 const withoutConfiguration = (instance: unknown, userKeys: UserKeys | undefined): object => {
@@ -279,29 +269,30 @@ const withoutConfiguration = (instance: unknown, userKeys: UserKeys | undefined)
 /** This size limit is enough for 30,000 instances at 2 to 4 kB each. */
 const MAX_LIST_BYTES = 128 * 1024 * 1024;
 
+/** By project. Parsed instances depend on the `user.*` settings, so new settings get new readers. */
+const listReaders = new WeakMap<UserKeys | LxdClient, Map<string | null, LongListReader<Instance>>>();
+
 /**
  * `GET /1.0/instances?recursion=1` for one project, or for all projects if `project` is null (API extension
  * `instance_all_projects`). Covers the whole cluster.
  */
-const fetchInstances = (
+function fetchInstances(
   client: LxdClient,
   origin: string,
   project: string | null,
   options: GetOptions,
   userKeys: UserKeys | undefined,
-): ReadResult<Instance[]> =>
-  read(
-    client,
-    origin,
-    `/1.0/instances?recursion=1&${inProject(project)}`,
-    InstanceListSchema,
-    {
-      ...options,
-      maxBytes: MAX_LIST_BYTES,
-      shortener: () => listShortener((instance) => withoutConfiguration(instance, userKeys)),
-    },
-    project === null ? lastInstances : undefined,
-  );
+): ReadResult<Instance[]> {
+  const owner = userKeys ?? client;
+  const readers = listReaders.get(owner) ?? new Map<string | null, LongListReader<Instance>>();
+  const reader =
+    readers.get(project) ??
+    createLongListReader(`/1.0/instances?recursion=1&${inProject(project)}`, InstanceSchema, (instance) =>
+      withoutConfiguration(instance, userKeys),
+    );
+  listReaders.set(owner, readers.set(project, reader));
+  return reader(client, origin, { ...options, maxBytes: MAX_LIST_BYTES });
+}
 
 /** Fetches the instances of all projects that the certificate can access. */
 export const fetchAllInstances = (

@@ -57,8 +57,13 @@ const NOT_BUSY_MODES: ReadonlySet<string> = new Set(['idle', 'iowait', 'steal'])
 /** These are always full. */
 const READ_ONLY_TYPES: ReadonlySet<string> = new Set(['squashfs', 'erofs', 'iso9660']);
 
-const labelsOf = (text: string): Map<string, string> =>
-  new Map(Array.from(text.matchAll(LABEL), ([, name = '', value = '']) => [name, value]));
+function labelsOf(text: string): Map<string, string> {
+  const labels = new Map<string, string>();
+  // `matchAll` would copy the expression for every line.
+  for (let match = LABEL.exec(text); match !== null; match = LABEL.exec(text))
+    labels.set(match[1] ?? '', match[2] ?? '');
+  return labels;
+}
 
 /** Unescapes a label. The copy also keeps the label from retaining the chunk that it was sliced from. */
 const labelText = (value: string): string =>
@@ -109,7 +114,9 @@ function createMetricsParser(): MetricsParser {
   const addLine = (line: string): void => {
     if (isFirstLine && !METRICS_LINE.test(line)) problem ??= 'the body is not in the metrics format';
     isFirstLine = false;
-    const [, metric = '', labelList = '', text = ''] = SAMPLE.exec(line) ?? [];
+    const sample = SAMPLE.exec(line);
+    if (sample === null) return;
+    const [, metric = '', labelList = '', text = ''] = sample;
     const field = FIELDS.get(metric);
     const value = Number(text);
     if (field === undefined || !(value >= 0 && value <= Number.MAX_SAFE_INTEGER)) return;
@@ -129,8 +136,9 @@ function createMetricsParser(): MetricsParser {
     const isVm = labels.get('type') === 'virtual-machine';
     if (isMemoryPart(field)) {
       // A VM's agent reports the guest kernel's own figure, which needs no correction.
-      if (!isVm)
-        containerMemory.set(counters, Object.assign(containerMemory.get(counters) ?? {}, { [field]: value }));
+      const parts = containerMemory.get(counters) ?? {};
+      parts[field] = value;
+      if (!isVm) containerMemory.set(counters, parts);
     } else if (field === 'oomKills') {
       // A VM's counter is always 0, with or without an agent.
       if (!isVm) counters.oomKills = value;
