@@ -1,6 +1,11 @@
-/**
- * V8 flags for the proxy. Polling creates many short-lived objects, which fill any young generation that V8
- * provides, so limiting it reduces peak memory. Limiting the growth of the old generation does the same for
- * large instance lists. See docs/performance.md for the measurements.
- */
-export const FLAGS = ['--max-semi-space-size=2', '--heap-growing-percent=50'];
+/** Node and V8 flags that reduce the proxy's memory. See docs/performance.md. */
+export const FLAGS = [
+  // Polling creates many short-lived objects, which fill any young generation that V8 provides.
+  '--max-semi-space-size=2',
+  // Large instance lists do the same to the old generation.
+  '--heap-growing-percent=50',
+  // Optimizing undici's WebAssembly parser takes memory that the allocator never returns.
+  '--liftoff-only',
+  // Each background thread gets its own allocator arena.
+  '--v8-pool-size=1',
+];

@@ -4,6 +4,7 @@ import { defineConfig, normalizePath, type Plugin } from 'vite';
 const MAIN = 'proxy/main.ts';
 const HISTORY_WORKER = 'proxy/core/history/worker/thread.ts';
 const DOCTOR_WORKER = 'proxy/features/doctor/history-thread.ts';
+const POSTGRES_STORE = 'proxy/core/history/postgres.ts';
 const LAZY_MODULES = 'proxy/app/lazy-modules.ts';
 
 /** Compiles the proxy. Node does not run TypeScript from node_modules, and elsewhere needs 40 MB more memory for it. */
@@ -26,6 +27,8 @@ export default defineConfig({
       output: {
         entryFileNames: '[name].js',
         chunkFileNames: '[name].js',
+        // V8 keeps the source in memory, at two bytes per character if a single one is beyond Latin-1.
+        charset: 'ascii',
         // Names are not mangled, so that stack traces stay readable.
         minify: { compress: true, mangle: false, codegen: { removeWhitespace: true } },
         codeSplitting: {
@@ -45,8 +48,9 @@ function chunkName(id: string, graph: ModuleGraph): string | null {
   if (graph.getModuleInfo(id)?.isEntry === true) return null;
   const importers = staticImporters(id, graph);
   const isUsedBy = (path: string): boolean => importers.has(normalizePath(resolve(path)));
-  if (isUsedBy(MAIN)) return isUsedBy(HISTORY_WORKER) ? 'shared' : 'server';
+  if (isUsedBy(MAIN)) return isUsedBy(HISTORY_WORKER) || isUsedBy(POSTGRES_STORE) ? 'shared' : 'server';
   if (isUsedBy(HISTORY_WORKER)) return 'history';
+  if (isUsedBy(POSTGRES_STORE)) return 'postgres-store';
   return isUsedBy(LAZY_MODULES) ? 'lazy' : 'commands';
 }
 

@@ -13,6 +13,6 @@ export default defineConfig({
     emptyOutDir: false,
     target: 'node22',
     minify: true,
-    rolldownOptions: { output: { entryFileNames: 'render.js', codeSplitting: false } },
+    rolldownOptions: { output: { entryFileNames: 'render.js', codeSplitting: false, charset: 'ascii' } },
   },
 });

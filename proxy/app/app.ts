@@ -91,6 +91,10 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
   return app;
 }
 
+function unusedFactory(): never {
+  throw new Error('routes must use Zod schemas');
+}
+
 function createServer({ access, tls, log }: AppDeps, shouldUpgrade: UpgradeMatcher): FastifyInstance {
   const { root } = access;
   const httpOptions = {
@@ -119,6 +123,8 @@ function createServer({ access, tls, log }: AppDeps, shouldUpgrade: UpgradeMatch
       void sendError(request, reply, 400, apiError('bad-url', 'bad request'));
     },
     clientErrorHandler: rejectConnection,
+    // Without factories, Fastify loads its JSON Schema compilers, although those of Zod replace them below.
+    schemaController: { compilersFactory: { buildValidator: unusedFactory, buildSerializer: unusedFactory } },
   });
   app.server.maxConnections = MAX_CONNECTIONS;
   app.server.headersTimeout = 15_000;

@@ -8,13 +8,15 @@ import type { Result } from '../../util/result.ts';
 import { onDamagedRow } from '../upkeep/damaged-rows.ts';
 import type { HistoryStore, StoreFailure } from '../store.ts';
 import type { StoreLocation } from '../location/location.ts';
-import { openPostgres } from '../postgres.ts';
 import type { Args, Call, Method } from './calls.ts';
 import { type StoreHandle, createStoreHandle } from './store-handle.ts';
 
 allowDistantServers();
 const location: StoreLocation = workerData;
-const handle = typeof location === 'string' ? createStoreHandle(location) : wrapStore(openPostgres(location));
+const handle =
+  typeof location === 'string'
+    ? createStoreHandle(location)
+    : wrapStore((await import('../postgres.ts')).openPostgres(location));
 
 function wrapStore(store: HistoryStore): StoreHandle {
   return { use: (_method, work) => work(store), close: store.close };
