@@ -1,6 +1,5 @@
 import { Autocomplete } from '@base-ui/react/autocomplete';
 import { useState } from 'react';
-import { useParams } from 'react-router';
 import { logOut } from '../../core/api/login.ts';
 import { copyText } from '../../lib/clipboard.ts';
 import { Icon } from '../../ui/Icon.tsx';
@@ -9,7 +8,7 @@ import { Modal, ModalClose } from '../../ui/Modal.tsx';
 import { useReadClock } from '../../core/api/live-context.tsx';
 import { permalinkAt } from '../../core/url/permalink.ts';
 import { useDisplay } from '../../core/url/display.tsx';
-import { ActionDialog } from '../../features/actions/ActionDialog.tsx';
+import { LazyActionDialog } from '../../features/actions/LazyActionDialog.tsx';
 import type { Offer } from '../../features/actions/offers.ts';
 import { PaletteItem } from './PaletteItem.tsx';
 import {
@@ -33,11 +32,10 @@ export function CommandPalette({ initialQuery, onClose, onCommand }: CommandPale
   const [typed, setTyped] = useState(initialQuery);
   const [message, setMessage] = useState('');
   const [offer, setOffer] = useState<Offer | null>(null);
-  const { cluster = '' } = useParams();
   const { index, search } = useEntries(typed);
   const act = useRunCommand(onClose, onCommand, setMessage, setOffer);
   const results = find(typed, index);
-  if (offer !== null) return <ActionDialog cluster={cluster} offer={offer} onClose={onClose} />;
+  if (offer !== null) return <LazyActionDialog offer={offer} onClose={onClose} />;
   return (
     <Modal label="Find" hideHeader onClose={onClose}>
       <Autocomplete.Root
