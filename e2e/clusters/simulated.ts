@@ -91,7 +91,11 @@ export async function startSimulated({
     createInstance: control.createInstance,
     deleteInstance: control.deleteInstance,
     async breakStart({ name, project = 'default' }) {
-      await control.setStartError({ name, project, error: 'Failed to start device "data"' });
+      await control.setStartError({
+        name,
+        project,
+        error: 'Failed start validation for device "data": Missing source path',
+      });
       return () => control.setStartError({ name, project, error: '' });
     },
     killInit: control.exitInstance,

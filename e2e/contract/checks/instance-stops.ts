@@ -100,7 +100,7 @@ export function instanceStopChecks(subject: () => Subject): void {
 
     it('stays stopped if a restart cannot start it, with the error in the operation', async () => {
       const repair = await subject().cluster.breakStart({ name: NAME });
-      await expect(change('restart')).rejects.toThrow(/Failed to/);
+      await expect(change('restart')).rejects.toThrow(/device "data": Missing source path/);
       await becomes('Stopped', 'STOPPED');
       await repair();
       await change('start');
