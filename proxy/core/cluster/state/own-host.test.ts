@@ -41,7 +41,8 @@ function setUp(overrides: Partial<NetworkIdentity>, runsOn?: RunsOn) {
   const { apply } = createOwnHostLocator({
     runsOn: () => runsOn,
     networkIdentity: () => identity,
-    instances: () => instances,
+    // The real list is a new array after every change.
+    instances: () => [...instances],
     warn,
   });
   return { identity, instances, warn, locate: (snapshot = clusterWith()) => apply(snapshot).cluster.ownHost };

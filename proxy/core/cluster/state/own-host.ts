@@ -11,7 +11,7 @@ export type OwnHostDeps = {
   runsOn(): RunsOn | undefined;
   /** Without it, only `runsOn` applies. */
   networkIdentity?: (() => NetworkIdentity) | undefined;
-  /** The last known instances, which come from history until the cluster responds. */
+  /** The last known instances, from history until the cluster responds. A change must give a new array. */
   instances(): readonly MonitoredInstance[];
   warn(message: string): void;
 };
