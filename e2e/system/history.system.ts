@@ -255,6 +255,8 @@ describe('history recording', () => {
     await watch.stop();
     await watch.start();
     values.push(await change(watch));
+    // Records are held back until the clock is no longer behind the history.
+    await writeFile(clock, String(Math.max(0, offMs)));
     await eventually(async () => {
       const all = ChangesResponse.parse(
         await watch.ask(`/changes?kind=description&${aroundNow(offMs)}`),
