@@ -63,6 +63,17 @@ it('reports a failed move whose stop had an operation of its own', () => {
   expect(s.problems).toMatchObject([{ operation: { description: 'Migrating instance', by: 'ana' } }]);
 });
 
+it('reports a stop that was first read before the server had updated the power state', () => {
+  const s = begin();
+  s.set('db', 'Stopped', { stoppedWithMember: true });
+  s.event('shutdown', 'db');
+  s.wait(SECOND);
+  expect(s.problems).toEqual([]);
+  s.set('db', 'Stopped');
+  s.wait(SECOND);
+  expect(s.problems).toMatchObject([{ kind: 'stopped' }]);
+});
+
 it('reports a crash during a copy, without blaming the copy', () => {
   const s = begin();
   s.operate('Migrating instance');

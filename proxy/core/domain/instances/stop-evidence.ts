@@ -5,7 +5,12 @@ import type { Operation } from '../../wire/operation.ts';
 import { isFinal } from '../activity/operation.ts';
 import { actorOf, requestorLabel } from '../activity/operator.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
-import type { InstanceRecord, OperationEvidence, StopEvidence } from './interruption.ts';
+import {
+  type InstanceRecord,
+  type OperationEvidence,
+  type StopEvidence,
+  isUndecided,
+} from './interruption.ts';
 import {
   hasRequestor,
   hasSucceeded,
@@ -99,10 +104,13 @@ export function withReading(record: InstanceRecord, instance: Instance, nowMs: n
   const hasRunSince =
     instance.lastUsedAtMs !== lastUsedAtMs && (instance.lastUsedAtMs ?? 0) > (stop?.atMs ?? Infinity);
   if (hasRunSince && state.is === 'due' && by === undefined) return { ...withoutStop, seenDownAtMs: nowMs };
+  // A reading in the middle of any stop can still have the old power state, so a later one overrules it.
+  const { withMember, ...unmarked } = evidence;
+  const isOverruled = instance.status === 'Stopped' && by === undefined && isUndecided(record);
   return {
-    ...evidence,
+    ...unmarked,
     seenDownAtMs: evidence.seenDownAtMs ?? nowMs,
-    ...(instance.stoppedWithMember && { withMember: true }),
+    ...((instance.stoppedWithMember ?? (withMember && !isOverruled)) && { withMember: true }),
   };
 }
 
