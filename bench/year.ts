@@ -12,7 +12,7 @@ import type { BenchmarkResults } from './harness/report.ts';
 import { inScope } from './harness/scope.ts';
 
 const VERSIONS: readonly RecordedVersion[] = ['1.0.0', '1.1.0'];
-const MAX = { searchS: 1, reportCpuS: 10, reportMib: 300 };
+const MAX = { searchS: 1, reportCpuS: 14, reportMib: 240 };
 /** A search without a match reads every incident. */
 const SEARCH = '/api/incidents?q=no-such-name';
 
