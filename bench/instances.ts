@@ -11,9 +11,10 @@ import { InstancesResponse } from '../proxy/core/wire/detail.ts';
 import { InstanceUsageResponse } from '../proxy/core/wire/instance-usage.ts';
 import { type RollcallActor, startRollcall } from './actors/rollcall.ts';
 import { type Upstream, startSimulated } from './actors/upstream.ts';
+import { atMost } from './harness/budget.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure } from './harness/format.ts';
-import type { BenchmarkResults, BudgetCheck } from './harness/report.ts';
+import type { BenchmarkResults } from './harness/report.ts';
 import type { Scope } from './harness/scope.ts';
 
 const MEMBERS = 50;
@@ -126,13 +127,6 @@ async function historyPerHour(scope: Scope): Promise<{ fine: number; coarse: num
   return { fine: fine / HISTORY_HOURS, coarse: coarse / HISTORY_HOURS, writeMs };
 }
 
-const check = (metric: string, measured: number, max: number, unit: string): BudgetCheck => ({
-  metric,
-  budget: `at most ${max} ${unit}`,
-  measured: `${figure(measured)} ${unit}`,
-  met: measured <= max,
-});
-
 await runBenchmark({
   name: 'instances',
   summary: 'Memory, history size and detection time for 10,000 instances on 50 members.',
@@ -152,10 +146,10 @@ await runBenchmark({
     const { fine, coarse, writeMs } = await historyPerHour(scope);
     return {
       budgets: [
-        check('extra memory for 10,000 instances', full - baseline, 100, 'MiB'),
-        check('usage history of the first day', (3 * fine + 21 * coarse) / 1e6, 50, 'MB'),
-        check('usage history of each further day', (24 * coarse) / 1e6, 50, 'MB'),
-        check('slowest report of an unexpected stop', Math.max(...delays) / 1000, 3, 's'),
+        atMost('extra memory for 10,000 instances', full - baseline, 100, 'MiB'),
+        atMost('usage history of the first day', (3 * fine + 21 * coarse) / 1e6, 50, 'MB'),
+        atMost('usage history of each further day', (24 * coarse) / 1e6, 50, 'MB'),
+        atMost('slowest report of an unexpected stop', Math.max(...delays) / 1000, 3, 's'),
       ],
       tables: [
         {

@@ -4,6 +4,7 @@ import { InstancesResponse } from '../proxy/core/wire/detail.ts';
 import { type RollcallActor, startRollcall } from './actors/rollcall.ts';
 import { startSimulated } from './actors/upstream.ts';
 import { startViewers } from './actors/viewers.ts';
+import { atMost } from './harness/budget.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure } from './harness/format.ts';
 import type { BenchmarkResults, BudgetCheck } from './harness/report.ts';
@@ -67,13 +68,6 @@ async function measure(rollcall: RollcallActor, idleMs: number, instances?: numb
   return { idle, watched, bytesPerS: (bytes * 1000) / WITH_VIEWERS_MS };
 }
 
-const check = (metric: string, measured: number, max: number, unit: string): BudgetCheck => ({
-  metric,
-  budget: `at most ${max} ${unit}`,
-  measured: `${figure(measured)} ${unit}`,
-  met: measured <= max,
-});
-
 function checkBudgets(results: ReadonlyMap<ScenarioName, ScenarioResult>): BudgetCheck[] {
   const sized = SCENARIOS.flatMap((scenario) => {
     const one = results.get(scenario.name);
@@ -83,11 +77,11 @@ function checkBudgets(results: ReadonlyMap<ScenarioName, ScenarioResult>): Budge
   const large = results.get('1,000 members');
   return [
     ...sized.map(({ name, idle, max }) =>
-      check(`memory of Rollcall, ${name}`, idle.memory, max.memory, 'MiB'),
+      atMost(`memory of Rollcall, ${name}`, idle.memory, max.memory, 'MiB'),
     ),
     ...(baseline && full
       ? [
-          check(
+          atMost(
             'extra memory for 12,000 instances, 200 members',
             full.idle.memory - baseline.idle.memory,
             100,
@@ -96,13 +90,13 @@ function checkBudgets(results: ReadonlyMap<ScenarioName, ScenarioResult>): Budge
         ]
       : []),
     ...sized.map(({ name, idle, max }) =>
-      check(`CPU with no viewers, ${name}`, idle.cpu, max.cpu, '% of a core'),
+      atMost(`CPU with no viewers, ${name}`, idle.cpu, max.cpu, '% of a core'),
     ),
     ...sized.map(({ name, idle, watched }) =>
-      check(`extra CPU for ${VIEWERS} viewers, ${name}`, watched.cpu - idle.cpu, 5, '% of a core'),
+      atMost(`extra CPU for ${VIEWERS} viewers, ${name}`, watched.cpu - idle.cpu, 5, '% of a core'),
     ),
     ...(large
-      ? [check('stream bandwidth per viewer, 1,000 members', large.bytesPerS / 1000, 15, 'kB/s')]
+      ? [atMost('stream bandwidth per viewer, 1,000 members', large.bytesPerS / 1000, 15, 'kB/s')]
       : []),
   ];
 }

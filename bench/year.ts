@@ -6,6 +6,7 @@ import { DAY_MS } from '../proxy/core/domain/time.ts';
 import { type RecordedVersion, writeIncidents } from './actors/incident-history.ts';
 import { CLUSTER_KEY, type RollcallActor, startRollcall } from './actors/rollcall.ts';
 import { startSimulated } from './actors/upstream.ts';
+import { atMost } from './harness/budget.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure } from './harness/format.ts';
 import type { BenchmarkResults } from './harness/report.ts';
@@ -60,14 +61,6 @@ await runBenchmark({
         rows.push([label, ...[cost.seconds, cost.cpuS, cost.peakMib, cost.stallS].map(figure)]);
         return cost;
       });
-    const check = (metric: string, value: number, max: number, unit: string): void => {
-      budgets.push({
-        metric,
-        budget: `at most ${max} ${unit}`,
-        measured: `${figure(value)} ${unit}`,
-        met: value <= max,
-      });
-    };
 
     for (const version of VERSIONS) {
       const [store, dataDir] = [`history of ${version}`, await scope.directory()];
@@ -83,9 +76,11 @@ await runBenchmark({
       await afterRestart(`${store}: search without stored impacts`, SEARCH, dataDir);
       const search = await afterRestart(`${store}: search`, SEARCH, dataDir);
       const { cpuS, peakMib } = await afterRestart(`${store}: report`, report, dataDir);
-      check(`${store}: first search after a restart`, search.seconds, MAX.searchS, 's');
-      check(`${store}: CPU time of the report`, cpuS, MAX.reportCpuS, 's');
-      check(`${store}: memory during the report`, peakMib, MAX.reportMib, 'MiB');
+      budgets.push(
+        atMost(`${store}: first search after a restart`, search.seconds, MAX.searchS, 's'),
+        atMost(`${store}: CPU time of the report`, cpuS, MAX.reportCpuS, 's'),
+        atMost(`${store}: memory during the report`, peakMib, MAX.reportMib, 'MiB'),
+      );
     }
     const columns = ['', 'time, s', 'CPU time, s', 'peak memory, MiB', 'slowest /healthz, s'];
     return {
