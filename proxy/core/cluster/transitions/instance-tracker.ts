@@ -100,7 +100,7 @@ function isObsolete(record: InstanceRecord, observed: InstanceObservation): bool
   return phase !== 'away' && phase !== 'starting' && nowMs - Math.max(state.atMs, phaseAtMs) > GRACE_MS.start;
 }
 
-/** Whether a start undoes a stop that nobody asked for. */
+/** Whether the instance stopped by itself, without a request or a disruption of its member. */
 const isOwnStop = (record: InstanceRecord | undefined): boolean =>
   record !== undefined &&
   record.by === undefined &&

@@ -13,7 +13,7 @@ type Deps = ImpactSources & {
   isActive(): boolean;
 };
 
-/** The first polls go first. */
+/** Avoids competing with the initial polls. */
 const START_DELAY_MS = 10 * SECOND_MS;
 const BATCH_SIZE = 20;
 /** The share of the time that is spent working, so a slow store gets fewer requests. */
