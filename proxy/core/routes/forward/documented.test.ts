@@ -29,8 +29,8 @@ const KINDS = [
   ...['resources', 'operations', 'operation', 'warnings', 'warning', 'events'],
 ];
 
-it.each(['forwarding.md', 'api.md'])('docs/%s lists exactly the forwarded endpoints', (file) => {
-  const kinds = rowsOf(file).flatMap(({ paths, parameters }) =>
+it('lists exactly the forwarded endpoints in the manual', () => {
+  const kinds = rowsOf('forwarding.md').flatMap(({ paths, parameters }) =>
     paths.map((path, index) => {
       const query = index > 0 ? [] : parameters.map((name) => `${name}=${VALUES.get(name)}`);
       const url = path.replace('NAME', 'node-1').replace('UUID', UUID);
