@@ -29,7 +29,7 @@ const MIN_RESPONDING_SHARE = 0.99;
 /** Resolves when the member list is loaded and nearly all members have responded to a probe. */
 export async function startRollcall(
   scope: Scope,
-  upstream: Upstream,
+  upstream: Pick<Upstream, 'endpoints' | 'clientCert' | 'clientKey' | 'serverCert'>,
   { checkout, dataDir }: { checkout?: string | undefined; dataDir?: string } = {},
 ): Promise<RollcallActor> {
   const dir = dataDir ?? (await scope.directory());
