@@ -9,7 +9,7 @@ import { inScope } from './harness/scope.ts';
 
 const BENCHMARKS = ['first-rows', 'scroll', 'proxy', 'resilience'];
 /** Stops a hung benchmark, so that the other results are still printed. */
-const TIMEOUT_MS = 5 * 60_000;
+const TIMEOUT_MS = 10 * 60_000;
 
 /** Returns null if the benchmark failed. It prints its own error. */
 async function run(name: string, json: string): Promise<BenchmarkReport | null> {

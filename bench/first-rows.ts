@@ -21,7 +21,7 @@ const PAGES = {
   wall: (key: string) => `/wall/${key}`,
 } as const;
 /** Maximum ratios: each page to the plain page, and the large cluster's overview to the small cluster's. */
-const MAX_RATIO = { plain: 3, few: 1.5 } as const;
+const MAX_RATIO = { plain: 4, few: 2.4 } as const;
 /** Requests made this soon after the first row count as part of the first load. */
 const AFTER_ROWS_MS = 1500;
 

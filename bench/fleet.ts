@@ -1,4 +1,4 @@
-/** Measures Rollcall's CPU and memory usage with 100 clusters. */
+/** Measures Rollcall's CPU and memory usage with many clusters. */
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ClustersResponse } from '../proxy/core/wire/api.ts';
@@ -11,7 +11,8 @@ import type { BenchmarkResults } from './harness/report.ts';
 import type { Scope } from './harness/scope.ts';
 import { spreadOf } from './harness/statistics.ts';
 
-const CLUSTERS = 100;
+/** Few enough to leave room on a slow core. A saturated core would hide a regression. */
+const CLUSTERS = 25;
 const MEMBERS = 10;
 /**
  * Metrics are written and instances are polled once a minute, so a shorter window would be unrepresentative.

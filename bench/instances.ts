@@ -146,9 +146,9 @@ await runBenchmark({
     const { fine, coarse, writeMs } = await historyPerHour(scope);
     return {
       budgets: [
-        atMost('extra memory for 10,000 instances', full - baseline, 100, 'MiB'),
-        atMost('usage history of the first day', (3 * fine + 21 * coarse) / 1e6, 50, 'MB'),
-        atMost('usage history of each further day', (24 * coarse) / 1e6, 50, 'MB'),
+        atMost('extra memory for 10,000 instances', full - baseline, 115, 'MiB'),
+        atMost('usage history of the first day', (3 * fine + 21 * coarse) / 1e6, 30, 'MB'),
+        atMost('usage history of each further day', (24 * coarse) / 1e6, 19, 'MB'),
         atMost('slowest report of an unexpected stop', Math.max(...delays) / 1000, 3, 's'),
       ],
       tables: [

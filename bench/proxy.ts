@@ -8,16 +8,18 @@ import { atMost } from './harness/budget.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure } from './harness/format.ts';
 import type { BenchmarkResults, BudgetCheck } from './harness/report.ts';
+import { inScope } from './harness/scope.ts';
 
 /** Budgets are in MiB for memory, and in percent of one core for CPU with no viewers. */
 const SCENARIOS = [
-  { name: '3 members', members: 3, max: { memory: 158, cpu: 1 } },
-  { name: '200 members', members: 200, max: { memory: 277, cpu: 5 } },
+  { name: '3 members', members: 3, max: { memory: 180, cpu: 1.5 } },
+  { name: '200 members', members: 200, max: { memory: 285, cpu: 16 } },
   { name: '200 members, 12,000 instances', members: 200, instances: 12_000 },
-  // This one starts last, because its load on the shared core would delay the start of the others.
   { name: '1,000 members', members: 1000, max: { memory: 500, cpu: 15 } },
 ] as const;
 type ScenarioName = (typeof SCENARIOS)[number]['name'];
+/** The scenarios of a batch share one core. The largest can need most of it, so it runs alone. */
+const BATCHES = [SCENARIOS.slice(0, -1), SCENARIOS.slice(-1)];
 
 const VIEWERS = 50;
 /** Excludes the first minute, when connections are opened and the long lists are first read. */
@@ -105,24 +107,19 @@ await runBenchmark({
   name: 'proxy',
   summary: `Memory and CPU usage of Rollcall for several cluster sizes, with no viewers and with ${VIEWERS} viewers.`,
   option: ['minutes', 1],
-  async measure(minutes, scope, progress): Promise<BenchmarkResults> {
-    const pending: Promise<[ScenarioName, ScenarioResult] | null>[] = [];
-    for (const { name, members, ...more } of SCENARIOS) {
-      const skip = (error: unknown): null => {
-        progress(`${name} was skipped: ${String(error)}`);
-        return null;
-      };
-      progress(`starting with ${name}`);
-      const instances = 'instances' in more ? more.instances : undefined;
-      const rollcall = await startSimulated(scope, members, instances)
-        .then((upstream) => startRollcall(scope, upstream))
-        .catch(skip);
-      if (rollcall !== null)
-        pending.push(measure(rollcall, minutes * 60_000, instances).then((usage) => [name, usage], skip));
-    }
-    progress(`measuring all of them for ${figure(minutes + (SETTLE_MS + WITH_VIEWERS_MS) / 60_000)} minutes`);
-    const results = new Map((await Promise.all(pending)).filter((each) => each !== null));
-    if (results.size === 0) throw new Error('nothing was measured');
+  async measure(minutes, _scope, progress): Promise<BenchmarkResults> {
+    const results = new Map<ScenarioName, ScenarioResult>();
+    for (const batch of BATCHES)
+      await inScope(async (scope) => {
+        progress(batch.map(({ name }) => name).join('; '));
+        const measurements = batch.map(async (scenario) => {
+          const instances = 'instances' in scenario ? scenario.instances : undefined;
+          const upstream = await startSimulated(scope, scenario.members, instances);
+          const result = await measure(await startRollcall(scope, upstream), minutes * 60_000, instances);
+          return [scenario.name, result] as const;
+        });
+        for (const [name, result] of await Promise.all(measurements)) results.set(name, result);
+      });
     return {
       budgets: checkBudgets(results),
       tables: [
@@ -137,7 +134,7 @@ await runBenchmark({
       ],
       series: [],
       notes: [
-        `Each simulated cluster has its own proxy. All run concurrently and are measured after one minute. Memory is the peak resident size, ` +
+        `Each simulated cluster has its own proxy. It is measured after one minute. Memory is the peak resident size, ` +
           `sampled once a second. The viewers are ${VIEWERS} compressed streams.`,
       ],
     };

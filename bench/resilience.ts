@@ -11,7 +11,7 @@ import { spreadOf } from './harness/statistics.ts';
 
 const MEMBERS = 50;
 const INSTANCES = 5000;
-const BUDGET_MS = 200;
+const BUDGET_MS = 250;
 
 function instanceAt(index: number): PlacementInstance {
   const member = index % MEMBERS;

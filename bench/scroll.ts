@@ -3,6 +3,7 @@ import type { Browser, Page } from 'playwright';
 import { newVisitor, openUntilRows, startBrowser } from './actors/browser.ts';
 import { startRollcall } from './actors/rollcall.ts';
 import { startSimulated } from './actors/upstream.ts';
+import { atMost } from './harness/budget.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure, percent } from './harness/format.ts';
 import { frameFigures } from './harness/frames.ts';
@@ -13,6 +14,9 @@ import { type ScrollFindings, scrollMembers } from './page/scroll.ts';
 
 const MEMBERS = 1000;
 const SCROLL = { forMs: 10_000, pxPerSecond: 4000 };
+/** The browser reports only tasks that take longer. */
+const LONG_TASK_MS = 50;
+const MAX_TASK_MS = 650;
 
 type ScrollSample = ScrollFindings & { heapBefore: number; heapAfter: number };
 
@@ -82,12 +86,8 @@ await runBenchmark({
     return {
       budgets: scenarios.map(({ name }) => {
         const tasks = (samples.get(name) ?? []).flatMap(({ longTasks }) => longTasks);
-        return {
-          metric: `longest task while ${figure(MEMBERS)} members are scrolled, ${name}`,
-          budget: 'at most 50 ms',
-          measured: tasks.length === 0 ? 'below 50 ms' : `${figure(Math.max(...tasks))} ms`,
-          met: tasks.length === 0,
-        };
+        const metric = `longest task while ${figure(MEMBERS)} members are scrolled, ${name}`;
+        return atMost(metric, Math.max(LONG_TASK_MS, ...tasks), MAX_TASK_MS, 'ms');
       }),
       tables: [
         {

@@ -13,7 +13,7 @@ import type { BenchmarkResults } from './harness/report.ts';
 import { inScope } from './harness/scope.ts';
 
 const VERSIONS: readonly RecordedVersion[] = ['1.0.0', '1.1.0'];
-const MAX = { searchS: 1, reportCpuS: 14, reportMib: 240 };
+const MAX = { searchS: 1, reportCpuS: 14, reportMib: 240, stallS: 1.1 };
 /** A search without a match reads every incident. */
 const SEARCH = '/api/incidents?q=no-such-name';
 
@@ -75,11 +75,12 @@ await runBenchmark({
       }
       await afterRestart(`${store}: search without stored impacts`, SEARCH, dataDir);
       const search = await afterRestart(`${store}: search`, SEARCH, dataDir);
-      const { cpuS, peakMib } = await afterRestart(`${store}: report`, report, dataDir);
+      const { cpuS, peakMib, stallS } = await afterRestart(`${store}: report`, report, dataDir);
       budgets.push(
         atMost(`${store}: first search after a restart`, search.seconds, MAX.searchS, 's'),
         atMost(`${store}: CPU time of the report`, cpuS, MAX.reportCpuS, 's'),
         atMost(`${store}: memory during the report`, peakMib, MAX.reportMib, 'MiB'),
+        atMost(`${store}: slowest /healthz during the report`, stallS, MAX.stallS, 's'),
       );
     }
     const columns = ['', 'time, s', 'CPU time, s', 'peak memory, MiB', 'slowest /healthz, s'];
