@@ -27,6 +27,14 @@ type Freeze = {
   explainedAtMs: number;
 };
 
+/** An `instance-paused` event. */
+type Pause = {
+  atMs: number;
+  by: string | null;
+  /** Kept until a reading shows the freeze, because the operation can have left the list by then. */
+  reason: InstanceReason | null;
+};
+
 type FreezeObservation = {
   nowMs: number;
   operationsOf: OperationsOf;
@@ -53,6 +61,15 @@ export type Freezes = {
 const isFrozen = (instance: Instance | undefined): boolean =>
   (instance?.status === UNKNOWN ? instance.lastKnown?.status : instance?.status) === 'Frozen';
 
+/** Returns the reason if one of the instance's operations is a user's request for the freeze at `atMs`. */
+function requestedReason(own: readonly Operation[], atMs: number, by?: string | null): InstanceReason | null {
+  const request = own.find(
+    (each) => isFreezeRequest(each) && (each.createdAtMs ?? 0) >= atMs - GRACE_MS.start,
+  );
+  if (request === undefined) return null;
+  return { kind: 'requested', by: by ?? (request.requestor && requestorLabel(request.requestor)), atMs };
+}
+
 /** `saved` and `stored` are the instances and the problems from history. */
 export function trackFreezes(
   saved: readonly Instance[],
@@ -60,8 +77,8 @@ export function trackFreezes(
   startedAtMs: number,
 ): Freezes {
   const freezes = new Map<string, Freeze>();
-  /** The latest `instance-paused` event of each instance that has not resumed. */
-  const pauses = new Map<string, { atMs: number; by: string | null }>();
+  /** The latest pause of each instance that has not resumed. */
+  const pauses = new Map<string, Pause>();
   const begin = (since: Since, reason: InstanceReason | null): Freeze => ({
     since,
     reason,
@@ -83,15 +100,8 @@ export function trackFreezes(
     const { operationsOf, operations, seesOperations, nowMs } = observed;
     const pause = pauses.get(id);
     const own = operationsOf(instance);
-    const request = own.find(
-      (each) => isFreezeRequest(each) && (each.createdAtMs ?? 0) >= since.atMs - GRACE_MS.start,
-    );
-    if (request !== undefined)
-      return {
-        kind: 'requested',
-        by: pause?.by ?? (request.requestor && requestorLabel(request.requestor)),
-        atMs: since.atMs,
-      };
+    const requested = requestedReason(own, since.atMs, pause?.by);
+    if (requested !== null) return requested;
     // The event has a requestor in both cases, so only the operation tells a user's freeze from the server's.
     if (!seesOperations && pause !== undefined)
       return { kind: 'requested', by: pause.by, atMs: since.atMs, assumed: true };
@@ -106,7 +116,8 @@ export function trackFreezes(
 
   return {
     onEvent(id, event, nowMs) {
-      if (event.action === 'instance-paused') pauses.set(id, { atMs: nowMs, by: actorOf(event) });
+      if (event.action === 'instance-paused')
+        pauses.set(id, { atMs: nowMs, by: actorOf(event), reason: null });
       else if (/^instance-(?:resumed|started|stopped|shutdown|deleted)$/.test(event.action))
         pauses.delete(id);
     },
@@ -116,11 +127,19 @@ export function trackFreezes(
         if (!isFrozen(instance) || freezes.has(id)) continue;
         const pause = pauses.get(id);
         const since = { atMs: pause?.atMs ?? nowMs, witnessed: pause !== undefined };
-        freezes.set(id, begin(since, previous.has(id) || pause ? null : { kind: 'never-seen-running' }));
+        const reason = previous.has(id) || pause ? null : ({ kind: 'never-seen-running' } as const);
+        freezes.set(id, begin(since, pause?.reason ?? reason));
+        // A request explains one freeze, even if the events of the next one are lost.
+        if (pause) pause.reason = null;
       }
     },
-    advance: (current, observed) =>
-      [...freezes].flatMap(([id, freeze]): InstanceProblem[] => {
+    advance(current, observed) {
+      for (const [id, pause] of pauses) {
+        const instance = current.get(id);
+        if (instance !== undefined && !freezes.has(id))
+          pause.reason ??= requestedReason(observed.operationsOf(instance), pause.atMs, pause.by);
+      }
+      return [...freezes].flatMap(([id, freeze]): InstanceProblem[] => {
         const instance = current.get(id);
         if (instance === undefined) return [];
         if (freeze.reason === null || freeze.reason.kind === 'operation')
@@ -129,7 +148,8 @@ export function trackFreezes(
         if (observed.nowMs - freeze.explainedAtMs < LIMIT_MS) return [];
         const { project, name, location: member } = instance;
         return [{ project, name, member, kind: 'frozen', since: freeze.since, watched: false }];
-      }),
+      });
+    },
     reasons: () => Array.from(freezes, ([id, { reason }]) => [id, reason]),
     explain(id, reason) {
       const freeze = freezes.get(id);

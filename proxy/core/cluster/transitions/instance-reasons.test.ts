@@ -110,6 +110,29 @@ describe('a frozen instance', () => {
     s.wait(10 * MINUTE);
     expect([s.problems, s.db()?.reason?.kind]).toEqual([[], 'requested']);
   });
+
+  it('has that reason if it is first read after the operation has left the list', () => {
+    const s = begin();
+    s.operate('Freezing instance', DONE);
+    s.change('Running', 'paused', USER);
+    s.operations = [];
+    s.wait(MINUTE);
+    s.set('db', 'Frozen');
+    s.wait(10 * MINUTE);
+    expect([s.problems, s.db()?.reason]).toMatchObject([[], { kind: 'requested', by: 'ana' }]);
+  });
+
+  it('is not excused by the request for an earlier freeze, even if no event was received since', () => {
+    const s = begin();
+    s.operate('Freezing instance', DONE);
+    s.change('Running', 'paused', USER);
+    s.operations = [];
+    for (const status of ['Frozen', 'Running', 'Frozen']) {
+      s.set('db', status);
+      s.wait(10 * MINUTE);
+    }
+    expect([...s.reported]).toEqual(['db frozen']);
+  });
 });
 
 it('reports one restart every 3 minutes as a loop', () => {
