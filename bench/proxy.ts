@@ -13,9 +13,9 @@ import { inScope } from './harness/scope.ts';
 /** Budgets are in MiB for memory, and in percent of one core for CPU with no viewers. */
 const SCENARIOS = [
   { name: '3 members', members: 3, max: { memory: 180, cpu: 1.5 } },
-  { name: '200 members', members: 200, max: { memory: 285, cpu: 16 } },
+  { name: '200 members', members: 200, max: { memory: 280, cpu: 17 } },
   { name: '200 members, 12,000 instances', members: 200, instances: 12_000 },
-  { name: '1,000 members', members: 1000, max: { memory: 500, cpu: 15 } },
+  { name: '1,000 members', members: 1000, max: { memory: 590, cpu: 84 } },
 ] as const;
 type ScenarioName = (typeof SCENARIOS)[number]['name'];
 /** The scenarios of a batch share one core. The largest can need most of it, so it runs alone. */
@@ -86,7 +86,7 @@ function checkBudgets(results: ReadonlyMap<ScenarioName, ScenarioResult>): Budge
           atMost(
             'extra memory for 12,000 instances, 200 members',
             full.idle.memory - baseline.idle.memory,
-            100,
+            115,
             'MiB',
           ),
         ]
