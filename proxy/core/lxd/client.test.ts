@@ -1,8 +1,10 @@
+import { spawn } from 'node:child_process';
 import type { TLSSocket } from 'node:tls';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type CertifiedKey, selfSigned } from '../util/self-signed.ts';
 import { USER_AGENT } from '../util/version.ts';
 import type { LxdClient } from './client.ts';
+import type { PinnedIdentity } from './pinned-connector.ts';
 import { connectAs } from './testing/connect.ts';
 import { type RecordingServer, httpResponse, startHeldRelay, startTlsServer } from './testing/servers.ts';
 
@@ -21,12 +23,13 @@ beforeAll(async () => {
   ]);
 });
 
-const connect = (): LxdClient =>
-  connectAs({
-    clientCertPem: clientCertificate.certPem,
-    clientKeyPem: clientCertificate.keyPem,
-    serverFingerprint: server.fingerprint,
-  });
+const identity = (): PinnedIdentity => ({
+  clientCertPem: clientCertificate.certPem,
+  clientKeyPem: clientCertificate.keyPem,
+  serverFingerprint: server.fingerprint,
+});
+
+const connect = (): LxdClient => connectAs(identity());
 
 /**
  * Starts a server that responds to every request with these bytes, then closes the connection or leaves it
@@ -258,11 +261,22 @@ describe('a write', () => {
     expect(recording.received.map((request) => request.split(' ')[0])).toEqual(['GET']);
   });
 
-  it('with a long timeout has no socket that keeps the process alive', async () => {
-    const recording = await startTlsServer(server, (socket) => void socket.unref());
-    void connect().send(recording.origin, 'DELETE', '/1.0', null, null, 600_000);
+  it('with a long timeout does not keep the process alive', async () => {
+    const recording = await startTlsServer(server, () => {});
+    // Test files share this process. The child's standard input keeps it alive until the request has arrived.
+    const script = `
+      import { createLxdClient } from './client.ts';
+      const client = createLxdClient(${JSON.stringify(identity())}, { connectTimeoutMs: 60_000 });
+      client.send('${recording.origin}', 'DELETE', '/1.0', null, null, 600_000);
+      process.stdin.resume();`;
+    const child = spawn(process.execPath, ['--input-type=module', '--eval', script], {
+      cwd: import.meta.dirname,
+      stdio: ['pipe', 'inherit', 'inherit'],
+    });
+    onTestFinished(() => void child.kill());
     await expect.poll(() => recording.received).toHaveLength(1);
-    await expect.poll(() => process.getActiveResourcesInfo()).not.toContain('TCPSocketWrap');
+    child.stdin.end();
+    await expect.poll(() => child.exitCode).toBe(0);
   });
 });
 

@@ -1,6 +1,6 @@
 // Tests server failures. Doctor runs once for all of them, concurrently, because some involve timeouts.
 import { createServer as createHttpServer } from 'node:http';
-import { type Server, createServer } from 'node:net';
+import { type Server, type Socket, createServer } from 'node:net';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { startSim } from '../../sim/sim.ts';
 import type { Finding } from './finding.ts';
@@ -49,10 +49,11 @@ const lookup = async (host: string): Promise<string[]> => {
 async function examineEndpoints(): Promise<Finding[]> {
   const sim = await startSim({ members: 1, instances: 0 });
   const servers: Server[] = [];
+  const accepted: Socket[] = [];
   const originOf = async (server: Server): Promise<string> => {
     servers.push(server);
     // Doctor may reset the connection.
-    server.on('connection', (socket) => socket.on('error', () => {}));
+    server.on('connection', (socket) => accepted.push(socket.on('error', () => {})));
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
     const address = server.address();
     return `https://127.0.0.1:${typeof address === 'object' ? address?.port : ''}`;
@@ -71,6 +72,8 @@ async function examineEndpoints(): Promise<Finding[]> {
   const clusters = Object.entries(endpoints).map(([name, origin]) => clusterLines(name, [origin]));
   await misled.write('rollcall.yaml', `clusters:\n${clusters.join('')}`);
   const findings = await misled.examine({ dnsMs: 100, tlsMs: 2000 }, lookup);
+  // A server that does not read never notices that its client has left.
+  for (const socket of accepted) socket.destroy();
   for (const server of servers) server.close();
   await Promise.all([misled.dispose(), sim.close()]);
   return findings;
