@@ -102,7 +102,7 @@ export function trackFreezes(
     const own = operationsOf(instance);
     const requested = requestedReason(own, since.atMs, pause?.by);
     if (requested !== null) return requested;
-    // The event has a requestor in both cases, so only the operation tells a user's freeze from the server's.
+    // Every pause event has a requestor, so only the operation shows whether a user requested the freeze.
     if (!seesOperations && pause !== undefined)
       return { kind: 'requested', by: pause.by, atMs: since.atMs, assumed: true };
     const running = [
