@@ -12,6 +12,7 @@ export default {
         'e2e/{run,screenshots}.ts',
         'e2e/clusters/{main,guard}.ts',
         'e2e/simulation/{main,thread}.ts',
+        'e2e/fixtures/short-host-name.ts',
         'e2e/system/wrong-clock.ts',
         'e2e/**/*.{contract,system,e2e}.ts',
         'packaging/{release,sbom}.ts',

@@ -21,6 +21,7 @@ export type Need =
   | 'podman'
   | 'prometheus'
   | 'pgbouncer'
+  | 'postfix'
   | 'postgresql';
 
 type Requirement = {
@@ -100,6 +101,12 @@ const REQUIREMENTS: Record<Need, Requirement> = {
     services: ['postgresql'],
     // Debian installs these programs outside PATH.
     isPresent: async () => existsSync('/usr/lib/postgresql'),
+  },
+  postfix: {
+    title: 'Postfix',
+    debianPackages: ['postfix'],
+    services: ['postfix'],
+    isPresent: async () => inPath('postfix'),
   },
   pgbouncer: {
     title: 'PgBouncer',
@@ -191,7 +198,8 @@ async function canInstall(): Promise<boolean> {
 /** Returns apt's error, or null on success. Updates the package lists only if they are out of date. */
 async function install(packages: readonly string[]): Promise<string | null> {
   return withoutStartingDaemons(async () => {
-    const args = ['install', '--yes', '--no-install-recommends', ...packages];
+    // Postfix would otherwise replace the machine's mail server.
+    const args = ['install', '--yes', '--no-remove', '--no-install-recommends', ...packages];
     if ((await aptGet(args)) === null) return null;
     return (await aptGet(['update'])) ?? (await aptGet(args));
   });

@@ -1,5 +1,5 @@
 import type { MaintenanceCheck } from '../config/config.ts';
-import { type Result, ok } from '../util/result.ts';
+import { type Result, err, ok } from '../util/result.ts';
 import { type HttpOptions, type OutboundResponse, basicAuthorization, requestUrl } from './request.ts';
 
 export const isPassingStatus = (status: number): boolean => status >= 200 && status <= 299;
@@ -7,12 +7,13 @@ export const isPassingStatus = (status: number): boolean => status >= 200 && sta
 type Target = Pick<MaintenanceCheck, 'url' | 'login' | 'token' | 'caPem' | 'timeoutMs'>;
 
 /** Sends a GET request with the configured credentials. */
-export function requestTarget(
+export async function requestTarget(
   { url, login, token, caPem, timeoutMs }: Target,
   options: Pick<HttpOptions, 'stopSignal' | 'maxBytes'>,
 ): Promise<Result<OutboundResponse, string>> {
   const authorization = token === null ? basicAuthorization(login) : `Bearer ${token}`;
-  return requestUrl({ url }, { authorization, caPem, timeoutMs, ...options });
+  const response = await requestUrl({ url }, { authorization, caPem, timeoutMs, ...options });
+  return response.ok ? response : err(response.error.reason);
 }
 
 /** Resolves to the HTTP status of a configured check, or to the cause and fix of a connection error. */

@@ -16,6 +16,9 @@ export type OutboundRequest = {
 /** `text` is null if the body is incomplete or too large. `json` is undefined if the body is not JSON. */
 export type OutboundResponse = { status: number; retryAfter: string; text: string | null; json: unknown };
 
+/** `reason` has the cause and the fix. `wasConnected` means that the server took the request, but did not respond. */
+export type OutboundError = { reason: string; wasConnected: boolean };
+
 export type HttpOptions = {
   authorization: string | null;
   caPem: string | null;
@@ -29,15 +32,17 @@ const MAX_RESPONSE_BYTES = 2 ** 20;
 export const basicAuthorization = (login: { user: string; password: string } | null): string | null =>
   login && `Basic ${Buffer.from(`${login.user}:${login.password}`).toString('base64')}`;
 
-/** Resolves to the response, whatever its status, or to the cause and fix of a connection error. */
+/** Resolves to the response, whatever its status, or to a connection error. */
 export async function requestUrl(
   { url, body, headers }: OutboundRequest,
   { authorization, caPem, timeoutMs, stopSignal, maxBytes = MAX_RESPONSE_BYTES }: HttpOptions,
-): Promise<Result<OutboundResponse, string>> {
+): Promise<Result<OutboundResponse, OutboundError>> {
   const target = new URL(url);
   const proxy = findProxy(target, process.env);
-  if (!proxy.ok) return proxy;
+  if (!proxy.ok) return err({ reason: proxy.error, wasConnected: false });
   const dispatcher = createDispatcher(proxy.value, caPem, timeoutMs);
+  let wasConnected = false;
+  dispatcher.once('connect', () => (wasConnected = true));
   const timeout = AbortSignal.timeout(timeoutMs);
   const signal = stopSignal === undefined ? timeout : AbortSignal.any([stopSignal, timeout]);
   // The signal alone does not end a request that is still waiting for its connection.
@@ -61,11 +66,11 @@ export async function requestUrl(
     return ok({ status: response.statusCode, retryAfter, text, json: parseJson(text) });
   } catch (error) {
     const code = timeout.aborted ? 'ETIMEDOUT' : fieldOf(error, 'code');
-    return err(
+    const reason =
       proxy.value === null
         ? explainConnectionError(code, target.host, target.protocol)
-        : explainProxyError(error, code, proxy.value, target),
-    );
+        : explainProxyError(error, code, proxy.value, target);
+    return err({ reason, wasConnected });
   } finally {
     await dispatcher.destroy();
   }

@@ -104,7 +104,10 @@ export const SilenceDraft = z.object({
 });
 export type SilenceDraft = z.infer<typeof SilenceDraft>;
 
-/** `waiting` counts undelivered messages. `problem` is the last delivery error, or else the `warning`, or null. */
+/**
+ * `waiting` counts the messages that a recipient still lacks. `problem` is the last delivery error, with every address
+ * that is deferred or rejected, or else the `warning`, or null.
+ */
 export const ChannelState = z.object({
   name: z.string(),
   type: z.string(),

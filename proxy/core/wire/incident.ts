@@ -105,6 +105,7 @@ export const Delivery = z.object({
   text: z.string(),
   state: z.enum(['queued', 'delivered', 'failed']),
   finishedAtMs: z.nullable(z.number()),
+  /** For an email that was `delivered`, this names the recipients that do not have it. */
   error: z.nullable(z.string()),
   /** The kind of the message, such as `began` or `reminder`. Deliveries of older versions lack it. */
   kind: z.exactOptional(z.string()),

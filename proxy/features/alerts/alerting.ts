@@ -27,6 +27,7 @@ import { summaryOf } from './model/engine.ts';
 import { findOutOfService } from './model/out-of-service.ts';
 import { type NewSilence, silenceId, silencesAt } from './model/silences.ts';
 import { accountOfState } from './model/tracked-account.ts';
+import { attemptsOf } from './recipients.ts';
 import { createRecordBuffer } from './record-buffer.ts';
 import { deleted, loadRecords, silenceRecord } from './records.ts';
 import { type ResenderDeps, createResender } from './resender.ts';
@@ -200,7 +201,7 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
       tracker.evaluate(snapshots(), silences);
       dispatcher.resendOpenAlerts();
       void checkLostRuns(clusters.all().map(({ key }) => key));
-      if (channels.every((channel) => dispatcher.stateOf(channel).problem === null)) pingAlive();
+      if (!channels.some(dispatcher.isBlocked)) pingAlive();
     }
     publish();
     void flush();
@@ -243,14 +244,10 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
       void flush();
       return written;
     },
-    async test(selected) {
-      const results = await testChannels(selected, send, now());
-      for (const [index, channel] of selected.entries()) {
-        const reason = results.channels[index]?.problem ?? null;
-        statuses.record(channel, reason === null ? { state: 'delivered' } : { state: 'retry', reason });
-      }
-      return results;
-    },
+    test: (selected) =>
+      testChannels(selected, send, now(), (channel, sent) =>
+        statuses.record(channel, attemptsOf(channel, sent)),
+      ),
     refresh,
     isActive: () => isActive,
     async setActive(next) {

@@ -1,7 +1,14 @@
 /** Tracks the last delivery and the last error of each channel. */
 import type { AlertChannel } from '../../core/config/config.ts';
 import type { StoredChannelStatus } from '../../core/history/stored/alert-records.ts';
-import type { Attempt } from './outbox.ts';
+import {
+  type Attempt,
+  type FailedAttempt,
+  describeFailures,
+  isFailure,
+  recipientsOf,
+  updateFailures,
+} from './recipients.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 import { deleted, statusRecord } from './records.ts';
 import { findRenames, fingerprintOf } from './renamed-channels.ts';
@@ -10,7 +17,9 @@ export type ChannelStatuses = {
   load(stored: readonly StoredChannelStatus[]): void;
   /** Undefined if nothing was ever sent to the channel. */
   get(name: string): StoredChannelStatus | undefined;
-  record(channel: AlertChannel, attempt: Attempt): void;
+  /** The recipients whose last attempt is being retried, or whose address was rejected. */
+  failuresOf(channel: AlertChannel): FailedAttempt[];
+  record(channel: AlertChannel, attempts: readonly Attempt[]): void;
   /** Moves the status of each renamed channel to its new name, and maps the old names to the new ones. */
   applyRenames(channels: readonly AlertChannel[]): Map<string, string>;
   /** The new name of a channel that `applyRenames` recognized. */
@@ -24,22 +33,31 @@ export function createChannelStatuses(buffer: RecordBuffer, now: () => number): 
     statuses.set(status.name, status);
     buffer.put([statusRecord(status, now())]);
   };
+  const failuresOf = (channel: AlertChannel): FailedAttempt[] =>
+    statuses
+      .get(channel.name)
+      ?.failures?.filter(({ recipient }) => recipientsOf(channel).includes(recipient)) ?? [];
   return {
     load(stored) {
       statuses = new Map(stored.map((status) => [status.name, status]));
     },
     get: (name) => statuses.get(name),
-    record(channel, attempt) {
+    failuresOf,
+    record(channel, attempts) {
       const { name } = channel;
       const atMs = now();
+      const failed = attempts.filter(isFailure);
+      const all = updateFailures(failuresOf(channel), attempts);
+      const message = failed.length === 0 ? null : describeFailures(all, channel);
+      const retried = all.filter(({ state }) => state === 'retry');
       save({
         ...statuses.get(name),
         name,
         fingerprint: fingerprintOf(channel),
-        problem: attempt.state === 'retry' ? attempt.reason : null,
-        ...(attempt.state === 'delivered'
-          ? { lastDeliveredAtMs: atMs }
-          : { lastError: { atMs, message: attempt.reason } }),
+        problem: describeFailures(retried, channel),
+        failures: all.filter(({ state, isAboutAddress }) => state === 'retry' || isAboutAddress),
+        ...(failed.length < attempts.length && { lastDeliveredAtMs: atMs }),
+        ...(message !== null && { lastError: { atMs, message } }),
       });
     },
     applyRenames(channels) {

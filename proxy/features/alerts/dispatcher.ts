@@ -4,10 +4,12 @@ import type { AlertChannel } from '../../core/config/config.ts';
 import type { StoredMessage } from '../../core/history/stored/alert-records.ts';
 import type { AlertMessage, ChannelState } from '../../core/wire/alerts.ts';
 import type { ChannelStatuses } from './channel-status.ts';
-import type { DeliveryLog } from './delivery-log.ts';
+import { type DeliveryLog, QUEUED } from './delivery-log.ts';
 import { destinationOf } from '../../core/outbound/destination.ts';
 import { buildDiscardedMessage, buildUndeliveredMessage } from './messages.ts';
-import { type Attempt, type Outbox, type OutboxDeps, createOutbox } from './outbox.ts';
+import { type Outbox, type OutboxDeps, createOutbox } from './outbox.ts';
+import { deliveryStateOf, pendingRecipients, shortfallsOf, withAttempts } from './message-progress.ts';
+import { describeFailures, isFailure, recipientsOf } from './recipients.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 import { deleted, messageKey, messageRecord } from './records.ts';
 import type { Resender } from './resender.ts';
@@ -21,6 +23,8 @@ export type Dispatcher = {
   setSending(isSending: boolean): void;
   resendOpenAlerts(): void;
   stateOf(channel: AlertChannel): ChannelState;
+  /** Whether messages are waiting, and the channel reaches none of its recipients. */
+  isBlocked(channel: AlertChannel): boolean;
 };
 
 export type DispatcherDeps = {
@@ -45,13 +49,21 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
 
   const channelNamed = (name: string): AlertChannel | undefined =>
     channels.find((each) => each.name === name);
+  const waitingFor = ({ name }: AlertChannel): number =>
+    [...waiting.values()].filter(({ channel }) => channel === name).length;
+  const submit = (channel: AlertChannel, queued: StoredMessage, stored?: Promise<unknown>): void => {
+    const recipients = pendingRecipients(queued, channel);
+    // The recipients that it was waiting for can have been removed from the configuration.
+    if (recipients.length === 0) update(channel, queued);
+    else outbox?.add(channel, queued.message, recipients, stored);
+  };
   const enqueue = (queued: StoredMessage): void => {
     const channel = channelNamed(queued.channel);
     if (channel === undefined || waiting.has(messageKey(queued))) return;
     waiting.set(messageKey(queued), queued);
     buffer.put([messageRecord(queued)]);
-    deliveries.record(queued, null);
-    outbox?.add(channel, queued.message, save());
+    deliveries.record(queued, QUEUED);
+    submit(channel, queued, save());
   };
   const dequeue = (queued: StoredMessage): void => {
     waiting.delete(messageKey(queued));
@@ -61,27 +73,38 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     for (const channel of channels)
       if (channel.name !== name) enqueue({ channel: channel.name, message: report });
   };
-  const onAttempt = (channel: AlertChannel, message: AlertMessage, attempt: Attempt): void => {
-    const sent = { channel: channel.name, message };
-    const queued = waiting.get(messageKey(sent)) ?? sent;
-    if (attempt.state !== 'retry') dequeue(queued);
-    if (attempt.state === 'delivered') resender.onDelivered(channel, message);
-    if (attempt.state === 'failed')
-      log.error({ channel: channel.name, reason: attempt.reason }, 'a notification was not delivered');
-    statuses.record(channel, attempt);
-    deliveries.record(queued, attempt);
+  const update = (channel: AlertChannel, queued: StoredMessage): void => {
+    const isFinished = pendingRecipients(queued, channel).length === 0;
+    if (isFinished) dequeue(queued);
+    else {
+      waiting.set(messageKey(queued), queued);
+      buffer.put([messageRecord(queued)]);
+    }
+    const error = describeFailures(shortfallsOf(queued, channel), channel);
+    deliveries.record(queued, deliveryStateOf(queued, error, isFinished ? now() : null));
+  };
+  const onAttempt: OutboxDeps['onAttempt'] = (channel, message, attempts) => {
+    const queued = waiting.get(messageKey({ channel: channel.name, message }));
+    if (queued !== undefined) update(channel, withAttempts(queued, attempts, now()));
+    if (!attempts.every(isFailure)) resender.onDelivered(channel, message);
+    const discarded = attempts.filter(isFailure).filter(({ state }) => state === 'failed');
+    const reason = describeFailures(discarded, channel);
+    if (reason !== null) log.error({ channel: channel.name, reason }, 'a notification was not delivered');
+    statuses.record(channel, attempts);
     void save();
   };
   const onOutdated = ({ name }: AlertChannel, message: AlertMessage): void => {
     dequeue({ channel: name, message });
     void save();
   };
-  const onStuck = ({ name }: AlertChannel, message: AlertMessage, attempt: Attempt & { reason: string }) => {
-    const { state, reason } = attempt;
-    if (state === 'retry') log.error({ channel: name, reason }, 'alerts cannot be delivered to a channel');
+  const onStuck: OutboxDeps['onStuck'] = (channel, message, failures) => {
+    const { name } = channel;
+    const isRetried = failures.every(({ state }) => state === 'retry');
+    const reason = describeFailures(failures, channel) ?? '';
+    if (isRetried) log.error({ channel: name, reason }, 'alerts cannot be delivered to a channel');
     // Two failing channels would otherwise report each other's reports.
     if (message.kind === 'undelivered') return;
-    const build = state === 'retry' ? buildUndeliveredMessage : buildDiscardedMessage;
+    const build = isRetried ? buildUndeliveredMessage : buildDiscardedMessage;
     reportToOthers(name, build(message, name, reason, now()));
   };
 
@@ -90,7 +113,7 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     const reason = 'the channel was removed from the configuration';
     for (const queued of orphans) {
       dequeue(queued);
-      if (successor === undefined) deliveries.record(queued, { state: 'failed', reason });
+      if (successor === undefined) deliveries.record(queued, deliveryStateOf(queued, reason, now()));
       else {
         deliveries.remove(queued);
         enqueue({ ...queued, channel: successor });
@@ -108,7 +131,7 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     for (const queued of messages) {
       const channel = channelNamed(queued.channel);
       if (channel === undefined) orphans.push(queued);
-      else outbox?.add(channel, queued.message);
+      else submit(channel, queued);
     }
     for (const [name, group] of Map.groupBy(orphans, ({ channel }) => channel)) reassign(name, group);
   };
@@ -132,10 +155,15 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     },
     stateOf(channel) {
       const { name, type } = channel;
-      const { fingerprint: _fingerprint, ...status } = statuses.get(name) ?? { problem: null };
-      const count = [...waiting.values()].filter((queued) => queued.channel === name).length;
-      const problem = count === 0 ? null : status.problem;
+      const { fingerprint: _fingerprint, failures, ...status } = statuses.get(name) ?? { problem: null };
+      const count = waitingFor(channel);
+      const current = statuses.failuresOf(channel).filter(({ state }) => count > 0 || state === 'failed');
+      // A status from an older release has only the text.
+      const problem =
+        failures === undefined && count > 0 ? status.problem : describeFailures(current, channel);
       return { ...status, name, type, waiting: count, problem, destination: destinationOf(channel) };
     },
+    isBlocked: (channel) =>
+      waitingFor(channel) > 0 && statuses.failuresOf(channel).length === recipientsOf(channel).length,
   };
 }

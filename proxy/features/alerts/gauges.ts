@@ -2,6 +2,7 @@
 import type { AlertChannel } from '../../core/config/config.ts';
 import type { FeatureGauge } from '../../core/http/feature.ts';
 import type { ChannelState } from '../../core/wire/alerts.ts';
+import { isChannelFailing } from './rules/channel-state.ts';
 import type { Alerting } from './alerting.ts';
 import { visibleChannels } from '../../core/auth/channel-access.ts';
 
@@ -28,8 +29,8 @@ export function channelGauges(alerting: Alerting, channels: readonly AlertChanne
   return [
     gauge(
       'rollcall_alert_channel_failing',
-      '1 if the last attempt to send to the alert channel failed, otherwise 0.',
-      ({ lastError, lastDeliveredAtMs = 0 }) => Number((lastError?.atMs ?? 0) > lastDeliveredAtMs),
+      '1 if the last attempt to send to the alert channel, or to one of its recipients, failed, otherwise 0.',
+      (state) => Number(isChannelFailing(state)),
     ),
     gauge(
       'rollcall_alert_channel_queued_messages',

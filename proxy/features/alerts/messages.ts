@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { formatDuration } from '../../core/domain/text/duration.ts';
 import type { AlertMessage, AlertTestResponse } from '../../core/wire/alerts.ts';
 import type { AlertChannel } from '../../core/config/config.ts';
+import type { DeliveryResult } from './delivery/errors.ts';
 import type { Send } from './send.ts';
 
 /** Reports a failing channel. `oldest` is its oldest undelivered message. */
@@ -37,6 +38,7 @@ export async function testChannels(
   channels: readonly AlertChannel[],
   send: Send,
   atMs: number,
+  onResult?: (channel: AlertChannel, sent: DeliveryResult) => void,
 ): Promise<AlertTestResponse> {
   const text = 'This is a test. Rollcall alerts will be sent to this channel.';
   const message = {
@@ -50,6 +52,7 @@ export async function testChannels(
   } as const;
   const tested = channels.map(async (channel) => {
     const sent = await send(channel, message, new AbortController().signal);
+    onResult?.(channel, sent);
     return { name: channel.name, problem: sent.ok ? null : sent.error.reason };
   });
   return { channels: await Promise.all(tested) };

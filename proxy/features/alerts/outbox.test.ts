@@ -3,7 +3,9 @@ import { DAY_MS } from '../../core/domain/time.ts';
 import { err, ok } from '../../core/util/result.ts';
 import type { AlertMessage } from '../../core/wire/alerts.ts';
 import { testChannel } from '../../testing/alert-channel.ts';
+import { explainStatus } from './delivery/errors.ts';
 import { createOutbox } from './outbox.ts';
+import { messageOf } from './testing/delivery.ts';
 
 const CHANNEL = testChannel('webhook', 'http://127.0.0.1:1/');
 
@@ -36,7 +38,7 @@ it('keeps retrying a message after the clock jumps forward', async ({ onTestFini
     link: null,
     alert: null,
   };
-  outbox.add(CHANNEL, message);
+  outbox.add(CHANNEL, message, ['']);
   nowMs += 30 * DAY_MS;
   await expect.poll(() => tries).toBeGreaterThan(3);
   isAway = false;
@@ -61,6 +63,29 @@ it('drops an outdated message, and defers an unconfirmed one without blocking ot
   });
   onTestFinished(() => outbox.stop());
   for (const id of ['old', 'ready', 'alert'])
-    outbox.add(CHANNEL, { id, kind: 'maintenance', atMs: 0, title: '', text: '', link: null, alert: null });
+    outbox.add(CHANNEL, { id, kind: 'maintenance', atMs: 0, title: '', text: '', link: null, alert: null }, [
+      '',
+    ]);
   await expect.poll(() => handled).toEqual(['dropped old', 'sent alert', 'sent ready']);
+});
+
+it('does not let a new message wait for the retry of one that is refused', async ({ onTestFinished }) => {
+  const tried: string[] = [];
+  const outbox = createOutbox({
+    async send(_channel, { id }) {
+      const waitMs = tried.push(id) < 6 ? 1 : DAY_MS;
+      return id === 'refused' ? err({ ...explainStatus(500, ''), waitMs }) : ok(undefined);
+    },
+    validityOf: () => 'valid',
+    onOutdated: () => {},
+    onAttempt: () => {},
+    onStuck: () => {},
+    now: () => 0,
+    retryDelayMs: 1,
+  });
+  onTestFinished(() => outbox.stop());
+  outbox.add(CHANNEL, messageOf('began', { id: 'refused' }), ['']);
+  await expect.poll(() => tried).toHaveLength(6);
+  outbox.add(CHANNEL, messageOf('began', { id: 'new' }), ['']);
+  await expect.poll(() => tried).toContain('new');
 });

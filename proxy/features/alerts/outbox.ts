@@ -1,124 +1,158 @@
-/** One in-memory queue per channel. Messages are delivered in order and retried with exponential backoff. */
-import { setTimeout as pause } from 'node:timers/promises';
+/** Delivers the queued messages of every recipient. No recipient waits for another. */
 import type { AlertChannel } from '../../core/config/config.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../core/domain/time.ts';
+import { HOUR_MS } from '../../core/domain/time.ts';
 import type { AlertMessage } from '../../core/wire/alerts.ts';
 import type { Validity } from './model/announcements.ts';
+import { RecipientQueue } from './recipient-queue.ts';
+import { type Attempt, type FailedAttempt, errorFor, isFailure, recipientsOf } from './recipients.ts';
 import type { Send } from './send.ts';
 
 export type Outbox = {
   /** Delivery starts when `stored` resolves. */
-  add(channel: AlertChannel, message: AlertMessage, stored?: Promise<unknown>): void;
+  add(
+    channel: AlertChannel,
+    message: AlertMessage,
+    recipients: readonly string[],
+    stored?: Promise<unknown>,
+  ): void;
   /** Runs `work` in place of a delivery. Returns false, without running it, if the channel is busy. */
   runIfIdle(channel: AlertChannel, work: (signal: AbortSignal) => Promise<void>): boolean;
   /** A message in flight may still arrive, and is sent again after a restart. */
   stop(): void;
 };
 
-/** After `retry`, the message stays in the queue. After `failed`, it was rejected for good or has expired. */
-export type Attempt = { state: 'delivered' } | { state: 'retry' | 'failed'; reason: string };
-
 export type OutboxDeps = {
   send: Send;
   /** Asked immediately before each attempt. Later messages overtake an unconfirmed one. */
   validityOf(message: AlertMessage): Validity;
   onOutdated(channel: AlertChannel, message: AlertMessage): void;
-  onAttempt(channel: AlertChannel, message: AlertMessage, attempt: Attempt): void;
-  /** Called once between two deliveries, when a message has failed or is still undelivered after an hour. */
-  onStuck(channel: AlertChannel, message: AlertMessage, attempt: Attempt & { reason: string }): void;
+  onAttempt(channel: AlertChannel, message: AlertMessage, attempts: readonly Attempt[]): void;
+  /**
+   * Called once between two deliveries to a recipient, when a message has failed or is still undelivered after an
+   * hour.
+   */
+  onStuck(channel: AlertChannel, message: AlertMessage, failures: readonly FailedAttempt[]): void;
   now(): number;
   /** The delay before the first retry. */
   retryDelayMs: number;
 };
 
-const MAX_RETRY_DELAY_MS = 5 * MINUTE_MS;
 const STUCK_MS = HOUR_MS;
-const MAX_MESSAGE_AGE_MS = 7 * DAY_MS;
-/**
- * Retry for at least this long before discarding a message as expired. A clock jump can make every message
- * look expired, and the clock is usually corrected within this time.
- */
-const MIN_RETRY_PERIOD_MS = HOUR_MS;
 
-type Queue = {
-  waiting: { message: AlertMessage; stored: Promise<unknown> | undefined }[];
-  isBusy: boolean;
+type Lane = {
+  queue: RecipientQueue;
+  activity: { kind: 'idle' | 'sending' } | { kind: 'pausing'; timer: NodeJS.Timeout };
   isReported: boolean;
 };
 
 export function createOutbox(deps: OutboxDeps): Outbox {
   const { send, validityOf, onOutdated, onAttempt, onStuck, now, retryDelayMs } = deps;
-  const queues = new Map<string, Queue>();
+  const lanes = new Map<string, Lane[]>();
   const stopping = new AbortController();
   const { signal } = stopping;
 
-  const queueOf = ({ name }: AlertChannel): Queue => {
-    const queue = queues.get(name) ?? { waiting: [], isBusy: false, isReported: false };
-    queues.set(name, queue);
-    return queue;
+  const lanesOf = (channel: AlertChannel): Lane[] => {
+    const own =
+      lanes.get(channel.name) ??
+      recipientsOf(channel).map((recipient): Lane => ({
+        queue: new RecipientQueue(recipient, retryDelayMs),
+        activity: { kind: 'idle' },
+        isReported: false,
+      }));
+    lanes.set(channel.name, own);
+    return own;
   };
-  const drain = async (channel: AlertChannel, queue: Queue): Promise<void> => {
-    let failures = 0;
-    /** Use the monotonic clock, so that system clock changes do not affect the retry period. */
-    let failingSinceMs = performance.now();
-    for (;;) {
-      const [next] = queue.waiting;
-      queue.isBusy = next !== undefined;
-      if (next === undefined) return;
-      const { message } = next;
-      await next.stored;
-      if (signal.aborted) return;
-      const validity = validityOf(message);
-      if (validity !== 'valid') {
-        queue.waiting.shift();
-        if (validity === 'outdated') onOutdated(channel, message);
-        else {
-          queue.waiting.push(next);
-          await pause(retryDelayMs, undefined, { signal }).catch(() => {});
-        }
-        continue;
+  const wake = (lane: Lane): void => {
+    if (lane.activity.kind === 'pausing') clearTimeout(lane.activity.timer);
+    lane.activity = { kind: 'idle' };
+  };
+  const release = (channel: AlertChannel, lane: Lane, delayMs: number): void => {
+    if (delayMs === 0) return wake(lane);
+    const timer = setTimeout(() => {
+      wake(lane);
+      startDue(channel);
+    }, delayMs);
+    lane.activity = { kind: 'pausing', timer };
+  };
+  const report = (channel: AlertChannel, message: AlertMessage, attempts: readonly Attempt[]): void => {
+    onAttempt(channel, message, attempts);
+    const isOld = now() - message.atMs >= STUCK_MS;
+    const stuck = lanesOf(channel).flatMap((lane) => {
+      const attempt = attempts.find(({ recipient }) => recipient === lane.queue.recipient);
+      if (attempt?.state === 'delivered') lane.isReported = false;
+      if (attempt === undefined || !isFailure(attempt) || lane.isReported) return [];
+      lane.isReported = attempt.state === 'failed' || isOld;
+      return lane.isReported ? attempt : [];
+    });
+    if (stuck.length === 0) return;
+    // A failure of the server is reported once, although its recipients retry separately.
+    if (!stuck.some(({ isAboutAddress }) => isAboutAddress))
+      for (const lane of lanesOf(channel)) lane.isReported ||= lane.queue.isFailing;
+    onStuck(channel, message, stuck);
+  };
+  const deliver = async (channel: AlertChannel, group: readonly Lane[]): Promise<void> => {
+    const next = group[0]?.queue.next;
+    if (next === undefined) return;
+    const { message, stored } = next;
+    for (const lane of group) lane.activity = { kind: 'sending' };
+    await stored;
+    if (signal.aborted) return;
+    const validity = validityOf(message);
+    if (validity !== 'valid') {
+      for (const lane of group) {
+        const delayMs = lane.queue.skip();
+        if (validity === 'unconfirmed') lane.queue.add(message, stored);
+        release(channel, lane, Math.max(delayMs, validity === 'unconfirmed' ? retryDelayMs : 0));
       }
-      const sent = await send(channel, message, signal);
-      if (sent.ok) {
-        queue.waiting.shift();
-        queue.isReported = false;
-        [failures, failingSinceMs] = [0, performance.now()];
-        onAttempt(channel, message, { state: 'delivered' });
-        continue;
-      }
-      if (signal.aborted) return;
-      const { reason, waitMs, permanent } = sent.error;
-      const ageMs = now() - message.atMs;
-      const isExpired =
-        ageMs > MAX_MESSAGE_AGE_MS && performance.now() - failingSinceMs >= MIN_RETRY_PERIOD_MS;
-      const attempt = { state: permanent || isExpired ? 'failed' : 'retry', reason } as const;
-      if (attempt.state === 'failed') queue.waiting.shift();
-      onAttempt(channel, message, attempt);
-      if (!queue.isReported && (attempt.state === 'failed' || ageMs >= STUCK_MS)) {
-        queue.isReported = true;
-        onStuck(channel, message, attempt);
-      }
-      if (permanent) continue;
-      const nextMs = waitMs ?? Math.min(retryDelayMs * 2 ** failures, MAX_RETRY_DELAY_MS);
-      // `stop()` aborts this delay, and the loop then exits on its next iteration.
-      await pause(nextMs, undefined, { signal }).catch(() => {});
-      failures += 1;
+      if (validity === 'outdated') onOutdated(channel, message);
+      return startDue(channel);
     }
+    const recipients = group.map(({ queue }) => queue.recipient);
+    const sent = await send(channel, message, signal, { recipients });
+    const settled = group.flatMap((lane) => {
+      const error = errorFor(lane.queue.recipient, sent.ok ? null : sent.error);
+      // A request that `stop()` has ended is no failure of the channel.
+      if (signal.aborted && error !== null) return [];
+      const step = lane.queue.settle(error, now());
+      release(channel, lane, step.delayMs);
+      return step.settled;
+    });
+    for (const [each, results] of Map.groupBy(settled, ([each]) => each))
+      report(
+        channel,
+        each,
+        results.map(([, attempt]) => attempt),
+      );
+    startDue(channel);
+  };
+  /** Recipients share a request until it fails. They then retry alone, because one of them can be the cause. */
+  const startDue = (channel: AlertChannel): void => {
+    const due = lanesOf(channel).filter(({ activity }) => activity.kind === 'idle');
+    const groups = Map.groupBy(due, ({ queue }) => (queue.isFailing ? queue : queue.next?.message));
+    for (const group of groups.values()) void deliver(channel, group);
   };
 
   return {
-    add(channel, message, stored) {
-      const queue = queueOf(channel);
-      queue.waiting.push({ message, stored });
-      if (!queue.isBusy) void drain(channel, queue);
+    add(channel, message, recipients, stored) {
+      for (const lane of lanesOf(channel).filter(({ queue }) => recipients.includes(queue.recipient))) {
+        lane.queue.add(message, stored);
+        if (lane.activity.kind === 'pausing' && lane.queue.mayOvertake) wake(lane);
+      }
+      startDue(channel);
     },
     runIfIdle(channel, work) {
-      const queue = queueOf(channel);
-      if (queue.isBusy) return false;
-      queue.isBusy = true;
-      void work(signal).then(() => drain(channel, queue));
+      const own = lanesOf(channel);
+      if (own.some(({ activity }) => activity.kind !== 'idle')) return false;
+      for (const lane of own) lane.activity = { kind: 'sending' };
+      void work(signal).then(() => {
+        own.forEach(wake);
+        return startDue(channel);
+      });
       return true;
     },
-    stop: () => stopping.abort(),
+    stop() {
+      stopping.abort();
+      [...lanes.values()].flat().forEach(wake);
+    },
   };
 }

@@ -4,6 +4,7 @@ import type { StoredMessage } from '../../core/history/stored/alert-records.ts';
 import type { AlertMessage } from '../../core/wire/alerts.ts';
 import type { ChannelStatuses } from './channel-status.ts';
 import type { Outbox } from './outbox.ts';
+import { attemptsOf } from './recipients.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 import { deleted, firingRecord } from './records.ts';
 import { RESEND_INTERVAL_MS, needsResend, type resendOpenAlerts } from './send.ts';
@@ -45,10 +46,7 @@ export function createResender({ channels, buffer, statuses, isOpen, resend, now
     if (open.length === 0) return;
     const sent = await resend(channel, open, signal);
     if (signal.aborted) return;
-    statuses.record(
-      channel,
-      sent.ok ? { state: 'delivered' } : { state: 'retry', reason: sent.error.reason },
-    );
+    statuses.record(channel, attemptsOf(channel, sent));
   };
 
   return {

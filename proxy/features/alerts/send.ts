@@ -1,10 +1,11 @@
 /** Delivers one message to one channel. Only the configured URL, or the forward proxy for it, is contacted. */
 import { loginOf } from '../../core/config/options/channel-secrets.ts';
 import { type AlertChannel, BEARER_TYPES } from '../../core/config/config.ts';
+import { fieldOf } from '../../core/outbound/connection-errors.ts';
 import { basicAuthorization } from '../../core/outbound/request.ts';
-import { ok } from '../../core/util/result.ts';
+import { err, ok } from '../../core/util/result.ts';
 import type { AlertMessage } from '../../core/wire/alerts.ts';
-import type { DeliveryResult } from './delivery/errors.ts';
+import { type DeliveryResult, retryable } from './delivery/errors.ts';
 import { sendRequest } from './delivery/http.ts';
 import { sendMail } from './delivery/smtp.ts';
 import { alertmanager, renewAlerts } from './formats/alertmanager.ts';
@@ -20,10 +21,15 @@ import { telegram } from './formats/telegram.ts';
 import { webhook } from './formats/webhook.ts';
 
 export type { DeliveryError } from './delivery/errors.ts';
+
+/** By default, all recipients of the channel get the message. */
+type SendOptions = { recipients?: readonly string[]; timeoutMs?: number };
+
 export type Send = (
   channel: AlertChannel,
   message: AlertMessage,
   stopSignal: AbortSignal,
+  options?: SendOptions,
 ) => Promise<DeliveryResult>;
 
 const TIMEOUT_MS = 10_000;
@@ -44,11 +50,17 @@ export async function send(
   channel: AlertChannel,
   message: AlertMessage,
   stopSignal: AbortSignal,
-  timeoutMs = TIMEOUT_MS,
+  { recipients = channel.to, timeoutMs = TIMEOUT_MS }: SendOptions = {},
 ): Promise<DeliveryResult> {
-  if (channel.type === 'email') return sendMail(channel, toMail(message), timeoutMs);
-  const sent = await FORMATS[channel.type](channel, message, clientOf(channel, stopSignal, timeoutMs));
-  return sent.ok ? ok(undefined) : sent;
+  try {
+    if (channel.type === 'email') return await sendMail(channel, toMail(message), { recipients, timeoutMs });
+    const sent = await FORMATS[channel.type](channel, message, clientOf(channel, stopSignal, timeoutMs));
+    return sent.ok ? ok(undefined) : sent;
+  } catch (error) {
+    // An exception would otherwise stop the channel's queue.
+    const reason = `the message could not be prepared (${fieldOf(error, 'name')}); report this as a bug`;
+    return err({ ...retryable(reason), suspect: 'message' });
+  }
 }
 
 function clientOf(

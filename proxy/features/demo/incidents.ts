@@ -44,7 +44,14 @@ export function createPastIncidents(cluster: string, { acknowledgments }: DemoTi
     records.push(
       ...incidents.filter(({ endedAtMs }) => endedAtMs !== null).flatMap(incidentRecords),
       ...messages.map((sent) =>
-        deliveryRecord(id, deliveryOf(sent, { state: 'delivered' }, sent.message.atMs + DELIVERY_MS)),
+        deliveryRecord(
+          id,
+          deliveryOf(sent, {
+            state: 'delivered',
+            finishedAtMs: sent.message.atMs + DELIVERY_MS,
+            error: null,
+          }),
+        ),
       ),
     );
   };

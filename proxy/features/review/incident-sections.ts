@@ -77,7 +77,7 @@ function notifications({ deliveries }: IncidentResponse, clock: Clock): string {
     ...clock.cells(atMs),
     markdownText(channel ?? 'hidden'),
     markdownText(title),
-    markdownText(error === null ? state : `${state}: ${error}`),
+    markdownText(error === null ? state : `${state}${state === 'delivered' ? ', except' : ':'} ${error}`),
   ]);
   return table([...clock.titles, 'Channel', 'Title', 'Delivery'], rows);
 }

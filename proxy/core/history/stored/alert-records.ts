@@ -74,6 +74,14 @@ export const StoredAcknowledgment = z.object({
 });
 export type StoredAcknowledgment = z.infer<typeof StoredAcknowledgment>;
 
+/** `recipient` is an email address, or empty for another type of channel. */
+const failedAttempt = {
+  recipient: text,
+  state: z.enum(['retry', 'failed']),
+  reason: text,
+  isAboutAddress: z.exactOptional(z.literal(true)),
+};
+
 /**
  * Kind `message`, which waits for delivery, and kind `firing`, the last message that Alertmanager received
  * about an open incident.
@@ -84,6 +92,12 @@ export const StoredMessage = z.object({
   incident: z.exactOptional(text),
   /** The keys of the problems that the message is sent for. */
   problems: z.exactOptional(z.array(text)),
+  /**
+   * The recipients that have the message, and the last error of the others. Older releases ignore both, and send it
+   * to every recipient again.
+   */
+  deliveredTo: z.exactOptional(z.array(z.object({ recipient: text, atMs: z.number() }))),
+  failures: z.exactOptional(z.array(z.object(failedAttempt))),
   message: z.object({
     id: text,
     kind: z.enum([
@@ -124,6 +138,8 @@ export const StoredChannelStatus = z.object({
   /** Recognizes the channel after it was renamed. */
   fingerprint: z.exactOptional(text),
   problem: textOrNull,
+  /** The recipients whose last attempt is being retried, or whose address was rejected. */
+  failures: z.exactOptional(z.array(z.object(failedAttempt))),
   lastDeliveredAtMs: z.exactOptional(z.number()),
   lastError: z.exactOptional(z.object({ atMs: z.number(), message: text })),
 });

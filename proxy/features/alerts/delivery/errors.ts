@@ -11,6 +11,10 @@ export type DeliveryError = {
   waitMs: number | null;
   /** Whether the message must not be sent again. Errors that a configuration change can fix are retried. */
   permanent: boolean;
+  /** Set if the receiver works, and the cause can be this message or this recipient's address. */
+  suspect?: 'message' | 'address';
+  /** If set, only these recipients did not get the message, each with its own error. */
+  byRecipient?: ReadonlyMap<string, DeliveryError>;
 };
 
 export type DeliveryResult<T = void> = Result<T, DeliveryError>;
@@ -22,12 +26,17 @@ export const permanent = (reason: string): DeliveryError => ({ reason, waitMs: n
 export const toWaitMs = (seconds: number): number | null =>
   Number.isFinite(seconds) && seconds > 0 ? Math.ceil(Math.min(seconds, 3600) * 1000) : null;
 
+/** A firewall can deny one text, and a receiver or its gateway can fail on one payload. */
+const mayConcernMessage = (status: number): boolean =>
+  [403, 408, 409, 423, 425].includes(status) || (status >= 500 && status !== 503);
+
 /** `retryAfter` is the Retry-After header, which contains seconds or a date. */
 export function explainStatus(status: number, retryAfter: string): DeliveryError {
   const waitMs = toWaitMs(Number(retryAfter)) ?? toWaitMs((Date.parse(retryAfter) - Date.now()) / 1000);
   const retry = (cause: string): DeliveryError => ({
     ...retryable(`HTTP status ${status}: ${cause}`),
     waitMs,
+    ...(waitMs === null && mayConcernMessage(status) && { suspect: 'message' }),
   });
   if (status < 400) return retry('redirects are not followed; use the final URL');
   if (status === 401 || status === 403)

@@ -69,6 +69,14 @@ describe('connection errors', () => {
     );
   });
 
+  it('suspects the message only if the receiver took the request', async () => {
+    const suspectOf = async (port: number) =>
+      (await deliver(testChannel('webhook', `http://127.0.0.1:${port}`)))?.suspect;
+    const crashing = createTcpServer((socket) => socket.once('data', () => socket.destroy()));
+    expect(await suspectOf(await listen(crashing))).toBe('message');
+    expect(await suspectOf(await closedPort())).toBeUndefined();
+  });
+
   it('trusts a private CA only for its channel', async () => {
     const { url } = await startReceiver(undefined, pair);
     expect(await reasonOf(url, pair.cert)).toBe('delivered');

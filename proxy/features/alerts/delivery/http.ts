@@ -16,7 +16,10 @@ export async function sendRequest(
   options: HttpOptions,
 ): Promise<DeliveryResult<HttpResponse>> {
   const response = await requestUrl(request, options);
-  if (!response.ok) return err(retryable(response.error));
+  if (!response.ok) {
+    const { reason, wasConnected } = response.error;
+    return err({ ...retryable(reason), ...(wasConnected && { suspect: 'message' }) });
+  }
   const { retryAfter, ...received } = response.value;
   if (received.status >= 200 && received.status <= 299) return ok(received);
   return err(explain?.(received) ?? explainStatus(received.status, retryAfter));

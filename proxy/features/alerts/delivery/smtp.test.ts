@@ -1,11 +1,15 @@
+import { syncBuiltinESMExports } from 'node:module';
+import { connect, createServer as createTcpServer } from 'node:net';
+import os from 'node:os';
 import { text } from 'node:stream/consumers';
 import { createServer } from 'node:tls';
 import { SMTPServer, type SMTPServerOptions } from 'smtp-server';
-import { expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { testChannel } from '../../../testing/alert-channel.ts';
 import { listen } from '../../../testing/http-receiver.ts';
 import { parseMail } from '../../../testing/parse-mail.ts';
 import { colorOf } from '../formats/tone.ts';
+import { send } from '../send.ts';
 import { certificateFor, deliver, messageOf } from '../testing/delivery.ts';
 
 const { cert, key } = await certificateFor('127.0.0.1');
@@ -79,37 +83,114 @@ it('keeps markup from a cluster as text in the HTML part', async () => {
   expect(html.split('&#60;img src=&#34;x&#34;&#62; &#38;amp; &#60;a href=x&#62;')).toHaveLength(3);
 });
 
-it('reports a rejected recipient, and does not retry the others', async () => {
+it.each([
+  ['one accepts the message', ['a@example.org']],
+  ['none accepts it', []],
+])('returns the error of each recipient if %s', async (_title, accepting) => {
+  const statuses = new Map([
+    ['b', 550],
+    ['c', 452],
+  ]);
   const { host, mails } = await startServer({
     ...PLAIN,
-    onRcptTo: ({ address }, _session, done) => done(address.startsWith('b') ? rejection(550) : null),
+    onRcptTo({ address }, _session, done) {
+      const status = statuses.get(address.charAt(0));
+      done(status === undefined ? null : rejection(status));
+    },
   });
-  const channel = testChannel('email', `smtp://${host}`, { to: ['a@example.org', 'b@example.org'] });
-  expect(await deliver(channel)).toMatchObject({
-    permanent: true,
-    reason: expect.stringMatching(/1 of 2 .* rejected b@example.org/),
-  });
-  expect(mails).toHaveLength(1);
+  // The library sends these domains in another form.
+  const to = [...accepting, 'b@Example.ORG', 'c@bücher.example'];
+  const error = await deliver(testChannel('email', `smtp://${host}`, { to }));
+  expect([...(error?.byRecipient ?? [])]).toMatchObject([
+    ['b@Example.ORG', { permanent: true }],
+    ['c@bücher.example', { permanent: false }],
+  ]);
+  expect(error?.reason).toMatch(/^b@Example.ORG: .* rejected .* c@bücher.example: .* deferred/);
+  expect(mails).toHaveLength(accepting.length);
 });
 
-it('retries a deferred recipient without a duplicate for the others', async () => {
-  const attempts: string[] = [];
-  const { host } = await startServer({
+it('sends a retry only to the given recipients, with all of them in the header', async () => {
+  const asked: string[] = [];
+  const { host, mails } = await startServer({
     ...PLAIN,
-    onRcptTo: ({ address }, _session, done) => done(attempts.push(address) === 2 ? rejection(450) : null),
+    onRcptTo: ({ address }, _session, done) => done(void asked.push(address)),
   });
   const channel = testChannel('email', `smtp://${host}`, { to: ['a@example.org', 'b@example.org'] });
-  expect(await deliver(channel)).toMatchObject({
-    permanent: false,
-    reason: expect.stringContaining('deferred b@example.org'),
+  await send(channel, messageOf('began'), new AbortController().signal, { recipients: ['b@example.org'] });
+  expect(asked).toEqual(['b@example.org']);
+  expect(mails[0]).toContain('To: a@example.org, b@example.org');
+});
+
+describe('the greeting', () => {
+  const LITERAL = '[127.0.0.1]';
+
+  /** `statusFor` returns the status of RCPT TO after a greeting, or undefined to accept the recipient. */
+  async function setUp(name: string, statusFor: (greeting: string) => number | undefined, query = '') {
+    const spy = vi.spyOn(os, 'hostname').mockReturnValue(name);
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      spy.mockRestore();
+      syncBuiltinESMExports();
+    });
+    const greetings: string[] = [];
+    const { host } = await startServer({
+      ...PLAIN,
+      onRcptTo(_address, { hostNameAppearsAs }, done) {
+        greetings.push(hostNameAppearsAs);
+        const status = statusFor(hostNameAppearsAs);
+        done(status === undefined ? null : rejection(status));
+      },
+    });
+    return { greetings, channel: testChannel('email', `smtp://${host}${query}`) };
+  }
+
+  it.each([504, 550, 450])('changes after status %i, and stays with the form that worked', async (status) => {
+    const { greetings, channel } = await setUp('monitor', (name) => (name === LITERAL ? undefined : status));
+    expect([await deliver(channel), await deliver(channel)]).toEqual([null, null]);
+    expect(greetings).toEqual(['monitor', LITERAL, LITERAL]);
   });
-  expect(await deliver(channel)).toBeNull();
-  expect(attempts).toEqual(['a@example.org', 'b@example.org', 'b@example.org']);
+
+  it.each([
+    ['the full name of the host', 'monitor.example.org', '', 'monitor.example.org'],
+    ['the name in the URL', 'monitor', '?name=rollcall.example.org', 'rollcall.example.org'],
+  ])('is only %s', async (_title, name, query, expected) => {
+    const { greetings, channel } = await setUp(name, () => 550, query);
+    await deliver(channel);
+    expect(greetings).toEqual([expected]);
+  });
+
+  it.each([
+    [504, 452, false, /deferred/],
+    [452, 550, false, /deferred/],
+    [504, 550, true, /rejected the address/],
+    [504, 504, false, /greeting/],
+  ])('does not hide the cause after statuses %i and %i', async (first, second, permanent, reason) => {
+    const { channel } = await setUp('monitor', (name) => (name === LITERAL ? second : first));
+    expect(await deliver(channel)).toMatchObject({ permanent, reason: expect.stringMatching(reason) });
+  });
+
+  it('changes after a rejection of EHLO', async () => {
+    const { channel } = await setUp('monitor', () => undefined);
+    const port = await listen(
+      createTcpServer((socket) => {
+        socket.write('220 mail.example.org\r\n');
+        socket.once('data', (hello) => {
+          if (String(hello).includes('monitor')) return void socket.end('421 4.7.0 Try again later\r\n');
+          const relay = connect(Number(new URL(channel.url).port), '127.0.0.1');
+          relay.once('data', () => {
+            relay.write(hello);
+            socket.pipe(relay).pipe(socket);
+          });
+        });
+      }),
+    );
+    expect(await deliver({ ...channel, url: `smtp://127.0.0.1:${port}` })).toBeNull();
+  });
 });
 
 it.each([
   ['onRcptTo', 451, false, /deferred/],
-  ['onRcptTo', 550, true, /rejected ops@example.org/],
+  ['onRcptTo', 550, true, /ops@example.org: .* rejected/],
   ['onMailFrom', 553, false, /rejected the sender/],
   ['onMailFrom', 530, false, /requires authentication/],
 ] as const)('explains a rejection in %s with status %i', async (hook, status, permanent, reason) => {
@@ -130,11 +211,11 @@ it.each([
     onAuth: ({ username, password }, _session, done) =>
       password === 'a/b' ? done(null, { user: username }) : done(rejection(535)),
   });
-  const send = (password: string, caPem: string | null) =>
+  const logIn = (password: string, caPem: string | null) =>
     deliver(testChannel('email', `${scheme}://${host}`, { login: { user: 'me', password }, caPem }));
-  expect(await send('a/b', cert)).toBeNull();
-  expect((await send('a/b', null))?.reason).toMatch(/certificate .* self-signed/);
-  expect(await send('wrong', cert)).toMatchObject({
+  expect(await logIn('a/b', cert)).toBeNull();
+  expect((await logIn('a/b', null))?.reason).toMatch(/certificate .* self-signed/);
+  expect(await logIn('wrong', cert)).toMatchObject({
     permanent: false,
     reason: expect.stringMatching(/authentication .* failed/),
   });

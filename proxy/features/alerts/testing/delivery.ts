@@ -42,7 +42,7 @@ export async function deliver(
   message: AlertMessage = messageOf('began'),
   timeoutMs = 60_000,
 ): Promise<DeliveryError | null> {
-  const sent = await send(channel, message, new AbortController().signal, timeoutMs);
+  const sent = await send(channel, message, new AbortController().signal, { timeoutMs });
   return sent.ok ? null : sent.error;
 }
 

@@ -135,7 +135,7 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
   );
 }
 
-const isUndelivered = ({ state }: Delivery): boolean => state !== 'delivered';
+const isUndelivered = ({ state, error }: Delivery): boolean => state !== 'delivered' || error !== null;
 
 type DeliveriesProps = { deliveries: readonly Delivery[]; time(atMs: number): string };
 
@@ -143,7 +143,7 @@ type DeliveriesProps = { deliveries: readonly Delivery[]; time(atMs: number): st
 function Deliveries({ deliveries, time }: DeliveriesProps) {
   const resultOf = ({ state, atMs, finishedAtMs, error }: Delivery): string =>
     state === 'delivered'
-      ? `notified at ${time(finishedAtMs ?? atMs)}`
+      ? `notified at ${time(finishedAtMs ?? atMs)}${error === null ? '' : `, except ${error}`}`
       : `${state === 'failed' ? 'not notified' : 'not notified yet'}${error === null ? '' : `: ${error}`}`;
   return [...Map.groupBy(deliveries, resultOf)].map(([result, same]) => (
     <span key={result} className={same.some(isUndelivered) ? 'font-medium text-attention' : 'text-faint'}>

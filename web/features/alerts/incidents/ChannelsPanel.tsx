@@ -1,4 +1,5 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
+import { isChannelFailing } from '~features/alerts/rules/channel-state.ts';
 import type { ChannelState } from '~wire/alerts.ts';
 import { alertsQuery, testChannel } from '../../../core/api/alerts.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
@@ -63,9 +64,9 @@ export function ChannelsPanel() {
 }
 
 /** A channel that has never delivered a message is not known to work. */
-function statusOf({ problem, warning, lastDeliveredAtMs, lastError }: ChannelState) {
-  const lastFailed = lastError !== undefined && lastError.atMs > (lastDeliveredAtMs ?? -Infinity);
-  if (problem !== (warning ?? null) || lastFailed) return { label: 'Failing', shape: 'attention' } as const;
+function statusOf(channel: ChannelState) {
+  const { warning, lastDeliveredAtMs } = channel;
+  if (isChannelFailing(channel)) return { label: 'Failing', shape: 'attention' } as const;
   if (warning !== undefined) return { label: 'Misses alerts', shape: 'attention' } as const;
   if (lastDeliveredAtMs === undefined) return { label: 'Untested', shape: 'unknown' } as const;
   return { label: 'Working', shape: 'online' } as const;

@@ -1,0 +1,49 @@
+/** Which recipients have a queued message. It is stored with the message, so a restart repeats nothing. */
+import type { AlertChannel } from '../../core/config/config.ts';
+import type { StoredMessage } from '../../core/history/stored/alert-records.ts';
+import type { DeliveryState } from './delivery-log.ts';
+import { type Attempt, type FailedAttempt, isFailure, recipientsOf, updateFailures } from './recipients.ts';
+
+/** Follows the configuration, so a corrected address gets the messages that waited for the wrong one. */
+export function pendingRecipients(
+  { deliveredTo = [], failures = [] }: StoredMessage,
+  channel: AlertChannel,
+): string[] {
+  const finished = [...deliveredTo, ...failures.filter(({ state }) => state === 'failed')];
+  return recipientsOf(channel).filter((each) => finished.every(({ recipient }) => recipient !== each));
+}
+
+/** Says why each recipient lacks the message, including those whose turn has not come. */
+export function shortfallsOf(queued: StoredMessage, channel: AlertChannel): FailedAttempt[] {
+  const reason = 'waiting for an earlier message';
+  const pending = pendingRecipients(queued, channel);
+  const waiting = pending.map((recipient): FailedAttempt => ({ recipient, state: 'retry', reason }));
+  return updateFailures(waiting, queued.failures ?? []);
+}
+
+export function withAttempts(
+  queued: StoredMessage,
+  attempts: readonly Attempt[],
+  atMs: number,
+): StoredMessage {
+  const { deliveredTo = [], failures = [] } = queued;
+  const delivered = attempts.filter((each) => !isFailure(each)).map(({ recipient }) => ({ recipient, atMs }));
+  return {
+    ...queued,
+    deliveredTo: [...deliveredTo, ...delivered],
+    failures: updateFailures(failures, attempts),
+  };
+}
+
+/**
+ * A message is delivered once any recipient has it, and `error` then names the others. `finishedAtMs` is null while it
+ * stays queued.
+ */
+export function deliveryStateOf(
+  { deliveredTo: [first] = [] }: StoredMessage,
+  error: string | null,
+  finishedAtMs: number | null,
+): DeliveryState {
+  if (first !== undefined) return { state: 'delivered', finishedAtMs: first.atMs, error };
+  return { state: finishedAtMs === null ? 'queued' : 'failed', finishedAtMs, error };
+}
