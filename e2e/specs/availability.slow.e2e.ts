@@ -26,7 +26,7 @@ test('shows member availability from both sources, and per day by keyboard', asy
   await page.goto('/clusters/prod/timeline?range=all');
   const { panel, names, row, head, days, day } = availabilityOf(page);
   await expect(panel).toContainText(
-    /The cluster was available \d+(\.\d\d)?% of the time with a known status/,
+    /The database was available \d+(\.\d\d)?% of the time with a known status/,
   );
   await expect(row('node-3')).toContainText(/\d\d?\.\d\d%/);
   // By default, the least available member comes first.

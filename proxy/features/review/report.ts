@@ -174,8 +174,8 @@ function availabilitySection({ members, cluster, allMs }: Availability): string 
   const titles = ['Member', 'Reachable', 'No data for', 'Reported online'];
   const { levels, unrecordedMs, availableShare } = cluster;
   const whole =
-    `The cluster was available for ${formatShare(availableShare)} of the time with a known status: degraded for ` +
-    `${formatPreciseDuration(levels.degraded)}, critical for ${formatPreciseDuration(levels.critical)}. The status was unknown for ` +
+    `The database was available for ${formatShare(availableShare)} of the time with a known status. The cluster was degraded for ` +
+    `${formatPreciseDuration(levels.degraded)} and critical for ${formatPreciseDuration(levels.critical)}. The status was unknown for ` +
     `${formatPreciseDuration(levels.unknown)}. There is no data for ${formatDurationShare(unrecordedMs, allMs)} of ${formatPreciseDuration(allMs)}.`;
   return members.length === 0 ? whole : `${whole}\n\n${table(titles, rows)}`;
 }

@@ -117,12 +117,30 @@ it('computes cluster availability from the verdict', () => {
   expect(availability(statusHistoryOf({ levels, blind: dataGaps }), 0, 1000).cluster).toEqual({
     levels: { ok: 400, critical: 100, degraded: 200, unknown: 200 },
     unrecordedMs: 100,
+    availableMs: 600,
     availableShare: 600 / 700,
     recordedShare: 0.7,
   });
   // A healthy cluster whose recording has only just started.
   const young = statusHistoryOf({ levels: [{ fromMs: 0, level: 'ok' }], firstMs: 950 });
   expect(availability(young, 0, 1000).cluster).toMatchObject({ availableShare: 1, recordedShare: 0.05 });
+});
+
+it('counts only the problems of the database against its availability', () => {
+  const levels: StatusHistory['levels'] = [
+    { fromMs: 0, level: 'ok' },
+    { fromMs: 250, level: 'critical' },
+    { fromMs: 800, level: 'ok' },
+  ];
+  const problems = [
+    problemInterval('ceph-health', CLUSTER, 200, 800, { level: 'critical' }),
+    problemInterval('quorum-lost', CLUSTER, 300, 400, { level: 'critical' }),
+    problemInterval('unreachable', CLUSTER, 500, 700, { level: 'unknown' }),
+  ];
+  expect(availability(statusHistoryOf({ levels, problems }), 0, 1000).cluster).toMatchObject({
+    levels: { ok: 400, critical: 600 },
+    availableShare: 700 / 800,
+  });
 });
 
 describe('availability by day', () => {

@@ -10,8 +10,8 @@ import { type TimeInterval, intervalsOf } from './intervals.ts';
 import type { Level } from '../../wire/verdict.ts';
 import { shapeOf } from '../members/member-status.ts';
 import { SAME_CHANGE_MS, namesHiddenBy } from '../database/cut-off.ts';
-import { indexProblems, isRetrospective, knownUntil, problemsWithin } from '../problems/interval.ts';
-import { atWorst, isMemberOutage } from '../problems/record.ts';
+import { endOf, indexProblems, isRetrospective, knownUntil, problemsWithin } from '../problems/interval.ts';
+import { DATABASE_KEY, atWorst, isMemberOutage } from '../problems/record.ts';
 import { bisect } from '../time-index.ts';
 
 /**
@@ -49,10 +49,9 @@ export type MemberAvailability = {
 export type ClusterAvailability = {
   levels: Record<Level, number>;
   unrecordedMs: number;
-  /**
-   * The fraction of the known time in which the cluster was ok or degraded. A degraded cluster still
-   * serves requests.
-   */
+  /** The time in which the database worked, whatever else was wrong. */
+  availableMs: number;
+  /** The fraction of the known time in which the database worked. */
   availableShare: number | null;
   /** The fraction of the elapsed time range for which the status is known. */
   recordedShare: number | null;
@@ -86,6 +85,8 @@ type Lanes = {
   nowMs: number;
   members: { member: string; probe: Lane<ProbeClass>; lxd: Lane<StatusClass> }[];
   levels: Lane<Level>;
+  /** The levels without the critical problems that leave the database working. */
+  database: Lane<Level>;
 };
 
 /** A critical problem counts from its first evidence to its recovery, so that it lasts as long as in a report. */
@@ -95,13 +96,42 @@ export function levelsOf(history: StatusHistory, whileCutOff: Level = 'critical'
     if (problem.level !== 'critical') continue;
     const [startMs, endMs] = [problem.since.atMs, knownUntil(problem, history.toMs)];
     if (endMs <= startMs) continue;
-    const before = bisect(levels, ({ fromMs }) => fromMs >= startMs) - 1;
-    const last = bisect(levels, ({ fromMs }) => fromMs > endMs) - 1;
-    const after = { fromMs: endMs, level: levels[last]?.level ?? 'unknown' };
-    const level = problem.code === 'cut-off' ? whileCutOff : 'critical';
-    levels.splice(before + 1, last - before, { fromMs: startMs, level }, after);
+    setLevel(levels, startMs, endMs, problem.code === 'cut-off' ? whileCutOff : 'critical');
   }
   return levels;
+}
+
+function setLevel(levels: StatusHistory['levels'], startMs: number, endMs: number, level: Level): void {
+  const before = bisect(levels, ({ fromMs }) => fromMs >= startMs) - 1;
+  const last = bisect(levels, ({ fromMs }) => fromMs > endMs) - 1;
+  const after = { fromMs: endMs, level: levels[last]?.level ?? 'unknown' };
+  levels.splice(before + 1, last - before, { fromMs: startMs, level }, after);
+}
+
+/** A member's outage is critical only on a standalone server. */
+const isDatabaseOutage = (problem: ProblemRecord): boolean =>
+  problem.key === DATABASE_KEY || isMemberOutage(problem) || isRetrospective(problem);
+
+/** Returns the history as if no other critical problem, such as a full Ceph pool, had been recorded. */
+function ofDatabase(history: StatusHistory): StatusHistory {
+  const all = problemsWithin(history, history.fromMs, history.toMs);
+  const isOther = (each: ProblemRecord): boolean => each.level === 'critical' && !isDatabaseOutage(each);
+  const others = all.filter(isOther);
+  if (others.length === 0) return history;
+  const levels = [...history.levels];
+  const unknownIn = indexProblems(all.filter(({ level }) => level === 'unknown'));
+  const othersIn = indexProblems(others);
+  for (const { fromMs, toMs, value } of intervalsOf(history.levels, history, history.fromMs, history.toMs)) {
+    if (value?.level !== 'critical') continue;
+    // The critical level has hidden the time in which the cluster could not be read.
+    for (const [level, problemsIn] of [
+      ['degraded', othersIn],
+      ['unknown', unknownIn],
+    ] as const)
+      for (const each of problemsIn(fromMs, toMs))
+        setLevel(levels, Math.max(fromMs, each.since.atMs), Math.min(toMs, endOf(each)), level);
+  }
+  return { ...history, levels, problems: all.filter((each) => !isOther(each)) };
 }
 
 /** Probes that failed while Rollcall may have been cut off or locked out count only if an outage confirms them. */
@@ -209,6 +239,14 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
   const shared =
     history.problems?.filter((each) => each.subject.kind === 'cluster' || namesHiddenBy(each).length > 0) ??
     [];
+  const levelLane = (of: StatusHistory): Lane<Level> =>
+    withOutages(
+      // The other members can have kept quorum while Rollcall's own host was cut off.
+      classify(intervalsOf(levelsOf(of, 'unknown'), of, fromMs, toMs), ({ level }) => level),
+      outages.filter(({ level }) => level === 'critical'),
+      'critical',
+    );
+  const [levels, database] = [levelLane(history), ofDatabase(history)];
   return {
     nowMs: history.nowMs,
     members: Object.entries(history.members).map(([member, spans]) => {
@@ -226,12 +264,8 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
         ),
       };
     }),
-    levels: withOutages(
-      // The other members can have kept quorum while Rollcall's own host was cut off.
-      classify(intervalsOf(levelsOf(history, 'unknown'), history, fromMs, toMs), ({ level }) => level),
-      outages.filter(({ level }) => level === 'critical'),
-      'critical',
-    ),
+    levels,
+    database: database === history ? levels : levelLane(database),
   };
 }
 
@@ -251,16 +285,13 @@ function statusClass(status: string | null): StatusClass {
   return shape === 'attention' ? 'other' : shape;
 }
 
-function measure({ nowMs, members, levels }: Lanes, fromMs: number, toMs: number): Availability {
+function measure({ nowMs, members, levels, database }: Lanes, fromMs: number, toMs: number): Availability {
   const allMs = Math.max(0, Math.min(toMs, nowMs) - fromMs);
-  const { unrecorded: unrecordedMs, ...level } = tally(
-    levels,
-    { ok: 0, degraded: 0, critical: 0, unknown: 0, unrecorded: 0 },
-    'unrecorded',
-    fromMs,
-    toMs,
-  );
-  const knownMs = allMs - unrecordedMs - level.unknown;
+  const timesOf = (lane: Lane<Level>) =>
+    tally(lane, { ok: 0, degraded: 0, critical: 0, unknown: 0, unrecorded: 0 }, 'unrecorded', fromMs, toMs);
+  const { unrecorded: unrecordedMs, ...level } = timesOf(levels);
+  const { ok, degraded, unknown } = timesOf(database);
+  const knownMs = allMs - unrecordedMs - unknown;
   return {
     fromMs,
     toMs,
@@ -294,7 +325,8 @@ function measure({ nowMs, members, levels }: Lanes, fromMs: number, toMs: number
     cluster: {
       levels: level,
       unrecordedMs,
-      availableShare: shareOf(level.ok + level.degraded, knownMs),
+      availableMs: ok + degraded,
+      availableShare: shareOf(ok + degraded, knownMs),
       recordedShare: shareOf(knownMs, allMs),
     },
   };

@@ -73,7 +73,7 @@ export function ClusterAvailabilityLine({ stats }: { stats: ClusterAvailability 
   return (
     <p className="flex flex-wrap items-center gap-x-5 gap-y-1 border-b border-line px-5 py-2.5">
       <span>
-        The cluster was <strong className="font-semibold">available {formatShare(availableShare)}</strong> of
+        The database was <strong className="font-semibold">available {formatShare(availableShare)}</strong> of
         the time with a known status
       </span>
       {unrecordedMs > 0 && <span className="text-soft">no data for {formatShare(unrecordedMs / allMs)}</span>}

@@ -44,8 +44,8 @@ describe("a member's day", () => {
 
 describe("a cluster's day", () => {
   const levels = { ok: DAY_MS - MINUTE_MS, degraded: MINUTE_MS, critical: 0, unknown: 0 };
-  const found = { levels, unrecordedMs: 0, availableShare: 1, recordedShare: 1 };
-  const nothing = { levels, unrecordedMs: 0, availableShare: null, recordedShare: null };
+  const found = { levels, unrecordedMs: 0, availableMs: DAY_MS, availableShare: 1, recordedShare: 1 };
+  const nothing = { levels, unrecordedMs: 0, availableMs: 0, availableShare: null, recordedShare: null };
 
   test('has the shape of its worst level', () => {
     expect(clusterDayShape(found)).toBe('attention');

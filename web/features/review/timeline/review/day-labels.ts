@@ -56,6 +56,7 @@ export function memberDayLabel(day: MemberAvailability, product: string): string
 export function clusterDayLabel({
   levels,
   unrecordedMs,
+  availableMs,
   availableShare,
   recordedShare,
 }: ClusterAvailability): string {
@@ -63,6 +64,6 @@ export function clusterDayLabel({
   const parts = (['degraded', 'critical', 'unknown'] as const).map(
     (level) => [LEVEL_STYLES[level].label, levels[level]] as const,
   );
-  const available = formatUptime(availableShare ?? 0, recordedShare, levels.ok + levels.degraded);
+  const available = formatUptime(availableShare ?? 0, recordedShare, availableMs);
   return [`available ${available}`, ...formatDurations([...parts, ['no data', unrecordedMs]])].join(' · ');
 }

@@ -219,7 +219,7 @@ async function checkFile(found: ExportData, pieces: readonly Piece[], { start, e
     formatPreciseDuration(msOf(pieces, (piece) => piece.level === level)),
   );
   const sums =
-    `degraded for ${degraded}, critical for ${critical}. The status was unknown for ${unknown}. ` +
+    `degraded for ${degraded} and critical for ${critical}. The status was unknown for ${unknown}. ` +
     `There is no data for ${none}`;
   const isRecorded = pieces.some(({ level }) => level !== null);
   expect(file).toContain(isRecorded ? sums : '## Availability\n\nNo data for this time range.');
