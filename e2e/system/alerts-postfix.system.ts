@@ -29,7 +29,7 @@ it.skipIf(process.env['ROLLCALL_SKIP_POSTFIX'] !== undefined || process.getuid?.
     await writeConfig(cwd, cwd, { clusters, beatMs: 500, certificate: 'restricted', more: { alerts } });
     const env = { NODE_OPTIONS: `--import=${import.meta.resolve('../fixtures/short-host-name.ts')}` };
     const proxy = await startRestartableProxy({ key: 'prod', cwd, env });
-    onTestFinished(() => proxy.kill());
+    onTestFinished(async () => void (await proxy.kill()));
     const subjects = (address: string) => postfix.mailbox(address).map(({ subject }) => subject);
     const channel = async () =>
       AlertsResponse.parse((await getJson(`${proxy.url}/api/alerts`)).body).channels[0];

@@ -1,4 +1,14 @@
-type Scene = {
+import type { CephRound } from '../core/cluster/ceph/managers.ts';
+import { parseCephMetrics } from '../core/cluster/ceph/metrics.ts';
+import { err, ok } from '../core/util/result.ts';
+
+export type CephScene = {
+  /** By default, that of the worst check. It is lower if checks are muted. */
+  status?: number;
+  /** The counter of collections. Old releases have none. */
+  count?: number | null;
+  /** The names of the pools that are erasure-coded. */
+  erasure?: string[];
   checks?: Record<string, 'HEALTH_WARN' | 'HEALTH_ERR'>;
   /** Overrides metrics of the pools, which are healthy by default. */
   pools?: Record<string, Record<string, number>>;
@@ -21,16 +31,22 @@ const HEALTHY = {
 export const DEGRADED = { pg_clean: 0, pg_degraded: 8, pg_undersized: 8 };
 
 /** Returns a response in the form of Ceph 16's `prometheus` module. */
-export function cephMetrics({ checks = {}, pools = { remote: {} }, down = [] }: Scene = {}): string {
+export function cephMetrics(scene: CephScene = {}): string {
+  const { checks = {}, pools = { remote: {} }, down = [], erasure = [], count = null } = scene;
+  const severities = Object.values(checks);
+  const { status = severities.includes('HEALTH_ERR') ? 2 : Math.min(1, severities.length) } = scene;
   return [
     '# TYPE ceph_health_status untyped',
-    `ceph_health_status ${Object.keys(checks).length > 0 ? '1.0' : '0.0'}`,
+    `ceph_health_status ${status}.0`,
+    ...(count === null
+      ? []
+      : [`ceph_prometheus_collect_duration_seconds_count{method="get_health"} ${count}.0`]),
     'ceph_health_detail{name="MON_DISK_LOW",severity="HEALTH_WARN"} 0.0',
     ...Object.entries(checks).map(
       ([name, severity]) => `ceph_health_detail{name="${name}",severity="${severity}"} 1.0`,
     ),
     ...Object.entries(pools).flatMap(([name, own], id) => [
-      `ceph_pool_metadata{pool_id="${id}",name="${name}",description="replica:3"} 1.0`,
+      `ceph_pool_metadata{pool_id="${id}",name="${name}",type="${erasure.includes(name) ? 'erasure' : 'replicated'}"} 1.0`,
       ...Object.entries({ ...HEALTHY, ...own }).map(
         ([metric, value]) => `ceph_${metric}{pool_id="${id}"} ${value}.0`,
       ),
@@ -41,4 +57,13 @@ export function cephMetrics({ checks = {}, pools = { remote: {} }, down = [] }: 
       `ceph_osd_in{ceph_daemon="osd.${id}"} 1.0`,
     ]),
   ].join('\n');
+}
+
+/** Takes one scene for each manager. Null stands for a standby manager. */
+export function cephResponses(...scenes: (CephScene | null)[]): CephRound['responses'] {
+  const responses = scenes.flatMap((scene, index) => {
+    const metrics = scene && parseCephMetrics(cephMetrics(scene));
+    return metrics === null ? [] : { ...metrics, manager: String(index) };
+  });
+  return responses.length === 0 ? err('no response') : ok(responses);
 }

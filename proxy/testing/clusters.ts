@@ -55,6 +55,7 @@ export function createTestClusters(
       showActions: () => {},
       showIncident: () => {},
       showMaintenance: () => {},
+      ceph: () => null,
       findOwnHost: () => undefined,
       showMaintenanceEnd: () => {},
       dismissProblems: () => {},

@@ -11,6 +11,7 @@ import type { IncidentSummary } from '../wire/incident.ts';
 import type { OutOfServiceMembers } from '../wire/maintenance.ts';
 import type { MaintenanceSummary } from '../wire/maintenance-summary.ts';
 import type { ActionCalls, ClusterCalls } from './calls.ts';
+import type { CephState } from './ceph/collections.ts';
 import type { EventFrames, RecentFrames } from './event-frames.ts';
 import type { MemberDetails, SharedDetail } from './state/member-details.ts';
 import type { OwnHostLocator } from './state/own-host.ts';
@@ -42,6 +43,8 @@ export type Cluster = Pick<ClusterCalls, 'get'> & {
   view(): ClusterView;
   /** Per-member data, such as hardware and instances, that `view()` does not include. */
   members: MemberDetails;
+  /** What Ceph's managers have reported. Null before the first request. */
+  ceph(): CephState | null;
   findOwnHost: OwnHostLocator['find'];
   history: HistoryReader;
   events: EventFrames;
@@ -53,6 +56,7 @@ export type Cluster = Pick<ClusterCalls, 'get'> & {
 export type SharedPart =
   | { kind: 'view'; value: ClusterView }
   | { kind: 'events'; value: RecentFrames }
+  | { kind: 'ceph'; value: CephState }
   | SharedDetail;
 
 export type ManagedCluster = Cluster & {

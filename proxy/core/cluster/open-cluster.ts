@@ -33,6 +33,7 @@ import type { IncidentSummary } from '../wire/incident.ts';
 import type { OutOfServiceMembers } from '../wire/maintenance.ts';
 import type { EndedMaintenanceRun, MaintenanceSummary } from '../wire/maintenance-summary.ts';
 import { createActionClient, createClusterCalls } from './calls.ts';
+import type { CephState } from './ceph/collections.ts';
 import type { EndpointCache } from './endpoint-cache.ts';
 import { createEventFrames } from './event-frames.ts';
 import { createMetricsClient } from './metrics-client.ts';
@@ -134,6 +135,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     instances: members.instances.lastKnown,
     warn: (message) => log.warn({ cluster: key }, message),
   });
+  let ceph: CephState | null = null;
   let polling: ClusterPolling | undefined;
   /** True while another proxy polls the cluster and shares its state. */
   let isFollower = false;
@@ -224,6 +226,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       publish,
       published: baseline,
       onFrame: events.publish,
+      onCeph: (state) => void (ceph = state),
       onLearned: (found) => void addresses?.save(key, found),
       onMismatch: logMismatch(key, log),
       authority: () => config.authority ?? null,
@@ -275,6 +278,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     userKeys: () => userKeys,
     view,
     members,
+    ceph: () => ceph,
     findOwnHost: ownHost.find,
     history: recording.history,
     events,
@@ -340,10 +344,12 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
     *share() {
       yield { kind: 'events', value: events.recent() };
       yield* members.share();
+      if (ceph !== null) yield { kind: 'ceph', value: ceph };
       yield { kind: 'view', value: view() };
     },
     applyShared(part) {
       if (part.kind === 'events') events.relay(part.value);
+      else if (part.kind === 'ceph') ceph = part.value;
       else if (part.kind !== 'view') members.applyShared(part);
       else {
         show(part.value);
@@ -361,6 +367,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       if (polling === undefined) return;
       polling.stop();
       members.onClockJump(byMs);
+      ceph = null;
       // Restart polling, because its timers were scheduled by the old clock.
       const moved = shiftTimestamps(baseline(), byMs, now());
       const move = afterJump(baseline().watchedSinceMs, byMs, now());

@@ -3,6 +3,7 @@
  * dropped and missing fields are detected.
  */
 import * as z from 'zod/mini';
+import { CephState } from '../cluster/ceph/collections.ts';
 import type { SharedPart } from '../cluster/cluster.ts';
 import { ClusterView } from '../wire/delta.ts';
 import { HardwareResponse, MemberDetail, MemberState, PoolUsage, StoragePool } from '../wire/detail.ts';
@@ -38,6 +39,7 @@ const PARTS = {
     kind: z.literal('events'),
     value: z.object({ source: z.string(), count: z.number(), frames: z.array(z.unknown()) }),
   }),
+  ceph: z.object({ kind: z.literal('ceph'), value: CephState }),
   pools: z.object({ kind: z.literal('pools'), value: z.nullable(z.array(StoragePool)) }),
   placement: z.object({ kind: z.literal('placement'), value: z.nullable(PlacementSettings) }),
   instances: z.object({ kind: z.literal('instances'), value: z.nullable(z.array(MonitoredInstance)) }),

@@ -66,6 +66,7 @@ const READINGS = {
   description: text,
   seconds: number,
   condition: text,
+  isStale: flag,
   driver: text,
   projects: names,
 };

@@ -16,7 +16,7 @@ export async function examineCeph(
       result: await readManager(manager, signal),
     })),
   );
-  const [reading] = results.flatMap(({ result }) => (result.ok && result.value) || []);
+  const [reading] = results.flatMap(({ result }) => (result.ok && result.value?.reading) || []);
   const findings = results.map(({ host, result }) => {
     if (result.ok)
       return reporter.ok(

@@ -33,7 +33,10 @@ export type Findings = {
   hasEvents: boolean;
 };
 
-type Past = Pick<HistoryReader, 'view' | 'instances' | 'transitions' | 'changes' | 'occurrences'>;
+type Past = Pick<
+  HistoryReader,
+  'view' | 'instances' | 'allInstances' | 'transitions' | 'changes' | 'occurrences'
+>;
 
 /** A reboot is detected within this time after the member's return. */
 const RESTART_DETECTION_MS = MINUTE_MS;
@@ -64,12 +67,12 @@ export async function investigate(
     records,
     nowMs,
   );
-  const own = await readProblemImpact(past, worst?.problems ?? []);
+  const own = await readProblemImpact(past, worst?.problems ?? [], nowMs);
   const ofWorst = [...impacts.flatMap((each) => each.instances), ...own];
   const affected = [
     ...ofWorst,
     ...otherImpacts.flatMap((each) => each.instances),
-    ...(await readProblemImpact(past, incident === null ? records.filter(isReported) : [])),
+    ...(await readProblemImpact(past, incident === null ? records.filter(isReported) : [], nowMs)),
   ];
   const first = worst?.problems[0];
   const lists = records.filter(listsInstances);

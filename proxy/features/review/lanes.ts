@@ -1,5 +1,7 @@
 /** Builds the chart of a review: one lane for each affected subject. */
 import { isInstanceOutage } from '../../core/domain/account/instance-groups.ts';
+import { instancesIn } from '../../core/domain/instances/instance-lists.ts';
+import { POOL_USERS } from '../../core/domain/resources/pool-users.ts';
 import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
 import {
   endOf,
@@ -44,6 +46,12 @@ const laneKey = ({ kind, name, project = 'default', member }: ProblemSubject): s
 const isOutage = (problem: ProblemRecord): boolean => isMemberOutage(problem) || problem.code === 'rebooted';
 const isWorkload = ({ code }: ProblemRecord): boolean => code === 'workload-down';
 const isUnavailable = ({ code, subject }: ProblemRecord): boolean => code === `${subject.kind}-unavailable`;
+
+/** A list of users that was cut can have left out any instance. */
+function mayUse(instance: AffectedInstance, problem: ProblemRecord): boolean {
+  const { instances, count } = instancesIn(problem, POOL_USERS, [instance.project]);
+  return count > instances.length || instances.some(({ name }) => name === instance.name);
+}
 
 function stateOf(problem: ProblemRecord): ReviewBar['state'] {
   if (problem.level === 'unknown') return 'unknown';
@@ -234,6 +242,7 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
   // An instance that is not watched has records, but no problem in the incident.
   const recorded = Map.groupBy(records.filter(isReported), ({ subject }) => laneKey(subject));
   const interrupted = Map.groupBy(interruptions, ({ record }) => `${record.member} ${qualifiedName(record)}`);
+  const storageFaults = occurrences.filter(({ params }) => POOL_USERS in params);
   const lost = new Set(groups.flatMap((each) => (each.state === 'down' && !each.problem ? each.member : [])));
   for (const instance of instances) {
     const { project, name, member, outcome, effect } = instance;
@@ -241,7 +250,11 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
     const key = laneKey(subject);
     const ofMember = byMember.get(member) ?? [];
     const problemsIn = problemsOn.get(member) ?? (() => []);
-    const inherited = inheritedBars(instance, ofMember, nowMs);
+    const storage = effect === 'dependent' ? storageFaults.filter((each) => mayUse(instance, each)) : [];
+    const inherited = [
+      ...inheritedBars(instance, ofMember, nowMs),
+      ...storage.flatMap((each) => barsOf(each, 'degraded')),
+    ];
     const own = lanes.get(key) ?? courseOfProblems(recorded.get(key) ?? [], sources);
     const [restart, ...others] = (interrupted.get(`${member} ${qualifiedName(instance)}`) ?? [])
       .flatMap((each) => courseOfRestart(each, nowMs) ?? [])

@@ -122,6 +122,7 @@ async function reportOf(differs: Partial<Report> = {}): Promise<string> {
     },
     instances: async (member: string) =>
       ok({ part: well.parts.members, value: (RUNNING[member] ?? []).map((name) => instance(name, member)) }),
+    allInstances: async () => ok({ part: well.parts.members, value: [] }),
     transitions: async () => ok({ interruptions: [], members: [] }),
     changes: async (query: Parameters<typeof within>[1]) => within(rangeHistory.changes, query),
     occurrences: async (query: Parameters<typeof within>[1]) => within(rangeHistory.occurrences, query),
@@ -191,7 +192,7 @@ Minor items:
 
 ## Availability
 
-The cluster was available for 100% of the time with a known status: degraded for 0 s, critical for 0 s. The status was unknown for 0 s. There is no data for 3 min (10.00%) of 30 min.
+The database was available for 100% of the time with a known status. The cluster was degraded for 0 s and critical for 0 s. The status was unknown for 0 s. There is no data for 3 min (10.00%) of 30 min.
 
 | Member | Reachable | No data for | Reported online |
 | --- | --- | --- | --- |

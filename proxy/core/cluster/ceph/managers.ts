@@ -1,18 +1,17 @@
 /** Requests the metrics of Ceph's managers. Errors never contain a URL's path, credentials or a response. */
 import type { CephConfig } from '../../config/options/ceph.ts';
-import type { CephReading } from '../../domain/resources/ceph.ts';
 import { isPassingStatus, requestTarget } from '../../outbound/check.ts';
 import { type Result, err, ok } from '../../util/result.ts';
-import { parseCephMetrics } from './metrics.ts';
+import { type CephMetrics, parseCephMetrics } from './metrics.ts';
 
 /** Releases up to 17 include the counters of every daemon, which take about 30 kB for each OSD. */
 const MAX_BYTES = 32 * 2 ** 20;
 
-/** `reading` is null for a standby manager. An error has the cause and the fix. */
+/** Resolves to null for a standby manager. An error has the cause and the fix. */
 export async function readManager(
   manager: CephConfig['managers'][number],
   signal?: AbortSignal,
-): Promise<Result<CephReading | null, string>> {
+): Promise<Result<CephMetrics | null, string>> {
   const response = await requestTarget(manager, {
     maxBytes: MAX_BYTES,
     ...(signal && { stopSignal: signal }),
@@ -25,24 +24,29 @@ export async function readManager(
   if (!isPassingStatus(status))
     return err(`${host} returned HTTP status ${status}; check the URL, and that the prometheus module runs`);
   if (text === null) return err(`${host} sent an incomplete or oversized response; check the URL`);
-  const reading = parseCephMetrics(text);
-  if (reading !== null || text.trim() === '') return ok(reading);
+  const metrics = parseCephMetrics(text);
+  if (metrics !== null || text.trim() === '') return ok(metrics);
   return err(`${host} sent no Ceph health; use the /metrics URL of the manager's prometheus module`);
 }
 
-/** Resolves to the first reading, so that a manager whose host is down causes no delay. */
-export function readCeph(
+/** `manager` also tells apart the managers behind one load balancer. */
+export type ManagerResponse = Pick<CephMetrics, 'reading' | 'count'> & { manager: string };
+
+/** The responses of all managers that call themselves active, or an error if there is none. */
+export type CephRound = { requestedAtMs: number; responses: Result<ManagerResponse[], string> };
+
+/** Waits for every manager, because one that was cut off responds sooner than its successor. */
+export async function readCeph(
   { managers }: CephConfig,
   signal?: AbortSignal,
-): Promise<Result<CephReading, string>> {
-  const { promise, resolve } = Promise.withResolvers<Result<CephReading, string>>();
-  const errors = managers.map(async (manager) => {
-    const result = await readManager(manager, signal);
-    if (result.ok && result.value !== null) resolve(ok(result.value));
-    return result.ok ? [] : [result.error];
-  });
-  void Promise.all(errors).then((all) =>
-    resolve(err(all.flat()[0] ?? 'every listed manager is on standby; add the active one to ceph.urls')),
+): Promise<CephRound['responses']> {
+  const results = await Promise.all(managers.map((manager) => readManager(manager, signal)));
+  const responses = results.flatMap((result, index) =>
+    result.ok && result.value !== null ? { ...result.value, manager: `${index} ${result.value.daemon}` } : [],
   );
-  return promise;
+  if (responses.length > 0) return ok(responses);
+  return (
+    results.find((result) => !result.ok) ??
+    err('every listed manager is on standby; add the active one to ceph.urls')
+  );
 }

@@ -1,7 +1,8 @@
 /** Reads the health of Ceph from the response of a manager's `prometheus` module. */
 import type { CephPool, CephReading } from '../../domain/resources/ceph.ts';
 
-const SAMPLE = /^ceph_(health_\w+|pg_\w+|pool_\w+|osd_(?:up|in|metadata))(?:\{(.*)\})? (\S+)/gm;
+const SAMPLE =
+  /^ceph_(health_\w+|pg_\w+|pool_\w+|osd_(?:up|in|metadata)|mgr_status|prometheus_collect_\w+)(?:\{(.*)\})? (\S+)/gm;
 const LABEL = /(\w+)="((?:[^"\\]|\\.)*)"/g;
 /** Names appear in messages, so anything that is not the name of a health check is dropped. */
 const CHECK_NAME = /^[A-Z][A-Z\d_]{0,63}$/;
@@ -17,8 +18,37 @@ function samplesOf(text: string): Map<string, Sample[]> {
   return Map.groupBy(samples, ({ metric }) => metric);
 }
 
+export type CephMetrics = {
+  reading: CephReading;
+  /** The manager that was the active one, according to the response. */
+  daemon: string;
+  /** The number of collections since it became active. Null for a release without that counter. */
+  count: number | null;
+};
+
+/**
+ * The status is current and leaves out muted checks. The severity of a check is that of its first occurrence. A muted
+ * warning cannot be recognized beside one that is not muted.
+ */
+function checksOf(
+  status: number,
+  failing: readonly { name: string; wasError: boolean }[],
+): CephReading['checks'] {
+  // Older releases export only the status.
+  if (failing.length === 0 && status > 0)
+    return [status > 1 ? { name: 'HEALTH_ERR', level: 'error' } : { name: 'HEALTH_WARN', level: 'warning' }];
+  const isErrorKnown = failing.some(({ wasError }) => wasError);
+  const levelOf = (wasError: boolean): CephReading['checks'][number]['level'] => {
+    if (status > 1) return wasError || !isErrorKnown ? 'error' : 'warning';
+    return status === 0 || wasError ? 'muted' : 'warning';
+  };
+  return failing
+    .map(({ name, wasError }) => ({ name, level: levelOf(wasError) }))
+    .toSorted((a, b) => a.name.localeCompare(b.name));
+}
+
 /** Returns null unless the text is from the active manager. A standby manager sends an empty response. */
-export function parseCephMetrics(text: string): CephReading | null {
+export function parseCephMetrics(text: string): CephMetrics | null {
   const samples = samplesOf(text);
   const all = (metric: string): Sample[] => samples.get(metric) ?? [];
   const valueOf = (metric: string, label: string, key: string | undefined): number =>
@@ -32,6 +62,7 @@ export function parseCephMetrics(text: string): CephReading | null {
     const [total, isStale] = [of('pg_total'), of('pg_stale') > 0];
     return {
       name: labels.get('name') ?? '',
+      isDataPool: labels.get('type') === 'erasure' && labels.get('application') !== 'Object',
       // A stale placement group keeps its last state, which is usually active and clean.
       isStopped: of('pg_active') < total || isStale,
       isDegraded: of('pg_degraded') > 0 || of('pg_undersized') > 0,
@@ -50,18 +81,19 @@ export function parseCephMetrics(text: string): CephReading | null {
     .map(({ labels }) => labels.get('ceph_daemon'))
     .filter((daemon) => valueOf('osd_in', 'ceph_daemon', daemon) !== 0)
     .map((daemon) => ({ host: hosts.get(daemon) ?? '' }));
-  const named = all('health_detail').flatMap(({ labels, value }) => {
+  const failing = all('health_detail').flatMap(({ labels, value }) => {
     const name = labels.get('name') ?? '';
     return value > 0 && CHECK_NAME.test(name)
-      ? { name, isError: labels.get('severity') === 'HEALTH_ERR' }
+      ? { name, wasError: labels.get('severity') === 'HEALTH_ERR' }
       : [];
   });
-  // Older releases export only the status.
-  const unnamed =
-    status > 0 ? [{ name: status > 1 ? 'HEALTH_ERR' : 'HEALTH_WARN', isError: status > 1 }] : [];
+  const count = valueOf('prometheus_collect_duration_seconds_count', 'method', 'get_health');
   return {
-    checks: named.length > 0 ? named.toSorted((a, b) => a.name.localeCompare(b.name)) : unnamed,
-    pools,
-    downOsds,
+    reading: { checks: checksOf(status, failing), pools, downOsds },
+    daemon:
+      all('mgr_status')
+        .find(({ value }) => value === 1)
+        ?.labels.get('ceph_daemon') ?? '',
+    count: Number.isFinite(count) ? count : null,
   };
 }

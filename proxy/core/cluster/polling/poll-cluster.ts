@@ -40,6 +40,7 @@ import { createUsageSensors } from '../sensors/usage.ts';
 import { createSnapshotSensor } from '../sensors/snapshot-overdue.ts';
 import { createInspectionPoll } from '../inspection/inspection-poll.ts';
 import type { CostlyRequests } from '../../lxd/costly-requests.ts';
+import type { CephState } from '../ceph/collections.ts';
 import { readCeph } from '../ceph/managers.ts';
 import { createCephSensor } from '../sensors/ceph-sensor.ts';
 import { createPollSensor } from '../sensors/poll-sensor.ts';
@@ -78,6 +79,7 @@ export type ClusterPollingDeps = {
   details: MemberDetails;
   /** Receives each message from the event WebSocket before it is validated. */
   onFrame(frame: unknown): void;
+  onCeph?: (state: CephState) => void;
   /** Called when new endpoints are discovered, so that they can be persisted. */
   onLearned(endpoints: readonly string[]): void;
   /** Called on every attempt in which a server's certificate does not match the pin. */
@@ -303,6 +305,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     'pool-unreadable': createPoolSensor(details),
     'ceph-health': createCephSensor({
       read: (config) => readCeph(config, signal),
+      onState: (state) => void (signal.aborted || deps.onCeph?.(state)),
       instances: details.instances.list,
       published: deps.published ?? snapshot,
       now,

@@ -8,13 +8,9 @@ import {
   offline,
   threeHealthy,
 } from '../../domain/testing/snapshots.ts';
-import { DEGRADED, cephMetrics } from '../../../testing/ceph-metrics.ts';
-import { err, ok } from '../../util/result.ts';
-import { parseCephMetrics } from '../ceph/metrics.ts';
+import { type CephScene as Scene, DEGRADED, cephResponses } from '../../../testing/ceph-metrics.ts';
 import { createCephSensor } from './ceph-sensor.ts';
 import { TrackedSensor } from './testing/tracked-sensor.ts';
-
-type Scene = Parameters<typeof cephMetrics>[0];
 
 const pools = [{ name: 'remote', driver: 'ceph', remote: true, usedBytes: 1, totalBytes: 9, members: 3 }];
 const ONE_DOWN: Scene = {
@@ -27,26 +23,45 @@ const AT_QUOTA = { pool_quota_bytes: 100 };
 const FULL = { POOL_FULL: 'HEALTH_WARN' } as const;
 const MAINTENANCE = { members: threeHealthy().with(2, evacuated('node-3')) };
 
+/** Its counter starts at `first`. */
+const collecting =
+  (scene: Scene, intervalMs: number, fromMs = 0, first = 1): Manager =>
+  (atMs) => ({
+    ...scene,
+    count: first + Math.floor((atMs - fromMs) / intervalMs),
+  });
+
+/** Null stands for a standby manager. */
+type Manager = (atMs: number) => Scene | null;
+
+/** Includes the problems that have ended. */
+const recorded = ({ snapshot }: TrackedSensor) =>
+  (snapshot.problems ?? []).filter(({ code }) => code === 'ceph-health');
+
 function setUp() {
-  let text = '';
+  let managers: Manager[] = [];
   const sensor: TrackedSensor = new TrackedSensor('ceph-health', () =>
     createCephSensor({
-      async read() {
-        const reading = parseCephMetrics(text);
-        return reading === null ? err('no response') : ok(reading);
-      },
+      read: async () => cephResponses(...managers.map((each) => each(sensor.nowMs))),
+      onState: () => {},
       instances: () => [],
       published: () => sensor.snapshot,
       now: () => sensor.nowMs,
     }),
   );
   sensor.config = { ceph: { managers: [] } };
-  /** A scene of null stands for a standby manager. */
-  const run = (scene: Scene | null, ms = MINUTE, cluster: SnapshotOverrides = {}) => {
-    text = scene === null ? '' : cephMetrics(scene);
+  const runWith = (all: Manager[], ms: number, cluster: SnapshotOverrides = {}) => {
+    managers = all;
     return sensor.run(ms, { pools, ...cluster });
   };
-  return { sensor, run };
+  const run = (scene: Scene | null, ms = MINUTE, cluster: SnapshotOverrides = {}) =>
+    runWith([scene === null ? () => null : collecting(scene, 15 * SECOND)], ms, cluster);
+  /** Returns a manager that keeps serving what it has collected by now. */
+  const frozen = (manager: Manager): Manager => {
+    const last = manager(sensor.nowMs - 10 * SECOND);
+    return () => last;
+  };
+  return { sensor, run, runWith, frozen };
 }
 
 it.each<[string, Scene, string, string]>([
@@ -63,6 +78,32 @@ it.each<[string, Scene, string, string]>([
   ['lost redundancy', ONE_DOWN, 'degraded', 'degraded'],
   ['a monitor that is down', { checks: { MON_DOWN: 'HEALTH_WARN' } }, 'degraded', 'degraded'],
   ['damaged data', { checks: { PG_DAMAGED: 'HEALTH_ERR' } }, 'degraded', 'error'],
+  [
+    'an error that began as a warning',
+    { checks: { PG_DAMAGED: 'HEALTH_WARN' }, status: 2 },
+    'degraded',
+    'error',
+  ],
+  ['a muted error', { checks: { PG_DAMAGED: 'HEALTH_ERR' }, status: 1 }, 'notice', 'warning'],
+  ['a muted monitor', { checks: { MON_DOWN: 'HEALTH_WARN' }, status: 0 }, 'notice', 'warning'],
+  [
+    'muted redundancy',
+    { ...ONE_DOWN, checks: { PG_DEGRADED: 'HEALTH_WARN' }, status: 0 },
+    'notice',
+    'warning',
+  ],
+  [
+    'a full pool in use, although muted',
+    { checks: FULL, pools: { remote: AT_QUOTA }, status: 0 },
+    'critical',
+    'full',
+  ],
+  [
+    'a full data pool',
+    { checks: FULL, pools: { remote: {}, data: AT_QUOTA }, erasure: ['data'] },
+    'critical',
+    'full',
+  ],
   ['noout', { checks: { OSDMAP_FLAGS: 'HEALTH_WARN' } }, 'notice', 'warning'],
 ])('reports %s', async (_title, scene, level, condition) => {
   expect(await setUp().run(scene)).toMatchObject([{ level, params: { condition } }]);
@@ -79,7 +120,7 @@ it('keeps a fault open until a manager reports its end', async () => {
   const { run, sensor } = setUp();
   await run(ONE_DOWN);
   sensor.restart();
-  expect(await run(null)).toMatchObject([{ state: 'unobserved' }]);
+  expect(await run(null, 2 * MINUTE)).toMatchObject([{ state: 'unobserved' }]);
   expect(await run(null, 2 * MINUTE)).toMatchObject([{ state: 'unobserved' }, { params: { id: 'unread' } }]);
   expect(await run({})).toEqual([]);
 });
@@ -108,4 +149,90 @@ it("makes lost redundancy a consequence of a member's outage, but not stopped I/
   expect(consequences).toMatchObject([{ level: 'degraded', causedBy: 'member-down/node-3' }]);
   expect(consequences.filter(isFault)).toEqual([]);
   expect((await run(ALL_DOWN, MINUTE, outage)).filter(isFault)).toMatchObject([{ level: 'critical' }]);
+});
+
+it('reports values that stand still, even during maintenance, until they change', async () => {
+  const { runWith, frozen } = setUp();
+  const manager = collecting({}, 15 * SECOND);
+  await runWith([manager], MINUTE);
+  const blocked = frozen(manager);
+  expect(await runWith([blocked], 100 * SECOND, MAINTENANCE)).toEqual([]);
+  expect(await runWith([blocked], MINUTE, MAINTENANCE)).toMatchObject([
+    { level: 'degraded', params: { isStale: true } },
+  ]);
+  expect(await runWith([manager], 40 * SECOND)).toEqual([]);
+});
+
+it('does not take old values for a recovery after a restart', async () => {
+  const { runWith, frozen, sensor } = setUp();
+  const blocked = frozen(collecting({}, 15 * SECOND));
+  expect(await runWith([blocked], 4 * MINUTE)).toHaveLength(1);
+  sensor.restart();
+  expect(await runWith([blocked], MINUTE)).toMatchObject([{ state: 'present', params: { isStale: true } }]);
+});
+
+it('allows for a long interval once it has measured it', async () => {
+  const { runWith, sensor } = setUp();
+  const slow = collecting({}, 5 * MINUTE);
+  await runWith([slow], 25 * MINUTE);
+  await runWith([slow], 9 * MINUTE);
+  expect(recorded(sensor)).toEqual([]);
+});
+
+it.each<[string, Scene, Scene, string[]]>([
+  ['a fault', {}, ALL_DOWN, ['stopped']],
+  ['a recovery', ALL_DOWN, {}, []],
+])(
+  'believes the successor of a manager that was cut off about %s',
+  async (_title, old, current, conditions) => {
+    const { runWith, frozen, sensor } = setUp();
+    const first = collecting(old, 15 * SECOND);
+    await runWith([first, () => null], MINUTE);
+    const open = await runWith([frozen(first), collecting(current, 15 * SECOND, sensor.nowMs)], 5 * MINUTE);
+    expect(open.map(({ params }) => params.condition)).toEqual(conditions);
+    expect(recorded(sensor)).toMatchObject([{ params: { id: 'stopped' } }]);
+  },
+);
+
+it('takes the worst of managers without a counter', async () => {
+  expect(await setUp().runWith([() => ({}), () => ALL_DOWN], MINUTE)).toMatchObject([{ level: 'critical' }]);
+});
+
+it('reports nothing for a failover with an interval of a minute', async () => {
+  const { runWith, sensor } = setUp();
+  await runWith([collecting({}, MINUTE), () => null], 5 * MINUTE);
+  await runWith([() => null], 40 * SECOND);
+  const startMs = sensor.nowMs;
+  await runWith(
+    [() => null, collecting({ pools: { remote: { pg_active: 0 } } }, MINUTE, startMs)],
+    50 * SECOND,
+  );
+  await runWith([() => null, collecting({}, MINUTE, startMs)], 3 * MINUTE);
+  expect(recorded(sensor)).toEqual([]);
+});
+
+it('gives stopped I/O its own start and end within a loss of redundancy', async () => {
+  const { run, sensor } = setUp();
+  await run(ONE_DOWN, 5 * MINUTE);
+  const stoppedAtMs = sensor.nowMs;
+  await run({ ...ONE_DOWN, pools: { remote: { ...DEGRADED, pg_active: 0 } } });
+  await run(ONE_DOWN);
+  const [degraded, stopped] = recorded(sensor);
+  expect(degraded).toMatchObject({ level: 'degraded', state: 'present' });
+  expect(degraded?.since.atMs).toBeLessThan(stoppedAtMs);
+  expect(stopped).toMatchObject({ level: 'critical', end: { outcome: 'recovered' } });
+  expect(stopped?.since.atMs).toBeGreaterThan(stoppedAtMs);
+});
+
+it('continues stopped I/O that version 1.2.0 recorded as the general fault', async () => {
+  const { run, sensor } = setUp();
+  const problems = (await run(ALL_DOWN)).map((each) => ({
+    ...each,
+    key: 'ceph-health/fault',
+    params: { ...each.params, id: 'fault' },
+  }));
+  sensor.snapshot = { ...sensor.snapshot, problems };
+  sensor.restart();
+  await run(ALL_DOWN);
+  expect(recorded(sensor)).toMatchObject([{ key: 'ceph-health/fault', state: 'present', level: 'critical' }]);
 });

@@ -6,64 +6,66 @@ import { CLUSTER } from '../../domain/problems/kind.ts';
 import { isOpenProblem } from '../../domain/problems/record.ts';
 import { RECOVERED } from '../../domain/problems/recovery.ts';
 import type { SensorReading, Symptom } from '../../domain/problems/sensor-reading.ts';
-import { type CephReading, cephFaultOf, poolsAffectedBy } from '../../domain/resources/ceph.ts';
+import { type CephFault, cephFaultsOf, isBlocking, poolsAffectedBy } from '../../domain/resources/ceph.ts';
 import { poolUserParams } from '../../domain/resources/pool-users.ts';
-import { MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
-import type { Result } from '../../util/result.ts';
 import type { Instance } from '../../wire/instance.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import {
+  CEPH_INTERVAL_MS,
+  type CephState,
+  type Collection,
+  isOverdue,
+  nextCephState,
+} from '../ceph/collections.ts';
+import type { CephRound } from '../ceph/managers.ts';
 import type { Sensor } from './sensor.ts';
-import { type Streak, extendStreak, hasLasted } from './streak.ts';
-
-/** A manager collects its metrics this often by default. */
-export const CEPH_INTERVAL_MS = 15 * SECOND_MS;
-/** Placement groups are inactive for a few seconds whenever an OSD leaves or joins, so one reading is no fault. */
-const CONFIRM_MS = CEPH_INTERVAL_MS;
-/** A standby manager takes over after 30 s, and then starts its modules. */
-const UNREAD_MS = 2 * MINUTE_MS;
-const MAX_GAP_MS = 5 * MINUTE_MS;
 
 const NOT_CONFIGURED: SensorReading = { symptoms: [], recovery: () => ({ outcome: 'unmonitored' }) };
+const STALE = { error: 'the values have stopped changing', isStale: true };
 
 type CephSensorDeps = {
-  read(config: CephConfig): Promise<Result<CephReading, string>>;
+  read(config: CephConfig): Promise<CephRound['responses']>;
+  /** Receives the state after each request. */
+  onState(state: CephState): void;
   instances(): readonly Instance[] | null;
   /** Returns the last published snapshot, which has the problems. */
   published(): ClusterSnapshot;
   now(): number;
 };
 
-const isCritical = (condition: string | undefined): boolean =>
-  condition === 'stopped' || condition === 'full';
-
 const isHostOf = (host: string, member: string): boolean => host.split('.')[0] === member.split('.')[0];
 
-export function createCephSensor({ read, instances, published, now }: CephSensorDeps): Sensor {
+/** Keeps an open problem as it is. */
+const unchanged = (problem: ProblemRecord): Symptom => ({
+  ...problem,
+  isPlanned: problem.planned === true,
+  isConfirmed: false,
+});
+
+/** Blocked I/O is a problem of its own, so that it has its own start and end. Version 1.2.0 recorded it as `fault`. */
+const idOf = (fault: CephFault, open: readonly ProblemRecord[]): string =>
+  isBlocking(fault)
+    ? (open.find(({ params }) => params.condition === fault.condition)?.params.id ?? fault.condition)
+    : 'fault';
+
+export function createCephSensor({ read, onState, instances, published, now }: CephSensorDeps): Sensor {
   let request = { atMs: -Infinity, isRunning: false };
-  /** Null until the first result, and while Rollcall's own network may be at fault. */
-  let latest: Result<CephReading, string> | null = null;
-  const streaks: Partial<Record<'unread' | 'fault' | 'critical', Streak>> = {};
+  let state: CephState | null = null;
   /** When each member was last in maintenance. Null until the first snapshot. */
   let maintainedAtMs: Map<string, number> | null = null;
 
   const readIfDue = async (config: CephConfig): Promise<void> => {
     if (request.isRunning || Math.abs(now() - request.atMs) < CEPH_INTERVAL_MS) return;
     request = { atMs: now(), isRunning: true };
-    const result = await read(config);
+    const responses = await read(config);
     request.isRunning = false;
-    latest = result.ok || published().parts.members.status === 'ok' ? result : null;
-    const extend = (name: keyof typeof streaks, isBad: boolean): void => {
-      streaks[name] = extendStreak(streaks[name], isBad, request.atMs, MAX_GAP_MS);
-    };
-    extend('unread', latest?.ok === false);
-    if (!result.ok) return;
-    const fault = cephFaultOf(result.value, published(), config.pools);
-    extend('fault', fault !== null);
-    extend('critical', isCritical(fault?.condition));
+    state = nextCephState(state, { requestedAtMs: request.atMs, responses });
+    // The time in which Rollcall's own network may be at fault does not count against the managers.
+    if (!responses.ok && published().parts.members.status !== 'ok')
+      state = { ...state, progressAtMs: request.atMs };
+    onState(state);
   };
-
-  const lasts = (name: keyof typeof streaks, ms: number): boolean =>
-    streaks[name]?.isBad === true && hasLasted(streaks[name], ms);
 
   return (snapshot, { ceph: config, maintenanceWaitMs = DEFAULT_MAINTENANCE_WAIT_MS }) => {
     if (config === undefined) return NOT_CONFIGURED;
@@ -80,65 +82,75 @@ export function createCephSensor({ read, instances, published, now }: CephSensor
       times.set(server_name, now());
     const isExcused = (member: string): boolean =>
       now() - (times.get(member) ?? -Infinity) < maintenanceWaitMs;
-    const isInMaintenance = names.some(isExcused);
-    /** An OSD that is down on a member in service is not an effect of another member's maintenance. */
-    const isDownElsewhere = ({ downOsds }: CephReading): boolean =>
-      downOsds.some(({ host }) => names.some((name) => isHostOf(host, name) && !isExcused(name)));
 
     const symptomOf = (
-      id: 'fault' | 'unread',
-      params: Symptom['params'],
+      params: ProblemRecord['params'],
       isExpected: boolean,
-      isConfirmed: boolean,
+      sinceMs: number | null,
     ): Symptom => {
-      const own = open.find((each) => each.params.id === id);
+      const own = open.find((each) => each.params.id === params.id);
       // Maintenance does not excuse an earlier fault.
-      const isPlanned = isInMaintenance && isExpected && (own === undefined || own.level === 'notice');
+      const isPlanned = isExpected && names.some(isExcused) && (own === undefined || own.level === 'notice');
       return {
         subject: CLUSTER,
         level: isPlanned ? 'notice' : 'degraded',
         isPlanned,
-        params: { id, ...params },
+        params,
         // The time that maintenance excused does not belong to the fault.
-        since: own ? undefined : { atMs: streaks[id]?.fromMs ?? now(), witnessed: false },
-        isConfirmed,
+        since: own || sinceMs === null ? undefined : { atMs: sinceMs, witnessed: false },
+        isConfirmed: sinceMs !== null,
       };
     };
 
-    const assess = (reading: CephReading): Symptom[] => {
-      const fault = cephFaultOf(reading, snapshot, config.pools);
+    const assess = ({ reading }: Collection, previous: Collection | undefined): Symptom[] => {
+      const faults = cephFaultsOf(reading, snapshot, config.pools);
       const checks = reading.checks.map(({ name }) => name);
-      if (fault === null) {
+      if (faults.length === 0) {
         const params = { id: 'warnings', condition: 'warning', checks };
         return checks.length === 0 ? [] : [{ subject: CLUSTER, level: 'notice', params, isConfirmed: true }];
       }
-      const isConfirmed = lasts('fault', CONFIRM_MS);
-      const wasCritical = open.some(({ level }) => level === 'critical');
-      if (isCritical(fault.condition) && (wasCritical || lasts('critical', CONFIRM_MS))) {
-        const users = poolUserParams(instances(), poolsAffectedBy(fault, snapshot));
-        return [{ ...symptomOf('fault', { ...fault, checks, ...users }, false, true), level: 'critical' }];
-      }
-      // Until stopped I/O is confirmed, an open problem stays as it is.
-      if (isCritical(fault.condition))
-        return open
-          .filter(({ params }) => params.id === 'fault')
-          .map((each) => ({ ...each, isPlanned: each.planned === true, isConfirmed: false }));
-      const isExpected = fault.condition === 'degraded' && !isDownElsewhere(reading);
-      return [symptomOf('fault', { ...fault, checks }, isExpected, isConfirmed)];
+      const earlier = previous ? cephFaultsOf(previous.reading, snapshot, config.pools) : [];
+      // An OSD that is down on a member in service is not an effect of another member's maintenance.
+      const isDownElsewhere = reading.downOsds.some(({ host }) =>
+        names.some((name) => isHostOf(host, name) && !isExcused(name)),
+      );
+      return [...Map.groupBy(faults, (fault) => idOf(fault, open))].flatMap(([id, [fault]]) => {
+        if (fault === undefined) return [];
+        // Placement groups are inactive for a few seconds whenever an OSD leaves or joins.
+        const isConfirmed = previous !== undefined && earlier.some((each) => idOf(each, open) === id);
+        const sinceMs = isConfirmed ? previous.requestedAtMs : null;
+        const params = { id, ...fault, checks };
+        if (!isBlocking(fault))
+          return symptomOf(params, fault.condition === 'degraded' && !isDownElsewhere, sinceMs);
+        const users = poolUserParams(instances(), poolsAffectedBy(fault.pools, snapshot));
+        return { ...symptomOf({ ...params, ...users }, false, sinceMs), level: 'critical' };
+      });
     };
 
-    const current = latest;
-    if (current === null) return { symptoms: [], recovery: () => 'unobserved' };
-    if (current.ok)
+    const latest = state?.status.is === 'read' ? state.collections.at(-1) : undefined;
+    if (latest !== undefined)
       return {
-        symptoms: assess(current.value),
-        // The fault lists the warnings too.
+        symptoms: assess(latest, state?.collections.at(-2)),
+        // A fault lists the warnings too.
         recovery: ({ params }) =>
-          params.id === 'warnings' && current.value.checks.length > 0 ? { outcome: 'superseded' } : RECOVERED,
+          params.id === 'warnings' && latest.reading.checks.length > 0
+            ? { outcome: 'superseded' }
+            : RECOVERED,
       };
-    const params = { condition: 'unread', error: current.error };
+    if (state === null || !isOverdue(state))
+      return {
+        symptoms: open.filter(({ params }) => params.id === 'unread').map(unchanged),
+        recovery: () => 'unobserved',
+      };
+    const { status, progressAtMs } = state;
+    // Maintenance stops a manager, but does not block one.
+    const params = {
+      id: 'unread',
+      condition: 'unread',
+      ...(status.is === 'failed' ? { error: status.error } : STALE),
+    };
     return {
-      symptoms: [symptomOf('unread', params, true, lasts('unread', UNREAD_MS))],
+      symptoms: [symptomOf(params, status.is === 'failed', progressAtMs)],
       recovery: () => 'unobserved',
     };
   };

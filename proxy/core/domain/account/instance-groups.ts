@@ -163,7 +163,11 @@ export function groupsOfHistory(
   return [...groups.values()].flatMap((group): InstanceGroup[] => {
     const [first] = group;
     const state = first ? stateOf(first) : null;
-    const cause = problems.find(({ subject }) => subject.member === first?.member);
+    // A problem that lists the users of its pool has a group already.
+    const cause = problems.find(
+      ({ subject, code }) =>
+        subject.member === first?.member && (state !== 'dependent' || code === `${subject.kind}-unavailable`),
+    );
     if (state === null || cause === undefined) return [];
     const { member } = cause.subject;
     if (recorded.has(member) && state !== 'removed' && state !== 'dependent') return [];

@@ -1,27 +1,53 @@
 /** Decides what a reading of Ceph means for the cluster that uses it. */
+import * as z from 'zod/mini';
 import type { ClusterSnapshot, PoolTotal } from '../../wire/snapshot.ts';
 
-export type CephPool = {
-  name: string;
+const CephPool = z.object({
+  name: z.string(),
+  /** It is erasure-coded and not known to serve object storage, so it can hold the data of another pool. */
+  isDataPool: z.boolean(),
   /** Some of its placement groups serve no I/O. */
-  isStopped: boolean;
+  isStopped: z.boolean(),
   /** Some of its data has fewer copies than configured. */
-  isDegraded: boolean;
-  isClean: boolean;
+  isDegraded: z.boolean(),
+  isClean: z.boolean(),
   /** It has reached a quota, or has no space left. */
-  isAtLimit: boolean;
-};
+  isAtLimit: z.boolean(),
+});
+export type CephPool = z.infer<typeof CephPool>;
 
-export type CephReading = {
+export const CephReading = z.object({
   /** The health checks that fail, by Ceph's names, such as `OSD_DOWN`. */
-  checks: { name: string; isError: boolean }[];
-  pools: CephPool[];
+  checks: z.array(z.object({ name: z.string(), level: z.enum(['muted', 'warning', 'error']) })),
+  pools: z.array(CephPool),
   /** The OSDs that are down and still hold data. */
-  downOsds: { host: string }[];
-};
+  downOsds: z.array(z.object({ host: z.string() })),
+});
+export type CephReading = z.infer<typeof CephReading>;
+
+/** The counts are in the order of their seriousness. */
+const troublesOf = ({ pools, checks, downOsds }: CephReading): number[] => [
+  pools.filter(({ isStopped }) => isStopped).length,
+  pools.filter(({ isAtLimit }) => isAtLimit).length,
+  checks.filter(({ level }) => level === 'error').length,
+  pools.filter(({ isDegraded }) => isDegraded).length,
+  downOsds.length,
+  pools.filter(({ isClean }) => !isClean).length,
+  checks.length,
+];
+
+/** Chooses among managers that disagree. */
+export const worstOf = <T extends { reading: CephReading }>(candidates: readonly T[]): T | undefined =>
+  candidates.toSorted((a, b) => {
+    const others = troublesOf(a.reading);
+    return troublesOf(b.reading).reduce((order, count, index) => order || count - (others[index] ?? 0), 0);
+  })[0];
 
 /** `pools` are Ceph's names of the pools that are affected. */
 export type CephFault = { condition: 'stopped' | 'full' | 'error' | 'degraded'; pools: string[] };
+
+export const isBlocking = ({ condition }: CephFault): boolean =>
+  condition === 'stopped' || condition === 'full';
 
 type Pools = { pools: readonly Pick<PoolTotal, 'name' | 'driver'>[] };
 
@@ -34,7 +60,7 @@ const isBehind = (name: string, pool: string): boolean => name === pool || name 
 
 /**
  * Only an administrator can read which Ceph pool is behind a storage pool. Unless the names match, every pool may be
- * in use, except that of the managers.
+ * in use, except that of the managers. The name of a data pool never has to match.
  */
 function usedPools(
   { pools }: CephReading,
@@ -43,7 +69,8 @@ function usedPools(
 ): CephPool[] {
   const own = poolsOnCeph(snapshot);
   const named = pools.filter(
-    (each) => configured?.includes(each.name) ?? own.some((pool) => isBehind(each.name, pool)),
+    (each) =>
+      configured?.includes(each.name) ?? (each.isDataPool || own.some((pool) => isBehind(each.name, pool))),
   );
   const isComplete = configured
     ? named.length === new Set(configured).size
@@ -52,7 +79,7 @@ function usedPools(
 }
 
 /** Returns the storage pools that these Ceph pools can be behind. */
-export function poolsAffectedBy({ pools }: CephFault, snapshot: Pools): string[] {
+export function poolsAffectedBy(pools: readonly string[], snapshot: Pools): string[] {
   const own = poolsOnCeph(snapshot);
   const matches = pools.map((name) => own.filter((pool) => isBehind(name, pool)));
   return matches.some((each) => each.length === 0) ? own : matches.flat();
@@ -61,32 +88,32 @@ export function poolsAffectedBy({ pools }: CephFault, snapshot: Pools): string[]
 /** These checks follow from a full pool, which is a fault only if the cluster uses it. */
 const FULL_CHECKS: ReadonlySet<string> = new Set(['POOL_FULL', 'OSD_FULL']);
 
-/** Returns the most serious fault. The status alone cannot tell: it is HEALTH_WARN even if every OSD is down. */
-export function cephFaultOf(
+/**
+ * Returns the faults, most serious first. The status alone cannot tell: it is HEALTH_WARN even if every OSD is down.
+ * Muting a check does not hide a pool whose own figures show that I/O is blocked.
+ */
+export function cephFaultsOf(
   reading: CephReading,
   snapshot: Pools,
   configured?: readonly string[],
-): CephFault | null {
+): CephFault[] {
+  const { checks, pools } = reading;
   const used = usedPools(reading, snapshot, configured);
-  const fails = (check: string): boolean => reading.checks.some(({ name }) => name === check);
-  const namesWhere = (test: (pool: CephPool) => boolean): string[] =>
-    used.filter(test).map(({ name }) => name);
-  const isFull = [...FULL_CHECKS].some(fails);
-  const isFullPoolKnown = reading.pools.some(({ isAtLimit }) => isAtLimit);
-  const faults: CephFault[] = [
-    { condition: 'stopped', pools: namesWhere(({ isStopped }) => isStopped) },
-    { condition: 'full', pools: namesWhere(({ isAtLimit }) => isFull && (isAtLimit || !isFullPoolKnown)) },
-    { condition: 'degraded', pools: namesWhere(({ isDegraded }) => isDegraded) },
+  const levelOf = (check: string) => checks.find(({ name }) => name === check)?.level;
+  const inPools = (condition: CephFault['condition'], test: (pool: CephPool) => boolean): CephFault[] =>
+    used.some(test) ? [{ condition, pools: used.filter(test).map(({ name }) => name) }] : [];
+  const full = checks.filter(({ name }) => FULL_CHECKS.has(name));
+  const isUnnamedPoolFull =
+    full.some(({ level }) => level !== 'muted') && !pools.some(({ isAtLimit }) => isAtLimit);
+  const hasError = checks.some(({ name, level }) => level === 'error' && !FULL_CHECKS.has(name));
+  const isMonitorDown = (levelOf('MON_DOWN') ?? 'muted') !== 'muted';
+  return [
+    ...inPools('stopped', ({ isStopped }) => isStopped),
+    ...inPools('full', ({ isAtLimit }) => (isAtLimit && full.length > 0) || isUnnamedPoolFull),
+    ...(hasError ? [{ condition: 'error' as const, pools: [] }] : []),
+    ...inPools('degraded', ({ isDegraded }) => isDegraded && levelOf('PG_DEGRADED') !== 'muted'),
+    ...(isMonitorDown ? [{ condition: 'degraded' as const, pools: [] }] : []),
   ];
-  const [stopped, full, degraded] = faults.map((each) => (each.pools.length > 0 ? each : null));
-  const hasError = reading.checks.some(({ name, isError }) => isError && !FULL_CHECKS.has(name));
-  return (
-    stopped ??
-    full ??
-    (hasError ? { condition: 'error', pools: [] } : null) ??
-    degraded ??
-    (fails('MON_DOWN') ? { condition: 'degraded', pools: [] } : null)
-  );
 }
 
 /** Returns null unless the cluster has a pool on Ceph whose health nothing monitors. */

@@ -10,15 +10,17 @@ type WithParams = Pick<ProblemRecord, 'params'>;
 export const POOL_USERS = 'users';
 const MAX_NAMES = 10;
 
-/** A stopped instance loses nothing. `instances` is null if Rollcall cannot see them. */
+/** A stopped instance loses nothing. */
+export const usesPool = ({ status, pools: own = [] }: Instance, pools: readonly string[]): boolean =>
+  status !== 'Stopped' && own.some((name) => pools.includes(name));
+
+/** `instances` is null if Rollcall cannot see them. */
 export function poolUserParams(
   instances: readonly Instance[] | null,
   pools: readonly string[],
 ): ProblemRecord['params'] {
   if (instances === null) return {};
-  const users = instances.filter(
-    ({ status, pools: own = [] }) => status !== 'Stopped' && own.some((name) => pools.includes(name)),
-  );
+  const users = instances.filter((each) => usesPool(each, pools));
   return {
     ...listParams(POOL_USERS, users.map(qualifiedName)),
     projects: [...new Set(users.map(({ project }) => project))].toSorted(),

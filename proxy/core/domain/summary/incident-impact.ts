@@ -25,7 +25,7 @@ const LABELS: Readonly<Record<NonNullable<AffectedInstance['effect' | 'outcome']
   stopped: 'shut down',
   healed: 'restarted elsewhere',
   restarted: 'restarted',
-  dependent: 'without a pool or network',
+  dependent: 'on a failed pool or network',
   unknown: 'in an unknown state',
   degraded: 'degraded',
   'probably-running': 'probably running',

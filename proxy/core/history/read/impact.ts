@@ -3,6 +3,7 @@ import { instanceKey } from '../../domain/instances/instance-events.ts';
 import { DETECTION_MS } from '../../domain/members/reboot.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import type { HistoryReader } from '../history.ts';
+import { type PoolPast, readPoolUsers } from './pool-users.ts';
 import { unwrap } from './store-reads.ts';
 import { type Downtime, type MemberImpact, type Period, type Transitions, impactOf } from './transitions.ts';
 import { readUnrecordedImpact } from '../compat/unrecorded-impact.ts';
@@ -103,10 +104,11 @@ export const distinctInstances = (affected: readonly AffectedInstance[]): Affect
     (same) => same.find(({ effect }) => effect !== 'degraded') ?? same.slice(0, 1),
   );
 
-/** Returns the instances that had a problem of their own, or that use an unavailable pool or network. */
+/** Returns the instances that had a problem of their own, or that use a pool or network that failed. */
 export async function readProblemImpact(
-  past: Past,
+  past: Past & PoolPast,
   problems: readonly ProblemRecord[],
+  nowMs: number,
 ): Promise<AffectedInstance[]> {
   const affected: AffectedInstance[] = [];
   for (const problem of new Map(problems.map((each) => [each.key, each])).values()) {
@@ -122,5 +124,5 @@ export async function readProblemImpact(
         affected.push({ project: each.project, name: each.name, member, effect: 'dependent' });
     }
   }
-  return affected;
+  return [...affected, ...(await readPoolUsers(past, problems, nowMs))];
 }

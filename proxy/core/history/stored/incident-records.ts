@@ -71,6 +71,8 @@ export type PastIncident = z.infer<typeof PastIncident>;
  * and delete it with its incident.
  */
 export const StoredImpact = z.object({
+  /** That of the rules which derived it. */
+  version: z._default(z.number(), 1),
   incident: text,
   endedAtMs: z.number(),
   members: z.array(text),

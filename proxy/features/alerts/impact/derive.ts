@@ -53,7 +53,7 @@ async function readImpact({ id, cluster }: IncidentSummary, deps: Deps): Promise
   const subjects = [...incident.problems.map(({ subject }) => subject), ...outages];
   const instances = distinctInstances([
     ...outages.flatMap((each) => each.instances),
-    ...(await readProblemImpact(history, problems)),
+    ...(await readProblemImpact(history, problems, nowMs)),
   ]);
   const members = [...new Set(subjects.flatMap(({ member }) => member ?? []))];
   const account = episode ? accountOfEpisode(episode, records, instances) : null;

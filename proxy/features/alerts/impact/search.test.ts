@@ -9,7 +9,7 @@ import { valueOf } from '../../../core/history/testing/store-suite.ts';
 import { makeApp } from '../../../testing/app.ts';
 import { readReleased } from '../../../testing/released.ts';
 import { batch } from '../../../core/history/testing/batches.ts';
-import { IMPACT_KIND } from '../../../core/history/stored/incident-records.ts';
+import { IMPACT_KIND, StoredImpact } from '../../../core/history/stored/incident-records.ts';
 import { systemClock } from '../../../core/util/clock.ts';
 
 const CLUSTER = { key: 'lxd', name: 'lxd', demo: false, rollCallIntervalMs: 2000, probeIntervalMs: 2000 };
@@ -102,6 +102,20 @@ it('replaces a stored impact that is unreadable', async () => {
   valueOf(await store.putRecords([{ kind: IMPACT_KIND, id, atMs: endMs, untilMs: null, body: {} }], endMs));
   expect((await app.inject(SEARCH)).json()).toMatchObject({ items: [{ id }] });
   expect((await stored()).find((each) => each.id === id)?.body).toMatchObject({ incident: id });
+});
+
+it('derives an impact again that an older version has stored', async () => {
+  const { app, recordLater, stored, store, endMs } = await start();
+  await recordLater();
+  await app.inject(SEARCH);
+  const current = await stored();
+  const older = current.map((each) => ({
+    ...each,
+    body: { ...StoredImpact.parse(each.body), version: undefined, instances: {} },
+  }));
+  valueOf(await store.putRecords(older, endMs));
+  expect((await app.inject(SEARCH)).json()).toMatchObject({ items: [{ id: 'fb61048a741b41a7' }] });
+  expect(await stored()).toEqual(current);
 });
 
 it('stores the impacts of older incidents without a search', async () => {

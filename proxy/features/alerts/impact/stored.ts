@@ -20,6 +20,9 @@ type Deps = {
   now(): number;
 };
 
+/** Increase this whenever a change gives a past incident another impact. Stored ones are then derived again. */
+const IMPACT_VERSION = 2;
+
 const recordOf = (body: StoredImpact): StoredRecord => ({
   kind: IMPACT_KIND,
   id: body.incident,
@@ -37,14 +40,17 @@ export function createImpactReader({ store, derive, parse, now }: Deps): ImpactR
       for (const incident of incidents) {
         stopIfAborted(signal);
         const { id, endedAtMs } = incident;
-        const known = stored.get(id);
         // Another proxy can have continued the incident during an outage of the database.
-        if (known?.endedAtMs === endedAtMs) {
+        const known = stored.get(id)?.endedAtMs === endedAtMs ? stored.get(id) : undefined;
+        if (known !== undefined && known.version >= IMPACT_VERSION) {
           yield [incident, known];
           continue;
         }
-        const { impact, isFinal } = await unwrap(derive(incident));
-        if (isFinal && endedAtMs !== null) added.push({ ...impact, incident: id, endedAtMs });
+        const derived = await unwrap(derive(incident));
+        // An older impact is better than none, if the history no longer has the incident.
+        const impact = derived.account === null ? (known ?? derived.impact) : derived.impact;
+        if (derived.isFinal && endedAtMs !== null)
+          added.push({ ...impact, version: IMPACT_VERSION, incident: id, endedAtMs });
         yield [incident, impact];
       }
     } finally {

@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
-import { parseCephMetrics } from '../../../core/cluster/ceph/metrics.ts';
+import { initialCephState, nextCephState } from '../../../core/cluster/ceph/collections.ts';
 import { NOW_MS, SECOND, online } from '../../../core/domain/testing/snapshots.ts';
-import { DEGRADED, cephMetrics } from '../../../testing/ceph-metrics.ts';
-import { err, ok } from '../../../core/util/result.ts';
+import { type CephScene, DEGRADED, cephResponses } from '../../../testing/ceph-metrics.ts';
 import type { Member } from '../../../core/wire/snapshot.ts';
 import { judgeCeph } from './ceph-gate.ts';
 
@@ -32,19 +31,53 @@ function returned(agoMs: number): Member {
   return { ...online('node-1'), disruption };
 }
 
-it.each<[string, Parameters<typeof cephMetrics>[0] | null, number, string]>([
-  ['passes with clean placement groups and noout', { checks: { OSDMAP_FLAGS: 'HEALTH_WARN' } }, 30, 'passed'],
-  ['distrusts a reading that can be from before the return', {}, 29, 'unknown'],
-  ["waits for the recovery of another client's pool", { pools: { remote: {}, s3: DEGRADED } }, 60, 'failed'],
-  ['distrusts stale placement groups', { pools: { remote: { pg_stale: 1 } } }, 60, 'failed'],
-  ['waits for an OSD', { down: ['node-1'] }, 60, 'failed'],
-  ['waits for a manager', null, 60, 'unknown'],
-])('%s', (_title, scene, agoS, state) => {
-  const reading = parseCephMetrics(scene === null ? '' : cephMetrics(scene));
-  const gate = judgeCeph(
-    reading === null ? err('no response') : ok(reading),
-    [returned(agoS * SECOND)],
-    NOW_MS,
-  );
-  expect([gate.state, gate.canRecover ?? false]).toEqual([state, state !== 'passed']);
+/** Each entry is a request: its time in seconds before now, and the manager's counter. */
+function judge(scene: CephScene | null, requests: [number, number | null][], returnedAgoS = Infinity) {
+  let state = initialCephState(NOW_MS - 100 * SECOND);
+  for (const [agoS, count] of requests) {
+    const responses = cephResponses(scene && { ...scene, count });
+    state = nextCephState(state, { requestedAtMs: NOW_MS - agoS * SECOND, responses });
+  }
+  const gate = judgeCeph(state, [returned(returnedAgoS * SECOND)]);
+  expect(gate.canRecover ?? false).toBe(gate.state !== 'passed');
+  return gate.state;
+}
+
+const RISING: [number, number][] = [
+  [45, 7],
+  [30, 8],
+  [15, 9],
+  [0, 10],
+];
+
+it.each<[string, CephScene | null, string]>([
+  ['passes with clean placement groups and noout', { checks: { OSDMAP_FLAGS: 'HEALTH_WARN' } }, 'passed'],
+  ["waits for the recovery of another client's pool", { pools: { remote: {}, s3: DEGRADED } }, 'failed'],
+  ['distrusts stale placement groups', { pools: { remote: { pg_stale: 1 } } }, 'failed'],
+  ['waits for an OSD', { down: ['node-1'] }, 'failed'],
+  ['waits for a manager', null, 'unknown'],
+])('%s', (_title, scene, state) => {
+  expect(judge(scene, RISING)).toBe(state);
+});
+
+it('needs a collection that began after the member returned', () => {
+  expect([judge({}, RISING, 29), judge({}, RISING, 30)]).toEqual(['unknown', 'passed']);
+});
+
+it('waits for as long as a slow manager needs', () => {
+  const slow = [90, 75, 60, 45, 30, 15, 0].map((agoS): [number, number] => [agoS, agoS > 30 ? 7 : 8]);
+  expect(judge({}, slow, 100)).toBe('unknown');
+});
+
+it('distrusts a response whose age is unknown', () => {
+  expect(judge({}, [[0, 7]])).toBe('unknown');
+});
+
+it('distrusts values that stand still, before they are reported as a problem', () => {
+  const stopped = RISING.map(([agoS, count]): [number, number] => [agoS + 45, count]);
+  expect(judge({}, [...stopped, [0, 10]])).toBe('unknown');
+});
+
+it('allows 30 s for the cache of a manager without a counter', () => {
+  expect([judge({}, [[0, null]], 29), judge({}, [[0, null]], 30)]).toEqual(['unknown', 'passed']);
 });

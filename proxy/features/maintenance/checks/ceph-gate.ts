@@ -1,10 +1,8 @@
 /** The gate that waits for Ceph to recover from the previous member's turn. */
 import { readCeph } from '../../../core/cluster/ceph/managers.ts';
 import type { Cluster } from '../../../core/cluster/cluster.ts';
-import { CEPH_INTERVAL_MS } from '../../../core/cluster/sensors/ceph-sensor.ts';
+import { type CephState, isLate, nextCephState } from '../../../core/cluster/ceph/collections.ts';
 import { nameList } from '../../../core/domain/problems/phrases.ts';
-import type { CephReading } from '../../../core/domain/resources/ceph.ts';
-import type { Result } from '../../../core/util/result.ts';
 import type { ClusterSnapshot, Member } from '../../../core/wire/snapshot.ts';
 import type { GateResult } from './types.ts';
 import { isOpenProblem } from '../../../core/domain/problems/record.ts';
@@ -12,8 +10,6 @@ import type { Gate } from '../../../core/wire/maintenance-run.ts';
 import { clauseOf, predicateOf } from '../../../core/domain/problems/describe.ts';
 
 const GATE = { id: 'ceph', label: 'Ceph is clean' };
-/** A manager serves cached metrics, and the reports of the OSDs in them are a few seconds older still. */
-const MAX_READING_AGE_MS = 2 * CEPH_INTERVAL_MS;
 
 const returnedAtMs = ({ disruption }: Member): number => disruption?.outage?.backAtMs ?? -Infinity;
 
@@ -25,18 +21,25 @@ const failed = (cause: string, message: string): GateResult => ({
   message,
 });
 
+const unknown = (cause: string, message: string): GateResult => ({
+  ...failed(cause, message),
+  state: 'unknown',
+});
+
 /** All pools count, because the member's OSDs also hold the data of Ceph's other clients. */
-export function judgeCeph(
-  reading: Result<CephReading, string>,
-  members: readonly Member[],
-  requestedAtMs: number,
-): GateResult {
-  if (!reading.ok)
-    return {
-      ...failed('no-response', `No manager reports the health of Ceph: ${reading.error}.`),
-      state: 'unknown',
-    };
-  const { pools, downOsds, checks } = reading.value;
+export function judgeCeph(state: CephState, members: readonly Member[]): GateResult {
+  const { status, collections } = state;
+  if (status.is === 'failed')
+    return unknown('no-response', `No manager reports the health of Ceph: ${status.error}.`);
+  if (isLate(state))
+    return unknown(
+      'no-response',
+      'The values of Ceph\'s managers have stopped changing. Check "ceph status".',
+    );
+  const latest = status.is === 'read' ? collections.at(-1) : undefined;
+  if (latest === undefined)
+    return unknown('outdated', "The age of Ceph's latest report is unknown. Wait for the next one.");
+  const { pools, downOsds, checks } = latest.reading;
   const unclean = pools.filter(({ isClean }) => !isClean).map(({ name }) => name);
   if (unclean.length > 0)
     return failed(
@@ -48,15 +51,12 @@ export function judgeCeph(
       'daemon-down',
       'An OSD or a monitor of Ceph is down. Start it, or wait until it has started.',
     );
-  const recent = members.find((member) => requestedAtMs - returnedAtMs(member) < MAX_READING_AGE_MS);
+  const recent = members.find((member) => returnedAtMs(member) > (latest.beganAfterMs ?? -Infinity));
   if (recent !== undefined)
-    return {
-      ...failed(
-        'outdated',
-        `Ceph's latest report can be from before ${recent.server_name} returned. Wait for the next one.`,
-      ),
-      state: 'unknown',
-    };
+    return unknown(
+      'outdated',
+      `Ceph's latest report can be from before ${recent.server_name} returned. Wait for the next one.`,
+    );
   return { ...GATE, state: 'passed', message: 'All placement groups are clean.' };
 }
 
@@ -65,15 +65,17 @@ export async function cephGates(cluster: Cluster, now: () => number): Promise<Ga
   const config = cluster.monitoring()?.ceph;
   if (config === undefined) return [];
   const requestedAtMs = now();
-  const reading = await readCeph(config);
-  return [judgeCeph(reading, cluster.view().snapshot.members, requestedAtMs)];
+  const before = cluster.ceph();
+  const state = nextCephState(before, { requestedAtMs, responses: await readCeph(config) });
+  return [judgeCeph(state, cluster.view().snapshot.members)];
 }
 
 /** While a member is ready, the effects of its own downtime are notices. Any other fault withdraws the advice. */
 export function cephRebootGates({ problems = [] }: ClusterSnapshot): Gate[] {
-  const fault = problems.find(
+  const faults = problems.filter(
     (each) => each.code === 'ceph-health' && each.level !== 'notice' && isOpenProblem(each),
   );
+  const fault = faults.find(({ level }) => level === 'critical') ?? faults[0];
   if (fault === undefined) return [];
   const cause =
     fault.level === 'critical' ? 'critical' : fault.params.id === 'unread' ? 'no-response' : 'unclean';

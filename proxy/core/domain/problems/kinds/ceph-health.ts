@@ -1,4 +1,5 @@
-/** What Ceph's managers report. `params.id` separates the fault, the other warnings and the loss of the managers. */
+/** What Ceph's managers report. `params.id` separates blocked I/O, other faults, warnings and the loss of the managers. */
+import type { ProblemRecord } from '../../../wire/problem.ts';
 import { namesIn } from '../../instances/instance-lists.ts';
 import { describePoolUsers } from '../../resources/pool-users.ts';
 import { paragraph } from '../../text/clause.ts';
@@ -6,7 +7,7 @@ import type { Described } from '../finding.ts';
 import { fromSensor } from '../from-sensor.ts';
 import { type Predicate, type ProblemKind, type Tense, did, has, is, textParam, was } from '../kind.ts';
 import { nameList } from '../phrases.ts';
-import { memberDownKey } from '../record.ts';
+import { isMemberOutage, isOpenProblem } from '../record.ts';
 
 type Condition = Record<Tense, Predicate> & { step: string };
 
@@ -23,7 +24,7 @@ const CONDITIONS: Readonly<Record<string, Condition>> = {
   stopped: {
     present: has('stopped I/O'),
     past: did('stopped I/O'),
-    resolved: is('healthy again'),
+    resolved: ['serves I/O again', 'serve I/O again'],
     step: 'Start the OSDs that "ceph osd tree down" lists.',
   },
   full: {
@@ -52,21 +53,25 @@ const CONDITIONS: Readonly<Record<string, Condition>> = {
   },
 };
 
+const STALE_STEP =
+  'Check "ceph status". Managers stop collecting if I/O has stopped or they have lost the monitors.';
+
 const conditionOf = (problem: Described): Condition => CONDITIONS[textParam(problem, 'condition')] ?? WARNING;
+
+const explains = (cause: ProblemRecord, { since, params }: ProblemRecord): boolean =>
+  cause.since.atMs <= since.atMs &&
+  (cause.code === 'ceph-health'
+    ? cause.params.condition === 'stopped' && params.condition === 'degraded' && isOpenProblem(cause)
+    : isMemberOutage(cause) && !cause.planned && since.atMs <= (cause.end?.atMs ?? Infinity));
 
 export const cephHealth: ProblemKind = {
   ...fromSensor('ceph-health'),
-  // Stopped I/O is news even during an outage. An outage that has ended explains the recovery that follows it.
-  causedBy: ({ level, since, params }, others) =>
-    level === 'critical' || params.condition === 'error'
+  // Stopped I/O, and values that can hide it, are news even during an outage. An outage that has ended explains the
+  // recovery that follows it.
+  causedBy: (problem, others) =>
+    problem.level === 'critical' || problem.params.condition === 'error' || problem.params.isStale === true
       ? undefined
-      : [...others.values()].find(
-          (other) =>
-            other.key === memberDownKey(other.subject.member) &&
-            !other.planned &&
-            other.since.atMs <= since.atMs &&
-            since.atMs <= (other.end?.atMs ?? Infinity),
-        ),
+      : [...others.values()].find((other) => explains(other, problem)),
   notifies: 'uncaused',
   label: 'Ceph',
   name: () => 'Ceph',
@@ -78,6 +83,8 @@ export const cephHealth: ProblemKind = {
   groupBy: ({ key }) => key,
   sentence({ first }) {
     const during = first.planned ? ' during maintenance' : '';
+    if (first.params.isStale === true)
+      return "Ceph's managers respond, but their values have stopped changing.";
     if (first.params.condition === 'unread')
       return `No manager reports the health of Ceph${during} (${textParam(first, 'error')}).`;
     const [pools, checks] = [namesIn(first, 'pools'), namesIn(first, 'checks')];
@@ -89,5 +96,5 @@ export const cephHealth: ProblemKind = {
       first.level === 'critical' ? describePoolUsers([first]) : '',
     );
   },
-  nextStep: (problem) => conditionOf(problem).step,
+  nextStep: (problem) => (problem.params.isStale === true ? STALE_STEP : conditionOf(problem).step),
 };

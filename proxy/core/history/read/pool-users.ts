@@ -1,0 +1,48 @@
+/** Finds the instances that were using a storage pool while it hung, was full or had stopped its I/O. */
+import { countOf, instancesIn, namesIn } from '../../domain/instances/instance-lists.ts';
+import { instanceKey } from '../../domain/instances/instance-events.ts';
+import { knownUntil } from '../../domain/problems/interval.ts';
+import { poolsAffectedBy } from '../../domain/resources/ceph.ts';
+import { POOL_USERS, usesPool } from '../../domain/resources/pool-users.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
+import type { AffectedInstance } from '../../wire/review.ts';
+import type { HistoryReader } from '../history.ts';
+import { unwrap } from './store-reads.ts';
+
+export type PoolPast = Pick<HistoryReader, 'allInstances' | 'view'>;
+
+/** The problem lists a limited number of users, and not their members, so the rest comes from the history. */
+async function usersOf(past: PoolPast, problem: ProblemRecord, nowMs: number): Promise<AffectedInstance[]> {
+  const { subject, since } = problem;
+  const atMs = Math.max(since.atMs, knownUntil(problem, nowMs) - 1);
+  const listed = instancesIn(problem, POOL_USERS);
+  const instances = (await unwrap(past.allInstances(atMs))).value ?? [];
+  const locations = new Map(instances.map((each) => [instanceKey(each), each.location]));
+  const users = new Map(listed.instances.map((each) => [instanceKey(each), each]));
+  if (listed.count > users.size) {
+    const pools =
+      subject.name === null
+        ? poolsAffectedBy(namesIn(problem, 'pools'), (await unwrap(past.view(atMs))).view.snapshot)
+        : [subject.name];
+    for (const each of instances)
+      if (usesPool(each, pools) && (subject.member ?? each.location) === each.location)
+        users.set(instanceKey(each), each);
+  }
+  return [...users].map(([key, { project, name }]) => ({
+    project,
+    name,
+    member: locations.get(key) ?? subject.member,
+    effect: 'dependent',
+  }));
+}
+
+export async function readPoolUsers(
+  past: PoolPast,
+  problems: readonly ProblemRecord[],
+  nowMs: number,
+): Promise<AffectedInstance[]> {
+  const affected: AffectedInstance[] = [];
+  for (const problem of problems)
+    if (countOf(problem, POOL_USERS) > 0) affected.push(...(await usersOf(past, problem, nowMs)));
+  return affected;
+}
