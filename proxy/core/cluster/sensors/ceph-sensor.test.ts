@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest';
+import { currentAccount } from '../../domain/account/recorded.ts';
 import { isFault } from '../../domain/problems/interval.ts';
+import { reasonsOf } from '../../domain/problems/reasons.ts';
+import { situationOf } from '../../domain/problems/situation.ts';
 import {
   MINUTE,
   SECOND,
@@ -235,4 +238,13 @@ it('continues stopped I/O that version 1.2.0 recorded as the general fault', asy
   sensor.restart();
   await run(ALL_DOWN);
   expect(recorded(sensor)).toMatchObject([{ key: 'ceph-health/fault', state: 'present', level: 'critical' }]);
+});
+
+it('states only stopped I/O while redundancy is lost too', async () => {
+  const { run, sensor } = setUp();
+  await run(ONE_DOWN);
+  await run({ ...ONE_DOWN, pools: { remote: { ...DEGRADED, pg_active: 0 } } });
+  const situation = situationOf(sensor.snapshot, sensor.nowMs);
+  expect(reasonsOf(recorded(sensor), situation)).toMatchObject([{ level: 'critical' }]);
+  expect(currentAccount(recorded(sensor), situation).open).toMatchObject([{ severity: 'critical' }]);
 });

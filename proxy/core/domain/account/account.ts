@@ -2,6 +2,7 @@
 import type { Account, AccountProblem, InstanceGroup, Span } from '../../wire/account.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
 import { diagnoseUnreachable } from '../members/unreachable.ts';
+import { isOutweighed } from '../problems/kinds/ceph-health.ts';
 import type { Situation } from '../problems/situation.ts';
 import {
   groupOfProblem,
@@ -76,7 +77,10 @@ export function accountOf(
 ): Account {
   const all = problems.map((problem) => withHost(problem, situation));
   const own = all.filter((each) => each.code !== 'workload-down' && !isSeenReboot(each, all));
-  const sorted = own.toSorted((a, b) => compareSeriousness(a, b) || longestFirst(a, b));
+  const present = own.filter(isOpenSpan);
+  const sorted = own
+    .filter((each) => !isOpenSpan(each) || !isOutweighed(each, present))
+    .toSorted((a, b) => compareSeriousness(a, b) || longestFirst(a, b));
   const open = sorted.filter(isOpenSpan);
   const recorded = [
     ...own.filter(isInstanceOutage).flatMap(groupOfProblem),

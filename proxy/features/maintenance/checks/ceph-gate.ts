@@ -32,10 +32,7 @@ export function judgeCeph(state: CephState, members: readonly Member[]): GateRes
   if (status.is === 'failed')
     return unknown('no-response', `No manager reports the health of Ceph: ${status.error}.`);
   if (isLate(state))
-    return unknown(
-      'no-response',
-      'The values of Ceph\'s managers have stopped changing. Check "ceph status".',
-    );
+    return unknown('no-response', 'The next report of Ceph is late. If this lasts, check "ceph status".');
   const latest = status.is === 'read' ? collections.at(-1) : undefined;
   if (latest === undefined)
     return unknown('outdated', "The age of Ceph's latest report is unknown. Wait for the next one.");

@@ -58,11 +58,17 @@ const STALE_STEP =
 
 const conditionOf = (problem: Described): Condition => CONDITIONS[textParam(problem, 'condition')] ?? WARNING;
 
-const explains = (cause: ProblemRecord, { since, params }: ProblemRecord): boolean =>
-  cause.since.atMs <= since.atMs &&
+/** Lost redundancy adds nothing while I/O is stopped. */
+export const isOutweighed = ({ code, params }: Described, open: readonly Described[]): boolean =>
+  code === 'ceph-health' &&
+  params.condition === 'degraded' &&
+  open.some((each) => each.code === code && each.params.condition === 'stopped');
+
+const explains = (cause: ProblemRecord, problem: ProblemRecord): boolean =>
+  cause.since.atMs <= problem.since.atMs &&
   (cause.code === 'ceph-health'
-    ? cause.params.condition === 'stopped' && params.condition === 'degraded' && isOpenProblem(cause)
-    : isMemberOutage(cause) && !cause.planned && since.atMs <= (cause.end?.atMs ?? Infinity));
+    ? isOpenProblem(cause) && isOutweighed(problem, [cause])
+    : isMemberOutage(cause) && !cause.planned && problem.since.atMs <= (cause.end?.atMs ?? Infinity));
 
 export const cephHealth: ProblemKind = {
   ...fromSensor('ceph-health'),
@@ -81,7 +87,8 @@ export const cephHealth: ProblemKind = {
     resolved: (problem) => conditionOf(problem).resolved,
   },
   groupBy: ({ key }) => key,
-  sentence({ first }) {
+  sentence({ first }, { snapshot: { problems = [] } }) {
+    if (isOutweighed(first, problems.filter(isOpenProblem))) return null;
     const during = first.planned ? ' during maintenance' : '';
     if (first.params.isStale === true)
       return "Ceph's managers respond, but their values have stopped changing.";
