@@ -54,10 +54,11 @@ export function triggersOf({ open, ended, trigger }: Account): Alike | null {
   const all = [...open, ...ended];
   const [first] = all.filter(({ key }) => key === trigger).toSorted((a, b) => a.startedAtMs - b.startedAtMs);
   if (first === undefined) return null;
-  const same = all.filter(
-    (each) => each !== first && (isHostOutage(first) ? isHostOutage(each) : each.code === first.code),
-  );
-  return [first, ...same];
+  const isAlike = (each: AccountProblem): boolean => {
+    if (isHostOutage(first)) return isHostOutage(each);
+    return first.subject.kind === 'cluster' ? each.key === first.key : each.code === first.code;
+  };
+  return [first, ...all.filter((each) => each !== first && isAlike(each))];
 }
 
 /** Words the start as an event. Returns null if it was not observed, or if the problem is a state. */

@@ -42,7 +42,7 @@ function explainAddress(error: unknown, host: string, detail: string): DeliveryE
         `${host} deferred the address${detail}; check the mailbox and the server's log if this continues`,
       )
     : permanent(
-        `${host} rejected the address${detail}; correct it in to, or set user and password if relaying requires a login`,
+        `${host} rejected the address${detail}; check the addresses in to, and set user and password if relaying requires a login`,
       );
 }
 
