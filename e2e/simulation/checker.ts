@@ -40,6 +40,8 @@ export type CheckResult = {
   messages: Delivery[][];
   /** The changes of the truth and of Rollcall's statements, oldest first. */
   timeline: { atMs: number; source: 'truth' | 'rollcall'; text: string }[];
+  /** Everything that a person would read, as Markdown. */
+  transcript?: string;
 };
 
 export type Checker = {

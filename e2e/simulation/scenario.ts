@@ -36,7 +36,7 @@ export type Setup = {
   instances: InstanceSetup[];
   healing: boolean;
   /** The `MEMBER` or `PROJECT/INSTANCE` that hosts Rollcall. Omitted if it runs outside the cluster. */
-  runsOn?: string;
+  runsOn?: string | undefined;
   /** If omitted, everything arrives at once and in order. */
   disorder?: Disorder;
 };
@@ -95,4 +95,10 @@ export type ClusterStep = HostStep | WorkloadStep | OperatorStep | ConnectionSte
 export type Step = (ClusterStep | DashboardStep | ReactionStep | ProcessStep | QuietStep) & { atS: number };
 
 /** Any subset of the steps is valid, because a step that is not possible at its time is skipped. */
-export type Scenario = { seed: number; setup: Setup; steps: Step[] };
+export type Scenario = {
+  seed: number;
+  setup: Setup;
+  steps: Step[];
+  /** Adds a transcript to the result. */
+  transcribe?: true;
+};

@@ -1,6 +1,7 @@
 /** Samples the truth and Rollcall during a run, and evaluates the invariants at its end. */
 import { isDeepStrictEqual } from 'node:util';
 import type { AlertsResponse } from '../../../proxy/core/wire/alerts.ts';
+import { renderTranscript } from '../../transcripts/render.ts';
 import type { CreateChecker, InvariantResult, Violation } from '../checker.ts';
 import type { Evidence, Invariant } from './evidence.ts';
 import { adviceIsSafe } from './invariants/advice-is-safe.ts';
@@ -75,7 +76,7 @@ function evaluate(name: string, invariant: Invariant, evidence: Evidence): Invar
 const isRecovered = (view: View): boolean =>
   view.verdict.level === 'ok' && view.snapshot.incident === undefined && staleParts(view).length === 0;
 
-export const createChecker: CreateChecker = ({ setup }, readPage) => {
+export const createChecker: CreateChecker = ({ setup, transcribe }, readPage) => {
   const frames: Frame[] = [];
   const views: View[] = [];
   let unsettledAtMs = 0;
@@ -117,10 +118,20 @@ export const createChecker: CreateChecker = ({ setup }, readPage) => {
       const visible = last.truth.instances.filter((each) => isVisible(setup, each));
       const records = await readRecords(api, { fromMs: first.atMs, toMs: last.atMs }, views, visible);
       const evidence: Evidence = { ...records, setup, log, frames, views, outages };
+      const timeline = timelineOf(evidence);
+      const transcript =
+        transcribe &&
+        (await renderTranscript({
+          truth: timeline.filter(({ source }) => source === 'truth'),
+          views,
+          webhook: log.messages.map(({ message }) => message),
+          read: (path) => read(api, path),
+        }));
       return {
         invariants: Object.entries(INVARIANTS).map(([name, each]) => evaluate(name, each, evidence)),
         messages: records.incidents.map(chatMessagesOf),
-        timeline: timelineOf(evidence),
+        timeline,
+        ...(transcript && { transcript }),
       };
     },
   };

@@ -1,5 +1,6 @@
 /** Reads an instance's spans. Its list entry, page, lane and availability all use these functions. */
 import type { InstanceSpan, SpanCause, SpanEnding } from '../../wire/instance-history.ts';
+import { formatPreciseDuration } from '../text/duration.ts';
 import { operationNoun } from './instance-requests.ts';
 
 /** Consecutive spans in which the instance was down, or stopped for planned work. */
@@ -54,6 +55,17 @@ export const timeIn = (spans: readonly InstanceSpan[], condition: InstanceSpan['
 export function availabilityOf(spans: readonly InstanceSpan[]): number | null {
   const [upMs, downMs] = [timeIn(spans, 'up'), timeIn(spans, 'down')];
   return upMs + downMs === 0 ? null : upMs / (upMs + downMs);
+}
+
+/** `rangeEndMs` is the end of the spans. */
+export function describeLength(outage: InstanceOutage, rangeEndMs: number): string {
+  const { condition, knownMs, isLowerBound, ending, toMs } = outage;
+  return [
+    isLowerBound && knownMs >= 1000 ? 'at least ' : '',
+    formatPreciseDuration(knownMs),
+    ending === undefined && toMs >= rangeEndMs ? ' so far' : '',
+    condition === 'planned' ? ', planned' : '',
+  ].join('');
 }
 
 export function describeCause(cause: SpanCause | undefined): string {

@@ -1,6 +1,6 @@
+import { affectedLists } from '~domain/briefing/affected-instances.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import type { InstanceGroup } from '~wire/account.ts';
-import { affectedLists } from '../../../lib/status/affected-instances.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { InstanceLink } from '../instances/InstanceLink.tsx';
 import { StatusShape } from '../StatusShape.tsx';

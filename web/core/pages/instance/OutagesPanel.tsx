@@ -6,6 +6,7 @@ import {
   availabilityOf,
   describeCause,
   describeEnding,
+  describeLength,
   outagesOf,
   timeIn,
 } from '~domain/instances/spans.ts';
@@ -89,13 +90,10 @@ function OutageTable({ cluster, outages, toMs, nowMs }: OutageTableProps) {
       )
     );
   };
-  const lengthOf = ({ condition, knownMs, isLowerBound, ending, toMs: endMs }: InstanceOutage): ReactNode => (
+  const lengthOf = (outage: InstanceOutage): ReactNode => (
     <span className="flex items-center gap-1.5 whitespace-nowrap">
-      <StatusShape shape={condition === 'down' ? 'offline' : 'evacuated'} className="size-3" />
-      {isLowerBound && knownMs >= 1000 && 'at least '}
-      {formatPreciseDuration(knownMs)}
-      {ending === undefined && endMs >= toMs && ' so far'}
-      {condition === 'planned' && ', planned'}
+      <StatusShape shape={outage.condition === 'down' ? 'offline' : 'evacuated'} className="size-3" />
+      {describeLength(outage, toMs)}
     </span>
   );
   return (

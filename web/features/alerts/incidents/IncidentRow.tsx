@@ -1,6 +1,5 @@
 import { Link } from 'react-router';
-import { formatDuration } from '~domain/text/duration.ts';
-import { formatSpan } from '~domain/summary/incident-span.ts';
+import { describeProgress } from '~domain/summary/incident-facts.ts';
 import type { ListedIncident, Severity } from '~wire/incident.ts';
 import { AcknowledgeButton } from '../components/AcknowledgeButton.tsx';
 import { AcknowledgedBy } from '../../../core/components/incidents/AcknowledgedBy.tsx';
@@ -22,7 +21,6 @@ export function IncidentRow({ incident, stale, asOfMs, nowMs }: IncidentRowProps
   const { id, cluster, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment, silence } =
     incident;
   const isOpen = endedAtMs === null;
-  const state = isOpen ? (stale ? 'open for at least' : 'open for') : 'resolved after';
   return (
     <li className="grid items-start gap-x-4 gap-y-1.5 px-5 py-2.5 sm:grid-cols-[6rem_minmax(0,1fr)_auto]">
       <SeverityBadge severity={currentSeverity ?? severity} past={stale || !isOpen} />
@@ -36,8 +34,7 @@ export function IncidentRow({ incident, stale, asOfMs, nowMs }: IncidentRowProps
         </Link>
         <UntrustedText text={incident.impact ?? null} className="wrap-anywhere" />
         <p className="text-sm text-soft">
-          Started <Timestamp atMs={startedAtMs} nowMs={nowMs} />, {state}{' '}
-          {formatSpan(incident, asOfMs, formatDuration)}
+          Started <Timestamp atMs={startedAtMs} nowMs={nowMs} />, {describeProgress(incident, asOfMs, stale)}
           {currentSeverity !== null &&
             currentSeverity !== severity &&
             `, was ${LEVEL_STYLES[severity].label}`}

@@ -1,6 +1,6 @@
+import { affectedLists } from '~domain/briefing/affected-instances.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import type { InstanceGroup } from '~wire/account.ts';
-import { affectedLists } from '../../../lib/status/affected-instances.ts';
 import { formatCount } from '../../../lib/text/units.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';

@@ -1,9 +1,8 @@
 /** Sorts the instances that a problem affects into labeled lists, for the band and the wall. */
-import { qualifiedName } from '~domain/instances/instance-name.ts';
-import type { StatusShapeKind } from '~domain/members/member-status.ts';
-import type { InstanceGroup } from '~wire/account.ts';
-import type { InstanceRef } from '~wire/instance-problem.ts';
-import { compareNatural } from '../text/natural.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
+import type { StatusShapeKind } from '../members/member-status.ts';
+import type { InstanceGroup } from '../../wire/account.ts';
+import type { InstanceRef } from '../../wire/instance-problem.ts';
 
 export type AffectedList = {
   state: InstanceGroup['state'];
@@ -33,7 +32,7 @@ export function affectedLists(groups: readonly InstanceGroup[]): AffectedList[] 
     const instances = own
       .flatMap((group) => group.instances.map((each) => ({ ...each, to: group.to })))
       .filter((each) => !seen.has(qualifiedName(each)) && seen.add(qualifiedName(each)))
-      .toSorted((a, b) => compareNatural(qualifiedName(a), qualifiedName(b)));
+      .toSorted((a, b) => qualifiedName(a).localeCompare(qualifiedName(b), 'en', { numeric: true }));
     const total = own.reduce((sum, group) => sum + group.count - group.instances.length, instances.length);
     return total === 0 ? [] : { ...list, instances, total };
   });

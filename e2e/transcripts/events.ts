@@ -1,0 +1,107 @@
+/** The events of an ordinary year, in a cluster of three members with Rollcall on the first. */
+import type { InstanceSetup, Scenario, Setup, Step } from '../simulation/scenario.ts';
+
+export type Event = { title: string; scenario: Scenario };
+
+const HOSTS: Readonly<Record<string, readonly string[]>> = {
+  'node-1': ['dns-1', 'shop/redis', 'shop/web-1'],
+  'node-2': ['backup', 'dns-2', 'shop/web-2'],
+  'node-3': ['ci-runner', 'gitlab', 'shop/postgres', 'shop/web-3'],
+};
+const ON_SHARED_STORAGE = ['gitlab', 'web-1', 'web-2', 'web-3'];
+
+const INSTANCES = Object.entries(HOSTS).flatMap(([member, names]) =>
+  names.map((name): InstanceSetup => {
+    const [id = '', project = 'default'] = name.split('/').toReversed();
+    const storage = ON_SHARED_STORAGE.includes(id) ? 'remote' : 'local';
+    return { id, project, member, type: 'container', storage, autostart: null, watch: true };
+  }),
+);
+
+const SETUP: Setup = {
+  version: 'incus-7',
+  access: 'admin',
+  members: 3,
+  instances: INSTANCES,
+  healing: false,
+  runsOn: 'node-1',
+  disorder: { maxDelayMs: 0, bootS: 4 },
+};
+
+const event = (title: string, steps: Step[], setup: Partial<Setup> = {}): Event => ({
+  title,
+  scenario: { seed: 1, setup: { ...SETUP, ...setup }, steps },
+});
+
+const reboot = (member: string, forS: number, atS = 10): Step => ({ kind: 'reboot', atS, member, forS });
+const powerCut = (members: string[], forS: number): Step => ({ kind: 'power-loss', atS: 10, members, forS });
+const partition = (atS: number): Step => ({ kind: 'partition', atS, member: 'node-3', forS: 70 });
+const restart = (member: string, atS: number, forS: number): Step => ({ kind: 'restart', atS, member, forS });
+
+/** By the name of the transcript. */
+export const EVENTS: Readonly<Record<string, Event>> = {
+  'container-crash': event('A container crashes', [
+    { kind: 'instance-dies', atS: 10, instance: 'redis', forS: 130 },
+  ]),
+  'failed-restart': event('The restart of a container fails', [
+    { kind: 'command', command: 'restart', fails: true, atS: 10, instance: 'ci-runner', forS: 120 },
+  ]),
+  reboot: event('A host is rebooted', [reboot('node-2', 45)]),
+  'reboot-without-autostart': event(
+    'A host is rebooted, and one instance lacks autostart',
+    [reboot('node-2', 45), { kind: 'start', atS: 175, instance: 'dns-2' }],
+    { instances: INSTANCES.map((each) => (each.id === 'dns-2' ? { ...each, autostart: false } : each)) },
+  ),
+  'reboot-own-host': event("Rollcall's host is rebooted", [reboot('node-1', 45)]),
+  'power-cut': event('A host loses power', [powerCut(['node-3'], 90)]),
+  'power-cut-healing': event(
+    'A host loses power, and the cluster heals it',
+    [
+      powerCut(['node-3'], 260),
+      { kind: 'acknowledge', atS: 120 },
+      { kind: 'restore', atS: 400, member: 'node-3' },
+    ],
+    { healing: true },
+  ),
+  'power-cut-own-host': event("Rollcall's host loses power", [powerCut(['node-1'], 90)]),
+  'power-cut-two-hosts': event('Two hosts lose power, and return 45 s apart', [
+    powerCut(['node-2'], 75),
+    powerCut(['node-3'], 120),
+  ]),
+  'power-cut-all-hosts': event('All hosts lose power', [powerCut(Object.keys(HOSTS), 180)]),
+  partition: event('A host is partitioned', [partition(10)]),
+  'partition-after-outage': event('A host is partitioned just after its outage has been resolved', [
+    powerCut(['node-3'], 90),
+    partition(135),
+  ]),
+  'daemon-down': event('One daemon stays down', [restart('node-2', 10, 180)]),
+  'daemons-restart': event('All daemons restart, as in an upgrade', [
+    restart('node-2', 10, 180),
+    restart('node-3', 13, 174),
+    restart('node-1', 16, 167),
+  ]),
+  'evacuation-and-reboot': event('A member is evacuated, rebooted and restored from the command line', [
+    { kind: 'evacuate', atS: 10, member: 'node-2', forS: 150, fails: null },
+    reboot('node-2', 45, 50),
+  ]),
+  'pool-full': event('A pool fills up', [{ kind: 'pool-fills', atS: 10, member: 'node-2', forS: 240 }]),
+  'healing-short': event(
+    'A host that was healed returns within a minute',
+    [powerCut(['node-3'], 90), { kind: 'restore', atS: 220, member: 'node-3' }],
+    { healing: true },
+  ),
+  'healing-unseen': event(
+    'A host is healed while Rollcall is not running',
+    [
+      { kind: 'restart-rollcall', atS: 5, clean: true, forS: 200 },
+      powerCut(['node-3'], 300),
+      { kind: 'restore', atS: 400, member: 'node-3' },
+    ],
+    { healing: true },
+  ),
+  'quorum-lost': event(
+    'Two hosts lose power and one stays away, with Rollcall outside the cluster',
+    [powerCut(['node-2'], 75), powerCut(['node-3'], 240)],
+    { runsOn: undefined },
+  ),
+};

@@ -1,0 +1,160 @@
+/** Writes everything that a person reads about an event as Markdown, with the functions that the pages use. */
+import { affectedLists } from '../../proxy/core/domain/briefing/affected-instances.ts';
+import { isFaultItem } from '../../proxy/core/domain/briefing/statement.ts';
+import { qualifiedName } from '../../proxy/core/domain/instances/instance-name.ts';
+import {
+  describeCause,
+  describeEnding,
+  describeLength,
+  outagesOf,
+} from '../../proxy/core/domain/instances/spans.ts';
+import { describeProgress, factsShown } from '../../proxy/core/domain/summary/incident-facts.ts';
+import { timePartsOf } from '../../proxy/core/domain/text/local-time.ts';
+import type { AlertMessage } from '../../proxy/core/wire/alerts.ts';
+import type { BriefingItem } from '../../proxy/core/wire/briefing.ts';
+import type { InstancesResponse } from '../../proxy/core/wire/detail.ts';
+import type { IncidentResponse, IncidentsResponse } from '../../proxy/core/wire/incident.ts';
+import type { InstanceSpans } from '../../proxy/core/wire/instance-history.ts';
+import type { ReviewResponse } from '../../proxy/core/wire/review.ts';
+import type { Verdict } from '../../proxy/core/wire/verdict.ts';
+import { CHAT_CHANNEL, CLUSTER } from '../simulation/checker.ts';
+
+export type Recording = {
+  truth: readonly { atMs: number; text: string }[];
+  views: readonly { atMs: number; verdict: Verdict; briefing: readonly BriefingItem[] }[];
+  webhook: readonly AlertMessage[];
+  /** Returns the body of a GET request, after the event. */
+  read(path: string): Promise<string>;
+};
+
+const time = (atMs: number): string => timePartsOf(atMs, 'UTC').time;
+const entry = (atMs: number, first: string, ...rest: string[]): string =>
+  [`- \`${time(atMs)}\` ${first}`, ...rest.filter(Boolean).map((line) => `  - ${line}`)].join('\n');
+const section = (heading: string, lines: readonly string[]): string =>
+  `${heading}\n\n${lines.length === 0 ? 'None.' : lines.join('\n')}`;
+const table = (head: readonly string[], rows: readonly (readonly string[])[]): string[] =>
+  rows.length === 0 ? [] : [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`);
+
+function bandLines({
+  title,
+  sinceMs,
+  witnessed,
+  detail,
+  instances,
+  nextStep,
+  level,
+}: BriefingItem): string[] {
+  const since =
+    sinceMs === null ? '' : ` (since ${time(sinceMs)}${witnessed === false ? ' or earlier' : ''})`;
+  return [
+    `**${title}**${since}`,
+    detail,
+    ...affectedLists(instances).map(
+      (list) => `${list.label}: ${list.instances.map(qualifiedName).join(', ')}`,
+    ),
+    nextStep === null || level === 'notice' ? '' : `Next step: ${nextStep.text}`,
+  ];
+}
+
+/** A duration that ticks is no new state. */
+const withoutDurations = (text: string): string => text.replaceAll(/\d+ (?:s|min)\b/g, '');
+
+/** The wall shows the title of each item, and the same lists of instances. */
+function statesOf(views: Recording['views']): string[] {
+  const states = views.map(({ atMs, verdict, briefing }) => {
+    const shown = briefing.filter((item, index) => index === 0 || isFaultItem(item));
+    const [title, ...rest] = shown.flatMap(bandLines);
+    return { atMs, lines: [`${verdict.level}: ${title}`, ...rest] };
+  });
+  const contents = states.map(({ lines }) => withoutDurations(lines.join()));
+  return states.flatMap(({ atMs, lines: [first = '', ...rest] }, index) =>
+    contents[index] === contents[index - 1] ? [] : entry(atMs, first, ...rest),
+  );
+}
+
+function logOf({ history }: IncidentResponse, { log = [] }: ReviewResponse): string[] {
+  const entries = [
+    ...log.map(({ atMs, text, witnessed, error }) => ({
+      atMs,
+      text: `${text}${witnessed ? '' : ' (at this time or earlier)'}${error === undefined ? '' : ` · ${error}`}`,
+    })),
+    ...history.filter(({ kind }) => kind === 'acknowledged' || kind === 'flapping'),
+  ];
+  return entries.toSorted((a, b) => a.atMs - b.atMs).map(({ atMs, text }) => entry(atMs, text));
+}
+
+function incidentSections(
+  listed: IncidentsResponse['items'][number],
+  incident: IncidentResponse,
+  review: ReviewResponse,
+): string[] {
+  const title = incident.pastTitle ?? incident.title;
+  const facts = factsShown(incident, review.facts, { time, nowMs: review.toMs, missing: 'Unknown' });
+  const lanes = review.lanes.map(({ subject: { name, project = 'default' }, label, bars }) => [
+    name === null ? 'Cluster' : qualifiedName({ project, name }),
+    bars
+      .map(({ state, fromMs, toMs }) => `${state} ${time(fromMs)} to ${toMs === null ? 'now' : time(toMs)}`)
+      .join(', '),
+    label,
+  ]);
+  return [
+    `## Incident: ${title}`,
+    review.opening.map(({ lead = '', text }) => lead + text).join(' '),
+    table(
+      ['Fact', 'Value', 'Detail'],
+      Object.entries(facts).map(([term, { value, detail }]) => [term, value, detail]),
+    ).join('\n'),
+    section('### Row in the list', [
+      `- **${listed.pastTitle ?? listed.title}**`,
+      ...(listed.impact ? [`- ${listed.impact}`] : []),
+      `- Started ${time(listed.startedAtMs)}, ${describeProgress(listed, review.toMs)}`,
+    ]),
+    section('### Impact', table(['Subject', 'Bars', 'Label'], lanes)),
+    section('### Log', logOf(incident, review)),
+  ];
+}
+
+const outageRows = ({ instances, toMs }: InstanceSpans): string[][] =>
+  instances.flatMap((instance) =>
+    outagesOf(instance.spans).map((outage) => [
+      qualifiedName(instance),
+      time(outage.fromMs),
+      describeLength(outage, toMs),
+      describeCause(outage.cause),
+      outage.ending ? describeEnding(outage.ending) : '',
+    ]),
+  );
+
+export async function renderTranscript({ truth, views, webhook, read }: Recording): Promise<string> {
+  const base = `/api/clusters/${CLUSTER}`;
+  const { items }: IncidentsResponse = JSON.parse(await read('/api/incidents?impact=true'));
+  const sections: string[] = [];
+  const chat: string[] = [];
+  for (const listed of items.toSorted((a, b) => a.startedAtMs - b.startedAtMs)) {
+    const incident: IncidentResponse = JSON.parse(await read(`/api/incidents/${listed.id}`));
+    const review: ReviewResponse = JSON.parse(await read(`${base}/review?incident=${listed.id}`));
+    sections.push(...incidentSections(listed, incident, review));
+    for (const { channel, atMs, title, text } of incident.deliveries.toSorted((a, b) => a.atMs - b.atMs))
+      if (channel === CHAT_CHANNEL) chat.push(entry(atMs, `**${title}**`, text));
+  }
+  const { value: instances }: InstancesResponse = JSON.parse(await read(`${base}/instances`));
+  const query = (instances ?? []).map(({ project, name }) => `instance=${project}/${name}`).toSorted();
+  const spans: InstanceSpans = JSON.parse(await read(`${base}/instance-spans?${query.join('&')}`));
+  return [
+    section(
+      '## What happened',
+      truth.map(({ atMs, text }) => entry(atMs, text)),
+    ),
+    section('## Band and wall', statesOf(views)),
+    section('## Chat', chat),
+    section(
+      '## Webhook',
+      webhook.map(({ atMs, kind, title, text }) => entry(atMs, `${kind}: **${title}**`, text)),
+    ),
+    ...sections,
+    section(
+      "## Outages on the instances' pages",
+      table(['Instance', 'Start', 'Length', 'Cause', 'End'], outageRows(spans)),
+    ),
+  ].join('\n\n');
+}

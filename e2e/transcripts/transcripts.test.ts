@@ -1,0 +1,15 @@
+/** Update the files with `npx vitest run --project unit transcripts --update`, and read the difference. */
+import { afterAll, expect, test } from 'vitest';
+import { allViolations } from '../simulation/output.ts';
+import { Runner } from '../simulation/runner.ts';
+import { EVENTS } from './events.ts';
+
+const runner = new Runner();
+afterAll(() => runner.close());
+
+test.each(Object.entries(EVENTS))('%s reads as its transcript does', async (name, { title, scenario }) => {
+  const result = await runner.run({ ...scenario, transcribe: true });
+  await expect(`# ${title}\n\n${result.transcript}\n`).toMatchFileSnapshot(`${name}.md`);
+  expect(allViolations(scenario.seed, result)).toEqual([]);
+  expect(result.log.steps.map(({ step }) => step)).toEqual(expect.arrayContaining(scenario.steps));
+});

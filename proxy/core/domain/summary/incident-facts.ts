@@ -1,0 +1,50 @@
+/** The lines about an incident that the browser completes with local times and ticking durations. */
+import type { Incident, IncidentSummary } from '../../wire/incident.ts';
+import type { IncidentFact, IncidentFacts } from '../../wire/review.ts';
+import type { FormatTime } from '../problems/situation.ts';
+import { capitalize } from '../text/clause.ts';
+import { formatDuration } from '../text/duration.ts';
+import { formatSpan } from './incident-span.ts';
+
+function describeAcknowledgment({ acknowledgment, history, startedAtMs }: Incident): string {
+  if (acknowledgment === null)
+    return history.some(({ kind }) => kind === 'acknowledged')
+      ? 'Not acknowledged since it got worse'
+      : 'Not acknowledged';
+  const { by, atMs } = acknowledgment;
+  return `Acknowledged${by === null ? '' : ` by ${by}`} after ${formatDuration(atMs - startedAtMs)}`;
+}
+
+/** `missing` stands for a fact that the review does not have. */
+type FactsContext = { time: FormatTime; nowMs: number; missing: string };
+
+/** Returns the facts above the summary, by their heading. */
+export function factsShown(
+  incident: Incident,
+  facts: IncidentFacts | undefined,
+  { time, nowMs, missing }: FactsContext,
+): Record<string, IncidentFact> {
+  const { startedAtMs, endedAtMs, endedAfterMs, problems } = incident;
+  const bound = (atMs: number, isBound: boolean): string => `${time(atMs)}${isBound ? ' or earlier' : ''}`;
+  const start = bound(startedAtMs, problems[0]?.witnessed === false);
+  const unknown = { value: missing, detail: '' };
+  return {
+    Duration: {
+      value: capitalize(formatSpan(incident, nowMs)),
+      detail:
+        endedAtMs === null ? `Since ${start}` : `${start} to ${bound(endedAtMs, endedAfterMs !== undefined)}`,
+    },
+    Trigger: facts?.trigger ?? unknown,
+    'Longest outage': facts?.longestOutage ?? unknown,
+    Resolution: {
+      value: endedAtMs === null ? 'Still open' : (facts?.resolution ?? missing),
+      detail: describeAcknowledgment(incident),
+    },
+  };
+}
+
+/** Returns a phrase such as `resolved after 4 min`. `isStale` means that an open incident may have ended. */
+export function describeProgress(incident: IncidentSummary, nowMs: number, isStale = false): string {
+  const state = incident.endedAtMs === null ? (isStale ? 'open for at least' : 'open for') : 'resolved after';
+  return `${state} ${formatSpan(incident, nowMs, formatDuration)}`;
+}
