@@ -3,7 +3,8 @@
  * as it runs, and does not state its age. Only its counter of collections shows that it still collects.
  */
 import * as z from 'zod/mini';
-import { CephReading, worstOf } from '../../domain/resources/ceph.ts';
+import { worstOf } from '../../domain/resources/ceph.ts';
+import { CephReading } from '../../wire/ceph-reading.ts';
 import { MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
 import type { CephRound, ManagerResponse } from './managers.ts';
 
@@ -84,7 +85,8 @@ function follow(
     return { counter: { seen: [], risenAtMs: null }, hasMoved: true, collection };
   }
   const [last, current] = [seen.at(-1), { count, requestedAtMs }];
-  if (count === last?.count) return { counter: { seen: seen.with(-1, current), risenAtMs }, hasMoved: false };
+  if (count === last?.count)
+    return { counter: { seen: [...seen.slice(0, -1), current], risenAtMs }, hasMoved: false };
   // The first value after a takeover is never a rise, which skips the collection that has no placement groups yet.
   if (last === undefined || count < last.count)
     return { counter: { seen: [current], risenAtMs: null }, hasMoved: true };

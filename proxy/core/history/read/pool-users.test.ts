@@ -4,7 +4,7 @@ import { poolUserParams } from '../../domain/resources/pool-users.ts';
 import { problemInterval } from '../../domain/testing/problem-intervals.ts';
 import { instance, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { ok } from '../../util/result.ts';
-import { type PoolPast, readPoolUsers } from './pool-users.ts';
+import { readPoolUsers } from './pool-users.ts';
 
 const remote = { name: 'remote', driver: 'ceph', remote: true, usedBytes: 1, totalBytes: 9, members: 3 };
 
@@ -24,7 +24,7 @@ it.each([
   const past = {
     allInstances: async () => ok({ value: all }),
     view: async () => ok({ view: { snapshot: snapshotOf({ pools: [remote] }) } }),
-  } as unknown as PoolPast;
+  };
   const params = { pools: ['lxd_remote'], ...poolUserParams(all, ['remote']) };
   const found = await readPoolUsers(past, [problemInterval(code, subject, 0, 1000, { params })], 2000);
   expect(new Set(found)).toEqual(

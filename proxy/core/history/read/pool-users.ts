@@ -6,10 +6,16 @@ import { poolsAffectedBy } from '../../domain/resources/ceph.ts';
 import { POOL_USERS, usesPool } from '../../domain/resources/pool-users.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
-import type { HistoryReader } from '../history.ts';
+import type { Result } from '../../util/result.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { StoreFailure } from '../store.ts';
 import { unwrap } from './store-reads.ts';
 
-export type PoolPast = Pick<HistoryReader, 'allInstances' | 'view'>;
+export type PoolPast = {
+  allInstances(atMs: number): Promise<Result<{ value: readonly Instance[] | null }, StoreFailure>>;
+  view(atMs: number): Promise<Result<{ view: { snapshot: ClusterSnapshot } }, StoreFailure>>;
+};
 
 /** The problem lists a limited number of users, and not their members, so the rest comes from the history. */
 async function usersOf(past: PoolPast, problem: ProblemRecord, nowMs: number): Promise<AffectedInstance[]> {

@@ -109,10 +109,10 @@ it('derives an impact again that an older version has stored', async () => {
   await recordLater();
   await app.inject(SEARCH);
   const current = await stored();
-  const older = current.map((each) => ({
-    ...each,
-    body: { ...StoredImpact.parse(each.body), version: undefined, instances: {} },
-  }));
+  const older = current.map((each) => {
+    const { version: _version, ...body } = StoredImpact.parse(each.body);
+    return { ...each, body: { ...body, instances: {} } };
+  });
   valueOf(await store.putRecords(older, endMs));
   expect((await app.inject(SEARCH)).json()).toMatchObject({ items: [{ id: 'fb61048a741b41a7' }] });
   expect(await stored()).toEqual(current);
