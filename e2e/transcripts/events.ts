@@ -58,7 +58,7 @@ export const EVENTS: Readonly<Record<string, Event>> = {
     'A host loses power, and the cluster heals it',
     [
       powerCut(['node-3'], 260),
-      { kind: 'acknowledge', atS: 120 },
+      { kind: 'acknowledge', atS: 180 },
       { kind: 'restore', atS: 400, member: 'node-3' },
     ],
     { healing: true },

@@ -118,7 +118,7 @@ const outageRows = ({ instances, toMs }: InstanceSpans): string[][] =>
   instances.flatMap((instance) =>
     outagesOf(instance.spans).map((outage) => [
       qualifiedName(instance),
-      time(outage.fromMs),
+      `${time(outage.fromMs)}${outage.downtime?.witnessed === false ? ' or earlier' : ''}`,
       describeLength(outage, toMs),
       describeCause(outage.cause),
       outage.ending ? describeEnding(outage.ending) : '',
@@ -149,7 +149,13 @@ export async function renderTranscript({ truth, views, webhook, read }: Recordin
     section('## Chat', chat),
     section(
       '## Webhook',
-      webhook.map(({ atMs, kind, title, text }) => entry(atMs, `${kind}: **${title}**`, text)),
+      webhook.map(({ atMs, kind, title, text }) =>
+        entry(
+          atMs,
+          `${kind}: **${title}**`,
+          chat.some((each) => each.endsWith(text)) ? 'The same text as in the chat.' : text,
+        ),
+      ),
     ),
     ...sections,
     section(

@@ -39,7 +39,7 @@ export class Hosts {
       crash: [kill],
       restart: [stop],
       freeze: [freeze],
-      reboot: [shutdown, cutPower],
+      reboot: [shutdown, ...this.#withoutDaemon(), cutPower],
       'power-loss': [cutPower],
     };
     await this.#change(member, actions[fault]);
@@ -51,10 +51,14 @@ export class Hosts {
     this.#faults.delete(member);
     this.#stopped.delete(member);
     if (member.removed) return;
-    const { boot, start, thaw, state } = this.#control;
-    const booting =
-      member.isHostOff && this.#bootMs > 0 ? [boot, () => sleep(state().clock, this.#bootMs)] : [];
+    const { boot, start, thaw } = this.#control;
+    const booting = member.isHostOff && this.#bootMs > 0 ? [boot, ...this.#withoutDaemon()] : [];
     await this.#change(member, [...booting, member.frozen ? thaw : start]);
+  }
+
+  /** A host refuses connections while its system starts, and again while it stops. */
+  #withoutDaemon(): (() => Promise<void>)[] {
+    return this.#bootMs > 0 ? [() => sleep(this.#control.state().clock, this.#bootMs)] : [];
   }
 
   async #change(member: Member, actions: ((name: string) => Promise<void>)[]): Promise<void> {

@@ -13,7 +13,7 @@ import { type DisruptionsDeps, trackDisruptions } from './transitions/disruption
 import { type InstanceFindingsDeps, deriveInstanceFindings } from './transitions/instance-findings.ts';
 import { batchReboots } from './transitions/reboot-batches.ts';
 
-export type ConclusionDeps = Omit<DisruptionsDeps, 'startupOf'> &
+export type ConclusionDeps = DisruptionsDeps &
   InstanceFindingsDeps & {
     maintenance: Pick<MaintenanceTracker, 'apply'>;
     runs(snapshot: ClusterSnapshot): readonly ActionRun[];
@@ -26,7 +26,7 @@ export type ConclusionDeps = Omit<DisruptionsDeps, 'startupOf'> &
 
 /** Step 1: says what happened to each member and instance. Each pass may use the results of those above it. */
 export function createConclusion(deps: ConclusionDeps): Pass {
-  const { first, instances, maintenance, states } = deps;
+  const { first, instances, maintenance } = deps;
   const passes: readonly Pass[] = [
     (snapshot) =>
       maintenance.apply({
@@ -36,7 +36,7 @@ export function createConclusion(deps: ConclusionDeps): Pass {
         instancesRequestedAtMs: deps.instancesRequestedAtMs(),
       }),
     deps.conditions,
-    trackDisruptions({ ...deps, startupOf: states.startupOf }),
+    trackDisruptions(deps),
     deriveInstanceFindings(deps),
     batchReboots(first, instances.records),
     ...deps.readings,

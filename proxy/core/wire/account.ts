@@ -3,16 +3,7 @@ import * as z from 'zod/mini';
 import { IncidentResponse, ProblemSubject, Severity } from './incident.ts';
 import { InstanceRef } from './instance-problem.ts';
 import { ProblemEnd, ProblemRecord } from './problem.ts';
-
-const Span = z.object({
-  /** If `witnessed` is false, the start may have been earlier. */
-  startedAtMs: z.number(),
-  witnessed: z.boolean(),
-  endedAtMs: z.nullable(z.number()),
-  /** Set if Rollcall did not observe the end, which lies between this time and `endedAtMs`. */
-  endedAfterMs: z.exactOptional(z.number()),
-});
-export type Span = z.infer<typeof Span>;
+import { Span } from './span.ts';
 
 export const AccountProblem = z.extend(Span, {
   key: z.string(),
@@ -25,8 +16,6 @@ export const AccountProblem = z.extend(Span, {
   causedBy: z.exactOptional(z.string()),
   /** Set if the subject was healthy for parts of the time. */
   flapping: z.exactOptional(z.literal(true)),
-  /** Set if the problem began while Rollcall was not monitoring the cluster, after this time. */
-  startedAfterMs: z.exactOptional(z.number()),
   /** What the probe shows about the host of a member that is unreachable now. */
   host: z.exactOptional(
     z.enum([
@@ -71,6 +60,8 @@ export const InstanceGroup = z.extend(Span, {
   problem: z.exactOptional(z.string()),
   /** When the first of the instances was back, if that was earlier than the last. */
   firstEndedAtMs: z.exactOptional(z.number()),
+  /** The least time for which each of the instances was down. */
+  shortestMs: z.exactOptional(z.number()),
   /** The member that runs a moved instance. */
   to: z.exactOptional(z.string()),
   /** Set if the instances are on local storage, so that no other member can start them. */

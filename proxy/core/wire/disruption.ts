@@ -12,7 +12,7 @@ export const Outage = z.object({
    * - `responding`: only the cluster has lost the member.
    * - `refusing`: it refused connections from the start, so only the daemon is down.
    * - `silent`: it does not respond at all.
-   * - `booting`: it refuses connections after a time of silence.
+   * - `booting`: it refuses connections after a time of silence, or after a boot that Rollcall shared.
    */
   contact: z.enum(['responding', 'refusing', 'silent', 'booting', 'unknown']),
   /** Since when the host has given no sign of life. */
@@ -29,6 +29,8 @@ export const Outage = z.object({
   planned: z.boolean(),
   /** Whether the host went down together with Rollcall, which did not get to shut down. */
   withRollcall: z.boolean(),
+  /** Set if the daemon stopped its instances before it exited: when it stopped the first. */
+  shutDownAtMs: z.exactOptional(z.number()),
 });
 export type Outage = z.infer<typeof Outage>;
 

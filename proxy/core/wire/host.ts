@@ -26,5 +26,7 @@ export const PendingReboot = z.object({
   voters: z.array(z.string()),
   isUnclean: z.boolean(),
   isPlanned: z.boolean(),
+  /** Set if Rollcall saw the daemon stop its instances. */
+  isShutdown: z.exactOptional(z.literal(true)),
 });
 export type PendingReboot = z.infer<typeof PendingReboot>;

@@ -35,6 +35,8 @@ export const Problem = z.object({
   /** The first evidence from any source. If `witnessed` is false, the problem may be older. */
   startedAtMs: z.number(),
   witnessed: z.boolean(),
+  /** Set if the start was not observed, but is known to lie between this time and `startedAtMs`. */
+  startedAfterMs: z.exactOptional(z.number()),
   endedAtMs: z.nullable(z.number()),
   /** Set if Rollcall did not observe the end, which lies between this time and `endedAtMs`. */
   endedAfterMs: z.exactOptional(z.number()),
@@ -72,6 +74,9 @@ export const IncidentSummary = z.object({
   /** The severity of the open problems. Null once the incident is resolved. */
   currentSeverity: z.nullable(Severity),
   startedAtMs: z.number(),
+  /** Set if the incident may have begun earlier. */
+  witnessed: z.exactOptional(z.literal(false)),
+  startedAfterMs: Problem.shape.startedAfterMs,
   endedAtMs: z.nullable(z.number()),
   endedAfterMs: Problem.shape.endedAfterMs,
   acknowledgment: z.nullable(Acknowledgment),

@@ -5,12 +5,18 @@ import { DataGap } from './history-point.ts';
 import { Instance } from './instance.ts';
 import { WatchDecision } from './instance-watch.ts';
 import { PartState } from './snapshot.ts';
+import { Span } from './span.ts';
 import { SnapshotSummary } from './inspection.ts';
 
 export const MAX_INSTANCE_EVENTS = 200;
 
 export const SpanCause = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('host'), member: z.string(), rebooted: z.boolean() }),
+  z.object({
+    kind: z.literal('host'),
+    member: z.string(),
+    rebooted: z.boolean(),
+    isShutdown: z.exactOptional(z.literal(true)),
+  }),
   z.object({ kind: z.enum(['planned-work', 'failed-work']), member: z.string() }),
   z.object({
     kind: z.literal('operation'),
@@ -57,6 +63,8 @@ export const InstanceSpan = z.object({
   cause: z.exactOptional(SpanCause),
   /** Set on the last such span of an interruption that is over. */
   ending: z.exactOptional(SpanEnding),
+  /** Set on the last such span of an interruption: its whole time, as incidents and messages state it. */
+  downtime: z.exactOptional(Span),
 });
 export type InstanceSpan = z.infer<typeof InstanceSpan>;
 

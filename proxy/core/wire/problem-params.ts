@@ -37,7 +37,11 @@ const MEMBER = {
   isUnexplained: flag,
   isWithdrawn: flag,
   nextState: text,
-  /** The code with which the outage was first notified. */
+  isShutdown: flag,
+  /** Set while only the daemon is down, and has left its instances running. */
+  isDaemonOnly: flag,
+  /** The first code of an outage whose code has changed. Version 1.2.0 has `notifiedAs` instead. */
+  beganAs: text,
   notifiedAs: text,
 };
 
@@ -47,6 +51,9 @@ const WORKLOAD = {
   isUnclean: flag,
   lastSeenAtMs: number,
   bootAtMs: number,
+  /** When Rollcall stopped and started, if it runs on the host. */
+  gapFromMs: number,
+  gapToMs: number,
   healedAfterMs: number,
   arePendingLocal: flag,
 };

@@ -134,7 +134,7 @@ describe('GET /api/incidents', () => {
     expect(await ids('q=shop/db&cluster=lab')).toEqual(['past-1', 'past-3']);
     expect(await ids('q=.*')).toEqual([]);
     expect((await list('impact=true')).items[1]).toMatchObject({
-      pastTitle: expect.stringMatching(/^shop\/db-0 was down/),
+      pastTitle: expect.stringMatching(/^shop\/db-0 stopped unexpectedly, and was down/),
       impact: 'Member: host-0.',
     });
   });

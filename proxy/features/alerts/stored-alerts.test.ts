@@ -94,9 +94,7 @@ it('continues the open incident of d0e21adf with the same ID, without notifying 
   const alerting = await test.start([hook], { store, clusters: { all: () => [cluster] } });
   await test.pass(60);
   expect(alerting.state()).toMatchObject({ alerts, silences });
-  // That release changed the word in the title after its first message.
-  const title = 'node-2 is unreachable';
-  expect(valueOf(await alerting.incidents.get(open.id))).toMatchObject({ ...open, title });
+  expect(valueOf(await alerting.incidents.get(open.id))).toMatchObject(open);
 
   test.cluster.start('node-2');
   await test.pass(30);

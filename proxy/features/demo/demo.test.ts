@@ -80,9 +80,9 @@ describe('an incident of the demo', () => {
     const [latest] = await listIncidents();
     const { facts, log = [], lanes, incident } = await reviewOf(latest?.id ?? '');
     expect(facts).toMatchObject({
-      trigger: { value: 'rowan became unavailable', detail: 'Its host rebooted' },
+      trigger: { value: 'rowan stopped responding', detail: 'Its host rebooted' },
       longestOutage: { value: expect.stringContaining(lanes[1]?.subject.name ?? '?') },
-      resolution: 'rowan was restored by ana',
+      resolution: 'ana restored rowan',
     });
     expect(lanes.at(-1)?.label).toMatch(/^1 min \d+ s, restarted on /);
     expect(incident.acknowledgment?.by).toBe('ana');
@@ -118,7 +118,7 @@ describe('the demo history', () => {
         .filter((incident) => title.test(incident.title))
         .map(({ startedAtMs, endedAtMs }) => Math.round(((endedAtMs ?? 0) - startedAtMs) / 60_000));
     expect(minutesOf(/quorum/i)).toEqual([7]);
-    expect(minutesOf(/^elm is offline/)).toEqual([38]);
+    expect(minutesOf(/^elm is unreachable/)).toEqual([38]);
     expect(minutesOf(/git-4/)).toEqual([23]);
   });
 

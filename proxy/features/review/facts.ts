@@ -1,43 +1,52 @@
 /** States the trigger, the longest outage and the resolution of an incident, each in a few words. */
 import { isOpenSpan } from '../../core/domain/account/account.ts';
+import { isHostOutage, isOwnReboot, isShutdown } from '../../core/domain/account/hosts.ts';
 import { needsRestore } from '../../core/domain/account/next-step.ts';
 import { actorClauses } from '../../core/domain/account/outcome.ts';
-import { isHostOutage, startEventOf, triggersOf } from '../../core/domain/account/summary.ts';
+import { SAME_EVENT_MS, eventsOf } from '../../core/domain/account/summary-events.ts';
 import { titleOf } from '../../core/domain/account/title.ts';
-import { clauseOfAlike, inState, membersOf } from '../../core/domain/account/topics.ts';
+import { clauseOfAlike, inState, isNotResponding, membersOf } from '../../core/domain/account/topics.ts';
 import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
 import { predicateOf } from '../../core/domain/problems/describe.ts';
-import { textParam } from '../../core/domain/problems/kind.ts';
+import { type Predicate, did, textParam } from '../../core/domain/problems/kind.ts';
 import { nameList } from '../../core/domain/problems/phrases.ts';
 import { counted } from '../../core/domain/summary/phrases.ts';
 import { capitalize, leading } from '../../core/domain/text/clause.ts';
-import { MINUTE_MS } from '../../core/domain/time.ts';
-import type { Account } from '../../core/wire/account.ts';
+import type { Account, AccountProblem } from '../../core/wire/account.ts';
 import type { IncidentFact, IncidentFacts, ReviewLane } from '../../core/wire/review.ts';
 import type { Findings } from './findings.ts';
 import { byImpact } from './lanes.ts';
 
 type Context = Pick<Findings, 'preceding' | 'instanceAccess'>;
 
-/** Problems that begin or end within this time of each other count as one event. */
-const SAME_EVENT_MS = MINUTE_MS;
+/** Words the start as an event, unless the problem is a state. */
+function startOf(problem: AccountProblem): Predicate {
+  const { code, witnessed, params } = problem;
+  if (isShutdown(problem)) return did('shut down');
+  if (code === 'rebooted') return did(witnessed ? 'went down' : 'rebooted');
+  if (code === 'instance-stopped' && params.cause === undefined && params.operation === undefined)
+    return did('stopped');
+  return isNotResponding(problem) ? did('stopped responding') : predicateOf(problem, 'past');
+}
 
 function triggerOf(account: Account, { preceding }: Context): IncidentFact | null {
-  const [first, ...later] = triggersOf(account) ?? [];
-  if (first === undefined) return null;
-  const others = later.filter(({ startedAtMs }) => startedAtMs - first.startedAtMs < SAME_EVENT_MS);
-  const members = membersOf([first, ...others]);
+  const [problems] = eventsOf(account);
+  if (problems === undefined) return null;
+  const [first] = problems;
+  const members = membersOf(problems);
   const rebooted = isHostOutage(first) ? members.filter((each) => account.rebooted.includes(each)) : [];
+  const hosts = members.length === 1 ? 'Its host' : nameList(rebooted);
   const details = [
+    problems.length === 1 && isOwnReboot(first) && 'Rollcall runs on this host',
     !first.witnessed && 'Rollcall did not see it begin',
     preceding !== null && `Shortly after ${preceding}`,
     first.params.outOfMemory !== undefined && 'It was out of memory',
     first.flapping && 'It failed repeatedly',
-    rebooted.length > 0 && `${members.length === 1 ? 'Its host' : nameList(rebooted)} rebooted`,
+    rebooted.length > 0 && `${hosts} rebooted`,
+    first.params.isDaemonOnly === true && `The ${members.length === 1 ? 'host' : 'hosts'} stayed up`,
   ];
-  const predicate = startEventOf(first) ?? predicateOf(first, 'past');
   return {
-    value: leading(clauseOfAlike([first, ...others], predicate, nameList)),
+    value: leading(clauseOfAlike(problems, startOf(first), nameList)),
     detail: details.find((each) => typeof each === 'string') ?? '',
   };
 }

@@ -89,7 +89,10 @@ export async function investigate(
     episodes,
     accounts,
     instances: distinctInstances(affected),
-    preceding: first?.since.witnessed === true ? await readPreceding(past, first) : null,
+    preceding:
+      first?.since.witnessed === true && first.params.operation === undefined
+        ? await readPreceding(past, first)
+        : null,
     ...(await readAccess(
       past,
       Math.min((worst?.since.atMs ?? range.toMs) - 1, nowMs),

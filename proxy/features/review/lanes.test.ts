@@ -94,7 +94,7 @@ it('draws an instance as down if the account of an open incident does', () => {
 it('gives a bound for an outage that spans a data gap', () => {
   const problems = [problemInterval('offline', 'node-2', 0, 50_000)];
   const gaps = [{ fromMs: 10_000, toMs: 20_000 }];
-  expect(lanes({ problems, gaps, nowMs: 60_000 })[0]?.outage).toBe('at most 50 s');
+  expect(lanes({ problems, gaps, nowMs: 60_000 })[0]?.outage).toBe('up to 50 s');
 });
 
 it('draws each occurrence of a flapping problem', () => {

@@ -1,5 +1,6 @@
 /** Builds the chart of a review: one lane for each affected subject. */
 import { isInstanceOutage } from '../../core/domain/account/instance-groups.ts';
+import { downtimeOf } from '../../core/domain/instances/downtime.ts';
 import { instancesIn } from '../../core/domain/instances/instance-lists.ts';
 import { POOL_USERS } from '../../core/domain/resources/pool-users.ts';
 import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
@@ -13,10 +14,13 @@ import {
   knownUntil,
   overlaps,
 } from '../../core/domain/problems/interval.ts';
+import { areAllDaemonsDown } from '../../core/domain/problems/kinds/access.ts';
+import { failureWordOf } from '../../core/domain/problems/kinds/member-outage.ts';
 import { KINDS } from '../../core/domain/problems/registry.ts';
 import { isFromSensor } from '../../core/domain/problems/sensor-reading.ts';
 import { type EpisodeProblem, worstFirst } from '../../core/domain/summary/episodes.ts';
 import { impactLabel } from '../../core/domain/summary/incident-impact.ts';
+import { formatSpan } from '../../core/domain/summary/incident-span.ts';
 import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
 import { type Interruption, type Period, hostDowntimeOf } from '../../core/history/read/transitions.ts';
 import type { InstanceGroup } from '../../core/wire/account.ts';
@@ -54,6 +58,7 @@ function mayUse(instance: AffectedInstance, problem: ProblemRecord): boolean {
 }
 
 function stateOf(problem: ProblemRecord): ReviewBar['state'] {
+  if (areAllDaemonsDown(problem)) return 'down';
   if (problem.level === 'unknown') return 'unknown';
   if (problem.subject.kind === 'instance') return isFromSensor(problem) ? 'degraded' : 'down';
   return isOutage(problem) || isUnavailable(problem) || problem.level === 'critical' ? 'down' : 'degraded';
@@ -62,10 +67,12 @@ function stateOf(problem: ProblemRecord): ReviewBar['state'] {
 const bar = (state: ReviewBar['state'], fromMs: number, toMs: number): ReviewBar[] =>
   fromMs < toMs ? [{ state, fromMs, toMs: toMs === Infinity ? null : toMs }] : [];
 
-/** The time between the last evidence and the end is unknown. */
+/** The state is unknown within the bounds of the start, and between the last evidence and the end. */
 function barsOf(problem: ProblemRecord, state = stateOf(problem), endMs = endOf(problem)): ReviewBar[] {
   const knownMs = Math.min(knownUntil(problem, Infinity), endMs);
-  return [...bar(state, problem.since.atMs, knownMs), ...bar('unknown', knownMs, endMs)];
+  const { atMs, afterMs = atMs } = problem.since;
+  if (knownMs <= atMs) return bar('unknown', afterMs, endMs);
+  return [...bar('unknown', afterMs, atMs), ...bar(state, atMs, knownMs), ...bar('unknown', knownMs, endMs)];
 }
 
 /** A problem that was seen before and after a data gap may not have lasted through it. */
@@ -136,7 +143,9 @@ type Course = Omit<ReviewLane, 'subject'>;
 const joined = (...parts: (string | null)[]): string => parts.filter(Boolean).join(', ');
 
 /** An instance that has recovered is described by who started it. */
-function wordOf({ code, params, end }: ProblemRecord): string {
+function wordOf({ key, code, params, end }: ProblemRecord): string {
+  if (areAllDaemonsDown({ key, params })) return 'all daemons down';
+  if (['offline', 'silent', 'evacuated-silent'].includes(code)) return failureWordOf({ code, params });
   if (!isInstanceOutage({ code }) || end?.outcome !== 'recovered') return KINDS[code].label;
   if (typeof params.by === 'string') return `started by ${params.by}`;
   return code === 'instance-not-restarted' ? '' : KINDS[code].label;
@@ -148,7 +157,7 @@ function lengthOf(problem: ProblemRecord, { gaps, nowMs }: LaneSources): string 
   if (end === undefined) return null;
   const isExact = since.witnessed && end.afterMs === undefined;
   const hasGap = gaps.some(({ fromMs, toMs }) => overlaps(problem, fromMs, toMs));
-  return `${isExact && hasGap ? 'at most ' : ''}${formatLength(problem, nowMs)}`;
+  return `${isExact && hasGap ? 'up to ' : ''}${formatLength(problem, nowMs)}`;
 }
 
 /** Returns undefined without problems. */
@@ -171,17 +180,21 @@ function courseOfProblems(problems: readonly ProblemRecord[], sources: LaneSourc
 }
 
 /** Returns undefined unless the instance is known to have gone down with its host, and runs again. */
-function courseOfRestart(interruption: Interruption, nowMs: number): Course | undefined {
+function courseOfRestart(interruption: Interruption): Course | undefined {
   const { by, state } = interruption.record;
   const [known] = hostDowntimeOf(interruption);
   if (known === undefined || state.is !== 'running' || by?.kind !== 'outage' || !by.downSince)
     return undefined;
   const { atMs } = state.since;
-  const end = { atMs, ...(known.toMs < atMs && { afterMs: known.toMs }), outcome: 'recovered' } as const;
-  const outage = formatLength({ since: by.downSince, end }, nowMs);
+  const downtime = downtimeOf(interruption.record);
+  const outage = formatSpan(downtime);
   return {
     label: `${outage}, restarted${state.result === 'healed' ? ` on ${state.on}` : ''}`,
-    bars: [...bar('down', known.fromMs, known.toMs), ...bar('unknown', known.toMs, atMs)],
+    bars: [
+      ...bar('unknown', downtime.startedAfterMs ?? known.fromMs, known.fromMs),
+      ...bar('down', known.fromMs, known.toMs),
+      ...bar('unknown', known.toMs, atMs),
+    ],
     outage,
   };
 }
@@ -244,6 +257,8 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
   const interrupted = Map.groupBy(interruptions, ({ record }) => `${record.member} ${qualifiedName(record)}`);
   const storageFaults = occurrences.filter(({ params }) => POOL_USERS in params);
   const lost = new Set(groups.flatMap((each) => (each.state === 'down' && !each.problem ? each.member : [])));
+  /** A reboot shows that these instances were down, even during a data gap. */
+  const inferred = new Set<string>();
   for (const instance of instances) {
     const { project, name, member, outcome, effect } = instance;
     const subject: ProblemSubject = { kind: 'instance', project, name, member };
@@ -257,7 +272,7 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
     ];
     const own = lanes.get(key) ?? courseOfProblems(recorded.get(key) ?? [], sources);
     const [restart, ...others] = (interrupted.get(`${member} ${qualifiedName(instance)}`) ?? [])
-      .flatMap((each) => courseOfRestart(each, nowMs) ?? [])
+      .flatMap((each) => courseOfRestart(each) ?? [])
       .filter(({ bars }) => bars.some(({ fromMs, toMs }) => problemsIn(fromMs, toMs ?? Infinity).length > 0))
       .toSorted(byImpact(nowMs));
     const isDown = lost.has(member) && outcome === undefined && effect !== 'dependent';
@@ -267,9 +282,15 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
         ? { ...restart, bars: [restart, ...others].flatMap(({ bars }) => bars) }
         : courseOfMember(instance, inherited, isDown);
     lanes.set(key, { ...course, subject });
+    if (restart && !own) inferred.add(key);
   }
-  const sorted = [...lanes.values()]
-    .map((lane) => ({ ...lane, bars: joinBars(lane.bars).flatMap((each) => splitAtGaps(each, gapsIn)) }))
+  const sorted = [...lanes]
+    .map(([key, lane]) => ({
+      ...lane,
+      bars: joinBars(lane.bars).flatMap((each) =>
+        inferred.has(key) || each.state === 'unknown' ? each : splitAtGaps(each, gapsIn),
+      ),
+    }))
     .toSorted(
       (a, b) =>
         Number(b.subject.member === null) - Number(a.subject.member === null) || byImpact(nowMs)(a, b),

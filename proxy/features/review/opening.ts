@@ -1,7 +1,10 @@
 /** Writes the opening paragraph of a report from the accounts of its incidents. */
 import { isOpenSpan } from '../../core/domain/account/account.ts';
+import { eventsOf } from '../../core/domain/account/summary-events.ts';
 import { summaryOf } from '../../core/domain/account/summary.ts';
-import { pastTitleOf, titleOf } from '../../core/domain/account/title.ts';
+import { isOwnReboot } from '../../core/domain/account/hosts.ts';
+import { pastTitleOf } from '../../core/domain/account/past-title.ts';
+import { titleOf } from '../../core/domain/account/title.ts';
 import { longList } from '../../core/domain/account/topics.ts';
 import {
   endOf,
@@ -102,8 +105,13 @@ function describeUnseen(
     ...((statusHistory.firstMs ?? Infinity) > fromMs ? ['recording had not started'] : []),
     ...gaps.filter(isUnrecordedGap).map(({ cause }) => DATA_GAP_LABELS[cause]),
   ]);
+  // The summary says that Rollcall went down with its host.
+  const [[trigger, other] = []] = findings.accounts.slice(0, 1).flatMap(eventsOf);
+  const isExplained =
+    gaps.filter(isUnrecordedGap).length === 1 && trigger !== undefined && !other && isOwnReboot(trigger);
   return [
     unrecordedMs > 0 &&
+      !isExplained &&
       `there is no data for ${formatPreciseDuration(unrecordedMs)} (${[...causes].join(', ')})`,
     findings.instanceAccess === 'none' &&
       'Rollcall could not read the instances, so any impact on them is unknown',

@@ -137,7 +137,7 @@ it('renders the full incident report as Markdown', async () => {
   expect(await reportOf()).toBe(
     `# prod: 2026-11-20 03:00 to 2026-11-20 03:30 UTC
 
-**node-3 was offline for 7 min**. node-3 became unavailable at 04:12:00 CET on 20 Nov 2026, and was back after 7 min. web was last seen running on node-3. The incident ended at 04:19:00. The state of the instances on node-3 during the outage is unknown; there is no data for 3 min (Rollcall was stopped).
+**node-3 was offline for 7 min**. node-3 was offline from 04:12:00 CET on 20 Nov 2026 to 04:19:00. web was last seen running on node-3. The state of the instances on node-3 during the outage is unknown; there is no data for 3 min (Rollcall was stopped).
 
 - Cluster: prod, LXD 6.1
 - From: 2026-11-20 03:00:00.000 UTC (2026-11-20 04:00:00 +01:00)
@@ -327,9 +327,9 @@ describe('the first paragraph', () => {
     change(at(11, 30), { kind: 'version', member: 'node-2', before: '6.1', after: '6.2' }),
   ];
   const QUORUM =
-    '**Quorum was lost for 1 min 20 s**. node-1 and node-3 became unavailable, the first at 03:12:00 UTC on 20 Nov 2026, ' +
-    'shortly after node-1 changed (version 6.1 → 6.2), and were back after up to 1 min 25 s; quorum was lost for 1 min 20 s. ' +
-    'db, mail and web were last seen running on node-1 and node-3. The incident ended at 03:13:25. ' +
+    '**Quorum was lost for 1 min 20 s**. node-1 and node-3 stopped responding between 03:12:00 UTC on 20 Nov 2026 and 03:12:02 ' +
+    'and were back at 03:13:25. Shortly before, node-1 changed (version 6.1 → 6.2). Quorum was lost for 1 min 20 s. ' +
+    'db, mail and web were last seen running on node-1 and node-3. ' +
     'The state of the instances on node-1 and node-3 during the outage is unknown.';
 
   it('leads with the most severe incident, then names the others', async () => {
@@ -375,7 +375,7 @@ describe('the first paragraph', () => {
   it('gives an unobserved end as a bound', async () => {
     const end = { afterMs: at(2), atMs: at(21), outcome: 'recovered' } as const;
     expect(await first([problemInterval('offline', 'node-3', at(1), null, { end })])).toMatch(
-      /for at most 20 min\*\*.+ ended between 03:02:00 and 03:21:00/,
+      /for 1 min to 20 min\*\*.+ to 03:21:00 at the latest/,
     );
     expect(
       await first([
@@ -393,8 +393,11 @@ describe('the first paragraph', () => {
   });
 
   it.each([
-    [{ hostRebooted: false, keptRunning: ['web'] }, 'back after 1 min. web kept running.'],
-    [{ hostRebooted: true, restarted: ['web'] }, 'and a reboot. web was down for up to 2 min.'],
+    [{ hostRebooted: false, keptRunning: ['web'] }, 'to 03:02:00. web kept running.'],
+    [
+      { hostRebooted: true, restarted: ['web'] },
+      '1 min later, after a reboot. web was down for up to 2 min.',
+    ],
   ])('states the recorded impact %j', async (params, impact) => {
     const outage = problemInterval('offline', 'node-3', at(1), at(2));
     const text = await first([
@@ -413,7 +416,7 @@ describe('the first paragraph', () => {
       params,
     });
     expect(await first([outage, workload])).toMatch(
-      /^\*\*db and 1 other were down for up to 2 min after the cluster failed/,
+      /^\*\*The cluster failed, and db and 1 other were down for up to 2 min/,
     );
   });
 
@@ -428,9 +431,9 @@ describe('the first paragraph', () => {
         params: { by: 'ana' },
       }),
     ]);
-    expect(text).toMatch(/^\*\*db and web were down for up to 13 min after node-3 failed/);
+    expect(text).toMatch(/^\*\*node-3 failed, and db and web were down for up to 13 min/);
     expect(text).toMatch(
-      /web on node-1 after 38 s.* restored by ana.* 03:14:00, when the last instance started/,
+      /web on node-1 after 38 s.* ana restored node-3, and the incident ended at 03:14:00/,
     );
     expect([text?.match(/UTC/g), text?.match(/Nov/g)].map((found) => found?.length)).toEqual([1, 1]);
   });

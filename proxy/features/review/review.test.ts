@@ -139,11 +139,10 @@ describe('the review of an incident', () => {
     });
     const { opening: sentences, account } = await review();
     expect(sentences.map(({ text }) => text)).toEqual([
-      expect.stringMatching(
-        /^node-2 and node-3 .* 02:42:07 UTC on 23 Nov 2026, .* 2 min 30 s .* reboot of node-2.* lost for 46 s/,
-      ),
+      'node-2 stopped responding at 02:42:07 UTC on 23 Nov 2026 and was back 2 min 30 s later, after a reboot.',
+      'node-3 was offline from 02:42:37 to 02:43:27.',
+      'Quorum was lost for 46 s.',
       expect.stringContaining('db, mail, web-1, web-2 and web-3'),
-      'The incident ended at 02:44:37.',
       expect.stringContaining('unknown'),
     ]);
     expect(await opening()).not.toMatch(/Migrating|snapshot/);
@@ -154,7 +153,7 @@ describe('the review of an incident', () => {
     await start({ changes: [change(at(152), { kind: 'reboot', member: 'node-2' })] });
     const { facts, log } = await review();
     expect(facts).toEqual({
-      trigger: { value: 'node-2 and node-3 became unavailable', detail: 'node-2 rebooted' },
+      trigger: { value: 'node-2 stopped responding', detail: 'Its host rebooted' },
       longestOutage: { value: 'node-2', detail: '2 min 30 s, unknown for instances' },
       resolution: 'node-2 is back',
     });
@@ -190,7 +189,7 @@ describe('the review of an incident', () => {
     if (event.kind === 'operation')
       event.operation = { ...event.operation, subjects: ['/1.0/cluster/members/node-2'] };
     await start({ occurrences: [event] });
-    expect(await opening()).toContain('shortly after the operation "Evacuating cluster member" failed');
+    expect(await opening()).toContain('Shortly before, the operation "Evacuating cluster member" failed');
   });
 
   it('finds the same instances for a time range', async () => {
@@ -206,7 +205,7 @@ describe('the review of an incident', () => {
         : running(member);
     await start({ reader: { instances: listing(listAt) } });
     expect(await opening()).toMatch(
-      /db was stopped; web-1, web-2 and web-3 were last seen running on node-3/,
+      /db was stopped, and web-1, web-2 and web-3 were last seen running on node-3/,
     );
   });
 
@@ -239,7 +238,7 @@ describe('the review of an incident', () => {
       occurrences: [failure(-5, 'node-2', 'Migrating instance')],
     });
     const text = await opening();
-    expect(text).toMatch(/or earlier.* at least 2 min 30 s.* 02:44:37.* did not see the incident begin/);
+    expect(text).toMatch(/^node-2 stopped responding at 02:42:07 .* or earlier and was back at 02:44:37\./);
     expect(text).not.toMatch(/began|Migrating/);
   });
 

@@ -1,4 +1,5 @@
 /** Describes the start and the end of each problem, for the log of a review. */
+import { isInstanceOutage } from '../../core/domain/account/instance-groups.ts';
 import { needsRestore } from '../../core/domain/account/next-step.ts';
 import { clauseOf, predicateOf } from '../../core/domain/problems/describe.ts';
 import { indexByKey, isRetrospective } from '../../core/domain/problems/interval.ts';
@@ -19,18 +20,33 @@ function recoveryOf(problem: ProblemRecord, hasRebooted: boolean): Predicate {
     : predicateOf(problem, 'resolved');
 }
 
+function eventOf(problem: ProblemRecord): Predicate {
+  const { code, params, since } = problem;
+  if (code === 'rebooted') {
+    // The record of a reboot begins when the host went down, if that was observed.
+    return did(since.witnessed ? (params.isShutdown === true ? 'shut down' : 'went down') : 'rebooted');
+  }
+  if (code === 'instance-stopped' && params.cause === undefined && params.operation === undefined)
+    return did('stopped');
+  if (code === 'instance-not-restarted' && params.cause === 'outage')
+    return did(`did not start with ${textParam(problem, 'causeMember')}`);
+  if (isInstanceOutage(problem) && code !== 'instance-error' && params.cause === 'healing')
+    return is(`waiting for the restore of ${textParam(problem, 'causeMember')}`);
+  return predicateOf(problem, 'present');
+}
+
 function edgesOf(problem: ProblemRecord, seenAtMs: number, hasRebooted: boolean): Edge[] {
   const { code, level, since, end } = problem;
   const edges: Edge[] = [];
   // A workload goes down with its member, so only its return is news.
   if (code !== 'workload-down')
     edges.push({
-      ...since,
+      atMs: since.atMs,
+      witnessed: since.witnessed,
       visibleAtMs: isRetrospective(problem) ? since.atMs : Math.max(since.atMs, seenAtMs),
       level: level === 'notice' ? 'degraded' : level,
       problem,
-      // The record of a reboot begins when the host went down, if that was observed.
-      predicate: code === 'rebooted' && since.witnessed ? did('went down') : predicateOf(problem, 'present'),
+      predicate: eventOf(problem),
     });
   if (end !== undefined && end.outcome !== 'superseded')
     edges.push({
@@ -73,7 +89,9 @@ export function transitionsOf(
   const groups: Edge[][] = [];
   const latest = new Map<string, Edge[]>();
   for (const edge of edges.toSorted((a, b) => a.atMs - b.atMs || rankOf(a) - rankOf(b))) {
-    const id = [edge.witnessed, edge.problem.code, edge.predicate[0]].join(' ');
+    const id = [edge.witnessed, isMemberOutage(edge.problem) || edge.problem.code, edge.predicate[0]].join(
+      ' ',
+    );
     const group = latest.get(id);
     if (group?.[0] && isSameEntry(group[0], edge)) group.push(edge);
     else {

@@ -88,7 +88,11 @@ function stopCauseIsTrue({ frames, outages }: Evidence, { record, atMs }: Claim,
   assert(isTrue, `stopped-by/${claimed}`, atMs, `the true cause for ${id} is "${causes[0] ?? 'none'}"`);
 }
 
-function hostClaimsAreTrue({ frames, outages }: Evidence, { record, atMs }: Claim, assert: Assert): void {
+function hostClaimsAreTrue(
+  { frames, outages, log }: Evidence,
+  { record, atMs }: Claim,
+  assert: Assert,
+): void {
   const { code, params, subject, since } = record;
   const name = subject.name ?? '';
   const outage = outages.findLast(({ label, fromMs }) => label === name && fromMs <= since.atMs + FRESH_MS);
@@ -100,6 +104,13 @@ function hostClaimsAreTrue({ frames, outages }: Evidence, { record, atMs }: Clai
     assert(period.some(test), tag, atMs, detail);
   if (params['hostRebooted'] === true)
     check('rebooted', (frame) => isHostDown(frame, name), `${name} did not reboot`);
+  if (params['isShutdown'] === true) {
+    const isOrderly = log.steps.some(
+      ({ step, fromMs, toMs }) =>
+        step.kind === 'reboot' && step.member === name && fromMs <= atMs && (toMs ?? Infinity) >= since.atMs,
+    );
+    assert(isOrderly, 'shut-down', atMs, `${name} did not shut down in order`);
+  }
   if (code === 'healed' || params['isHealed'] === true)
     check('healed', (frame) => memberIn(frame, name)?.evacuation === 'healed', `${name} was not healed`);
   for (const [list, isTrue] of Object.entries(OUTCOMES))

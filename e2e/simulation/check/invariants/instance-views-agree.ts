@@ -76,8 +76,15 @@ function pageHasProblems({ incidents }: Evidence, { name, spans }: InstanceHisto
   }
 }
 
-const DOWNTIME =
-  /((?:[\w/-]+, )*(?:[\w/-]+ and )?[\w/-]+) (?:was|were) down for (up to |at most |at least )?(?:(\d+) min)? ?(?:(\d+) s)?/g;
+const LENGTH = /(?:\d+ min(?: \d+ s)?|\d+ s)/.source;
+const NAMES = /(?:[\w/-]+, )*(?:[\w/-]+ and )?[\w/-]+/.source;
+const DOWNTIME = new RegExp(
+  `(${NAMES}) (?:was|were) down for (up to |at most |at least )?(${LENGTH})(?: to (${LENGTH}))?`,
+  'g',
+);
+
+const parseLength = (text: string): number =>
+  (Number(/(\d+) min/.exec(text)?.[1] ?? 0) * 60 + Number(/(\d+) s/.exec(text)?.[1] ?? 0)) * 1000;
 
 /** An instance can have several outages in one incident, so the statement must fit one of them, or their sum. */
 function durationsFitEach({ incidents, histories }: Evidence, assert: Assert): void {
@@ -86,16 +93,17 @@ function durationsFitEach({ incidents, histories }: Evidence, assert: Assert): v
   );
   for (const incident of incidents)
     for (const { atMs, title, text } of chatMessagesOf(incident))
-      for (const [statement, names = '', bound = '', min, s] of `${title}. ${text}`.matchAll(DOWNTIME)) {
-        if (min === undefined && s === undefined) continue;
-        const statedMs = (Number(min ?? 0) * 60 + Number(s ?? 0)) * 1000;
+      for (const [statement, names = '', bound = '', from = '', to = from] of `${title}. ${text}`.matchAll(
+        DOWNTIME,
+      )) {
         for (const name of names.split(/, | and /)) {
           const spans = byName.get(name)?.spans.filter((span) => overlaps(span, spanOf(incident)));
           if (spans === undefined) continue;
           const knownMs = longestDownMs(spans);
           const possibleMs = timeIn(spans, 'down') + timeIn(spans, 'unknown');
-          const isLongEnough = bound === 'at least ' || statedMs + INSTANCE_EVENT_MS >= knownMs;
-          const isShortEnough = /up to|at most/.test(bound) || statedMs - INSTANCE_EVENT_MS <= possibleMs;
+          const isLongEnough = bound === 'at least ' || parseLength(to) + INSTANCE_EVENT_MS >= knownMs;
+          const isShortEnough =
+            /up to|at most/.test(bound) || parseLength(from) - INSTANCE_EVENT_MS <= possibleMs;
           const detail = `"${statement}", but the page of ${name} has ${seconds(knownMs)} to ${seconds(possibleMs)}`;
           assert(isLongEnough && isShortEnough, 'message-duration', atMs, detail);
         }

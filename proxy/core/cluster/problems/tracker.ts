@@ -8,6 +8,7 @@ import {
   STABLE_MS,
   asUnobserved,
   atWorst,
+  isMemberOutage,
   isOpenProblem,
   isWithdrawn,
 } from '../../domain/problems/record.ts';
@@ -26,7 +27,7 @@ const MIN_GAP_MS = 10_000;
 const MAX_EARLIER_STARTS = 200;
 
 function begin(found: Detected, previous: ProblemRecord | undefined, first: Since): ProblemRecord {
-  const { atMs, witnessed } = found.since ?? first;
+  const { atMs, witnessed, afterMs } = found.since ?? first;
   const previousEndMs = previous?.end && !isWithdrawn(previous) ? previous.end.atMs : -Infinity;
   const isRecurrence =
     previous?.end?.outcome === 'recovered' &&
@@ -38,9 +39,14 @@ function begin(found: Detected, previous: ProblemRecord | undefined, first: Sinc
   const earlierStarts = isRecurrence
     ? [...(previous.earlierStarts ?? []), ...(isLateReport ? [] : [previous.since.atMs])]
     : [];
+  const clamped = (ms: number): number => Math.min(first.atMs, Math.max(ms, previousEndMs));
   return {
     ...found,
-    since: { atMs: Math.min(first.atMs, Math.max(atMs, previousEndMs)), witnessed },
+    since: {
+      atMs: clamped(atMs),
+      witnessed,
+      ...(!witnessed && afterMs !== undefined && { afterMs: clamped(afterMs) }),
+    },
     seenAtMs: first.atMs,
     ...(earlierStarts.length > 0 && { earlierStarts: earlierStarts.slice(-MAX_EARLIER_STARTS) }),
   };
@@ -51,8 +57,10 @@ function advance(problem: ProblemRecord, { planned, ...found }: Detected, lastMs
   const { code, level, params } = atWorst(problem);
   const isMilder = found.state === 'recovering' || LEVEL_RANK[found.level] < LEVEL_RANK[level];
   const lastPresentAtMs = problem.lastPresentAtMs ?? lastMs;
+  const beganAs = problem.params.beganAs ?? problem.code;
   return {
     ...found,
+    ...(isMemberOutage(found) && beganAs !== found.code && { params: { ...found.params, beganAs } }),
     since,
     seenAtMs,
     ...(earlierStarts && { earlierStarts }),
@@ -91,6 +99,11 @@ function conclude(problem: ProblemRecord, situation: Situation, before: ClusterS
     params: recovery.params ?? rest.params,
     end: { atMs, ...(isBound && { afterMs }), outcome: recovery.outcome },
   };
+}
+
+function amend(problem: ProblemRecord, situation: Situation): ProblemRecord {
+  const params = KINDS[problem.code].amend?.(problem, situation);
+  return params === undefined ? problem : { ...problem, params };
 }
 
 function withCause(
@@ -160,7 +173,11 @@ export function trackProblems(
 
   const next = new Map(known);
   for (const [key, problem] of known)
-    if (isOpenProblem(problem) && !found.has(key)) next.set(key, conclude(problem, situation, before));
+    if (!found.has(key))
+      next.set(
+        key,
+        isOpenProblem(problem) ? conclude(problem, situation, before) : amend(problem, situation),
+      );
   for (const [key, finding] of found) {
     const problem = known.get(key);
     next.set(

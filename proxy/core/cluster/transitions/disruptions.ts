@@ -2,13 +2,14 @@
 import os from 'node:os';
 import { nextDisruption } from '../../domain/disruptions/disruption.ts';
 import { type HostReading, compareHosts } from '../../domain/disruptions/host-identity.ts';
-import type { Crash, Startup } from '../../domain/disruptions/observation.ts';
+import type { Crash } from '../../domain/disruptions/observation.ts';
 import { failsProbe } from '../../domain/disruptions/outage.ts';
 import { disruptionId } from '../../domain/maintenance/maintenance.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
 import { upgradeMember } from './compat/format-5.ts';
+import type { InstanceStates } from './instance-tracker.ts';
 
 export type DisruptionsDeps = {
   /** The state from history. */
@@ -19,24 +20,28 @@ export type DisruptionsDeps = {
     part: PartState;
     value: { server_pid: number | null; kernel_version: string } | null;
   };
-  startupOf(member: string, snapshot: ClusterSnapshot): Startup | null;
+  states: Pick<InstanceStates, 'startupOf' | 'shutdownOf'>;
   dismissed(): ReadonlyMap<string, string | null>;
 };
 
 /** `input` is kept so that an unchanged member stays the same object, which several consumers rely on. */
 type Tracked = { input?: Member; output: Member; seenAtMs: number; known: HostReading | undefined };
 
+function localBootOf(
+  { server_name }: Member,
+  { cluster: { ownHost }, observedAtMs }: ClusterSnapshot,
+): number | null {
+  const isLocal = ownHost?.member === server_name && ownHost.instance === undefined;
+  return isLocal ? Math.round(observedAtMs - os.uptime() * 1000) : null;
+}
+
 /** LXD 5.0 reports no uptime, but Rollcall knows that of the machine that it runs on. */
-function bootOf(
-  { server_name, vitals: { stateAtMs, uptimeS } }: Member,
-  { cluster: { ownHost }, rings: slowPolls, observedAtMs }: ClusterSnapshot,
-): { atMs: number; readAtMs: number } | undefined {
+function bootOf(member: Member, snapshot: ClusterSnapshot): { atMs: number; readAtMs: number } | undefined {
+  const { stateAtMs, uptimeS } = member.vitals;
   if (stateAtMs !== null && uptimeS !== null)
     return { atMs: Math.round(stateAtMs - uptimeS * 1000), readAtMs: stateAtMs };
-  const isLocal = ownHost?.member === server_name && ownHost.instance === undefined;
-  return isLocal && slowPolls.state.status === 'unsupported'
-    ? { atMs: Math.round(observedAtMs - os.uptime() * 1000), readAtMs: observedAtMs }
-    : undefined;
+  const atMs = snapshot.rings.state.status === 'unsupported' ? localBootOf(member, snapshot) : null;
+  return atMs === null ? undefined : { atMs, readAtMs: snapshot.observedAtMs };
 }
 
 function resume(stored: Member, gapAtMs: number): Tracked {
@@ -106,9 +111,11 @@ export function trackDisruptions(
       restart,
       uptimeAtMs: known?.uptimeAtMs ?? null,
       crash: crashFor(url),
+      localBootAtMs: failsProbe(probe) ? localBootOf(member, snapshot) : null,
       isHealed,
       isDismissed: before?.cause === 'unknown' && deps.dismissed().has(disruptionId(name, before)),
-      startup: before?.phase === 'starting' ? deps.startupOf(name, snapshot) : null,
+      startup: before?.phase === 'starting' ? deps.states.startupOf(name, snapshot) : null,
+      shutdownBefore: (outage) => deps.states.shutdownOf(name, outage),
     });
     const disruption = jsonEqual(before, next) ? before : next;
     // A new process is published once the uptime has shown whether to log it as a restart or as a reboot.

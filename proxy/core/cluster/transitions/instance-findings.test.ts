@@ -63,7 +63,57 @@ function work(s: Scenario, kind: Maintenance['kind'], state: Maintenance['state'
   wait(s, 2 * SECOND);
 }
 
+describe('an orderly shutdown', () => {
+  function shutDown(s: Scenario, names: readonly string[], requestor?: typeof USER): number {
+    const atMs = s.nowMs;
+    for (const name of names) {
+      s.set(name, 'Stopped', requestor ? {} : { stoppedWithMember: true });
+      s.event('shutdown', name, requestor);
+      wait(s, 20 * SECOND);
+    }
+    s.memberDown('node-2');
+    wait(s, 10 * SECOND);
+    return atMs;
+  }
+
+  it('begins with the first stop, and leaves no instance in an unknown state', () => {
+    const s = begin();
+    const atMs = shutDown(s, ['db', 'web']);
+    expect(recordOf(s, 'member-down/node-2')).toMatchObject({
+      since: { atMs },
+      params: { isShutdown: true },
+    });
+    expect(recordOf(s, 'workload/node-2')?.params).toMatchObject({ pending: ['db', 'web'], unknownCount: 0 });
+    expect(s.instances.annotated()).toMatchObject([{ downWithHost: true }, { downWithHost: true }]);
+  });
+
+  it.each([
+    ['an instance was not seen to stop', ['db'], undefined],
+    ['a user stopped the instances', ['db', 'web'], USER],
+  ])('is not assumed if %s', (_title, names, requestor) => {
+    const s = begin();
+    shutDown(s, names, requestor);
+    expect(recordOf(s, 'member-down/node-2')?.params).toEqual({ status: 'Online' });
+  });
+
+  it('is not assumed if the only instance had crashed before', () => {
+    const s = createScenario([instance('db', 'node-2', { autostart: true })], NOW_MS, true);
+    stop(s);
+    shutDown(s, []);
+    expect(recordOf(s, 'member-down/node-2')?.params).toEqual({ status: 'Online' });
+  });
+});
+
 describe('the workload of a member', () => {
+  it('is back within seconds if its instances start without an event', () => {
+    const s = begin();
+    powerOff(s);
+    boot(s);
+    for (const name of ['db', 'web']) s.set(name, 'Running', { lastUsedAtMs: s.nowMs });
+    s.advance(6 * SECOND);
+    expect(recordOf(s, 'workload/node-2')?.end).toMatchObject({ outcome: 'recovered' });
+  });
+
   it('is down until the last instance runs, also across a restart of Rollcall', () => {
     const s = begin();
     const downAtMs = s.nowMs;

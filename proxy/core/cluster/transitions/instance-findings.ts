@@ -1,5 +1,6 @@
 /** Derives `instanceProblems`, and the evidence for the kinds of problem, from the states of the instances. */
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
+import { shutDownAtOf } from '../../domain/disruptions/outage.ts';
 import { isHidden } from '../../domain/instances/attribution.ts';
 import type {
   InstanceProblemEnd,
@@ -76,7 +77,8 @@ function workloadsOf(
     const workload = workloadOf(records, outage, {
       isHidden(record) {
         const observed = observe(record);
-        return observed.instance === undefined || isHidden(observed);
+        const isShutDown = shutDownAtOf(observed.disruptionOf(member)) !== undefined;
+        return observed.instance === undefined || (isHidden(observed) && !isShutDown);
       },
       isLocal(record) {
         const rootPool = instances.lastReading(record)?.placement?.rootPool;

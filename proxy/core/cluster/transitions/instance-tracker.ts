@@ -2,6 +2,7 @@
 import { isFinal } from '../../domain/activity/operation.ts';
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import type { Startup } from '../../domain/disruptions/observation.ts';
+import { shutDownAtOf } from '../../domain/disruptions/outage.ts';
 import { isFresh } from '../../domain/freshness.ts';
 import { STOP_EVENTS, instanceOf, isMoveCopy } from '../../domain/instances/instance-events.ts';
 import {
@@ -18,8 +19,11 @@ import {
 } from '../../domain/instances/instance-requests.ts';
 import { nextRecord } from '../../domain/instances/reducer.ts';
 import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
+import { shutdownOf } from '../../domain/instances/shutdown.ts';
 import { isRequested, readableFromMs, withOperations } from '../../domain/instances/stop-evidence.ts';
+import { awaitsHeartbeat } from '../../domain/members/member-status.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
+import type { Outage } from '../../wire/disruption.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Operation } from '../../wire/operation.ts';
@@ -71,6 +75,7 @@ export type InstanceStates = {
   /** Advances every record. Returns null if there is no instance list to compare them with. */
   advance(snapshot: ClusterSnapshot): Observe | null;
   startupOf(member: string, snapshot: ClusterSnapshot): Startup | null;
+  shutdownOf(member: string, outage: Outage): number | null;
 };
 
 const byId = <T extends InstanceRef>(items: readonly T[]): Map<string, T> =>
@@ -81,12 +86,32 @@ function wantedFromMs(
   { state, evidence, noticedAtMs }: InstanceRecord,
   observed: InstanceObservation,
 ): number | undefined {
-  const { instance, previousReadAtMs } = observed;
+  const { instance, previousReadAtMs, readAtMs, host } = observed;
   if (state.is === 'running' || state.is === 'idle') return undefined;
   if (instance === undefined) return Math.max(previousReadAtMs, noticedAtMs) + GRACE_MS.stop;
   if (isRunningStatus(instance.status)) return readableFromMs(evidence);
-  return state.is === 'due' ? state.dueAtMs : undefined;
+  if (state.is === 'due') return state.dueAtMs;
+  // A host that has just booted starts its instances before Rollcall receives its events again.
+  const mayHaveStarted = host?.disruption?.phase === 'starting' && instance.status === 'Stopped';
+  return state.is === 'excused' && mayHaveStarted ? readAtMs + GRACE_MS.lateEvent : undefined;
 }
+
+const outageAtOf = (record: InstanceRecord | undefined): number | undefined =>
+  record?.by?.kind === 'outage' ? record.by.outageAtMs : undefined;
+
+/** A member that returns without quorum is listed as Offline until its next heartbeat, which hides its instances. */
+const isHiddenByLateReport = (
+  result: InstanceRecord,
+  { instance, host, nowMs }: InstanceObservation,
+): boolean =>
+  instance?.status === UNKNOWN &&
+  host !== undefined &&
+  awaitsHeartbeat(host.probe, nowMs) &&
+  host.disruption?.outage?.since.atMs === outageAtOf(result);
+
+/** The instances of a member that is in one of these states are down, although they cannot be read. */
+const isLost = ({ by }: InstanceRecord, { host }: InstanceObservation): boolean =>
+  isGivenUp(host?.disruption) || (by?.kind === 'outage' && shutDownAtOf(host?.disruption) !== undefined);
 
 /** A closed record is kept while late evidence can change it, and while its member's outage is summed up. */
 function isObsolete(record: InstanceRecord, observed: InstanceObservation): boolean {
@@ -127,11 +152,10 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
   const freezes = trackFreezes(saved?.list ?? [], first.instanceProblems ?? [], resumedAtMs);
   let frozen: readonly InstanceProblem[] = [];
   let lost: string[] = [];
-  /**
-   * The results of an outage that a newer record has replaced. A member that returns without quorum is listed as
-   * Offline afterward, which hides its instances once more without interrupting them.
-   */
+  /** The results of an outage that a newer record has replaced. They hold if the same outage only hid them again. */
   const displaced = new Map<string, InstanceRecord>();
+  /** Whether an instance is hidden by a late report, so that the list must be compared again although it is the same. */
+  let isComparisonDue = false;
   const renames = trackRenames();
   const notes = keepNotes(saved?.list ?? []);
 
@@ -162,6 +186,18 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
     };
   };
 
+  const openRecords = (snapshot: ClusterSnapshot, previous: Readings): void => {
+    const results = [...records].filter(([, each]) => each.by?.kind === 'outage' && isFinished(each));
+    applyList(records, previous, readings.byId, snapshot.observedAtMs);
+    const observe = observer(snapshot, previous);
+    isComparisonDue = false;
+    for (const [id, result] of results.filter(([each, before]) => records.get(each) !== before)) {
+      const isKept = isHiddenByLateReport(result, observe(result));
+      (isKept ? records : displaced).set(id, result);
+      isComparisonDue ||= isKept;
+    }
+  };
+
   const advanceRecords = (snapshot: ClusterSnapshot, observe: Observe, operationsOf: OperationsOf): void => {
     const names = new Set(snapshot.members.map(({ server_name }) => server_name));
     const wanted: WantedReading[] = [];
@@ -181,7 +217,8 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       record = nextRecord(record, observed);
       if (isFinished(record)) {
         const hasKeptRunning = record.state.is === 'running' && record.state.result === 'keptRunning';
-        if (hasKeptRunning) record = displaced.get(id) ?? record;
+        const result = displaced.get(id);
+        if (result && hasKeptRunning && outageAtOf(result) === outageAtOf(record)) record = result;
         displaced.delete(id);
       }
       if (record.state.is === 'idle') displaced.delete(id);
@@ -190,7 +227,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       if (record.state.is === 'idle') loops.forget(id);
       // An instance has one problem at a time.
       else if (diagnosisOf(record)) loops.problems.delete(id);
-      if (record.state.is === 'excused' && isGivenUp(observed.host?.disruption)) lost.push(id);
+      if (record.state.is === 'excused' && isLost(record, observed)) lost.push(id);
       if (observed.instance === undefined) unlisted.set(id, observed.previousReadAtMs);
       const fromMs = wantedFromMs(record, observed);
       if (fromMs !== undefined) wanted.push({ instance: record, fromMs });
@@ -252,11 +289,9 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
           freezes.rename(instanceId(change.from), instanceId(change.to));
           notes.onRename(change, nowMs);
         }
-        const results = [...records].filter(([, each]) => each.by?.kind === 'outage' && isFinished(each));
-        applyList(records, previous, readings.byId, nowMs);
-        for (const [id, result] of results) if (records.get(id) !== result) displaced.set(id, result);
         freezes.applyList(previous.byId, readings.byId, nowMs);
       }
+      if (list !== compared || isComparisonDue) openRecords(snapshot, previous);
       compared = list;
       loops.expire(nowMs);
       const operations = deps.operations();
@@ -272,6 +307,12 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       if (records.size > 0) advanceRecords(snapshot, observe, operationsOf);
       return observe;
     },
+    shutdownOf: (member, outage) =>
+      shutdownOf(
+        [...records.values()].filter((each) => each.member === member),
+        instances.byMember().get(member) ?? [],
+        outage.since.atMs,
+      ),
     startupOf(member, snapshot) {
       if (hasAccess && compared === null) return null;
       const startup = {

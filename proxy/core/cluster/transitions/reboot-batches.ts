@@ -1,6 +1,7 @@
 /** Holds back reboots until their outcome is known, so that hosts that failed together share one report. */
 import { isVoter } from '../../domain/database/roles.ts';
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
+import { downtimeParams } from '../../domain/instances/downtime.ts';
 import type { InstanceRecord } from '../../domain/instances/interruption.ts';
 import { qualifiedName } from '../../domain/instances/instance-name.ts';
 import type { Reboot } from '../../domain/members/reboot.ts';
@@ -15,28 +16,44 @@ const MAX_WAIT_MS = 90_000;
 function pendingOf({ server_name, disruption }: Member, first: ClusterSnapshot): PendingReboot | undefined {
   const outage = disruption?.outage;
   if (outage === undefined || outage.bootAtMs === null) return undefined;
-  const { bootAtMs, lastSeenAtMs, since, withRollcall } = outage;
+  const { bootAtMs, lastSeenAtMs, since, withRollcall, shutDownAtMs } = outage;
   const voters = withRollcall ? first.members.filter(({ roles }) => isVoter(roles)) : [];
   return {
     bootAtMs,
     lastSeenAtMs,
-    downAtMs: withRollcall || since.witnessed ? lastSeenAtMs : null,
+    downAtMs: shutDownAtMs ?? (withRollcall || since.witnessed ? lastSeenAtMs : null),
     backAtMs: Math.max(bootAtMs, outage.backAtMs ?? 0),
     isWithRollcall: withRollcall,
     voters: voters.map((voter) => voter.server_name),
     isUnclean: withRollcall && server_name === first.cluster.ownHost?.member,
     isPlanned: outage.planned,
+    ...(shutDownAtMs !== undefined && { isShutdown: true }),
   };
 }
 
 function withInstances(member: string, reboot: PendingReboot, records: readonly InstanceRecord[]): Reboot {
   const own = records.filter(({ by }) => by?.kind === 'outage' && by.member === member);
-  const named = (result: string): string[] =>
-    own
-      .filter(({ state }) => state.is === 'running' && state.result === result)
-      .map(qualifiedName)
-      .toSorted();
-  return { ...reboot, member, restarted: named('restarted'), healed: named('healed') };
+  const [restarted = [], healed = []] = ['restarted', 'healed'].map((result) =>
+    own.filter(({ state }) => state.is === 'running' && state.result === result),
+  );
+  return {
+    ...reboot,
+    member,
+    restarted: restarted.map(qualifiedName).toSorted(),
+    healed: healed.map(qualifiedName).toSorted(),
+    downtimes: { ...downtimeParams('restarted', restarted), ...downtimeParams('healed', healed) },
+  };
+}
+
+function withOwnGap(
+  reboot: Reboot,
+  first: ClusterSnapshot,
+  { watchedSinceMs: gapToMs }: ClusterSnapshot,
+): Reboot {
+  const { member, bootAtMs, downtimes } = reboot;
+  const { cluster, observedAtMs: gapFromMs } = first;
+  const isOwn = member === cluster.ownHost?.member && gapFromMs <= bootAtMs && bootAtMs <= gapToMs;
+  return isOwn ? { ...reboot, downtimes: { ...downtimes, gapFromMs, gapToMs } } : reboot;
 }
 
 function isSettled(member: Member, snapshot: ClusterSnapshot, records: readonly InstanceRecord[]): boolean {
@@ -83,7 +100,11 @@ export function batchReboots(
     const added = found.filter(({ isNew }) => isNew);
     const isDue =
       pending.size > 0 && (nowMs >= dueAtMs || (nowMs >= heldUntilMs && added.length === 0 && isComplete()));
-    const reboots = isDue ? [...pending].map(([name, reboot]) => withInstances(name, reboot, records())) : [];
+    const reboots = isDue
+      ? [...pending].map(([name, reboot]) =>
+          withOwnGap(withInstances(name, reboot, records()), first, snapshot),
+        )
+      : [];
     if (isDue) {
       pending.clear();
       [dueAtMs, heldUntilMs] = [Infinity, nowMs + HOLD_MS];

@@ -1,6 +1,8 @@
 /** Computes the account of an incident from its recorded problems, which hold the results of the transitions. */
-import type { Account, AccountProblem, InstanceGroup, Span } from '../../wire/account.ts';
+import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import type { Span } from '../../wire/span.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
+import { SAME_CHANGE_MS } from '../database/cut-off.ts';
 import { diagnoseUnreachable } from '../members/unreachable.ts';
 import { isOutweighed } from '../problems/kinds/ceph-health.ts';
 import type { Situation } from '../problems/situation.ts';
@@ -40,10 +42,7 @@ function withHost(problem: AccountProblem, situation: Situation | null): Account
   const member = situation.memberNamed(problem.subject.member);
   if (member?.probe.state !== 'silent' || !isOpenSpan(problem)) return problem;
   const host = diagnoseUnreachable([member], snapshot, nowMs)[0]?.cause;
-  const lastSeenAtMs = member.disruption?.outage?.lastSeenAtMs ?? Infinity;
-  const wasUnmonitored =
-    lastSeenAtMs < snapshot.watchedSinceMs && snapshot.watchedSinceMs <= problem.startedAtMs;
-  return { ...problem, ...(host && { host }), ...(wasUnmonitored && { startedAfterMs: lastSeenAtMs }) };
+  return { ...problem, ...(host && { host }) };
 }
 
 /** A workload lists only the instances that must come back. The outage also affects the others that were running. */
@@ -59,7 +58,7 @@ function spareVotersOf(situation: Situation | null): number | undefined {
   if (situation === null) return undefined;
   const { state, present, needed, voters } = situation.quorum;
   if (state === 'lost') return Math.min(-1, present - needed);
-  return state === 'holds' && present < voters ? Math.max(0, present - needed) : undefined;
+  return state === 'holds' && present < voters && present >= needed ? present - needed : undefined;
 }
 
 /** The outage that was seen stands for the reboot behind it, unless it does not name the member. */
@@ -67,6 +66,12 @@ const isSeenReboot = ({ code, causedBy }: AccountProblem, all: readonly AccountP
   code === 'rebooted' &&
   causedBy !== DATABASE_KEY &&
   all.some((each) => each.key === causedBy && each.code !== 'cluster-down');
+
+/** The database can fail a moment before the probes show the members that caused it. */
+const onsetOf = ({ key, code, startedAtMs }: AccountProblem): number =>
+  startedAtMs + (key === DATABASE_KEY || code === 'cluster-down' ? SAME_CHANGE_MS : 0);
+
+export const byOnset = (a: AccountProblem, b: AccountProblem): number => onsetOf(a) - onsetOf(b);
 
 const isDownFirst = (a: InstanceGroup, b: InstanceGroup): number =>
   Number(b.state === 'down') - Number(a.state === 'down') || longestFirst(a, b);
@@ -99,8 +104,7 @@ export function accountOf(
     ({ params, subject }) => (params.hostRebooted === true && subject.member) || [],
   );
   const [trigger] = sorted.toSorted(
-    (a, b) =>
-      Number(a.causedBy !== undefined) - Number(b.causedBy !== undefined) || a.startedAtMs - b.startedAtMs,
+    (a, b) => Number(a.causedBy !== undefined) - Number(b.causedBy !== undefined) || byOnset(a, b),
   );
   const spareVoters = spareVotersOf(situation);
   const facts: Account = {

@@ -1,19 +1,14 @@
 /** Finds what happened to the instances of an incident. */
-import type { AccountProblem, InstanceGroup, Span } from '../../wire/account.ts';
+import type { AccountProblem, InstanceGroup } from '../../wire/account.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
+import { downtimeIn } from '../instances/downtime.ts';
+import { spanOf } from '../summary/incident-span.ts';
 import { instancesIn, countOf, namesIn } from '../instances/instance-lists.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { POOL_USERS } from '../resources/pool-users.ts';
 import { isMemberOutage } from '../problems/record.ts';
 
 type State = InstanceGroup['state'];
-
-const spanOf = ({ startedAtMs, witnessed, endedAtMs, endedAfterMs }: Span): Span => ({
-  startedAtMs,
-  witnessed,
-  endedAtMs,
-  ...(endedAfterMs !== undefined && { endedAfterMs }),
-});
 
 /** An instance that restarts in a loop or runs out of memory has a problem, but is not down. */
 export const isInstanceOutage = ({ code }: Pick<AccountProblem, 'code'>): boolean =>
@@ -74,10 +69,12 @@ function pendingStateOf(workload: AccountProblem, { open, affected }: WorkloadCo
   if (workload.state === 'present' && countOf(workload, 'unknown') === 0) return 'down';
   const own = open.filter(({ subject }) => subject.member === workload.subject.member);
   const host = own.find(isMemberOutage)?.host;
+  if (own.some(({ params, state }) => params.isShutdown === true && state === 'present')) return 'down';
   const isDaemonOnly = affected.some(
     ({ member, effect }) => member === workload.subject.member && effect === 'probably-running',
   );
-  if (host === 'daemon-down' || isDaemonOnly) return 'probably-running';
+  if (host === 'daemon-down' || isDaemonOnly || workload.params.isDaemonOnly === true)
+    return 'probably-running';
   // The cluster has given up a host that gives no sign of life, and has not restarted these instances.
   const isLost = (host === 'no-response' || host === 'booting') && own.some(({ code }) => code === 'healed');
   return isLost ? 'down' : 'unknown';
@@ -87,23 +84,19 @@ function pendingStateOf(workload: AccountProblem, { open, affected }: WorkloadCo
 export function groupsOfWorkload(workload: AccountProblem, context: WorkloadContext): InstanceGroup[] {
   const { subject, params, startedAtMs } = workload;
   const groupOf = (list: string, state: State): InstanceGroup => {
-    const afterMs = params[`${list}AfterMs`];
+    const [afterMs, firstMs] = [params[`${list}AfterMs`], params[`${list}FirstAfterMs`]];
     const group = {
       state,
       member: subject.member,
       ...instancesIn(workload, list, context.projects),
-      ...spanOf(workload),
-    };
-    if (typeof afterMs !== 'number') return group;
-    const { endedAfterMs = Infinity, ...rest } = group;
-    const endedAtMs = startedAtMs + afterMs;
-    const firstMs = params[`${list}FirstAfterMs`];
-    return {
-      ...rest,
-      endedAtMs,
-      ...(endedAfterMs < endedAtMs && { endedAfterMs }),
       ...(typeof firstMs === 'number' && { firstEndedAtMs: startedAtMs + firstMs }),
     };
+    const downtime = downtimeIn(workload, list);
+    if (downtime !== null) return { ...group, ...downtime };
+    if (typeof afterMs !== 'number') return { ...group, ...spanOf(workload) };
+    const { endedAfterMs = Infinity, ...span } = spanOf(workload);
+    const endedAtMs = startedAtMs + afterMs;
+    return { ...group, ...span, endedAtMs, ...(endedAfterMs < endedAtMs && { endedAfterMs }) };
   };
   const moved = groupOf('healed', 'moved');
   const targets = namesIn(workload, 'healedOn');

@@ -1,12 +1,16 @@
 /** Renders an account as the text of a notification: the impact by name, the start and one next step. */
-import type { Account, AccountProblem, InstanceGroup, Span } from '../../wire/account.ts';
+import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import type { Span } from '../../wire/span.ts';
 import { predicateOf } from '../problems/describe.ts';
-import { type Predicate, has, is, textParam } from '../problems/kind.ts';
+import { type Predicate, did, has, is, textParam } from '../problems/kind.ts';
+import { areAllDaemonsDown } from '../problems/kinds/access.ts';
+import { describeDoubt } from '../problems/kinds/database.ts';
 import { nameList } from '../problems/phrases.ts';
 import { reasonsOf } from '../problems/reasons.ts';
 import type { FormatTime, Situation } from '../problems/situation.ts';
 import { type Clause, leading, paragraph, words } from '../text/clause.ts';
 import { isOpenSpan } from './account.ts';
+import { hostEventOf, isHostOutage, isOwnReboot, isShutdown } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { stepsOf } from './next-step.ts';
 import { actorClauses, endClauses, instanceResults, movedClause } from './outcome.ts';
@@ -24,9 +28,10 @@ import {
   membersOf,
   topicsOf,
 } from './topics.ts';
+import { formatPreciseDuration } from '../text/duration.ts';
 import { timeRange } from '../text/time-range.ts';
 import { isMemberOutage } from '../problems/record.ts';
-import { NO_AUTOSTART, describeFailedOperation } from './why-down.ts';
+import { NO_AUTOSTART, describeFailedOperation, isUnexpectedStop } from './why-down.ts';
 
 export type MessageContext = {
   situation: Situation | null;
@@ -66,13 +71,13 @@ function describeDown(groups: readonly InstanceGroup[], account: Account, contex
     if (params.noAutostart !== undefined) return `, ${NO_AUTOSTART}`;
     if (params.outOfMemory !== undefined) return ', and ran out of memory before that';
     if (code !== 'instance-stopped' || params.cause !== undefined) return '';
-    return group.witnessed
-      ? ', without a request to stop'
-      : '. Rollcall cannot tell whether that was requested';
+    return group.witnessed ? ' without a request' : '. Rollcall cannot tell whether that was requested';
   };
   const predicate = (group: InstanceGroup): Predicate => {
     const problem = byKey.get(keyOfGroup(group));
     const isPlain = problem === undefined || ['outage', 'healing'].includes(textParam(problem, 'cause'));
+    if (problem && isUnexpectedStop(problem)) return did('stopped');
+    if (problem?.params.operation !== undefined) return has('been down');
     const own = problem?.code === 'instance-error' || 'needs' in (problem?.params ?? {}) || !isPlain;
     return (problem && own && predicateOf(problem, 'present')[2]) || has('been down');
   };
@@ -88,8 +93,24 @@ function describeDown(groups: readonly InstanceGroup[], account: Account, contex
       (each) => each.problem !== undefined && !('cause' in (byKey.get(each.problem)?.params ?? {})),
     );
     const place = isOwn ? ` on ${nameList(membersOf(same))}` : '';
-    return sentence(clause, `${place} since ${since(same, context.time)}${endingOf(first)}`);
+    return sentence(
+      clause,
+      `${place} ${one === 'stopped' ? 'at' : 'since'} ${since(same, context.time)}${endingOf(first)}`,
+    );
   });
+}
+
+function describeShutdown(
+  problems: Alike,
+  stopped: readonly InstanceGroup[],
+  context: MessageContext,
+): string {
+  const [members, { names, total }] = [membersOf(problems), tally(stopped)];
+  const start = since(problems, context.time);
+  if (total === 0) return `${longList(members)} shut down at ${start}.`;
+  const isFirst = context.title?.text.startsWith(`${nameList(members)} shut down`) === true;
+  const subject = isFirst ? (members.length === 1 ? 'It' : 'They') : longList(members);
+  return `${subject} stopped ${longList(names, total)} at ${start}.`;
 }
 
 function describeHosts(problems: Alike, affected: readonly InstanceGroup[], context: MessageContext): string {
@@ -121,6 +142,8 @@ function describeAffected(groups: readonly InstanceGroup[], hosts: readonly Alik
     const members = membersOf(same);
     if (same.some(({ member }) => member === null))
       return `The state of ${longList(names, total)} is unknown.`;
+    if (state === 'probably-running' && away.length === 0)
+      return sentence(instanceClause(same, is('probably still running'), MAX_GROUPS));
     const subject =
       members.join() === away.join() ? (members.length === 1 ? 'It' : 'They') : nameList(members);
     const list = `${subject} ${members.length === 1 ? 'was' : 'were'} running ${longList(names, total)}`;
@@ -131,15 +154,26 @@ function describeAffected(groups: readonly InstanceGroup[], hosts: readonly Alik
 }
 
 /** The verdict's sentence has the current figures, such as the usage of a pool. */
-function describeProblems(problems: Alike, { situation, time }: MessageContext): string {
+function describeProblems(
+  problems: Alike,
+  { ended }: Account,
+  { situation, time, title }: MessageContext,
+): string {
   const [first] = problems;
   const keys = new Set(problems.map(({ key }) => key));
   const start = since(problems, time);
   if (first.state !== 'present') return sentence(clauseOfAlike(problems));
   if (first.code === 'quorum-lost' && !first.flapping)
     return `No changes to the cluster are possible since ${start}.`;
-  if (first.code === 'healed')
-    return `${longList(membersOf(problems))} ${problems.length === 1 ? 'is' : 'are'} still evacuated.`;
+  if (areAllDaemonsDown(first) && !first.flapping)
+    return `Every member has refused connections since ${start}.`;
+  if (first.code === 'cut-off' && title?.keys.has(first.key) && !first.flapping)
+    return `This began at ${start}. ${describeDoubt(first)}`;
+  if (first.code === 'healed') {
+    const back = membersOf(ended.filter(isMemberOutage));
+    const areBack = membersOf(problems).every((each) => back.includes(each));
+    return sentence(clauseOfAlike(problems, is(`${areBack ? 'back, but ' : ''}still evacuated`)));
+  }
   const records = situation?.snapshot.problems?.filter(
     ({ key, end, awaitsEvidence }) => keys.has(key) && !end && !awaitsEvidence,
   );
@@ -155,12 +189,19 @@ function describeProblems(problems: Alike, { situation, time }: MessageContext):
 
 /** Says what has recovered while the rest of the incident continues. */
 function describeProgress(account: Account, context: MessageContext): string[] {
-  const ends = endsOf(account).filter(({ state }) => state !== 'superseded');
+  const evacuated = membersOf(
+    account.open.filter(({ code, state }) => code === 'healed' && state === 'present'),
+  );
+  const ends = endsOf(account).filter(
+    (each) =>
+      each.state !== 'superseded' && !(isMemberOutage(each) && evacuated.includes(each.subject.member ?? '')),
+  );
   const isInTitle = ({ key }: AccountProblem): boolean => context.title?.keys.has(key) === true;
   const moved = movedClause(account);
   const local = inState(account, 'down').filter(
     (each) =>
       each.local &&
+      evacuated.includes(each.member ?? '') &&
       account.open.some((other) => isMemberOutage(other) && other.subject.member === each.member),
   );
   const back = inState(account, 'restarted').filter(
@@ -183,16 +224,27 @@ function describeOpen(account: Account, context: MessageContext): string[] {
   const isNews = (problems: Alike): number => Number(problems.some(({ key }) => context.news?.has(key)));
   const shown = others.toSorted((a, b) => isNews(b) - isNews(a)).slice(0, MAX_GROUPS);
   const omitted = others.flat().length - shown.flat().length;
-  const byCause = hosts.flatMap((group) =>
+  const { shutdowns = [], failures = [] } = Object.groupBy(hosts, ([first]) =>
+    isShutdown(first) && !first.flapping ? 'shutdowns' : 'failures',
+  );
+  const stoppedBy = (problems: readonly AccountProblem[]): InstanceGroup[] =>
+    down.filter(({ member, problem }) => problem === undefined && membersOf(problems).includes(member ?? ''));
+  const stopped = stoppedBy(shutdowns.flat());
+  const byCause = failures.flatMap((group) =>
     isNotResponding(group[0]) ? groupAlike(group, ({ host = '' }) => is(host)) : [group],
   );
   return [
-    ...describeDown(down, account, context),
-    ...cluster.map((each) => describeProblems(each, context)),
+    ...shutdowns.map((each) => describeShutdown(each, stoppedBy(each), context)),
+    ...describeDown(
+      down.filter((each) => !stopped.includes(each)),
+      account,
+      context,
+    ),
+    ...cluster.map((each) => describeProblems(each, account, context)),
     ...byCause.slice(0, MAX_GROUPS).map((each) => describeHosts(each, affected, context)),
-    ...describeAffected(affected, hosts),
+    ...describeAffected(affected, failures),
     ...describeProgress(account, context),
-    ...shown.map((each) => describeProblems(each, context)),
+    ...shown.map((each) => describeProblems(each, account, context)),
     omitted === 0 ? '' : `There ${omitted === 1 ? 'is 1 more problem' : `are ${omitted} more problems`}.`,
     account.spareVoters === 0 ? 'The cluster database works, but no other voter may fail.' : '',
     account.open.some(({ flapping }) => flapping)
@@ -201,8 +253,13 @@ function describeOpen(account: Account, context: MessageContext): string[] {
   ];
 }
 
-/** Bounds the first reboot that Rollcall did not see. */
+/** Explains why the length of a reboot is a range. */
 function describeUnseenReboot({ ended }: Account, time: FormatTime): string {
+  const own = ended.find(isOwnReboot);
+  if (own !== undefined) {
+    const [fromMs, toMs] = [Number(own.params.gapFromMs), Number(own.params.gapToMs)];
+    return `Rollcall runs on ${own.subject.member}, and was not running for ${formatPreciseDuration(toMs - fromMs)} from ${time(fromMs)}.`;
+  }
   const reboot = ended.find(({ code, witnessed }) => code === 'rebooted' && !witnessed);
   const { lastSeenAtMs, bootAtMs } = reboot?.params ?? {};
   return typeof lastSeenAtMs === 'number' && typeof bootAtMs === 'number'
@@ -211,10 +268,19 @@ function describeUnseenReboot({ ended }: Account, time: FormatTime): string {
 }
 
 /** Says what was down, for how long, and who repaired it. */
-export function describeEnded(account: Account, { time }: MessageContext): string {
-  const ends = account.ended.filter((each) => !isInstanceOutage(each) && each.state !== 'superseded');
+export function describeEnded(account: Account, { time, title }: MessageContext): string {
+  const isInTitle = (each: AccountProblem): boolean =>
+    title?.keys.has(each.key) === true &&
+    isHostOutage(each) &&
+    (each.code === 'rebooted'
+      ? title.text.includes(predicateOf(each, 'present')[0])
+      : hostEventOf(each, account) === 'rebooted') &&
+    account.instances.some(({ member }) => member === each.subject.member);
+  const ends = account.ended.filter(
+    (each) => !isInstanceOutage(each) && each.state !== 'superseded' && !isInTitle(each),
+  );
   const isBound = ({ endedAfterMs, code }: AccountProblem): boolean =>
-    endedAfterMs !== undefined && code !== 'rebooted';
+    endedAfterMs !== undefined && code !== 'rebooted' && code !== 'cluster-down';
   return paragraph(
     ...[...instanceResults(account), ...endClauses(ends, account).slice(0, MAX_GROUPS)].map((each) =>
       sentence(each),

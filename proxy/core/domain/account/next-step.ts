@@ -6,6 +6,7 @@ import { textParam } from '../problems/kind.ts';
 import { nameList } from '../problems/phrases.ts';
 import { KINDS } from '../problems/registry.ts';
 import type { Situation } from '../problems/situation.ts';
+import { isShutdown } from './hosts.ts';
 import { tally } from './instance-groups.ts';
 import { isMemberOutage } from '../problems/record.ts';
 
@@ -30,7 +31,8 @@ function outageStep(problem: AccountProblem, hosts: readonly AccountProblem[]): 
       action: { kind: 'dismiss', member: subject.member },
     };
   if (host === undefined) return null;
-  return { text: adviceFor(host, membersOf(hosts.filter((each) => each.host === host))), action: null };
+  const alike = hosts.filter((each) => each.host === host && isShutdown(each) === isShutdown(problem));
+  return { text: adviceFor(host, membersOf(alike), isShutdown(problem)), action: null };
 }
 
 function quorumStep(voters: readonly AccountProblem[], { spareVoters = -1 }: Account): NextStep | null {
@@ -85,10 +87,11 @@ export function stepsOf(account: Account, situation: Situation | null): Step[] {
   const evacuated = new Set(membersOf(open.filter(needsRestore)));
   /** Whether a restore will start the instance, or is about to. */
   const awaitsMember = (problem: AccountProblem): boolean => {
-    const member = textParam(problem, 'causeMember');
+    const member = textParam(problem, 'causeMember') || problem.subject.member;
     const { cause, phase } = situation?.memberNamed(member)?.disruption ?? {};
     const isRestoring = cause === 'restore' && (phase === 'working' || phase === 'starting');
-    return problem.params.cause === 'healing' && (evacuated.has(member) || isRestoring);
+    if (problem.params.cause === 'healing') return evacuated.has(member ?? '') || isRestoring;
+    return isRestoring && phase === 'working' && isStartable(problem);
   };
   const startable = open.filter(
     (each) => isStartable(each) && each.state === 'present' && !awaitsMember(each),
@@ -119,7 +122,7 @@ export function stepsOf(account: Account, situation: Situation | null): Step[] {
     const member = subject.member ?? '';
     if (awaitsMember(problem) || (needsRestore(problem) && away.has(member))) return [];
     const text = KINDS[code].nextStep?.(problem);
-    if (text === undefined) return [];
+    if (!text) return [];
     const action = code === 'maintenance-failed' ? ({ kind: 'resume', member } as const) : null;
     const id = needsRestore(problem) ? `restore/${member}` : key;
     return [

@@ -1,16 +1,17 @@
 /** Words what became of the instances and problems of an account. Messages and reports share these clauses. */
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import { actorClause } from '../activity/operator.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
+import { predicateOf } from '../problems/describe.ts';
 import { type Predicate, did, textParam, was } from '../problems/kind.ts';
 import { nameList } from '../problems/phrases.ts';
 import { type Clause, named, words } from '../text/clause.ts';
 import { isOpenSpan } from './account.ts';
+import { hasRebooted, isShutdown } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { needsRestore } from './next-step.ts';
 import {
   clauseOfAlike,
-  failureWordOf,
-  formatDowntime,
   formatLongest,
   groupAlike,
   inState,
@@ -19,11 +20,13 @@ import {
   longList,
   membersOf,
   pastPredicate,
+  sharedWordOf,
 } from './topics.ts';
 import { POOL_USERS } from '../resources/pool-users.ts';
 import { isMemberOutage } from '../problems/record.ts';
 
 const MAX_TARGETS = 3;
+const MAX_KEPT_NAMES = 4;
 
 const followedBy = (clause: Clause, rest: string): Clause => ({ ...clause, text: clause.text + rest });
 
@@ -49,56 +52,83 @@ function withoutOwn(groups: readonly InstanceGroup[], own: readonly InstanceGrou
   });
 }
 
-/** Describes what became of the instances that are not down now, worst first. */
-export function instanceResults(account: Account): Clause[] {
-  const own = account.instances.filter((each) => each.problem !== undefined && !isOpenSpan(each));
-  const others = (state: InstanceGroup['state']): InstanceGroup[] => withoutOwn(inState(account, state), own);
-  const clause = (groups: readonly InstanceGroup[], state: string, rest = ''): Clause[] =>
-    groups.length === 0 ? [] : [followedBy(instanceClause(groups, was(state)), rest)];
-  const downFor = (groups: readonly InstanceGroup[]): Clause[] =>
-    clause(groups, 'down', ` for ${formatDowntime(groups)}`);
-  const moved = movedClause(account);
-  const [kept, unknown] = [others('kept-running'), [...others('unknown'), ...others('probably-running')]];
-  // Rollcall does not see what storage that hangs or is full does to an instance.
-  const mayHaveWorked = [...account.open, ...account.ended].some(({ params }) => POOL_USERS in params);
+const repairedOf = ({ instances }: Account): InstanceGroup[] =>
+  instances.filter((each) => each.problem !== undefined && !isOpenSpan(each));
+
+/** Returns the instances without a problem of their own that have this result. */
+export const groupsByResult = (account: Account, state: InstanceGroup['state']): InstanceGroup[] =>
+  withoutOwn(inState(account, state), repairedOf(account));
+
+const clausesOf = (groups: readonly InstanceGroup[], predicate: Predicate): Clause[] =>
+  groups.length === 0 ? [] : [instanceClause(groups, predicate)];
+
+const downFor = (groups: readonly InstanceGroup[]): Clause[] =>
+  clausesOf(groups, was(`down for ${formatLongest(groups)}`));
+
+/** Describes the instances that came back without help. `isContrast` is set if others did not. */
+export function returnClauses(account: Account, isContrast = false): Clause[] {
+  const [restarted, moved] = [groupsByResult(account, 'restarted'), movedClause(account)];
   return [
-    ...clause(others('removed'), 'removed from the cluster'),
-    ...downFor(own),
-    ...downFor(others('restarted')),
-    ...(moved === null
-      ? []
-      : [
-          followedBy(
-            moved,
-            ` after ${formatLongest(inState(account, 'moved'), tally(inState(account, 'moved')).total > 1)}`,
-          ),
-        ]),
-    ...clause(others('stopped'), 'stopped'),
-    ...clause(
-      others('dependent'),
-      mayHaveWorked ? 'using the affected storage' : 'without a pool or network',
-    ),
-    ...clause(unknown, `last seen running on ${nameList(membersOf(unknown))}`),
-    ...(kept.length === 0 ? [] : [instanceClause(kept, did('kept running'))]),
+    ...(isContrast ? clausesOf(restarted, did('started again')) : downFor(restarted)),
+    ...(moved === null ? [] : [followedBy(moved, ` after ${formatLongest(inState(account, 'moved'))}`)]),
   ];
 }
 
+/** Describes the instances that neither came back nor kept running, and that are not down now. */
+export function otherResults(account: Account): Clause[] {
+  // Rollcall does not see what storage that hangs or is full does to an instance.
+  const mayHaveWorked = [...account.open, ...account.ended].some(({ params }) => POOL_USERS in params);
+  const unknown = [...groupsByResult(account, 'unknown'), ...groupsByResult(account, 'probably-running')];
+  return [
+    ...clausesOf(groupsByResult(account, 'removed'), was('removed from the cluster')),
+    ...clausesOf(groupsByResult(account, 'stopped'), was('stopped')),
+    ...clausesOf(
+      groupsByResult(account, 'dependent'),
+      was(mayHaveWorked ? 'using the affected storage' : 'without a pool or network'),
+    ),
+    ...clausesOf(unknown, was(`last seen running on ${nameList(membersOf(unknown))}`)),
+  ];
+}
+
+/** Their names are not worth a long list. */
+export function keptClauses(account: Account): Clause[] {
+  const kept = groupsByResult(account, 'kept-running');
+  return kept.length === 0 ? [] : [instanceClause(kept, did('kept running'), MAX_KEPT_NAMES)];
+}
+
+/** Describes what became of the instances that are not down now. */
+export const instanceResults = (account: Account): Clause[] => [
+  ...downFor(repairedOf(account)),
+  ...returnClauses(account),
+  ...otherResults(account),
+  ...keptClauses(account),
+];
+
 /** Returns clauses such as `quorum was lost for 46 s` and `h3 was offline for 2 min and rebooted`. */
-export function endClauses(problems: readonly AccountProblem[], { rebooted }: Account): Clause[] {
-  const word = failureWordOf(problems.filter(isNotResponding));
+export function endClauses(problems: readonly AccountProblem[], account: Account): Clause[] {
+  const word = sharedWordOf(problems.filter((each) => isNotResponding(each) && !isShutdown(each)));
   const stateOf = (problem: AccountProblem): Predicate =>
-    isNotResponding(problem) ? was(word) : pastPredicate(problem);
+    isNotResponding(problem) && !isShutdown(problem) ? was(word) : pastPredicate(problem);
   const rebootOf = (problem: AccountProblem): string =>
-    isMemberOutage(problem) && rebooted.includes(problem.subject.member ?? '') ? ' and rebooted' : '';
+    isMemberOutage(problem) && hasRebooted(problem, account) ? ' and rebooted' : '';
+  // The downtime of the instances says more than the bounds of the host's.
+  const isBrief = (problem: AccountProblem): boolean =>
+    (problem.code === 'rebooted' || (isShutdown(problem) && hasRebooted(problem, account))) &&
+    account.instances.some(({ member }) => member === problem.subject.member);
   return groupAlike(
     problems.filter(({ code }) => code !== 'healed'),
-    (problem) => did(stateOf(problem)[0] + rebootOf(problem)),
+    (problem) => did(`${stateOf(problem)[0]}${rebootOf(problem)} ${isBrief(problem)}`),
   ).map((group) =>
-    followedBy(clauseOfAlike(group, stateOf(group[0])), ` for ${formatLongest(group)}${rebootOf(group[0])}`),
+    isBrief(group[0])
+      ? clauseOfAlike(group, isShutdown(group[0]) ? did('rebooted') : predicateOf(group[0], 'present'))
+      : followedBy(
+          clauseOfAlike(group, stateOf(group[0])),
+          ` for ${formatLongest(group)}${rebootOf(group[0])}`,
+        ),
   );
 }
 
-/** Returns clauses such as `h3 was restored by ana`. A restore explains the starts that it caused. */
+/** Returns clauses such as `ana restored h3`. A restore explains the starts that it caused. */
 export function actorClauses({ ended }: Account): Clause[] {
   const recovered = ended.filter(({ state }) => state === 'recovered');
   const restored = recovered.filter(needsRestore);
@@ -114,11 +144,13 @@ export function actorClauses({ ended }: Account): Clause[] {
   return [
     ...byActor(restored).map(([by, group]) => {
       const names = membersOf(group);
-      return named(`${longList(names)} ${was('restored')[names.length === 1 ? 0 : 1]}${by && ` by ${by}`}`);
+      return by
+        ? actorClause(by, `restored ${longList(names)}`)
+        : named(`${longList(names)} ${was('restored')[names.length === 1 ? 0 : 1]}`);
     }),
     ...byActor(started).map(([by, group]) => {
       const names = group.map(({ subject }) => qualifiedName({ ...subject, name: subject.name ?? '' }));
-      return named(`${longList(names)} ${was('started')[names.length === 1 ? 0 : 1]} by ${by}`);
+      return actorClause(by, `started ${longList(names)}`);
     }),
   ];
 }

@@ -3,9 +3,10 @@ import type { Account, AccountProblem } from '../../wire/account.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
 import { endOf, isFault, overlaps } from '../problems/interval.ts';
-import { isOpenProblem, isWithdrawn } from '../problems/record.ts';
+import { UNREACHABLE_KEY, isOpenProblem, isWithdrawn } from '../problems/record.ts';
 import type { Situation } from '../problems/situation.ts';
 import type { Episode, EpisodeProblem } from '../summary/episodes.ts';
+import { spanBetween } from '../summary/incident-span.ts';
 import { accountOf } from './account.ts';
 
 function fromRecord(record: EpisodeProblem): AccountProblem {
@@ -17,10 +18,7 @@ function fromRecord(record: EpisodeProblem): AccountProblem {
     params,
     severity: level === 'notice' ? 'degraded' : level,
     state: end?.outcome ?? state,
-    startedAtMs: since.atMs,
-    witnessed: since.witnessed,
-    endedAtMs: end?.atMs ?? null,
-    ...(end?.afterMs !== undefined && { endedAfterMs: end.afterMs }),
+    ...spanBetween(since, end),
     ...(causedBy !== undefined && { causedBy }),
     ...(isRepeated === true && { flapping: true }),
   };
@@ -56,7 +54,8 @@ export function accountOfEpisode(
       overlaps(each, episode.since.atMs, endOf(episode)) &&
       listsInstances(each) &&
       (each.code === 'workload-down' || !keys.has(each.key)) &&
-      (keys.has(each.causedBy ?? '') || (each.code === 'workload-down' && members.has(each.subject.member))),
+      (keys.has(each.causedBy ?? '') ||
+        (each.code === 'workload-down' && (members.has(each.subject.member) || keys.has(UNREACHABLE_KEY)))),
   );
   // An incident can list a workload that the history no longer has.
   const replaced = new Set(lists.map(({ key }) => key));

@@ -1,16 +1,19 @@
-/** Renders an account as the summary of a report: trigger, impact, resolution and what is uncertain. */
-import type { Account, AccountProblem, Span } from '../../wire/account.ts';
-import { predicateOf } from '../problems/describe.ts';
-import { type Predicate, did, is } from '../problems/kind.ts';
-import { nameList } from '../problems/phrases.ts';
+/** Renders an account as the summary of a report: what happened, the impact, the end and what is uncertain. */
+import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import type { Span } from '../../wire/span.ts';
+import { actorClause } from '../activity/operator.ts';
+import { did, is, textParam, was } from '../problems/kind.ts';
+import { instanceCount, nameList } from '../problems/phrases.ts';
 import type { FormatTime } from '../problems/situation.ts';
+import { counted } from '../summary/phrases.ts';
 import { type Clause, leading, words } from '../text/clause.ts';
+import { timeRange } from '../text/time-range.ts';
 import { isOpenSpan } from './account.ts';
-import { isInstanceOutage } from './instance-groups.ts';
+import { isHostOutage } from './hosts.ts';
+import { isInstanceOutage, tally } from './instance-groups.ts';
 import { needsRestore } from './next-step.ts';
-import { actorClauses, endClauses, instanceResults } from './outcome.ts';
-import { isClusterOutage } from './seriousness.ts';
-import { clusterOutageOf } from './title.ts';
+import { actorClauses, groupsByResult, keptClauses, otherResults, returnClauses } from './outcome.ts';
+import { describeEvent, endOf, eventsOf, isLeftDown } from './summary-events.ts';
 import {
   type Alike,
   clauseOfAlike,
@@ -19,11 +22,10 @@ import {
   groupAlike,
   inState,
   instanceClause,
+  longList,
   membersOf,
-  pastPredicate,
 } from './topics.ts';
-import { timeRange } from '../text/time-range.ts';
-import { isMemberOutage } from '../problems/record.ts';
+import { NO_AUTOSTART } from './why-down.ts';
 
 export type SummaryContext = {
   /** Called in the order of the text, so that it can state the date once. */
@@ -35,125 +37,96 @@ export type SummaryContext = {
   doubts: readonly string[];
 };
 
-/** A sentence with more clauses is no longer read. The tables of the report have the rest. */
-const MAX_CLAUSES = 3;
+/** More events or clauses are no longer read. The tables of the report have the rest. */
+const MAX_PARTS = 3;
 
 function sentenceOf(clauses: readonly Clause[], separator: string): string {
   const [first, ...others] = clauses;
   return first ? `${[leading(first), ...others.map(({ text }) => text)].join(separator)}.` : '';
 }
 
-export const isHostOutage = (problem: AccountProblem): boolean =>
-  isMemberOutage(problem) || problem.code === 'rebooted';
+const joinClauses = ([first, ...others]: readonly Clause[]): Clause[] =>
+  first ? [{ ...first, text: [first, ...others].map(({ text }) => text).join(', and ') }] : [];
 
-const lengthOf = (spans: readonly Span[]): string =>
-  spans.some(isOpenSpan) ? '' : ` for ${formatLongest(spans)}`;
+const groupsOf = ({ instances }: Account, problems: readonly AccountProblem[]): InstanceGroup[] =>
+  instances.filter(({ problem }) => problems.some(({ key }) => key === problem));
 
-/** Returns the problem with which the incident began, followed by the others of its kind. */
-export function triggersOf({ open, ended, trigger }: Account): Alike | null {
-  const all = [...open, ...ended];
-  const [first] = all.filter(({ key }) => key === trigger).toSorted((a, b) => a.startedAtMs - b.startedAtMs);
-  if (first === undefined) return null;
-  const isAlike = (each: AccountProblem): boolean => {
-    if (isHostOutage(first)) return isHostOutage(each);
-    return first.subject.kind === 'cluster' ? each.key === first.key : each.code === first.code;
-  };
-  return [first, ...all.filter((each) => each !== first && isAlike(each))];
+const lastEndOf = (spans: readonly Span[]): number =>
+  Math.max(...spans.map(({ endedAtMs }) => endedAtMs ?? 0));
+
+function keptClause(account: Account, events: readonly Alike[]): Clause[] {
+  const kept = groupsByResult(account, 'kept-running');
+  const { total } = tally(kept);
+  const [hosts = [], ...others] = events;
+  const isOfHosts =
+    others.length === 0 && kept.length === account.instances.length && hosts.every(isHostOutage) && total > 1;
+  if (isOfHosts)
+    return [words(`${hosts.length === 1 ? 'its' : 'their'} ${instanceCount(total)} kept running`)];
+  return keptClauses(account);
 }
 
-/** Words the start as an event. Returns null if it was not observed, or if the problem is a state. */
-export function startEventOf(problem: AccountProblem): Predicate | null {
-  const { code, witnessed, params } = problem;
-  if (!witnessed) return null;
-  if (code === 'instance-stopped') return params.cause !== undefined ? null : did('stopped');
-  return isHostOutage(problem) ? did(code === 'rebooted' ? 'went down' : 'became unavailable') : null;
+function stayedClause(account: Account): Clause[] {
+  const problems = [...account.open, ...account.ended].filter(isLeftDown);
+  const groups = groupsOf(account, problems).filter((each) => !isOpenSpan(each));
+  const why = problems.every(({ params }) => params.noAutostart !== undefined) ? `, ${NO_AUTOSTART}` : '';
+  return groups.length === 0 ? [] : [instanceClause(groups, did(`stayed down${why}`))];
 }
 
-function startClause(problems: Alike, first: AccountProblem, time: FormatTime): Clause {
-  const { witnessed, startedAtMs, subject } = first;
-  const place = subject.kind === 'instance' ? ` on ${nameList(membersOf(problems))}` : '';
-  const event = startEventOf(first);
-  const clause = clauseOfAlike(problems, event ?? predicateOf(first, 'past'));
-  const preposition = event ? (problems.length > 1 ? ', the first at' : ' at') : ' from';
-  return {
-    ...clause,
-    text: `${clause.text}${place}${preposition} ${time(startedAtMs)}${witnessed ? '' : ' or earlier'}`,
-  };
-}
-
-/** Returns the problems that the sentence covers, too. */
-function describeTrigger(account: Account, { time, preceding }: SummaryContext): [string, AccountProblem[]] {
-  const all = [...account.open, ...account.ended];
-  const problems = triggersOf(account);
-  if (problems === null) return ['', []];
-  const [first] = problems;
-  const outage = clusterOutageOf(all.filter((each) => !problems.includes(each)));
-  const start = startClause(problems, first, time);
-  const cause = preceding === null ? '' : `, shortly after ${preceding}`;
-  const members = membersOf(problems);
-  const reboots = isHostOutage(first) ? members.filter((each) => account.rebooted.includes(each)) : [];
-  const isBack = problems.every(({ state }) => state === 'recovered');
-  const reboot =
-    reboots.length === 0
-      ? ''
-      : reboots.length === members.length
-        ? ' and a reboot'
-        : ` and a reboot of ${nameList(reboots)}`;
-  const failures = problems.some(({ flapping }) => flapping) ? ' of repeated failures' : '';
-  const back = `, and ${members.length === 1 ? 'was' : 'were'} back after ${formatLongest(problems)}${failures}${reboot}`;
-  const length = isInstanceOutage(first)
-    ? ''
-    : isHostOutage(first)
-      ? isBack
-        ? back
-        : ''
-      : lengthOf(problems) && `,${lengthOf(problems)}`;
-  const clauses = [{ ...start, text: start.text + cause + length }];
-  if (outage) {
-    const clause = clauseOfAlike([outage], pastPredicate(outage));
-    clauses.push({ ...clause, text: clause.text + lengthOf([outage]) });
-  }
-  return [sentenceOf(clauses, '; '), outage ? [...problems, outage] : [...problems]];
-}
-
-function describeImpact(account: Account, stated: readonly AccountProblem[]): string {
+/** States what went well, and then what did not. */
+function describeImpact(account: Account, events: readonly Alike[]): string {
   const down = inState(account, 'down');
-  const isUnstated = (each: AccountProblem): boolean =>
-    !stated.includes(each) &&
-    !isInstanceOutage(each) &&
-    !needsRestore(each) &&
-    !(isClusterOutage(each) && stated.some(isClusterOutage));
-  const clauses = [
+  const bad = [
     ...(down.length === 0 ? [] : [instanceClause(down, is('still down'))]),
-    ...instanceResults(account),
-    ...groupAlike(account.open.filter(isUnstated)).map((each) => clauseOfAlike(each)),
-    ...endClauses(account.ended.filter(isUnstated), account),
-  ];
-  return sentenceOf(clauses.slice(0, MAX_CLAUSES), '; ');
+    ...stayedClause(account),
+    ...otherResults(account),
+  ].slice(0, MAX_PARTS - 1);
+  const good = [...returnClauses(account, bad.length > 0), ...keptClause(account, events)];
+  return sentenceOf([...joinClauses(good.slice(0, MAX_PARTS - bad.length)), ...joinClauses(bad)], ', but ');
 }
 
-function describeResolution(account: Account, { time, nowMs }: SummaryContext): string {
+/** Says how the instances with a problem of their own came back. */
+function describeRepair(account: Account, problems: readonly AccountProblem[], time: FormatTime): string {
+  const groups = groupsOf(account, problems);
+  const { names, total } = tally(groups);
+  const [actor, other] = new Set(problems.map((each) => textParam(each, 'by')));
+  const [restore] = actorClauses({ ...account, ended: account.ended.filter(needsRestore) });
+  const end = `${endOf(groups, time)}, after ${formatLongest(groups)} of downtime`;
+  const running = instanceClause(groups, was(`running again ${end}`));
+  if (restore) return sentenceOf([restore, running], ', and ');
+  return sentenceOf(
+    [actor && !other ? actorClause(actor, `started ${longList(names, total)} ${end}`) : running],
+    '',
+  );
+}
+
+/** `stated` are the problems whose times the summary has given. */
+function describeEnd(
+  account: Account,
+  stated: readonly AccountProblem[],
+  { time, nowMs }: SummaryContext,
+): string {
   const spans = [...account.open, ...account.ended, ...account.instances];
   if (spans.some(isOpenSpan)) return `The incident was still open at ${time(nowMs)}.`;
-  const endedAtMs = Math.max(...spans.map((each) => each.endedAtMs ?? 0));
-  const afterMs = Math.max(...spans.map((each) => each.endedAfterMs ?? each.endedAtMs ?? 0));
-  const byInstance = inState(account, 'restarted', 'moved').some((each) => each.endedAtMs === endedAtMs);
-  const when = afterMs < endedAtMs ? timeRange(time(afterMs), time(endedAtMs)) : `at ${time(endedAtMs)}`;
   const unrecovered = endsOf(account).filter(({ state }) => state !== 'recovered' && state !== 'superseded');
+  const repaired = account.ended.filter((each) => isInstanceOutage(each) && each.state === 'recovered');
   const causes = [...groupAlike(unrecovered).map((each) => clauseOfAlike(each)), ...actorClauses(account)];
-  const isSeveral = account.instances.reduce((sum, { count }) => sum + count, 0) > 1;
-  const end = words(
-    `the incident ended ${when}${byInstance && isSeveral ? ', when the last instance started' : ''}`,
-  );
-  return sentenceOf([...causes.slice(0, MAX_CLAUSES - 1), end], ', and ');
+  const isEachStated = lastEndOf(account.ended) <= lastEndOf(stated);
+  const returned = groupsByResult(account, 'restarted');
+  const { total } = tally(returned);
+  if (unrecovered.length === 0 && repaired.length > 0 && !repaired.some(({ flapping }) => flapping))
+    return describeRepair(account, repaired, time);
+  if (causes.length === 0 && isEachStated && total > 0 && returned.length === account.instances.length)
+    return `${total === 1 ? 'It was' : 'They were'} running again by ${time(lastEndOf(returned))}.`;
+  if (causes.length === 0 && isEachStated) return '';
+  const endedAtMs = lastEndOf(spans);
+  const afterMs = Math.max(...spans.map((each) => each.endedAfterMs ?? each.endedAtMs ?? 0));
+  const when = afterMs < endedAtMs ? timeRange(time(afterMs), time(endedAtMs)) : `at ${time(endedAtMs)}`;
+  return sentenceOf([...causes.slice(0, MAX_PARTS - 1), words(`the incident ended ${when}`)], ', and ');
 }
 
 function describeDoubts(account: Account, { doubts }: SummaryContext): string {
-  const all = [...account.open, ...account.ended];
   const unknown = inState(account, 'unknown').filter(({ problem }) => problem === undefined);
   const clauses = [
-    all.some(({ key, witnessed }) => key === account.trigger && !witnessed) &&
-      'Rollcall did not see the incident begin',
     unknown.length > 0 &&
       `the state of the instances on ${nameList(membersOf(unknown))} during the outage is unknown`,
     inState(account, 'probably-running').length > 0 &&
@@ -166,13 +139,20 @@ function describeDoubts(account: Account, { doubts }: SummaryContext): string {
   );
 }
 
-/** Returns at most four sentences. */
 export function summaryOf(account: Account, context: SummaryContext): string[] {
-  const [trigger, stated] = describeTrigger(account, context);
+  const { time, preceding } = context;
+  const events = eventsOf(account);
+  const omitted = events.slice(MAX_PARTS).flat().length;
+  const [first = '', ...later] = events
+    .slice(0, MAX_PARTS)
+    .map((each, index) => describeEvent(each, index === 0, account, time));
   return [
-    trigger,
-    describeImpact(account, stated),
-    describeResolution(account, context),
+    first,
+    preceding === null ? '' : `Shortly before, ${preceding}.`,
+    ...later,
+    omitted === 0 ? '' : `The incident had ${counted(omitted, 'more problem')}.`,
+    describeImpact(account, events),
+    describeEnd(account, events.slice(0, MAX_PARTS).flat(), context),
     describeDoubts(account, context),
   ].filter((sentence) => sentence !== '');
 }

@@ -1,11 +1,14 @@
 /** Renders an account as a title: what is down, or what has recovered. */
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
 import { predicateOf } from '../problems/describe.ts';
-import { type Predicate, did, is, textParam, was } from '../problems/kind.ts';
+import { type Predicate, did, is, textParam } from '../problems/kind.ts';
+import { areAllDaemonsDown } from '../problems/kinds/access.ts';
+import { isInState } from '../problems/kinds/member-outage.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
 import { type Clause, named, words } from '../text/clause.ts';
-import { isOpenSpan, longestFirst } from './account.ts';
-import { isInstanceOutage, tally } from './instance-groups.ts';
+import { isOpenSpan } from './account.ts';
+import { hostEventOf, isHostOutage, isShutdown } from './hosts.ts';
+import { tally } from './instance-groups.ts';
 import { needsRestore } from './next-step.ts';
 import { isClusterOutage } from './seriousness.ts';
 import {
@@ -13,18 +16,16 @@ import {
   clauseOfAlike,
   currentPredicate,
   endsOf,
-  failureWordOf,
-  formatDowntime,
-  formatLongest,
   groupAlike,
   inState,
   instanceClause,
   isNotResponding,
   keyOfGroup,
   membersOf,
-  pastPredicate,
+  sharedWordOf,
   topicsOf,
 } from './topics.ts';
+import { isUnexpectedStop } from './why-down.ts';
 import { usersClause } from '../resources/pool-users.ts';
 import { isMemberOutage } from '../problems/record.ts';
 
@@ -66,7 +67,7 @@ const instancePart = (
 
 function downPredicate(problem: AccountProblem | undefined, { rebooted }: Account): Predicate {
   if (problem === undefined || problem.params.cause === 'healing') return is('down');
-  const { code, params, witnessed } = problem;
+  const { code, params } = problem;
   const host = textParam(problem, 'causeMember');
   if (code === 'instance-not-restarted' && host !== '')
     return did(`did not start after ${host} ${rebooted.includes(host) ? 'rebooted' : 'restarted'}`);
@@ -74,9 +75,7 @@ function downPredicate(problem: AccountProblem | undefined, { rebooted }: Accoun
     const failed = `${textParam(problem, 'operation')} failed`;
     return [`is down, its ${failed}`, `are down, their ${failed}`];
   }
-  const isUnexpected =
-    code === 'instance-stopped' && witnessed && params.cause === undefined && params.operation === undefined;
-  return isUnexpected ? did('stopped unexpectedly') : predicateOf(problem, 'present');
+  return isUnexpectedStop(problem) ? did('stopped unexpectedly') : predicateOf(problem, 'present');
 }
 
 function downPart(groups: readonly InstanceGroup[], account: Account, maxNames: number): Part {
@@ -89,8 +88,8 @@ function downPart(groups: readonly InstanceGroup[], account: Account, maxNames: 
 
 function hostPart(problems: Alike, isOld: boolean): Part {
   if (!isNotResponding(problems[0])) return problemPart(problems);
-  const state = failureWordOf(problems);
-  return problemPart(problems, is(isOld ? `still ${state}` : state));
+  const state = sharedWordOf(problems);
+  return problemPart(problems, isOld ? is(`still ${state}`) : isInState(state));
 }
 
 function openParts(account: Account, { news, maxInstanceNames = MAX_NAMES }: TitleOptions): Part[] {
@@ -99,19 +98,29 @@ function openParts(account: Account, { news, maxInstanceNames = MAX_NAMES }: Tit
     news !== undefined && problems.every(({ key }) => !news.has(key)) && down.length === 0;
   const count = words(`${instanceCount(tally(affected).total)} affected`);
   const areRunning = affected.every(({ state }) => state === 'probably-running');
-  const unknown =
-    hosts.length + cluster.length === 0
-      ? instancePart(affected, is('not yet seen running'), maxInstanceNames)
-      : { keys: affected.map(keyOfGroup), full: count, brief: count };
+  const isUp = hosts.length + cluster.length === 0;
+  const unknown = isUp
+    ? instancePart(affected, is(areRunning ? 'probably running' : 'not yet seen running'), maxInstanceNames)
+    : { keys: affected.map(keyOfGroup), full: count, brief: count };
   const onlyDaemon = words(hosts.flat().length === 1 ? 'its host is up' : 'their hosts are up');
+  const { shutdowns = [], failures = [] } = Object.groupBy(hosts, ([first]) =>
+    isShutdown(first) ? 'shutdowns' : 'failures',
+  );
+  const { back = [], rest = [] } = Object.groupBy(others, ([first]) =>
+    isUp && isMemberOutage(first) && first.state === 'recovering' && !first.flapping ? 'back' : 'rest',
+  );
+  // The text below names the instances of a shutdown, and the title has to say what happened.
+  const maxNames = shutdowns.length > 0 ? Math.min(1, maxInstanceNames) : maxInstanceNames;
   return [
     ...cluster.map((each) => problemPart(each)),
-    ...(down.length > 0 ? [downPart(down, account, maxInstanceNames)] : []),
-    ...hosts.map((each) => hostPart(each, isOld(each))),
+    ...back.map((each) => problemPart(each)),
+    ...shutdowns.map((each) => hostPart(each, isOld(each))),
+    ...(down.length > 0 ? [downPart(down, account, maxNames)] : []),
+    ...failures.map((each) => hostPart(each, isOld(each))),
     ...(affected.length === 0
       ? []
-      : [areRunning ? { ...unknown, full: onlyDaemon, brief: onlyDaemon } : unknown]),
-    ...others.map((each) =>
+      : [areRunning && !isUp ? { ...unknown, full: onlyDaemon, brief: onlyDaemon } : unknown]),
+    ...rest.map((each) =>
       needsRestore(each[0]) && each[0].state === 'present'
         ? problemPart(each, ['needs a restore', 'need a restore'])
         : problemPart(each),
@@ -134,15 +143,20 @@ function backPart(hosts: Alike, account: Account): Part {
   const groups = account.instances.filter(({ member }) => names.includes(member ?? ''));
   const back = groups.filter(({ state }) => state === 'restarted');
   const { total } = tally(back);
+  const isReboot =
+    ![...account.open, ...account.instances].some(isOpenSpan) &&
+    hosts.every((each) => each.code === 'rebooted' || hostEventOf(each, account) === 'rebooted');
   if (total === 0 || groups.some(isOpenSpan) || back.length < groups.length)
-    return problemPart(hosts, is('back'));
+    return problemPart(hosts, isReboot ? ['rebooted and is back', 'rebooted and are back'] : is('back'));
   const instances = `${names.length === 1 ? 'its' : 'their'} ${total === 1 ? 'instance' : instanceCount(total)}`;
-  const brief = words(
-    `${names.length} ${names.length === 1 ? 'member' : 'members'} and ${instances} are back`,
-  );
+  const rest = isReboot
+    ? `rebooted and ${instances} ${total === 1 ? 'is' : 'are'} back`
+    : `and ${instances} are back`;
+  const brief = words(`${names.length} ${names.length === 1 ? 'member' : 'members'} ${rest}`);
   return {
     keys: hosts.map(({ key }) => key),
-    full: names.length > MAX_NAMES ? brief : named(`${names.join(', ')} and ${instances} are back`),
+    full:
+      names.length > MAX_NAMES ? brief : named(`${isReboot ? nameList(names) : names.join(', ')} ${rest}`),
     brief,
   };
 }
@@ -157,11 +171,10 @@ function endedPart(account: Account, news: TitleOptions['news']): Part | undefin
     : all;
   const groups = groupAlike(ends);
   const outage = groups.find(([first]) => isClusterOutage(first));
-  const isHost = (each: AccountProblem): boolean => isMemberOutage(each) || each.code === 'rebooted';
-  const worstHosts = groups.find(([first]) => isHost(first));
+  const worstHosts = groups.find(([first]) => isHostOutage(first));
   // The last message covers every host of the incident, also those that were back before the previous message.
   const [firstBack, ...othersBack] = endsOf(account).filter(
-    (each) => isHost(each) && each.state === 'recovered' && !each.flapping,
+    (each) => isHostOutage(each) && each.state === 'recovered' && !each.flapping,
   );
   const isAllBack =
     account.open.length === 0 &&
@@ -170,7 +183,8 @@ function endedPart(account: Account, news: TitleOptions['news']): Part | undefin
   const started = inState(account, 'restarted').filter(
     (each) => isNews(keyOfGroup(each)) && !isOpenSpan(each),
   );
-  if (outage && (account.open.length > 0 || hosts === undefined)) return problemPart(outage);
+  if (outage && (account.open.length > 0 || hosts === undefined || areAllDaemonsDown(outage[0])))
+    return problemPart(outage);
   if (hosts)
     return hosts[0].state === 'recovered' && !hosts[0].flapping
       ? backPart(hosts, account)
@@ -224,38 +238,4 @@ export function titleOf(account: Account, options: TitleOptions = {}): Title | n
   if (ended) return fit(isSameSubject(ended, worst, account) ? [worst] : [ended, worst], ended, maxLength);
   const second = newest === undefined || newest === worst ? next : newest;
   return fit(second ? [worst, second] : [worst], newest ?? worst, maxLength);
-}
-
-/** The outage of the whole cluster that lasted longest names a power failure. */
-export const clusterOutageOf = (problems: readonly AccountProblem[]): AccountProblem | undefined =>
-  problems.filter((each) => isClusterOutage(each) || each.code === 'cluster-down').toSorted(longestFirst)[0];
-
-/** Names a resolved incident after the longest outage of an instance, or else after its worst problem. */
-export function pastTitleOf(account: Account): Clause | null {
-  const { ended } = account;
-  const lost = account.instances.filter(
-    ({ state, problem }) => state === 'restarted' || state === 'moved' || problem !== undefined,
-  );
-  const outage = clusterOutageOf(ended);
-  const [worst] = groupAlike(outage ? [outage] : ended, pastPredicate);
-  if (worst === undefined) return null;
-  if (lost.length === 0) {
-    const clause = problemPart(worst, pastPredicate(worst[0])).full;
-    return { ...clause, text: `${clause.text} for ${formatLongest(worst)}` };
-  }
-  const hosts = membersOf(ended.filter((each) => isMemberOutage(each) || each.code === 'rebooted'));
-  const isCaused =
-    lost.some(({ problem }) => problem === undefined) ||
-    ended.some((each) => isInstanceOutage(each) && hosts.includes(textParam(each, 'causeMember')));
-  const failed =
-    hosts.length === 0
-      ? 'the cluster'
-      : hosts.length > MAX_NAMES
-        ? `${hosts.length} members`
-        : nameList(hosts);
-  const clause = instanceClause(lost, was('down'), 2);
-  return {
-    ...clause,
-    text: `${clause.text} for ${formatDowntime(lost)}${isCaused ? ` after ${failed} failed` : ''}`,
-  };
 }

@@ -1,19 +1,20 @@
 /** Splits an account into the topics that titles and messages state, and words them as clauses. */
-import type { Account, AccountProblem, InstanceGroup, Span } from '../../wire/account.ts';
+import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
 import { innerClauseOf, predicateOf } from '../problems/describe.ts';
 import { type Predicate, is, was } from '../problems/kind.ts';
+import { failureWordOf } from '../problems/kinds/member-outage.ts';
 import { workloadKey } from '../problems/kinds/workload.ts';
 import { describeOutcome } from '../problems/outcomes.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
 import { KINDS } from '../problems/registry.ts';
-import { formatSpan } from '../summary/incident-span.ts';
+import { type Length, formatBounds, lengthOf } from '../summary/incident-span.ts';
 import { type Clause, named, words } from '../text/clause.ts';
 import { isOpenSpan } from './account.ts';
+import { isShutdown } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { needsRestore } from './next-step.ts';
 import { isClusterOutage } from './seriousness.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
-import { SECOND_MS } from '../time.ts';
 import { isMemberOutage } from '../problems/record.ts';
 
 /** Problems that share a clause. */
@@ -80,9 +81,11 @@ export const isNotResponding = ({ code, params, flapping }: AccountProblem): boo
   params.isUnexplained === undefined &&
   !flapping;
 
-/** A problem keeps the word with which it was first notified, although the cluster's status for it changes. */
-export const failureWordOf = (problems: readonly AccountProblem[]): string =>
-  problems.every(({ code, params }) => (params.notifiedAs ?? code) === 'offline') ? 'offline' : 'unreachable';
+/** Returns one word for members that do not respond. */
+export function sharedWordOf(problems: readonly AccountProblem[]): string {
+  const [word = '', other] = new Set(problems.map(failureWordOf));
+  return other === undefined ? word : 'unreachable';
+}
 
 export function topicsOf(account: Account): Topics {
   const present = account.open.filter(({ state }) => state === 'present');
@@ -102,7 +105,9 @@ export function topicsOf(account: Account): Topics {
     Number(each.state === 'present' || each.flapping === true);
   return {
     cluster: groupAlike(cluster),
-    hosts: groupAlike(hosts, (each) => (isNotResponding(each) ? is('down') : currentPredicate(each))),
+    hosts: groupAlike(hosts, (each) =>
+      isNotResponding(each) && !isShutdown(each) ? is('down') : currentPredicate(each),
+    ),
     down: inState(account, 'down').filter((each) => !flapping.has(keyOfGroup(each))),
     affected: inState(account, 'unknown', 'probably-running').filter(
       (each) => each.problem === undefined && isOpenSpan(each),
@@ -133,34 +138,27 @@ export function instanceClause(
     : named(`${longList(names, total)} ${verb}`);
 }
 
-/** Returns one length that is true of each span, such as `4 min 2 s`, `up to 1 min 40 s` or `at least 34 s`. */
-export function formatLongest(
-  spans: readonly (Span & { firstEndedAtMs?: number })[],
-  isBound = false,
-): string {
-  const [first] = spans;
-  if (first === undefined || spans.some(isOpenSpan)) return 'an unknown time';
-  const text = formatSpan(first);
-  if (!isBound && spans.every((each) => formatSpan(each) === text)) return text;
-  if (spans.every(({ witnessed }) => witnessed)) {
-    const longestMs = Math.max(...spans.map(({ startedAtMs, endedAtMs }) => (endedAtMs ?? 0) - startedAtMs));
-    return longestMs < SECOND_MS ? 'less than 1 s' : `up to ${formatPreciseDuration(longestMs)}`;
-  }
-  const shortestMs = Math.min(
-    ...spans.map(
-      ({ startedAtMs, endedAtMs, endedAfterMs = Infinity, firstEndedAtMs = Infinity }) =>
-        Math.min(endedAtMs ?? 0, endedAfterMs, firstEndedAtMs) - startedAtMs,
-    ),
-  );
-  return shortestMs < SECOND_MS ? 'an unknown time' : `at least ${formatPreciseDuration(shortestMs)}`;
+/** Without `shortestMs`, a member's instances were lost at some time after its outage began. */
+function boundsOf(span: AccountProblem | InstanceGroup): Length {
+  const length = lengthOf(span);
+  if ('subject' in span || span.problem !== undefined) return length;
+  const firstMs =
+    span.witnessed && span.state !== 'moved' ? 0 : (span.firstEndedAtMs ?? Infinity) - span.startedAtMs;
+  return { ...length, minMs: Math.min(length.minMs, span.shortestMs ?? firstMs) };
 }
 
-/** The instances of a member's outage were lost at some time after its start, so their downtime is a bound. */
-export const formatDowntime = (groups: readonly InstanceGroup[]): string =>
-  formatLongest(
-    groups,
-    groups.some(({ problem }) => problem === undefined),
-  );
+/** Returns one length that is true of each span, such as `4 min 2 s`, `up to 1 min 40 s` or `21 s to 1 min`. */
+export function formatLongest(spans: readonly (AccountProblem | InstanceGroup)[]): string {
+  if (spans.length === 0 || spans.some(isOpenSpan)) return 'an unknown time';
+  const lengths = spans.map(boundsOf);
+  const minMs = lengths.reduce((ms, each) => Math.min(ms, each.minMs), Infinity);
+  const maxMs = lengths.reduce((ms, each) => Math.max(ms, each.maxMs ?? Infinity), 0);
+  if (maxMs === Infinity) return formatBounds({ minMs, maxMs: null });
+  // A range would suggest a doubt, where the lengths merely differ.
+  const areExact = spans.every(({ witnessed, endedAfterMs }) => witnessed && endedAfterMs === undefined);
+  const areDifferent = formatPreciseDuration(minMs) !== formatPreciseDuration(maxMs);
+  return formatBounds({ minMs: areExact && areDifferent ? 0 : minMs, maxMs });
+}
 
 /** Returns the latest end of each subject that has no open problem of the same kind. */
 export function endsOf({ open, ended }: Account): AccountProblem[] {

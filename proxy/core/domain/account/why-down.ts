@@ -4,6 +4,9 @@ import { textParam } from '../problems/kind.ts';
 
 export const NO_AUTOSTART = 'because boot.autostart is false';
 
+export const isUnexpectedStop = ({ code, params, witnessed }: AccountProblem): boolean =>
+  code === 'instance-stopped' && witnessed && params.cause === undefined && params.operation === undefined;
+
 /** Returns a sentence without its period, or null if no operation stopped the instance. */
 export function describeFailedOperation(problem: AccountProblem): string | null {
   if (problem.params.operation === undefined) return null;

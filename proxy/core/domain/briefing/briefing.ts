@@ -1,6 +1,7 @@
 /** Arranges the open problems of a cluster for the pages: one item for each cause, worst first. */
 import type { Account, InstanceGroup, NextStep } from '../../wire/account.ts';
 import type { BriefingItem } from '../../wire/briefing.ts';
+import { isOpenSpan } from '../account/account.ts';
 import { isInstanceOutage, tally } from '../account/instance-groups.ts';
 import { accountOfRecords, currentAccount } from '../account/recorded.ts';
 import { titleOf } from '../account/title.ts';
@@ -11,6 +12,7 @@ import { diagnoseUnreachable } from '../members/unreachable.ts';
 import type { Detected } from '../problems/finding.ts';
 import { earliest, instanceCount, nameList } from '../problems/phrases.ts';
 import { type ReasonGroup, currentRecords, openProblems, reasonGroups } from '../problems/reasons.ts';
+import { isMemberOutage } from '../problems/record.ts';
 import { KINDS } from '../problems/registry.ts';
 import type { Situation } from '../problems/situation.ts';
 import { leading } from '../text/clause.ts';
@@ -46,9 +48,17 @@ function factsOf(groups: Groups): Omit<BriefingItem, 'key' | 'title' | 'detail' 
 
 /** An outage or a disruption. Its title counts the instances, because they are listed below it. */
 function causeItem(key: string, groups: Groups, account: Account, situation: Situation): BriefingItem | null {
-  const title = titleOf(account, { maxLength: MAX_TITLE_LENGTH, maxInstanceNames: 0 });
-  if (title === null || account.open.length === 0) return null;
-  const facts = factsOf(groups);
+  const isAwaited = account.instances.some(isOpenSpan);
+  // If only the instances are left, the title says that their member is back.
+  const news =
+    account.open.length === 0
+      ? new Set(account.ended.filter(isMemberOutage).map((each) => each.key))
+      : undefined;
+  const title = titleOf(account, { maxLength: MAX_TITLE_LENGTH, maxInstanceNames: 0, news });
+  if (title === null || (account.open.length === 0 && !isAwaited)) return null;
+  // The start of the outage would read as the time of the recovery.
+  const isRecovery = !isAwaited && account.open.every(({ state }) => state === 'recovering');
+  const facts = { ...factsOf(groups), ...(isRecovery && { sinceMs: null }) };
   const silent = account.open.flatMap(
     ({ host, subject }) => (host && situation.memberNamed(subject.member)) ?? [],
   );
@@ -122,15 +132,12 @@ function ownItem(
     clauseOfAlike([problem, ...others], undefined, nameList);
   const title = figure ?? leading(clause);
   if (reason.level === 'notice' || reason.level === 'unknown' || first.subject.kind === 'cluster')
-    return { ...item, title, detail: reason.text };
+    return { ...item, title, detail: KINDS[first.code].detail?.(group, situation) ?? reason.text };
   const isOneInstance = isInstanceOutage(first) && tally(down).total === 1;
   return {
     ...item,
     title,
-    detail: [
-      ...(isOneInstance ? [`It is on ${nameList(reason.members)}.`] : []),
-      ...describeWhyDown(account),
-    ].join(' '),
+    detail: describeWhyDown(account).join(' '),
     instances: isOneInstance ? [] : [...down, ...item.instances],
     evidence: facts.evidence,
   };

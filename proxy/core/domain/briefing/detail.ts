@@ -1,10 +1,12 @@
 /** Writes the line below the title of a briefing item. */
 import type { Account, AccountProblem } from '../../wire/account.ts';
+import { isShutdown } from '../account/hosts.ts';
 import { isInstanceOutage } from '../account/instance-groups.ts';
 import { isNotResponding, membersOf } from '../account/topics.ts';
 import { DATABASE_STOPPED, votersReachable } from '../database/quorum.ts';
 import { nameList } from '../problems/phrases.ts';
 import type { ReasonGroup } from '../problems/reasons.ts';
+import { KINDS } from '../problems/registry.ts';
 import type { Situation } from '../problems/situation.ts';
 import { paragraph } from '../text/clause.ts';
 import { isMemberOutage } from '../problems/record.ts';
@@ -28,7 +30,10 @@ const HOST_STATES: Readonly<Record<Host, readonly [one: string, many: string]>> 
 };
 
 function describeHosts({ open }: Account, stated: ReadonlySet<string>): string[] {
-  const silent = open.filter((each) => each.host !== undefined);
+  // That a host is silent after its shutdown is no news.
+  const silent = open.filter(
+    (each) => each.host !== undefined && !(isShutdown(each) && each.host === 'no-response'),
+  );
   const byState = Map.groupBy(silent, ({ host = 'undetermined' }) => HOST_STATES[host]);
   const isNamed = byState.size === 1 && silent.every(({ key }) => stated.has(key));
   return [...byState].map(([[one, many], problems]) => {
@@ -39,11 +44,13 @@ function describeHosts({ open }: Account, stated: ReadonlySet<string>): string[]
 
 /** Returns what a reason adds to the title and to the list of instances. */
 function describeReason(
-  { first, problems, reason }: ReasonGroup,
+  group: ReasonGroup,
   stated: ReadonlySet<string>,
   account: Account,
-  { quorum, product }: Situation,
+  situation: Situation,
 ): string {
+  const { first, problems, reason } = group;
+  const { quorum, product } = situation;
   const { code, key, subject } = first;
   const problem = account.open.find((each) => each.key === key);
   if (reason.level === 'notice' || code === 'workload-down' || isInstanceOutage(first)) return '';
@@ -53,7 +60,8 @@ function describeReason(
   if (problem?.host !== undefined && isNotResponding(problem)) return '';
   // The title of these problems does not say why Rollcall reports them.
   const needsReason = subject.kind === 'cluster' || (problem !== undefined && isMemberOutage(problem));
-  return needsReason || problems.some((each) => !stated.has(each.key)) ? reason.text : '';
+  if (problems.some((each) => !stated.has(each.key))) return reason.text;
+  return needsReason ? (KINDS[code].detail?.(group, situation) ?? reason.text) : '';
 }
 
 /** Says why instances are down, where that is known. An operation is quoted only if it concerns the only one. */
@@ -78,5 +86,8 @@ export const detailOf = (
     ...groups.map((group) => describeReason(group, stated, account, situation)),
     ...describeWhyDown(account),
     ...describeHosts(account, stated),
-    account.spareVoters === 0 && account.open.some(isMemberOutage) ? 'No other voter may fail.' : '',
+    account.spareVoters === 0 &&
+      account.open.some((each) => isMemberOutage(each) && each.state !== 'recovering')
+      ? 'No other voter may fail.'
+      : '',
   );

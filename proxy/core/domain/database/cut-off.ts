@@ -4,6 +4,7 @@
  */
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import { shutDownAtOf } from '../disruptions/outage.ts';
 import { DATABASE_KEY, atWorst } from '../problems/record.ts';
 import { isDatabaseFailing } from './reachability.ts';
 import { isVoter, quorumOf } from './roles.ts';
@@ -11,9 +12,11 @@ import { isVoter, quorumOf } from './roles.ts';
 /** The probes of all members notice one change of the network within this time. */
 export const SAME_CHANGE_MS = 8000;
 
-/** Any other failure, such as a refused connection, is a response from the host. */
-const getsNoReply = ({ probe: { state, failure } }: Member): boolean =>
-  state === 'silent' && (failure?.kind === 'timeout' || failure?.kind === 'unreachable');
+/** Any other failure, such as a refused connection, is a response from the host. So are the events of a shutdown. */
+const getsNoReply = ({ probe: { state, failure }, disruption }: Member): boolean =>
+  state === 'silent' &&
+  shutDownAtOf(disruption) === undefined &&
+  (failure?.kind === 'timeout' || failure?.kind === 'unreachable');
 
 export const refusesConnections = ({ probe }: Member): boolean => probe.failure?.kind === 'refused';
 

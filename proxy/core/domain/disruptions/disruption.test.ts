@@ -34,6 +34,8 @@ function after(inputs: string): Disruption | undefined {
       crash,
       isHealed: words.includes('healed'),
       isDismissed: words.includes('dismissed'),
+      localBootAtMs: null,
+      shutdownBefore: () => null,
       startup: {
         isPossible: !words.includes('unread'),
         lastStartAtMs: words.includes('starts') ? nowMs : 0,

@@ -1,3 +1,4 @@
+import type { Outage } from '../../wire/disruption.ts';
 import type { Member } from '../../wire/snapshot.ts';
 
 /** A new daemon process or a new boot time. `afterMs` is when the previous one was last confirmed. */
@@ -28,12 +29,16 @@ export type MemberObservation = {
   /** When the uptime last confirmed the known boot time. Null if the server reports no uptime. */
   uptimeAtMs: number | null;
   crash: Crash | null;
+  /** Set if Rollcall runs directly on the host, whose boot time it then knows without the daemon. */
+  localBootAtMs: number | null;
   /** Whether `cluster-member-healed` has just arrived. */
   isHealed: boolean;
   /** Whether an operator has declared the disruption to be planned. */
   isDismissed: boolean;
   /** Null until the instances have been listed. */
   startup: Startup | null;
+  /** Returns when the member began to stop its instances in order, if it did so before this outage. */
+  shutdownBefore(outage: Outage): number | null;
 };
 
 /** How far a member has come in starting its instances. */

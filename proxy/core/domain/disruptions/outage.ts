@@ -17,6 +17,14 @@ export const failsProbe = ({ state, failure }: Probe): boolean =>
 export const isAway = ({ probe, status }: Member): boolean =>
   failsProbe(probe) || status === 'Offline' || status === 'Blocked';
 
+/** Returns when the member shut down in order, unless it has responded since. */
+export const shutDownAtOf = (disruption: Disruption | undefined): number | undefined =>
+  disruption?.outage?.backAtMs === null ? disruption.outage.shutDownAtMs : undefined;
+
+/** Whether only the daemon went down, which leaves its instances running. */
+export const isDaemonOnly = (outage: Outage | undefined): boolean =>
+  outage?.contact === 'refusing' && outage.rebooted !== true && outage.shutDownAtMs === undefined;
+
 const begin = (since: Since, lastSeenAtMs: number, planned: boolean): Outage => ({
   since,
   lastSeenAtMs,
@@ -49,7 +57,8 @@ function withFailedProbe(outage: Outage, observed: MemberObservation): Outage {
     next.silentSince ??= wasRefusing ? { atMs: nowMs, witnessed: !followsGap } : since;
     next.contact = 'silent';
   } else if (failure?.kind === 'refused') {
-    if (next.silentSince !== null) next.contact = 'booting';
+    const hasBooted = (observed.localBootAtMs ?? 0) > next.lastSeenAtMs;
+    if (next.silentSince !== null || hasBooted) next.contact = 'booting';
     else if (since.witnessed && nowMs - since.atMs < DETECTION_MS) next.contact = 'refusing';
   }
   return next;
@@ -112,6 +121,14 @@ function withCrash(outage: Outage, { crash }: MemberObservation): Outage {
   };
 }
 
+/** The last stop event can arrive after the first failed probe. */
+function withShutdown(outage: Outage, isNew: boolean, observed: MemberObservation): Outage {
+  const { shutDownAtMs, contact, backAtMs, since } = outage;
+  if (shutDownAtMs !== undefined || contact === 'responding' || (backAtMs !== null && !isNew)) return outage;
+  const atMs = observed.shutdownBefore(outage);
+  return atMs === null ? outage : { ...outage, shutDownAtMs: Math.min(atMs, since.atMs) };
+}
+
 /** `planned` applies to an outage that begins with this observation. */
 export function nextOutage(
   before: Disruption | undefined,
@@ -119,8 +136,9 @@ export function nextOutage(
   planned: boolean,
 ): Outage | undefined {
   if (!observed.isProbed) return before?.outage;
-  const outage = withRestart(follow(before, observed, planned), observed, planned);
-  if (outage === undefined) return undefined;
+  const found = withRestart(follow(before, observed, planned), observed, planned);
+  if (found === undefined) return undefined;
+  const outage = withShutdown(found, found.since.atMs !== before?.outage?.since.atMs, observed);
   const hasStayedUp = outage.rebooted === null && (observed.uptimeAtMs ?? 0) >= (outage.backAtMs ?? Infinity);
   return withCrash(hasStayedUp ? { ...outage, rebooted: false } : outage, observed);
 }

@@ -79,6 +79,7 @@ function wentDown(
 ): boolean {
   const { evidence, lastUsedAtMs } = record;
   const { rebooted, restarted, silentSince } = outage;
+  if (outage.shutDownAtMs !== undefined && evidence.stop !== undefined) return true;
   if (rebooted === true || (restarted && (evidence.withMember ?? evidence.stop) !== undefined)) return true;
   if (rebooted === false) return false;
   const hasStopped = instance?.status === 'Stopped' || (instance && instance.lastUsedAtMs !== lastUsedAtMs);
@@ -86,6 +87,15 @@ function wentDown(
   // A daemon can get the same process ID after a reboot.
   if (evidence.withMember && outage.backAtMs !== null && instance?.location === record.member) return true;
   return hasStopped === true && silentSince !== null && (restarted || isHealed);
+}
+
+/** Dates a stop that had no event. It followed the host's last response, unless the instance was seen down before. */
+function lostSince({ evidence: { seenDownAtMs }, lastRunningAtMs }: InstanceRecord, outage: Outage): Since {
+  const { silentSince, bootAtMs, backAtMs, lastSeenAtMs, since } = outage;
+  if (silentSince?.witnessed) return silentSince;
+  const atMs = silentSince?.atMs ?? bootAtMs ?? seenDownAtMs ?? backAtMs ?? since.atMs;
+  const afterMs = (seenDownAtMs ?? Infinity) <= lastSeenAtMs ? (lastRunningAtMs ?? 0) : lastSeenAtMs;
+  return { atMs, witnessed: false, afterMs: Math.min(afterMs, atMs) };
 }
 
 function byOutage(
@@ -97,7 +107,7 @@ function byOutage(
   const known = record.by?.kind === 'outage' ? record.by : undefined;
   if (home?.outage === undefined) return known;
   const { outage } = home;
-  const { silentSince, bootAtMs, backAtMs } = outage;
+  const { bootAtMs, backAtMs, shutDownAtMs } = outage;
   const outageAtMs = outage.since.atMs;
   if (known?.outageAtMs !== outageAtMs) {
     const isExplained = isHidden(observed) || outage.restarted || evidence.withMember || home.healed;
@@ -108,17 +118,18 @@ function byOutage(
   }
   const since = known?.since ?? (evidence.stop ? stoppedSince(record) : outage.since);
   // It has been down since an earlier outage.
-  if (known?.downSince && known.downSince.atMs < outage.lastSeenAtMs) return { ...known, outageAtMs };
+  if (known?.downSince && known.downSince.atMs < Math.min(outage.lastSeenAtMs, shutDownAtMs ?? Infinity))
+    return { ...known, outageAtMs };
   const by: Attribution = {
     kind: 'outage',
     member,
     outageAtMs,
     since,
     ...(bootAtMs !== null && { bootAtMs }),
+    ...(shutDownAtMs !== undefined && { isShutdown: true }),
   };
   if (!wentDown(record, outage, observed)) return by;
-  const bound = { atMs: bootAtMs ?? evidence.seenDownAtMs ?? backAtMs ?? outageAtMs, witnessed: false };
-  return { ...by, downSince: evidence.stop ? stoppedSince(record) : (silentSince ?? bound) };
+  return { ...by, downSince: evidence.stop ? stoppedSince(record) : lostSince(record, outage) };
 }
 
 export function attribute(record: InstanceRecord, observed: InstanceObservation): Attribution | undefined {

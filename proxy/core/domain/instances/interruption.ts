@@ -55,6 +55,7 @@ export type Attribution =
       downSince?: Since;
       /** Set if the host rebooted. */
       bootAtMs?: number;
+      isShutdown?: true;
     };
 
 export type Diagnosis = Pick<InstanceProblem, 'kind' | 'since' | 'lastRunningAtMs' | 'cause' | 'operation'>;

@@ -168,7 +168,7 @@ function diagnose(record: InstanceRecord, observed: Listed): Diagnosis {
   const own: Diagnosis = { kind, since: stoppedSince(record), ...(isBound && { lastRunningAtMs }) };
   const disruption = observed.disruptionOf(by?.member);
   if (by === undefined || disruption === undefined || disruption.cause === 'unknown')
-    return withOperation(own, record);
+    return withOperation(by?.kind === 'outage' && by.downSince ? { kind, since: by.downSince } : own, record);
   const { member } = by;
   if (by.kind === 'outage') {
     if (by.downSince === undefined && !isHealed(record, observed)) return withOperation(own, record);

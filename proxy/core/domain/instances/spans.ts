@@ -1,10 +1,13 @@
 /** Reads an instance's spans. Its list entry, page, lane and availability all use these functions. */
 import type { InstanceSpan, SpanCause, SpanEnding } from '../../wire/instance-history.ts';
-import { formatPreciseDuration } from '../text/duration.ts';
+import { type Length, formatBounds, lengthOf as boundsOf } from '../summary/incident-span.ts';
 import { operationNoun } from './instance-requests.ts';
 
 /** Consecutive spans in which the instance was down, or stopped for planned work. */
-export type InstanceOutage = Pick<InstanceSpan, 'fromMs' | 'toMs' | 'member' | 'cause' | 'ending'> & {
+export type InstanceOutage = Pick<
+  InstanceSpan,
+  'fromMs' | 'toMs' | 'member' | 'cause' | 'ending' | 'downtime'
+> & {
   condition: 'down' | 'planned';
   /** Less than the length of the outage if the state was unknown for a part of it. */
   knownMs: number;
@@ -28,7 +31,7 @@ export function outagesOf(spans: readonly InstanceSpan[]): InstanceOutage[] {
   const outages: InstanceOutage[] = [];
   let isOpen = false;
   for (const [index, span] of spans.entries()) {
-    const { condition, fromMs, toMs, member, cause, ending } = span;
+    const { condition, fromMs, toMs, member, cause, ending, downtime } = span;
     if (condition === 'unknown') continue;
     if (condition !== 'down' && condition !== 'planned') {
       isOpen = false;
@@ -44,6 +47,7 @@ export function outagesOf(spans: readonly InstanceSpan[]): InstanceOutage[] {
     open.knownMs += lengthOf(span);
     open.isLowerBound ||= isDoubt(spans[index - 1]) || isDoubt(spans[index + 1]);
     if (ending) open.ending = ending;
+    if (downtime) Object.assign(open, { downtime, fromMs: downtime.startedAtMs });
   }
   return outages;
 }
@@ -57,12 +61,22 @@ export function availabilityOf(spans: readonly InstanceSpan[]): number | null {
   return upMs + downMs === 0 ? null : upMs / (upMs + downMs);
 }
 
+function lengthOfOutage(outage: InstanceOutage, rangeEndMs: number): Length {
+  const { downtime, cause, fromMs, toMs, knownMs, isLowerBound } = outage;
+  if (downtime === undefined) return { minMs: knownMs, maxMs: isLowerBound ? null : knownMs };
+  const { minMs, maxMs } = boundsOf(downtime, toMs);
+  // An instance can have run during a data gap, unless its host was down or evacuated.
+  const mayHaveRun =
+    cause?.kind !== 'host' && cause?.kind !== 'planned-work' && toMs - fromMs - knownMs >= MIN_DOUBT_MS;
+  const isLostSightOf = downtime.endedAtMs === null && toMs < rangeEndMs;
+  return { minMs: mayHaveRun ? Math.min(minMs, knownMs) : minMs, maxMs: isLostSightOf ? null : maxMs };
+}
+
 /** `rangeEndMs` is the end of the spans. */
 export function describeLength(outage: InstanceOutage, rangeEndMs: number): string {
-  const { condition, knownMs, isLowerBound, ending, toMs } = outage;
+  const { condition, ending, toMs } = outage;
   return [
-    isLowerBound && knownMs >= 1000 ? 'at least ' : '',
-    formatPreciseDuration(knownMs),
+    formatBounds(lengthOfOutage(outage, rangeEndMs)),
     ending === undefined && toMs >= rangeEndMs ? ' so far' : '',
     condition === 'planned' ? ', planned' : '',
   ].join('');
@@ -71,7 +85,7 @@ export function describeLength(outage: InstanceOutage, rangeEndMs: number): stri
 export function describeCause(cause: SpanCause | undefined): string {
   switch (cause?.kind) {
     case 'host':
-      return `${cause.member} ${cause.rebooted ? 'went down and rebooted' : 'went down'}`;
+      return `${cause.member} ${cause.isShutdown ? 'shut down' : 'went down'}${cause.rebooted ? ' and rebooted' : ''}`;
     case 'planned-work':
       return `Maintenance of ${cause.member}`;
     case 'failed-work':

@@ -1,6 +1,8 @@
 /** Sums up what became of the instances that a member ran when its outage began. */
 import type { Outage } from '../../wire/disruption.ts';
 import type { Since } from '../../wire/snapshot.ts';
+import { isDaemonOnly } from '../disruptions/outage.ts';
+import { downtimeParams } from './downtime.ts';
 import type { InstanceProblemEnd, Workload } from './instance-evidence.ts';
 import { listParams, namesIn } from './instance-lists.ts';
 import { qualifiedName } from './instance-name.ts';
@@ -72,6 +74,7 @@ export function workloadOf(
     const [first, ...later] = startsOf(results.get(list) ?? []).map(({ atMs }) =>
       Math.max(0, atMs - since.atMs),
     );
+    Object.assign(params, downtimeParams(list, results.get(list) ?? []));
     if (first !== undefined) params[`${list}AfterMs`] = later.at(-1) ?? first;
     if (first !== undefined && later.length > 0) params[`${list}FirstAfterMs`] = first;
   }
@@ -84,6 +87,8 @@ export function workloadOf(
     Object.assign(params, listParams('healedTo', [...new Set(targets.values())]), {
       healedOn: namesIn({ params }, 'healed').map((name) => targets.get(name) ?? ''),
     });
+  if (isDaemonOnly(outage) && records.every(({ evidence }) => evidence.stop === undefined))
+    params.isDaemonOnly = true;
   if (results.get('pending')?.every(isLocal)) params.arePendingLocal = true;
   return { since, params, ...(!results.has('pending') && { end: endOf(results, startsOf(records).at(-1)) }) };
 }

@@ -1,4 +1,5 @@
 import type { PendingReboot } from '../../wire/host.ts';
+import type { ProblemParams } from '../../wire/problem-params.ts';
 
 /** The evidence of a reboot, which exists only once the host is back. It is not published. */
 export type Reboot = PendingReboot & {
@@ -6,6 +7,8 @@ export type Reboot = PendingReboot & {
   /** The instances that run again, on the member and elsewhere. */
   restarted: string[];
   healed: string[];
+  /** The parameters that say how long those instances were down, and Rollcall itself if it runs on the host. */
+  downtimes: ProblemParams;
 };
 
 /** A host can boot before a probe notices that it was down. */

@@ -3,6 +3,8 @@
  * without their daemon, so an unreachable member does not prove that they have stopped.
  */
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import { shutDownAtOf } from '../disruptions/outage.ts';
+import { capitalize } from '../text/clause.ts';
 import { nameList, namesOf, singularOrPlural } from '../problems/phrases.ts';
 import { isSilence, probeStatusOf } from './member-status.ts';
 
@@ -10,7 +12,7 @@ import { isSilence, probeStatusOf } from './member-status.ts';
  * - `daemon-down`: the host rejected the connection, so it is up.
  * - `daemon-down-idle`: the same, but no instance was running at the last observation, as after `lxd shutdown`.
  * - `daemon-down-unseen`: the same, but the host may have rebooted while Rollcall was not watching.
- * - `booting`: the host rejects connections after a time of silence.
+ * - `booting`: the host rejects connections after a time of silence, or has just booted.
  * - `no-response`: the probe timed out, or the network reported the host as unreachable.
  * - `undetermined`: there is no recent probe result that says anything about the host.
  */
@@ -33,6 +35,8 @@ function wasIdle({ vitals: { instances } }: Member): boolean {
   return instances.unknown ? instances.lastKnown?.running === 0 : instances.running + instances.error === 0;
 }
 
+const isShutDown = ({ disruption }: Member): boolean => shutDownAtOf(disruption) !== undefined;
+
 function causeOf(member: Member, snapshot: ClusterSnapshot, nowMs: number): UnreachableCause {
   const { probe } = member;
   if (probeStatusOf(probe, snapshot, nowMs).state !== 'silent') return 'undetermined';
@@ -43,7 +47,7 @@ function causeOf(member: Member, snapshot: ClusterSnapshot, nowMs: number): Unre
       ? 'unknown'
       : (member.disruption?.outage?.contact ?? 'refusing');
   if (contact === 'booting') return contact;
-  if (wasIdle(member)) return 'daemon-down-idle';
+  if (wasIdle(member) || isShutDown(member)) return 'daemon-down-idle';
   return contact === 'refusing' ? 'daemon-down' : 'daemon-down-unseen';
 }
 
@@ -55,19 +59,27 @@ function findingOf(cause: UnreachableCause, members: Member[]): string {
   const refused = `${names} ${form('refuses', 'refuse')} connections`;
   const daemonDown = `${refused}: ${hostsAre} up and the daemon is not`;
   const unknown = `The state of ${its} instances is unknown.`;
+  if (members.every(isShutDown))
+    return `${names} stopped ${its} instances and shut down. ${capitalize(hosts)} ${isHostUp({ cause }) ? `${form('is', 'are')} up` : `${form('does', 'do')} not respond`}.`;
   return {
     'daemon-down': `${daemonDown}, so ${its} instances are probably still running.`,
     'daemon-down-idle': `${daemonDown}. None of ${its} instances was running when last observed.`,
     'daemon-down-unseen': `${daemonDown}. ${unknown}`,
-    booting: `${refused} after a time of silence: ${hostsAre} probably booting. ${unknown}`,
+    booting: `${refused}: ${hostsAre} probably booting. ${unknown}`,
     'no-response': `${names} ${form('does', 'do')} not respond: ${hosts} may be down. ${unknown}`,
     undetermined: `Rollcall cannot determine whether ${hosts} of ${names} ${form('is', 'are')} up. ${unknown}`,
   }[cause];
 }
 
-export function adviceFor(cause: UnreachableCause, members: readonly string[]): string {
+export function adviceFor(cause: UnreachableCause, members: readonly string[], isShutdown: boolean): string {
   const names = nameList(members);
   const start = `Start the daemon on ${names}`;
+  // Nothing tells a reboot from a power-off, or from a daemon that was stopped on its own.
+  if (isShutdown && isHostUp({ cause })) return `${start} if it does not start by itself.`;
+  if (isShutdown)
+    return members.length === 1
+      ? `If ${names} is not back in a few minutes, check its console.`
+      : `If ${names} are not back in a few minutes, check their consoles.`;
   return {
     'daemon-down': `${start}. A reboot would stop ${members.length === 1 ? 'its' : 'their'} instances.`,
     'daemon-down-idle': `${start}.`,
@@ -84,15 +96,18 @@ export const diagnoseUnreachable = (
   snapshot: ClusterSnapshot,
   nowMs: number,
 ): Diagnosis[] =>
-  [...Map.groupBy(members, (member) => causeOf(member, snapshot, nowMs))].map(([cause, group]) => ({
-    cause,
-    members: group,
-    finding: findingOf(cause, group),
-    advice: adviceFor(
+  [...Map.groupBy(members, (member) => causeOf(member, snapshot, nowMs))].flatMap(([cause, same]) =>
+    [...Map.groupBy(same, isShutDown)].map(([isShutdown, group]) => ({
       cause,
-      group.map(({ server_name }) => server_name),
-    ),
-  }));
+      members: group,
+      finding: findingOf(cause, group),
+      advice: adviceFor(
+        cause,
+        group.map(({ server_name }) => server_name),
+        isShutdown,
+      ),
+    })),
+  );
 
 /** Returns how many instances were running when they were last observed, or null if that is unknown. */
 export function lastKnownRunning(

@@ -45,7 +45,8 @@ export function innerClauseOf(
   const noun = kind.noun ?? NOUNS[first.subject.kind][form];
   return {
     text: `${noun}${list(names)} ${predicate[form]}`,
-    startsWithName: noun === '' && first.subject.name !== null && kind.name?.(first) === undefined,
+    startsWithName:
+      kind.isProperName ?? (noun === '' && first.subject.name !== null && kind.name?.(first) === undefined),
   };
 }
 

@@ -1,6 +1,6 @@
 /** Reads recorded problems as intervals of time, for summaries, reports and the timeline. */
 import type { ProblemRecord } from '../../wire/problem.ts';
-import { formatPreciseDuration } from '../text/duration.ts';
+import { formatBounds, formatSpan, spanBetween } from '../summary/incident-span.ts';
 import { clauseOf, predicateOf } from './describe.ts';
 import { atWorst } from './record.ts';
 import { KINDS } from './registry.ts';
@@ -56,14 +56,9 @@ export const isConsequence = (problem: ProblemRecord): boolean =>
 export const isReported = (problem: ProblemRecord): boolean =>
   isFault(problem) || (problem.subject.kind === 'instance' && !problem.planned);
 
-/** Returns a clause such as `node-2 was offline` or `Instance db was stopped on node-2`. */
-export function pastClause(problem: ProblemRecord): string {
-  const { subject } = problem;
-  const predicate = predicateOf(problem, 'past');
-  const namesMember = subject.kind === 'member' || problem.params.causeMember === subject.member;
-  if (namesMember || subject.member === null) return clauseOf([problem], predicate);
-  return `${clauseOf([{ ...problem, subject: { ...subject, member: null } }], predicate)} on ${subject.member}`;
-}
+/** Returns a clause such as `node-2 was offline` or `Instance db was stopped`. */
+export const pastClause = (problem: ProblemRecord): string =>
+  clauseOf([problem], predicateOf(problem, 'past'));
 
 /** Returns the time up to which the problem is known to have lasted. */
 export const knownUntil = ({ end, lastPresentAtMs = Infinity }: Timed, nowMs: number): number =>
@@ -72,12 +67,10 @@ export const knownUntil = ({ end, lastPresentAtMs = Infinity }: Timed, nowMs: nu
 export const knownDuration = (problem: Timed, nowMs: number): number =>
   Math.max(0, knownUntil(problem, nowMs) - problem.since.atMs);
 
-/** Formats the duration, as a bound unless both the start and the end were observed. */
+/** Formats the duration, as a range or a bound unless both the start and the end were observed. */
 export function formatLength(problem: Timed, nowMs: number): string {
   const { since, end } = problem;
-  const known = formatPreciseDuration(knownDuration(problem, nowMs));
-  const isBrief = knownDuration(problem, nowMs) < 1000;
-  if (!since.witnessed || end === undefined) return isBrief ? 'an unknown time' : `at least ${known}`;
-  if (end.afterMs === undefined) return known;
-  return `${isBrief ? '' : `at least ${known} and `}at most ${formatPreciseDuration(end.atMs - since.atMs)}`;
+  return end === undefined
+    ? formatBounds({ minMs: knownDuration(problem, nowMs), maxMs: null })
+    : formatSpan(spanBetween(since, end));
 }

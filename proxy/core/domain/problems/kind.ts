@@ -24,6 +24,8 @@ export type ProblemKind = {
   detectPast?(situation: Situation): PastFinding[];
   /** Decides what it means that the problem is no longer detected. */
   recovery(problem: Detected, situation: Situation): Recovery;
+  /** Returns new parameters if evidence about the problem has arrived after its end. */
+  amend?(problem: ProblemRecord, situation: Situation): ProblemRecord['params'] | undefined;
   /** Kinds that replace each other during one outage share a key. Defaults to the code and the subject. */
   key?(problem: Described): string;
   /** The `cause` that incidents publish. Defaults to the code. */
@@ -45,6 +47,8 @@ export type ProblemKind = {
   label: string;
   /** The grammatical subject of `wording`, as it reads inside a sentence. Defaults to the problem's subject. */
   name?(problem: Described): string | undefined;
+  /** Set if `name` comes from the cluster, so that it keeps its letter case at the start of a sentence. */
+  isProperName?: true;
   /** Precedes the names. Defaults to the kind of subject, such as `instance `. */
   noun?: string;
   wording: Record<Tense, Predicate | ((problem: Described) => Predicate)> & { recovering?: Predicate };
@@ -52,9 +56,11 @@ export type ProblemKind = {
   groupBy?(problem: Detected): unknown;
   /** Replaces the clause from `wording` on the pages, if a figure matters at a glance. */
   title?(group: ProblemGroup): string;
+  /** The line below that title, if `sentence` would repeat it. */
+  detail?(group: ProblemGroup, situation: Situation): string | undefined;
   /** The sentence in the verdict, or null if the page states the problem elsewhere. */
   sentence(group: ProblemGroup, situation: Situation): string | null;
-  /** Null if there is nothing to do but wait. */
+  /** Null, or an empty text, if there is nothing to do but wait. */
   nextStep: ((problem: Described) => string) | null;
 };
 

@@ -86,11 +86,11 @@ export function episodesOf(
 }
 
 const timesOf = (
-  { startedAtMs, endedAtMs, endedAfterMs: afterMs }: Incident | Problem,
+  { startedAtMs, startedAfterMs, endedAtMs, endedAfterMs: afterMs }: Incident | Problem,
   witnessed: boolean,
   record?: ProblemRecord,
 ): Timed => ({
-  since: { atMs: startedAtMs, witnessed },
+  since: { atMs: startedAtMs, witnessed, ...(startedAfterMs !== undefined && { afterMs: startedAfterMs }) },
   ...(endedAtMs !== null && {
     end: {
       atMs: endedAtMs,
@@ -121,6 +121,7 @@ export function episodeOfIncident(
         ...timesOf(problem, witnessed, record),
         seenAtMs: startedAtMs,
         isRepeated: flaps !== undefined,
+        ...(problem.causedBy !== undefined && { causedBy: problem.causedBy }),
       };
       return [{ key, subject, code, level, params, members: [], state: 'present', ...times }];
     })

@@ -4,7 +4,7 @@ import type { IncidentFact, IncidentFacts } from '../../wire/review.ts';
 import type { FormatTime } from '../problems/situation.ts';
 import { capitalize } from '../text/clause.ts';
 import { formatDuration } from '../text/duration.ts';
-import { formatSpan } from './incident-span.ts';
+import { formatSpan, lengthOf } from './incident-span.ts';
 
 function describeAcknowledgment({ acknowledgment, history, startedAtMs }: Incident): string {
   if (acknowledgment === null)
@@ -27,12 +27,18 @@ export function factsShown(
   const { startedAtMs, endedAtMs, endedAfterMs, problems } = incident;
   const bound = (atMs: number, isBound: boolean): string => `${time(atMs)}${isBound ? ' or earlier' : ''}`;
   const start = bound(startedAtMs, problems[0]?.witnessed === false);
+  const { startedAfterMs } = incident;
+  const period =
+    endedAtMs === null
+      ? `Since ${start}`
+      : startedAfterMs === undefined
+        ? `${start} to ${bound(endedAtMs, endedAfterMs !== undefined)}`
+        : `Between ${time(startedAfterMs)} and ${time(endedAtMs)}`;
   const unknown = { value: missing, detail: '' };
   return {
     Duration: {
       value: capitalize(formatSpan(incident, nowMs)),
-      detail:
-        endedAtMs === null ? `Since ${start}` : `${start} to ${bound(endedAtMs, endedAfterMs !== undefined)}`,
+      detail: period,
     },
     Trigger: facts?.trigger ?? unknown,
     'Longest outage': facts?.longestOutage ?? unknown,
@@ -45,6 +51,7 @@ export function factsShown(
 
 /** Returns a phrase such as `resolved after 4 min`. `isStale` means that an open incident may have ended. */
 export function describeProgress(incident: IncidentSummary, nowMs: number, isStale = false): string {
-  const state = incident.endedAtMs === null ? (isStale ? 'open for at least' : 'open for') : 'resolved after';
-  return `${state} ${formatSpan(incident, nowMs, formatDuration)}`;
+  if (incident.endedAtMs !== null) return `resolved after ${formatSpan(incident)}`;
+  const { minMs, maxMs } = lengthOf(incident, nowMs);
+  return `open for ${isStale || maxMs !== minMs ? 'at least ' : ''}${formatDuration(minMs)}`;
 }

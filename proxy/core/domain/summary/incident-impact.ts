@@ -2,7 +2,7 @@
 import type { Account } from '../../wire/account.ts';
 import type { IncidentSummary, ListedIncident } from '../../wire/incident.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
-import { pastTitleOf } from '../account/title.ts';
+import { pastTitleOf } from '../account/past-title.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
 import { leading, paragraph } from '../text/clause.ts';
@@ -73,7 +73,8 @@ export function withImpact(
     const names = instances[result]?.filter((name) => !isTitled('instance', name)) ?? [];
     return names.length > 0 ? `${instanceCount(names.length)} ${label}: ${list(names)}.` : [];
   });
-  if (members.some((name) => !isTitled('member', name)))
+  const inTitle = new Set((incident.pastTitle ?? pastTitle ?? incident.title).split(/,? /));
+  if (members.some((name) => !isTitled('member', name) && !inTitle.has(name)))
     sentences.push(`${members.length === 1 ? 'Member' : 'Members'}: ${list(members)}.`);
   return { ...withPastTitle(incident, pastTitle), impact: sentences.join(' ') };
 }

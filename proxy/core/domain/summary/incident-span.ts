@@ -1,29 +1,52 @@
-/** Formats the duration of an incident or of one of its problems, without counting unobserved time as certain. */
-import type { Problem } from '../../wire/incident.ts';
+/** Every view gets the length of an outage from here. Time that was not observed makes it a range or a bound. */
+import type { Span } from '../../wire/span.ts';
+import type { Since } from '../../wire/since.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
+import { SECOND_MS } from '../time.ts';
 
-export type IncidentSpan = Pick<Problem, 'startedAtMs' | 'endedAtMs' | 'endedAfterMs'> & {
-  witnessed?: boolean;
-  /** An incident starts with its first problem. */
-  problems?: readonly Problem[];
-};
+/** `maxMs` is null if the start has no lower bound. */
+export type Length = { minMs: number; maxMs: number | null };
+
+/** A summary of an incident omits `witnessed` if it is true. One from an older version has it in its first problem. */
+export type IncidentSpan = Omit<Span, 'witnessed'> & { witnessed?: boolean; problems?: readonly Span[] };
+
+type Format = (ms: number) => string;
 
 /** `nowMs` is needed only while the span is open. */
-export function formatSpan(
-  span: IncidentSpan,
-  nowMs = span.startedAtMs,
-  format: (ms: number) => string = formatPreciseDuration,
-): string {
-  const {
-    startedAtMs,
-    endedAtMs,
-    endedAfterMs,
-    problems,
-    witnessed = problems?.[0]?.witnessed ?? true,
-  } = span;
-  const duration = format((endedAtMs ?? nowMs) - startedAtMs);
-  if (witnessed)
-    return endedAfterMs === undefined || duration.startsWith('less') ? duration : `at most ${duration}`;
-  const knownMs = (endedAfterMs ?? endedAtMs ?? nowMs) - startedAtMs;
-  return knownMs < 1000 ? 'an unknown time' : `at least ${format(knownMs)}`;
+export function lengthOf(span: IncidentSpan, nowMs = span.startedAtMs): Length {
+  const { startedAtMs, startedAfterMs, endedAtMs, endedAfterMs, problems } = span;
+  const { witnessed = problems?.[0]?.witnessed ?? true } = span;
+  const earliestMs = witnessed ? startedAtMs : startedAfterMs;
+  return {
+    minMs: Math.max(0, (endedAfterMs ?? endedAtMs ?? nowMs) - startedAtMs),
+    maxMs: earliestMs === undefined ? null : Math.max(0, (endedAtMs ?? nowMs) - earliestMs),
+  };
 }
+
+/** Returns a phrase such as `2 min 10 s`, `21 s to 1 min`, `up to 59 s` or `at least 21 s`. */
+export function formatBounds({ minMs, maxMs }: Length, format: Format = formatPreciseDuration): string {
+  if (maxMs === null) return minMs < SECOND_MS ? 'an unknown time' : `at least ${format(minMs)}`;
+  if (maxMs < SECOND_MS || format(minMs) === format(maxMs)) return format(maxMs);
+  return minMs < SECOND_MS ? `up to ${format(maxMs)}` : `${format(minMs)} to ${format(maxMs)}`;
+}
+
+export const formatSpan = (span: IncidentSpan, nowMs?: number, format?: Format): string =>
+  formatBounds(lengthOf(span, nowMs), format);
+
+/** `end` is undefined while the span lasts. */
+export const spanBetween = (since: Since, end: { atMs: number; afterMs?: number } | undefined): Span => ({
+  startedAtMs: since.atMs,
+  witnessed: since.witnessed,
+  ...(since.afterMs !== undefined && { startedAfterMs: since.afterMs }),
+  endedAtMs: end?.atMs ?? null,
+  ...(end?.afterMs !== undefined && { endedAfterMs: end.afterMs }),
+});
+
+/** Copies only the times. */
+export const spanOf = ({ startedAtMs, witnessed, startedAfterMs, endedAtMs, endedAfterMs }: Span): Span => ({
+  startedAtMs,
+  witnessed,
+  ...(startedAfterMs !== undefined && { startedAfterMs }),
+  endedAtMs,
+  ...(endedAfterMs !== undefined && { endedAfterMs }),
+});

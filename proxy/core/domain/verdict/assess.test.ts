@@ -297,7 +297,10 @@ describe('the start of the headline', () => {
     expect(sinceOf(gone, lost)).toEqual({ sinceMs: 10 * MINUTE });
     const back = { members: [one, two, { ...isOffline, probe: answering({ forMs: 0 }) }] };
     expect(codesOf(back)).toEqual(['offline-yet-answering']);
-    expect(sinceOf(gone, lost, [0, back])).toEqual({ sinceMs: 10 * MINUTE });
+    // "Is back since" the start of the outage would be false.
+    expect(sinceOf(gone, lost, [0, back])).toEqual({ sinceMs: null });
+    const stuck = { members: [one, two, { ...isOffline, probe: answering({ forMs: MINUTE }) }] };
+    expect(sinceOf(gone, lost, [0, stuck])).toEqual({ sinceMs: 10 * MINUTE });
   });
 
   it('is that of the worst problem, without older or ended ones', () => {

@@ -11,7 +11,7 @@ import type { AffectedInstance } from '../../wire/review.ts';
 import { endOf, indexByKey, knownDuration, knownUntil, overlaps } from '../../domain/problems/interval.ts';
 import { isFromSensor } from '../../domain/problems/sensor-reading.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
-import { isMemberOutage } from '../../domain/problems/record.ts';
+import { UNREACHABLE_KEY, isMemberOutage } from '../../domain/problems/record.ts';
 import { mergePeriods } from '../../domain/summary/intervals.ts';
 
 type Past = Pick<HistoryReader, 'instances' | 'transitions'>;
@@ -30,7 +30,10 @@ function longestOutages(
   const problemsOf = indexByKey(problems);
   const workloads = records.filter(({ code }) => code === 'workload-down' || code === 'rebooted');
   // If all members fail together, only their workloads are recorded by member.
-  const ofCluster = workloads.filter((each) => !problemsOf(each.causedBy ?? '', each).every(isMemberOutage));
+  const ofCluster = workloads.filter((each) => {
+    const causes = problemsOf(each.causedBy ?? '', each);
+    return causes.length === 0 ? problemsOf(UNREACHABLE_KEY, each).length > 0 : !causes.every(isMemberOutage);
+  });
   const outages = [
     ...problems.filter((each) => isMemberOutage(each) || each.code === 'rebooted'),
     ...ofCluster,

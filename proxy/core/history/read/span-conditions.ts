@@ -1,5 +1,6 @@
 /** Adds to an instance's spans what its recorded interruptions have concluded. */
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
+import { downtimeOf } from '../../domain/instances/downtime.ts';
 import { outcomeOf } from '../../domain/instances/interruption.ts';
 import { isRunningStatus } from '../../domain/instances/instance.ts';
 import { isRequested, operationOf, restartOf } from '../../domain/instances/stop-evidence.ts';
@@ -7,7 +8,9 @@ import type { InstanceSpan, SpanCause, SpanEnding } from '../../wire/instance-hi
 import type { Interruption } from './transitions.ts';
 
 /** `isUnexplained` is set if the stored instance had no reason for its status. */
-export type ObservedSpan = Omit<InstanceSpan, 'condition' | 'cause' | 'ending'> & { isUnexplained?: true };
+export type ObservedSpan = Omit<InstanceSpan, 'condition' | 'cause' | 'ending' | 'downtime'> & {
+  isUnexplained?: true;
+};
 
 type Verdict = Pick<InstanceSpan, 'condition' | 'cause'>;
 
@@ -16,7 +19,12 @@ function verdictOf({ record, diagnosis }: Interruption, { fromMs, status }: Obse
   if (by?.kind === 'outage' && by.downSince)
     return {
       condition: 'down',
-      cause: { kind: 'host', member: by.member, rebooted: by.bootAtMs !== undefined },
+      cause: {
+        kind: 'host',
+        member: by.member,
+        rebooted: by.bootAtMs !== undefined,
+        ...(by.isShutdown && { isShutdown: true }),
+      },
     };
   if (by && by.kind !== 'outage')
     return diagnosis && fromMs >= diagnosis.since.atMs
@@ -101,6 +109,8 @@ export function withConditions(
   for (const [interruption, span] of lastSpans) {
     const ending = endingOf(interruption);
     if (ending) span.ending = ending;
+    if (span.condition === 'down' || interruption.diagnosis === undefined)
+      span.downtime = downtimeOf(interruption.record, interruption.diagnosis);
   }
   return judged;
 }

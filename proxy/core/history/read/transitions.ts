@@ -1,6 +1,8 @@
 /** Reads the stored disruptions and instance states. */
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
+import { isFirstStart } from '../../domain/instances/downtime.ts';
 import { type Diagnosis, type InstanceRecord, diagnosisOf } from '../../domain/instances/interruption.ts';
+import { isDaemonOnly as isOfDaemon } from '../../domain/disruptions/outage.ts';
 import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
 import { firstStopOf } from '../../domain/instances/stop-evidence.ts';
 import { OUTCOMES, resultOf } from '../../domain/instances/workloads.ts';
@@ -77,14 +79,14 @@ export async function transitionsOf(
 export type Period = { fromMs: number; toMs: number };
 
 /** Returns the time for which the instance is known to have been down with its host. */
-export function hostDowntimeOf({ record: { by, state, evidence }, untilMs }: Interruption): Period[] {
+export function hostDowntimeOf({ record, untilMs }: Interruption): Period[] {
+  const { by, state, evidence } = record;
   if (by?.kind !== 'outage' || by.downSince === undefined) return [];
   const fromMs = by.downSince.atMs;
   const knownMs = Math.max(fromMs, evidence.seenDownAtMs ?? by.bootAtMs ?? 0);
   if (state.is !== 'running' || !state.since.witnessed) return [{ fromMs, toMs: Math.min(untilMs, knownMs) }];
-  // The server shows only the latest start. One long after the boot need not have been the first.
-  const isFirstStart = by.bootAtMs === undefined || state.since.atMs - by.bootAtMs < GRACE_MS.shutdown;
-  return [{ fromMs, toMs: isFirstStart ? state.since.atMs : Math.min(state.since.atMs, knownMs) }];
+  const { atMs } = state.since;
+  return [{ fromMs, toMs: isFirstStart(record, atMs) ? atMs : Math.min(atMs, knownMs) }];
 }
 
 /** Returns the times in which the last reading had become wrong, at a moment that no event gave. */
@@ -129,7 +131,7 @@ export function impactOf(
     ({ lastSeenAtMs, backAtMs }) => lastSeenAtMs <= toMs && (backAtMs ?? Infinity) >= fromMs,
   );
   if (outages.length === 0) return undefined;
-  const isDaemonOnly = outages.every(({ contact, rebooted }) => contact === 'refusing' && rebooted !== true);
+  const isDaemonOnly = outages.every(isOfDaemon);
   const startMs = Math.min(...outages.map(({ since }) => since.atMs));
   const lastMs = Math.max(...outages.map(({ since }) => since.atMs));
   const instances = interruptions.flatMap(({ record, diagnosis }): AffectedInstance[] => {

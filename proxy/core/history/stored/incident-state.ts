@@ -10,6 +10,7 @@ const TrackedProblem = z.object({
   severity: PastIncident.shape.severity,
   startedAtMs: z.number(),
   witnessed: z.boolean(),
+  startedAfterMs: z.exactOptional(z.number()),
   /** Copied from the record, which may be gone when the end is reported. Empty before store format 5. */
   code: z._default(z.string(), ''),
   params: z._default(ProblemFact.shape.params, {}),

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
+import { StoredSince as since } from './part.ts';
 
-const since = z.object({ atMs: z.number(), witnessed: z.boolean() });
 const instance = { project: z.string(), name: z.string(), member: z.string() };
 
 export const InstanceProblemFact = z.object({

@@ -57,6 +57,7 @@ export const MemberFact = z.object({
       voters: texts,
       isUnclean: z.boolean(),
       isPlanned: z.boolean(),
+      isShutdown: z.exactOptional(z.literal(true)),
     }),
   ),
   evacuatedAtShutdown: z.exactOptional(z.literal(true)),

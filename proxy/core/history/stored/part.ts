@@ -11,7 +11,11 @@ import * as z from 'zod/mini';
 export const ObservedTime = z.union([z.literal('fresh'), z.nullable(z.number())]);
 export type ObservedTime = z.infer<typeof ObservedTime>;
 
-export const StoredSince = z.object({ atMs: z.number(), witnessed: z.boolean() });
+export const StoredSince = z.object({
+  atMs: z.number(),
+  witnessed: z.boolean(),
+  afterMs: z.exactOptional(z.number()),
+});
 
 export const StoredFailure = z.object({
   kind: z.enum([

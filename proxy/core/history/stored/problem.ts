@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { ProblemParams } from '../../wire/problem-params.ts';
+import { StoredSince } from './part.ts';
 
 const diagnosis = {
   /** A string, so that a new kind of problem needs no change here. */
@@ -19,7 +20,7 @@ export const ProblemFact = z.object({
     member: z.nullable(z.string()),
   }),
   members: z.array(z.string()),
-  since: z.object({ atMs: z.number(), witnessed: z.boolean() }),
+  since: StoredSince,
   seenAtMs: z.number(),
   state: z.enum(['present', 'recovering', 'unobserved']),
   awaitsEvidence: z.exactOptional(z.literal(true)),

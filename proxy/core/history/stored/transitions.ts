@@ -35,6 +35,7 @@ export const StoredDisruption = z.object({
       bootAtMs: z.nullable(time),
       planned: z.boolean(),
       withRollcall: z.boolean(),
+      shutDownAtMs: z.exactOptional(time),
     }),
   ),
 });
@@ -96,6 +97,7 @@ export const InstanceStateFact = z.object({
         since: StoredSince,
         downSince: z.exactOptional(StoredSince),
         bootAtMs: z.exactOptional(time),
+        isShutdown: z.exactOptional(z.literal(true)),
       }),
     ]),
   ),

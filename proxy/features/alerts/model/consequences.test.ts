@@ -174,7 +174,7 @@ it('continues an incident of store format 4 without notifying it again', () => {
 it('states an unobserved end as a bound', () => {
   expect(upgraded().run(20)).toMatchObject([
     {
-      text: expect.stringMatching(/at most 1 d.* did not observe/),
+      text: expect.stringMatching(/up to 1 d.* did not observe/),
       incident: { endedAfterMs: NOW_MS, endedAtMs: NOW_MS + DAY },
     },
   ]);

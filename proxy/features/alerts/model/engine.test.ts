@@ -27,7 +27,7 @@ describe('problems', () => {
       { kind: 'ended', title: 'prod: resolved, node-2 is back', text: expect.stringContaining('42 s') },
     ]);
     expect([...cluster.incidents.values()]).toMatchObject([
-      { title: 'node-2 is offline', startedAtMs: NOW_MS, endedAtMs: NOW_MS + 42_000, problems: [{}] },
+      { title: 'node-2 is unreachable', startedAtMs: NOW_MS, endedAtMs: NOW_MS + 42_000, problems: [{}] },
     ]);
   });
 

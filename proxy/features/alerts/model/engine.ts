@@ -5,7 +5,7 @@ import { isFresh } from '../../../core/domain/freshness.ts';
 import { asUnobserved } from '../../../core/domain/problems/record.ts';
 import { type Situation, situationOf } from '../../../core/domain/problems/situation.ts';
 import { paragraph } from '../../../core/domain/text/clause.ts';
-import type { IncidentState } from '../../../core/history/stored/incident-state.ts';
+import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { Alert, Silence } from '../../../core/wire/alerts.ts';
 import type { Acknowledgment, Incident } from '../../../core/wire/incident.ts';
 import type { ClusterSnapshot } from '../../../core/wire/snapshot.ts';
@@ -108,13 +108,22 @@ function dispatchOf(
   };
 }
 
-/** An acknowledgment covers only the problems that were open, and as severe, when it was given. */
-function checkAcknowledgment({ incident, open, nowMs }: Dispatch): Incident {
-  if (
-    incident.acknowledgment === null ||
-    open.every((each) => each.isAcknowledged || each.isSilenced || each.follows !== null)
-  )
-    return incident;
+/** An acknowledgment covers the problems that were open, and as severe, when it was given, and their healing. */
+function checkAcknowledgment({ incident, open, ended, nowMs }: Dispatch): Incident {
+  const acknowledged = new Set([...open, ...ended].flatMap((each) => (each.isAcknowledged ? each.key : [])));
+  const isCovered = ({
+    code,
+    params,
+    causedBy = '',
+    isAcknowledged,
+    isSilenced,
+    follows,
+  }: TrackedProblem): boolean =>
+    isAcknowledged ||
+    isSilenced ||
+    follows !== null ||
+    ((code === 'healed' || params.cause === 'healing') && acknowledged.has(causedBy));
+  if (incident.acknowledgment === null || open.every(isCovered)) return incident;
   const text = 'The acknowledgment was cleared because of a new or worse problem.';
   return withEntry({ ...incident, acknowledgment: null }, { atMs: nowMs, kind: 'updated', text });
 }

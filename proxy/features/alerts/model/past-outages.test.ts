@@ -47,7 +47,7 @@ class Hosts extends Scenario {
       read() {},
     });
     const serverOf = () => ({ part: { ...ok(), observedAtMs: this.nowMs }, value: serverFacts() });
-    const withDisruptions = trackDisruptions({ ...shared, wasKilled, serverOf, startupOf: states.startupOf });
+    const withDisruptions = trackDisruptions({ ...shared, wasKilled, serverOf, states });
     const withFindings = deriveInstanceFindings({
       ...shared,
       states,
@@ -119,7 +119,10 @@ describe('a reboot that Rollcall observes', () => {
   test('is notified once with its instances if it is faster than the delay', () => {
     const hosts = new Hosts();
     expect(hosts.reboot('node-2', 8)).toMatchObject([
-      { title: 'prod: node-2 rebooted', text: expect.stringMatching(/web-2 was down for up to 8 s/) },
+      {
+        title: 'prod: resolved, node-2 rebooted and its instance is back',
+        text: expect.stringMatching(/^web-2 was down for 6 s/),
+      },
     ]);
     expect(hosts.restart().run(5)).toEqual([]);
   });
@@ -160,7 +163,7 @@ describe('a data gap', () => {
   test("is an outage of Rollcall's host if that lost power", () => {
     const hosts = new Hosts();
     expect(hosts.gap(true, 'node-1')).toMatchObject([
-      { title: expect.stringContaining('node-1 rebooted without a clean shutdown') },
+      { text: expect.stringContaining('node-1 rebooted without a clean shutdown') },
     ]);
     expect([...hosts.incidents.values()]).toMatchObject([
       { startedAtMs: NOW_MS + 1000, endedAfterMs: NOW_MS + 71_000, endedAtMs: NOW_MS + 76_000 },
@@ -188,7 +191,9 @@ describe('a data gap', () => {
 
   test('proves only the reboots if Rollcall shut down', () => {
     const hosts = new Hosts();
-    expect(hosts.gap(false, ...NAMES)).toMatchObject([{ title: expect.stringMatching(/node-3 rebooted$/) }]);
+    expect(hosts.gap(false, ...NAMES)).toMatchObject([
+      { title: expect.stringMatching(/resolved, 3 members rebooted/) },
+    ]);
     expect(hosts.downtime()).toEqual({ cluster: 0, members: [0, 0, 0] });
   });
 

@@ -53,13 +53,11 @@ export const describePastOutages = (outages: readonly EndedProblem[], dispatch: 
 /** Webhook receivers and PagerDuty keep an alert open until its end arrives. In Alertmanager, it expires. */
 const needsEnd = ({ type }: Recipient): boolean => type === 'webhook' || type === 'pagerduty';
 
-/** Says whether anything is left to do after an outage that was over when it was found. */
+/** Returns an empty text if nothing is left to do after an outage that was over when it was found. */
 export function describeOutlook(records: readonly ProblemRecord[], { instances }: SlowPolls): string {
   if (records.some((each) => isOpenProblem(each) && (isFault(each) || each.code === 'workload-down')))
     return 'Not everything is running again yet.';
-  return instances.status === 'ok'
-    ? 'Everything that Rollcall watches is running again.'
-    : 'Rollcall cannot see whether the instances are running again.';
+  return instances.status === 'ok' ? '' : 'Rollcall cannot see whether the instances are running again.';
 }
 
 export const pastOutageId = (cluster: string, outages: readonly EndedProblem[]): string =>

@@ -1,6 +1,7 @@
 /** Maintains the record of an incident: its summary, problems and history, all of bounded size. */
 import { compareSeriousness, worstSeverity } from '../../../core/domain/account/seriousness.ts';
-import { pastTitleOf, titleOf } from '../../../core/domain/account/title.ts';
+import { pastTitleOf } from '../../../core/domain/account/past-title.ts';
+import { titleOf } from '../../../core/domain/account/title.ts';
 import { clauseOf, predicateOf } from '../../../core/domain/problems/describe.ts';
 import type { Situation } from '../../../core/domain/problems/situation.ts';
 import { leading, paragraph } from '../../../core/domain/text/clause.ts';
@@ -23,8 +24,16 @@ import { describeChanges } from './wording.ts';
 const MAX_PROBLEMS = 500;
 const MAX_ENTRIES = 200;
 
+type Start = Pick<Incident, 'startedAtMs' | 'witnessed' | 'startedAfterMs'>;
+
+const startOf = ({ startedAtMs, witnessed, startedAfterMs }: Start | Problem): Start => ({
+  startedAtMs,
+  ...(witnessed === false && { witnessed }),
+  ...(startedAfterMs !== undefined && { startedAfterMs }),
+});
+
 export function summaryOf(incident: Incident): IncidentSummary {
-  const { id, cluster, title, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment } = incident;
+  const { id, cluster, title, severity, currentSeverity, endedAtMs, acknowledgment } = incident;
   const bound = incident.endedAfterMs === undefined ? {} : { endedAfterMs: incident.endedAfterMs };
   return {
     id,
@@ -32,7 +41,7 @@ export function summaryOf(incident: Incident): IncidentSummary {
     title,
     severity,
     currentSeverity,
-    startedAtMs,
+    ...startOf(incident),
     endedAtMs,
     ...bound,
     acknowledgment,
@@ -155,7 +164,7 @@ export function updateRecord(
     ...titlesOf(problems, [...tracked, ...open], situation),
     severity: worstSeverity(problems),
     currentSeverity: isResolved ? null : worstSeverity(open),
-    startedAtMs: problems[0]?.startedAtMs ?? nowMs,
+    ...startOf(problems[0] ?? { startedAtMs: nowMs }),
     ...(isResolved ? endOf(ended) : { endedAtMs: null }),
     acknowledgment: before?.acknowledgment ?? null,
     problems,

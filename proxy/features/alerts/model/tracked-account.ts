@@ -3,6 +3,7 @@ import { accountOf } from '../../../core/domain/account/account.ts';
 import type { Situation } from '../../../core/domain/problems/situation.ts';
 import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { Account, AccountProblem } from '../../../core/wire/account.ts';
+import type { Span } from '../../../core/wire/span.ts';
 import { hasKind } from './tracked-problem.ts';
 
 type Tracked = TrackedProblem & { endedAtMs?: number };
@@ -12,11 +13,12 @@ export const isSideEffect = ({ follows, code }: TrackedProblem): boolean =>
   follows !== null && code !== 'workload-down';
 
 export const spanOf = (
-  { startedAtMs, witnessed, clearAfterMs }: TrackedProblem,
+  { startedAtMs, witnessed, startedAfterMs, clearAfterMs }: TrackedProblem,
   endedAtMs: number | null,
-): Pick<AccountProblem, 'startedAtMs' | 'witnessed' | 'endedAtMs' | 'endedAfterMs'> => ({
+): Span => ({
   startedAtMs,
   witnessed,
+  ...(startedAfterMs !== undefined && { startedAfterMs }),
   endedAtMs,
   ...(endedAtMs !== null && clearAfterMs !== null && { endedAfterMs: Math.min(clearAfterMs, endedAtMs) }),
 });

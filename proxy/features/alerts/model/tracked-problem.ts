@@ -31,6 +31,7 @@ export function createProblem(
     severity,
     startedAtMs,
     witnessed: since.witnessed,
+    ...(since.afterMs !== undefined && { startedAfterMs: Math.min(since.afterMs, startedAtMs) }),
     firstSeenMs: nowMs,
     isOpen: false,
     status: 'present',

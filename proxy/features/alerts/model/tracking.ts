@@ -75,8 +75,6 @@ function update(problem: TrackedProblem, record: ProblemRecord | undefined, nowM
     clearSeenMs: end === undefined ? null : (problem.clearSeenMs ?? nowMs),
     outcome: end === undefined || end.outcome === 'recovered' ? null : end.outcome,
   };
-  if (problem.isOpen && isMemberOutage(problem))
-    next.params = { ...next.params, notifiedAs: problem.params.notifiedAs ?? problem.code };
   if (next.status !== 'present') return next;
   if (!isNotified(record)) return next.isOpen ? next : { ...next, status: 'recovering', firstSeenMs: nowMs };
   if (next.follows !== null) return revise({ ...next, follows: null }, 'began');
@@ -227,7 +225,14 @@ export function track(
     .filter(({ state, causedBy }) => state === 'present' || causedBy !== undefined)
     .toSorted((a, b) => a.key.localeCompare(b.key, 'en', { numeric: true }))
     .map((record) => keepingDelay(fromRecord(record, nowMs), superseded));
+  // When a cluster returns, its members appear one by one. Each gets the delay, as if it had just failed.
+  const hasClusterOutage = before.some((each) => each.isOpen && isClusterOutage(each));
   const updated = before
+    .map((each) =>
+      hasClusterOutage && !each.isOpen && each.status === 'unobserved'
+        ? { ...each, firstSeenMs: nowMs }
+        : each,
+    )
     .map((problem) => settle(clampTimes(update(problem, records.get(problem.key), nowMs), nowMs), moment))
     .filter(({ isOpen, clearSeenMs }) => isOpen || clearSeenMs === null || nowMs - clearSeenMs < afterMs);
   const all = withConsequences(openDue([...updated, ...added], moment), records, nowMs);

@@ -117,7 +117,7 @@ export function wordEnd(report: Report, keys: ReadonlySet<string>): Wording {
 export const describeAlert = (report: Report, news: News): string =>
   describeAccount(accountFor(report), contextOf(report, null, news));
 
-/** An outage that is over when it is found is announced by what happened, and ended by the return. */
+/** An outage that is over when it is found is announced as resolved, unless `outlook` has a reservation. */
 export function wordPastOutages(
   report: Report,
   outages: readonly EndedProblem[],
@@ -128,16 +128,20 @@ export function wordPastOutages(
   const [worst] = groupAlike(account.ended, (each) => predicateOf(each, 'present'));
   const happened = worst ? clauseOfAlike(worst, predicateOf(worst[0], 'present'), shortList).text : '';
   const open = report.open.length === 0 ? null : titleOf(accountFor({ ...report, ended: [] }));
-  const text = paragraph(describeAlert(past, undefined), open === null ? outlook : `Also, ${open.text}.`);
-  const title = paragraph(`${shortName(report.name)}: ${happened}`)
-    .slice(0, MAX_TITLE_LENGTH)
-    .toWellFormed();
-  const [endTitle] = titleFor(account, report, null, undefined);
+  const isOver = open === null && outlook === '';
   const news = new Set(outages.map(({ key }) => key));
-  return [
-    { title, text, account, news },
-    { title: endTitle, text: describeEnded(account, contextOf(report)), account, news },
-  ];
+  const [endTitle, ending] = titleFor(account, report, isOver ? 'resolved' : null, undefined);
+  const end = { title: endTitle, text: describeEnded(account, contextOf(report, ending)), account, news };
+  const title = isOver
+    ? endTitle
+    : paragraph(`${shortName(report.name)}: ${happened}`)
+        .slice(0, MAX_TITLE_LENGTH)
+        .toWellFormed();
+  const text = paragraph(
+    describeAccount(account, contextOf(past, isOver ? ending : null)),
+    open === null ? outlook : `Also, ${open.text}.`,
+  );
+  return [{ title, text, account, news }, end];
 }
 
 const shortList = (names: readonly string[]): string =>

@@ -62,10 +62,6 @@ export function Band(props: BandProps) {
                 </DocLink>
               ),
             )}
-            {level === 'ok' &&
-              member === undefined &&
-              board.view.snapshot.incident !== undefined &&
-              ' The incident stays open until the recovery has lasted.'}
           </p>
         </div>
         <div className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-2 empty:hidden md:pt-1">

@@ -103,7 +103,15 @@ function OutageTable({ cluster, outages, toMs, nowMs }: OutageTableProps) {
       keyOf={(outage) => String(outage.fromMs)}
       initialRows={10}
       columns={[
-        { head: 'Start', cell: (outage) => <Timestamp atMs={outage.fromMs} nowMs={nowMs} /> },
+        {
+          head: 'Start',
+          cell: ({ fromMs: atMs, downtime }) => (
+            <>
+              <Timestamp atMs={atMs} nowMs={nowMs} />
+              {downtime?.witnessed === false && ' or earlier'}
+            </>
+          ),
+        },
         { head: 'Length', cell: lengthOf },
         { head: 'Cause', cell: ({ cause }) => <UntrustedText text={describeCause(cause)} /> },
         { head: 'End', cell: ({ ending }) => ending && <UntrustedText text={describeEnding(ending)} /> },

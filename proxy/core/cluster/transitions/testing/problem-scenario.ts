@@ -78,7 +78,7 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS, i
     const withDisruptions = trackDisruptions({
       ...shared,
       wasKilled: false,
-      startupOf: states.startupOf,
+      states,
       serverOf: (url) => ({
         part: { ...ok(), observedAtMs: world.nowMs },
         value: { server_pid: pids.get(url) ?? 1, kernel_version: '6.1' },

@@ -1,4 +1,5 @@
 /** The member list cannot be read, for a reason other than a failure of the database. */
+import type { ProblemParams } from '../../../wire/problem-params.ts';
 import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
 import type { ReasonCode } from '../../../wire/verdict.ts';
 import { formatDuration } from '../../text/duration.ts';
@@ -7,8 +8,11 @@ import { failureLabel } from '../../members/member-status.ts';
 import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from '../../database/reachability.ts';
 import { isStandalone } from '../../members/standalone.ts';
 import { upgradeOf } from '../../members/upgrade.ts';
-import type { Finding } from '../finding.ts';
-import { CLUSTER, type ProblemKind, did, has, is, seenAt, was } from '../kind.ts';
+import { diagnoseUnreachable, isHostUp } from '../../members/unreachable.ts';
+import { isDaemonOnly } from '../../disruptions/outage.ts';
+import type { Described, Detected, Finding } from '../finding.ts';
+import { CLUSTER, type Predicate, type ProblemKind, did, has, is, seenAt, was } from '../kind.ts';
+import { namesOf } from '../phrases.ts';
 import { UNREACHABLE_KEY, memberDownKey } from '../record.ts';
 import { RECOVERED, byMemberList, isListReadable } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
@@ -148,6 +152,28 @@ export const listFailing: ProblemKind = {
   nextStep: () => "Check the daemon's log on a member.",
 };
 
+/** A host that refuses connections is up. If it was silent before, the outage was not one of the daemons alone. */
+function refusalOf({ snapshot, nowMs }: Situation): ProblemParams {
+  const hosts = diagnoseUnreachable(snapshot.members, snapshot, nowMs);
+  const outages = snapshot.members.map(({ disruption }) => disruption?.outage);
+  if (hosts.length === 0 || !hosts.every(isHostUp) || outages.some((each) => each?.silentSince)) return {};
+  const isIntact = outages.every(isDaemonOnly);
+  return { wasRefused: true, ...(isIntact && { isDaemonOnly: true }) };
+}
+
+export const areAllDaemonsDown = ({ key, params }: Pick<Detected, 'key' | 'params'>): boolean =>
+  key === UNREACHABLE_KEY && params.wasRefused === true;
+
+const wordedAs =
+  (refused: string, other: Predicate) =>
+  ({ params }: Described): Predicate =>
+    params.wasRefused === true ? did(refused) : other;
+
+function refusedText({ params }: Described, { snapshot }: Situation): string {
+  const outlook = params.isDaemonOnly === true ? ' Their instances are probably still running.' : '';
+  return `${namesOf(snapshot.members)} refuse connections, so the hosts are up.${outlook}`;
+}
+
 /** For a standalone server, this is an outage of its only member. */
 export const unreachable: ProblemKind = {
   detect(situation) {
@@ -158,6 +184,7 @@ export const unreachable: ProblemKind = {
       {
         subject: CLUSTER,
         level: 'unknown',
+        params: refusalOf(situation),
         since: sinceResponse(lastResponseTime(situation.snapshot), situation.snapshot),
       },
     ];
@@ -171,14 +198,25 @@ export const unreachable: ProblemKind = {
   cause: ({ subject: { member } }) => (member === null ? 'cluster-unreachable' : 'member-down'),
   notifies: 'faults',
   label: 'unreachable',
-  wording: { present: is('unreachable'), past: was('unreachable'), resolved: is('reachable again') },
+  name: ({ params }) => (params.wasRefused === true ? 'all daemons' : undefined),
+  wording: {
+    present: wordedAs('are down', is('unreachable')),
+    past: wordedAs('were down', was('unreachable')),
+    resolved: wordedAs('are back', is('reachable again')),
+  },
   sentence(group, situation) {
     const { snapshot, nowMs } = situation;
+    if (areAllDaemonsDown(group.first)) return refusedText(group.first, situation);
     return (
       standaloneSentence(group, situation) ?? unreachableText(snapshot, lastResponseTime(snapshot), nowMs)
     );
   },
-  nextStep: () => "Check the network from Rollcall's host, then the power and the daemons of the servers.",
+  nextStep({ params }) {
+    if (params.isDaemonOnly === true) return 'Start the daemons. A reboot would stop the instances.';
+    return params.wasRefused === true
+      ? 'Start the daemons if they do not start by themselves.'
+      : "Check the network from Rollcall's host, then the power and the daemons of the servers.";
+  },
 };
 
 export const groupsFailing: ProblemKind = {

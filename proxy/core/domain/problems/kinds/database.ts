@@ -98,6 +98,14 @@ function anyHidden(problem: Described): string {
   return names.length > 2 ? 'any other member' : names.join(' or ');
 }
 
+function othersAre(problem: Described): string {
+  const names = namesHiddenBy(problem);
+  return [`${names[0]} is`, 'both are'][names.length - 1] ?? 'all others are';
+}
+
+export const describeDoubt = (problem: Described): string =>
+  `Either ${othersAre(problem)} down, or ${textParam(problem, 'host')}, which runs Rollcall, is cut off.`;
+
 /** The hidden members are not blamed, so their instances are listed here instead of in a problem of their own. */
 function unseenInstances(hidden: ReadonlySet<string>, { snapshot }: Situation): ProblemParams {
   const workloads = snapshot.instanceEvidence?.workloads;
@@ -131,17 +139,16 @@ export const cutOff: ProblemKind = {
   },
   label: 'no contact',
   name: (problem) => textParam(problem, 'host'),
+  isProperName: true,
   wording: {
     present: (problem) => did(`cannot reach ${anyHidden(problem)}`),
     past: (problem) => did(`could not reach ${anyHidden(problem)}`),
     recovering: is('regaining contact with the cluster'),
     resolved: did('can reach the cluster again'),
   },
-  sentence({ first }) {
-    const [host, names] = [textParam(first, 'host'), namesHiddenBy(first)];
-    const others = [`${names[0]} is`, 'both are'][names.length - 1] ?? 'all others are';
-    return `Rollcall runs on ${host}, which cannot reach ${anyHidden(first)}. Either ${host} is cut off or ${others} down.`;
-  },
+  detail: ({ first }) => describeDoubt(first),
+  sentence: ({ first }) =>
+    `Rollcall runs on ${textParam(first, 'host')}, which cannot reach ${anyHidden(first)}. Either ${textParam(first, 'host')} is cut off or ${othersAre(first)} down.`,
   nextStep: (problem) =>
     `Check from another machine whether ${anyHidden(problem)} responds. If so, repair the network connection of ${textParam(problem, 'host')}.`,
 };
@@ -171,6 +178,8 @@ export const quorumRecovering: ProblemKind = {
   notifies: 'none',
   label: 'recovering',
   wording: { present: is('recovering'), past: was('recovering'), resolved: is('responding again') },
+  detail: (_group, { quorum }) =>
+    quorum.present < quorum.needed ? undefined : `${votersReachable(quorum)} again, ${quorum.needed} needed.`,
   sentence(_group, { quorum }) {
     const progress =
       quorum.present < quorum.needed

@@ -2,6 +2,7 @@
 import type { InstanceProblem, InstanceProblemKind } from '../../../wire/instance-problem.ts';
 import type { ProblemRecord } from '../../../wire/problem.ts';
 import { isReadingFresh } from '../../freshness.ts';
+import { boundedSince } from '../../instances/downtime.ts';
 import { qualifiedName } from '../../instances/instance-name.ts';
 import { instanceId, instanceLabel } from '../../instances/instance.ts';
 import { isOutOfSpace, poolSpacesOf } from '../../resources/pools.ts';
@@ -234,7 +235,7 @@ const instanceKind = (
     return instanceProblems
       .filter((problem) => problem.kind === kind)
       .map((problem) => {
-        const { name, project, member, watched, since } = problem;
+        const { name, project, member, watched } = problem;
         // A snapshot that is published again has no new evidence, so its records still apply.
         const isHidden =
           instanceEvidence?.hidden.has(instanceId(problem)) ??
@@ -248,7 +249,7 @@ const instanceKind = (
             ...vmParamsOf(problem, situation),
             ...bootParamsOf(problem, situation),
           },
-          since,
+          since: boundedSince(problem),
           state: isObserved ? 'present' : 'unobserved',
         };
       });

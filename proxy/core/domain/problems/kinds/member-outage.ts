@@ -23,8 +23,9 @@ import { isMemberListCurrent } from '../../database/reachability.ts';
 import { isStandalone } from '../../members/standalone.ts';
 import { changedCertificate } from '../../access/trust.ts';
 import { upgradeOf } from '../../members/upgrade.ts';
-import type { Finding } from '../finding.ts';
-import { type ProblemKind, is, subjectOf, textParam, was } from '../kind.ts';
+import { isDaemonOnly, shutDownAtOf } from '../../disruptions/outage.ts';
+import type { Described, Finding } from '../finding.ts';
+import { type Predicate, type ProblemKind, has, is, subjectOf, textParam, was } from '../kind.ts';
 import {
   downSince,
   earliest,
@@ -66,25 +67,62 @@ export const memberRecovery: ProblemKind['recovery'] = byMember((member, situati
   };
 });
 
-const phase = (state: string): Omit<ProblemKind, 'detect' | 'sentence' | 'label'> => ({
+/** An outage keeps its first word, although the cluster lists the member as Offline later. */
+export function failureWordOf({ code, params }: Pick<Described, 'code' | 'params'>): string {
+  if (params.isShutdown === true) return 'shut down';
+  return (params.notifiedAs ?? params.beganAs ?? code) === 'offline' ? 'offline' : 'unreachable';
+}
+
+/** A member that has shut down did something, while the other words name a state. */
+export const isInState = (state: string): Predicate =>
+  state === 'shut down' ? [state, state, has('been shut down')] : is(state);
+
+/** `state` defaults to the word for a member that does not respond. */
+const phase = (state?: string): Omit<ProblemKind, 'detect' | 'sentence' | 'label'> => ({
   recovery: memberRecovery,
   key: ({ subject }) => memberDownKey(subject.member),
   cause: () => 'member-down',
   notifies: 'faults',
-  wording: { present: is(state), past: was(state), resolved: is('back') },
-  groupBy: ({ params, state: progress }) => [params, progress],
+  wording: {
+    present: (problem) => isInState(state ?? failureWordOf(problem)),
+    past: (problem) => was(state ?? failureWordOf(problem)),
+    recovering: is('back'),
+    resolved: is('back'),
+  },
+  groupBy: ({
+    params: { beganAs: _beganAs, isDaemonOnly: _isDaemonOnly, isShutdown: _isShutdown, ...params },
+    state: progress,
+  }) => [params, progress],
   nextStep: ({ subject, params }) =>
     params.isUnexplained !== undefined
       ? `Check the host of ${subject.member}. If this is planned work, dismiss the problem on its page.`
       : `Check that the host of ${subject.member} is up and connected to the network, then check its daemon.`,
 });
 
-const outageOf = (member: Member, more: Partial<Finding> = {}): Finding => ({
-  subject: subjectOf(member),
-  level: 'degraded',
-  since: downSince(member),
-  ...more,
-});
+function outageOf(member: Member, more: Partial<Finding> = {}): Finding {
+  const { disruption } = member;
+  const atMs = shutDownAtOf(disruption);
+  const finding: Finding = {
+    subject: subjectOf(member),
+    level: 'degraded',
+    since: downSince(member),
+    ...more,
+  };
+  if (atMs !== undefined)
+    return { ...finding, since: { atMs, witnessed: true }, params: { ...more.params, isShutdown: true } };
+  const isDown = disruption?.outage?.backAtMs === null && isDaemonOnly(disruption.outage);
+  return isDown ? { ...finding, params: { ...more.params, isDaemonOnly: true } } : finding;
+}
+
+/** An outage that is found after a data gap began after the member's last response before it. */
+const withBound =
+  ({ memberNamed, snapshot: { watchedSinceMs } }: Situation) =>
+  (finding: Finding): Finding => {
+    const { since, subject } = finding;
+    const afterMs = memberNamed(subject.member)?.disruption?.outage?.lastSeenAtMs ?? Infinity;
+    const isInGap = since?.witnessed === false && afterMs < watchedSinceMs && watchedSinceMs <= since.atMs;
+    return isInGap ? { ...finding, since: { ...since, afterMs } } : finding;
+  };
 
 const unreachableFor = (members: readonly Member[], nowMs: number): string =>
   `${namesOf(members)} unreachable${durationSuffix(members, ({ probe }) => probe.since, nowMs)}`;
@@ -106,18 +144,20 @@ function offlineSince(member: Member): Finding['since'] {
 }
 
 export const offline: ProblemKind = {
-  ...phase('offline'),
+  ...phase(),
   detect(situation) {
     // An upgraded member has no heartbeat at first, as after any restart.
     const upgraded = upgradeOf(situation.snapshot)?.waiting ?? [];
-    return listedOffline(situation, false).flatMap((member) =>
-      upgraded.includes(member)
-        ? []
-        : outageOf(member, {
-            since: offlineSince(member),
-            state: member.probe.failure?.kind === 'untrusted' ? 'unobserved' : 'present',
-          }),
-    );
+    return listedOffline(situation, false)
+      .flatMap((member) =>
+        upgraded.includes(member)
+          ? []
+          : outageOf(member, {
+              since: offlineSince(member),
+              state: member.probe.failure?.kind === 'untrusted' ? 'unobserved' : 'present',
+            }),
+      )
+      .map(withBound(situation));
   },
   label: 'offline',
   sentence: ({ members }, { snapshot, nowMs }) =>
@@ -144,6 +184,8 @@ export const offlineYetAnswering: ProblemKind = {
       ),
     ),
   label: 'no heartbeat',
+  detail: ({ first }, { product }) =>
+    first.state === 'recovering' ? `${product} is waiting for the next heartbeat.` : undefined,
   sentence: ({ first, members }, { product }) =>
     first.state === 'recovering'
       ? `${namesWithBe(members)} back, waiting for ${singularOrPlural(members, 'its', 'their')} next heartbeat.`
@@ -182,7 +224,7 @@ function outsideElection(members: readonly Member[], situation: Situation): Memb
 }
 
 export const silent: ProblemKind = {
-  ...phase('unreachable'),
+  ...phase(),
   detect(situation) {
     const { snapshot, nowMs } = situation;
     const outage = standaloneOutage(situation);
@@ -195,7 +237,7 @@ export const silent: ProblemKind = {
       ...unreachableWhere(situation, ({ stale }) => stale || lacksHeartbeats).map((member) =>
         outageOf(member, { isPlanned: isDownForMaintenance(member, snapshot, nowMs) }),
       ),
-    ];
+    ].map(withBound(situation));
   },
   label: 'unreachable',
   sentence(group, situation) {
@@ -220,29 +262,34 @@ const describeUnplanned = (cause: UnplannedDowntime): string =>
     aborted: 'its maintenance run was aborted',
   })[cause];
 
+const CANNOT_TELL = 'Rollcall cannot tell whether this is maintenance or a failure.';
+
 /** LXD reports an evacuated member as Evacuated even when it is down, so only the probe detects the failure. */
 export const evacuatedSilent: ProblemKind = {
-  ...phase('unreachable'),
+  ...phase(),
   detect: (situation) =>
-    unreachableWhere(situation, ({ shape }) => shape === 'evacuated').map((member) =>
-      outageOf(member, {
-        isPlanned: isReleasedByRun(member, situation),
-        params: {
-          status: member.status,
-          isHealed: member.evacuatedBy !== undefined,
-          ...(member.disruption?.cause === 'unknown' && { isUnexplained: true }),
-          run: unplannedDowntime(member, situation.snapshot, situation.nowMs),
-        },
-      }),
-    ),
+    unreachableWhere(situation, ({ shape }) => shape === 'evacuated')
+      .map((member) =>
+        outageOf(member, {
+          isPlanned: isReleasedByRun(member, situation),
+          params: {
+            status: member.status,
+            isHealed: member.evacuatedBy !== undefined,
+            ...(member.disruption?.cause === 'unknown' && { isUnexplained: true }),
+            run: unplannedDowntime(member, situation.snapshot, situation.nowMs),
+          },
+        }),
+      )
+      .map(withBound(situation)),
   label: 'unreachable',
+  detail: ({ first }) => (first.params.isUnexplained === undefined ? undefined : CANNOT_TELL),
   sentence(group, situation) {
     const { snapshot, nowMs, product } = situation;
     const members = outsideElection(group.members, situation);
     const [member] = members;
     if (member === undefined) return null;
     if (group.first.params.isUnexplained !== undefined)
-      return `${namesWithBe(members)} evacuated and unreachable. Rollcall cannot tell whether this is maintenance or a failure.`;
+      return `${namesWithBe(members)} evacuated and unreachable. ${CANNOT_TELL}`;
     const cause =
       unplannedDowntime(member, snapshot, nowMs) ??
       (member.disruption?.cause === 'restore' && !member.disruption.work?.end ? 'restoring' : null);

@@ -3,6 +3,7 @@ import type { Maintenance } from '../../../wire/maintenance.ts';
 import type { Since } from '../../../wire/since.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { memberCondition } from '../../conditions.ts';
+import { paragraph } from '../../text/clause.ts';
 import { formatDuration } from '../../text/duration.ts';
 import {
   evacuationBehind,
@@ -42,8 +43,13 @@ const findRunning = (situation: Situation, kind: Maintenance['kind']): Finding[]
 function describeProgress([member]: readonly Member[], verb: string): string {
   const { total = 0, moved, stopped } = runningRecord(member)?.progress ?? {};
   if (total === 0) return '';
-  return `: ${moved} of ${instanceCount(total)} ${verb}${stopped === 0 ? '' : `, ${stopped} stopped`}`;
+  return `${moved} of ${instanceCount(total)} ${verb}${stopped === 0 ? '' : `, ${stopped} stopped`}.`;
 }
+
+const withProgress = (work: string, progress: string): string =>
+  progress ? `${work}: ${progress}` : `${work}.`;
+
+const KEEP_POWER = 'Do not power it off yet.';
 
 export const evacuating: ProblemKind = {
   ...notice,
@@ -59,8 +65,9 @@ export const evacuating: ProblemKind = {
     resolved: is('no longer being evacuated'),
   },
   groupBy: ({ key }) => key,
+  detail: ({ members }) => paragraph(describeProgress(members, 'moved'), KEEP_POWER),
   sentence: ({ members }) =>
-    `Evacuating ${namesOf(members)}${describeProgress(members, 'moved')}. Do not power it off yet.`,
+    paragraph(withProgress(`Evacuating ${namesOf(members)}`, describeProgress(members, 'moved')), KEEP_POWER),
 };
 
 export const restoring: ProblemKind = {
@@ -73,10 +80,13 @@ export const restoring: ProblemKind = {
     resolved: is('no longer being restored'),
   },
   groupBy: ({ key }) => key,
-  sentence: ({ members }) => `Restoring ${namesOf(members)}${describeProgress(members, 'moved back')}.`,
+  detail: ({ members }) => describeProgress(members, 'moved back'),
+  sentence: ({ members }) =>
+    withProgress(`Restoring ${namesOf(members)}`, describeProgress(members, 'moved back')),
 };
 
-function describeStart(member: Member, { snapshot, nowMs }: Situation): string {
+function describeStart([member, other]: readonly Member[], { snapshot, nowMs }: Situation): string {
+  if (member === undefined || other !== undefined) return '';
   const { statusSince } = member;
   const maintenance = evacuationBehind(member);
   if (maintenance === null) {
@@ -101,11 +111,9 @@ export const downForMaintenance: ProblemKind = {
   }),
   label: 'maintenance',
   wording: { present: is('down for maintenance'), past: was('down for maintenance'), resolved: is('back') },
-  sentence({ members }, situation) {
-    const [only, ...others] = members;
-    const start = only === undefined || others.length > 0 ? '' : ` ${describeStart(only, situation)}`;
-    return `${namesWithBe(members)} down for maintenance.${start}`;
-  },
+  detail: ({ members }, situation) => describeStart(members, situation),
+  sentence: ({ members }, situation) =>
+    paragraph(`${namesWithBe(members)} down for maintenance.`, describeStart(members, situation)),
 };
 
 export const evacuated: ProblemKind = {

@@ -77,7 +77,9 @@ export const coversReboot = (
 
 function findingOf(reboot: Reboot, { snapshot }: Situation, isClusterDown: boolean): PastFinding {
   const { member, bootAtMs, lastSeenAtMs, downAtMs, backAtMs, isUnclean, restarted, healed } = reboot;
-  const since = { atMs: downAtMs ?? bootAtMs, witnessed: downAtMs !== null };
+  const afterMs = Math.min(lastSeenAtMs, bootAtMs);
+  const since =
+    downAtMs === null ? { atMs: bootAtMs, witnessed: false, afterMs } : { atMs: downAtMs, witnessed: true };
   const causedBy =
     isClusterDown && reboot.isWithRollcall
       ? CLUSTER_DOWN_KEY
@@ -92,10 +94,12 @@ function findingOf(reboot: Reboot, { snapshot }: Situation, isClusterDown: boole
     params: {
       hostRebooted: true,
       isUnclean,
-      lastSeenAtMs: Math.min(lastSeenAtMs, bootAtMs),
+      ...(reboot.isShutdown && { isShutdown: true }),
+      lastSeenAtMs: afterMs,
       bootAtMs,
       ...listParams('restarted', restarted),
       ...listParams('healed', healed),
+      ...reboot.downtimes,
     },
     since,
     end: { atMs: backAtMs, ...(!isEndSeen && { afterMs: bootAtMs }), outcome: 'recovered' },
@@ -105,6 +109,10 @@ function findingOf(reboot: Reboot, { snapshot }: Situation, isClusterDown: boole
 
 const describeReboot = ({ params }: Described): string =>
   params.isUnclean === true ? 'rebooted without a clean shutdown' : 'rebooted';
+
+/** A host that had the time to stop its instances, or Rollcall, did not crash. */
+const wasOrderly = ({ params }: Described): boolean =>
+  params.isUnclean !== true && (params.isShutdown ?? params.gapFromMs) !== undefined;
 
 export const rebooted: ProblemKind = {
   ...retrospective,
@@ -123,6 +131,8 @@ export const rebooted: ProblemKind = {
     ],
     resolved: is('back'),
   },
-  nextStep: ({ subject }) =>
-    `To find the cause, read the log of the previous boot of ${subject.member}, for example with "sudo journalctl -b -1 -e".`,
+  nextStep: (problem) =>
+    wasOrderly(problem)
+      ? ''
+      : `To find the cause, read the log of the previous boot of ${problem.subject.member}, for example with "sudo journalctl -b -1 -e".`,
 };

@@ -136,7 +136,12 @@ const awaitingRestore = (
   recovery: byRestore,
   notifies: 'faults',
   label: 'needs restore',
-  wording: { present: is(state), past: was(state), resolved: is('restored') },
+  wording: {
+    present: is(state),
+    past: was(state),
+    recovering: is('being restored'),
+    resolved: is('restored'),
+  },
   nextStep: ({ subject }) =>
     `Restore ${subject.member} when it is ready to run instances. It stays evacuated until then.`,
 });

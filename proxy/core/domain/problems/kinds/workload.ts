@@ -138,6 +138,14 @@ export const workloadDown: ProblemKind = {
       return { outcome: 'unmonitored' };
     return workload?.end ? { ...workload.end, params: workload.params } : { outcome: 'unmonitored' };
   },
+  // The instances can run again before the uptime shows that their host has rebooted.
+  amend({ subject, params, end }, { snapshot }) {
+    const workload = snapshot.instanceEvidence?.workloads?.get(subject.member ?? '');
+    const isSame = workload?.end?.outcome === 'recovered' && workload.since.atMs < (end?.atMs ?? 0);
+    return isSame && params.hostRebooted === null && workload.params.hostRebooted === true
+      ? workload.params
+      : undefined;
+  },
   key: ({ subject }) => workloadKey(subject.member),
   causedBy: ({ subject, since }, others) => outageBehind(subject.member, since.atMs, others),
   notifies: 'none',

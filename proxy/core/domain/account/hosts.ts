@@ -1,0 +1,20 @@
+/** Says what happened to a host, so that titles, messages and summaries agree on it. */
+import type { Account, AccountProblem } from '../../wire/account.ts';
+import { isMemberOutage } from '../problems/record.ts';
+
+export const isHostOutage = (problem: AccountProblem): boolean =>
+  isMemberOutage(problem) || problem.code === 'rebooted';
+
+export const isShutdown = ({ params }: AccountProblem): boolean => params.isShutdown === true;
+
+export const hasRebooted = ({ subject }: AccountProblem, { rebooted }: Account): boolean =>
+  rebooted.includes(subject.member ?? '');
+
+/** Whether Rollcall runs on the host, and went down with it. */
+export const isOwnReboot = ({ params }: AccountProblem): boolean => typeof params.gapFromMs === 'number';
+
+/** A host has failed only if it fell silent without stopping its instances, or took Rollcall down uncleanly. */
+export function hostEventOf(problem: AccountProblem, account: Account): 'rebooted' | 'shut down' | 'failed' {
+  if (isShutdown(problem)) return hasRebooted(problem, account) ? 'rebooted' : 'shut down';
+  return hasRebooted(problem, account) && !problem.witnessed ? 'rebooted' : 'failed';
+}

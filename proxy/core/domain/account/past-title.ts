@@ -1,0 +1,83 @@
+/** Names a resolved incident. The title starts with what happened, so that a truncated one is still distinct. */
+import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import { textParam, was } from '../problems/kind.ts';
+import { nameList } from '../problems/phrases.ts';
+import { type Clause, named, words } from '../text/clause.ts';
+import { longestFirst } from './account.ts';
+import { hasRebooted, hostEventOf, isHostOutage } from './hosts.ts';
+import { isInstanceOutage, tally } from './instance-groups.ts';
+import { isClusterOutage } from './seriousness.ts';
+import {
+  clauseOfAlike,
+  formatLongest,
+  groupAlike,
+  instanceClause,
+  membersOf,
+  pastPredicate,
+} from './topics.ts';
+import { isUnexpectedStop } from './why-down.ts';
+
+const MAX_MEMBER_NAMES = 3;
+const MAX_INSTANCE_NAMES = 2;
+
+const shortList = (names: readonly string[], noun: string): string =>
+  names.length > MAX_MEMBER_NAMES ? `${names.length} ${noun}s` : nameList(names);
+
+/** The outage of the whole cluster that lasted longest names a power failure. */
+export const clusterOutageOf = (problems: readonly AccountProblem[]): AccountProblem | undefined =>
+  problems.filter((each) => isClusterOutage(each) || each.code === 'cluster-down').toSorted(longestFirst)[0];
+
+function afterHosts(
+  hosts: readonly AccountProblem[],
+  lost: readonly InstanceGroup[],
+  account: Account,
+): Clause {
+  const impact = `${instanceClause(lost, was('down'), MAX_INSTANCE_NAMES).text} for ${formatLongest(lost)}`;
+  if (hosts.length === 0) return words(`the cluster failed, and ${impact}`);
+  const [event, other] = new Set(hosts.map((each) => hostEventOf(each, account)));
+  return named(`${shortList(membersOf(hosts), 'member')} ${other ? 'went down' : event}, and ${impact}`);
+}
+
+function ofInstances(problems: readonly AccountProblem[], lost: readonly InstanceGroup[]): Clause {
+  const [first, ...others] = problems;
+  const length = formatLongest(lost);
+  const { names, total } = tally(lost);
+  if (first?.params.error !== undefined && others.length === 0)
+    return words(`the ${textParam(first, 'operation')} of ${names[0]} failed, and it was down for ${length}`);
+  const stop = problems.every(isUnexpectedStop) ? 'stopped unexpectedly, and ' : '';
+  const predicate = `${stop}${total === 1 ? 'was' : 'were'} down for ${length}`;
+  return instanceClause(lost, [predicate, predicate], MAX_INSTANCE_NAMES);
+}
+
+/** After a data gap, the cause of a stop can be unknown although the instance's host has rebooted. */
+const isCauseOf = (
+  host: AccountProblem,
+  { params, subject, witnessed }: AccountProblem,
+  account: Account,
+): boolean =>
+  host.subject.member === params.causeMember ||
+  (host.subject.member === subject.member && !witnessed && hasRebooted(host, account));
+
+export function pastTitleOf(account: Account): Clause | null {
+  const { ended, instances } = account;
+  const outage = clusterOutageOf(ended);
+  const [worst] = groupAlike(outage ? [outage] : ended, pastPredicate);
+  if (worst === undefined) return null;
+  const lost = instances.filter(
+    ({ state, problem }) => state === 'restarted' || state === 'moved' || problem !== undefined,
+  );
+  if (lost.length === 0) {
+    const [{ subject }] = worst;
+    const predicate = pastPredicate(worst[0]);
+    const clause =
+      worst.length > MAX_MEMBER_NAMES
+        ? words(`${worst.length} ${subject.kind}s ${predicate[1]}`)
+        : clauseOfAlike(worst, predicate, nameList);
+    return { ...clause, text: `${clause.text} for ${formatLongest(worst)}` };
+  }
+  const [hosts, own] = [ended.filter(isHostOutage), ended.filter(isInstanceOutage)];
+  const isCaused =
+    lost.some(({ problem }) => problem === undefined) ||
+    own.some((each) => hosts.some((host) => isCauseOf(host, each, account)));
+  return isCaused ? afterHosts(hosts, lost, account) : ofInstances(own, lost);
+}
