@@ -26,6 +26,8 @@ export type Disorder = {
   maxDelayMs: number;
   /** How long a host that has booted refuses connections before its daemon starts. */
   bootS: number;
+  /** How long a host that shuts down refuses connections after its daemon has exited. */
+  haltS?: number;
 };
 
 /** The members are named `node-1` to `node-N`. Every instance is running at the start. */

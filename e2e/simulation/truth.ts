@@ -4,7 +4,7 @@ import type { ClusterStep } from './scenario.ts';
 export type MemberTruth = {
   name: string;
   isHostUp: boolean;
-  /** The daemon runs and is not frozen. */
+  /** The daemon has finished its start and is not frozen. */
   isDaemonUp: boolean;
   /** The member cannot reach the other members. */
   isPartitioned: boolean;

@@ -25,7 +25,7 @@ const SETUP: Setup = {
   instances: INSTANCES,
   healing: false,
   runsOn: 'node-1',
-  disorder: { maxDelayMs: 0, bootS: 4 },
+  disorder: { maxDelayMs: 0, bootS: 4, haltS: 3 },
 };
 
 const event = (title: string, steps: Step[], setup: Partial<Setup> = {}): Event => ({
@@ -85,6 +85,10 @@ export const EVENTS: Readonly<Record<string, Event>> = {
     reboot('node-2', 45, 50),
   ]),
   'pool-full': event('A pool fills up', [{ kind: 'pool-fills', atS: 10, member: 'node-2', forS: 240 }]),
+};
+
+/** These are less common, and run only in `test:full`. */
+export const VARIANTS: Readonly<Record<string, Event>> = {
   'healing-short': event(
     'A host that was healed returns within a minute',
     [powerCut(['node-3'], 90), { kind: 'restore', atS: 220, member: 'node-3' }],

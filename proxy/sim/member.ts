@@ -14,6 +14,8 @@ type State = {
    * connections.
    */
   power: 'up' | 'down';
+  /** A daemon that starts without quorum accepts connections, but responds to nothing until quorum returns. */
+  awaitsQuorum: boolean;
   role: DatabaseRole;
   /** Roles assigned by an operator, such as `event-hub`. */
   assignedRoles: string[];
@@ -55,6 +57,7 @@ export function memberFrom(
 ) {
   const state: State = {
     power: 'up',
+    awaitsQuorum: false,
     role: 'spare',
     assignedRoles: [],
     evacuation: 'none',

@@ -169,6 +169,7 @@ export async function handleRequest(
 ): Promise<SimResponse> {
   const found = match(pathname);
   const { world } = request.cluster;
+  if (request.member.awaitsQuorum) await world.waitForStart(request.member);
   const refusal =
     request.member.isPartitioned && (await lookUpFailure(request.client, world, request.member));
   if (refusal) return refusal;

@@ -129,6 +129,12 @@ export class World {
     member.power = 'up';
     member.pid += 1 + Math.floor(this.#random() * 400);
     this.#setResponsive(member, 'crash');
+    member.awaitsQuorum = this.#database.kind === 'lost';
+  }
+
+  /** Resolves when the member's daemon has finished its start, or has stopped again. */
+  async waitForStart(member: Member): Promise<void> {
+    while (member.awaitsQuorum && member.power === 'up') await this.#database.wait('long');
   }
 
   freeze(member: Member): void {
@@ -275,6 +281,7 @@ export class World {
    * reports all members as Offline. LXD 6 does so only for members whose heartbeat has expired.
    */
   #onElected(afterFault: boolean): void {
+    for (const member of this.members()) member.awaitsQuorum = false;
     if (afterFault && !this.version.keepsHeartbeats) this.expireHeartbeats();
     if (!afterFault && this.version.dropsAbsentVoters) this.#rebalance(this.leader()?.id);
     this.#startRound();

@@ -1,6 +1,7 @@
 import type { SimControl } from '../../../proxy/sim/control.ts';
 import type { Member } from '../../../proxy/sim/member.ts';
 import { sleep } from '../../../proxy/core/util/clock.ts';
+import type { Disorder } from '../scenario.ts';
 import type { OwnHostTruth } from '../truth.ts';
 
 export type Undo = () => Promise<void>;
@@ -11,14 +12,16 @@ type HostFault = 'crash' | 'restart' | 'freeze' | 'reboot' | 'power-loss';
 export class Hosts {
   readonly #control: SimControl;
   readonly #bootMs: number;
+  readonly #haltMs: number;
   /** The function that ends the current fault of each member. */
   readonly #faults = new Map<Member, Undo>();
   /** Members that are shutting down or starting, which the simulator cannot interrupt. */
   readonly #changing = new Set<Member>();
   readonly #stopped = new Map<Member, OwnHostTruth['stopped']>();
 
-  constructor(control: SimControl, bootMs: number) {
-    this.#bootMs = bootMs;
+  constructor(control: SimControl, { bootS = 0, haltS = 0 }: Partial<Disorder> = {}) {
+    this.#bootMs = bootS * 1000;
+    this.#haltMs = haltS * 1000;
     this.#control = control;
   }
 
@@ -34,12 +37,13 @@ export class Hosts {
     this.#faults.set(member, undo);
     if (fault === 'reboot') this.#stopped.set(member, 'cleanly');
     if (fault === 'power-loss') this.#stopped.set(member, 'abruptly');
-    const { kill, stop, freeze, shutdown, cutPower } = this.#control;
+    const { kill, stop, freeze, shutdown, cutPower, state } = this.#control;
+    const halting = this.#haltMs > 0 ? [() => sleep(state().clock, this.#haltMs)] : [];
     const actions = {
       crash: [kill],
       restart: [stop],
       freeze: [freeze],
-      reboot: [shutdown, ...this.#withoutDaemon(), cutPower],
+      reboot: [shutdown, ...halting, cutPower],
       'power-loss': [cutPower],
     };
     await this.#change(member, actions[fault]);
@@ -51,14 +55,10 @@ export class Hosts {
     this.#faults.delete(member);
     this.#stopped.delete(member);
     if (member.removed) return;
-    const { boot, start, thaw } = this.#control;
-    const booting = member.isHostOff && this.#bootMs > 0 ? [boot, ...this.#withoutDaemon()] : [];
+    const { boot, start, thaw, state } = this.#control;
+    const booting =
+      member.isHostOff && this.#bootMs > 0 ? [boot, () => sleep(state().clock, this.#bootMs)] : [];
     await this.#change(member, [...booting, member.frozen ? thaw : start]);
-  }
-
-  /** A host refuses connections while its system starts, and again while it stops. */
-  #withoutDaemon(): (() => Promise<void>)[] {
-    return this.#bootMs > 0 ? [() => sleep(this.#control.state().clock, this.#bootMs)] : [];
   }
 
   async #change(member: Member, actions: ((name: string) => Promise<void>)[]): Promise<void> {

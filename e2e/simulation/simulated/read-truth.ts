@@ -43,7 +43,7 @@ function memberTruth(member: Member, { world, pools }: Cluster): MemberTruth {
   return {
     name: member.name,
     isHostUp: !member.isHostOff,
-    isDaemonUp: member.power === 'up' && !member.frozen,
+    isDaemonUp: member.power === 'up' && !member.frozen && !member.awaitsQuorum,
     isPartitioned: member.isPartitioned,
     isBlocked: member.isPathBlocked,
     isVoter: member.role === 'voter',

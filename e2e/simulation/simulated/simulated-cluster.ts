@@ -41,7 +41,7 @@ export class SimulatedCluster implements TestedCluster {
     this.#runsOn = runsOn;
     this.#control = control;
     this.#cluster = control.state();
-    this.#hosts = new Hosts(control, (disorder?.bootS ?? 0) * 1000);
+    this.#hosts = new Hosts(control, disorder);
     this.#operator = new Operator(this.#cluster);
     if (this.#ownHost()?.instance !== undefined) this.#followOwnInstance();
   }

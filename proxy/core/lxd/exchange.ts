@@ -150,8 +150,9 @@ export class Exchange {
 
   #giveUp(reason: string): void {
     // After a mismatch, a timeout would blame the server for the wait.
-    this.settle(err(this.#mismatch ?? this.#failure('timeout', reason)));
     const controller = this.#controller;
+    const timeout: Failure = { ...this.#failure('timeout', reason), ...(controller && { wasSent: true }) };
+    this.settle(err(this.#mismatch ?? timeout));
     if (controller === null) return;
     const disconnect = (): void => controller.abort(new Error(reason));
     if (this.#mismatch === null) disconnect();

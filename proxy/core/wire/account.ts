@@ -22,6 +22,7 @@ export const AccountProblem = z.extend(Span, {
       'daemon-down',
       'daemon-down-idle',
       'daemon-down-unseen',
+      'daemon-starting',
       'booting',
       'no-response',
       'undetermined',

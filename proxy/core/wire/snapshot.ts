@@ -51,8 +51,12 @@ export const FailureKind = z.enum([
 ]);
 export type FailureKind = z.infer<typeof FailureKind>;
 
-/** `message` is for display only. Branch on `kind`. */
-export const Failure = z.object({ kind: FailureKind, message: z.string() });
+/** `message` is for display only. Branch on `kind`. `wasSent` is set if a request timed out on an open connection. */
+export const Failure = z.object({
+  kind: FailureKind,
+  message: z.string(),
+  wasSent: z.exactOptional(z.literal(true)),
+});
 export type Failure = z.infer<typeof Failure>;
 
 /**

@@ -5,6 +5,7 @@ import { clauseOf, predicateOf } from '../../core/domain/problems/describe.ts';
 import { indexByKey, isRetrospective } from '../../core/domain/problems/interval.ts';
 import { type Predicate, did, is, textParam, was } from '../../core/domain/problems/kind.ts';
 import { describeOutcome } from '../../core/domain/problems/outcomes.ts';
+import { nameList } from '../../core/domain/problems/phrases.ts';
 import { SECOND_MS } from '../../core/domain/time.ts';
 import type { ProblemRecord } from '../../core/wire/problem.ts';
 import type { ProblemTransition } from '../../core/wire/review.ts';
@@ -106,6 +107,7 @@ export function transitionsOf(
       text: clauseOf(
         group.map(({ problem }) => problem),
         predicate,
+        (names) => nameList(names.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))),
       ),
       problems: group.map(({ problem }) => problem.key),
     })),

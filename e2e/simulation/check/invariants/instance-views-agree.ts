@@ -76,7 +76,8 @@ function pageHasProblems({ incidents }: Evidence, { name, spans }: InstanceHisto
   }
 }
 
-const LENGTH = /(?:\d+ min(?: \d+ s)?|\d+ s)/.source;
+const UNIT_S = { d: 86_400, h: 3600, min: 60, s: 1 };
+const LENGTH = /\d+ (?:d|h|min|s)\b(?: \d+ (?:h|min|s)\b)?/.source;
 const NAMES = /(?:[\w/-]+, )*(?:[\w/-]+ and )?[\w/-]+/.source;
 const DOWNTIME = new RegExp(
   `(${NAMES}) (?:was|were) down for (up to |at most |at least )?(${LENGTH})(?: to (${LENGTH}))?`,
@@ -84,7 +85,10 @@ const DOWNTIME = new RegExp(
 );
 
 const parseLength = (text: string): number =>
-  (Number(/(\d+) min/.exec(text)?.[1] ?? 0) * 60 + Number(/(\d+) s/.exec(text)?.[1] ?? 0)) * 1000;
+  Object.entries(UNIT_S).reduce(
+    (ms, [unit, s]) => ms + Number(new RegExp(`(\\d+) ${unit}\\b`).exec(text)?.[1] ?? 0) * s * 1000,
+    0,
+  );
 
 /** An instance can have several outages in one incident, so the statement must fit one of them, or their sum. */
 function durationsFitEach({ incidents, histories }: Evidence, assert: Assert): void {

@@ -311,7 +311,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       shutdownOf(
         [...records.values()].filter((each) => each.member === member),
         instances.byMember().get(member) ?? [],
-        outage.since.atMs,
+        outage,
       ),
     startupOf(member, snapshot) {
       if (hasAccess && compared === null) return null;

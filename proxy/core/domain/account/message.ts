@@ -129,10 +129,11 @@ function describeHosts(problems: Alike, affected: readonly InstanceGroup[], cont
   if (host === 'no-response' || host === 'undetermined') return contact;
   const hosts = isOne ? 'The host is' : 'The hosts are';
   if (host === 'booting') return `${contact} ${hosts} probably booting.`;
+  if (host === 'daemon-starting') return `${contact} ${hosts} up, and the daemon is starting.`;
   // The sentence about the instances says this if their names are known.
   const outlook =
     host === 'daemon-down' && affected.length === 0 ? ', so any instances are probably still running' : '';
-  return `${contact} ${hosts} up, but the daemon is not${outlook}.`;
+  return `${contact} ${hosts} up, but the ${isOne ? 'daemon is' : 'daemons are'} not${outlook}.`;
 }
 
 function describeAffected(groups: readonly InstanceGroup[], hosts: readonly Alike[]): string[] {
@@ -166,7 +167,7 @@ function describeProblems(
   if (first.code === 'quorum-lost' && !first.flapping)
     return `No changes to the cluster are possible since ${start}.`;
   if (areAllDaemonsDown(first) && !first.flapping)
-    return `Every member has refused connections since ${start}.`;
+    return `The members began to refuse connections at ${start}.`;
   if (first.code === 'cut-off' && title?.keys.has(first.key) && !first.flapping)
     return `This began at ${start}. ${describeDoubt(first)}`;
   if (first.code === 'healed') {

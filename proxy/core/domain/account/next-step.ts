@@ -36,7 +36,7 @@ function outageStep(problem: AccountProblem, hosts: readonly AccountProblem[]): 
 }
 
 function quorumStep(voters: readonly AccountProblem[], { spareVoters = -1 }: Account): NextStep | null {
-  const down = voters.filter(({ host }) => host !== undefined);
+  const down = voters.filter(({ host }) => host !== undefined && host !== 'daemon-starting');
   const names = membersOf(down);
   if (names.length === 0) return null;
   const which =

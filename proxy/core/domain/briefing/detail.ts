@@ -24,6 +24,7 @@ const HOST_STATES: Readonly<Record<Host, readonly [one: string, many: string]>> 
   'daemon-down': DAEMON_DOWN,
   'daemon-down-idle': DAEMON_DOWN,
   'daemon-down-unseen': DAEMON_DOWN,
+  'daemon-starting': ['is up, and the daemon is starting', 'are up, and the daemons are starting'],
   booting: ['is probably booting', 'are probably booting'],
   'no-response': ['may be down', 'may be down'],
   undetermined: ['may be up or down', 'may be up or down'],

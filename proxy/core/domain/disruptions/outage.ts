@@ -25,6 +25,10 @@ export const shutDownAtOf = (disruption: Disruption | undefined): number | undef
 export const isDaemonOnly = (outage: Outage | undefined): boolean =>
   outage?.contact === 'refusing' && outage.rebooted !== true && outage.shutDownAtMs === undefined;
 
+/** A daemon that starts accepts connections at once, but responds only when the cluster has quorum. */
+export const isStarting = (outage: Outage | undefined, failure: Probe['failure']): boolean =>
+  failure?.wasSent === true && (outage?.contact === 'refusing' || outage?.contact === 'booting');
+
 const begin = (since: Since, lastSeenAtMs: number, planned: boolean): Outage => ({
   since,
   lastSeenAtMs,
@@ -48,6 +52,7 @@ function withFailedProbe(outage: Outage, observed: MemberObservation): Outage {
     next.contact = 'unknown';
     next.lastSeenAtMs = since.witnessed ? since.atMs : seenAtMs;
   }
+  if (isStarting(next, failure)) return next;
   if (isSilence(failure)) {
     // A daemon can fail long before its host does.
     const wasRefusing = outage.contact === 'refusing' || previous?.probe.failure?.kind === 'refused';

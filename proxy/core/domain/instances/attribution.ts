@@ -9,6 +9,7 @@ import {
   type InstanceRecord,
   isUndecided,
 } from './interruption.ts';
+import { unseenSince } from '../summary/incident-span.ts';
 import { UNKNOWN } from './instance.ts';
 import { firstStopOf, isCurrent, isRequested } from './stop-evidence.ts';
 
@@ -95,7 +96,7 @@ function lostSince({ evidence: { seenDownAtMs }, lastRunningAtMs }: InstanceReco
   if (silentSince?.witnessed) return silentSince;
   const atMs = silentSince?.atMs ?? bootAtMs ?? seenDownAtMs ?? backAtMs ?? since.atMs;
   const afterMs = (seenDownAtMs ?? Infinity) <= lastSeenAtMs ? (lastRunningAtMs ?? 0) : lastSeenAtMs;
-  return { atMs, witnessed: false, afterMs: Math.min(afterMs, atMs) };
+  return unseenSince(atMs, afterMs);
 }
 
 function byOutage(

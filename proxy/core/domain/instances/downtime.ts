@@ -3,7 +3,7 @@ import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Since } from '../../wire/since.ts';
 import type { Span } from '../../wire/span.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
-import { lengthOf, spanBetween } from '../summary/incident-span.ts';
+import { lengthOf, spanBetween, unseenSince } from '../summary/incident-span.ts';
 import { stoppedSince } from './attribution.ts';
 import { type Diagnosis, type InstanceRecord, diagnosisOf } from './interruption.ts';
 
@@ -14,9 +14,7 @@ export const boundedSince = ({
   since,
   lastRunningAtMs,
 }: Pick<Diagnosis, 'since' | 'lastRunningAtMs'>): Since =>
-  since.witnessed || lastRunningAtMs === undefined
-    ? since
-    : { ...since, afterMs: Math.min(lastRunningAtMs, since.atMs) };
+  since.witnessed || lastRunningAtMs === undefined ? since : unseenSince(since.atMs, lastRunningAtMs);
 
 function startOf(record: InstanceRecord, diagnosis: Diagnosis | undefined): Since {
   const { by, lastRunningAtMs } = record;

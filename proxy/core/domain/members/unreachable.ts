@@ -3,7 +3,7 @@
  * without their daemon, so an unreachable member does not prove that they have stopped.
  */
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
-import { shutDownAtOf } from '../disruptions/outage.ts';
+import { isStarting, shutDownAtOf } from '../disruptions/outage.ts';
 import { capitalize } from '../text/clause.ts';
 import { nameList, namesOf, singularOrPlural } from '../problems/phrases.ts';
 import { isSilence, probeStatusOf } from './member-status.ts';
@@ -12,6 +12,7 @@ import { isSilence, probeStatusOf } from './member-status.ts';
  * - `daemon-down`: the host rejected the connection, so it is up.
  * - `daemon-down-idle`: the same, but no instance was running at the last observation, as after `lxd shutdown`.
  * - `daemon-down-unseen`: the same, but the host may have rebooted while Rollcall was not watching.
+ * - `daemon-starting`: the host accepts connections again, but the daemon does not respond yet.
  * - `booting`: the host rejects connections after a time of silence, or has just booted.
  * - `no-response`: the probe timed out, or the network reported the host as unreachable.
  * - `undetermined`: there is no recent probe result that says anything about the host.
@@ -20,6 +21,7 @@ export type UnreachableCause =
   | 'daemon-down'
   | 'daemon-down-idle'
   | 'daemon-down-unseen'
+  | 'daemon-starting'
   | 'booting'
   | 'no-response'
   | 'undetermined';
@@ -40,6 +42,7 @@ const isShutDown = ({ disruption }: Member): boolean => shutDownAtOf(disruption)
 function causeOf(member: Member, snapshot: ClusterSnapshot, nowMs: number): UnreachableCause {
   const { probe } = member;
   if (probeStatusOf(probe, snapshot, nowMs).state !== 'silent') return 'undetermined';
+  if (isStarting(member.disruption?.outage, probe.failure)) return 'daemon-starting';
   if (probe.failure?.kind !== 'refused') return isSilence(probe.failure) ? 'no-response' : 'undetermined';
   // The disruption is outdated until the first poll has ended. History from before store format 6 has none.
   const contact =
@@ -65,6 +68,7 @@ function findingOf(cause: UnreachableCause, members: Member[]): string {
     'daemon-down': `${daemonDown}, so ${its} instances are probably still running.`,
     'daemon-down-idle': `${daemonDown}. None of ${its} instances was running when last observed.`,
     'daemon-down-unseen': `${daemonDown}. ${unknown}`,
+    'daemon-starting': `${names} ${form('accepts', 'accept')} connections again: the daemon is starting, and needs quorum to respond.`,
     booting: `${refused}: ${hostsAre} probably booting. ${unknown}`,
     'no-response': `${names} ${form('does', 'do')} not respond: ${hosts} may be down. ${unknown}`,
     undetermined: `Rollcall cannot determine whether ${hosts} of ${names} ${form('is', 'are')} up. ${unknown}`,
@@ -75,8 +79,8 @@ export function adviceFor(cause: UnreachableCause, members: readonly string[], i
   const names = nameList(members);
   const start = `Start the daemon on ${names}`;
   // Nothing tells a reboot from a power-off, or from a daemon that was stopped on its own.
-  if (isShutdown && isHostUp({ cause })) return `${start} if it does not start by itself.`;
-  if (isShutdown)
+  if (isShutdown && cause.startsWith('daemon-down')) return `${start} if it does not start by itself.`;
+  if (isShutdown && !isHostUp({ cause }))
     return members.length === 1
       ? `If ${names} is not back in a few minutes, check its console.`
       : `If ${names} are not back in a few minutes, check their consoles.`;
@@ -84,6 +88,7 @@ export function adviceFor(cause: UnreachableCause, members: readonly string[], i
     'daemon-down': `${start}. A reboot would stop ${members.length === 1 ? 'its' : 'their'} instances.`,
     'daemon-down-idle': `${start}.`,
     'daemon-down-unseen': `${start}.`,
+    'daemon-starting': `If the daemon on ${names} does not respond once there is quorum, check its log.`,
     booting: `${start} if it does not start by itself.`,
     'no-response': `Check the power and network of ${names}.`,
     undetermined: `Check the power, network and daemon of ${names}.`,

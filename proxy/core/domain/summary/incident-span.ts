@@ -33,6 +33,13 @@ export function formatBounds({ minMs, maxMs }: Length, format: Format = formatPr
 export const formatSpan = (span: IncidentSpan, nowMs?: number, format?: Format): string =>
   formatBounds(lengthOf(span, nowMs), format);
 
+/** A start between two observations. If the clock was set back between them, the first one is no bound. */
+export const unseenSince = (atMs: number, afterMs: number): Since => ({
+  atMs,
+  witnessed: false,
+  ...(afterMs <= atMs && { afterMs }),
+});
+
 /** `end` is undefined while the span lasts. */
 export const spanBetween = (since: Since, end: { atMs: number; afterMs?: number } | undefined): Span => ({
   startedAtMs: since.atMs,

@@ -38,6 +38,7 @@ export const StoredFailure = z.object({
     'stale-view',
   ]),
   message: z.string(),
+  wasSent: z.exactOptional(z.literal(true)),
 });
 
 /** The fetch status of one polled resource, such as the member list. */

@@ -143,10 +143,15 @@ function withConsequences(
   const open = openByKey(problems);
   // An outage of the whole cluster stands for the outages of its members, which it hides.
   const outage = [...open.values()].find(isClusterOutage);
+  const pending = new Set(
+    problems.filter((each) => isPending(each) && isClusterOutage(each)).map(({ key }) => key),
+  );
   const all = new Map(problems.map((problem) => [problem.key, problem]));
   for (const record of records.values()) {
     const { key, causedBy, state: status } = record;
     const cause = causedBy === undefined ? undefined : (open.get(causedBy) ?? outage);
+    // It joins with the message about its own cause.
+    if (pending.has(causedBy ?? '')) continue;
     if (cause === undefined || open.has(key) || !isOpenProblem(record) || !isConsequence(record)) continue;
     all.set(key, {
       ...fromRecord(record, nowMs),

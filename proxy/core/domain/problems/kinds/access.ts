@@ -12,7 +12,9 @@ import { diagnoseUnreachable, isHostUp } from '../../members/unreachable.ts';
 import { isDaemonOnly } from '../../disruptions/outage.ts';
 import type { Described, Detected, Finding } from '../finding.ts';
 import { CLUSTER, type Predicate, type ProblemKind, did, has, is, seenAt, was } from '../kind.ts';
-import { namesOf } from '../phrases.ts';
+import { refusesConnections } from '../../database/cut-off.ts';
+import { paragraph } from '../../text/clause.ts';
+import { namesOf, singularOrPlural } from '../phrases.ts';
 import { UNREACHABLE_KEY, memberDownKey } from '../record.ts';
 import { RECOVERED, byMemberList, isListReadable } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
@@ -170,8 +172,17 @@ const wordedAs =
     params.wasRefused === true ? did(refused) : other;
 
 function refusedText({ params }: Described, { snapshot }: Situation): string {
-  const outlook = params.isDaemonOnly === true ? ' Their instances are probably still running.' : '';
-  return `${namesOf(snapshot.members)} refuse connections, so the hosts are up.${outlook}`;
+  const { refusing = [], starting = [] } = Object.groupBy(snapshot.members, (each) =>
+    refusesConnections(each) ? 'refusing' : 'starting',
+  );
+  const outlook = params.isDaemonOnly === true ? ', and their instances are probably still running' : '';
+  return paragraph(
+    refusing.length === 0
+      ? ''
+      : `${namesOf(refusing)} ${singularOrPlural(refusing, 'refuses', 'refuse')} connections.`,
+    starting.length === 0 ? '' : `The daemon on ${namesOf(starting)} is starting.`,
+    `The hosts are up${outlook}.`,
+  );
 }
 
 /** For a standalone server, this is an outage of its only member. */

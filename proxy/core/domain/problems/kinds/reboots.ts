@@ -4,6 +4,7 @@ import type { Member } from '../../../wire/snapshot.ts';
 import { quorumOf } from '../../database/roles.ts';
 import { listParams } from '../../instances/instance-lists.ts';
 import { DETECTION_MS, type Reboot } from '../../members/reboot.ts';
+import { unseenSince } from '../../summary/incident-span.ts';
 import type { Described, PastFinding } from '../finding.ts';
 import { CLUSTER, type ProblemKind, did, is, was } from '../kind.ts';
 import { UNREACHABLE_KEY, isWithdrawn, memberDownKey } from '../record.ts';
@@ -77,9 +78,7 @@ export const coversReboot = (
 
 function findingOf(reboot: Reboot, { snapshot }: Situation, isClusterDown: boolean): PastFinding {
   const { member, bootAtMs, lastSeenAtMs, downAtMs, backAtMs, isUnclean, restarted, healed } = reboot;
-  const afterMs = Math.min(lastSeenAtMs, bootAtMs);
-  const since =
-    downAtMs === null ? { atMs: bootAtMs, witnessed: false, afterMs } : { atMs: downAtMs, witnessed: true };
+  const since = downAtMs === null ? unseenSince(bootAtMs, lastSeenAtMs) : { atMs: downAtMs, witnessed: true };
   const causedBy =
     isClusterDown && reboot.isWithRollcall
       ? CLUSTER_DOWN_KEY
@@ -95,7 +94,7 @@ function findingOf(reboot: Reboot, { snapshot }: Situation, isClusterDown: boole
       hostRebooted: true,
       isUnclean,
       ...(reboot.isShutdown && { isShutdown: true }),
-      lastSeenAtMs: afterMs,
+      lastSeenAtMs: Math.min(lastSeenAtMs, bootAtMs),
       bootAtMs,
       ...listParams('restarted', restarted),
       ...listParams('healed', healed),
