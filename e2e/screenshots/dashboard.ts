@@ -32,7 +32,7 @@ export async function captureDashboard({ cluster, page, url, watch }: Screenshot
   const leader = await cluster.leader();
   const [follower = '', other = ''] = cluster.memberNames.filter((name) => name !== leader).toReversed();
   await cluster.freeze(follower);
-  await headline(new RegExp(`^${follower} is offline`));
+  await headline(new RegExp(`^${follower} is unreachable`));
   await page.getByRole('link', { name: 'View incident' }).waitFor();
   await captureVariants(page, 'offline', [WIDE_LIGHT]);
   await captureWall({ cluster, page, url, watch });
@@ -54,13 +54,13 @@ async function captureWall({ page, url, watch }: ScreenshotEnvironment): Promise
     page.getByRole('heading', { level: 1 }).filter({ hasText: sentence });
   await applyVariant(page, WALL_DARK);
   await page.goto(`${url}/wall`);
-  await headline(/is offline/).waitFor();
+  await headline(/is unreachable/).waitFor();
   await page.getByText(/^live · /).waitFor();
   await captureAnimated(page, 'wall-dark-1920.png');
   watch.freeze();
   await headline(/^No data for/).waitFor();
   await captureAnimated(page, 'wall-old-dark-1920.png');
   watch.thaw();
-  await headline(/is offline/).waitFor();
+  await headline(/is unreachable/).waitFor();
   await page.goto(before);
 }

@@ -17,7 +17,7 @@ export const captureDemo = (): Promise<void> =>
 
     await page.goto(proxy.url);
     // The demo's first outage follows an evacuation.
-    await page.getByRole('heading', { level: 1, name: /is offline/ }).waitFor({ timeout: 300_000 });
+    await page.getByRole('heading', { level: 1, name: /is unreachable/ }).waitFor({ timeout: 300_000 });
     const members = page.getByRole('region', { name: /^Members/ });
     await captureElement(members, 'members-table.png');
     await page.getByRole('link', { name: 'View incident' }).waitFor();

@@ -123,11 +123,14 @@ test.describe('a slow evacuation', () => {
 test(
   "a dead member's unavailable actions show the reason",
   { tag: '@slow' },
-  async ({ board, page, sim }) => {
+  async ({ board, page, rollcall, sim }) => {
     await sim.control.kill('node-3');
     await page.goto('/clusters/prod/members/node-3');
     // Force removal is preselected only after LXD reports the member offline.
-    await expect(board.verdict).toContainText('node-3 is offline');
+    await expect(board.verdict).toContainText(/node-3 is (?:offline|unreachable)/);
+    await expect
+      .poll(async () => (await rollcall.cluster('prod')).snapshot.members[2]?.status)
+      .toBe('Offline');
     await page.getByRole('button', { name: 'Actions on node-3' }).click();
     const menu = page.getByRole('group', { name: 'Actions on node-3' });
     await expect(menu).toContainText('This action runs on the member itself');

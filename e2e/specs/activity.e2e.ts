@@ -102,7 +102,7 @@ for (const version of ['incus-6', 'incus-7'] as const) {
         await board.open();
         await expect(board.verdict).toContainText('2 instances are running');
         await sim.control.cutPower('node-3');
-        await expect(board.title).toContainText('node-3 is offline');
+        await expect(board.title).toContainText(/node-3 is (?:offline|unreachable)/);
         await expect(board.verdict.getByRole('definition')).toContainText('gitlab');
         await sim.control.heal('node-3');
         await expect(board.activity).toContainText('Incus restarted gitlab and wiki on other members');

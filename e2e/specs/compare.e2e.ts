@@ -59,7 +59,7 @@ test('compares two times field by field and summarizes the interval', async ({
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Timeline');
   await expect(page.getByRole('region', { name: 'Summary' })).toContainText('of the visible range');
   const lines = page.getByRole('list', { name: 'Summary of events' });
-  await expect(lines).toContainText(/node-3 was offline for /);
+  await expect(lines).toContainText(/node-3 was (?:offline|unreachable) for /);
 
   await lines.getByRole('link', { name: 'node-3' }).first().click();
   await expect(page).toHaveURL(/\/clusters\/prod\/members\/node-3$/);

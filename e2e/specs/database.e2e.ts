@@ -25,7 +25,7 @@ test('an election is shown as an election, not an outage', { tag: '@slow' }, asy
 
   const newLeader = board.rows.filter({ hasText: 'leader', hasNotText: 'was leader' });
   await expect(newLeader).toContainText(/node-[23]/);
-  await expect(board.title).toContainText('node-1 is offline');
+  await expect(board.title).toContainText(/node-1 is (?:offline|unreachable)/);
   await sim.control.mend();
   await expect(board.title).toContainText('All 4 members are online');
 

@@ -58,8 +58,8 @@ test(
 
     await checkedStep(page, 'the latest incident has its outcome and its notifications', async () => {
       await page.goto('/incidents');
-      await page.getByRole('link', { name: /after rowan failed/ }).click();
-      await expect(page.getByRole('region', { name: 'Summary' })).toContainText('rowan was restored by ana');
+      await page.getByRole('link', { name: /rowan failed, and/ }).click();
+      await expect(page.getByRole('region', { name: 'Summary' })).toContainText('ana restored rowan');
       await expect(page.getByRole('region', { name: 'Impact' })).toContainText('restarted on');
       const log = page.getByRole('region', { name: 'Log' }).getByRole('listitem');
       await expect(log.first()).toHaveText(/rowan is unreachable · Slack notified at/);

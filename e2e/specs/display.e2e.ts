@@ -165,7 +165,7 @@ test.describe('with access to instances', () => {
       expect(await read('/instance-states')).toHaveProperty('value', [{ ...db, location: 'node-2' }]);
 
       await sim.control.cutPower('node-2');
-      await expect(title).toContainText('node-2 is offline');
+      await expect(title).toContainText(/node-2 is (?:offline|unreachable)/);
       await expect(verdict).toContainText('db-1');
       await page.goto(`${rollcall.url}/clusters/prod`);
       await awaitKeyboard(page);

@@ -24,11 +24,11 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await sim.control.kill('node-3');
   await page.goto(`/incidents/${await waitForIncident(rollcall)}?zone=Asia/Tokyo`);
   const panel = (name: string) => page.getByRole('region', { name, exact: true });
-  await expect(panel('Summary')).toContainText(/node-3 became unavailable at \S+ GMT\+9 .*still open/);
+  await expect(panel('Summary')).toContainText(/node-3 stopped responding at \S+ GMT\+9 .*still open/);
   await expect(page.getByRole('main')).toContainText('times in GMT+9');
   const facts = panel('Summary').getByRole('definition');
   await expect(facts).toContainText([
-    'node-3 became unavailable',
+    'node-3 stopped responding',
     'Still down',
     'Still open',
     'Not acknowledged',
@@ -54,17 +54,18 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await expectNoSidewaysScroll(page, 'open incident');
 
   await sim.control.start('node-3');
-  await expect(panel('Summary')).toContainText(/node-3 .* was back after .*incident ended/);
+  await expect(panel('Summary')).toContainText(
+    /node-3 was unreachable from .* to .*, because its daemon was down/,
+  );
   await expect(downNow).toHaveCount(0);
   await expect(facts).toContainText([/(?:is|are) (?:back|running again)/, /^Acknowledged after/]);
   await page.context().grantPermissions(['clipboard-write']);
   await page.getByRole('button', { name: 'Copy summary' }).click();
   await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
-  expect(await pasted(page)).toMatch(/^node-3 became unavailable/);
+  expect(await pasted(page)).toMatch(/^node-3 was unreachable from/);
   const href = await page.getByRole('link', { name: 'Download report' }).getAttribute('href');
   const report = await (await page.request.get(href ?? '')).text();
-  // The incident outlasts the outage if the cluster reports the member as Offline only after its return.
-  expect(report).toMatch(/[Tt]he incident ended (?:at|between)/);
+  expect(report).toMatch(/because its daemon was down\. .*kept running/);
   expect(report).not.toMatch(/flapping|repeated/);
 
   await expect(log).toContainText([/node-3 is/, /Note/, /node-3 is back/]);
@@ -101,7 +102,7 @@ test.describe('with actions and a failing channel', () => {
       await sim.control.cutPower('node-3');
       await page.goto(`/incidents/${await waitForIncident(rollcall)}`);
       const log = page.getByRole('region', { name: 'Log' }).getByRole('listitem');
-      await expect(log.first()).toHaveText(/node-3 is offline · slack not notified yet: ./);
+      await expect(log.first()).toHaveText(/node-3 is (?:offline|unreachable) · slack not notified yet: ./);
       await sim.control.heal('node-3');
       await expect(log).toContainText([/evacuated by healing/]);
       await sim.control.start('node-3');
@@ -111,7 +112,7 @@ test.describe('with actions and a failing channel', () => {
         .getByRole('button', { name: /^Restore/ })
         .click();
       await expect(page.getByRole('region', { name: 'Summary' }).getByRole('definition')).toContainText([
-        /node-3 was restored/,
+        /^An operator restored node-3$/,
       ]);
     },
   );

@@ -31,7 +31,7 @@ test('an unresponsive member shows its last known state', async ({ board, sim })
   await page.goto(member('node-3'));
   await expect(page.getByRole('region', { name: 'Server' })).toContainText('PID');
   await sim.control.freeze('node-3');
-  await expect(board.verdict).toContainText('node-3 is offline');
+  await expect(board.verdict).toContainText(/node-3 is (?:offline|unreachable)/);
   await expect(page.getByRole('region', { name: 'Server' })).toContainText(
     /No current data: no response.* This is the last known state\./,
   );

@@ -133,7 +133,7 @@ test('member history is charted and readable by keyboard', { tag: '@slow' }, asy
   await page.goto(member('node-3'));
   await expect(board.verdict).toContainText('node-3 is online');
   await sim.control.freeze('node-3');
-  await expect(board.verdict).toContainText('node-3 is offline');
+  await expect(board.verdict).toContainText(/node-3 is (?:offline|unreachable)/);
   const ribbon = ribbonOf(page);
   await expect(ribbon).toHaveAttribute('aria-valuetext', /to now, .*: LXD reported Offline; unreachable$/);
   await sim.control.thaw('node-3');

@@ -106,13 +106,13 @@ test(
       const { observedAtMs: lostMs } = (await rollcall.cluster('prod')).snapshot;
       const range = `from=${rfc(wellMs)}&to=${rfc(lostMs)}`;
       const report = await (await fetch(`${rollcall.url}/api/clusters/prod/export?${range}`)).text();
-      expect(report).toMatch(/\n\n\*\*node-3 is offline/);
+      expect(report).toMatch(/\n\n\*\*node-3 is (?:offline|unreachable)/);
       const links = [...report.matchAll(/\]\(<([^>]+\?at=([^>]+))>\)/g)];
       expect(links.map(([, , at = '']) => Date.parse(at))).toEqual([wellMs, lostMs]);
       expect(report).toMatch(/\| degraded \| node-3 has been offline/);
       for (const [[, url = ''] = [], status, title] of [
         [links[0], 'Online', HEALTHY],
-        [links[1], 'Offline', /^node-3 is offline/],
+        [links[1], 'Offline', /^node-3 is (?:offline|unreachable)/],
       ] as const) {
         await page.goto(url);
         await expect(board.statusCell('node-3')).toContainText(status);

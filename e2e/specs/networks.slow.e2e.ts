@@ -17,12 +17,14 @@ async function walk({ page, ...board }: Board, control: Sim['control']): Promise
 
   await page.goto('/clusters/prod');
   await control.kill('node-3');
-  await expect(board.title).toContainText('node-3 is offline');
+  await expect(board.title).toContainText(/node-3 is (?:offline|unreachable)/);
   await control.start('node-3');
   await expect(board.title).toHaveText(WELL);
 
   await page.goto('/clusters/prod/timeline?range=15m');
-  await expect(page.getByRole('list', { name: 'Summary of events' })).toContainText(/node-3 was offline for/);
+  await expect(page.getByRole('list', { name: 'Summary of events' })).toContainText(
+    /node-3 was (?:offline|unreachable) for/,
+  );
   await expect(page.getByRole('list', { name: 'Summary of events' })).not.toContainText('node-1 offline');
 
   await page.goto('/wall/prod');
@@ -69,7 +71,7 @@ test.describe('a cluster whose certificate is renewed', () => {
     expect((await rollcall.cluster('prod')).snapshot.trust.pin).toBe(after);
     // New connections must also accept the renewed certificate.
     await sim.control.kill('node-3');
-    await expect(board.title).toContainText('node-3 is offline');
+    await expect(board.title).toContainText(/node-3 is (?:offline|unreachable)/);
     await sim.control.start('node-3');
     await expect(board.title).toHaveText(WELL);
 

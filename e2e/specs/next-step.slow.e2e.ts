@@ -19,8 +19,9 @@ async function startWatched(board: Board, { control }: Sim): Promise<void> {
 /** Leaves node-3 back but evacuated, with its instance down. */
 async function failAndHeal(board: Board, { control }: Sim): Promise<void> {
   await control.cutPower('node-3');
-  await expect(board.title).toContainText('node-3 is offline');
+  await expect(board.title).toContainText(/node-3 is (?:offline|unreachable)/);
   await expect(board.verdict.getByRole('definition')).toHaveText('db');
+  await expect(board.statusCell('node-3')).toContainText('Offline');
   await control.heal('node-3');
   await control.start('node-3');
   await expect(board.title).toHaveText('1 instance is down, node-3 needs a restore');

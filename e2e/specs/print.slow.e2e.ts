@@ -10,7 +10,9 @@ test('the timeline is printed as a report', async ({ board, page, sim }) => {
     .getByRole('textbox', { name: 'Note text (Markdown)' })
     .fill('Somebody pulled the **wrong** cable.');
   await page.getByRole('button', { name: 'Save' }).click();
-  await expect(page.getByRole('list', { name: 'Summary of events' })).toContainText('node-3 was offline for');
+  await expect(page.getByRole('list', { name: 'Summary of events' })).toContainText(
+    /node-3 was (?:offline|unreachable) for/,
+  );
   const report = page.getByRole('article');
   await expect(report).toBeHidden();
 
@@ -21,7 +23,7 @@ test('the timeline is printed as a report', async ({ board, page, sim }) => {
   await expect(report.getByRole('button')).toHaveCount(0);
   await expect(report).toContainText('Incident report: prod');
   await expect(report).toContainText('Times in Europe/Berlin');
-  await expect(report).toContainText(/node-3 was offline for/);
+  await expect(report).toContainText(/node-3 was (?:offline|unreachable) for/);
   await expect(report).toContainText('Somebody pulled the wrong cable.');
   await expect(report.getByRole('table').last()).toContainText('Online → Offline');
   // Printing always uses the light theme.

@@ -22,7 +22,8 @@ test("the overview shows a real cluster's leader loss, quorum loss and recovery"
     await expect
       .poll(async () => (await verdicts()).join('\n'))
       .toContain('The cluster database is electing a leader');
-    await expect(board.title).toContainText(`${leader} is offline`);
+    await expect(board.title).toContainText(`${leader} is unreachable`);
+    await expect(board.statusCell(leader)).toContainText('Offline');
     expect((await leaders()).join('\n')).toContain('LXD reports Online');
     for (const row of rows) {
       for (const text of await row()) {

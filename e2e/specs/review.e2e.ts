@@ -22,7 +22,7 @@ test(
     await expect(summary).not.toContainText('node-3');
     await page.getByRole('button', { name: 'Clear selection' }).click();
     await expect(summary).toContainText('of the visible range');
-    await expect(lines).toContainText(/node-3 was offline for/);
+    await expect(lines).toContainText(/node-3 was (?:offline|unreachable) for/);
 
     const clipboard = (): Promise<string> => pasted(page);
     const menu = await openExportMenu(page);
@@ -30,7 +30,7 @@ test(
     await expect(menu).toContainText('Copied');
     const text = await clipboard();
     expect(text).toMatch(/^\*\*prod, .* UTC to .* UTC\*\*\n\n/);
-    expect(text).toMatch(/\n- node-3 was offline for .* s(?:, ongoing at the end)?\n/);
+    expect(text).toMatch(/\n- node-3 was (?:offline|unreachable) for .* s(?:, ongoing at the end)?\n/);
     await menu.getByRole('button', { name: 'Copy link to this view' }).click();
     await expect(async () => expect(await clipboard()).toMatch(/^http/)).toPass();
     const link = await clipboard();
@@ -38,6 +38,6 @@ test(
 
     const other = await newVisitor();
     await other.page.goto(link);
-    await expect(reviewOf(other.page).lines).toContainText(/node-3 was offline for/);
+    await expect(reviewOf(other.page).lines).toContainText(/node-3 was (?:offline|unreachable) for/);
   },
 );

@@ -178,10 +178,10 @@ test.describe('with instances on the tiles', () => {
       await page.goto('/wall');
       await expect(tile).toContainText('running');
       await sim.control.kill('node-3');
-      await expect(wallOf(page).title).toContainText('node-3 is offline');
+      await expect(wallOf(page).title).toContainText(/node-3 is (?:offline|unreachable)/);
       await rollcall.kill();
       await expectStale(page);
-      await expect(tile).toContainText('was Offline');
+      await expect(tile).toContainText(/was (?:Offline|Unreachable)/);
       await expect(wallOf(page).members).not.toContainText(/running|memory/);
     },
   );

@@ -36,7 +36,7 @@ test('members fill a healthy wall, also in maintenance, and a problem takes over
   await expect(page.locator('.loud')).toHaveCount(0);
 
   await sim.control.kill('node-2');
-  await expect(title).toContainText('node-2 is offline');
+  await expect(title).toContainText(/node-2 is (?:offline|unreachable)/);
   await expect(verdict).toContainText(/^prod·Degraded.*for \d+\ss, since \d\d:\d\d/);
   await expect(tiles).toHaveText([/node-1/, /node-3.*Evacuated/]);
   await expect(database).toHaveText('2 of 3 voters: no other may fail');

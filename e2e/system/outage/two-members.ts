@@ -278,13 +278,10 @@ function defineTests(fixture: () => OutageFixture): void {
     const { second, quorum } = problems();
     const [heading, opening = ''] = outage.report.split('\n\n');
     expect(heading).toBe(`# prod: Quorum was lost for ${quorum.duration}`);
-    for (const fact of [
-      `lxd-2 and lxd-3 became unavailable, the first at ${timeOf(second.startedAtMs)} UTC`,
-      `were back after up to ${second.duration}`,
-      `quorum was lost for ${quorum.duration}`,
-      ...INSTANCES,
-      `incident ended at ${timeOf(second.endedAtMs)}`,
-    ])
+    expect(opening).toMatch(
+      new RegExp(`^lxd-2 .*${timeOf(second.startedAtMs)} UTC.*${timeOf(second.endedAtMs)}`),
+    );
+    for (const fact of ['lxd-3', `Quorum was lost for ${quorum.duration}`, ...INSTANCES])
       expect(opening).toContain(fact);
     expect(opening).not.toMatch(/never-started|operation/);
     expect(opening.split('. ').length, opening).toBeLessThanOrEqual(4);

@@ -117,7 +117,7 @@ export function createOutbox(deps: OutboxDeps): Outbox {
       release(channel, lane, step.delayMs);
       return step.settled;
     });
-    for (const [each, results] of Map.groupBy(settled, ([message]) => message))
+    for (const [each, results] of Map.groupBy(settled, (pair) => pair[0]))
       report(
         channel,
         each,

@@ -35,18 +35,15 @@ export const isFingerprint = (name: string): boolean => /^[0-9a-f]{64}$/.test(na
 export const requestorLabel = (username: string): string =>
   isFingerprint(username) ? `certificate ${shortFingerprint(username)}` : username;
 
-const [ANONYMOUS_OPERATOR, LOCAL_USER] = ['a Rollcall operator', 'a local user'];
-
-/** Returns a clause such as `ana started db`. Unlike a name, a description of the actor can be capitalized. */
+/** Returns a clause such as `ana started db`. Unlike a name, a description such as `a local user` is capitalized. */
 export const actorClause = (actor: string, predicate: string): Clause => ({
   text: `${actor} ${predicate}`,
-  startsWithName:
-    actor !== ANONYMOUS_OPERATOR && actor !== LOCAL_USER && !/^certificate [0-9a-f]+$/.test(actor),
+  startsWithName: !/^(?:an?|certificate) /.test(actor),
 });
 
 /** Who requested the event, such as `ana` or `certificate 5aefa2e81b15`. Null unless it was a client. */
 export function actorOf({ requestor, operator }: LifecycleEvent): string | null {
-  if (operator !== undefined) return operator ?? ANONYMOUS_OPERATOR;
+  if (operator !== undefined) return operator ?? 'a Rollcall operator';
   if (requestor === null || requestor.protocol === 'cluster') return null;
-  return requestorLabel(requestor.username) || (requestor.protocol === 'unix' ? LOCAL_USER : null);
+  return requestorLabel(requestor.username) || (requestor.protocol === 'unix' ? 'a local user' : null);
 }

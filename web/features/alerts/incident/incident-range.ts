@@ -3,8 +3,11 @@ import type { IncidentSummary } from '~wire/incident.ts';
 import type { Bounds } from '../../../lib/time/intervals.ts';
 
 /** An open incident extends to the current time. */
-export const rangeOf = ({ startedAtMs, endedAtMs }: IncidentSummary, nowMs: number): Bounds => ({
-  fromMs: startedAtMs,
+export const rangeOf = (
+  { startedAtMs, startedAfterMs, endedAtMs }: IncidentSummary,
+  nowMs: number,
+): Bounds => ({
+  fromMs: startedAfterMs ?? startedAtMs,
   toMs: Math.max(endedAtMs ?? nowMs, startedAtMs + 1),
 });
 

@@ -23,7 +23,7 @@ import { isMemberListCurrent } from '../../database/reachability.ts';
 import { isStandalone } from '../../members/standalone.ts';
 import { changedCertificate } from '../../access/trust.ts';
 import { upgradeOf } from '../../members/upgrade.ts';
-import { isDaemonOnly, shutDownAtOf } from '../../disruptions/outage.ts';
+import { isDaemonOnly } from '../../disruptions/outage.ts';
 import type { Described, Finding } from '../finding.ts';
 import { type Predicate, type ProblemKind, has, is, subjectOf, textParam, was } from '../kind.ts';
 import {
@@ -99,19 +99,27 @@ const phase = (state?: string): Omit<ProblemKind, 'detect' | 'sentence' | 'label
       : `Check that the host of ${subject.member} is up and connected to the network, then check its daemon.`,
 });
 
-function outageOf(member: Member, more: Partial<Finding> = {}): Finding {
-  const { disruption } = member;
-  const atMs = shutDownAtOf(disruption);
-  const finding: Finding = {
-    subject: subjectOf(member),
-    level: 'degraded',
-    since: downSince(member),
-    ...more,
-  };
+const findingOf = (member: Member, more: Partial<Finding>): Finding => ({
+  subject: subjectOf(member),
+  level: 'degraded',
+  since: downSince(member),
+  ...more,
+});
+
+/** Adds how the member went down. That still holds if the cluster lists it as Offline only after its return. */
+function outageOf(member: Member, more: Partial<Finding>): Finding {
+  const outage = member.disruption?.phase === 'away' ? member.disruption.outage : undefined;
+  const atMs = outage?.shutDownAtMs;
   if (atMs !== undefined)
-    return { ...finding, since: { atMs, witnessed: true }, params: { ...more.params, isShutdown: true } };
-  const isDown = disruption?.outage?.backAtMs === null && isDaemonOnly(disruption.outage);
-  return isDown ? { ...finding, params: { ...more.params, isDaemonOnly: true } } : finding;
+    return findingOf(member, {
+      ...more,
+      since: { atMs, witnessed: true },
+      params: { ...more.params, isShutdown: true },
+    });
+  return findingOf(
+    member,
+    isDaemonOnly(outage) ? { ...more, params: { ...more.params, isDaemonOnly: true } } : more,
+  );
 }
 
 /** An outage that is found after a data gap began after the member's last response before it. */
@@ -170,7 +178,7 @@ export const offlineYetAnswering: ProblemKind = {
   detect: (situation) =>
     listedOffline(situation, true).map((member) =>
       // The cluster can report a short outage after it has ended.
-      outageOf(
+      findingOf(
         member,
         awaitsHeartbeat(member.probe, situation.nowMs)
           ? {
@@ -336,7 +344,7 @@ export const checkingResources: ProblemKind = {
   detect: (situation) =>
     membersWhere(situation, (lxd, { state }) => lxd.shape === 'online' && state === 'answering')
       .filter(({ awaitsCheck }) => awaitsCheck)
-      .map((member) => outageOf(member, { state: 'recovering', since: member.probe.since })),
+      .map((member) => findingOf(member, { state: 'recovering', since: member.probe.since })),
   notifies: 'none',
   label: 'checking',
   sentence: ({ members }) =>
