@@ -65,13 +65,14 @@ const haveOnePeriod = ([first, ...others]: Alike): boolean =>
 
 /** Returns a phrase such as `from 09:43:48 to 09:44:10`, or one that covers periods which differ. */
 function periodOf(problems: Alike, time: FormatTime): string {
-  const [{ startedAtMs, witnessed, endedAfterMs }] = problems;
+  const [{ startedAtMs, witnessed }] = problems;
   const start = `${time(startedAtMs)}${witnessed ? '' : ' or earlier'}`;
   const isSame = haveOnePeriod(problems);
   if (problems.some(isOpenSpan)) return isSame ? `from ${start} onward` : `after ${start}`;
   const end = time(lastOf(problems.map(({ endedAtMs }) => endedAtMs)));
   if (!isSame) return `between ${start} and ${end}`;
-  return `from ${start} to ${end}${endedAfterMs === undefined ? '' : ' at the latest'}`;
+  const isBound = problems.some(({ endedAfterMs }) => endedAfterMs !== undefined);
+  return `from ${start} to ${end}${isBound ? ' at the latest' : ''}`;
 }
 
 /** The frame takes any clause, so it serves the kinds that have no template of their own. */
