@@ -42,11 +42,13 @@ test('reports a pool that is unavailable after a reboot', async ({ board, page, 
   await expect(wallOf(page).title).toContainText('pool local on node-3 is unavailable');
   await page.goto('/clusters/prod/timeline?range=all');
   await expect(page.getByRole('region', { name: 'Summary' })).toContainText(
-    'pool local was unavailable on node-3',
+    'pool local on node-3 was unavailable',
   );
   const report = await (await page.request.get(EXPORT)).text();
-  expect(report).toMatch(/\*\*Storage pool local on node-3 is unavailable\*\*.* without a pool.*still open/);
-  expect(report).toMatch(/Storage pool local was unavailable on node-3 .*\| ongoing \| at least /);
+  expect(report).toMatch(
+    /\*\*Storage pool local on node-3 is unavailable, \d+ instances use it\*\*.* without a pool.*still open/,
+  );
+  expect(report).toMatch(/Storage pool local on node-3 was unavailable .*\| ongoing \| at least /);
 });
 
 test('reports a watched instance that stops without a request', async ({ board, page, sim, chat }) => {
@@ -63,7 +65,7 @@ test('reports a watched instance that stops without a request', async ({ board, 
   await expect(board.verdict.getByText(`start --project ${project} ${name}`)).toBeVisible();
   await expect.poll(() => chat.messages.join()).toMatch(new RegExp(`${name} .*without a request`));
   const report = await (await page.request.get(EXPORT)).text();
-  expect(report).toMatch(new RegExp(`${name} was stopped on node-\\d`));
+  expect(report).toMatch(new RegExp(`${name} stopped on node-\\d at`));
   expect(report).not.toContain('No outage was recorded');
   await page.goto('/wall/prod');
   await expect(wallOf(page).title).toContainText(`${name} stopped`);

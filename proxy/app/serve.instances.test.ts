@@ -43,6 +43,8 @@ test('an instance has its history and usage after it stopped and was deleted', a
     (await get(InstanceHistory, path)).spans
       .flatMap(({ state, status }) => (state === 'unknown' ? [] : [status ?? state]))
       .filter((status, index, all) => status !== all[index - 1]);
+  // The usage can be recorded before the first instance list.
+  await vi.waitFor(async () => expect(await statuses()).toEqual(['Running']), WAIT);
   await sim.control.exitInstance({ project, name });
   await vi.waitFor(async () => expect(await statuses()).toEqual(['Running', 'Stopped']), WAIT);
   const live = await get(InstanceUsageResponse, `instance-usage?member=${member}`);

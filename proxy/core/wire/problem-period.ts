@@ -6,7 +6,7 @@ export const ProblemPeriod = z.object({
   /** `PROJECT/NAME` outside the default project. */
   name: z.string(),
   member: z.nullable(z.string()),
-  /** A sentence without the final period, such as `Storage pool data was unavailable on node-2`. */
+  /** A sentence without the final period, such as `Storage pool data on node-2 was unavailable`. */
   text: z.string(),
   /** The instances that depend on a pool or network, or the cause of an instance problem. */
   detail: z.nullable(z.string()),
