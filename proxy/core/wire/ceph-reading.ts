@@ -1,4 +1,4 @@
-/** What a Ceph manager's metrics say. It is not published, but kept across restarts. */
+/** The values from a Ceph manager's metrics. They are stored across restarts, and are not part of the API. */
 import * as z from 'zod/mini';
 
 const CephPool = z.object({

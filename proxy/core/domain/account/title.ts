@@ -109,7 +109,7 @@ function openParts(account: Account, { news, maxInstanceNames = MAX_NAMES }: Tit
   const { back = [], rest = [] } = Object.groupBy(others, ([first]) =>
     isUp && isMemberOutage(first) && first.state === 'recovering' && !first.flapping ? 'back' : 'rest',
   );
-  // The text below names the instances of a shutdown, and the title has to say what happened.
+  // Count the instances of a shutdown to keep the title short. The message body names them.
   const maxNames = shutdowns.length > 0 ? Math.min(1, maxInstanceNames) : maxInstanceNames;
   return [
     ...cluster.map((each) => problemPart(each)),

@@ -68,8 +68,8 @@ function lengthOfOutage(outage: InstanceOutage, rangeEndMs: number): Length {
   // An instance can have run during a data gap, unless its host was down or evacuated.
   const mayHaveRun =
     cause?.kind !== 'host' && cause?.kind !== 'planned-work' && toMs - fromMs - knownMs >= MIN_DOUBT_MS;
-  const isLostSightOf = downtime.endedAtMs === null && toMs < rangeEndMs;
-  return { minMs: mayHaveRun ? Math.min(minMs, knownMs) : minMs, maxMs: isLostSightOf ? null : maxMs };
+  const isEndUnknown = downtime.endedAtMs === null && toMs < rangeEndMs;
+  return { minMs: mayHaveRun ? Math.min(minMs, knownMs) : minMs, maxMs: isEndUnknown ? null : maxMs };
 }
 
 /** `rangeEndMs` is the end of the spans. */

@@ -78,7 +78,7 @@ function findingOf(cause: UnreachableCause, members: Member[]): string {
 export function adviceFor(cause: UnreachableCause, members: readonly string[], isShutdown: boolean): string {
   const names = nameList(members);
   const start = `Start the daemon on ${names}`;
-  // Nothing tells a reboot from a power-off, or from a daemon that was stopped on its own.
+  // A reboot, a power-off and a stop of the daemon alone all look the same at first.
   if (isShutdown && cause.startsWith('daemon-down')) return `${start} if it does not start by itself.`;
   if (isShutdown && !isHostUp({ cause }))
     return members.length === 1
