@@ -18,3 +18,7 @@ export function hostEventOf(problem: AccountProblem, account: Account): 'reboote
   if (isShutdown(problem)) return hasRebooted(problem, account) ? 'rebooted' : 'shut down';
   return hasRebooted(problem, account) && !problem.witnessed ? 'rebooted' : 'failed';
 }
+
+/** Whether the title of a resolution calls the outage a reboot. One that was found afterward has had no other name. */
+export const isNamedReboot = (problem: AccountProblem, account: Account): boolean =>
+  problem.code === 'rebooted' || hostEventOf(problem, account) === 'rebooted';

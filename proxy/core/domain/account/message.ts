@@ -10,7 +10,7 @@ import { reasonsOf } from '../problems/reasons.ts';
 import type { FormatTime, Situation } from '../problems/situation.ts';
 import { type Clause, leading, paragraph, words } from '../text/clause.ts';
 import { isOpenSpan } from './account.ts';
-import { hostEventOf, isHostOutage, isOwnReboot, isShutdown } from './hosts.ts';
+import { isHostOutage, isNamedReboot, isOwnReboot, isShutdown } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { stepsOf } from './next-step.ts';
 import { actorClauses, endClauses, instanceResults, movedClause } from './outcome.ts';
@@ -86,6 +86,7 @@ function describeDown(groups: readonly InstanceGroup[], account: Account, contex
     const [first] = same;
     if (first === undefined) return [];
     const [one, many] = predicate(first);
+    const lead = byKey.get(keyOfGroup(first));
     const clause = isTitled(same.map(keyOfGroup), context)
       ? words(tally(same).total === 1 ? `it ${one}` : `they ${many}`)
       : instanceClause(same, predicate(first));
@@ -95,7 +96,7 @@ function describeDown(groups: readonly InstanceGroup[], account: Account, contex
     const place = isOwn ? ` on ${nameList(membersOf(same))}` : '';
     return sentence(
       clause,
-      `${place} ${one === 'stopped' ? 'at' : 'since'} ${since(same, context.time)}${endingOf(first)}`,
+      `${place} ${lead && isUnexpectedStop(lead) ? 'at' : 'since'} ${since(same, context.time)}${endingOf(first)}`,
     );
   });
 }
@@ -108,7 +109,8 @@ function describeShutdown(
   const [members, { names, total }] = [membersOf(problems), tally(stopped)];
   const start = since(problems, context.time);
   if (total === 0) return `${longList(members)} shut down at ${start}.`;
-  const isFirst = context.title?.text.startsWith(`${nameList(members)} shut down`) === true;
+  const [leadKey] = context.title?.keys ?? [];
+  const isFirst = problems.some(({ key }) => key === leadKey);
   const subject = isFirst ? (members.length === 1 ? 'It' : 'They') : longList(members);
   return `${subject} stopped ${longList(names, total)} at ${start}.`;
 }
@@ -270,12 +272,12 @@ function describeUnseenReboot({ ended }: Account, time: FormatTime): string {
 
 /** Says what was down, for how long, and who repaired it. */
 export function describeEnded(account: Account, { time, title }: MessageContext): string {
+  const isReboot = account.ended.filter(isHostOutage).every((each) => isNamedReboot(each, account));
   const isInTitle = (each: AccountProblem): boolean =>
     title?.keys.has(each.key) === true &&
     isHostOutage(each) &&
-    (each.code === 'rebooted'
-      ? title.text.includes(predicateOf(each, 'present')[0])
-      : hostEventOf(each, account) === 'rebooted') &&
+    isReboot &&
+    each.params.isUnclean !== true &&
     account.instances.some(({ member }) => member === each.subject.member);
   const ends = account.ended.filter(
     (each) => !isInstanceOutage(each) && each.state !== 'superseded' && !isInTitle(each),

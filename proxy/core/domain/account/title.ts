@@ -7,7 +7,7 @@ import { isInState } from '../problems/kinds/member-outage.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
 import { type Clause, named, words } from '../text/clause.ts';
 import { isOpenSpan } from './account.ts';
-import { hostEventOf, isHostOutage, isShutdown } from './hosts.ts';
+import { isHostOutage, isNamedReboot, isShutdown } from './hosts.ts';
 import { tally } from './instance-groups.ts';
 import { needsRestore } from './next-step.ts';
 import { isClusterOutage } from './seriousness.ts';
@@ -145,7 +145,7 @@ function backPart(hosts: Alike, account: Account): Part {
   const { total } = tally(back);
   const isReboot =
     ![...account.open, ...account.instances].some(isOpenSpan) &&
-    hosts.every((each) => each.code === 'rebooted' || hostEventOf(each, account) === 'rebooted');
+    hosts.every((each) => isNamedReboot(each, account));
   if (total === 0 || groups.some(isOpenSpan) || back.length < groups.length)
     return problemPart(hosts, isReboot ? ['rebooted and is back', 'rebooted and are back'] : is('back'));
   const instances = `${names.length === 1 ? 'its' : 'their'} ${total === 1 ? 'instance' : instanceCount(total)}`;
