@@ -89,6 +89,11 @@ export const EVENTS: Readonly<Record<string, Event>> = {
 
 /** These are less common, and run only in `test:full`. */
 export const VARIANTS: Readonly<Record<string, Event>> = {
+  'daemons-restart-slowly': event('All daemons restart, and the last one exits 35 s after the others', [
+    restart('node-2', 10, 200),
+    restart('node-3', 13, 194),
+    restart('node-1', 48, 155),
+  ]),
   'healing-short': event(
     'A host that was healed returns within a minute',
     [powerCut(['node-3'], 90), { kind: 'restore', atS: 220, member: 'node-3' }],

@@ -15,7 +15,7 @@ import {
   overlaps,
 } from '../../core/domain/problems/interval.ts';
 import { areAllDaemonsDown } from '../../core/domain/problems/kinds/access.ts';
-import { failureWordOf } from '../../core/domain/problems/kinds/member-outage.ts';
+import { failureWordOf } from '../../core/domain/problems/kinds/member-phase.ts';
 import { KINDS } from '../../core/domain/problems/registry.ts';
 import { isFromSensor } from '../../core/domain/problems/sensor-reading.ts';
 import { type EpisodeProblem, worstFirst } from '../../core/domain/summary/episodes.ts';

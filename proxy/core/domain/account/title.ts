@@ -3,7 +3,7 @@ import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.
 import { predicateOf } from '../problems/describe.ts';
 import { type Predicate, did, is, textParam } from '../problems/kind.ts';
 import { areAllDaemonsDown } from '../problems/kinds/access.ts';
-import { isInState } from '../problems/kinds/member-outage.ts';
+import { isInState } from '../problems/kinds/member-phase.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
 import { type Clause, named, words } from '../text/clause.ts';
 import { isOpenSpan } from './account.ts';

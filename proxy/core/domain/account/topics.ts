@@ -2,11 +2,10 @@
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
 import { innerClauseOf, predicateOf } from '../problems/describe.ts';
 import { type Predicate, is, was } from '../problems/kind.ts';
-import { failureWordOf } from '../problems/kinds/member-outage.ts';
+import { failureWordOf } from '../problems/kinds/member-phase.ts';
 import { workloadKey } from '../problems/kinds/workload.ts';
 import { describeOutcome } from '../problems/outcomes.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
-import { KINDS } from '../problems/registry.ts';
 import { type Length, formatBounds, lengthOf } from '../summary/incident-span.ts';
 import { type Clause, named, words } from '../text/clause.ts';
 import { isOpenSpan } from './account.ts';
@@ -48,12 +47,12 @@ export const membersOf = (items: readonly (AccountProblem | InstanceGroup)[]): s
 
 /** What is true of the problem now, or how it ended. */
 export function currentPredicate(problem: AccountProblem): Predicate {
-  const { state, flapping, code, params } = problem;
+  const { state, flapping, params } = problem;
   if (state === 'recovered') return flapping ? is('stable again') : predicateOf(problem, 'resolved');
   if (state !== 'present' && state !== 'recovering' && state !== 'unobserved')
     return describeOutcome(state, problem);
   if (flapping) return is('flapping');
-  if (state === 'recovering') return KINDS[code].wording.recovering ?? is('recovering');
+  if (state === 'recovering') return predicateOf(problem, 'recovering');
   if (state === 'present')
     return params.isUnexplained !== undefined
       ? ['is evacuated and does not respond', 'are evacuated and do not respond']
@@ -96,6 +95,11 @@ export function topicsOf(account: Account): Topics {
     ...cluster,
     ...hosts,
     ...present.filter((each) => isInstanceOutage(each) && !each.flapping),
+    // An outage of the whole cluster stands for the earlier outages that it hides.
+    ...account.open.filter(
+      (each) =>
+        cluster.length > 0 && each.state === 'unobserved' && (isClusterOutage(each) || isMemberOutage(each)),
+    ),
   ]);
   const others = account.open.filter(
     (each) => !stated.has(each) && !(needsRestore(each) && away.has(each.subject.member ?? '')),

@@ -3,7 +3,7 @@ import type { ProblemSubject } from '../../wire/incident.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { type Clause, leading, words } from '../text/clause.ts';
 import type { Described } from './finding.ts';
-import type { Predicate, Tense } from './kind.ts';
+import { type Predicate, type Tense, is } from './kind.ts';
 import { nameList } from './phrases.ts';
 import { KINDS } from './registry.ts';
 
@@ -26,8 +26,8 @@ function subjectName(problem: Described): string {
   return qualifiedName({ name, project }) + place;
 }
 
-export function predicateOf(problem: Described, tense: Tense): Predicate {
-  const wording = KINDS[problem.code].wording[tense];
+export function predicateOf(problem: Described, tense: Tense | 'recovering'): Predicate {
+  const wording = KINDS[problem.code].wording[tense] ?? is('recovering');
   return typeof wording === 'function' ? wording(problem) : wording;
 }
 

@@ -18,6 +18,8 @@ export type Predicate = readonly [one: string, many: string, perfect?: Predicate
 
 export type Tense = 'present' | 'past' | 'resolved';
 
+type Wording = Predicate | ((problem: Described) => Predicate);
+
 export type ProblemKind = {
   detect(situation: Situation): Finding[];
   /** For problems that show only afterwards. Each is returned once, and notified however short it was. */
@@ -51,7 +53,7 @@ export type ProblemKind = {
   isProperName?: true;
   /** Precedes the names. Defaults to the kind of subject, such as `instance `. */
   noun?: string;
-  wording: Record<Tense, Predicate | ((problem: Described) => Predicate)> & { recovering?: Predicate };
+  wording: Record<Tense, Wording> & { recovering?: Wording };
   /** Problems of one level share a sentence unless this returns different values. */
   groupBy?(problem: Detected): unknown;
   /** Replaces the clause from `wording` on the pages, if a figure matters at a glance. */

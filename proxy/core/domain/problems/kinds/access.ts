@@ -18,7 +18,7 @@ import { namesOf, singularOrPlural } from '../phrases.ts';
 import { UNREACHABLE_KEY, memberDownKey } from '../record.ts';
 import { RECOVERED, byMemberList, isListReadable } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
-import { memberRecovery } from './member-outage.ts';
+import { memberRecovery } from './member-phase.ts';
 import { standaloneOutage, standaloneSentence } from './standalone.ts';
 
 /** Returns why the member list is unreadable, or null if it is readable or another kind explains it. */
@@ -213,6 +213,7 @@ export const unreachable: ProblemKind = {
   wording: {
     present: wordedAs('are down', is('unreachable')),
     past: wordedAs('were down', was('unreachable')),
+    recovering: wordedAs('are back', is('recovering')),
     resolved: wordedAs('are back', is('reachable again')),
   },
   sentence(group, situation) {

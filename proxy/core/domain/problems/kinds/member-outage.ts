@@ -1,4 +1,4 @@
-/** The phases of a member's outage. They share one key, so the outage is one interval. */
+/** Detects and words each phase of a member's outage. */
 import type { Member } from '../../../wire/snapshot.ts';
 import { memberCondition, allReportedOffline } from '../../conditions.ts';
 import { formatDuration } from '../../text/duration.ts';
@@ -13,19 +13,15 @@ import {
   type ReportedStatus,
   awaitsHeartbeat,
   failureLabel,
-  hasNoRoute,
   hasRespondedSinceStatus,
-  probeStatusOf,
 } from '../../members/member-status.ts';
 import { statusStart } from '../../members/outage-start.ts';
-import { isHidden } from '../../database/cut-off.ts';
 import { isMemberListCurrent } from '../../database/reachability.ts';
 import { isStandalone } from '../../members/standalone.ts';
 import { changedCertificate } from '../../access/trust.ts';
 import { upgradeOf } from '../../members/upgrade.ts';
-import { isDaemonOnly } from '../../disruptions/outage.ts';
-import type { Described, Finding } from '../finding.ts';
-import { type Predicate, type ProblemKind, has, is, subjectOf, textParam, was } from '../kind.ts';
+import type { Finding } from '../finding.ts';
+import { type ProblemKind, textParam } from '../kind.ts';
 import {
   downSince,
   earliest,
@@ -35,102 +31,11 @@ import {
   namesWithHave,
   singularOrPlural,
 } from '../phrases.ts';
-import { WITHDRAWN, memberDownKey } from '../record.ts';
-import { RECOVERED, byMember, hasStatuses } from '../recovery.ts';
+import { byMember } from '../recovery.ts';
 import { type Situation, membersWhere } from '../situation.ts';
 import { coveredByElection } from './database.ts';
 import { standaloneOutage, standaloneSentence } from './standalone.ts';
-
-export const memberRecovery: ProblemKind['recovery'] = byMember((member, situation, { state, since }) => {
-  const { snapshot, nowMs } = situation;
-  const { probe, statusSince } = member;
-  const condition = memberCondition(member, snapshot, nowMs);
-  const isResponding = probeStatusOf(probe, snapshot, nowMs).state === 'answering';
-  if (condition === 'planned') return { outcome: 'maintenance' };
-  // The first probes fail before Rollcall can tell that its own host may be the cause.
-  if (since?.atMs === probe.since.atMs && isHidden(member, snapshot, nowMs))
-    return { outcome: 'superseded', params: WITHDRAWN };
-  if (!hasStatuses(situation) || member.status === 'Offline')
-    return isResponding ? 'recovering' : 'unobserved';
-  if (!isResponding) return condition === 'up' && hasNoRoute(probe) ? RECOVERED : 'unobserved';
-  // The outage ended with the first response, unless the member stayed Offline for longer than a heartbeat.
-  if (awaitsHeartbeat(probe, statusSince.atMs)) {
-    // After a data gap, the first response can precede the status that revealed the outage.
-    const wasOver = state === 'recovering' && since !== undefined && since.atMs > probe.since.atMs;
-    return { outcome: 'recovered', at: wasOver ? since : probe.since };
-  }
-  // Healing hides the status of a partitioned member, which responds to probes throughout.
-  if (member.evacuatedBy !== undefined) return 'unobserved';
-  return {
-    outcome: 'recovered',
-    at: { ...statusSince, witnessed: statusSince.witnessed && state !== 'unobserved' },
-  };
-});
-
-/** An outage keeps its first word, although the cluster lists the member as Offline later. */
-export function failureWordOf({ code, params }: Pick<Described, 'code' | 'params'>): string {
-  if (params.isShutdown === true) return 'shut down';
-  return (params.notifiedAs ?? params.beganAs ?? code) === 'offline' ? 'offline' : 'unreachable';
-}
-
-/** A member that has shut down did something, while the other words name a state. */
-export const isInState = (state: string): Predicate =>
-  state === 'shut down' ? [state, state, has('been shut down')] : is(state);
-
-/** `state` defaults to the word for a member that does not respond. */
-const phase = (state?: string): Omit<ProblemKind, 'detect' | 'sentence' | 'label'> => ({
-  recovery: memberRecovery,
-  key: ({ subject }) => memberDownKey(subject.member),
-  cause: () => 'member-down',
-  notifies: 'faults',
-  wording: {
-    present: (problem) => isInState(state ?? failureWordOf(problem)),
-    past: (problem) => was(state ?? failureWordOf(problem)),
-    recovering: is('back'),
-    resolved: is('back'),
-  },
-  groupBy: ({
-    params: { beganAs: _beganAs, isDaemonOnly: _isDaemonOnly, isShutdown: _isShutdown, ...params },
-    state: progress,
-  }) => [params, progress],
-  nextStep: ({ subject, params }) =>
-    params.isUnexplained !== undefined
-      ? `Check the host of ${subject.member}. If this is planned work, dismiss the problem on its page.`
-      : `Check that the host of ${subject.member} is up and connected to the network, then check its daemon.`,
-});
-
-const findingOf = (member: Member, more: Partial<Finding>): Finding => ({
-  subject: subjectOf(member),
-  level: 'degraded',
-  since: downSince(member),
-  ...more,
-});
-
-/** Adds how the member went down. That still holds if the cluster lists it as Offline only after its return. */
-function outageOf(member: Member, more: Partial<Finding>): Finding {
-  const outage = member.disruption?.phase === 'away' ? member.disruption.outage : undefined;
-  const atMs = outage?.shutDownAtMs;
-  if (atMs !== undefined)
-    return findingOf(member, {
-      ...more,
-      since: { atMs, witnessed: true },
-      params: { ...more.params, isShutdown: true },
-    });
-  return findingOf(
-    member,
-    isDaemonOnly(outage) ? { ...more, params: { ...more.params, isDaemonOnly: true } } : more,
-  );
-}
-
-/** An outage that is found after a data gap began after the member's last response before it. */
-const withBound =
-  ({ memberNamed, snapshot: { watchedSinceMs } }: Situation) =>
-  (finding: Finding): Finding => {
-    const { since, subject } = finding;
-    const afterMs = memberNamed(subject.member)?.disruption?.outage?.lastSeenAtMs ?? Infinity;
-    const isInGap = since?.witnessed === false && afterMs < watchedSinceMs && watchedSinceMs <= since.atMs;
-    return isInGap ? { ...finding, since: { ...since, afterMs } } : finding;
-  };
+import { findingOf, memberRecovery, outageOf, phase, withBound } from './member-phase.ts';
 
 const unreachableFor = (members: readonly Member[], nowMs: number): string =>
   `${namesOf(members)} unreachable${durationSuffix(members, ({ probe }) => probe.since, nowMs)}`;

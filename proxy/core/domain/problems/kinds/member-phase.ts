@@ -1,0 +1,103 @@
+/** What all phases of a member's outage share: one key, one word, one start and one way to end. */
+import type { Member } from '../../../wire/snapshot.ts';
+import { memberCondition } from '../../conditions.ts';
+import { awaitsHeartbeat, hasNoRoute, probeStatusOf } from '../../members/member-status.ts';
+import { isHidden } from '../../database/cut-off.ts';
+import { isDaemonOnly } from '../../disruptions/outage.ts';
+import type { Described, Finding } from '../finding.ts';
+import { type Predicate, type ProblemKind, has, is, subjectOf, was } from '../kind.ts';
+import { downSince } from '../phrases.ts';
+import { WITHDRAWN, memberDownKey } from '../record.ts';
+import { RECOVERED, byMember, hasStatuses } from '../recovery.ts';
+import type { Situation } from '../situation.ts';
+
+export const memberRecovery: ProblemKind['recovery'] = byMember((member, situation, { state, since }) => {
+  const { snapshot, nowMs } = situation;
+  const { probe, statusSince } = member;
+  const condition = memberCondition(member, snapshot, nowMs);
+  const isResponding = probeStatusOf(probe, snapshot, nowMs).state === 'answering';
+  if (condition === 'planned') return { outcome: 'maintenance' };
+  // The first probes fail before Rollcall can tell that its own host may be the cause.
+  if (since?.atMs === probe.since.atMs && isHidden(member, snapshot, nowMs))
+    return { outcome: 'superseded', params: WITHDRAWN };
+  if (!hasStatuses(situation) || member.status === 'Offline')
+    return isResponding ? 'recovering' : 'unobserved';
+  if (!isResponding) return condition === 'up' && hasNoRoute(probe) ? RECOVERED : 'unobserved';
+  // The outage ended with the first response, unless the member stayed Offline for longer than a heartbeat.
+  if (awaitsHeartbeat(probe, statusSince.atMs)) {
+    // After a data gap, the first response can precede the status that revealed the outage.
+    const wasOver = state === 'recovering' && since !== undefined && since.atMs > probe.since.atMs;
+    return { outcome: 'recovered', at: wasOver ? since : probe.since };
+  }
+  // Healing hides the status of a partitioned member, which responds to probes throughout.
+  if (member.evacuatedBy !== undefined) return 'unobserved';
+  return {
+    outcome: 'recovered',
+    at: { ...statusSince, witnessed: statusSince.witnessed && state !== 'unobserved' },
+  };
+});
+
+/** An outage keeps its first word, although the cluster lists the member as Offline later. */
+export function failureWordOf({ code, params }: Pick<Described, 'code' | 'params'>): string {
+  if (params.isShutdown === true) return 'shut down';
+  return (params.notifiedAs ?? params.beganAs ?? code) === 'offline' ? 'offline' : 'unreachable';
+}
+
+/** A member that has shut down did something, while the other words name a state. */
+export const isInState = (state: string): Predicate =>
+  state === 'shut down' ? [state, state, has('been shut down')] : is(state);
+
+/** `state` defaults to the word for a member that does not respond. */
+export const phase = (state?: string): Omit<ProblemKind, 'detect' | 'sentence' | 'label'> => ({
+  recovery: memberRecovery,
+  key: ({ subject }) => memberDownKey(subject.member),
+  cause: () => 'member-down',
+  notifies: 'faults',
+  wording: {
+    present: (problem) => isInState(state ?? failureWordOf(problem)),
+    past: (problem) => was(state ?? failureWordOf(problem)),
+    recovering: is('back'),
+    resolved: is('back'),
+  },
+  groupBy: ({
+    params: { beganAs: _beganAs, isDaemonOnly: _isDaemonOnly, isShutdown: _isShutdown, ...params },
+    state: progress,
+  }) => [params, progress],
+  nextStep: ({ subject, params }) =>
+    params.isUnexplained !== undefined
+      ? `Check the host of ${subject.member}. If this is planned work, dismiss the problem on its page.`
+      : `Check that the host of ${subject.member} is up and connected to the network, then check its daemon.`,
+});
+
+export const findingOf = (member: Member, more: Partial<Finding>): Finding => ({
+  subject: subjectOf(member),
+  level: 'degraded',
+  since: downSince(member),
+  ...more,
+});
+
+/** Adds how the member went down. That still holds if the cluster lists it as Offline only after its return. */
+export function outageOf(member: Member, more: Partial<Finding>): Finding {
+  const outage = member.disruption?.phase === 'away' ? member.disruption.outage : undefined;
+  const atMs = outage?.shutDownAtMs;
+  if (atMs !== undefined)
+    return findingOf(member, {
+      ...more,
+      since: { atMs, witnessed: true },
+      params: { ...more.params, isShutdown: true },
+    });
+  return findingOf(
+    member,
+    isDaemonOnly(outage) ? { ...more, params: { ...more.params, isDaemonOnly: true } } : more,
+  );
+}
+
+/** An outage that is found after a data gap began after the member's last response before it. */
+export const withBound =
+  ({ memberNamed, snapshot: { watchedSinceMs } }: Situation) =>
+  (finding: Finding): Finding => {
+    const { since, subject } = finding;
+    const afterMs = memberNamed(subject.member)?.disruption?.outage?.lastSeenAtMs ?? Infinity;
+    const isInGap = since?.witnessed === false && afterMs < watchedSinceMs && watchedSinceMs <= since.atMs;
+    return isInGap ? { ...finding, since: { ...since, afterMs } } : finding;
+  };
