@@ -2,7 +2,7 @@
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
 import type { Span } from '../../wire/span.ts';
 import { predicateOf } from '../problems/describe.ts';
-import { type Predicate, did, has, is, textParam } from '../problems/kind.ts';
+import { is } from '../problems/kind.ts';
 import { areAllDaemonsDown } from '../problems/kinds/access.ts';
 import { describeDoubt } from '../problems/kinds/database.ts';
 import { nameList } from '../problems/phrases.ts';
@@ -31,7 +31,7 @@ import {
 import { formatPreciseDuration } from '../text/duration.ts';
 import { timeRange } from '../text/time-range.ts';
 import { isMemberOutage } from '../problems/record.ts';
-import { NO_AUTOSTART, describeFailedOperation, isUnexpectedStop } from './why-down.ts';
+import { downPredicate } from './why-down.ts';
 
 export type MessageContext = {
   situation: Situation | null;
@@ -63,40 +63,18 @@ const isTitled = (keys: readonly string[], { title }: MessageContext): boolean =
 
 function describeDown(groups: readonly InstanceGroup[], account: Account, context: MessageContext): string[] {
   const byKey = new Map(account.open.map((each) => [each.key, each]));
-  const endingOf = (group: InstanceGroup): string => {
-    const problem = byKey.get(keyOfGroup(group));
-    const { params = {}, code } = problem ?? {};
-    const operation = problem && describeFailedOperation(problem);
-    if (operation) return `. ${operation}`;
-    if (params.noAutostart !== undefined) return `, ${NO_AUTOSTART}`;
-    if (params.outOfMemory !== undefined) return ', and ran out of memory before that';
-    if (code !== 'instance-stopped' || params.cause !== undefined) return '';
-    return group.witnessed ? ' without a request' : '. Rollcall cannot tell whether that was requested';
-  };
-  const predicate = (group: InstanceGroup): Predicate => {
-    const problem = byKey.get(keyOfGroup(group));
-    const isPlain = problem === undefined || ['outage', 'healing'].includes(textParam(problem, 'cause'));
-    if (problem && isUnexpectedStop(problem)) return did('stopped');
-    if (problem?.params.operation !== undefined) return has('been down');
-    const own = problem?.code === 'instance-error' || 'needs' in (problem?.params ?? {}) || !isPlain;
-    return (problem && own && predicateOf(problem, 'present')[2]) || has('been down');
-  };
-  const alike = [...Map.groupBy(groups, (each) => predicate(each)[0] + endingOf(each)).values()];
-  return alike.slice(0, MAX_GROUPS).flatMap((same) => {
-    const [first] = same;
-    if (first === undefined) return [];
-    const [one, many] = predicate(first);
-    const lead = byKey.get(keyOfGroup(first));
-    const clause = isTitled(same.map(keyOfGroup), context)
-      ? words(tally(same).total === 1 ? `it ${one}` : `they ${many}`)
-      : instanceClause(same, predicate(first));
-    const isOwn = same.every(
-      (each) => each.problem !== undefined && !('cause' in (byKey.get(each.problem)?.params ?? {})),
+  const problemOf = (group: InstanceGroup): AccountProblem | undefined => byKey.get(keyOfGroup(group));
+  const alike = Map.groupBy(groups, (each) => downPredicate(problemOf(each), '', '')[0]);
+  return [...alike.values()].slice(0, MAX_GROUPS).map((same) => {
+    const predicate = downPredicate(
+      same[0] && problemOf(same[0]),
+      nameList(membersOf(same)),
+      since(same, context.time),
     );
-    const place = isOwn ? ` on ${nameList(membersOf(same))}` : '';
     return sentence(
-      clause,
-      `${place} ${lead && isUnexpectedStop(lead) ? 'at' : 'since'} ${since(same, context.time)}${endingOf(first)}`,
+      isTitled(same.map(keyOfGroup), context)
+        ? words(tally(same).total === 1 ? `it ${predicate[0]}` : `they ${predicate[1]}`)
+        : instanceClause(same, predicate),
     );
   });
 }

@@ -1,6 +1,7 @@
 /** Explanations that the chat and the pages share. */
 import type { AccountProblem } from '../../wire/account.ts';
-import { textParam } from '../problems/kind.ts';
+import { type Predicate, did, has, textParam } from '../problems/kind.ts';
+import { afterCause } from '../problems/phrases.ts';
 
 export const NO_AUTOSTART = 'because boot.autostart is false';
 
@@ -13,4 +14,38 @@ export function describeFailedOperation(problem: AccountProblem): string | null 
   const [requestor, error] = [textParam(problem, 'requestor'), textParam(problem, 'error')];
   const operation = `The ${textParam(problem, 'operation')}${requestor === '' ? '' : ` by ${requestor}`}`;
   return error === '' ? `${operation} did not finish` : `${operation} failed: "${error}"`;
+}
+
+/**
+ * Says where and since when an instance is down, and why. `problem` is its own, or that of its member's workload.
+ * The predicate can end with a second sentence.
+ */
+export function downPredicate(problem: AccountProblem | undefined, hosts: string, start: string): Predicate {
+  if (problem?.subject.kind !== 'instance') return has(`been down since ${start}`);
+  const { code, params } = problem;
+  const error = params.unresponsive === undefined ? 'in Error' : 'unresponsive';
+  const state = code === 'instance-error' ? error : 'down';
+  const [cause, operation] = [textParam(problem, 'cause'), describeFailedOperation(problem)];
+  const because = (reason: string): Predicate => has(`been ${state} on ${hosts} since ${start}. ${reason}`);
+  if (operation !== null) return because(operation);
+  if (params.needs !== undefined)
+    return because(
+      `${params.needsKind === 'pool' ? 'Storage pool' : 'Network'} ${params.needs} is unavailable`,
+    );
+  if (params.fullPool !== undefined)
+    return because(`Storage pool ${params.fullPool} probably ran out of space`);
+  if (params.noAutostart !== undefined) return has(`been ${state} since ${start}, ${NO_AUTOSTART}`);
+  if (state === 'down' && (cause === 'outage' || cause === 'healing')) return has(`been down since ${start}`);
+  if (cause !== '')
+    return has(
+      `been ${state} since ${start}, ${afterCause(cause, textParam(problem, 'causeMember'), params.failed === true)}`,
+    );
+  if (params.outOfMemory !== undefined)
+    return isUnexpectedStop(problem)
+      ? did(`stopped on ${hosts} at ${start}, and ran out of memory before that`)
+      : has(`been ${state} on ${hosts} since ${start}, and ran out of memory before that`);
+  if (isUnexpectedStop(problem)) return did(`stopped on ${hosts} at ${start} without a request`);
+  return code === 'instance-stopped'
+    ? because('Rollcall cannot tell whether that was requested')
+    : has(`been ${state} on ${hosts} since ${start}`);
 }

@@ -67,9 +67,13 @@ export function withEntry(incident: Incident, entry: IncidentEntry): Incident {
 function textOf(problem: TrackedProblem, tense: 'present' | 'past'): string {
   if (!hasKind(problem)) return `${UNMATCHED.name} ${UNMATCHED.wording[tense][0]}`;
   const { kind, member } = problem.subject;
-  const place =
-    kind === 'instance' && member !== null && problem.params.causeMember !== member ? ` on ${member}` : '';
-  return paragraph(clauseOf([problem], predicateOf(problem, tense), (names) => names.join() + place));
+  // Like a pool, an instance is named with its member, unless the cause already names that.
+  const hasPlace = kind === 'instance' && member !== null && problem.params.causeMember !== member;
+  return paragraph(
+    clauseOf([problem], predicateOf(problem, tense), ([name = '']) =>
+      hasPlace ? `${name} on ${member}` : name,
+    ),
+  );
 }
 
 function toProblem(problem: TrackedProblem, endedAtMs: number | null): Problem {
