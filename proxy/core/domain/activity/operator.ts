@@ -35,15 +35,21 @@ export const isFingerprint = (name: string): boolean => /^[0-9a-f]{64}$/.test(na
 export const requestorLabel = (username: string): string =>
   isFingerprint(username) ? `certificate ${shortFingerprint(username)}` : username;
 
+const ANONYMOUS = { operator: 'a Rollcall operator', local: 'a local user' };
+
+/** The history stores an actor as the label that `actorOf` returns, so only that is known of it later. */
+const isDescription = (actor: string): boolean =>
+  Object.values(ANONYMOUS).includes(actor) || /^certificate [0-9a-f]{12}$/.test(actor);
+
 /** Returns a clause such as `ana started db`. Unlike a name, a description such as `a local user` is capitalized. */
 export const actorClause = (actor: string, predicate: string): Clause => ({
   text: `${actor} ${predicate}`,
-  startsWithName: !/^(?:an?|certificate) /.test(actor),
+  startsWithName: !isDescription(actor),
 });
 
 /** Who requested the event, such as `ana` or `certificate 5aefa2e81b15`. Null unless it was a client. */
 export function actorOf({ requestor, operator }: LifecycleEvent): string | null {
-  if (operator !== undefined) return operator ?? 'a Rollcall operator';
+  if (operator !== undefined) return operator ?? ANONYMOUS.operator;
   if (requestor === null || requestor.protocol === 'cluster') return null;
-  return requestorLabel(requestor.username) || (requestor.protocol === 'unix' ? 'a local user' : null);
+  return requestorLabel(requestor.username) || (requestor.protocol === 'unix' ? ANONYMOUS.local : null);
 }

@@ -73,6 +73,7 @@ export function withImpact(
     const names = instances[result]?.filter((name) => !isTitled('instance', name)) ?? [];
     return names.length > 0 ? `${instanceCount(names.length)} ${label}: ${list(names)}.` : [];
   });
+  // Another release can have stored the title, so only its text shows which members it names.
   const inTitle = new Set((incident.pastTitle ?? pastTitle ?? incident.title).split(/,? /));
   if (members.some((name) => !isTitled('member', name) && !inTitle.has(name)))
     sentences.push(`${members.length === 1 ? 'Member' : 'Members'}: ${list(members)}.`);
