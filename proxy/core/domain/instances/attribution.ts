@@ -33,8 +33,9 @@ export function stoppedSince({ evidence, noticedAtMs }: InstanceRecord): Since {
   return { atMs: stop?.seenAtMs ?? evidence.seenDownAtMs ?? noticedAtMs, witnessed: stop !== undefined };
 }
 
+/** The end of an operation can arrive before the last stop event that it caused. */
 const wasActive = ({ phase, phaseAtMs }: Disruption, record: InstanceRecord): boolean =>
-  (phase !== 'over' && phase !== 'evacuated') || phaseAtMs >= earliestStopMs(record);
+  (phase !== 'over' && phase !== 'evacuated') || phaseAtMs + GRACE_MS.lateEvent >= earliestStopMs(record);
 
 /** A restore stops an instance through the API, to move it back. */
 function isStoppedByRestore(record: InstanceRecord, origin: Disruption | undefined): boolean {

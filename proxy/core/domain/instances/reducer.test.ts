@@ -63,6 +63,10 @@ const HOSTS = {
   unexplained: disruption('unknown', 'evacuated', { outage: rebooted }),
   evacuated: disruption('evacuation', 'evacuated', work(false)),
   'half evacuated': disruption('evacuation', 'evacuated', work(true)),
+  'back in service just before the stop event': disruption('evacuation', 'over', {
+    ...work(true),
+    phaseAtMs: NOW_MS - SECOND,
+  }),
   restored: disruption('restore', 'over', work(false)),
 };
 
@@ -96,6 +100,7 @@ it.each<[keyof typeof READINGS, keyof typeof EVIDENCE, keyof typeof HOSTS, numbe
   ['marked', 'exit', 'evacuated', 900, 'excused'],
   ['stopped', 'exit', 'evacuated', 2, 'down: stopped'],
   ['marked', 'exit', 'half evacuated', 1, 'down: evacuate'],
+  ['marked', 'exit', 'back in service just before the stop event', 1, 'down: evacuate'],
   ['stopped', 'request', 'half evacuated', 1, 'idle'],
   ['marked', 'exit', 'restored', 1, 'down: restore'],
 ])(
