@@ -103,6 +103,7 @@ export function trackDisruptions(
       : { known: entry?.known, restart: null };
     const next = nextDisruption(before, {
       nowMs,
+      watchedSinceMs,
       member,
       previous,
       isProbed,

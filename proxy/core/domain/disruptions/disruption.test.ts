@@ -10,7 +10,7 @@ const STEP_MS = 20 * SECOND;
 /** Applies one input every 20 s. An input that ends in `?` happened during a data gap. */
 function after(inputs: string): Disruption | undefined {
   let member = online('node-1');
-  let [nowMs, seenAtMs] = [NOW_MS, NOW_MS];
+  let [nowMs, seenAtMs, watchedSinceMs] = [NOW_MS, NOW_MS, NOW_MS];
   let disruption: Disruption | undefined;
   let crash: MemberObservation['crash'] = null;
   for (const step of inputs.split(' ')) {
@@ -18,12 +18,14 @@ function after(inputs: string): Disruption | undefined {
     const words = step.replace('?', '').split('+');
     nowMs += STEP_MS;
     const since = { atMs: nowMs, witnessed: !step.endsWith('?') };
+    if (!since.witnessed) watchedSinceMs = nowMs;
     for (const word of words) member = { ...member, ...changeOf(word, member, since) };
     if (member.probe.state === 'answering') seenAtMs = nowMs;
     const bootAtMs = words.includes('booted') ? nowMs - STEP_MS / 2 - SECOND : null;
     if (words.includes('killed')) crash = { atMs: afterMs, isOwnHost: true, ownBootAtMs: bootAtMs };
     disruption = nextDisruption(disruption, {
       nowMs,
+      watchedSinceMs,
       member,
       previous,
       isProbed: true,
@@ -52,6 +54,7 @@ function changeOf(
   since: Member['statusSince'],
 ): Partial<Member> {
   if (/^[A-Z]/.test(word)) return { status: word, statusSince: since };
+  if (word === 'occupied') return { leftRunning: 1 };
   if (word === 'up') return { probe: { ...answering(), since } };
   if (word === 'timeout' || word === 'refused')
     return {
@@ -105,6 +108,8 @@ it.each([
   [`${EVACUATED} restore+Online done`, 'restore', 'starting'],
   [`${EVACUATED} restore+Online failed+Evacuated`, 'restore', 'evacuated'],
   [`${EVACUATED} Online?`, 'restore', 'starting'],
+  [`${EVACUATED} occupied`, 'evacuation', 'evacuated'],
+  [`${EVACUATED} occupied?`, 'restore', 'evacuated'],
 ])('%s: the cause is %s and the phase is %s', (inputs, cause, phase) => {
   expect(after(inputs)).toMatchObject({ cause, phase });
 });

@@ -163,13 +163,31 @@ const failsAfterRestore = ({ cause, work }: Disruption, outage: Outage | undefin
   work?.failed === false &&
   (outage?.lastSeenAtMs ?? 0) >= (work.end?.atMs ?? Infinity);
 
+/**
+ * An evacuated member starts instances only during a restore. If some run there after a data gap, the evacuation or
+ * a restore has failed in that gap. Without access to operations, either could still be running.
+ */
+function withUnseenFailure(
+  open: Disruption,
+  { member, watchedSinceMs, nowMs }: MemberObservation,
+): Disruption {
+  const { cause, work } = open;
+  if (cause !== 'evacuation' || !work?.end || work.failed || work.startedAtMs >= watchedSinceMs) return open;
+  if (!member.leftRunning || !member.maintenance?.operation) return open;
+  return {
+    ...open,
+    cause: work.result === 'done' ? 'restore' : cause,
+    work: ended(work.startedAtMs, { atMs: nowMs, witnessed: false }, 'failed'),
+  };
+}
+
 /** A disruption that is over is kept until the next one, because evidence about it can still arrive. */
 export function nextDisruption(
   before: Disruption | undefined,
   observed: MemberObservation,
 ): Disruption | undefined {
   const { nowMs } = observed;
-  const ongoing = before?.phase === 'over' ? undefined : before;
+  const ongoing = before && before.phase !== 'over' ? withUnseenFailure(before, observed) : undefined;
   const outage = nextOutage(before, observed, allowsOutage(ongoing, observed));
   const isNewOutage = outage?.since.atMs !== before?.outage?.since.atMs;
   const open = isNewOutage && ongoing && failsAfterRestore(ongoing, outage) ? undefined : ongoing;

@@ -16,6 +16,8 @@ export type Crash = {
 /** The input of `nextDisruption`. */
 export type MemberObservation = {
   nowMs: number;
+  /** When this process began to poll the cluster. */
+  watchedSinceMs: number;
   member: Member;
   /** The member in the previous observation, which can precede a data gap. */
   previous: Member | undefined;
