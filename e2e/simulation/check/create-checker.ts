@@ -16,6 +16,7 @@ import { chatMessagesOf, messagesAreNews } from './invariants/messages-are-news.
 import { noFalseAlarm } from './invariants/no-false-alarm.ts';
 import { noFalseGreen } from './invariants/no-false-green.ts';
 import { oneOutageIsOneIncident } from './invariants/one-outage-one-incident.ts';
+import { problemsHaveIncidents } from './invariants/problems-have-incidents.ts';
 import { quietFailuresAreReported } from './invariants/quiet-failures-are-reported.ts';
 import { rebootsAreReported } from './invariants/reboots-are-reported.ts';
 import { resolvedMeansRecovered } from './invariants/resolved-means-recovered.ts';
@@ -42,6 +43,7 @@ const INVARIANTS: Readonly<Record<string, Invariant>> = {
   'resolved-means-recovered': resolvedMeansRecovered,
   'one-outage-one-incident': oneOutageIsOneIncident,
   'every-notification-arrives': everyNotificationArrives,
+  'problems-have-incidents': problemsHaveIncidents,
   'messages-are-news': messagesAreNews,
   'views-agree': viewsAgree,
   'causes-are-true': causesAreTrue,

@@ -53,6 +53,14 @@ export const RECOVERY_MS = SERVER_STATUS_MS + INSTANCE_POLL_MS + ALERT_MS;
 
 /** incidents.md: a pool must stay full for this long to be notified. */
 export const POOL_FULL_ALERT_MS = MINUTE_MS + FRESH_MS;
+/** problems.md: how much longer than `alerts.after` the other slow problems must last to be notified. */
+export const LONGER_DELAYS_MS: Readonly<Record<string, number>> = {
+  'pool-full': MINUTE_MS,
+  'instances-unreadable': MINUTE_MS,
+  recording: MINUTE_MS,
+  'memory-full': 5 * MINUTE_MS,
+  slow: 5 * MINUTE_MS,
+};
 /** instances.md: three restarts in this time are a loop. */
 export const RESTART_LOOP_MS = 5 * MINUTE_MS;
 /** incidents.md: flapping ends after this time without a change. */

@@ -224,6 +224,10 @@ function describeOpen(account: Account, context: MessageContext): string[] {
     ...cluster.map((each) => describeProblems(each, account, context)),
     ...byCause.slice(0, MAX_GROUPS).map((each) => describeHosts(each, affected, context)),
     ...describeAffected(affected, failures),
+    // No message has named an outage that ended before it could be notified.
+    account.open.length + account.ended.length === 0 && down.length > 0
+      ? `The cause is an outage of ${nameList(membersOf(down))}, which may still be starting instances.`
+      : '',
     ...describeProgress(account, context),
     ...shown.map((each) => describeProblems(each, account, context)),
     omitted === 0 ? '' : `There ${omitted === 1 ? 'is 1 more problem' : `are ${omitted} more problems`}.`,

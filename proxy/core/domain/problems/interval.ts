@@ -44,9 +44,8 @@ const isAdverse = ({ code, level, planned }: ProblemRecord): boolean =>
 /** Whether the problem can open an incident. Any other adverse problem only prolongs that of its cause. */
 export function isFault(problem: ProblemRecord): boolean {
   const { notifies } = KINDS[problem.code];
-  return (
-    isAdverse(problem) && (notifies === 'uncaused' ? problem.causedBy === undefined : notifies !== 'none')
-  );
+  const needsNoCause = notifies === 'uncaused' || notifies === 'with-cause';
+  return isAdverse(problem) && (needsNoCause ? problem.causedBy === undefined : notifies !== 'none');
 }
 
 export const isConsequence = (problem: ProblemRecord): boolean =>

@@ -40,9 +40,9 @@ export type ProblemKind = {
   ): ProblemRecord | undefined;
   /**
    * Which problems of this kind are notified. `faults` excludes notices, and `uncaused` also excludes the
-   * consequences of another problem.
+   * consequences of another problem. With `with-cause`, a consequence is notified if its cause never was.
    */
-  notifies: 'all' | 'faults' | 'uncaused' | 'none';
+  notifies: 'all' | 'faults' | 'uncaused' | 'with-cause' | 'none';
   /** How long the problem must last before it is notified, if that is longer than `alerts.after`. */
   delayMs?: number;
   /** One or two words for a tile or a timeline bar. */

@@ -60,6 +60,16 @@ it('keeps one incident open until the workload is back', () => {
   expect(cluster.incidents.size).toBe(1);
 });
 
+it('notifies instances that stay down after an outage that was too short to be notified', () => {
+  const cluster = showWorkload(new Scenario(), { pending: ['db-1'] });
+  expect(cluster.stop('node-4').run(10)).toEqual([]);
+  expect(cluster.start('node-4').run(14)).toEqual([]);
+  expect(cluster.run(4)).toMatchObject([{ kind: 'began', title: 'prod: db-1 is down' }]);
+  expect(showWorkload(cluster, { restarted: ['db-1'] }, { outcome: 'recovered' }).run(20)).toMatchObject([
+    { kind: 'ended' },
+  ]);
+});
+
 it('reports healing after a minute, and the restore once the member is back', () => {
   const cluster = showWorkload(new Scenario(), { pending: ['db-1', 'ha-1'] });
   cluster.stop('node-4').run(30);

@@ -29,7 +29,7 @@ import {
 } from './past-outages.ts';
 import { hasAcknowledgment, updateRecord, withEntry } from './record.ts';
 import { type Recipient, markSilenced } from './routing.ts';
-import { type Changes, isNotified, track } from './tracking.ts';
+import { type Changes, isNotified, isOrphan, track } from './tracking.ts';
 import {
   type Report,
   type Wording,
@@ -226,7 +226,8 @@ function advance(
     silences,
   } = context;
   const { problems: records = [] } = snapshot;
-  if (before.problems.length === 0 && !records.some(isNotified)) return outcomeOf(before, upgraded);
+  if (before.problems.length === 0 && !records.some((each) => isNotified(each) || isOrphan(each, [])))
+    return outcomeOf(before, upgraded);
   const situation = situationOf(snapshot, nowMs);
   const state = replacePlaceholders(upgraded, records);
   const changes = track(state.problems, recordsFor(state.problems, situation), {

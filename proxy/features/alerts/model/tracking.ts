@@ -37,6 +37,18 @@ const delayOf = (problem: TrackedProblem, afterMs: number): number =>
 
 export const isNotified = (record: ProblemRecord): boolean => isOpenProblem(record) && isFault(record);
 
+/**
+ * Whether the record is a consequence that no incident would cover, because its cause ended too soon to be notified,
+ * or was found only afterward.
+ */
+export function isOrphan(record: ProblemRecord, tracked: readonly TrackedProblem[]): boolean {
+  if (KINDS[record.code].notifies !== 'with-cause' || !isOpenProblem(record) || !isConsequence(record))
+    return false;
+  return !tracked.some(
+    (each) => (each.isOpen || isPending(each)) && (each.key === record.causedBy || isClusterOutage(each)),
+  );
+}
+
 const revise = (problem: TrackedProblem, change: TrackedProblem['change']): TrackedProblem =>
   problem.isOpen ? { ...problem, change, revision: problem.revision + 1 } : problem;
 
@@ -54,7 +66,12 @@ function clampTimes(problem: TrackedProblem, nowMs: number): TrackedProblem {
   return next;
 }
 
-function update(problem: TrackedProblem, record: ProblemRecord | undefined, nowMs: number): TrackedProblem {
+function update(
+  problem: TrackedProblem,
+  record: ProblemRecord | undefined,
+  nowMs: number,
+  isOrphaned = false,
+): TrackedProblem {
   const isClear = problem.status === 'clear';
   if (record === undefined || (record.planned && (isClear || !problem.isOpen)))
     return { ...problem, status: 'clear', clearSeenMs: problem.clearSeenMs ?? nowMs };
@@ -76,7 +93,8 @@ function update(problem: TrackedProblem, record: ProblemRecord | undefined, nowM
     outcome: end === undefined || end.outcome === 'recovered' ? null : end.outcome,
   };
   if (next.status !== 'present') return next;
-  if (!isNotified(record)) return next.isOpen ? next : { ...next, status: 'recovering', firstSeenMs: nowMs };
+  if (!isNotified(record))
+    return next.isOpen || isOrphaned ? next : { ...next, status: 'recovering', firstSeenMs: nowMs };
   if (next.follows !== null) return revise({ ...next, follows: null }, 'began');
   const severity = severityOf(record);
   // The last message said that the instance was still running, if only between restarts.
@@ -225,8 +243,9 @@ export function track(
   const superseded = before.filter(
     (each) => isPending(each) && records.get(each.key)?.end?.outcome === 'superseded',
   );
+  const orphans = new Set([...records.values()].flatMap((each) => (isOrphan(each, before) ? each.key : [])));
   const added = [...records.values()]
-    .filter((record) => !revisions.has(record.key) && isNotified(record))
+    .filter((record) => !revisions.has(record.key) && (isNotified(record) || orphans.has(record.key)))
     .filter(({ state, causedBy }) => state === 'present' || causedBy !== undefined)
     .toSorted((a, b) => a.key.localeCompare(b.key, 'en', { numeric: true }))
     .map((record) => keepingDelay(fromRecord(record, nowMs), superseded));
@@ -238,7 +257,8 @@ export function track(
         ? { ...each, firstSeenMs: nowMs }
         : each,
     )
-    .map((problem) => settle(clampTimes(update(problem, records.get(problem.key), nowMs), nowMs), moment))
+    .map((problem) => update(problem, records.get(problem.key), nowMs, orphans.has(problem.key)))
+    .map((problem) => settle(clampTimes(problem, nowMs), moment))
     .filter(({ isOpen, clearSeenMs }) => isOpen || clearSeenMs === null || nowMs - clearSeenMs < afterMs);
   const all = withConsequences(openDue([...updated, ...added], moment), records, nowMs);
 

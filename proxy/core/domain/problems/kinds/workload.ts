@@ -148,7 +148,7 @@ export const workloadDown: ProblemKind = {
   },
   key: ({ subject }) => workloadKey(subject.member),
   causedBy: ({ subject, since }, others) => outageBehind(subject.member, since.atMs, others),
-  notifies: 'none',
+  notifies: 'with-cause',
   label: 'awaiting instances',
   noun: 'the instances on ',
   wording: {
