@@ -47,11 +47,20 @@ describe('availability of a member', () => {
     });
   });
 
+  it('does not count a response as uptime while the member list is unreadable', () => {
+    const spans = [span(0), span(400, null), span(600, null, 'silent'), span(700)];
+    expect(ofNode({ members: { a: spans } })?.probe).toMatchObject({
+      answering: 700,
+      unknown: 200,
+      silent: 100,
+    });
+  });
+
   it('classifies every LXD status', () => {
     const words = ['Evacuating', 'Evacuated', 'Restoring', 'Blocked', 'Sleeping', null];
     const spans = words.map((word, index) => span(index * 100, word, 'wrong'));
     expect(ofNode({ members: { a: spans } })).toMatchObject({
-      probe: { wrong: 1000 },
+      probe: { wrong: 500, unknown: 500 },
       lxd: { evacuated: 300, other: 200, unknown: 500, online: 0 },
       upShare: 0,
     });
@@ -209,8 +218,9 @@ it('matches a brute-force count of every millisecond', () => {
               atMs < statusHistory.toMs
                 ? statusHistory.members[member]?.findLast((one) => one.fromMs <= atMs)
                 : undefined;
+            const lacksList = held?.status === null && ['answering', 'wrong'].includes(held.ours);
             const word =
-              !isRecorded(statusHistory, atMs) || held === undefined || held.ours === 'pending'
+              !isRecorded(statusHistory, atMs) || held === undefined || held.ours === 'pending' || lacksList
                 ? 'unknown'
                 : held.ours;
             seen[word] = (seen[word] ?? 0) + 1;

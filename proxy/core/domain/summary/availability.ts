@@ -176,7 +176,6 @@ function reachability(
   const own = problems.filter(({ subject }) => subject.member === member);
   const outagesIn = indexProblems(own.filter(isMemberOutage));
   const rebootsIn = indexProblems(own.filter(isRetrospective));
-  const cutOffsIn = indexProblems(problems.filter((each) => namesHiddenBy(each).length > 0));
   const runs: TimeInterval<StatusSpan>[][] = [];
   // The time in which the cluster confirms an outage says nothing about the failed probes before and after it.
   const isUnconfirmed = (each: TimeInterval<StatusSpan> | undefined): boolean =>
@@ -200,8 +199,8 @@ function reachability(
       if (value === null) return as(null);
       const { ours: probe, status } = value;
       if (probe !== 'wrong' && status === 'Offline' && isInOutage) return as('silent');
-      const isDoubtful =
-        probe === 'answering' && status === null && (isInOutage || cutOffsIn(middleMs, middleMs).length > 0);
+      // A partitioned member responds too, so a response counts only with a current member list.
+      const isDoubtful = (probe === 'answering' || probe === 'wrong') && status === null;
       return as(
         probe === 'pending' || isDoubtful || (probe === 'silent' && isContradicted) ? 'unknown' : probe,
       );
