@@ -108,6 +108,11 @@ export const VARIANTS: Readonly<Record<string, Event>> = {
     ],
     { healing: true },
   ),
+  'partition-of-leader': event(
+    'The leader is partitioned, with Rollcall outside the cluster',
+    [{ kind: 'partition', atS: 10, member: 'node-1', forS: 150 }],
+    { runsOn: undefined },
+  ),
   'quorum-lost': event(
     'Two hosts lose power and one stays away, with Rollcall outside the cluster',
     [powerCut(['node-2'], 75), powerCut(['node-3'], 240)],

@@ -209,7 +209,7 @@ function defineTests(fixture: () => OutageFixture): void {
     expect(silent.seen.verdict.level).toBe('degraded');
     expect(reasonIn(silent.seen, 'silent')?.members).toEqual([leader]);
     const electing = frozenViews.find((sample) => reasonIn(sample, 'electing') !== undefined);
-    expect(electing?.verdict, views).toMatchObject({ level: 'degraded', quorum: { state: 'electing' } });
+    expect(electing?.verdict, views).toMatchObject({ level: 'degraded', quorum: { state: 'unknown' } });
     expect(electing?.atMs).toBeLessThan(elected.toMs);
     expect(elected.seen.view.snapshot.cluster.answeringMember).not.toBe(leader);
     expect(reasonIn(elected.seen, 'electing'), views).toBeUndefined();

@@ -99,8 +99,8 @@ export const Reason = z.object({
 export type Reason = z.infer<typeof Reason>;
 
 /**
- * The quorum status of the cluster database. `electing` becomes `unknown` after a minute, because no election
- * takes that long. `present` is the number of voters known to be up, and `headroom` is how many of them can
+ * The quorum status of the cluster database. `electing` is never sent, because an election cannot be told from a
+ * partition of the voters. Both are `unknown`. `present` is the number of voters known to be up, and `headroom` is how many of them can
  * fail without losing quorum (at least 0).
  */
 export const Quorum = z.object({

@@ -72,7 +72,7 @@ async function watchWhile(happens: (stage: Stage) => Promise<void>) {
 }
 
 const WELL = 'All 3 members are online and reachable.';
-const ELECTING = 'The cluster database is electing a leader; node-1 is unreachable.';
+const ELECTING = 'The cluster database does not respond, and node-1 is unreachable.';
 const LOST = 'Quorum is lost: 1 of 3 voters reachable, 2 needed.';
 
 const missed = (name: string): string => `${name} unreachable; LXD reports Online.`;
@@ -141,7 +141,7 @@ it.each([
     await during(Promise.all(names.map((name) => control.start(name))));
     await pass(15);
   });
-  const recovering = 'The cluster database is recovering: 3 of 3 voters reachable again, 2 needed.';
+  const recovering = 'The cluster database responds, but its member list is outdated.';
   const away = names.join(' and ');
   const firstWord = `${LOST} ${away} unreachable; LXD reports Online.`;
   expect(sentences).toEqual([WELL, firstWord, `${LOST} ${away} unreachable.`, recovering, WELL]);

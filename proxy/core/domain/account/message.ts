@@ -5,6 +5,7 @@ import { predicateOf } from '../problems/describe.ts';
 import { is } from '../problems/kind.ts';
 import { areAllDaemonsDown } from '../problems/kinds/access.ts';
 import { describeDoubt } from '../problems/kinds/database.ts';
+import { workloadDown } from '../problems/kinds/workload.ts';
 import { nameList } from '../problems/phrases.ts';
 import { reasonsOf } from '../problems/reasons.ts';
 import type { FormatTime, Situation } from '../problems/situation.ts';
@@ -144,7 +145,8 @@ function describeProblems(
   const keys = new Set(problems.map(({ key }) => key));
   const start = since(problems, time);
   if (first.state !== 'present') return sentence(clauseOfAlike(problems));
-  if (first.code === 'quorum-lost' && !first.flapping)
+  const isElecting = first.code === 'electing' && title?.keys.has(first.key) === true;
+  if ((first.code === 'quorum-lost' || isElecting) && !first.flapping)
     return `No changes to the cluster are possible since ${start}.`;
   if (areAllDaemonsDown(first) && !first.flapping)
     return `The members began to refuse connections at ${start}.`;
@@ -200,6 +202,22 @@ function describeProgress(account: Account, context: MessageContext): string[] {
   ];
 }
 
+/** An account has only instances if their member's outage ended before it could be notified. */
+function describeUnnotifiedOutage({ open, ended }: Account, down: readonly InstanceGroup[]): string {
+  const [member] = membersOf(down);
+  if (open.length + ended.length > 0 || member === undefined) return '';
+  const subject = { kind: 'member', name: member, member } as const;
+  return workloadDown.nextStep?.({ code: 'workload-down', subject, params: {} }) ?? '';
+}
+
+function describeVoters({ spareVoters, ended }: Account): string {
+  if (spareVoters !== 0) return '';
+  // The progress has said that the database responds again.
+  return ended.some(({ code }) => code === 'electing')
+    ? 'No other voter may fail.'
+    : 'The cluster database works, but no other voter may fail.';
+}
+
 function describeOpen(account: Account, context: MessageContext): string[] {
   const { cluster, hosts, down, affected, others } = topicsOf(account);
   const isNews = (problems: Alike): number => Number(problems.some(({ key }) => context.news?.has(key)));
@@ -224,14 +242,11 @@ function describeOpen(account: Account, context: MessageContext): string[] {
     ...cluster.map((each) => describeProblems(each, account, context)),
     ...byCause.slice(0, MAX_GROUPS).map((each) => describeHosts(each, affected, context)),
     ...describeAffected(affected, failures),
-    // No message has named an outage that ended before it could be notified.
-    account.open.length + account.ended.length === 0 && down.length > 0
-      ? `The cause is an outage of ${nameList(membersOf(down))}, which may still be starting instances.`
-      : '',
+    describeUnnotifiedOutage(account, down),
     ...describeProgress(account, context),
     ...shown.map((each) => describeProblems(each, account, context)),
     omitted === 0 ? '' : `There ${omitted === 1 ? 'is 1 more problem' : `are ${omitted} more problems`}.`,
-    account.spareVoters === 0 ? 'The cluster database works, but no other voter may fail.' : '',
+    describeVoters(account),
     account.open.some(({ flapping }) => flapping)
       ? 'Further changes are not reported until the state is stable.'
       : '',

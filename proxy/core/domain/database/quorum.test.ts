@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { allReportedOffline } from '../conditions.ts';
 import { isFresh } from '../freshness.ts';
-import { assessQuorum } from './quorum.ts';
+import { assessQuorum, mayBeElecting } from './quorum.ts';
 import type { ClusterSnapshot, FailureKind, Member } from '../../wire/snapshot.ts';
 import { VOTER_ROLES, snapshots } from '../testing/arbitraries.ts';
 import {
@@ -96,13 +96,13 @@ describe('quorum when the member list fails but servers respond', () => {
       parts: { members: failed(kind, ageMs) },
     });
 
-  it.each<FailureKind>(['blocked', 'timeout', 'lxd-error', 'stale-view'])(
-    'is electing after %s if enough voters respond',
+  it.each<FailureKind>(['blocked', 'timeout', 'lxd-error'])(
+    'is unknown after %s if enough voters respond',
     (kind) => {
       expect(failing(kind, [answering(), answering(), silent()])).toMatchObject({
-        state: 'electing',
+        state: 'unknown',
         present: 2,
-        sentence: 'The cluster database is electing a leader: 2 of 3 voters reachable, 2 needed.',
+        sentence: 'The cluster database does not respond: 2 of 3 voters reachable, 2 needed.',
       });
     },
   );
@@ -121,17 +121,20 @@ describe('quorum when the member list fails but servers respond', () => {
   );
 
   it('is not lost if the list is only stale', () => {
-    expect(failing('stale-view', [answering(), silent(), silent()]).state).toBe('electing');
+    expect(failing('stale-view', [answering(), silent(), silent()])).toMatchObject({
+      state: 'unknown',
+      sentence: expect.stringContaining('outdated'),
+    });
   });
 
   it('is not lost while voters have no fresh probe', () => {
-    expect(failing('blocked', [answering(), silent(), notProbed()]).state).toBe('electing');
-    expect(failing('blocked', [answering(), silent(), silent({ ageMs: TOO_OLD_MS })]).state).toBe('electing');
+    expect(failing('blocked', [answering(), silent(), notProbed()]).state).toBe('unknown');
+    expect(failing('blocked', [answering(), silent(), silent({ ageMs: TOO_OLD_MS })]).state).toBe('unknown');
   });
 
-  it('is no longer electing after a minute', () => {
+  it('stops waiting for an election after a minute', () => {
     const probes = [answering(), answering(), answering()];
-    expect(failing('blocked', probes, MINUTE).state).toBe('electing');
+    expect(failing('blocked', probes, MINUTE).sentence).toContain('does not respond');
     expect(failing('blocked', probes, MINUTE + 1)).toMatchObject({
       state: 'unknown',
       sentence: 'Quorum unknown; 2 of 3 voters needed.',
@@ -268,7 +271,8 @@ describe('for every mix of voters, statuses, probes and lists', () => {
         expect(sentence).toMatch(/^[A-Z].*[^.]\.$/);
         if (state === 'holds') expect(sentence).toContain(`${present} of ${voters} voter`);
         if (state === 'holds' && headroom > 1) expect(sentence).toContain(`can lose ${headroom}`);
-        if (state === 'lost' || state === 'electing') expect(sentence).toContain(`${needed} needed`);
+        if (state === 'lost' || sentence.includes('does not respond'))
+          expect(sentence).toContain(`${needed} needed`);
         if (state === 'unknown' && voters > 0) expect(sentence).toContain(`${needed} of ${voters} voter`);
       }),
     );
@@ -288,7 +292,7 @@ describe('for every mix of voters, statuses, probes and lists', () => {
           );
           return snapshotOf({ members: left, parts: { members: failed('blocked', SECOND) } });
         };
-        expect(at(without(headroom)).state).toBe('electing');
+        expect(mayBeElecting(without(headroom), NOW_MS)).toBe(true);
         expect(at(without(headroom + 1)).state).toBe('lost');
       }),
     );

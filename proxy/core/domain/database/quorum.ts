@@ -73,29 +73,49 @@ export const isCutOff = (snapshot: ClusterSnapshot, nowMs: number): boolean =>
   majoritySince(votingMembers(snapshot)) === undefined &&
   hiddenMembers(snapshot, nowMs).length > 0;
 
+/** A list that was discarded as stale still proves quorum. */
+export const isListOutdated = ({ parts }: ClusterSnapshot): boolean =>
+  parts.members.failure?.kind === 'stale-view';
+
+export const LIST_OUTDATED = 'The cluster database responds, but its member list is outdated.';
+
+const lacksVoters = (snapshot: ClusterSnapshot, nowMs: number): boolean =>
+  quorumWithout(votersOf(snapshot, nowMs), []).state === 'lost' && !isListOutdated(snapshot);
+
+/**
+ * Whether the database has failed for no longer than an election takes, while enough voters may be up. Voters that
+ * cannot reach each other look the same, so Rollcall waits for an election but never claims one.
+ */
+export function mayBeElecting(snapshot: ClusterSnapshot, nowMs: number): boolean {
+  if (!isDatabaseFailing(snapshot, nowMs) || votingMembers(snapshot).length === 0) return false;
+  if (isCutOff(snapshot, nowMs) || lacksVoters(snapshot, nowMs)) return false;
+  // A cluster from which Rollcall's host was cut off may never have lost its leader.
+  const record = databaseRecord(snapshot);
+  if (record && !record.end && namesHiddenBy(record).length > 0) return false;
+  return electingMs(snapshot, nowMs) <= ELECTION_LIMIT_MS;
+}
+
 export function assessQuorum(snapshot: ClusterSnapshot, nowMs: number): Quorum {
-  const { state: outlook, doubtful: _doubtful, ...counts } = quorumWithout(votersOf(snapshot, nowMs), []);
-  const state = stateOf(snapshot, nowMs, counts.voters, outlook === 'lost');
-  const sentence = isStandalone(snapshot)
-    ? 'Standalone server: quorum does not apply.'
-    : quorumSentence(state, counts);
+  const { state: _outlook, doubtful: _doubtful, ...counts } = quorumWithout(votersOf(snapshot, nowMs), []);
+  const state = stateOf(snapshot, nowMs, counts.voters);
+  if (isStandalone(snapshot))
+    return { state, ...counts, sentence: 'Standalone server: quorum does not apply.' };
+  if (!mayBeElecting(snapshot, nowMs)) return { state, ...counts, sentence: quorumSentence(state, counts) };
+  const sentence = isListOutdated(snapshot)
+    ? LIST_OUTDATED
+    : `The cluster database does not respond: ${votersReachable(counts)}, ${counts.needed} needed.`;
   return { state, ...counts, sentence };
 }
 
+type QuorumState = Exclude<Quorum['state'], 'electing'>;
+
 /**
- * Determines the quorum state. A successful member list request proves quorum regardless of probe results, as
- * does a `stale-view` response. If that request fails while `/1.0` responds, an election is assumed if enough
- * voters may be up, and lost quorum otherwise. LXD itself takes 10 s or more to report lost quorum.
+ * A successful member list request proves quorum regardless of probe results. If that request fails while `/1.0`
+ * responds, quorum is lost if too few voters can be up. LXD itself takes 10 s or more to report lost quorum.
  */
-function stateOf(snapshot: ClusterSnapshot, nowMs: number, voters: number, tooFew: boolean): Quorum['state'] {
+function stateOf(snapshot: ClusterSnapshot, nowMs: number, voters: number): QuorumState {
   if (voters === 0 || isCutOff(snapshot, nowMs)) return 'unknown';
-  if (isDatabaseFailing(snapshot, nowMs)) {
-    if (tooFew && snapshot.parts.members.failure?.kind !== 'stale-view') return 'lost';
-    // A cluster from which Rollcall's host was cut off may never have lost its leader.
-    const record = databaseRecord(snapshot);
-    if (record && !record.end && namesHiddenBy(record).length > 0) return 'unknown';
-    return electingMs(snapshot, nowMs) > ELECTION_LIMIT_MS ? 'unknown' : 'electing';
-  }
+  if (isDatabaseFailing(snapshot, nowMs)) return lacksVoters(snapshot, nowMs) ? 'lost' : 'unknown';
   return isMemberListCurrent(snapshot, nowMs) ? 'holds' : 'unknown';
 }
 
@@ -103,13 +123,11 @@ type Counts = Pick<Quorum, 'voters' | 'present' | 'needed' | 'headroom'>;
 
 export const DATABASE_STOPPED = 'The cluster database has stopped.';
 
-function quorumSentence(state: Quorum['state'], counts: Counts): string {
+function quorumSentence(state: QuorumState, counts: Counts): string {
   const { voters, needed } = counts;
   switch (state) {
     case 'lost':
       return `Quorum is lost: ${votersReachable(counts)}, ${needed} needed. ${DATABASE_STOPPED}`;
-    case 'electing':
-      return `The cluster database is electing a leader: ${votersReachable(counts)}, ${needed} needed.`;
     case 'unknown':
       return voters === 0
         ? 'Quorum unknown: no voter is known.'

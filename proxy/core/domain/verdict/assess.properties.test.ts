@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { assess } from './assess.ts';
+import { mayBeElecting } from '../database/quorum.ts';
 import { isFresh } from '../freshness.ts';
 import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
 import { memberLists, snapshots } from '../testing/arbitraries.ts';
@@ -169,7 +170,8 @@ describe('for any cluster in any state', () => {
       fc.property(scenes, (snapshot) => {
         const { level, quorum, reasons } = verdictOf(snapshot);
         expect(reasons.some(({ code }) => code === 'quorum-lost')).toBe(quorum.state === 'lost');
-        expect(reasons.some(({ code }) => code === 'electing')).toBe(quorum.state === 'electing');
+        expect(reasons.some(({ code }) => code === 'electing')).toBe(mayBeElecting(snapshot, NOW_MS));
+        expect(quorum.state).not.toBe('electing');
         if (quorum.state === 'lost') expect(level).toBe('critical');
       }),
     );

@@ -60,7 +60,7 @@ describe('alerts during a run', () => {
         return alertsIn(cluster, 1);
       });
     expect(run(45)).toEqual([]);
-    expect(verdictOf(cluster).quorum.state).toBe('electing');
+    expect(verdictOf(cluster).reasons.map(({ code }) => code)).toContain('electing');
     expect(run(45)).toEqual([expect.stringContaining('database is not responding')]);
   });
 

@@ -5,7 +5,7 @@
 import { allReportedOffline, quorumWithout, votersOf } from '../../../core/domain/conditions.ts';
 import { isOutOfService } from '../../../core/domain/maintenance/maintenance.ts';
 import { hasNoRoute, shapeOf } from '../../../core/domain/members/member-status.ts';
-import { ELECTION_LIMIT_MS, assessQuorum } from '../../../core/domain/database/quorum.ts';
+import { ELECTION_LIMIT_MS, assessQuorum, mayBeElecting } from '../../../core/domain/database/quorum.ts';
 import { isLeader, isVoter } from '../../../core/domain/database/roles.ts';
 import type { Gate } from '../../../core/wire/maintenance-run.ts';
 import type { ClusterSnapshot, Member } from '../../../core/wire/snapshot.ts';
@@ -75,7 +75,7 @@ function checkQuorum(
   const { state } = assessQuorum(snapshot, nowMs);
   const isConfirmed =
     (state === 'holds' && outlook.state === 'holds' && !lacksHeartbeats) ||
-    isOwnElection(situation, state === 'electing');
+    isOwnElection(situation, mayBeElecting(snapshot, nowMs));
   return isConfirmed && left.every(({ probe }) => probe.state !== 'pending' || hasNoRoute(probe))
     ? { state: 'passed', message }
     : {

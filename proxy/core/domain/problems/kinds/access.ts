@@ -18,6 +18,7 @@ import { namesOf, singularOrPlural } from '../phrases.ts';
 import { UNREACHABLE_KEY, memberDownKey } from '../record.ts';
 import { RECOVERED, byMemberList, isListReadable } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
+import { mayBeElecting } from '../../database/quorum.ts';
 import { memberRecovery } from './member-phase.ts';
 import { standaloneOutage, standaloneSentence } from './standalone.ts';
 
@@ -203,7 +204,7 @@ export const unreachable: ProblemKind = {
   recovery(problem, situation) {
     if (problem.subject.member !== null) return memberRecovery(problem, situation);
     if (!anyServerResponds(situation.snapshot, situation.nowMs)) return 'unobserved';
-    return situation.quorum.state === 'electing' ? 'recovering' : RECOVERED;
+    return mayBeElecting(situation.snapshot, situation.nowMs) ? 'recovering' : RECOVERED;
   },
   key: ({ subject: { member } }) => (member === null ? UNREACHABLE_KEY : memberDownKey(member)),
   cause: ({ subject: { member } }) => (member === null ? 'cluster-unreachable' : 'member-down'),

@@ -46,13 +46,13 @@ testReasons(
         'while the member list request is blocked',
         listFailing('blocked', 2, 4 * SECOND),
         'degraded',
-        "The cluster database is electing a leader; until then only Rollcall's probes are live.",
+        'The cluster database does not respond: 2 of 3 voters reachable.',
       ],
       [
         'while the list is outdated',
         listFailing('stale-view', 3, 30 * SECOND),
         'degraded',
-        "The cluster database is electing a leader; until then only Rollcall's probes are live.",
+        'The cluster database responds, but its member list is outdated.',
       ],
     ],
     'database-silent': [

@@ -5,10 +5,13 @@ import type { ReasonCode } from '../../../wire/verdict.ts';
 import { formatDuration } from '../../text/duration.ts';
 import {
   ELECTION_LIMIT_MS,
+  LIST_OUTDATED,
   electingMs,
   isCutOff,
+  isListOutdated,
   isRegainingQuorum,
   listFailingMs,
+  mayBeElecting,
   quorumLostSince,
   votersReachable,
 } from '../../database/quorum.ts';
@@ -36,7 +39,7 @@ function databaseFailure({ snapshot, quorum, nowMs }: Situation): ReasonCode | n
   if (isCutOff(snapshot, nowMs)) return 'cut-off';
   if (quorum.state === 'lost') return 'quorum-lost';
   if (electingMs(snapshot, nowMs) > ELECTION_LIMIT_MS)
-    return snapshot.parts.members.failure?.kind === 'stale-view' ? 'all-offline' : 'database-silent';
+    return isListOutdated(snapshot) ? 'all-offline' : 'database-silent';
   // With no known voters, an election is indistinguishable from lost quorum, and `list-failing` applies.
   if (quorum.voters === 0) return null;
   return isRegainingQuorum(snapshot, nowMs) ? 'quorum-recovering' : 'electing';
@@ -59,7 +62,7 @@ const outage: Pick<ProblemKind, 'key' | 'name' | 'recovery' | 'notifies'> = {
   key: () => DATABASE_KEY,
   name: () => 'the cluster database',
   recovery: (problem, situation) =>
-    situation.quorum.state === 'electing' ? 'recovering' : byMemberList(problem, situation),
+    mayBeElecting(situation.snapshot, situation.nowMs) ? 'recovering' : byMemberList(problem, situation),
   notifies: 'faults',
 };
 
@@ -153,19 +156,27 @@ export const cutOff: ProblemKind = {
     `Check from another machine whether ${anyHidden(problem)} responds. If so, repair the network connection of ${textParam(problem, 'host')}.`,
 };
 
+const NO_RESPONSE = {
+  present: is('not responding'),
+  past: did('did not respond'),
+  resolved: is('responding again'),
+};
+
+const CHECK_VOTERS = 'the network between the voters, their disks and the logs of their daemons';
+
 export const databaseSilent: ProblemKind = {
   ...outage,
   detect: (situation) =>
     databaseFailure(situation) === 'database-silent' ? [failing(situation, 'critical')] : [],
   cause: () => 'database-down',
   label: 'database down',
-  wording: { present: is('not responding'), past: did('did not respond'), resolved: is('responding again') },
+  wording: NO_RESPONSE,
   sentence(_group, { snapshot, quorum, nowMs }) {
     const reachable =
       quorum.voters > 0 && quorum.present >= quorum.needed ? `, with ${votersReachable(quorum)}` : '';
     return `The cluster database has not responded for ${formatDuration(listFailingMs(snapshot, nowMs))}${reachable}.`;
   },
-  nextStep: () => 'Check the network between the voters, their disks and the logs of their daemons.',
+  nextStep: () => `Check ${CHECK_VOTERS}.`,
 };
 
 export const quorumRecovering: ProblemKind = {
@@ -176,17 +187,14 @@ export const quorumRecovering: ProblemKind = {
       : [],
   cause: () => 'electing',
   notifies: 'none',
-  label: 'recovering',
-  wording: { present: is('recovering'), past: was('recovering'), resolved: is('responding again') },
-  detail: (_group, { quorum }) =>
-    quorum.present < quorum.needed ? undefined : `${votersReachable(quorum)} again, ${quorum.needed} needed.`,
-  sentence(_group, { quorum }) {
-    const progress =
-      quorum.present < quorum.needed
-        ? 'it responds again, but its member list is outdated'
-        : `${votersReachable(quorum)} again, ${quorum.needed} needed`;
-    return `The cluster database is recovering: ${progress}.`;
-  },
+  label: 'no response yet',
+  wording: { ...NO_RESPONSE, recovering: is('not ready yet') },
+  detail: (_group, { snapshot, quorum }) =>
+    isListOutdated(snapshot) ? undefined : `${votersReachable(quorum)} again, ${quorum.needed} needed.`,
+  sentence: (_group, { snapshot, quorum }) =>
+    isListOutdated(snapshot)
+      ? LIST_OUTDATED
+      : `The cluster database does not respond yet: ${votersReachable(quorum)} again, ${quorum.needed} needed.`,
   nextStep: null,
 };
 
@@ -199,8 +207,8 @@ const RELATED_WITHIN_MS = 10_000;
  * by that failure or by its role names.
  */
 export function coveredByElection(situation: Situation): Member[] {
-  const { snapshot, quorum, nowMs } = situation;
-  if (quorum.state !== 'electing' || isRegainingQuorum(snapshot, nowMs)) return [];
+  const { snapshot, nowMs } = situation;
+  if (!mayBeElecting(snapshot, nowMs) || isRegainingQuorum(snapshot, nowMs)) return [];
   if (snapshot.parts.server.status !== 'failed' && !usesVoterRole(snapshot.members)) return [];
   const earliestMs = (snapshot.parts.members.failingSinceMs ?? nowMs) - RELATED_WITHIN_MS;
   return membersWhere(situation, (_lxd, probeStatus) => probeStatus.state === 'silent').filter(
@@ -208,32 +216,32 @@ export function coveredByElection(situation: Situation): Member[] {
   );
 }
 
-/** An election that does not end becomes `database-silent`, which is notified. */
+/** The usual cause is an election. If it lasts longer than one, it becomes `database-silent`. */
 export const electing: ProblemKind = {
   detect(situation) {
     if (databaseFailure(situation) !== 'electing') return [];
     const members = coveredByElection(situation).map(({ server_name }) => server_name);
-    return [{ ...failing(situation, 'degraded'), members, isPlanned: isHandoverOfRun(situation) }];
+    const state = isListOutdated(situation.snapshot) ? 'recovering' : 'present';
+    return [{ ...failing(situation, 'degraded'), members, state, isPlanned: isHandoverOfRun(situation) }];
   },
   recovery: (problem, situation) =>
     databaseFailure(situation) === null ? byMemberList(problem, situation) : { outcome: 'superseded' },
   causedBy: precedingOutage,
-  notifies: 'none',
-  label: 'election',
+  notifies: 'with-cause',
+  label: 'no response',
   name: () => 'the cluster database',
-  wording: {
-    present: is('electing a leader'),
-    past: was('electing a leader'),
-    resolved: has('a leader again'),
+  wording: { ...NO_RESPONSE, recovering: is('not ready yet') },
+  detail: ({ first, members }, { quorum }) =>
+    members.length === 0 && first.state === 'present'
+      ? `${votersReachable(quorum)}, ${quorum.needed} needed.`
+      : undefined,
+  sentence({ members }, { snapshot, quorum }) {
+    if (isListOutdated(snapshot)) return LIST_OUTDATED;
+    return members.length === 0
+      ? `The cluster database does not respond: ${votersReachable(quorum)}.`
+      : `The cluster database does not respond, and ${namesWithBe(members)} unreachable.`;
   },
-  sentence({ members }) {
-    const more =
-      members.length === 0
-        ? "until then only Rollcall's probes are live"
-        : `${namesWithBe(members)} unreachable`;
-    return `The cluster database is electing a leader; ${more}.`;
-  },
-  nextStep: null,
+  nextStep: () => `An election takes up to a minute. If this lasts longer, check ${CHECK_VOTERS}.`,
 };
 
 export const allOffline: ProblemKind = {

@@ -154,6 +154,6 @@ describe('an Incus upgrade, which blocks only outdated members', () => {
     const waits = (name: string) => online(name, ['database'], { probe: silent({ forMs: MINUTE }) });
     const members = [behind('node-1', { probe: answering({ forMs: 0 }) }), waits('node-2'), waits('node-3')];
     const { level, quorum } = verdictOf({ ...incus, members, parts: { members: failed('blocked', 3000) } });
-    expect([level, quorum.state]).toEqual(['degraded', 'electing']);
+    expect([level, quorum.state]).toEqual(['degraded', 'unknown']);
   });
 });

@@ -171,5 +171,6 @@ export const workloadDown: ProblemKind = {
       ? `${member} is back. Still down: ${names}.`
       : `Not yet seen running after the outage of ${member}: ${names}.`;
   },
-  nextStep: null,
+  nextStep: ({ subject }) =>
+    `${subject.member} had an outage. If it does not start its instances by itself, start them.`,
 };
