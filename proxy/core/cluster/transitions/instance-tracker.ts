@@ -273,7 +273,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
         if (!isRestartRequested) loops.count({ ...ref, member: location ?? '' }, action, nowMs);
       }
       freezes.onEvent(id, event, nowMs);
-      if (isStart || STOP_EVENTS.has(action)) applyEvent(records, ref, event, readings.byId.get(id), nowMs);
+      if (isStart || STOP_EVENTS.has(action)) applyEvent(records, ref, event, readings, nowMs);
     },
     advance(snapshot) {
       hasAccess = snapshot.rings.instances.status !== 'refused';

@@ -97,15 +97,16 @@ export function applyList(
   }
 }
 
-/** Takes a stop, start or restart. `last` is the instance as of the previous snapshot. */
+/** Takes a stop, start or restart. `readings` are those of the previous snapshot. */
 export function applyEvent(
   records: Records,
   ref: InstanceRef,
   event: LifecycleEvent,
-  last: Instance | undefined,
+  readings: Readings,
   nowMs: number,
 ): void {
   const id = instanceId(ref);
+  const last = readings.byId.get(id);
   let record = records.get(id);
   const isOver =
     record?.state.is === 'running' ||
@@ -116,7 +117,10 @@ export function applyEvent(
     STOP_EVENTS.has(event.action) || (record === undefined && isRunningStatus(last?.status ?? ''));
   if (interrupts && (record === undefined || (isOver && !isLate))) {
     const location = event.location ?? last?.location ?? '';
-    record = openRecord({ lastUsedAtMs: null, ...last, ...ref, location }, nowMs - GRACE_MS.lateEvent, nowMs);
+    // Unlike a stop or a restart, a start does not show that the instance ran until then.
+    const ranAtMs = event.action === 'instance-started' ? readings.readAtMs(id) : Infinity;
+    const lastRunningAtMs = Math.min(ranAtMs, nowMs - GRACE_MS.lateEvent);
+    record = openRecord({ lastUsedAtMs: null, ...last, ...ref, location }, lastRunningAtMs, nowMs);
   }
   if (record) records.set(id, { ...record, evidence: withEvent(record.evidence, event, nowMs) });
 }

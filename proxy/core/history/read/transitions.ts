@@ -91,14 +91,13 @@ export function hostDowntimeOf({ record, untilMs }: Interruption): Period[] {
 
 /** Returns the times in which the last reading had become wrong, at a moment that no event gave. */
 export function doubtsOf({ record, untilMs }: Interruption): Period[] {
-  const { by, state, evidence, lastRunningAtMs, noticedAtMs } = record;
+  const { state, evidence, lastRunningAtMs } = record;
   const wasDown =
     (state.is === 'running' && state.result !== 'keptRunning') ||
     (evidence.stop ?? evidence.seenDownAtMs) !== undefined;
   if (!wasDown || lastRunningAtMs === null) return [];
-  const stoppedAtMs =
-    firstStopOf(evidence)?.seenAtMs ??
-    (by?.kind === 'outage' && by.downSince ? noticedAtMs : lastRunningAtMs);
+  // An instance can have failed without an event before its host did.
+  const stoppedAtMs = firstStopOf(evidence)?.seenAtMs ?? lastRunningAtMs;
   const periods = [
     { fromMs: stoppedAtMs, toMs: evidence.seenDownAtMs ?? untilMs },
     ...(state.is === 'running' ? [{ fromMs: state.afterMs, toMs: state.atMs }] : []),
