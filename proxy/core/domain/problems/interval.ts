@@ -41,11 +41,18 @@ export const isRetrospective = ({ code }: ProblemRecord): boolean => 'detectPast
 const isAdverse = ({ code, level, planned }: ProblemRecord): boolean =>
   !planned && (level !== 'notice' || KINDS[code].notifies === 'all');
 
+/** Most elections end within this time, and are then no more than a side effect in a report. */
+const ROUTINE_ELECTION_MS = 15_000;
+
+const wasRoutine = (problem: ProblemRecord): boolean =>
+  problem.code === 'electing' && endOf(problem) - problem.since.atMs < ROUTINE_ELECTION_MS;
+
 /** Whether the problem can open an incident. Any other adverse problem only prolongs that of its cause. */
 export function isFault(problem: ProblemRecord): boolean {
   const { notifies } = KINDS[problem.code];
   const needsNoCause = notifies === 'uncaused' || notifies === 'with-cause';
-  return isAdverse(problem) && (needsNoCause ? problem.causedBy === undefined : notifies !== 'none');
+  if (!isAdverse(problem) || wasRoutine(problem)) return false;
+  return needsNoCause ? problem.causedBy === undefined : notifies !== 'none';
 }
 
 export const isConsequence = (problem: ProblemRecord): boolean =>

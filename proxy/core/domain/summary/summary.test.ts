@@ -68,7 +68,7 @@ describe('problems', () => {
 
   it('ranks critical problems, outages by duration, planned work and side effects', () => {
     const problems = [
-      problemInterval('electing', CLUSTER, 0, HOUR, { causedBy: 'member-down/a' }),
+      problemInterval('electing', CLUSTER, 0, 5 * SECOND),
       problemInterval('evacuated', 'c', 0, HOUR, { level: 'notice', planned: true }),
       ...twice,
       problemInterval('memory-full', 'b', 0, HOUR),

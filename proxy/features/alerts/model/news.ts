@@ -70,7 +70,9 @@ export function decideNews(before: LastSent | undefined, view: ChannelView, mome
   );
   const isConfirmed = (key: string): boolean => confirmed.some((each) => each.key === key);
   const urgent = [
-    ...added.filter(({ causedBy, code }) => causedBy === undefined || code === 'workload-down'),
+    ...added.filter(
+      ({ causedBy, code }) => causedBy === undefined || code === 'workload-down' || code === 'electing',
+    ),
     ...view.revised,
     ...steps.filter(
       ({ id, key, isDue }) => isDue && !sentSteps.has(id) && audible.has(key) && !isConfirmed(key),

@@ -135,6 +135,7 @@ function openDue(problems: readonly TrackedProblem[], { afterMs, nowMs }: Moment
   const groupOf = (problem: TrackedProblem): string =>
     isMemberOutage(problem) ||
     isClusterOutage(problem) ||
+    problem.code === 'electing' ||
     (problem.subject.kind === 'member' && failing.has(problem.subject.name))
       ? 'outage'
       : problem.cause;

@@ -227,7 +227,8 @@ export const electing: ProblemKind = {
   recovery: (problem, situation) =>
     databaseFailure(situation) === null ? byMemberList(problem, situation) : { outcome: 'superseded' },
   causedBy: precedingOutage,
-  notifies: 'with-cause',
+  cause: () => 'database-down',
+  notifies: 'faults',
   label: 'no response',
   name: () => 'the cluster database',
   wording: { ...NO_RESPONSE, recovering: is('not ready yet') },
