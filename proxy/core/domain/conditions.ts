@@ -1,7 +1,7 @@
 /** The only definitions of a member's condition and of the quorum that remains without some members. */
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import { isDownForMaintenance } from './maintenance/maintenance.ts';
-import { probeStatusOf, reportedStatusOf } from './members/member-status.ts';
+import { isPartitioned, probeStatusOf, reportedStatusOf } from './members/member-status.ts';
 import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from './database/reachability.ts';
 import { isHidden } from './database/cut-off.ts';
 import { isVoter, quorumOf } from './database/roles.ts';
@@ -33,7 +33,10 @@ export function memberCondition(member: Member, snapshot: ClusterSnapshot, nowMs
   const { state } = probeStatusOf(member.probe, snapshot, nowMs);
   if (shape === 'offline' && !allReportedOffline(snapshot.members))
     return state === 'answering' ? 'suspect' : 'down';
-  if (state === 'answering') return 'up';
+  if (state === 'answering') {
+    if (shape !== 'evacuated' || !isPartitioned(member)) return 'up';
+    return isDownForMaintenance(member, snapshot, nowMs) ? 'planned' : 'suspect';
+  }
   const isListedUp = shape === 'online' || shape === 'attention';
   if (state === 'pending') return isListedUp ? 'up' : 'unknown';
   if (state === 'unknown' || isHidden(member, snapshot, nowMs)) return 'unknown';

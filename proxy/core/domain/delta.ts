@@ -53,6 +53,7 @@ const STABLE_PROBE_FIELDS: readonly ((probe: Probe) => unknown)[] = /* @__PURE__
   since: (probe) => probe.since,
   url: (probe) => probe.url,
   slow: (probe) => probe.slow,
+  database: (probe) => probe.database,
 } satisfies Record<Exclude<keyof Probe, 'latencyMs' | 'observedAtMs'>, (probe: Probe) => unknown>);
 
 function addProbe(delta: Delta, { server_name, probe }: Member, previous: Probe): void {

@@ -34,6 +34,8 @@ const MEMBER = {
   failure: text,
   run: text,
   isHealed: flag,
+  /** Set if the member is evacuated, responds and cannot reach the cluster database. */
+  isPartitioned: flag,
   isUnexplained: flag,
   isWithdrawn: flag,
   nextState: text,

@@ -44,6 +44,8 @@ export const StatusSpan = z.object({
   ours: z.enum(['pending', 'answering', 'silent', 'wrong', 'unknown', 'absent']),
   /** The member responded much more slowly than usual. */
   slow: z.exactOptional(z.literal(true)),
+  /** The member responded, but could not reach the cluster database. */
+  isPartitioned: z.exactOptional(z.literal(true)),
 });
 export type StatusSpan = z.infer<typeof StatusSpan>;
 

@@ -73,6 +73,17 @@ export const PartState = z.object({
 export type PartState = z.infer<typeof PartState>;
 
 /**
+ * Whether a member can read the cluster database. It is `failed` only if another member could read it meanwhile, and
+ * `unknown` until the first request has had a result.
+ */
+export const DatabaseReading = z.object({
+  state: z.enum(['served', 'failed', 'unknown']),
+  since: Since,
+  observedAtMs: z.number(),
+});
+export type DatabaseReading = z.infer<typeof DatabaseReading>;
+
+/**
  * The result of Rollcall's direct health check of a member, which sends `GET /1.0` over TLS.
  * - `silent`: the member did not respond.
  * - `wrong`: the certificate, name or body was unexpected, or the member was removed.
@@ -95,6 +106,8 @@ export const Probe = z.object({
   url: z.exactOptional(z.string()),
   /** Set while the member consistently responds much more slowly than usual. */
   slow: z.exactOptional(z.object({ usualMs: z.number(), sinceMs: z.number() })),
+  /** Set while the member is evacuated and responds, because its status then hides its heartbeat. */
+  database: z.exactOptional(DatabaseReading),
 });
 export type Probe = z.infer<typeof Probe>;
 

@@ -64,3 +64,40 @@ it('keeps reporting lost quorum when a poll ends with a stale list from before t
   for (const name of failing) await during(sim.control.thaw(name));
   await until(() => expect(verdict().level).toBe('ok'));
 });
+
+it('finds the partition of an evacuated member, with one request open at a time', async () => {
+  const { sim, until, pass, during, urlOf, watch } = await startCluster({ members: 3 });
+  const watching = watch();
+  const reading = () => watching.latest().members[2]?.probe.database?.state;
+  const requests = () =>
+    watching.asked.filter(
+      ({ origin, path }) => origin === urlOf(3) && path.startsWith('/1.0/cluster/members?'),
+    ).length;
+  await watching.settled();
+  expect(reading()).toBeUndefined();
+  await during(sim.control.evacuate('node-3'));
+  await until(() => expect(reading()).toBe('served'));
+
+  await during(sim.control.partition('node-3', true));
+  const before = requests();
+  await until(() => expect(reading()).toBe('failed'), 20_000);
+  await pass(40_000);
+  expect(requests() - before).toBeLessThanOrEqual(3);
+
+  await during(sim.control.partition('node-3', false));
+  await until(() => expect(reading()).toBe('served'), 15_000);
+});
+
+it('does not blame an evacuated member while no member can read the database', async () => {
+  const { sim, until, pass, during, watch } = await startCluster({ members: 3 });
+  const watching = watch();
+  const reading = () => watching.latest().members[2]?.probe.database?.state;
+  await watching.settled();
+  await during(sim.control.evacuate('node-3'));
+  await until(() => expect(reading()).toBe('served'));
+  for (const name of ['node-1', 'node-2']) await during(sim.control.freeze(name));
+  for (let second = 0; second < 60; second += 2) {
+    await pass(2000);
+    expect(reading()).toBe('served');
+  }
+});

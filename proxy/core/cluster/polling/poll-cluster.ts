@@ -16,6 +16,7 @@ import { createOperations } from '../state/operations.ts';
 import type { PolledClusterInfo } from '../state/snapshot.ts';
 import { createAvailabilityPoll } from './availability-poll.ts';
 import { startClusterPolls, withDeniedLists } from './cluster-polls.ts';
+import { checkDatabaseAccess } from './database-checks.ts';
 import { startEventDispatcher } from './event-dispatcher.ts';
 import { createInstanceMonitor } from './instance-monitor.ts';
 import { createMemberMonitor } from './member-monitor.ts';
@@ -164,6 +165,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     ...shared,
     observe: [
       withOwnState,
+      checkDatabaseAccess({ ...shared, onChange: () => publisher.publishWithin(PUBLISH_DELAY_MS.urgent) }),
       instanceMonitor.markUnknown,
       (polled) => deps.withOwnHost?.(polled) ?? polled,
       (polled) => clusterPolls.markOutdated(polled),

@@ -2,7 +2,7 @@
 import { MINUTE_MS } from '../time.ts';
 import type { Disruption, Outage } from '../../wire/disruption.ts';
 import type { Member, Probe, Since } from '../../wire/snapshot.ts';
-import { isSilence } from '../members/member-status.ts';
+import { isPartitioned, isSilence } from '../members/member-status.ts';
 import { DETECTION_MS } from '../members/reboot.ts';
 import type { MemberObservation } from './observation.ts';
 
@@ -15,7 +15,7 @@ export const failsProbe = ({ state, failure }: Probe): boolean =>
   (state === 'wrong' && failure?.kind !== 'untrusted' && failure?.kind !== 'pin-mismatch');
 
 export const isAway = ({ probe, status }: Member): boolean =>
-  failsProbe(probe) || status === 'Offline' || status === 'Blocked';
+  failsProbe(probe) || isPartitioned({ probe }) || status === 'Offline' || status === 'Blocked';
 
 /** Returns when the member shut down in order, unless it has responded since. */
 export const shutDownAtOf = (disruption: Disruption | undefined): number | undefined =>
@@ -87,7 +87,8 @@ function follow(
     return withFailedProbe(isSame ? outage : begin(probe.since, seenAtMs, planned), observed);
   }
   // The cluster can report a short outage after it has ended.
-  if (isAway(member) && !(outage && isRecent)) return begin(statusSince, seenAtMs, planned);
+  if (isAway(member) && !(outage && isRecent))
+    return begin(probe.database?.since ?? statusSince, seenAtMs, planned);
   if (outage?.backAtMs !== null) return outage;
   if (outage.contact !== 'responding') return { ...outage, backAtMs: probe.since.atMs };
   return isAway(member) ? outage : { ...outage, backAtMs: nowMs };

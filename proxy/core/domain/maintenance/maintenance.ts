@@ -3,7 +3,7 @@ import type { Change } from '../../wire/change.ts';
 import type { Maintenance } from '../../wire/maintenance.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { MaintenanceKind } from '../activity/operation.ts';
-import { shapeOf } from '../members/member-status.ts';
+import { isPartitioned, shapeOf } from '../members/member-status.ts';
 import { type RunState, unplannedDowntime } from './maintenance-run.ts';
 
 /**
@@ -46,7 +46,8 @@ export function isEvacuationIncomplete(member: Member): boolean {
 /** Whether the member became unreachable after an operator evacuated it, which indicates planned downtime. */
 export function isDownForMaintenance(member: Member, runs: RunState, nowMs: number): boolean {
   const { status, probe, evacuatedBy, maintenance } = member;
-  if (status !== 'Evacuated' || probe.state !== 'silent' || evacuatedBy !== undefined) return false;
+  const isAbsent = probe.state === 'silent' || isPartitioned(member);
+  if (status !== 'Evacuated' || !isAbsent || evacuatedBy !== undefined) return false;
   if (maintenance?.state === 'running' || isEvacuationIncomplete(member)) return false;
   if (unplannedDowntime(member, runs, nowMs) !== null) return false;
   // History from before store format 6 has no disruptions.

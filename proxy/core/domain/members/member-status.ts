@@ -88,6 +88,10 @@ export const failureLabel = (kind: FailureKind): string => FAILURE_LABELS[kind];
  */
 export const hasNoRoute = ({ state, failure }: Probe): boolean => state === 'pending' && failure !== null;
 
+/** Whether an evacuated member responds, but cannot reach the cluster database. Any other would be listed as Offline. */
+export const isPartitioned = ({ probe }: Pick<Member, 'probe'>): boolean =>
+  probe.database?.state === 'failed';
+
 /** After a restart, the member list can arrive while the probe result is still the one from history. */
 const awaitsFirstProbe = ({ state, observedAtMs }: Probe, frame: SnapshotFrame, nowMs: number): boolean =>
   state === 'answering' &&

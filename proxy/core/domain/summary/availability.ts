@@ -198,6 +198,7 @@ function reachability(
       const isInOutage = outagesIn(middleMs, middleMs).length > 0;
       if (value === null) return as(null);
       const { ours: probe, status } = value;
+      if (value.isPartitioned && status !== null) return as('silent');
       if (probe !== 'wrong' && status === 'Offline' && isInOutage) return as('silent');
       // A partitioned member responds too, so a response counts only with a current member list.
       const isDoubtful = (probe === 'answering' || probe === 'wrong') && status === null;

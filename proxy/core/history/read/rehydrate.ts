@@ -70,15 +70,17 @@ const slowPollsAt = (facts: Pick<DecodedFacts, 'slowPolls' | 'unreadable'>, time
 };
 
 function probeAt(
-  { observed, ...probe }: MemberFact['probe'],
+  { observed, database, ...probe }: MemberFact['probe'],
   latencyMs: number | null,
   time: PastTime,
 ): Probe {
+  const observedAtMs = observedAt(observed, time);
   return {
     ...probe,
+    ...(database && { database: { ...database, observedAtMs: observedAtMs ?? database.since.atMs } }),
     latencyMs:
       probe.state === 'answering' && observed === 'fresh' ? roundToStored('latency', latencyMs) : null,
-    observedAtMs: observedAt(observed, time),
+    observedAtMs,
   };
 }
 

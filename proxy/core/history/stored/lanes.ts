@@ -10,6 +10,8 @@ export const MemberLane = z.object({
   ours: z.enum(['pending', 'answering', 'silent', 'wrong', 'unknown', 'absent']),
   /** The member responded much more slowly than usual. */
   slow: z.exactOptional(z.literal(true)),
+  /** The member responded, but could not reach the cluster database. */
+  isPartitioned: z.exactOptional(z.literal(true)),
 });
 export type MemberLane = z.infer<typeof MemberLane>;
 

@@ -86,6 +86,10 @@ export const MemberFact = z.object({
     url: z.exactOptional(text),
     /** Set if the member was slow compared with its usual latency. */
     slow: z.exactOptional(z.object({ usualMs: number, sinceMs: number })),
+    /** It is as old as the probe result. */
+    database: z.exactOptional(
+      z.object({ state: z.enum(['served', 'failed', 'unknown']), since: StoredSince }),
+    ),
   }),
 });
 export type MemberFact = z.infer<typeof MemberFact>;

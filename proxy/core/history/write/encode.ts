@@ -14,7 +14,7 @@ import type {
   SnapshotFrame,
 } from '../../wire/snapshot.ts';
 import type { Warning } from '../../wire/warning.ts';
-import { reportedStatusOf, probeStatusOf } from '../../domain/members/member-status.ts';
+import { isPartitioned, reportedStatusOf, probeStatusOf } from '../../domain/members/member-status.ts';
 import { dated, failureToStore, numberToStore, partToStore, textToStore } from './significant-change.ts';
 import type { FrameFact, SlowPollsFact } from '../stored/cluster.ts';
 import type { MemberLane } from '../stored/lanes.ts';
@@ -108,7 +108,7 @@ export function memberFact(
   nowMs: number,
 ): MemberFact {
   const { vitals: _vitals, probe, ...polled } = member;
-  const { state, version, failure, since, observedAtMs, url, slow } = probe;
+  const { state, version, failure, since, observedAtMs, url, slow, database } = probe;
   return {
     ...polled,
     message:
@@ -121,6 +121,7 @@ export function memberFact(
       observed: dated(observedAtMs, isProbeFresh(probe, frame, nowMs)),
       ...(url === undefined ? {} : { url }),
       ...(slow === undefined ? {} : { slow }),
+      ...(database && { database: { state: database.state, since: database.since } }),
     },
   };
 }
@@ -132,7 +133,12 @@ export function memberFact(
 export function memberLaneOf(member: Member, frame: SnapshotFrame, nowMs: number): MemberLane {
   const lxd = reportedStatusOf(member, frame, nowMs);
   const { state, slow } = probeStatusOf(member.probe, frame, nowMs);
-  return { status: lxd.stale ? null : lxd.word, ours: state, ...(slow === true ? { slow } : {}) };
+  return {
+    status: lxd.stale ? null : lxd.word,
+    ours: state,
+    ...(slow === true ? { slow } : {}),
+    ...(state === 'answering' && isPartitioned(member) && { isPartitioned: true }),
+  };
 }
 
 /**

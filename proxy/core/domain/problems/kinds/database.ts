@@ -26,7 +26,7 @@ import { isDatabaseFailing } from '../../database/reachability.ts';
 import { usesVoterRole } from '../../database/roles.ts';
 import type { Described, Finding } from '../finding.ts';
 import { isHandoverOfRun, precedingOutage } from '../handover.ts';
-import { CLUSTER, type ProblemKind, did, has, is, textParam, was } from '../kind.ts';
+import { CLUSTER, type ProblemKind, did, is, textParam, was } from '../kind.ts';
 import { namesWithBe } from '../phrases.ts';
 import { DATABASE_KEY } from '../record.ts';
 import { byMemberList, isListReadable } from '../recovery.ts';

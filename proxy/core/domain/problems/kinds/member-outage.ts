@@ -77,11 +77,25 @@ export const offline: ProblemKind = {
     `${namesWithHave(members)} been offline${durationSuffix(members, (member) => statusStart(member, snapshot), nowMs)}.`,
 };
 
+/** The cluster does not report that an evacuated member has lost contact with it. */
+const findPartitioned = (situation: Situation): Finding[] =>
+  membersWhere(situation, ({ shape }, { state }) => shape === 'evacuated' && state === 'answering')
+    .filter((member) => memberCondition(member, situation.snapshot, situation.nowMs) === 'suspect')
+    .map((member) =>
+      findingOf(member, {
+        since: member.probe.database?.since,
+        isPlanned: isReleasedByRun(member, situation),
+        params: { isPartitioned: true },
+      }),
+    );
+
 /** The member has either just recovered, or its heartbeats fail. */
 export const offlineYetAnswering: ProblemKind = {
-  ...phase('reachable but reported as offline'),
-  detect: (situation) =>
-    listedOffline(situation, true).map((member) =>
+  ...phase(({ params }) =>
+    params.isPartitioned ? 'reachable but cut off from the cluster' : 'reachable but reported as offline',
+  ),
+  detect: (situation) => [
+    ...listedOffline(situation, true).map((member) =>
       // The cluster can report a short outage after it has ended.
       findingOf(
         member,
@@ -96,15 +110,24 @@ export const offlineYetAnswering: ProblemKind = {
           : {},
       ),
     ),
+    ...findPartitioned(situation),
+  ],
   label: 'no heartbeat',
-  detail: ({ first }, { product }) =>
-    first.state === 'recovering' ? `${product} is waiting for the next heartbeat.` : undefined,
-  sentence: ({ first, members }, { product }) =>
-    first.state === 'recovering'
+  detail({ first }, { product }) {
+    if (first.params.isPartitioned) return 'It responds to Rollcall, but cannot read the cluster database.';
+    return first.state === 'recovering' ? `${product} is waiting for the next heartbeat.` : undefined;
+  },
+  sentence({ first, members }, { product }) {
+    if (first.params.isPartitioned)
+      return `${namesWithBe(members)} reachable, but cannot read the cluster database.`;
+    return first.state === 'recovering'
       ? `${namesWithBe(members)} back, waiting for ${singularOrPlural(members, 'its', 'their')} next heartbeat.`
-      : `${product} reports that ${namesWithBe(members)} offline, but ${singularOrPlural(members, 'it is', 'they are')} reachable: heartbeats do not arrive, or a clock is wrong.`,
-  nextStep: ({ subject }) =>
-    `Check the network between ${subject.member} and the other members, and compare their clocks.`,
+      : `${product} reports that ${namesWithBe(members)} offline, but ${singularOrPlural(members, 'it is', 'they are')} reachable: heartbeats do not arrive, or a clock is wrong.`;
+  },
+  nextStep: ({ subject, params }) =>
+    params.isPartitioned
+      ? `Check the network between ${subject.member} and the other members.`
+      : `Check the network between ${subject.member} and the other members, and compare their clocks.`,
 };
 
 /** Returns the members that fail their probe, unless a total outage, maintenance or an upgrade explains it. */
@@ -216,7 +239,7 @@ export const evacuatedSilent: ProblemKind = {
 };
 
 export const wrongAnswer: ProblemKind = {
-  ...phase('sending unexpected responses'),
+  ...phase(() => 'sending unexpected responses'),
   detect(situation) {
     const { snapshot } = situation;
     return membersWhere(situation, (_lxd, { state }) => state === 'wrong').flatMap((member) => {
@@ -245,7 +268,7 @@ export const wrongAnswer: ProblemKind = {
 
 /** A member is not healthy again until its pools and networks were found available. */
 export const checkingResources: ProblemKind = {
-  ...phase('being checked'),
+  ...phase(() => 'being checked'),
   detect: (situation) =>
     membersWhere(situation, (lxd, { state }) => lxd.shape === 'online' && state === 'answering')
       .filter(({ awaitsCheck }) => awaitsCheck)

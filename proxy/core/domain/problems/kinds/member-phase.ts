@@ -23,14 +23,17 @@ export const memberRecovery: ProblemKind['recovery'] = byMember((member, situati
   if (!hasStatuses(situation) || member.status === 'Offline')
     return isResponding ? 'recovering' : 'unobserved';
   if (!isResponding) return condition === 'up' && hasNoRoute(probe) ? RECOVERED : 'unobserved';
+  // The status of an evacuated member hides a partition, so only the database shows that it is back.
+  if (probe.database !== undefined)
+    return probe.database.state === 'served'
+      ? { outcome: 'recovered', at: probe.database.since }
+      : 'recovering';
   // The outage ended with the first response, unless the member stayed Offline for longer than a heartbeat.
   if (awaitsHeartbeat(probe, statusSince.atMs)) {
     // After a data gap, the first response can precede the status that revealed the outage.
     const wasOver = state === 'recovering' && since !== undefined && since.atMs > probe.since.atMs;
     return { outcome: 'recovered', at: wasOver ? since : probe.since };
   }
-  // Healing hides the status of a partitioned member, which responds to probes throughout.
-  if (member.evacuatedBy !== undefined) return 'unobserved';
   return {
     outcome: 'recovered',
     at: { ...statusSince, witnessed: statusSince.witnessed && state !== 'unobserved' },
@@ -47,15 +50,17 @@ export function failureWordOf({ code, params }: Pick<Described, 'code' | 'params
 export const isInState = (state: string): Predicate =>
   state === 'shut down' ? [state, state, has('been shut down')] : is(state);
 
-/** `state` defaults to the word for a member that does not respond. */
-export const phase = (state?: string): Omit<ProblemKind, 'detect' | 'sentence' | 'label'> => ({
+/** `stateOf` defaults to the word for a member that does not respond. */
+export const phase = (
+  stateOf: (problem: Described) => string = failureWordOf,
+): Omit<ProblemKind, 'detect' | 'sentence' | 'label'> => ({
   recovery: memberRecovery,
   key: ({ subject }) => memberDownKey(subject.member),
   cause: () => 'member-down',
   notifies: 'faults',
   wording: {
-    present: (problem) => isInState(state ?? failureWordOf(problem)),
-    past: (problem) => was(state ?? failureWordOf(problem)),
+    present: (problem) => isInState(stateOf(problem)),
+    past: (problem) => was(stateOf(problem)),
     recovering: is('back'),
     resolved: is('back'),
   },

@@ -3,6 +3,7 @@ import type { Maintenance } from '../../../wire/maintenance.ts';
 import type { Since } from '../../../wire/since.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { memberCondition } from '../../conditions.ts';
+import { isPartitioned } from '../../members/member-status.ts';
 import { paragraph } from '../../text/clause.ts';
 import { formatDuration } from '../../text/duration.ts';
 import {
@@ -102,11 +103,12 @@ function describeStart([member, other]: readonly Member[], { snapshot, nowMs }: 
 export const downForMaintenance: ProblemKind = {
   ...notice,
   detect: (situation) =>
-    membersWhere(situation, (_lxd, { state }) => state === 'silent')
+    membersWhere(situation, ({ shape }) => shape === 'evacuated')
       .filter((member) => memberCondition(member, situation.snapshot, situation.nowMs) === 'planned')
-      .map((member) => plannedWork(member, member.probe.since)),
+      .map((member) => plannedWork(member, (member.probe.database ?? member.probe).since)),
   recovery: byMember(({ probe }, situation) => {
-    if (probe.state === 'answering') return { outcome: 'recovered', at: probe.since };
+    if (probe.state === 'answering' && !isPartitioned({ probe }))
+      return { outcome: 'recovered', at: (probe.database ?? probe).since };
     return hasStatuses(situation) ? { outcome: 'superseded' } : 'unobserved';
   }),
   label: 'maintenance',
@@ -122,6 +124,7 @@ export const evacuated: ProblemKind = {
     membersWhere(situation, ({ shape }, { state }) => shape === 'evacuated' && state !== 'silent')
       .filter(
         (member) =>
+          !isPartitioned(member) &&
           runningMaintenance(member) === null &&
           !isEvacuationIncomplete(member) &&
           isEvacuatedByOperator(member),
