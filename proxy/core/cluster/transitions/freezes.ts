@@ -4,8 +4,8 @@ import { actorOf, requestorLabel } from '../../domain/activity/operator.ts';
 import {
   type OperationsOf,
   isFreezeRequest,
-  isScheduledSnapshot,
   mayFreeze,
+  mayFreezeAny,
 } from '../../domain/instances/instance-requests.ts';
 import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
@@ -37,6 +37,8 @@ type Pause = {
 
 type FreezeObservation = {
   nowMs: number;
+  /** When the instance with this `instanceId` was last read. */
+  readAtMs(id: string): number;
   operationsOf: OperationsOf;
   operations: readonly Operation[];
   seesOperations: boolean;
@@ -58,8 +60,11 @@ export type Freezes = {
   rename(from: string, to: string): void;
 };
 
+/** A container stays in Freezing if one of its processes cannot be frozen, and all the others already are. */
 const isFrozen = (instance: Instance | undefined): boolean =>
-  (instance?.status === UNKNOWN ? instance.lastKnown?.status : instance?.status) === 'Frozen';
+  ['Frozen', 'Freezing'].includes(
+    (instance?.status === UNKNOWN ? instance.lastKnown?.status : instance?.status) ?? '',
+  );
 
 /** Returns the reason if one of the instance's operations is a user's request for the freeze at `atMs`. */
 function requestedReason(own: readonly Operation[], atMs: number, by?: string | null): InstanceReason | null {
@@ -107,7 +112,7 @@ export function trackFreezes(
       return { kind: 'requested', by: pause.by, atMs: since.atMs, assumed: true };
     const running = [
       ...own.filter(mayFreeze),
-      ...operations.filter((each) => isScheduledSnapshot(each, instance.location)),
+      ...operations.filter((each) => mayFreezeAny(each, instance.location)),
     ].find((each) => !isFinal(each));
     return running && nowMs - since.atMs < GRACE_MS.work
       ? { kind: 'operation', id: running.id, description: running.description }
@@ -136,7 +141,10 @@ export function trackFreezes(
     advance(current, observed) {
       for (const [id, pause] of pauses) {
         const instance = current.get(id);
-        if (instance !== undefined && !freezes.has(id))
+        if (freezes.has(id)) continue;
+        // A later reading shows that the instance has resumed, even if that event was lost.
+        if (observed.readAtMs(id) > pause.atMs + GRACE_MS.lateEvent) pauses.delete(id);
+        else if (instance !== undefined)
           pause.reason ??= requestedReason(observed.operationsOf(instance), pause.atMs, pause.by);
       }
       return [...freezes].flatMap(([id, freeze]): InstanceProblem[] => {

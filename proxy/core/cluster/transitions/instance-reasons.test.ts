@@ -102,6 +102,40 @@ describe('a frozen instance', () => {
     expect(s.problems).toEqual([]);
   });
 
+  it('is a problem if it hangs in Freezing without an event', () => {
+    const s = begin();
+    s.set('db', 'Freezing');
+    s.wait(SECOND);
+    s.wait(5 * MINUTE);
+    expect([...s.reported]).toEqual(['db frozen']);
+  });
+
+  it('is not excused by a request after which a list has shown it running', () => {
+    const s = begin();
+    s.operate('Freezing instance', DONE);
+    s.change('Running', 'paused', USER);
+    s.operations = [];
+    s.wait(MINUTE);
+    s.set('db', 'Frozen');
+    s.wait(SECOND);
+    s.wait(5 * MINUTE);
+    expect([...s.reported]).toEqual(['db frozen']);
+  });
+
+  it.each([
+    ['Snapshotting instance', [], 'operation'],
+    ['Creating scheduled instance snapshots', [], 'operation'],
+    ['Copying instance', ['/1.0/instances/db-copy'], 'operation'],
+    ['Copying instance', ['/1.0/instances/db-copy', '/1.0/instances/db'], 'operation'],
+    ['Snapshotting instance', ['/1.0/instances/web'], undefined],
+  ])('during "%s" of %j has the reason %s', (description, subjects, kind) => {
+    const s = begin();
+    s.operate(description, { subjects, location: 'node-2' });
+    s.change('Frozen', 'paused', USER);
+    s.wait(10 * MINUTE);
+    expect([s.db()?.reason?.kind, s.problems.length]).toEqual([kind, kind ? 0 : 1]);
+  });
+
   it('has a reason if a user froze it', () => {
     const s = begin();
     s.operate('Freezing instance', DONE);
@@ -116,7 +150,7 @@ describe('a frozen instance', () => {
     s.operate('Freezing instance', DONE);
     s.change('Running', 'paused', USER);
     s.operations = [];
-    s.wait(MINUTE);
+    s.advance(MINUTE);
     s.set('db', 'Frozen');
     s.wait(10 * MINUTE);
     expect([s.problems, s.db()?.reason]).toMatchObject([[], { kind: 'requested', by: 'ana' }]);
@@ -131,6 +165,8 @@ describe('a frozen instance', () => {
       s.set('db', status);
       s.wait(10 * MINUTE);
     }
+    expect(s.problems).toEqual([]);
+    s.wait(5 * MINUTE);
     expect([...s.reported]).toEqual(['db frozen']);
   });
 });

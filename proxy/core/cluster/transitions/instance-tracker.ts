@@ -298,6 +298,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       const operationsOf = indexOperations(operations);
       frozen = freezes.advance(readings.byId, {
         nowMs,
+        readAtMs: readings.readAtMs,
         operations,
         operationsOf,
         seesOperations: seesOperations(snapshot),

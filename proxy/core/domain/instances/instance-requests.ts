@@ -23,8 +23,8 @@ const DETOURS: readonly (readonly [description: RegExp, noun: string])[] = [
   [/^Restoring (?:instance )?snapshot$/, 'snapshot restore'],
 ];
 
-/** A local copy is the creation of an instance, with the source among its resources. */
-const FREEZING = /^(?:Snapshotting|Backing up|Creating) (?:instance|container)$/;
+/** Before LXD 6.7, a local copy is the creation of an instance. The source is among its resources. */
+const FREEZING = /^(?:Snapshotting|Backing up|Creating|Copying) (?:instance|container)$/;
 
 export const isStopRequest = ({ description }: Pick<Operation, 'description'>): boolean =>
   STOP_REQUEST.test(description);
@@ -40,9 +40,15 @@ export const mayStop = (operation: Operation): boolean =>
 export const mayFreeze = (operation: Operation): boolean =>
   mayStop(operation) || FREEZING.test(operation.description);
 
-/** This operation does not name its instances. */
-export const isScheduledSnapshot = ({ description, location }: Operation, member: string): boolean =>
-  description === 'Creating scheduled instance snapshots' && location === member;
+/**
+ * Whether the operation can freeze any instance on the member without naming it. Scheduled snapshots name none, and
+ * have their own description only from LXD 6.8. A copy on LXD 6.9 names only the new instance.
+ */
+export const mayFreezeAny = ({ description, location, subjects }: Operation, member: string): boolean =>
+  location === member &&
+  (description === 'Creating scheduled instance snapshots' ||
+    (description === 'Snapshotting instance' && subjects.length === 0) ||
+    (description === 'Copying instance' && subjects.length <= 1));
 
 export const hasSucceeded = ({ status_code }: Operation): boolean => status_code === SUCCESS;
 

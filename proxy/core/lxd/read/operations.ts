@@ -9,8 +9,8 @@ import { type ReadResult, instant, read, text } from './read.ts';
 
 /** Limits the stored resource paths, because an operation can affect hundreds of instances. */
 const MAX_SUBJECTS = 20;
-/** A bulk stop or restart is the only evidence that the shutdown of each of its VMs was requested. */
-const MAX_STOP_SUBJECTS = 1000;
+/** A bulk stop, restart or freeze is the only evidence that it was requested for each of its instances. */
+const MAX_BULK_SUBJECTS = 1000;
 /** Limit for free-text fields. */
 const MAX_CHARS = 500;
 
@@ -64,7 +64,10 @@ export const OperationSchema = z
     progress: progressOf(metadata),
     subjects: [
       ...new Set([...resources, ...actsOn(metadata)].map((url) => url.split('?', 1)[0] ?? '')),
-    ].slice(0, /^(?:Stopping|Restarting) /.test(operation.description) ? MAX_STOP_SUBJECTS : MAX_SUBJECTS),
+    ].slice(
+      0,
+      /^(?:Stopping|Restarting|Freezing) /.test(operation.description) ? MAX_BULK_SUBJECTS : MAX_SUBJECTS,
+    ),
     ...instanceProject([...actsOn(metadata), ...resources]),
     requestor:
       requestor === null || requestor === undefined || requestor.username === '' ? null : requestor.username,
