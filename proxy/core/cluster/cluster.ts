@@ -85,6 +85,8 @@ export type ManagedCluster = Cluster & {
   setOptions(options: Pick<ClusterConfig, 'labels' | 'monitoring'>): void;
   /** Shifts existing timestamps and restarts polling after the system clock jumped by `byMs`. */
   onClockJump(byMs: number): void;
+  /** Flushes pending history writes and records nothing more, so that a successor can read the stored state. */
+  stopRecording(): Promise<void>;
   /** Stops polling and flushes pending history writes. The last state remains readable. */
   stop(): Promise<void>;
   /** Closes the connections. Call it after the last request has finished. */

@@ -117,6 +117,17 @@ it('contacts a member at its newly configured address', async () => {
   expect(probed()?.state).toBe('answering');
 });
 
+it('lists a cluster throughout a change of its endpoints', async () => {
+  await expect.poll(membersOf('prod'), patience).toBe(1);
+  const before = configOf('prod');
+  const listed: string[][] = [];
+  const last = store.last.bind(store);
+  store.last = (cluster) => (listed.push(clusters.keys()), last(cluster));
+  await clusters.reconfigure([{ ...before, endpoints: [...before.endpoints, 'https://127.0.0.1:1'] }]);
+  expect(new Set(listed.map(String))).toEqual(new Set(['prod']));
+  expect(configOf('prod').endpoints).toHaveLength(2);
+});
+
 it('applies a new client certificate and pin, and logs both without secrets', async () => {
   const before = configOf('prod');
   const next = { ...(await simulated('prod')), endpoints: before.endpoints };

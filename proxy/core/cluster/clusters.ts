@@ -62,8 +62,12 @@ export async function openClusters(
     }
   };
 
-  const add = async (config: ClusterConfig, reloadedAtMs: number | undefined): Promise<void> => {
-    const cluster = await openCluster(config, { ...deps, reloadedAtMs });
+  const add = async (
+    config: ClusterConfig,
+    reloadedAtMs: number | undefined,
+    onLoaded?: () => void,
+  ): Promise<void> => {
+    const cluster = await openCluster(config, { ...deps, reloadedAtMs }, onLoaded);
     open.set(config.key, cluster);
     startCluster?.(cluster);
   };
@@ -74,12 +78,19 @@ export async function openClusters(
     await cluster?.remove();
   };
 
+  /** The cluster is listed and polled throughout. Otherwise a slow store would make it look removed. */
+  const reopen = async (cluster: ManagedCluster, next: ClusterConfig): Promise<void> => {
+    await cluster.stopRecording();
+    let removal: Promise<void> | undefined;
+    await add(next, deps.now(), () => void (removal = cluster.remove()));
+    await removal;
+  };
+
   const change = async (cluster: ManagedCluster, next: ClusterConfig): Promise<void> => {
     const before = cluster.config();
     cluster.setOptions(next);
     if (haveEndpointsChanged(before, next)) {
-      await remove(next.key);
-      await add(next, deps.now());
+      await reopen(cluster, next);
       log.info({ cluster: next.key, endpoints: next.endpoints }, 'cluster endpoints changed');
     } else if (haveCertificatesChanged(before, next)) {
       cluster.use(next);

@@ -76,13 +76,18 @@ export type ClusterDeps = {
   random(): number;
 };
 
-/** Creates the cluster with its last stored state. */
-export async function openCluster(configured: ClusterConfig, deps: ClusterDeps): Promise<ManagedCluster> {
+/** Creates the cluster with its last stored state. `onLoaded` is called just before it takes its key in the views. */
+export async function openCluster(
+  configured: ClusterConfig,
+  deps: ClusterDeps,
+  onLoaded?: () => void,
+): Promise<ManagedCluster> {
   const { views, store, run, addresses, rollCallIntervalMs, probeIntervalMs, log, now } = deps;
   const { key, name } = configured;
   const watched = { key, name, demo: addresses === null, rollCallIntervalMs, probeIntervalMs };
   const learned = (await addresses?.load(key)) ?? [];
   let recalled = await loadSavedState(store, key);
+  onLoaded?.();
   const holding = recalled?.resumeState ?? null;
   const first = restoreSnapshot(firstSnapshot(watched, now()), holding, recalled?.samples);
   const clock = { ...systemClock, nowMs: now };
@@ -380,6 +385,7 @@ export async function openCluster(configured: ClusterConfig, deps: ClusterDeps):
       const { labels: _labels, monitoring: _monitoring, ...rest } = config;
       setConfig({ ...rest, ...(labels && { labels }), ...(options && { monitoring: options }) });
     },
+    stopRecording: recording.stop,
     async stop() {
       stopPolling();
       await recording.stop();
