@@ -20,10 +20,14 @@ export function mergeStates(
     keptId !== undefined &&
     otherId !== undefined &&
     (keptId !== otherId || (!isRelated && alertIds.length > 0));
-  if (keepsStored && !isDuplicate) return stored;
+  const reported = [
+    ...new Set((isRelated ? [kept] : [stored, own]).flatMap(({ state }) => state.reported ?? [])),
+  ].toSorted();
+  if (keepsStored && !isDuplicate && reported.length === (stored.state.reported?.length ?? 0)) return stored;
   const duplicates = isRelated ? kept.duplicates : stored.duplicates;
   return {
     ...kept,
+    state: reported.length === 0 ? kept.state : { ...kept.state, reported },
     revision: Math.max(stored.revision, own.revision) + 1,
     writer: own.writer,
     duplicates: isDuplicate

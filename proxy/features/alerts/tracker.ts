@@ -81,6 +81,7 @@ export function createTracker(deps: TrackerDeps): Tracker {
     settings,
     publicUrl,
     timeZone,
+    isStateUnread: !hasLoaded,
   });
   const rowOf = (cluster: string, state: IncidentState): StoredClusterState => ({
     cluster,

@@ -49,6 +49,8 @@ export type Context = {
   /** The base URL for links. If null, messages have no link. */
   publicUrl: string | null;
   timeZone: string;
+  /** Set while the stored state could not be read yet. */
+  isStateUnread?: boolean;
 };
 
 /** `incidents` and `alerts` list only those that changed. `changed` is true if the state must be stored. */
@@ -242,12 +244,13 @@ function advance(
 /** An outage that is already over joins the open incident, or else is an incident that is resolved at once. */
 function withPastOutages(
   outcome: IncidentTransition,
-  { problems: records = [], parts, rings }: ClusterSnapshot,
+  snapshot: ClusterSnapshot,
   context: Context,
 ): IncidentTransition {
+  const { problems: records = [], parts, rings } = snapshot;
   if (parts.members.status === 'pending') return outcome;
   const { nowMs, silences } = context;
-  const { due, reported } = findPastOutages(outcome.state, records, nowMs);
+  const { due, reported } = findPastOutages(outcome.state, snapshot, context);
   if (isDeepStrictEqual(reported, outcome.state.reported ?? [])) return outcome;
   // The messages of one transition are all listed on one incident.
   if (due.length > 0 && outcome.incidents.length > 0) return outcome;

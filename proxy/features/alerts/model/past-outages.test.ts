@@ -20,6 +20,7 @@ import {
 import { Scenario, channel } from '../../../testing/incident-scenario.ts';
 import { serverFacts } from '../../../testing/server-facts.ts';
 import type { ClusterSnapshot } from '../../../core/wire/snapshot.ts';
+import { initialState, step } from './engine.ts';
 
 const NAMES = ['node-1', 'node-2', 'node-3'];
 
@@ -125,6 +126,21 @@ describe('a reboot that Rollcall observes', () => {
       },
     ]);
     expect(hosts.restart().run(5)).toEqual([]);
+  });
+
+  test('is not notified again if a slow store restores its record after a restart', () => {
+    const hosts = new Hosts();
+    hosts.reboot('node-2', 8);
+    const restored = hosts.restart().snapshot();
+    expect(hosts.apply(step(hosts.state, { ...restored, problems: [] }, hosts.context))).toEqual([]);
+    expect(hosts.run(5)).toEqual([]);
+  });
+
+  test('is not notified again before the stored state has been read', () => {
+    const hosts = new Hosts();
+    hosts.reboot('node-2', 8);
+    const context = { ...hosts.context, isStateUnread: true };
+    expect(step(initialState('prod'), hosts.restart().snapshot(), context).messages).toEqual([]);
   });
 
   test('ends the alert of a webhook', () => {

@@ -19,8 +19,8 @@ import type { Recipient } from './routing.ts';
 import { type EndedProblem, fromRecord, isPending } from './tracking.ts';
 import { describeAlert, wordPastOutages } from './wording.ts';
 import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
-import { isOpenProblem, isMemberOutage } from '../../../core/domain/problems/record.ts';
-import type { SlowPolls } from '../../../core/wire/snapshot.ts';
+import { STABLE_MS, isOpenProblem, isMemberOutage } from '../../../core/domain/problems/record.ts';
+import type { ClusterSnapshot, SlowPolls } from '../../../core/wire/snapshot.ts';
 
 /** How long an outage waits for a problem that is about to open an incident, so that they share it. */
 const MAX_WAIT_MS = MINUTE_MS;
@@ -28,8 +28,8 @@ const MAX_WAIT_MS = MINUTE_MS;
 /** Returns the outages to report now, and the new value of `state.reported`. */
 export function findPastOutages(
   { problems, reported: before = [] }: IncidentState,
-  records: readonly ProblemRecord[],
-  nowMs: number,
+  { problems: records = [], watchedSinceMs }: ClusterSnapshot,
+  { nowMs, isStateUnread = false }: { nowMs: number; isStateUnread?: boolean },
 ): { due: EndedProblem[]; reported: string[] } {
   const known = new Set(before);
   const open = new Set(
@@ -40,11 +40,18 @@ export function findPastOutages(
   const reported = records.filter((each) => open.has(each.key) || known.has(occurrenceId(each)));
   const added = records
     .filter((each) => isRetrospective(each) && !known.has(occurrenceId(each)))
+    // Only the stored state says whether the previous process has reported it.
+    .filter(({ seenAtMs }) => !isStateUnread || seenAtMs >= watchedSinceMs)
     .filter(({ seenAtMs }) => nowMs - seenAtMs >= MAX_WAIT_MS || !problems.some(isPending));
   const due = added
     .filter(({ subject, since }) => !reported.some((each) => coversReboot(each, subject.member, since.atMs)))
     .map((record) => ({ ...fromRecord(record, nowMs), endedAtMs: endOf(record) }));
-  return { due, reported: [...reported, ...added].map(occurrenceId).toSorted() };
+  // A slow store can restore the records of the previous process at any time before they expire.
+  const restorable = nowMs - watchedSinceMs < STABLE_MS ? before : [];
+  return {
+    due,
+    reported: [...new Set([...restorable, ...[...reported, ...added].map(occurrenceId)])].toSorted(),
+  };
 }
 
 export const describePastOutages = (outages: readonly EndedProblem[], dispatch: Dispatch): string =>
