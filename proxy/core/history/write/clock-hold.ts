@@ -8,8 +8,10 @@ import { CLOCK_JUMP_MS } from '../../util/monotonic-clock.ts';
 import { withMovedTimes } from '../../util/moved-times.ts';
 import type { Journal, JournalEntries } from './journal.ts';
 
-/** After this long, the history is taken to be wrong instead. Otherwise one wrong date would end all recording. */
+/** After this long, or with too many records, the history is taken to be wrong instead. Otherwise one wrong date would end all recording. */
 const HOLD_MS = HOUR_MS;
+/** Limits the records and, separately, the samples that are held. Further samples are dropped. */
+const MAX_HELD = 50_000;
 /** Smaller steps back are within the precision of polling. */
 const MIN_STEP_BACK_MS = 1000;
 
@@ -18,6 +20,8 @@ export type ClockHold = Pick<Journal, 'add'> & {
   resumeAfter(atMs: number): void;
   /** Returns true if the clock is back at the end of the history at this time. */
   returnsAt(atMs: number): boolean;
+  /** Returns since when entries have been held, or null if they are written. */
+  heldSinceMs(): number | null;
   /** Writes the held entries at the end of the history. */
   release(): void;
 };
@@ -44,6 +48,8 @@ export function createClockHold({ journal, now, watchedSinceMs, onOverwrite }: C
     originMs: number;
     fromMs: number;
     additions: Addition[];
+    records: number;
+    samples: number;
   } | null = null;
 
   const observe = (fromMs: number, toMs: number): void => {
@@ -54,7 +60,15 @@ export function createClockHold({ journal, now, watchedSinceMs, onOverwrite }: C
       return;
     }
     const originMs = now() - performance.now();
-    held = { endMs: fromMs, untilMs: performance.now() + HOLD_MS, originMs, fromMs: toMs, additions: [] };
+    held = {
+      endMs: fromMs,
+      untilMs: performance.now() + HOLD_MS,
+      originMs,
+      fromMs: toMs,
+      additions: [],
+      records: 0,
+      samples: 0,
+    };
   };
   const followJump = (): void => {
     if (held === null) return;
@@ -86,9 +100,12 @@ export function createClockHold({ journal, now, watchedSinceMs, onOverwrite }: C
         return;
       }
       followJump();
-      held.additions.push({ atMs, entries });
+      const { samples = [], usage = [], ...records } = entries;
+      held.samples += samples.length + usage.length;
+      held.records += Object.values(records).flat().length;
+      held.additions.push({ atMs, entries: held.samples > MAX_HELD ? records : entries });
       if (atMs > held.endMs) releaseAt(atMs);
-      else if (performance.now() >= held.untilMs) {
+      else if (performance.now() >= held.untilMs || held.records > MAX_HELD) {
         for (const each of held.additions) {
           journal.add(each.atMs, each.entries);
           onOverwrite(each.atMs);
@@ -100,6 +117,7 @@ export function createClockHold({ journal, now, watchedSinceMs, onOverwrite }: C
       lastMs = atMs;
     },
     returnsAt: (atMs) => held !== null && atMs > held.endMs,
+    heldSinceMs: () => held?.additions[0]?.atMs ?? null,
     release: () => releaseAt((held?.endMs ?? 0) + 1),
   };
 }

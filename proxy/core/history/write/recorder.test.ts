@@ -569,6 +569,19 @@ describe('a recorder', () => {
     expect(statuses).toEqual(['Online', 'Offline']);
   });
 
+  it('reports that it is not recording while the clock is behind', async () => {
+    await watchFor(30_000);
+    jump(-4 * HOUR);
+    await watchFor(10_000);
+    expect(recorder.recording()).toMatchObject({
+      state: 'failing',
+      reason: expect.stringContaining('clock'),
+    });
+    jump(4 * HOUR);
+    await watchFor(10_000);
+    expect(recorder.recording().state).toBe('recording');
+  });
+
   it('accepts a clock that stays behind for an hour, and keeps that history through a small step', async () => {
     await watchFor(30_000);
     jump(-24 * HOUR);

@@ -97,6 +97,8 @@ export function createRecorder(deps: RecorderDeps): Recorder {
    */
   let hasSynced = false;
   let stopped = false;
+  /** Whether the last status said that the clock holds writes back. */
+  let isHeld = false;
   /**
    * Changes that probes detected before the first member list was fetched. They are written together with the
    * member records, which need that list. Otherwise they could be detected and reported again after a
@@ -126,12 +128,14 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     sampledAtMs = nowMs;
   };
 
-  const recording = (): Recording => ({
-    state: failure === null ? 'recording' : 'failing',
-    sinceMs: failure === null ? null : failingSinceMs,
-    reason: failure?.message ?? null,
-    firstMs,
-  });
+  const recording = (): Recording => {
+    if (failure !== null)
+      return { state: 'failing', sinceMs: failingSinceMs, reason: failure.message, firstMs };
+    const sinceMs = hold.heldSinceMs();
+    return sinceMs === null
+      ? { state: 'recording', sinceMs, reason: null, firstMs }
+      : { state: 'failing', sinceMs, reason: "Rollcall's clock is behind the end of the history", firstMs };
+  };
   const recover = (): void => {
     if (failure === null) return;
     failure = null;
@@ -275,6 +279,9 @@ export function createRecorder(deps: RecorderDeps): Recorder {
       }
       const changes = deferredChanges.length > 0 ? [] : detected;
       hold.add(nowMs, { facts: [...gapFacts, ...facts], changes, occurrences });
+      if (isHeld === (hold.heldSinceMs() !== null)) return;
+      isHeld = !isHeld;
+      onStatusChange(recording());
     },
     recording,
     async settled() {

@@ -35,7 +35,7 @@ const CACHE_MS = 4 * SECOND_MS;
 
 async function readImpact({ id, cluster }: IncidentSummary, deps: Deps): Promise<DerivedImpact> {
   const incident = await unwrap(deps.incidents.get(id));
-  const history = deps.clusters.get(cluster)?.history;
+  const { history, view } = deps.clusters.get(cluster) ?? {};
   if (incident === null || history === undefined)
     return { impact: incidentImpactOf([], [], null), account: null, isFinal: false };
   const nowMs = deps.now();
@@ -44,7 +44,9 @@ async function readImpact({ id, cluster }: IncidentSummary, deps: Deps): Promise
   const resolvedAtMs =
     incident.history.findLast(({ kind }) => kind === 'resolved')?.atMs ?? incident.endedAtMs ?? Infinity;
   const recordedByMs = Math.min(nowMs, resolvedAtMs + SETTLE_MS);
-  const writtenUntilMs = (await unwrap(deps.store.last(cluster)))?.atMs ?? 0;
+  // While the clock is behind, the store ends in the future although it lacks the present.
+  const isRecording = view?.().snapshot.recording.state === 'recording';
+  const writtenUntilMs = isRecording ? ((await unwrap(deps.store.last(cluster)))?.atMs ?? 0) : 0;
   const recorded = await unwrap(history.problems(fromMs, toMs, recordedByMs));
   const records = problemsWithin({ problems: recorded }, fromMs, toMs);
   const [episode] = episodeOfIncident(incident, records, nowMs);

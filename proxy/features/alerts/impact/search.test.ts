@@ -27,8 +27,13 @@ async function start() {
   const empty = (atMs: number) => firstSnapshot(CLUSTER, atMs);
   const deps = { store, cluster: CLUSTER.key, empty, runningOperations: () => [], onUnreadable() {}, now };
   const history = createHistoryReader(deps);
-  const startApp = async () => {
-    const app = await makeApp({ snapshots: [empty(endMs)], partsOf: () => ({ history }), store, now });
+  const startApp = async (recording = empty(endMs).recording) => {
+    const app = await makeApp({
+      snapshots: [{ ...empty(endMs), recording }],
+      partsOf: () => ({ history }),
+      store,
+      now,
+    });
     onTestFinished(() => app.close());
     return app;
   };
@@ -83,6 +88,14 @@ it('stores no impact until the history after the incident has been written', asy
   expect((await app.inject(SEARCH)).json()).toMatchObject({ items: [{ id: 'fb61048a741b41a7' }] });
   // The history ends right after the second incident.
   expect((await stored()).map(({ id }) => id)).toEqual(['fb61048a741b41a7']);
+});
+
+it('stores no impact while the latest history is held back', async () => {
+  const { startApp, recordLater, stored } = await start();
+  await recordLater();
+  const app = await startApp({ state: 'failing', sinceMs: 1, reason: 'the clock is behind', firstMs: 0 });
+  expect((await app.inject(SEARCH)).json().items).toHaveLength(1);
+  expect(await stored()).toEqual([]);
 });
 
 it('searches while the impacts cannot be stored', async () => {

@@ -21,6 +21,6 @@ export const recording: ProblemKind = {
   sentence: () => null,
   nextStep(problem) {
     const reason = textParam(problem, 'reason');
-    return `Rollcall cannot record history${reason === '' ? '' : `: ${reason}`}. Check its disk or database.`;
+    return `Rollcall cannot record history${reason === '' ? '' : `: ${reason}`}. Check its disk, database and clock.`;
   },
 };
