@@ -44,7 +44,7 @@ test.each(filesIn('regressions'))('%s no longer violates its invariant', async (
   expect(await replay(file)).toEqual([]);
 });
 
-test.each(filesIn('{outages,own-host}'))('%s violates no invariant', async (file) => {
+async function violatesNothing(file: string): Promise<void> {
   const saved = loadScenario(join(import.meta.dirname, file));
   const result = await runner.run(saved);
   expect(allViolations(saved.seed, result)).toEqual([]);
@@ -52,9 +52,13 @@ test.each(filesIn('{outages,own-host}'))('%s violates no invariant', async (file
   expect(result.invariants.find(({ invariant }) => invariant === saved.invariant)?.applied).toBeGreaterThan(
     0,
   );
-});
+}
 
-// A fix fails this test, and so does any other violation. Move a fixed scenario to `outages`.
+test.each(filesIn('{outages,own-host}'))('%s violates no invariant', violatesNothing);
+
+test.each(filesIn('overlaps'))('%s violates no invariant', { tags: 'slow' }, violatesNothing);
+
+// A fix fails this test, and so does any other violation. Move a fixed scenario to `overlaps`.
 for (const file of filesIn('known-failures')) {
   test(`${file} causes exactly its known violations`, { tags: 'slow' }, async () => {
     const saved = loadScenario(join(import.meta.dirname, file));
