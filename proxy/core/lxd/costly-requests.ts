@@ -71,7 +71,7 @@ export type CostlyRequests = {
   /** The time that should pass between two requests of this kind to the member. */
   pauseMs(origin: string, kind: CostlyKind): number;
   /** Call with each response to a probe. `daemon` identifies the process that responded. */
-  onProbeResponse(origin: string, daemon: unknown): void;
+  onProbeResponse(origin: string, daemon: unknown, latencyMs?: number): void;
   onProbeFailure(origin: string, failure: Failure): void;
   /** Call when the member cannot serve even cheap requests. Its slow responses then show no cost. */
   onStall(origin: string): void;
@@ -99,6 +99,8 @@ export function createCostlyRequests({ clock, mayStall = () => false }: CostlyRe
   /** By origin, then by path. */
   const budgets = new Map<string, Map<string, Budget>>();
   const daemons = new Map<string, unknown>();
+  /** The time that even a probe takes, as on a slow network, is no work of a request. */
+  const latencies = new Map<string, number>();
 
   const openAt = (origin: string): OpenRequest[] =>
     [...open.values()].filter((each) => each.origin === origin);
@@ -131,7 +133,8 @@ export function createCostlyRequests({ clock, mayStall = () => false }: CostlyRe
       open.delete(subject);
       if (result.ok) {
         const budget = budgetOf(kind, origin, path);
-        const workMs = wasStalled || mayStall() ? Math.min(budget.costMs, result.value.ms) : result.value.ms;
+        const ownMs = Math.max(0, result.value.ms - (latencies.get(origin) ?? 0));
+        const workMs = wasStalled || mayStall() ? Math.min(budget.costMs, ownMs) : ownMs;
         [budget.costMs, budget.lastMs] = [Math.min(budget.lastMs, workMs), workMs];
         if (result.value.status === 200) budget.permitted.add(client);
         else budget.permitted.delete(client);
@@ -209,7 +212,8 @@ export function createCostlyRequests({ clock, mayStall = () => false }: CostlyRe
         0,
         ...[...(budgets.get(origin)?.values() ?? [])].filter((each) => each.kind === kind).map(pauseOf),
       ),
-    onProbeResponse(origin, daemon) {
+    onProbeResponse(origin, daemon, latencyMs = 0) {
+      latencies.set(origin, latencyMs);
       if (daemons.has(origin) && daemons.get(origin) !== daemon) forget(origin, () => true);
       daemons.set(origin, daemon);
       for (const request of openAt(origin)) request.isWorking = true;

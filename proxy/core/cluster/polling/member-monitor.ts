@@ -58,9 +58,9 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
   const clocks = new Map<string, DateHeader>();
   let hasListFailed = false;
 
-  const recordServer = ({ url }: ListedMember, { origin, info, date }: RespondingServer): void => {
+  const recordServer = ({ url }: ListedMember, { origin, info, date, ms }: RespondingServer): void => {
     listPoll.recordServer(origin, info);
-    deps.costly.onProbeResponse(origin, info.facts.server_pid);
+    deps.costly.onProbeResponse(origin, info.facts.server_pid, ms);
     extensions.set(url, info.apiExtensions);
     if (date) clocks.set(url, { date, receivedAtMs: clock.nowMs() });
     details.updateServer(url, info.facts, clock.nowMs());

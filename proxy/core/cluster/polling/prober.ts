@@ -48,7 +48,12 @@ type TargetState = {
   sent: { origin: string; response: ReadResult<ServerInfo> } | null;
 };
 
-export type RespondingServer = { origin: string; info: ServerInfo; date?: string | null | undefined };
+export type RespondingServer = {
+  origin: string;
+  info: ServerInfo;
+  date?: string | null | undefined;
+  ms?: number;
+};
 
 export type Prober = {
   /** Probes the members that have no probe pending, and resolves when these probes have finished. */
@@ -122,7 +127,7 @@ export function createProber(deps: ProberDeps): Prober {
       return;
     }
     const { value: info, ms, date } = response.value;
-    onFinding(member, classifyResponse(member, info, ms, deps), { origin, info, date });
+    onFinding(member, classifyResponse(member, info, ms, deps), { origin, info, date, ms });
   };
 
   const probeWithLimit = async (member: ProbeTarget): Promise<void> => {
