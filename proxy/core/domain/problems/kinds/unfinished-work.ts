@@ -103,16 +103,22 @@ export const evacuationIncomplete: ProblemKind = {
     `Retry the evacuation of ${subject.member}, or restore the member to bring its instances back.`,
 };
 
+const RETURN_STEPS = ['returning', 'restoring', 'verifying'];
+
 export const maintenanceFailed: ProblemKind = {
   detect({ snapshot: { maintenanceRun: run }, memberNamed }) {
-    if (run?.pause?.kind !== 'failure' || !['returning', 'restoring', 'verifying'].includes(run.step))
-      return [];
+    if (run?.pause?.kind !== 'failure' || !RETURN_STEPS.includes(run.step)) return [];
     const member = memberNamed(run.member);
     return member === undefined
       ? []
       : [{ subject: subjectOf(member), level: 'degraded', since: seenAt(run.pause.atMs) }];
   },
-  recovery: withNextState,
+  recovery(problem, situation) {
+    // A run that is resumed repeats the step that failed, which proves nothing yet.
+    const { maintenanceRun: run } = situation.snapshot;
+    const isRetrying = run?.member === problem.subject.member && RETURN_STEPS.includes(run.step);
+    return isRetrying ? 'recovering' : withNextState(problem, situation);
+  },
   notifies: 'faults',
   label: 'not restored',
   wording: {
