@@ -1,5 +1,5 @@
 /** Corrects the timestamps that this process wrote into a snapshot before the system clock jumped. */
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { type MoveTime, withMovedTimes } from '../../util/moved-times.ts';
 
 /**
@@ -28,10 +28,16 @@ export function shiftTimestamps(snapshot: ClusterSnapshot, byMs: number, nowMs: 
       })),
     }),
     ...(snapshot.instanceProblems && { instanceProblems: withMovedTimes(snapshot.instanceProblems, move) }),
-    members: snapshot.members.map((member) => ({
-      ...withMovedTimes(member, move),
-      // The boot time is computed from the uptime, so it is read again with the corrected clock.
-      ...(member.host && { host: { ...member.host, bootAtMs: null } }),
-    })),
+    members: snapshot.members.map((member) => withMovedBoot(withMovedTimes(member, move), member.host, byMs)),
   };
+}
+
+/** The known boot time can come from an earlier clock, so the last uptime is preferred. */
+function withMovedBoot(member: Member, known: Member['host'], byMs: number): Member {
+  const { host, vitals } = member;
+  if (host === undefined || known === undefined || known.bootAtMs === null) return member;
+  const { stateAtMs, uptimeS } = vitals;
+  const bootAtMs =
+    stateAtMs === null || uptimeS === null ? known.bootAtMs + byMs : Math.round(stateAtMs - uptimeS * 1000);
+  return { ...member, host: { ...host, bootAtMs } };
 }

@@ -4,7 +4,7 @@ import type { RecordedChange } from '../../wire/change.ts';
 import { MAX_CHANGES, MAX_EVENTS } from '../../domain/activity/limits.ts';
 import type { TimedVerdict } from '../../domain/activity/diff.ts';
 import type { RecordedEvent } from '../../wire/event.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, Probe } from '../../wire/snapshot.ts';
 import { NO_METRICS } from '../../wire/member-metrics.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import { decodeFacts } from '../read/decode.ts';
@@ -122,6 +122,11 @@ export function restoreSnapshot(
     failure: null,
     failingSinceMs: null,
   });
+  // A host without a battery boots with its clock behind. A stored result must not pass for one of this process.
+  const beforeStart = (probe: Probe): Probe => ({
+    ...probe,
+    observedAtMs: probe.observedAtMs && Math.min(probe.observedAtMs, first.watchedSinceMs - 1),
+  });
   return {
     ...first,
     cluster: { ...fallback.cluster, key, name, demo },
@@ -137,7 +142,11 @@ export function restoreSnapshot(
       groups: pending(fallback.parts.groups),
     },
     recording,
-    members: fallback.members.map((member) => ({ ...member, vitals: NO_METRICS })),
+    members: fallback.members.map((member) => ({
+      ...member,
+      probe: beforeStart(member.probe),
+      vitals: NO_METRICS,
+    })),
     warnings: fallback.warnings,
     ...(fallback.instanceProblems && { instanceProblems: fallback.instanceProblems }),
   };
