@@ -320,6 +320,10 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
         isPossible: isFresh(snapshot.parts.members, snapshot, snapshot.observedAtMs),
         lastStartAtMs: 0,
         delayMs: 0,
+        hasMarkedStop: [...records.values()].some((record) => {
+          const { location, stoppedWithMember } = instances.lastReading(record) ?? {};
+          return location === member && stoppedWithMember === true && !isFinished(record);
+        }),
       };
       for (const { by, state } of records.values())
         if (by?.member === member && state.is === 'running')

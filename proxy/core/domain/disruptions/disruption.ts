@@ -39,6 +39,10 @@ export const isGivenUp = (disruption: Disruption | undefined): boolean =>
   (disruption.outage?.contact === 'silent' || disruption.outage?.contact === 'booting') &&
   disruption.outage.backAtMs === null;
 
+/** Whether the same daemon is back, so that its operations were not lost. */
+const hasSurvived = (outage: Outage | undefined): boolean =>
+  outage !== undefined && outage.backAtMs !== null && !outage.restarted;
+
 /** Explains a status that has just changed to Evacuated. The member list does not say who changed it. */
 function evacuatedBy({ member, previous }: MemberObservation): Cause {
   // LXD sets the member Online during a restore, and Evacuated again if that fails.
@@ -69,6 +73,9 @@ function causeOf(
   const cause = open !== undefined && isEvacuated(previous) ? open.cause : evacuatedBy(observed);
   if (cause !== 'unknown') return cause;
   if (isDismissed || hasRequest(member) || outage?.planned) return 'evacuation';
+  // Healing cannot stop an instance on the member. If its daemon has survived, only an evacuation can have.
+  if (observed.startup?.hasMarkedStop && hasSurvived(outage) && outage?.rebooted === false)
+    return 'evacuation';
   // An operator would have had to evacuate the member between Rollcall's last write and the power failure.
   return outage?.silentSince?.atMs === (observed.crash?.atMs ?? NaN) ? 'healing' : 'unknown';
 }
@@ -89,7 +96,8 @@ function resultOf(disruption: Disruption, member: Member): WorkResult {
   const state = evacuationBehind(member)?.state;
   // An action infers its success from the stopped instances, which a reboot stops too.
   if (state === 'done') return wasInterrupted(disruption) && disruption.outage?.restarted ? 'failed' : 'done';
-  return state === 'failed' || !isEvacuated(member) || wasInterrupted(disruption) ? 'failed' : 'unknown';
+  const isLost = wasInterrupted(disruption) && !hasSurvived(disruption.outage);
+  return state === 'failed' || !isEvacuated(member) || isLost ? 'failed' : 'unknown';
 }
 
 const ended = (startedAtMs: number, end: Since, result: WorkResult): Work => ({
@@ -105,7 +113,9 @@ function workOf(next: Disruption, isNew: boolean, { member, nowMs }: MemberObser
   if (cause !== 'evacuation' && cause !== 'restore') return undefined;
   if (acceptedWork(member) !== null) {
     const startedAtMs = maintenance?.startedAtMs ?? statusSince.atMs;
-    const limitMs = startedAtMs + GRACE_MS.work;
+    // The start is on the member's clock, which can be hours behind Rollcall's.
+    const limitMs =
+      Math.max(startedAtMs, statusSince.witnessed ? statusSince.atMs : 0, next.since.atMs) + GRACE_MS.work;
     return nowMs > limitMs
       ? ended(startedAtMs, { atMs: limitMs, witnessed: true }, 'failed')
       : { startedAtMs, end: null, failed: false };
@@ -116,6 +126,16 @@ function workOf(next: Disruption, isNew: boolean, { member, nowMs }: MemberObser
   if (work.end === null || hasNewEnd) {
     const end = { atMs: maintenance?.endedAtMs ?? nowMs, witnessed: statusSince.witnessed };
     return ended(work.startedAtMs, end, resultOf(next, member));
+  }
+  // An operation that seemed lost has continued if its daemon only stalled.
+  if (
+    cause === 'evacuation' &&
+    maintenance?.state === 'unknown' &&
+    wasInterrupted(next) &&
+    work.result !== 'done'
+  ) {
+    const result = member.leftRunning ? 'failed' : resultOf(next, member);
+    if (result !== work.result) return ended(work.startedAtMs, work.end, result);
   }
   // The instances show what an evacuation has achieved whose end was not seen, unless a reboot has stopped them.
   const isEmptied = member.leftRunning === 0 && next.outage?.restarted !== true;
@@ -151,10 +171,10 @@ function allowsOutage(
     return restart !== null && (restart.bootAtMs ?? restart.afterMs) < (open.work?.startedAtMs ?? 0);
   const hasSucceeded = open.work?.end !== null && !open.work?.failed && !isEvacuationIncomplete(member);
   if (!isEvacuated(previous) || !hasSucceeded) return false;
-  // Whoever evacuated the member, it was seen up in that state.
-  return (
-    open.cause === 'evacuation' || (isEvacuation(open) && (restart?.afterMs ?? seenAtMs) >= open.since.atMs)
-  );
+  // Whoever evacuated the member, it was seen up in that state. A partitioned one responds too.
+  const wasUp =
+    previous?.probe.database?.state !== 'unknown' && (restart?.afterMs ?? seenAtMs) >= open.since.atMs;
+  return open.cause === 'evacuation' || (isEvacuation(open) && wasUp);
 }
 
 /** A restored member may still start instances for a while. A failure in that time has nothing to do with the restore. */

@@ -65,9 +65,14 @@ const awaitsItsHost = ({ instance, host }: Listed): boolean =>
 
 const isActive = ({ phase }: Disruption): boolean => phase !== 'evacuated' && phase !== 'over';
 
-/** An evacuation stops instances until the restore. Work that has failed starts nothing any more. */
-const isPlannedDowntime = (disruption: Disruption): boolean =>
-  awaitsRestore(disruption) || (isActive(disruption) && !disruption.work?.failed);
+/**
+ * An evacuation stops instances until the restore, but starts those that it moves. Work that has failed starts nothing
+ * any more.
+ */
+function isPlannedDowntime(disruption: Disruption, member: string, { instance }: Listed): boolean {
+  const isMoved = instance.evacuatedFrom === member && instance.location !== member;
+  return (awaitsRestore(disruption) && !isMoved) || (isActive(disruption) && !disruption.work?.failed);
+}
 
 /** A host that has rebooted starts its instances one by one. Until its uptime is read, it may have rebooted. */
 function mayStartWithHost(record: InstanceRecord, disruption: Disruption, { instance }: Listed): boolean {
@@ -89,7 +94,7 @@ function runningOperation(record: InstanceRecord, { nowMs }: Listed): InstanceRe
 function excuseOf(record: InstanceRecord, observed: Listed): InstanceState | undefined {
   const { by, lastRunningAtMs } = record;
   const disruption = observed.disruptionOf(by?.member);
-  if (by && disruption && isByWork(record) && isPlannedDowntime(disruption))
+  if (by && disruption && isByWork(record) && isPlannedDowntime(disruption, by.member, observed))
     return { is: 'excused', reason: { kind: 'planned-work', member: by.member } };
   const cannotBeJudged =
     isHidden(observed) ||
