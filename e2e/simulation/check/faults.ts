@@ -31,11 +31,6 @@ export function hasFault(evidence: Evidence, problem: Problem, span: Span): bool
   // `quiet-failures-are-reported` checks the times and the subject of these.
   if (cause in QUIET_FAULTS)
     return log.steps.some(({ step }) => step.kind === 'quiet' && step.code === cause);
-  if (cause === 'recording')
-    return log.steps.some(
-      ({ step, fromMs, toMs }) =>
-        step.kind === 'clock-behind' && overlaps({ fromMs, toMs: toMs ?? Infinity }, since(0)),
-    );
   if (cause === 'instance-restart-loop') return restartsOf(evidence, name, since(RESTART_LOOP_MS)) >= 3;
   if (subject.kind === 'instance') return mayBeCalledDown(evidence, name, since(0), !witnessed);
   if (subject.kind === 'cluster') return during(frames, since(SERVER_STATUS_MS)).some(clusterFault(cause));

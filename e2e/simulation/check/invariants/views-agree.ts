@@ -126,7 +126,7 @@ function hasOneDuration(
   periods: readonly Span[],
   assert: Assert,
 ): void {
-  const { key, cause, subject, severity, startedAtMs, endedAfterMs, flaps } = problem;
+  const { key, cause, subject, startedAtMs, endedAfterMs, flaps } = problem;
   const tag = `report-duration/${cause}`;
   const pauses = periods.slice(1).map(({ fromMs }, index) => fromMs - (periods[index]?.toMs ?? fromMs));
   const pauseMs = Math.max(0, ...pauses);
@@ -141,7 +141,7 @@ function hasOneDuration(
   const durationMs = (endedAfterMs ?? spanOf(problem).toMs) - startedAtMs;
   const isListed = evidence.review.summary.some(
     ({ kind, members, ms }) =>
-      (subject.name === null ? kind === severity : members.includes(subject.name)) &&
+      (subject.name === null ? kind === 'critical' : members.includes(subject.name)) &&
       Math.abs((ms ?? Infinity) - durationMs) <= TICK_MS,
   );
   const detail = `${key} lasts ${seconds(durationMs)} in its incident, but not in the report's summary`;
