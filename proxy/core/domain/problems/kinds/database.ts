@@ -227,7 +227,6 @@ export const electing: ProblemKind = {
   recovery: (problem, situation) =>
     databaseFailure(situation) === null ? byMemberList(problem, situation) : { outcome: 'superseded' },
   causedBy: precedingOutage,
-  cause: () => 'database-down',
   notifies: 'faults',
   label: 'no response',
   name: () => 'the cluster database',
