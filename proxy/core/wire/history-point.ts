@@ -40,5 +40,7 @@ export const Recording = z.object({
   /** Why recording is failing, such as "the disk is full". Null while recording works. */
   reason: z.nullable(z.string()),
   firstMs: z.nullable(z.number()),
+  /** Set if the records are kept in memory until the clock is corrected, so that none has been lost. */
+  isHeld: z.exactOptional(z.literal(true)),
 });
 export type Recording = z.infer<typeof Recording>;

@@ -134,7 +134,13 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     const sinceMs = hold.heldSinceMs();
     return sinceMs === null
       ? { state: 'recording', sinceMs, reason: null, firstMs }
-      : { state: 'failing', sinceMs, reason: "Rollcall's clock is behind the end of the history", firstMs };
+      : {
+          state: 'failing',
+          sinceMs,
+          reason: "Rollcall's clock is behind the end of the history",
+          firstMs,
+          isHeld: true,
+        };
   };
   const recover = (): void => {
     if (failure === null) return;

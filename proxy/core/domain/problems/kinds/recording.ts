@@ -5,8 +5,8 @@ import { atOnce } from '../recovery.ts';
 
 export const recording: ProblemKind = {
   detect({ snapshot }) {
-    const { state, reason, sinceMs } = snapshot.recording;
-    return state === 'recording'
+    const { state, reason, sinceMs, isHeld } = snapshot.recording;
+    return state === 'recording' || isHeld
       ? []
       : [{ subject: CLUSTER, level: 'notice', since: seenAt(sinceMs), params: { reason } }];
   },
@@ -21,6 +21,6 @@ export const recording: ProblemKind = {
   sentence: () => null,
   nextStep(problem) {
     const reason = textParam(problem, 'reason');
-    return `Rollcall cannot record history${reason === '' ? '' : `: ${reason}`}. Check its disk, database and clock.`;
+    return `Rollcall cannot record history${reason === '' ? '' : `: ${reason}`}. Check its disk or database.`;
   },
 };
