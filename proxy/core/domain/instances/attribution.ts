@@ -33,9 +33,12 @@ export function stoppedSince({ evidence, noticedAtMs }: InstanceRecord): Since {
   return { atMs: stop?.seenAtMs ?? evidence.seenDownAtMs ?? noticedAtMs, witnessed: stop !== undefined };
 }
 
-/** The end of an operation can arrive before the last stop event that it caused. */
-const wasActive = ({ phase, phaseAtMs }: Disruption, record: InstanceRecord): boolean =>
-  (phase !== 'over' && phase !== 'evacuated') || phaseAtMs + GRACE_MS.lateEvent >= earliestStopMs(record);
+/** An operation can end just before its last stop event, which is dated by its arrival if the clocks differ. */
+function wasActive({ phase, phaseAtMs }: Disruption, record: InstanceRecord): boolean {
+  const { stop } = record.evidence;
+  const lateMs = stop?.seenAtMs === stop?.atMs ? GRACE_MS.stop : GRACE_MS.lateEvent;
+  return (phase !== 'over' && phase !== 'evacuated') || phaseAtMs + lateMs >= earliestStopMs(record);
+}
 
 /** A restore stops an instance through the API, to move it back. */
 function isStoppedByRestore(record: InstanceRecord, origin: Disruption | undefined): boolean {

@@ -68,6 +68,10 @@ const HOSTS = {
     ...work(true),
     phaseAtMs: NOW_MS - SECOND,
   }),
+  'back in service 4 s before the stop': disruption('evacuation', 'over', {
+    ...work(true),
+    phaseAtMs: NOW_MS - 4 * SECOND,
+  }),
   restored: disruption('restore', 'over', work(false)),
 };
 
@@ -103,6 +107,7 @@ it.each<[keyof typeof READINGS, keyof typeof EVIDENCE, keyof typeof HOSTS, numbe
   ['stopped', 'exit', 'evacuated', 2, 'down: stopped'],
   ['marked', 'exit', 'half evacuated', 1, 'down: evacuate'],
   ['marked', 'exit', 'back in service just before the stop event', 1, 'down: evacuate'],
+  ['marked', 'exit', 'back in service 4 s before the stop', 1, 'due'],
   ['stopped', 'request', 'half evacuated', 1, 'idle'],
   ['marked', 'exit', 'restored', 1, 'down: restore'],
 ])(

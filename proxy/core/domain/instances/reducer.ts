@@ -65,13 +65,18 @@ const awaitsItsHost = ({ instance, host }: Listed): boolean =>
 
 const isActive = ({ phase }: Disruption): boolean => phase !== 'evacuated' && phase !== 'over';
 
+const isMovedFrom = (member: string, { instance }: Listed): boolean =>
+  instance.evacuatedFrom === member && instance.location !== member;
+
 /**
  * An evacuation stops instances until the restore, but starts those that it moves. Work that has failed starts nothing
  * any more.
  */
-function isPlannedDowntime(disruption: Disruption, member: string, { instance }: Listed): boolean {
-  const isMoved = instance.evacuatedFrom === member && instance.location !== member;
-  return (awaitsRestore(disruption) && !isMoved) || (isActive(disruption) && !disruption.work?.failed);
+function isPlannedDowntime(disruption: Disruption, member: string, observed: Listed): boolean {
+  return (
+    (awaitsRestore(disruption) && !isMovedFrom(member, observed)) ||
+    (isActive(disruption) && !disruption.work?.failed)
+  );
 }
 
 /** A host that has rebooted starts its instances one by one. Until its uptime is read, it may have rebooted. */
@@ -188,7 +193,7 @@ function diagnose(record: InstanceRecord, observed: Listed): Diagnosis {
   return {
     kind,
     // The time until the restore was planned downtime.
-    since: (by.planned ? work?.end : null) ?? own.since,
+    since: (by.planned && !isMovedFrom(member, observed) ? work?.end : null) ?? own.since,
     cause: { kind: cause === 'restore' ? cause : 'evacuate', member, ...(work?.failed && { failed: true }) },
   };
 }
