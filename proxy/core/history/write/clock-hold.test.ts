@@ -33,7 +33,8 @@ it('accepts the clock instead of holding more than 50,000 records', () => {
 
 it('drops the samples beyond that number, and keeps holding', () => {
   const { hold, written } = holding();
-  const samples = Array.from({ length: 30_000 }, () => ({}));
+  const sample = { member: 'a', metric: 'latency', atMs: 1, count: 1, min: 1, sum: 1, max: 1 } as const;
+  const samples = Array.from({ length: 30_000 }, () => sample);
   for (const atMs of [1000, 2000, 3000]) hold.add(atMs, { samples });
   expect(hold.heldSinceMs()).toBe(1000);
   hold.add(4000, { facts: facts(50_001) });
