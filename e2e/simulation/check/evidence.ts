@@ -1,4 +1,7 @@
 /** The input of the invariants, and the links between true outages and recorded incidents. */
+import { causeOf } from '../../../proxy/core/domain/problems/describe.ts';
+import type { AccountProblem } from '../../../proxy/core/wire/account.ts';
+import type { AlertMessage } from '../../../proxy/core/wire/alerts.ts';
 import type { Incident, Problem } from '../../../proxy/core/wire/incident.ts';
 import type { RunLog } from '../checker.ts';
 import { QUIET_FAULTS } from '../quiet/faults.ts';
@@ -23,7 +26,9 @@ export type Assert = (holds: boolean, tag: string, atMs: number, detail: string)
 
 export type Invariant = (evidence: Evidence, assert: Assert) => void;
 
-export function hasSubject({ subject, cause }: Problem, { kind, names, member }: Outage): boolean {
+type Topic = Pick<Problem, 'subject' | 'cause'>;
+
+export function hasSubject({ subject, cause }: Topic, { kind, names, member }: Outage): boolean {
   if (kind === 'quorum') return cause === 'quorum-lost';
   if (!names.includes(subject.name ?? '')) return false;
   if (kind === 'member') return cause === 'member-down';
@@ -56,11 +61,11 @@ export function incidentsOf({ incidents, outages }: Evidence, outage: Outage): I
 }
 
 /** These problems say that Rollcall cannot tell the state of the members or of the database. */
-export const admitsNoContact = ({ cause }: Problem): boolean =>
+export const admitsNoContact = ({ cause }: Topic): boolean =>
   ['cluster-unreachable', 'cluster-unreadable', 'cut-off'].includes(cause);
 
 /** Whether the problem tells a user of the outage: it names the subject, its host, or why neither can be seen. */
-function covers(problem: Problem, outage: Outage): boolean {
+function covers(problem: Topic, outage: Outage): boolean {
   const { cause, subject } = problem;
   if (hasSubject(problem, outage)) return true;
   if (outage.kind === 'quorum') return cause === 'database-down' || admitsNoContact(problem);
@@ -79,6 +84,37 @@ export const incidentsCovering = ({ incidents }: Evidence, outage: Outage, until
         (each) => covers(each, outage) && overlaps(spanOf(each), { fromMs: outage.dueMs, toMs: untilMs }),
       ),
   );
+
+/** Whether one problem of a message tells its reader of the outage. */
+function tells(problem: AccountProblem, outage: Outage): boolean {
+  const topic = { subject: problem.subject, cause: causeOf(problem) };
+  // This code reads "the cluster database is not responding".
+  if (outage.kind === 'quorum' && problem.code === 'electing') return true;
+  // An instance that stopped with its host needs no message of its own.
+  const host: Outage = { ...outage, kind: 'member', names: [outage.member ?? ''] };
+  return covers(topic, outage) || (outage.cause === 'host' && covers(topic, host));
+}
+
+/**
+ * Whether the messages up to `untilMs` tell of the outage: one that was sent during it, or the last one before it,
+ * which left the same problem open. Later changes of the incident do not matter.
+ */
+export function isToldBy(messages: readonly AlertMessage[], outage: Outage, untilMs: number): boolean {
+  const sent = messages
+    .filter(({ atMs, kind, account }) => atMs <= untilMs && kind !== 'acknowledged' && account !== undefined)
+    .toSorted((a, b) => a.atMs - b.atMs);
+  const lastBefore = sent.findLast(({ atMs }) => atMs < outage.fromMs);
+  return sent.some(
+    (message) =>
+      (message.atMs >= outage.fromMs || message === lastBefore) &&
+      [...(message.account?.open ?? []), ...(message.account?.ended ?? [])].some(
+        (each) =>
+          tells(each, outage) &&
+          ((each.endedAtMs ?? Infinity) >= outage.fromMs ||
+            (each.flapping === true && message.incident?.endedAtMs === null)),
+      ),
+  );
+}
 
 function looksLikeElection({ truth }: Frame): boolean {
   const voters = truth.members.filter(({ isVoter }) => isVoter);

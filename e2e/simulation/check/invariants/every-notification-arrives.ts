@@ -1,12 +1,4 @@
-import {
-  type Assert,
-  type Evidence,
-  alertDueMs,
-  describes,
-  incidentsCovering,
-  isFlapping,
-  isSilenced,
-} from '../evidence.ts';
+import { type Assert, type Evidence, alertDueMs, isSilenced, isToldBy } from '../evidence.ts';
 import { tagOf } from '../outages.ts';
 
 /** Each unsilenced outage that outlasts the delay is notified, and each notified start has an end. */
@@ -16,20 +8,7 @@ export function everyNotificationArrives(evidence: Evidence, assert: Assert): vo
   for (const outage of outages) {
     const dueMs = alertDueMs(evidence, outage, ({ atMs }) => isSilenced(log, outage, atMs));
     if (dueMs === Infinity) continue;
-    const covering = incidentsCovering(evidence, outage, dueMs);
-    const isNotified = covering.some((incident) => {
-      // An outage that is the consequence of another problem needs no message of its own.
-      const own =
-        outage.cause === 'host' ? undefined : incident.problems.find((each) => describes(each, outage));
-      const fromMs = own === undefined || isFlapping(incident) ? 0 : Math.min(own.startedAtMs, outage.fromMs);
-      return messages.some(
-        (each) =>
-          each.incident?.id === incident.id &&
-          each.kind !== 'acknowledged' &&
-          each.atMs >= fromMs &&
-          each.atMs <= dueMs,
-      );
-    });
+    const isNotified = isToldBy(messages, outage, dueMs);
     assert(isNotified, `not-notified/${tagOf(outage)}`, dueMs, `no message about ${outage.label}`);
   }
   for (const { id, endedAtMs, title } of incidents) {

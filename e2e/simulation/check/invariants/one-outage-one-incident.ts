@@ -6,6 +6,7 @@ import {
   describes,
   incidentsCovering,
   incidentsOf,
+  isToldBy,
 } from '../evidence.ts';
 import { type Frame, memberIn } from '../observability.ts';
 import { type Outage, earliestEndMs, tagOf } from '../outages.ts';
@@ -15,6 +16,7 @@ import { FRESH_MS, TICK_MS } from '../tolerances.ts';
 
 /** One outage is one incident, whose start and end match the truth or are marked as bounds. */
 export function oneOutageIsOneIncident(evidence: Evidence, assert: Assert): void {
+  const messages = evidence.log.messages.map(({ message }) => message);
   for (const outage of evidence.outages) {
     const { unplanned, label } = outage;
     if (unplanned === null) continue;
@@ -24,7 +26,15 @@ export function oneOutageIsOneIncident(evidence: Evidence, assert: Assert): void
     const dueMs = alertDueMs(evidence, outage);
     if (dueMs === Infinity) continue;
     const isOpen = incidentsCovering(evidence, outage, dueMs).length > 0;
-    assert(isOpen, `no-incident/${tagOf(outage)}`, dueMs, `${label} is down without an incident`);
+    // A message proves that an incident had the outage at the time.
+    if (isToldBy(messages, outage, dueMs))
+      assert(
+        isOpen,
+        `unrecorded/${tagOf(outage)}`,
+        dueMs,
+        `the incident no longer has the outage of ${label}`,
+      );
+    else assert(isOpen, `no-incident/${tagOf(outage)}`, dueMs, `${label} is down without an incident`);
   }
   for (const [index, incident] of evidence.incidents.entries()) {
     ignoresClockSteps(incident, evidence.statedIncidents[index] ?? incident, assert);
