@@ -6,7 +6,7 @@ import { QUIET_FAULTS } from './quiet/faults.ts';
 import { type RunResult, runScenario } from './run.ts';
 import type { Scenario } from './scenario.ts';
 import { prepareCluster, simOptionsOf } from './simulated/cluster.ts';
-import { dropPacketsTo } from './virtual/network.ts';
+import { capturePackets, dropPacketsTo } from './virtual/network.ts';
 
 /** A frozen daemon accepts connections and an unreachable host does not. */
 function isUnreachable({ endpoints, control }: Sim, port: number): boolean {
@@ -33,7 +33,13 @@ export async function runSimulated(scenario: Scenario): Promise<RunResult> {
     const step = scenario.steps.find((each) => each.kind === 'quiet');
     quiet = step && (await QUIET_FAULTS[step.code].prepare(sim, step));
     const connection = { endpoints, serverCertPem, client, actions, options: quiet?.options };
-    return await runScenario(scenario, cluster, connection, quiet);
+    const received: RunResult['received'] = [];
+    if (scenario.capture)
+      capturePackets((port, text) => {
+        if (endpoints.some((url) => url.endsWith(`:${port}`))) received.push({ atMs: trueNow(), port, text });
+      });
+    const result = await runScenario(scenario, cluster, connection, quiet);
+    return scenario.capture ? { ...result, received } : result;
   } finally {
     os.uptime = uptime;
     wallClock.aheadMs = 0;

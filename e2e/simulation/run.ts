@@ -14,7 +14,13 @@ import type { Scenario } from './scenario.ts';
 import { Supervisor } from './supervisor.ts';
 import { type TestedCluster, isCutOff } from './truth.ts';
 
-export type RunResult = CheckResult & { log: RunLog; startedAtMs: number; endedAtMs: number };
+export type RunResult = CheckResult & {
+  log: RunLog;
+  startedAtMs: number;
+  endedAtMs: number;
+  /** Set if the scenario has `capture`. */
+  received?: { atMs: number; port: number; text: string }[];
+};
 
 const TICK_MS = 1000;
 const STARTUP_TIMEOUT_MS = 120_000;

@@ -103,4 +103,6 @@ export type Scenario = {
   steps: Step[];
   /** Adds a transcript to the result. */
   transcribe?: true;
+  /** Adds everything that Rollcall received from the cluster to the result. */
+  capture?: true;
 };

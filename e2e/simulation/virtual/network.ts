@@ -29,6 +29,13 @@ export function dropPacketsTo(test: (port: number) => boolean): void {
   isDropped = test;
 }
 
+let onReceived: ((port: number, text: string) => void) | undefined;
+
+/** Reports everything that a client learns from a port: an accepted or refused connection, data and the end. */
+export function capturePackets(listener: (port: number, text: string) => void): void {
+  onReceived = listener;
+}
+
 /** Returns a function that resets the network. */
 export function installNetwork(scheduler: Scheduler): () => void {
   const listeners = new Map<EventEmitter, net.AddressInfo>();
@@ -44,6 +51,7 @@ export function installNetwork(scheduler: Scheduler): () => void {
         return;
       }
       const [server] = [...listeners].find(([, at]) => at.address === host && at.port === Number(port)) ?? [];
+      onReceived?.(Number(port), server === undefined ? 'refused' : 'accepted');
       if (server === undefined) {
         client.destroy(systemError('connect', 'ECONNREFUSED', `${host}:${port}`));
         return;
@@ -51,6 +59,10 @@ export function installNetwork(scheduler: Scheduler): () => void {
       client.peer = new MemorySocket(scheduler, Number(port));
       client.peer.peer = client;
       client.connecting = false;
+      if (onReceived !== undefined)
+        client.on('received', (bytes: Buffer | null) =>
+          onReceived?.(Number(port), String(bytes ?? 'closed')),
+        );
       server.emit('connection', client.peer);
       client.emit('connect');
     };
@@ -78,6 +90,7 @@ export function installNetwork(scheduler: Scheduler): () => void {
   installTls(scheduler, connect);
   return () => {
     isDropped = undefined;
+    onReceived = undefined;
     listeners.clear();
     nextPort = FIRST_PORT;
   };

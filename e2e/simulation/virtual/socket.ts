@@ -65,6 +65,7 @@ export class MemorySocket extends Duplex {
   #receive(bytes: Buffer | null): void {
     if (this.destroyed) return;
     this.bytesRead += bytes?.length ?? 0;
+    this.emit('received', bytes);
     if (bytes === null) this.emit('hangup');
     this.push(bytes);
   }
