@@ -13,11 +13,14 @@ export function availabilityIsTrue(evidence: Evidence, assert: Assert): void {
       truth.members.some((m) => m.name === name && !isInService(m));
     const isBlocked = (frame: Frame): boolean => memberIn(frame, name)?.isBlocked === true && !isDown(frame);
     const own = outages.filter(({ kind, label }) => kind === 'member' && label === name);
-    // A short loss of the route looks like a short freeze, because the server's status shows neither.
+    // A loss of the route looks like a freeze unless the server's status contradicts it. That takes time, and another
+    // member, and the status Evacuated hides it.
     const doubtfulMs = sum(
-      spansWhere(frames, isBlocked)
-        .map((span) => during(frames, span).length * TICK_MS)
-        .filter((ms) => ms <= SERVER_STATUS_MS),
+      spansWhere(frames, isBlocked).map((span) => {
+        const blocked = during(frames, span);
+        const isShort = blocked.length * TICK_MS <= SERVER_STATUS_MS;
+        return timeWhere(blocked, (frame) => isShort || !hasTellingStatus(frame, name));
+      }),
     );
     const downMs = timeWhere(frames, isDown);
     compare(evidence, name, { minMs: downMs - lagOf(own), maxMs: downMs + lagOf(own) + doubtfulMs }, assert);
@@ -28,6 +31,9 @@ export function availabilityIsTrue(evidence: Evidence, assert: Assert): void {
   const maxMs = timeWhere(frames, ({ truth }) => truth.database !== 'ready') + lagMs;
   compare(evidence, null, { minMs, maxMs }, assert);
 }
+
+const hasTellingStatus = (frame: Frame, name: string): boolean =>
+  frame.truth.members.length > 1 && memberIn(frame, name)?.evacuation === 'none';
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
