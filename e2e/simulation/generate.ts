@@ -62,6 +62,8 @@ const FAILING_SHARE = 0.7;
 
 const MAX_STEPS = 7;
 
+const HEARTBEAT_S = 10;
+
 /** These are possible only after certain other steps, so they get an extra chance in a finished schedule. */
 const REACTIONS: readonly Kind[] = ['force-remove', 'start', 'lose-network'];
 const REACTION_SHARE = 0.4;
@@ -111,7 +113,7 @@ export function scenarioOf(seed: number, limits: Limits = {}): Scenario {
     steps.push(oneOf(random, reactions));
   if (limits.kinds === undefined)
     steps.push(...quietStepsOf(seed, setup), ...commandOf(seed, setup, focus, steps));
-  const runsOn = limits.setup === undefined ? ownHostOf(seed, setup, focus) : undefined;
+  const runsOn = limits.setup === undefined ? ownHostOf(seed, setup, focus, steps) : undefined;
   return {
     seed,
     setup: { ...setup, ...(runsOn !== undefined && { runsOn }) },
@@ -129,10 +131,27 @@ function commandOf(seed: number, setup: Setup, focus: InstanceSetup | undefined,
   return instance ? [{ kind: 'command', atS, command, fails, instance: instance.id, forS }] : [];
 }
 
+/** Nothing dates a single server's power loss if Rollcall stays killed until after its boot: see the twins' test. */
+function hidesPowerLoss({ members, disorder }: Setup, steps: readonly Step[]): boolean {
+  const kills = steps.flatMap((step) => (step.kind === 'restart-rollcall' && !step.clean ? step : []));
+  const isHidden = (step: Step): boolean =>
+    step.kind === 'power-loss' &&
+    kills.some(
+      ({ atS, forS }) =>
+        atS < step.atS && step.atS + step.forS + (disorder?.bootS ?? 0) + HEARTBEAT_S < atS + forS,
+    );
+  return members === 1 && steps.some(isHidden);
+}
+
 /** Has its own random sequence, so that a seed's schedule does not depend on where Rollcall runs. */
-function ownHostOf(seed: number, setup: Setup, focus: InstanceSetup | undefined): string | undefined {
+function ownHostOf(
+  seed: number,
+  setup: Setup,
+  focus: InstanceSetup | undefined,
+  steps: Step[],
+): string | undefined {
   const random = seededRandom(hashOf(`own-host/${seed}`));
-  if (random() >= OWN_HOST_SHARE) return undefined;
+  if (random() >= OWN_HOST_SHARE || hidesPowerLoss(setup, steps)) return undefined;
   const member = focus && random() < RELATED_SHARE ? focus.member : oneOf(random, memberNames(setup.members));
   const instance = setup.instances.find(
     (each) => each.member === member && each.autostart !== false && isVisible(setup, each),
