@@ -6,8 +6,13 @@ import { isVisible } from './check/observability.ts';
 import { quietStepsOf } from './quiet/step.ts';
 import type { Access, InstanceSetup, Scenario, Setup, Step } from './scenario.ts';
 
-export type Kind = Exclude<Step['kind'], 'quiet' | 'restore' | 'command'>;
-type Limits = { setup?: Partial<Setup>; kinds?: readonly Kind[] };
+export type Kind = Exclude<Step['kind'], 'quiet' | 'restore' | 'command' | `clock-${string}`>;
+
+/** A seed of the profile `clock` is that of `main` with one step of Rollcall's clock. */
+export const PROFILES = ['main', 'clock'] as const;
+export type Profile = (typeof PROFILES)[number];
+
+type Limits = { setup?: Partial<Setup>; kinds?: readonly Kind[]; profile?: Profile };
 
 /** The relative frequency of each kind of step. */
 const WEIGHTS: Record<Kind, number> = {
@@ -45,8 +50,6 @@ const WEIGHTS: Record<Kind, number> = {
   'reject-certificate': 1,
   'receiver-down': 2,
   'restart-rollcall': 5,
-  'clock-ahead': 1,
-  'clock-behind': 1,
 };
 
 /** The share of steps that act on the scenario's main instance or its member, so that faults interact. */
@@ -113,6 +116,7 @@ export function scenarioOf(seed: number, limits: Limits = {}): Scenario {
     steps.push(oneOf(random, reactions));
   if (limits.kinds === undefined)
     steps.push(...quietStepsOf(seed, setup), ...commandOf(seed, setup, focus, steps));
+  if (limits.profile === 'clock') steps.push(clockStepOf(seed, setup, steps));
   const runsOn = limits.setup === undefined ? ownHostOf(seed, setup, focus, steps) : undefined;
   return {
     seed,
@@ -129,6 +133,11 @@ function commandOf(seed: number, setup: Setup, focus: InstanceSetup | undefined,
   const command = oneOf(random, ['restart', 'restore'] as const);
   const fails = variant < FAILING_SHARE;
   return instance ? [{ kind: 'command', atS, command, fails, instance: instance.id, forS }] : [];
+}
+
+function clockStepOf(seed: number, setup: Setup, steps: Step[]): Step {
+  const { atS, forS, variant } = drawFor(seededRandom(hashOf(`clock/${seed}`)), setup, undefined, steps);
+  return variant < 0.5 ? { kind: 'clock-ahead', atS } : { kind: 'clock-behind', atS, forS };
 }
 
 /** Nothing dates a single server's power loss if Rollcall stays killed until after its boot: see the twins' test. */
@@ -194,7 +203,6 @@ type Draw = {
   setup: Setup;
   /** The steps that start before this one. */
   earlier: Step[];
-  hasClockStep: boolean;
   atS: number;
   forS: number;
   instance: InstanceSetup | undefined;
@@ -225,7 +233,6 @@ function drawFor(random: Random, setup: Setup, focus: InstanceSetup | undefined,
   return {
     setup,
     earlier: steps.filter((step) => step.atS < atS),
-    hasClockStep: steps.some(({ kind }) => kind.startsWith('clock-')),
     atS,
     forS: between(random, minS, maxS),
     instance: related ?? pick(random, setup.instances),
@@ -316,10 +323,6 @@ function stepOf(kind: Kind, draw: Draw): Step | undefined {
       const restart = earlier.findLast((step) => step.kind === 'restart-rollcall');
       return restart && { kind, atS: restart.atS + restart.forS - 1, forS: 3 + (forS % 40) };
     }
-    case 'clock-ahead':
-      return draw.hasClockStep ? undefined : { kind, atS };
-    case 'clock-behind':
-      return draw.hasClockStep ? undefined : { kind, atS, forS };
     case 'slow-lists':
     case 'failing-lists':
     case 'lose-events':

@@ -57,8 +57,9 @@ async function report(run: Run, options: SimulateOptions, runner?: Runner): Prom
 }
 
 async function runAll(options: SimulateOptions): Promise<RunSummary[]> {
-  const { seeds, replay, jobs } = options;
-  const scenarios = replay === undefined ? seeds.map((seed) => scenarioOf(seed)) : [loadScenario(replay)];
+  const { seeds, replay, profile, jobs } = options;
+  const scenarios =
+    replay === undefined ? seeds.map((seed) => scenarioOf(seed, { profile })) : [loadScenario(replay)];
   // The runners share one iterator, so each scenario runs once.
   const queue = scenarios.values();
   const summaries: RunSummary[] = [];

@@ -11,6 +11,7 @@ test.each([
   '--seeds 5..3',
   '--seed 1 --seeds 1..2',
   '--seed 1 --jobs 0',
+  '--seed 1 --profile other',
   '--seed 1 --real other',
   '--seeds 1..2 --real lxd',
   '--seed 1 --unknown',

@@ -2,9 +2,11 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { type Result, err, ok } from '../../proxy/core/util/result.ts';
+import { PROFILES, type Profile } from './generate.ts';
 
 export const USAGE = `Usage: npm run simulate -- (--seed N | --seeds FROM..TO | --replay FILE) [OPTIONS]
 
+  --profile NAME    main, or clock to add a step of Rollcall's clock (default: main)
   --jobs N          Run N seeds at a time (default: one per core)
   --brief           Print one line per violation, without shrinking
   --invariant NAME  Report only this invariant
@@ -21,6 +23,7 @@ export type SimulateOptions = {
   seeds: number[];
   replay: string | undefined;
   real: (typeof REAL_SERVERS)[number] | undefined;
+  profile: Profile;
   jobs: number;
   brief: boolean;
   /** The share of runs that may have known violations, from 0 to 100. */
@@ -37,6 +40,7 @@ const FLAGS = {
   seeds: TEXT,
   replay: TEXT,
   real: TEXT,
+  profile: { type: 'string', default: 'main' } as const,
   jobs: TEXT,
   allow: TEXT,
   invariant: TEXT,
@@ -65,11 +69,14 @@ export function parseOptions(args: string[]): Result<SimulateOptions, string> {
   const allow = values.allow === undefined ? undefined : Number(values.allow);
   if (allow !== undefined && !(allow >= 0 && allow <= 100))
     return err(`--allow: "${values.allow}" is not a number from 0 to 100.`);
+  const profile = PROFILES.find((name) => name === values.profile);
+  if (profile === undefined)
+    return err(`--profile: "${values.profile}" is unknown. Use ${PROFILES.join(' or ')}.`);
   const real = REAL_SERVERS.find((name) => name === values.real);
   if (real !== values.real)
     return err(`--real: "${values.real}" is unknown. Use ${REAL_SERVERS.join(', ')}.`);
   if (real !== undefined && seed === undefined) return err('--real requires --seed.');
-  return ok({ seeds, replay, real, jobs, brief, allow, invariant, timeline, save });
+  return ok({ seeds, replay, real, profile, jobs, brief, allow, invariant, timeline, save });
 }
 
 function parseSeeds(range: string): number[] | null {
