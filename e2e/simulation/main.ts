@@ -5,6 +5,7 @@ import { scenarioOf } from './generate.ts';
 import { type SimulateOptions, USAGE, parseOptions } from './options.ts';
 import {
   failureLines,
+  harmLines,
   kindsOf,
   messageLine,
   scenarioLines,
@@ -18,7 +19,7 @@ import { RUN_COMPLETES, Runner } from './runner.ts';
 import { loadScenario, saveScenario } from './scenario-file.ts';
 import type { Scenario } from './scenario.ts';
 import { shrink } from './shrink.ts';
-import { findRegressions, loadKnownFailures } from './regressions.ts';
+import { findRegressions } from './regressions.ts';
 
 type Run = { scenario: Scenario; result: RunResult };
 type RunSummary = { invariants: InvariantResult[]; messageCounts: number[]; durationMs: number };
@@ -102,21 +103,19 @@ async function main(options: SimulateOptions): Promise<number> {
 function summarize(runs: RunSummary[], { invariant, allow }: SimulateOptions): number {
   const results = runs.flatMap(({ invariants }) => invariants);
   const minutes = Math.round(runs.reduce((sum, { durationMs }) => sum + durationMs, 0) / 60_000);
-  const failed = runs.filter(({ invariants }) => kindsOf(invariants).length > 0).length;
+  const kinds = runs.map(({ invariants }) => kindsOf(invariants));
+  const failed = kinds.filter(({ length }) => length > 0).length;
   const totals = `Runs: ${runs.length}. Failed: ${failed}. Cluster time: ${minutes} min. Real time: ${Math.round(process.uptime())} s.`;
   print([
     ...summaryLines(results),
+    '',
+    ...harmLines(kinds),
     '',
     messageLine(runs.flatMap(({ messageCounts }) => messageCounts)),
     totals,
   ]);
   if (allow !== undefined) {
-    const known = loadKnownFailures().flatMap(({ violations = [] }) => violations);
-    const regressions = findRegressions(
-      runs.map(({ invariants }) => kindsOf(invariants)),
-      known,
-      allow,
-    );
+    const regressions = findRegressions(kinds, allow);
     print(regressions);
     if (regressions.length > 0) return 1;
   } else if (failed > 0) return 1;

@@ -1,4 +1,5 @@
 /** Formats the results of runs for the terminal. Times are seconds on the scale of a step's `atS`. */
+import { HARMS, harmOf, worstHarm } from './check/harm.ts';
 import type { InvariantResult, Violation } from './checker.ts';
 import type { RunResult } from './run.ts';
 import type { Scenario, Step } from './scenario.ts';
@@ -24,7 +25,8 @@ export const kindsOf = (invariants: readonly InvariantResult[]): string[] =>
 
 export const violationLines = (seed: number, result: RunResult, selector: string): string[] =>
   violationsOf(result, selector).map(
-    ({ kind, atMs, message }) => `seed ${seed}: ${kind.split('/')[0]} at ${timeOf(result, atMs)}: ${message}`,
+    ({ kind, atMs, message }) =>
+      `seed ${seed}: (${harmOf(kind)}) ${kind.split('/')[0]} at ${timeOf(result, atMs)}: ${message}`,
   );
 
 export function scenarioLines({ setup, steps }: Scenario): string[] {
@@ -86,6 +88,13 @@ export function summaryLines(results: readonly InvariantResult[]): string[] {
     ),
   ];
 }
+
+/** Counts each failed run under its worst class. `runs` has the kinds of violation of each run. */
+export const harmLines = (runs: readonly string[][]): string[] =>
+  Object.entries(HARMS).map(
+    ([harm, meaning]) =>
+      `Class (${harm}), ${meaning}: ${runs.filter((kinds) => worstHarm(kinds) === harm).length}`,
+  );
 
 export const allViolations = (seed: number, result: RunResult): string[] =>
   result.invariants.flatMap(({ invariant }) => violationLines(seed, result, invariant));

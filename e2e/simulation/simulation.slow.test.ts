@@ -1,15 +1,16 @@
+import { globSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
 import { allViolations } from './output.ts';
 import { scenarioOf } from './generate.ts';
 import { seedRange } from './options.ts';
 import { Runner } from './runner.ts';
-import { loadKnownFailures } from './regressions.ts';
+import { loadScenario } from './scenario-file.ts';
 
 const runner = new Runner();
 afterAll(() => runner.close());
 
-const known = loadKnownFailures();
+const known = globSync(`${import.meta.dirname}/known-failures/*.json`).map(loadScenario);
 
 // A seed that fails runs with the known failures.
 const scenarios = seedRange(1, 50)
