@@ -4,29 +4,46 @@ import { isMoveCopy } from '../../domain/instances/instance-events.ts';
 import { instanceId } from '../../domain/instances/instance.ts';
 import { HOUR_MS } from '../../domain/time.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
+import type { Readings } from './open-interruptions.ts';
 
 /** Keyed by `instanceId`. */
 type Listed = ReadonlyMap<string, MonitoredInstance>;
 
-export type Rename = { from: MonitoredInstance; to: MonitoredInstance };
+/** `readAtMs` is when `from` was read. */
+export type Rename = { from: MonitoredInstance; to: MonitoredInstance; readAtMs: number };
 
 export type Renames = {
-  compare(previous: Listed, current: Listed, nowMs: number): Rename[];
+  compare(previous: Readings, current: Listed, nowMs: number): Rename[];
   /** Whether the instance has left the list recently, and has not returned under this name. */
   hasLeft(id: string): boolean;
 };
 
+/** Lists the last reading of each renamed instance under its new name, so that a stop before the rename is found. */
+export function underNewNames(previous: Readings, renames: readonly Rename[]): Readings {
+  if (renames.length === 0) return previous;
+  const added = new Map(
+    renames.filter(({ to }) => !previous.byId.has(instanceId(to))).map((each) => [instanceId(each.to), each]),
+  );
+  const byId = new Map(previous.byId);
+  for (const [id, { from, to }] of added) byId.set(id, { ...from, project: to.project, name: to.name });
+  return { byId, readAtMs: (id) => added.get(id)?.readAtMs ?? previous.readAtMs(id) };
+}
+
 /** The old name can leave the list before the new one appears, as with the two reads after a rename event. */
 export function trackRenames(): Renames {
-  const gone = new Map<string, { instance: MonitoredInstance; atMs: number; isRenamed: boolean }>();
+  const gone = new Map<
+    string,
+    { instance: MonitoredInstance; readAtMs: number; atMs: number; isRenamed: boolean }
+  >();
 
   return {
     hasLeft: (id) => gone.has(id),
-    compare(previous, current, nowMs) {
+    compare({ byId: previous, readAtMs }, current, nowMs) {
       for (const [id, { atMs }] of gone)
         if (current.has(id) || Math.abs(nowMs - atMs) > HOUR_MS) gone.delete(id);
       const left = [...previous].filter(([id, { name }]) => !current.has(id) && !isMoveCopy(name));
-      for (const [id, instance] of left) gone.set(id, { instance, atMs: nowMs, isRenamed: false });
+      for (const [id, instance] of left)
+        gone.set(id, { instance, readAtMs: readAtMs(id), atMs: nowMs, isRenamed: false });
       if (gone.size === 0) return [];
       const listed = [...current.values()].filter(({ name }) => !isMoveCopy(name));
       const added = new Set(listed.filter((each) => !previous.has(instanceId(each))));
@@ -48,7 +65,7 @@ export function trackRenames(): Renames {
         const [to, other] = entry.isRenamed ? [] : successorOf(entry.instance);
         if (to === undefined || other !== undefined) return [];
         entry.isRenamed = true;
-        return { from: entry.instance, to };
+        return { from: entry.instance, to, readAtMs: entry.readAtMs };
       });
     },
   };

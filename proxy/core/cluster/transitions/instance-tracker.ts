@@ -42,7 +42,7 @@ import {
 import { type RestartLoops, createRestartLoops } from './restart-loops.ts';
 import { type Freezes, trackFreezes } from './freezes.ts';
 import { keepNotes } from './instance-notes.ts';
-import { trackRenames } from './instance-renames.ts';
+import { trackRenames, underNewNames } from './instance-renames.ts';
 import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
 import { isGivenUp } from '../../domain/disruptions/disruption.ts';
 
@@ -280,16 +280,18 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       const list = instances.list();
       if (list === null || !hasAccess || !deps.isListed() || snapshot.parts.members.status === 'pending')
         return null;
-      const previous = readings;
+      let previous = readings;
       readings = { byId: list === compared ? previous.byId : byId(list), readAtMs: instances.readTimes() };
       const { observedAtMs: nowMs } = snapshot;
       if (list !== compared) {
-        for (const change of renames.compare(previous.byId, readings.byId, nowMs)) {
+        const changes = renames.compare(previous, readings.byId, nowMs);
+        for (const change of changes) {
           rename(records, instanceId(change.from), change.to);
           freezes.rename(instanceId(change.from), instanceId(change.to));
           notes.onRename(change, nowMs);
         }
         freezes.applyList(previous.byId, readings.byId, nowMs);
+        previous = underNewNames(previous, changes);
       }
       if (list !== compared || isComparisonDue) openRecords(snapshot, previous);
       compared = list;
