@@ -4,7 +4,7 @@ import { stepsOf } from '../../../core/domain/account/next-step.ts';
 import type { Situation } from '../../../core/domain/problems/situation.ts';
 import { MINUTE_MS } from '../../../core/domain/time.ts';
 import type { LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
-import { accountOfTracked, isSideEffect, toAccountProblem } from './tracked-account.ts';
+import { accountOfTracked, asObserved, isSideEffect, toAccountProblem } from './tracked-account.ts';
 import type { EndedProblem } from './tracking.ts';
 import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
 import { DATABASE_KEY, isMemberOutage } from '../../../core/domain/problems/record.ts';
@@ -53,10 +53,12 @@ export function decideNews(before: LastSent | undefined, view: ChannelView, mome
   const { situation, nowMs, afterMs } = moment;
   const open = view.open.filter((each) => !isSideEffect(each));
   const steps = stepsOf(accountOfTracked(open, situation), situation);
+  // A message says that a problem is over as soon as that is observed, so its return is news.
+  const present = open.filter((each) => asObserved(each).endedAtMs === undefined);
   const keys = open.map(({ key }) => key);
   const current: LastSent = {
     channel: view.channel,
-    keys,
+    keys: present.map(({ key }) => key),
     steps: steps.map(({ id }) => id),
     pendingSinceMs: null,
   };
@@ -64,7 +66,7 @@ export function decideNews(before: LastSent | undefined, view: ChannelView, mome
 
   const [sentKeys, sentSteps, openKeys] = [new Set(before.keys), new Set(before.steps), new Set(keys)];
   const audible = new Set(open.flatMap(({ key, isSilenced }) => (isSilenced ? [] : key)));
-  const unsent = open.filter(({ key }) => !sentKeys.has(key) && audible.has(key));
+  const unsent = present.filter(({ key }) => !sentKeys.has(key) && audible.has(key));
   const { confirmed = [], added = [] } = Object.groupBy(unsent, (each) =>
     confirmsDoubt(each, sentKeys, situation) ? 'confirmed' : 'added',
   );
