@@ -137,6 +137,15 @@ function workOf(next: Disruption, isNew: boolean, { member, nowMs }: MemberObser
     const result = member.leftRunning ? 'failed' : resultOf(next, member);
     if (result !== work.result) return ended(work.startedAtMs, work.end, result);
   }
+  // Without access to operations, a new daemon and the instances that still run show that the evacuation was cut short.
+  if (
+    cause === 'evacuation' &&
+    work.result === 'unknown' &&
+    member.leftRunning &&
+    wasInterrupted(next) &&
+    next.outage?.restarted
+  )
+    return ended(work.startedAtMs, work.end, 'failed');
   // The instances show what an evacuation has achieved whose end was not seen, unless a reboot has stopped them.
   const isEmptied = member.leftRunning === 0 && next.outage?.restarted !== true;
   return work.result === 'unknown' && isEmptied ? { ...work, result: 'done' } : work;
