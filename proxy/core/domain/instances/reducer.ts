@@ -73,9 +73,17 @@ const isMovedFrom = (member: string, { instance }: Listed): boolean =>
  * any more.
  */
 function isPlannedDowntime(disruption: Disruption, member: string, observed: Listed): boolean {
+  // The member's outage does not keep an instance elsewhere from running.
+  const { phase, work } = disruption;
+  if (
+    phase === 'away' &&
+    work?.result === 'done' &&
+    observed.instance.location !== member &&
+    !awaitsRestore(disruption)
+  )
+    return false;
   return (
-    (awaitsRestore(disruption) && !isMovedFrom(member, observed)) ||
-    (isActive(disruption) && !disruption.work?.failed)
+    (awaitsRestore(disruption) && !isMovedFrom(member, observed)) || (isActive(disruption) && !work?.failed)
   );
 }
 
