@@ -6,7 +6,7 @@ import { predicateOf } from '../problems/describe.ts';
 import { type Predicate, did, textParam, was } from '../problems/kind.ts';
 import { nameList } from '../problems/phrases.ts';
 import { type Clause, named, words } from '../text/clause.ts';
-import { isOpenSpan } from './account.ts';
+import { isOpenSpan, longestFirst } from './account.ts';
 import { hasRebooted, isShutdown } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { needsRestore } from './next-step.ts';
@@ -52,8 +52,20 @@ function withoutOwn(groups: readonly InstanceGroup[], own: readonly InstanceGrou
   });
 }
 
-const repairedOf = ({ instances }: Account): InstanceGroup[] =>
-  instances.filter((each) => each.problem !== undefined && !isOpenSpan(each));
+/** An instance that was down twice is described by the longer outage. */
+function repairedOf(account: Account): InstanceGroup[] {
+  const isOutlasted = (own: InstanceGroup): boolean =>
+    inState(account, 'restarted').some(
+      (other) =>
+        other.problem === undefined &&
+        (other.endedAtMs ?? Infinity) <= own.startedAtMs &&
+        longestFirst(other, own) < 0 &&
+        tally([other]).names.includes(tally([own]).names[0] ?? ''),
+    );
+  return account.instances.filter(
+    (each) => each.problem !== undefined && !isOpenSpan(each) && !isOutlasted(each),
+  );
+}
 
 /** Returns the instances without a problem of their own that have this result. */
 export const groupsByResult = (account: Account, state: InstanceGroup['state']): InstanceGroup[] =>
