@@ -46,6 +46,7 @@ const HARM_OF_KIND: Readonly<Record<string, Harm>> = {
   'cut-off-blames-nobody/charged': 'c',
   'maintenance-spares-rollcall': 'b',
   'quiet-failures-are-reported': 'b',
+  'quiet-failures-are-reported/late': 'c',
   'quiet-failures-are-reported/missed': 'a',
   'does-no-harm': 'b',
   'everything-recovers': 'b',

@@ -54,7 +54,12 @@ export function quietFailuresAreReported({ log, frames, views }: Evidence, asser
     }
     const reportedMs = dueMs(fromMs, toMs, fault.reportedWithinMs);
     if (reportedMs < Infinity)
-      assert(firstMs <= reportedMs, `missed/${code}`, reportedMs, 'not reported in time');
+      assert(
+        firstMs <= reportedMs,
+        `${firstMs < toMs ? 'late' : 'missed'}/${code}`,
+        reportedMs,
+        'not reported in time',
+      );
     const resolvedMs = Math.min(dueMs(toMs, Infinity, fault.resolvedWithinMs), views.at(-1)?.atMs ?? 0);
     const isResolved = reports.every(({ atMs }) => atMs < resolvedMs);
     assert(isResolved, `unresolved/${code}`, resolvedMs, 'still reported after the recovery');
