@@ -29,6 +29,11 @@ const progressDelayOf = (afterMs: number): number => Math.min(4 * afterMs, MINUT
 const isLeftDown = (problem: TrackedProblem): boolean =>
   problem.causedBy !== undefined && toAccountProblem(problem).some(isInstanceOutage);
 
+/** The healing of a member without watched instances changes nothing until the member can be restored. */
+const healsNothing = ({ code, subject }: TrackedProblem, open: readonly TrackedProblem[]): boolean =>
+  code === 'healed' &&
+  !open.some((each) => each.code === 'workload-down' && each.subject.member === subject.member);
+
 /**
  * The message about a host that cannot reach the others has named them and their instances. That they were really
  * down gives the reader nothing new to do.
@@ -88,7 +93,7 @@ export function decideNews(before: LastSent | undefined, view: ChannelView, mome
   ];
   const progress = [
     ...known.filter((key) => !openKeys.has(key)),
-    ...added.filter((each) => !isLeftDown(each)).map(({ key }) => key),
+    ...added.filter((each) => !isLeftDown(each) && !healsNothing(each, open)).map(({ key }) => key),
   ];
   const pendingSinceMs = progress.length === 0 ? null : Math.min(before.pendingSinceMs ?? nowMs, nowMs);
   const isDue = nowMs - (pendingSinceMs ?? Infinity) >= progressDelayOf(afterMs) && !isSettling(open);
