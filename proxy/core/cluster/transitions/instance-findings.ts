@@ -19,6 +19,7 @@ import { type WatchRules, isWatched, isWorkload } from '../../domain/instances/i
 import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
 import { resultOf, workloadOf } from '../../domain/instances/workloads.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
+import type { Outage } from '../../wire/disruption.ts';
 import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
@@ -52,6 +53,9 @@ function endOf(
   const by = record && restartOf(record.evidence)?.by;
   return { outcome: 'recovered', at: state.since, afterMs: state.afterMs, ...(by && { by }) };
 }
+
+const hasUnplannedReboot = (outage: Outage | undefined): boolean =>
+  outage?.rebooted === true && !outage.planned;
 
 /** Divides the instances that an outage has interrupted by whether they are part of their member's workload. */
 function interruptedOf(
@@ -151,7 +155,11 @@ export function deriveInstanceFindings(
       const previous = known.get(problemId(problem));
       if (instance === undefined) return previous ?? problem;
       const by = records.get(instanceId(problem))?.by;
-      const isOfHost = by?.kind === 'outage' && (by.downSince ?? problem.cause) !== undefined;
+      // A shutdown that cuts an evacuation short marks its stops in the same way.
+      const isOfHost =
+        by?.kind === 'outage'
+          ? (by.downSince ?? problem.cause) !== undefined
+          : problem.cause?.failed === true && hasUnplannedReboot(host?.disruption?.outage);
       const needs = missingResource(instance, host);
       return {
         ...problem,
