@@ -29,6 +29,13 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     container: node:24-bookworm
+    strategy:
+      fail-fast: false
+      matrix:
+        # The percentage of runs that may fail: the measured rate, plus three standard deviations of 200 seeds.
+        include:
+          - { profile: main, allow: 16 }
+          - { profile: clock, allow: 32 }
     steps:
       - uses: actions/checkout@v5
         with:
@@ -36,4 +43,4 @@ jobs:
       # Git and npm expect the checkout to belong to the current user.
       - run: chown --recursive root .
       # Each run has its own 200 seeds, and a rerun repeats them.
-      - run: npm run simulate -- --brief --allow 25 --seeds "${GITHUB_RUN_NUMBER}0001..${GITHUB_RUN_NUMBER}0200"
+      - run: npm run simulate -- --brief --profile ${{ matrix.profile }} --allow ${{ matrix.allow }} --seeds "${GITHUB_RUN_NUMBER}0001..${GITHUB_RUN_NUMBER}0200"
