@@ -1,5 +1,4 @@
 /** The input of the invariants, and the links between true outages and recorded incidents. */
-import { causeOf } from '../../../proxy/core/domain/problems/describe.ts';
 import type { AccountProblem } from '../../../proxy/core/wire/account.ts';
 import type { AlertMessage } from '../../../proxy/core/wire/alerts.ts';
 import type { Incident, Problem } from '../../../proxy/core/wire/incident.ts';
@@ -84,6 +83,22 @@ export const incidentsCovering = ({ incidents }: Evidence, outage: Outage, until
         (each) => covers(each, outage) && overlaps(spanOf(each), { fromMs: outage.dueMs, toMs: untilMs }),
       ),
   );
+
+/** A message has the code of a problem, and an incident its cause. These are the ones that differ. */
+const CAUSES: Readonly<Record<string, string>> = {
+  'database-silent': 'database-down',
+  'quorum-recovering': 'electing',
+  waiting: 'cluster-unreadable',
+  unreachable: 'cluster-unreachable',
+  'not-trusted': 'cluster-unreadable',
+  'not-clustered': 'cluster-unreadable',
+  'list-failing': 'cluster-unreadable',
+};
+
+const causeOf = ({ key, code, subject }: AccountProblem): string =>
+  key.startsWith('member-down/') || (code === 'unreachable' && subject.member !== null)
+    ? 'member-down'
+    : (CAUSES[code] ?? code);
 
 /** Whether one problem of a message tells its reader of the outage. */
 function tells(problem: AccountProblem, outage: Outage): boolean {
