@@ -33,7 +33,8 @@ export function availabilityIsTrue(evidence: Evidence, assert: Assert): void {
 }
 
 const hasTellingStatus = (frame: Frame, name: string): boolean =>
-  frame.truth.members.length > 1 && memberIn(frame, name)?.evacuation === 'none';
+  frame.truth.members.length > 1 &&
+  !['done', 'failed', 'healed'].includes(memberIn(frame, name)?.evacuation ?? '');
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
