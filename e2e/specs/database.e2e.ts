@@ -24,7 +24,7 @@ test(
     await expect(board.verdict).not.toContainText('survives the loss');
     await expect
       .poll(async () => (await verdicts()).join('\n'))
-      .toContain('The cluster database does not respond');
+      .toContain('the cluster database is not responding');
 
     const newLeader = board.rows.filter({ hasText: 'leader', hasNotText: 'was leader' });
     await expect(newLeader).toContainText(/node-[23]/);

@@ -21,7 +21,7 @@ test("the overview shows a real cluster's leader loss, quorum loss and recovery"
     await real.kill(leader);
     await expect
       .poll(async () => (await verdicts()).join('\n'))
-      .toContain('The cluster database does not respond');
+      .toContain('the cluster database is not responding');
     await expect(board.title).toContainText(`${leader} is unreachable`);
     await expect(board.statusCell(leader)).toContainText('Offline');
     expect((await leaders()).join('\n')).toContain('LXD reports Online');
