@@ -2,7 +2,7 @@
 import type { ProblemRecord } from '../../wire/problem.ts';
 import { formatBounds, formatSpan, spanBetween } from '../summary/incident-span.ts';
 import { clauseOf, predicateOf } from './describe.ts';
-import { atWorst } from './record.ts';
+import { atWorst, isWithdrawn } from './record.ts';
 import { KINDS } from './registry.ts';
 import { type TimeIndex, indexByTime } from '../time-index.ts';
 
@@ -33,6 +33,16 @@ export const problemsWithin = (
   fromMs: number,
   toMs: number,
 ): ProblemRecord[] => problems.filter((each) => overlaps(each, fromMs, toMs)).map(atWorst);
+
+/** Returns the last version of each problem, in its most serious phase. List the newer source last. */
+export const latestProblems = ({
+  problems = [],
+}: {
+  problems?: readonly ProblemRecord[] | undefined;
+}): ProblemRecord[] =>
+  [...new Map(problems.map((each) => [occurrenceId(each), each])).values()]
+    .filter((each) => !isWithdrawn(each))
+    .map(atWorst);
 
 /** Whether the problem was already over when it was recorded. It can lie in a data gap. */
 export const isRetrospective = ({ code }: ProblemRecord): boolean => 'detectPast' in KINDS[code];

@@ -4,7 +4,7 @@ import type { DataGap } from '~wire/history-point.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import type { Level, Verdict } from '~wire/verdict.ts';
-import { isRetrospective } from '~domain/problems/interval.ts';
+import { isRetrospective, latestProblems } from '~domain/problems/interval.ts';
 import { levelsOf } from '~domain/summary/availability.ts';
 import { isUnrecordedGap } from '~domain/verdict/recording-gap.ts';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
@@ -13,8 +13,12 @@ import { type TimelineFilter, includesKind } from '../url/timeline-filter.ts';
 import { HEAD_ROWS, type HeadRow } from './lanes/geometry.ts';
 import type { TimelineEvent } from './events/timeline-event.ts';
 import { type Lane, endLane, lastSeen, lanesOf } from '../../../core/components/lanes/member-lanes.ts';
-import { collectEvents, latestProblems } from './events/collect-events.ts';
-import { memberStates, problemsByMember, resourceStates } from './lanes/lane-states.ts';
+import { collectEvents } from './events/collect-events.ts';
+import {
+  memberStates,
+  problemsByMember,
+  resourceStates,
+} from '../../../core/components/lanes/lane-states.ts';
 import {
   type SubjectLane,
   countLanes,

@@ -6,8 +6,8 @@ import type { LifecycleEvent } from '~wire/event.ts';
 import { foldMoves, instancesIn } from '~domain/instances/instance-events.ts';
 import { PROBLEM_CHANGES } from '~domain/activity/problem-changes.ts';
 import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
-import { isReported, occurrenceId } from '~domain/problems/interval.ts';
-import { atWorst, isWithdrawn, isMemberOutage } from '~domain/problems/record.ts';
+import { isReported, latestProblems, occurrenceId } from '~domain/problems/interval.ts';
+import { isMemberOutage } from '~domain/problems/record.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { levelShape } from '../../../../core/components/lanes/member-lanes.ts';
 import { type NearbyInstances, eventWording } from '../../../../lib/activity/format-event.ts';
@@ -110,12 +110,6 @@ const fromIncident = ({
     shape: levelShape(severity),
     incident: id,
   });
-
-/** Returns the latest version of each problem, in its most serious phase. */
-export const latestProblems = ({ problems = [] }: Pick<EventSources, 'problems'>): ProblemRecord[] =>
-  [...new Map(problems.map((each) => [occurrenceId(each), each])).values()]
-    .filter((each) => !isWithdrawn(each))
-    .map(atWorst);
 
 /** A member's outage gets no entry, because the table lists its status and probe. */
 function fromProblem(problem: ProblemRecord): TimelineEvent[] {

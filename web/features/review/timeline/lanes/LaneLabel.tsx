@@ -5,7 +5,7 @@ import { Button } from '../../../../ui/Button.tsx';
 import { Icon } from '../../../../ui/Icon.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import type { TimelineView } from '../../url/period.ts';
-import { statusState } from './lane-states.ts';
+import { statusState } from '../../../../core/components/lanes/lane-states.ts';
 import type { SubjectLane } from './subject-lanes.ts';
 
 type LaneLabelProps = { lane: SubjectLane; to: string; atMs: number; isLeader: boolean; view: TimelineView };

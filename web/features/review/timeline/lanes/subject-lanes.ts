@@ -7,7 +7,7 @@ import { type Lane, laneProbeLabel, laneProbeShape } from '../../../../core/comp
 import { type Bounds, within } from '../../../../lib/time/intervals.ts';
 import { compareNatural } from '../../../../lib/text/natural.ts';
 import { type TimelineFilter, includesKind } from '../../url/timeline-filter.ts';
-import { type LaneStates, statusState } from './lane-states.ts';
+import { type LaneStates, statusState } from '../../../../core/components/lanes/lane-states.ts';
 import type { TimelineEvent } from '../events/timeline-event.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
 import { toSpanIntervals } from '../../../../core/components/instances/span-states.ts';

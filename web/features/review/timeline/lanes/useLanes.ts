@@ -4,7 +4,7 @@ import { useStableValue } from '../../../../ui/useStableValue.ts';
 import type { TimelineView } from '../../url/period.ts';
 import { compareNatural } from '../../../../lib/text/natural.ts';
 import { within } from '../../../../lib/time/intervals.ts';
-import { memberStates } from './lane-states.ts';
+import { memberStates } from '../../../../core/components/lanes/lane-states.ts';
 import { fetchRangeOf } from '../fetch-range.ts';
 import { type HistoryExtent, boundsOf } from '../bounds.ts';
 import { wasMember } from '../../../../core/components/lanes/member-lanes.ts';

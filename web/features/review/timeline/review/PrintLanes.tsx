@@ -8,7 +8,7 @@ import { Axis } from '../lanes/Axis.tsx';
 import { Gaps } from '../lanes/Gaps.tsx';
 import { Leadership } from '../../../../core/components/lanes/Leadership.tsx';
 import { StateTrack } from '../lanes/StateTrack.tsx';
-import { memberStates } from '../lanes/lane-states.ts';
+import { memberStates } from '../../../../core/components/lanes/lane-states.ts';
 import { buildHistory } from '../timeline-data.ts';
 import { Grid } from '../../../../core/components/lanes/Overlays.tsx';
 import { PatternScope, TrackTextures } from '../../../../core/components/lanes/Track.tsx';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ProblemRecord } from '~wire/problem.ts';
-import { lanesOf } from '../../../../core/components/lanes/member-lanes.ts';
+import { lanesOf } from './member-lanes.ts';
 import { memberStates, problemsByMember } from './lane-states.ts';
 
 const lane = lanesOf({

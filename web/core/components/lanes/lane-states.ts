@@ -4,14 +4,8 @@ import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { endOf, isRetrospective, knownUntil } from '~domain/problems/interval.ts';
 import { KINDS } from '~domain/problems/registry.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
-import {
-  type Lane,
-  type LaneStatus,
-  intervalAt,
-  laneStatusLabel,
-  statusKind,
-} from '../../../../core/components/lanes/member-lanes.ts';
-import { type Bounds, type ValueInterval, indexAt } from '../../../../lib/time/intervals.ts';
+import { type Lane, type LaneStatus, intervalAt, laneStatusLabel, statusKind } from './member-lanes.ts';
+import { type Bounds, type ValueInterval, indexAt } from '../../../lib/time/intervals.ts';
 import { isMemberOutage } from '~domain/problems/record.ts';
 
 /** A state without a shape is not drawn. */
