@@ -101,7 +101,7 @@ export async function investigate(
   };
 }
 
-/** Returns the recorded interruptions of instances in the range. Only the chart of a review needs them. */
+/** Returns the recorded interruptions of instances in the range. They give each instance its own downtime. */
 export async function readInterruptions(
   past: Past,
   range: Range,

@@ -3,8 +3,8 @@ import { type ChronicleEntry, chronicle } from '../../core/domain/activity/chron
 import { type Csv, csvOf, timeCell } from '../../core/domain/text/csv.ts';
 import { foldMoveOccurrences } from '../../core/domain/instances/instance-events.ts';
 import { problemsWithin } from '../../core/domain/problems/interval.ts';
-import { unrecordedIn } from '../../core/domain/summary/intervals.ts';
 import { problemsIn } from '../../core/domain/summary/summary.ts';
+import { lanesOfReport } from './lanes.ts';
 import type { ExportResponse } from './wire/export.ts';
 import type { ReviewResponse } from '../../core/wire/review.ts';
 import { describeAction } from '../../core/domain/activity/action.ts';
@@ -13,7 +13,6 @@ import { openingParagraph } from './opening.ts';
 import { incidentReport, summaryOf } from './report.ts';
 import type { Report } from './report-data.ts';
 import { factsOf } from './facts.ts';
-import { lanesOf } from './lanes.ts';
 import { logOf } from './log.ts';
 import { transitionsOf } from './transitions.ts';
 import { inTurn } from '../../core/util/take-turns.ts';
@@ -110,17 +109,7 @@ export async function toReviewResponse(report: Report): Promise<ReviewResponse> 
   const records = problemsWithin(statusHistory, fromMs, toMs);
   const [account] = findings.accounts;
   const actions = actionsIn(report);
-  const lanes = await inTurn(() =>
-    lanesOf({
-      problems,
-      records,
-      instances: findings.instances,
-      interruptions: report.interruptions ?? [],
-      groups: account?.instances ?? [],
-      gaps: unrecordedIn(statusHistory, fromMs, toMs),
-      nowMs,
-    }),
-  );
+  const lanes = await inTurn(() => lanesOfReport(report));
   return {
     fromMs,
     toMs,

@@ -1,8 +1,10 @@
 /** The sections of a report that list an incident's problems, history, notifications and instances. */
+import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
 import { instanceLabel } from '../../core/domain/instances/instance.ts';
 import { counted } from '../../core/domain/summary/phrases.ts';
 import type { IncidentResponse } from '../../core/wire/incident.ts';
-import type { AffectedInstance } from '../../core/wire/review.ts';
+import type { ProblemEnd } from '../../core/wire/problem.ts';
+import type { AffectedInstance, ReviewLane } from '../../core/wire/review.ts';
 import { type Clock, section, table } from './layout.ts';
 import { markdownText } from './markdown-text.ts';
 import { formatLength, pastClause } from '../../core/domain/problems/interval.ts';
@@ -23,6 +25,17 @@ const OUTCOME_LABELS: Readonly<Record<NonNullable<AffectedInstance['outcome']>, 
   healed: 'Restarted on another member',
   failed: 'Went down with its member and did not restart by itself',
   removed: 'Lost when its member was removed',
+};
+
+/** A problem that another one replaces needs no note, because that one has a row too. */
+const END_NOTES: Readonly<Record<ProblemEnd['outcome'], string>> = {
+  recovered: '',
+  superseded: '',
+  removed: ', when it was removed',
+  maintenance: ', when maintenance began',
+  unmonitored: ', when it was no longer monitored',
+  dismissed: ', when it was dismissed',
+  stopped: ', when it was stopped on request',
 };
 
 export const incidentSections = (incident: IncidentResponse, clock: Clock): string[] => [
@@ -46,7 +59,7 @@ export function problemTable(
       `${clock.both(since.atMs)}${since.witnessed ? '' : ' or earlier'}`,
       end === undefined
         ? 'ongoing'
-        : `${clock.both(end.atMs)}${end.afterMs === undefined ? '' : ' or earlier'}${end.outcome === 'recovered' ? '' : ` (${end.outcome})`}`,
+        : `${clock.both(end.atMs)}${end.afterMs === undefined ? '' : ' or earlier'}${END_NOTES[end.outcome]}`,
       formatLength(problem, nowMs),
     ];
   });
@@ -82,13 +95,24 @@ function notifications({ deliveries }: IncidentResponse, clock: Clock): string {
   return table([...clock.titles, 'Channel', 'Title', 'Delivery'], rows);
 }
 
-export function instanceTable(instances: readonly AffectedInstance[]): string {
-  const rows = instances.map((each) => [
-    markdownText(instanceLabel(each)),
-    markdownText(each.member ?? ''),
-    effectLabel(each),
-  ]);
-  return rows.length === 0 ? '' : table(['Instance', 'Member', 'Impact'], rows);
+/** The downtimes are those of the chart on the incident's page. */
+export function instanceTable(instances: readonly AffectedInstance[], lanes: readonly ReviewLane[]): string {
+  const outages = new Map(
+    lanes.flatMap(({ subject: { kind, name, project = 'default' }, outage }) =>
+      kind === 'instance' && name !== null ? [[qualifiedName({ project, name }), outage]] : [],
+    ),
+  );
+  const rows = instances.map((each) => {
+    const outage = outages.get(qualifiedName(each));
+    const notDown = each.outcome === 'keptRunning' || each.effect === 'degraded' ? 'none' : 'unknown';
+    return [
+      markdownText(instanceLabel(each)),
+      markdownText(each.member ?? ''),
+      effectLabel(each),
+      outage === undefined ? notDown : (outage ?? 'still down'),
+    ];
+  });
+  return rows.length === 0 ? '' : table(['Instance', 'Member', 'Impact', 'Downtime'], rows);
 }
 
 /** Describes how an instance was affected, for the report. */

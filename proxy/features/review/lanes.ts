@@ -13,6 +13,7 @@ import {
   knownDuration,
   knownUntil,
   overlaps,
+  problemsWithin,
 } from '../../core/domain/problems/interval.ts';
 import { areAllDaemonsDown } from '../../core/domain/problems/kinds/access.ts';
 import { failureWordOf } from '../../core/domain/problems/kinds/member-phase.ts';
@@ -21,6 +22,7 @@ import { isFromSensor } from '../../core/domain/problems/sensor-reading.ts';
 import { type EpisodeProblem, worstFirst } from '../../core/domain/summary/episodes.ts';
 import { impactLabel } from '../../core/domain/summary/incident-impact.ts';
 import { formatSpan } from '../../core/domain/summary/incident-span.ts';
+import { unrecordedIn } from '../../core/domain/summary/intervals.ts';
 import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
 import { type Interruption, type Period, hostDowntimeOf } from '../../core/history/read/transitions.ts';
 import type { InstanceGroup } from '../../core/wire/account.ts';
@@ -29,6 +31,7 @@ import type { ProblemRecord } from '../../core/wire/problem.ts';
 import type { AffectedInstance, ReviewBar, ReviewLane } from '../../core/wire/review.ts';
 import { isMemberOutage } from '../../core/domain/problems/record.ts';
 import { type TimeIndex, indexByTime } from '../../core/domain/time-index.ts';
+import type { Report } from './report-data.ts';
 
 /** `problems` are those of the incident, and `records` all that were recorded during it. */
 type LaneSources = {
@@ -299,4 +302,17 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
   return [...Map.groupBy(sorted, ({ subject }) => subject.member).values()].flatMap((own) =>
     own.toSorted((a, b) => isMember(b) - isMember(a)),
   );
+}
+
+export function lanesOfReport(report: Report): ReviewLane[] {
+  const { fromMs, toMs, findings, rangeHistory, interruptions = [], madeAtMs: nowMs } = report;
+  return lanesOf({
+    problems: findings.episodes.flatMap((episode) => episode.problems),
+    records: problemsWithin(rangeHistory.statusHistory, fromMs, toMs),
+    instances: findings.instances,
+    interruptions,
+    groups: findings.accounts[0]?.instances ?? [],
+    gaps: unrecordedIn(rangeHistory.statusHistory, fromMs, toMs),
+    nowMs,
+  });
 }

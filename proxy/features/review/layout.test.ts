@@ -18,8 +18,8 @@ describe('a formatted timestamp', () => {
     expect(zonedFormatter(zone)(atMs)).toBe(text);
   });
 
-  it('is exact in UTC', () => {
-    expect(formatUtc(AUTUMN_MS + 480)).toBe('2026-10-25 00:30:00.480');
+  it('has whole seconds in UTC', () => {
+    expect(formatUtc(AUTUMN_MS + 480)).toBe('2026-10-25 00:30:00');
   });
 
   it('can be parsed back in every time zone', () => {

@@ -18,7 +18,7 @@ export type Report = {
   start: Verdict | null;
   end: Verdict | null;
   findings: Findings;
-  /** Read only for the chart of a review. */
+  /** Read only for the chart of a review and the downtimes in a Markdown report. */
   interruptions?: Interruption[];
   /** The incident that the range belongs to, or null for a report of a time range. */
   incident: IncidentResponse | null;

@@ -140,15 +140,15 @@ it('renders the full incident report as Markdown', async () => {
 **node-3 was offline for 7 min**. node-3 was offline from 04:12:00 CET on 20 Nov 2026 to 04:19:00. web was last seen running on node-3. The state of the instances on node-3 during the outage is unknown; there is no data for 3 min (Rollcall was stopped).
 
 - Cluster: prod, LXD 6.1
-- From: 2026-11-20 03:00:00.000 UTC (2026-11-20 04:00:00 +01:00)
-- To: 2026-11-20 03:30:00.000 UTC (2026-11-20 04:30:00 +01:00), 30 min later
+- From: 2026-11-20 03:00:00 UTC (2026-11-20 04:00:00 +01:00)
+- To: 2026-11-20 03:30:00 UTC (2026-11-20 04:30:00 +01:00), 30 min later
 - Time zone: UTC, and Europe/Berlin
 
 ## Problems
 
 | Description | Severity | Start | End | Duration |
 | --- | --- | --- | --- | --- |
-| node-3 was offline | degraded | 2026-11-20 03:12:00.000 UTC (2026-11-20 04:12:00 +01:00) | 2026-11-20 03:19:00.000 UTC (2026-11-20 04:19:00 +01:00) | 7 min |
+| node-3 was offline | degraded | 2026-11-20 03:12:00 UTC (2026-11-20 04:12:00 +01:00) | 2026-11-20 03:19:00 UTC (2026-11-20 04:19:00 +01:00) | 7 min |
 
 ## Other activity
 
@@ -164,22 +164,22 @@ Minor items:
 
 ## Affected instances
 
-| Instance | Member | Impact |
-| --- | --- | --- |
-| web | node-3 | Last seen running; state unknown while the member was down |
+| Instance | Member | Impact | Downtime |
+| --- | --- | --- | --- |
+| web | node-3 | Last seen running; state unknown while the member was down | unknown |
 
 ## Changes
 
 | UTC | Europe/Berlin | Member | Change | Details |
 | --- | --- | --- | --- | --- |
-| 2026-11-20 03:05:00.000 | 2026-11-20 04:05:00 +01:00 | node-1 | Migrating instance: Failure |  |
-| 2026-11-20 03:12:00.000 | 2026-11-20 04:12:00 +01:00 | node-3 | Online → Offline | Last heartbeat 03:07:46 UTC |
-| 2026-11-20 03:25:00.000 | 2026-11-20 04:25:00 +01:00 | cluster | no data for 3 min | Rollcall was stopped |
-| 2026-11-20 03:28:00.000 | 2026-11-20 04:28:00 +01:00 | node-2 | is no longer database voter | detected at this time; occurred after 2026-11-20 03:25:00.000 UTC |
+| 2026-11-20 03:05:00 | 2026-11-20 04:05:00 +01:00 | node-1 | Migrating instance: Failure |  |
+| 2026-11-20 03:12:00 | 2026-11-20 04:12:00 +01:00 | node-3 | Online → Offline | Last heartbeat 03:07:46 UTC |
+| 2026-11-20 03:25:00 | 2026-11-20 04:25:00 +01:00 | cluster | no data for 3 min | Rollcall was stopped |
+| 2026-11-20 03:28:00 | 2026-11-20 04:28:00 +01:00 | node-2 | is no longer database voter | detected at this time; occurred after 2026-11-20 03:25:00 UTC |
 
 ## Notes
 
-2026-11-20 03:12:00.000 UTC (2026-11-20 04:12:00 +01:00) to 2026-11-20 03:15:00.000 UTC (2026-11-20 04:15:00 +01:00):
+2026-11-20 03:12:00 UTC (2026-11-20 04:12:00 +01:00) to 2026-11-20 03:15:00 UTC (2026-11-20 04:15:00 +01:00):
 
 > Somebody pulled the wrong cable.
 
@@ -187,12 +187,12 @@ Minor items:
 
 | UTC | Europe/Berlin | Cluster status | Description |
 | --- | --- | --- | --- |
-| 2026-11-20 03:00:00.000 | 2026-11-20 04:00:00 +01:00 | ok | VERDICT-START |
-| 2026-11-20 03:30:00.000 | 2026-11-20 04:30:00 +01:00 | degraded | VERDICT-END |
+| 2026-11-20 03:00:00 | 2026-11-20 04:00:00 +01:00 | ok | VERDICT-START |
+| 2026-11-20 03:30:00 | 2026-11-20 04:30:00 +01:00 | degraded | VERDICT-END |
 
 ## Availability
 
-The database was available for 100% of the time with a known status. The cluster was degraded for 0 s and critical for 0 s. The status was unknown for 0 s. There is no data for 3 min (10.00%) of 30 min.
+The database was available for 100% of the time with a known status. There is no data for 3 min (10.00%) of 30 min.
 
 | Member | Reachable | No data for | Reported online |
 | --- | --- | --- | --- |
@@ -201,9 +201,9 @@ The database was available for 100% of the time with a known status. The cluster
 ## Data collection
 
 - Rollcall read the cluster's member list every 2 s, and probed each member every 2 s. Times are from the clock of the Rollcall host.
-- The history begins at 2026-11-20 02:59:00.000 UTC (2026-11-20 03:59:00 +01:00).
+- The history begins at 2026-11-20 02:59:00 UTC (2026-11-20 03:59:00 +01:00).
 - [Timeline](<https://board.example/clusters/prod/timeline?from=1&to=2>)
-- Generated at 2026-11-20 03:30:00.000 UTC (2026-11-20 04:30:00 +01:00).
+- Generated at 2026-11-20 03:30:00 UTC (2026-11-20 04:30:00 +01:00).
 `
       .replace('VERDICT-START', said(well))
       .replace('VERDICT-END', said(troubled)),

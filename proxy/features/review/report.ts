@@ -10,6 +10,7 @@ import { type ChronicleEntry, chronicle } from '../../core/domain/activity/chron
 import { distinctChanges } from '../../core/domain/activity/distinct.ts';
 import { withOutcome } from '../../core/domain/activity/problem-changes.ts';
 import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
+import { lanesOfReport } from './lanes.ts';
 import { markdownQuote, markdownText } from './markdown-text.ts';
 import { type RangeHistory, summarize } from '../../core/domain/summary/summary.ts';
 import { type EventCategory, categoryOf } from '../../core/domain/summary/event-counts.ts';
@@ -38,7 +39,10 @@ export async function incidentReport(report: Report): Promise<string> {
     head(report, clock),
     ...(await inTurn(() => problemSections(report, clock))),
     ...(incident === null ? [] : incidentSections(incident, clock)),
-    section('Affected instances', instanceTable(report.findings.instances)),
+    section(
+      'Affected instances',
+      instanceTable(report.findings.instances, await inTurn(() => lanesOfReport(report))),
+    ),
     section('Changes', await inTurn(() => changes(report, clock))),
     section('Notes', notes(rangeHistory, clock)),
     section('Status at start and end', verdicts(report, clock)),
@@ -173,10 +177,18 @@ function availabilitySection({ members, cluster, allMs }: Availability): string 
   ]);
   const titles = ['Member', 'Reachable', 'No data for', 'Reported online'];
   const { levels, unrecordedMs, availableShare } = cluster;
-  const whole =
-    `The database was available for ${formatShare(availableShare)} of the time with a known status. The cluster was degraded for ` +
-    `${formatPreciseDuration(levels.degraded)} and critical for ${formatPreciseDuration(levels.critical)}. The status was unknown for ` +
-    `${formatPreciseDuration(levels.unknown)}. There is no data for ${formatDurationShare(unrecordedMs, allMs)} of ${formatPreciseDuration(allMs)}.`;
+  const times = (['degraded', 'critical'] as const).flatMap((level) =>
+    levels[level] > 0 ? `${level} for ${formatPreciseDuration(levels[level])}` : [],
+  );
+  const whole = [
+    `The database was available for ${formatShare(availableShare)} of the time with a known status.`,
+    times.length > 0 && `The cluster was ${times.join(' and ')}.`,
+    levels.unknown > 0 && `The status was unknown for ${formatPreciseDuration(levels.unknown)}.`,
+    unrecordedMs > 0 &&
+      `There is no data for ${formatDurationShare(unrecordedMs, allMs)} of ${formatPreciseDuration(allMs)}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
   return members.length === 0 ? whole : `${whole}\n\n${table(titles, rows)}`;
 }
 

@@ -127,7 +127,7 @@ describe('an export', () => {
     expect(body).toContain('# prod: 2026-11-23 02:42 to 2026-11-23 02:52 UTC');
     expect(body).toContain('(2026-11-23 08:27:07 +05:45)');
     expect(body).toContain(
-      String.raw`| 2026-11-23 02:42:07.000 | 2026-11-23 08:27:07 +05:45 | node-1 | Online → Offline | \=1+1 |`,
+      String.raw`| 2026-11-23 02:42:07 | 2026-11-23 08:27:07 +05:45 | node-1 | Online → Offline | \=1+1 |`,
     );
     expect(body).toContain(
       '<https://board.example/clusters/prod/timeline?from=2026-11-23T02:42:07Z&to=2026-11-23T02:52:07Z>',

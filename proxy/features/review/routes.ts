@@ -2,6 +2,7 @@
 import type { FastifyBaseLogger, FastifyInstance, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../core/cluster/clusters.ts';
+import { SECOND_MS } from '../../core/domain/time.ts';
 import type { HistoryStore } from '../../core/history/store.ts';
 import { viewerOf } from '../../core/http/plugins/authorize.ts';
 import { apiError } from '../../core/http/plugins/errors.ts';
@@ -71,7 +72,7 @@ export function registerExport(app: FastifyInstance, deps: ExportRoutesDeps): vo
         const message = `The format ${quoted(format)} is not supported.`;
         return reply.code(400).send(apiError('bad-format', message, 'Use md, csv or json.'));
       }
-      const report = await loadReport(request, deps, { hasChart: false });
+      const report = await loadReport(request, deps, { hasChart: format === 'md' });
       if (!report.ok) return reply.code(report.error.status).send(report.error.body);
       const name = fileName(report.value.cluster.key, report.value, format);
       return reply
@@ -212,13 +213,15 @@ function linksTo(
   const secure = request.headers['x-forwarded-proto'] === 'https' || request.protocol === 'https';
   const origin = `${secure ? 'https' : 'http'}://${request.host}${root}`;
   const base = `${origin}/clusters/${encodeURIComponent(cluster)}`;
-  const [from, to] = [formatRfc3339(fromMs), formatRfc3339(toMs)];
+  const second = (atMs: number, round: (seconds: number) => number): string =>
+    formatRfc3339(round(atMs / SECOND_MS) * SECOND_MS);
+  const [from, to] = [second(fromMs, Math.floor), second(toMs, Math.floor)];
   return [
     ...(incident === null
       ? []
       : [{ label: 'Incident page', url: `${origin}/incidents/${encodeURIComponent(incident.id)}` }]),
     { label: 'Timeline for this range', url: `${base}/timeline?from=${from}&to=${to}` },
-    { label: 'Cluster at the start of the range', url: `${base}?at=${from}` },
+    { label: 'Cluster at the start of the range', url: `${base}?at=${second(fromMs, Math.ceil)}` },
     { label: 'Cluster at the end of the range', url: `${base}?at=${to}` },
   ];
 }
