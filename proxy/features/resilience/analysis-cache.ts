@@ -6,7 +6,7 @@ import { type Result, ok } from '../../core/util/result.ts';
 import { type Analysis, type CoveredAnalysis, analyze } from './analysis.ts';
 import { coverageOf } from './coverage.ts';
 import { healingOf, inputOf, membersOf } from './input.ts';
-import { type Observation, observeLive, observePast } from './observation.ts';
+import { type Observation, observeLive, observePast, readHasHealed } from './observation.ts';
 import { GROWTH_STEP_MS, type GrowthRates, readGrowthRates } from './pool-growth.ts';
 
 /** Memory and pool usage differ in almost every reading, so they replace a result only after this time. */
@@ -41,6 +41,7 @@ function cacheKeyOf(observation: Observation, cluster: Cluster): unknown[] {
 export function createAnalysisCache(cluster: Cluster, now: () => number): AnalysisCache {
   let current: { key: unknown[]; atMs: number; analysis: Analysis } | null = null;
   let growth: GrowthRates | null = null;
+  let hasHealed = false;
   let growthRead: { key: string; atMs: number; waited: Promise<unknown>; isDone: boolean } | null = null;
   let past: { atMs: number; result: ReturnType<AnalysisCache['past']> } | null = null;
   // The clock may have been set back.
@@ -54,8 +55,9 @@ export function createAnalysisCache(cluster: Cluster, now: () => number): Analys
         growthRead.key === key && (growth !== null || isWithin(growthRead.atMs, GROWTH_RETRY_MS));
       if (isValid || !growthRead.isDone) return growthRead.waited;
     }
-    const reading = readGrowthRates(cluster.history, snapshot, atMs).then((rates) => {
+    const reading = readGrowthRates(cluster.history, snapshot, atMs).then(async (rates) => {
       growth = rates.ok ? rates.value : null;
+      hasHealed = await readHasHealed(cluster, atMs);
       read.isDone = true;
       return undefined;
     });
@@ -66,7 +68,7 @@ export function createAnalysisCache(cluster: Cluster, now: () => number): Analys
   };
 
   const analyzeLive = (): CoveredAnalysis => {
-    const observation = observeLive(cluster, growth, now());
+    const observation = observeLive(cluster, { growth, hasHealed }, now());
     const key = cacheKeyOf(observation, cluster);
     if (
       current === null ||

@@ -14,11 +14,14 @@ import type { ClusterSnapshot, Member } from '../../core/wire/snapshot.ts';
 import type { Observation } from './observation.ts';
 import { poolGrowthOf } from './pool-growth.ts';
 
-export function healingOf({ settings, configuredHealing }: Observation): Healing {
+export function healingOf({ settings, configuredHealing, hasHealed }: Observation): Healing {
   const thresholdMs = settings?.healingThresholdMs ?? null;
   if (thresholdMs === 0) return { state: 'off', source: 'server', thresholdMs: null };
   if (thresholdMs !== null) return { state: 'on', source: 'server', thresholdMs };
-  if (configuredHealing === undefined) return { state: 'unknown', source: null, thresholdMs };
+  if (configuredHealing === undefined)
+    return hasHealed
+      ? { state: 'on', source: 'observed', thresholdMs }
+      : { state: 'unknown', source: null, thresholdMs };
   return { state: configuredHealing ? 'on' : 'off', source: 'configuration', thresholdMs };
 }
 

@@ -1,6 +1,7 @@
 /** Collects the data that a prediction is based on, from the current state or from history. */
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import type { PlacementState } from '../../core/domain/placement/types.ts';
+import { DAY_MS } from '../../core/domain/time.ts';
 import type { StoreFailure } from '../../core/history/store.ts';
 import { type Result, ok } from '../../core/util/result.ts';
 import type { InstanceUsage } from '../../core/wire/instance-usage.ts';
@@ -19,6 +20,8 @@ export type Observation = {
   pools: PlacementState['pools'];
   settings: PlacementSettings | null;
   configuredHealing: boolean | undefined;
+  /** Whether the cluster has healed a member within `HEALING_EVIDENCE_MS`. */
+  hasHealed: boolean;
   /** Null if the history could not be read. */
   growth: GrowthRates | null;
 };
@@ -36,8 +39,27 @@ function distinctPools(reported: PlacementState['pools']): PlacementState['pools
   return Array.from(remoteByName, ([name, remote]) => ({ name, remote }));
 }
 
-export function observeLive(cluster: Cluster, growth: GrowthRates | null, nowMs: number): Observation {
-  const { snapshot } = cluster.view();
+/** An administrator can turn healing off without Rollcall seeing it, so the evidence expires. */
+const HEALING_EVIDENCE_MS = 30 * DAY_MS;
+
+/** A history that cannot be read has no evidence. */
+export async function readHasHealed({ history }: Pick<Cluster, 'history'>, atMs: number): Promise<boolean> {
+  const page = await history.changes({
+    fromMs: atMs - HEALING_EVIDENCE_MS,
+    toMs: atMs,
+    kinds: ['healing'],
+    limit: 1,
+  });
+  return page.ok && page.value.items.length > 0;
+}
+
+/** The history is read rarely, so the latest changes are searched for a healing too. */
+export function observeLive(
+  cluster: Cluster,
+  { growth, hasHealed }: Pick<Observation, 'growth' | 'hasHealed'>,
+  nowMs: number,
+): Observation {
+  const { snapshot, changes } = cluster.view();
   const { instances, usage, placementSettings, detail } = cluster.members;
   return {
     atMs: nowMs,
@@ -49,6 +71,8 @@ export function observeLive(cluster: Cluster, growth: GrowthRates | null, nowMs:
     ),
     settings: placementSettings(),
     configuredHealing: cluster.monitoring()?.healing,
+    hasHealed:
+      hasHealed || changes.some(({ kind, atMs }) => kind === 'healing' && nowMs - atMs < HEALING_EVIDENCE_MS),
     growth,
   };
 }
@@ -79,6 +103,7 @@ export async function observePast(
     pools: distinctPools(pools),
     settings,
     configuredHealing: settings?.configuredHealing,
+    hasHealed: await readHasHealed({ history }, atMs),
     growth: growth.value,
   });
 }

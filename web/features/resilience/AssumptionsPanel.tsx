@@ -6,6 +6,7 @@ import { Message } from '../../ui/Message.tsx';
 const SOURCES = {
   server: 'Read from the server.',
   configuration: 'Taken from Rollcall’s configuration, not confirmed by the server.',
+  observed: 'The cluster has healed a member in the last 30 days. Rollcall cannot read the setting.',
   version: 'This server does not support healing.',
 } as const;
 

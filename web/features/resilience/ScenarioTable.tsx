@@ -7,6 +7,7 @@ import { Button } from '../../ui/Button.tsx';
 import { Icon } from '../../ui/Icon.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { ScenarioImpact } from './ScenarioImpact.tsx';
+import { downCountOf } from './severity.ts';
 
 const HEADS = ['Member', 'Database', 'Stay down', 'Restart elsewhere', 'Memory afterward'];
 const ROW = 'grid gap-x-4 gap-y-1 px-5 py-1.5 md:grid-cols-[3fr_2fr_5fr_5fr_2.5fr] md:items-center';
@@ -57,7 +58,6 @@ function ScenarioRow({ scenario, children }: { scenario: FailureScenario; childr
     outcomes: [outcome],
   } = scenario;
   const [shape, database] = databaseOf(scenario);
-  const downCount = outcome?.staysDown.reduce((sum, { count }) => sum + count, 0);
   const overload = outcome?.overloads[0];
   return (
     <div role="rowgroup" className="border-t border-line">
@@ -81,7 +81,7 @@ function ScenarioRow({ scenario, children }: { scenario: FailureScenario; childr
           <Marked shape={shape} text={database} />
         </Cell>
         <Cell label="Stay down">
-          <Names shape="offline" names={outcome?.examples.staysDown} count={downCount} />
+          <Names shape="offline" names={outcome?.examples.staysDown} count={downCountOf(scenario)} />
           {outcome !== undefined && outcome.unknown > 0 && (
             <Marked shape="unknown" text={`${outcome.unknown} unknown`} />
           )}

@@ -38,7 +38,10 @@ it.each<[string, ResilienceInput]>([
     'If node-3 fails, 2 instances stay down.',
     inputOf([instance('a', { location: 'node-1' }), instance('b'), instance('c')]),
   ],
-  ['If node-3 fails, 1 instance stays down without healing.', inputOf([remote('web')], healing('unknown'))],
+  [
+    'The cluster survives the loss of any one member. If healing is on, no instance stays down.',
+    inputOf([remote('web')], healing('unknown')),
+  ],
   ['If node-3 fails, node-1 may reach 125% of its memory.', inputOf([large])],
   [
     'The cluster survives the loss of any one member. The effect on instances is unknown.',

@@ -95,33 +95,34 @@ export function describeWorstFailure(scenarios: readonly FailureScenario[], isSt
     const subject = names.length > 2 ? `any of ${nameList(names)}` : names.join(' or ');
     return `If ${subject} fails, ${describeQuorum(critical[0].quorum)}.`;
   }
-  const outcomes = scenarios.flatMap(({ name, outcomes: all }) =>
-    all.map((outcome) => ({ name, outcome, isConditional: all.length > 1 })),
+  // If healing is unknown, the first outcome assumes that it is on, as the table of the page does.
+  const outcomes = scenarios.flatMap(({ name, outcomes: [outcome, alternative] }) =>
+    outcome === undefined ? [] : { name, outcome, isConditional: alternative !== undefined },
   );
+  const ifFails = ({ name, isConditional }: { name: string; isConditional: boolean }): string =>
+    `If ${name} fails${isConditional ? ' and healing is on' : ''}`;
   const [crash] = outcomes
     .flatMap(({ outcome: { leaderCrash }, ...rest }) =>
       leaderCrash === undefined ? [] : { ...rest, ...leaderCrash },
     )
     .toSorted((a, b) => Number(b.losesQuorum) - Number(a.losesQuorum));
-  if (crash !== undefined)
-    return `If ${crash.name} fails${crash.isConditional ? ' and healing is on' : ''}, ${describeLeaderCrash(crash)}.`;
+  if (crash !== undefined) return `${ifFails(crash)}, ${describeLeaderCrash(crash)}.`;
   const [worst] = outcomes.toSorted((a, b) => downCount(b.outcome) - downCount(a.outcome));
   const down = worst === undefined ? 0 : downCount(worst.outcome);
-  if (worst !== undefined && down > 0) {
-    const condition = worst.isConditional && !worst.outcome.healing ? ' without healing' : '';
-    return `If ${worst.name} fails, ${counted(down, 'instance')} ${conjugate(down, 'stay')} down${condition}.`;
-  }
+  if (worst !== undefined && down > 0)
+    return `${ifFails(worst)}, ${counted(down, 'instance')} ${conjugate(down, 'stay')} down.`;
   const [overloaded] = outcomes
-    .flatMap(({ name, outcome }) => outcome.overloads.map((overload) => ({ name, overload })))
+    .flatMap((each) => each.outcome.overloads.map((overload) => ({ ...each, overload })))
     .toSorted((a, b) => b.overload.share - a.overload.share);
-  if (overloaded !== undefined)
-    return `If ${overloaded.name} fails, ${describeOverload(overloaded.overload)}.`;
+  if (overloaded !== undefined) return `${ifFails(overloaded)}, ${describeOverload(overloaded.overload)}.`;
 
   const isEffectKnown = outcomes.length > 0 && outcomes.every(({ outcome }) => outcome.unknown === 0);
   if (isStandalone)
     return isEffectKnown ? 'No instance is running.' : 'If the server fails, all of its instances stay down.';
   if (scenarios.some(({ quorum }) => quorum.state === 'unknown'))
     return 'It is unknown whether quorum holds if a member fails.';
+  if (isEffectKnown && outcomes.some(({ isConditional }) => isConditional))
+    return 'The cluster survives the loss of any one member. If healing is on, no instance stays down.';
   return isEffectKnown
     ? 'The cluster survives the loss of any one member, and no instance stays down.'
     : 'The cluster survives the loss of any one member. The effect on instances is unknown.';

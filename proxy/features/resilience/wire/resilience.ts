@@ -4,8 +4,11 @@ import * as z from 'zod/mini';
 /** Whether the cluster moves the instances of a failed member automatically (`cluster.healing_threshold`). */
 export const Healing = z.object({
   state: z.enum(['on', 'off', 'unknown']),
-  /** `version` means that the server does not support healing. Null if the state is unknown. */
-  source: z.nullable(z.enum(['server', 'configuration', 'version'])),
+  /**
+   * `version` means that the server does not support healing, and `observed` that the cluster has recently healed a
+   * member. Null if the state is unknown.
+   */
+  source: z.nullable(z.enum(['server', 'configuration', 'version', 'observed'])),
   thresholdMs: z.nullable(z.number()),
 });
 export type Healing = z.infer<typeof Healing>;
