@@ -36,6 +36,8 @@ export type Title = Clause & { keys: ReadonlySet<string> };
 export type TitleOptions = {
   news?: ReadonlySet<string> | undefined;
   maxLength?: number;
+  /** Set for a page, which wraps a title that has no shorter form. */
+  wraps?: boolean;
   /** More instances that are down are counted. */
   maxInstanceNames?: number;
 };
@@ -204,11 +206,16 @@ function join(parts: readonly Part[], form: 'full' | 'brief'): Title {
 }
 
 /** Counts the subjects before it drops a part, and cuts the text only as a last resort. */
-function fit(parts: readonly Part[], main: Part, maxLength: number): Title {
+function fit(
+  parts: readonly Part[],
+  main: Part,
+  { maxLength = MAX_TITLE_LENGTH, wraps }: TitleOptions,
+): Title {
   const shortest = join([main], 'brief');
   const titles = [join(parts, 'full'), join(parts, 'brief'), join([main], 'full'), shortest];
   const cut = `${shortest.text.slice(0, maxLength - 1).toWellFormed()}…`;
-  return titles.find(({ text }) => text.length <= maxLength) ?? { ...shortest, text: cut, keys: new Set() };
+  const last = wraps === true ? shortest : { ...shortest, text: cut, keys: new Set<string>() };
+  return titles.find(({ text }) => text.length <= maxLength) ?? last;
 }
 
 function isSameSubject(ended: Part, open: Part, account: Account): boolean {
@@ -225,17 +232,17 @@ function isSameSubject(ended: Part, open: Part, account: Account): boolean {
 
 /** States the worst that is down, and the news. Returns null if the account has nothing to state. */
 export function titleOf(account: Account, options: TitleOptions = {}): Title | null {
-  const { news, maxLength = MAX_TITLE_LENGTH } = options;
+  const { news } = options;
   const open = openParts(account, options);
   const [worst, next] = open;
   if (worst === undefined) {
     const ended = endedPart(account, news) ?? endedPart(account, undefined);
-    return ended ? fit([ended], ended, maxLength) : null;
+    return ended ? fit([ended], ended, options) : null;
   }
   const newest = open.find(({ keys }) => keys.some((key) => news?.has(key)));
   const ended = news && newest === undefined ? endedPart(account, news) : undefined;
   // A member that is back, but still recovering from another problem, would be named twice.
-  if (ended) return fit(isSameSubject(ended, worst, account) ? [worst] : [ended, worst], ended, maxLength);
+  if (ended) return fit(isSameSubject(ended, worst, account) ? [worst] : [ended, worst], ended, options);
   const second = newest === undefined || newest === worst ? next : newest;
-  return fit(second ? [worst, second] : [worst], newest ?? worst, maxLength);
+  return fit(second ? [worst, second] : [worst], newest ?? worst, options);
 }

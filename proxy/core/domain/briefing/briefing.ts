@@ -54,7 +54,7 @@ function causeItem(key: string, groups: Groups, account: Account, situation: Sit
     account.open.length === 0
       ? new Set(account.ended.filter(isMemberOutage).map((each) => each.key))
       : undefined;
-  const title = titleOf(account, { maxLength: MAX_TITLE_LENGTH, maxInstanceNames: 0, news });
+  const title = titleOf(account, { maxLength: MAX_TITLE_LENGTH, wraps: true, maxInstanceNames: 0, news });
   if (title === null || (account.open.length === 0 && !isAwaited)) return null;
   // The start of the outage would read as the time of the recovery.
   const isRecovery = !isAwaited && account.open.every(({ state }) => state === 'recovering');
