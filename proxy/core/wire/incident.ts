@@ -123,8 +123,28 @@ export type Delivery = z.infer<typeof Delivery>;
 export const IncidentResponse = z.extend(Incident, { deliveries: z.array(Delivery) });
 export type IncidentResponse = z.infer<typeof IncidentResponse>;
 
-/** `impact` describes the affected instances and members that the title omits. It is included on request. */
-export const ListedIncident = z.extend(IncidentSummary, { impact: z.exactOptional(z.string()) });
+/** The cells of the incident list. */
+export const IncidentRow = z.object({
+  /** What happened, in the past tense and without a length. */
+  cause: z.nullable(z.string()),
+  /** The first few of the `downCount` instances that were down. */
+  down: z.array(z.string()),
+  downCount: z.number(),
+  /** Counts the instances that were affected in another way. It can be empty. */
+  otherInstances: z.string(),
+  /** The restore or start that ended the incident. Null if none was recorded. */
+  action: z.nullable(z.string()),
+});
+export type IncidentRow = z.infer<typeof IncidentRow>;
+
+/**
+ * `impact` describes the affected instances and members that the title omits. It and `row` are included on request,
+ * the latter only if the history still has the incident.
+ */
+export const ListedIncident = z.extend(IncidentSummary, {
+  impact: z.exactOptional(z.string()),
+  row: z.exactOptional(IncidentRow),
+});
 export type ListedIncident = z.infer<typeof ListedIncident>;
 
 /**
@@ -133,3 +153,7 @@ export type ListedIncident = z.infer<typeof ListedIncident>;
  */
 export const IncidentsResponse = z.object({ items: z.array(ListedIncident), next: z.nullable(z.string()) });
 export type IncidentsResponse = z.infer<typeof IncidentsResponse>;
+
+/** Response to `GET /api/clusters/:cluster/last-incident`. The time is null if no incident has been resolved. */
+export const LastIncident = z.object({ endedAtMs: z.nullable(z.number()) });
+export type LastIncident = z.infer<typeof LastIncident>;

@@ -6,6 +6,7 @@ import type { StoreResult } from '../../core/history/store.ts';
 import { viewerOf } from '../../core/http/plugins/authorize.ts';
 import { apiError, unknownCluster } from '../../core/http/plugins/errors.ts';
 import { historyUnavailable } from '../../core/http/request/at.ts';
+import { ClusterParams, resolveCluster } from '../../core/http/request/cluster.ts';
 import { jsonBody, sendWithEtag } from '../../core/http/request/conditional.ts';
 import { parseLimit, sendReadError } from '../../core/http/request/list.ts';
 import { type ApiResult, MultiParam, SingleParam, quoted, valuesOf } from '../../core/http/request/query.ts';
@@ -18,6 +19,7 @@ import {
   AcknowledgmentDraft,
   IncidentResponse,
   IncidentsResponse,
+  LastIncident,
   Severity,
 } from '../../core/wire/incident.ts';
 import { visibleChannels } from '../../core/auth/channel-access.ts';
@@ -89,7 +91,7 @@ export function registerIncidents(
         tags: ['alerts'],
         summary: 'List incidents: open ones first, then newest first',
         description:
-          'The `from` and `to` parameters (RFC 3339) select the incidents that overlap the range. `severity` is the highest severity that an incident reached. `q` is part of the name of an affected member or instance. `q` and `impact=true` add `impact` to each incident. Pass `next` as `cursor` to get the next page.',
+          'The `from` and `to` parameters (RFC 3339) select the incidents that overlap the range. `severity` is the highest severity that an incident reached. `q` is part of the name of an affected member or instance. `q` and `impact=true` add `impact` and `row` to each incident. Pass `next` as `cursor` to get the next page.',
         querystring: ListQuery,
         response: { 200: IncidentsResponse, 304: z.null(), 400: ApiError, 503: ApiError },
       },
@@ -101,6 +103,27 @@ export function registerIncidents(
       if (!query.ok) return reply.code(400).send(query.error);
       const page = await list(query.value, params, request.signal);
       return page.ok ? sendWithEtag(request, reply, jsonBody(page.value)) : sendReadError(reply, page.error);
+    },
+  );
+
+  app.get(
+    '/api/clusters/:cluster/last-incident',
+    {
+      config: { access: 'display' },
+      schema: {
+        tags: ['alerts'],
+        summary: 'Get the time at which the latest resolved incident of a cluster ended',
+        params: ClusterParams,
+        response: { 200: LastIncident, 304: z.null(), 404: ApiError, 503: ApiError },
+      },
+    },
+    async (request, reply) => {
+      const cluster = resolveCluster(request, clusters);
+      if (!cluster.ok) return reply.code(404).send(cluster.error);
+      const filter = { clusters: [cluster.value.key], severities: [], fromMs: undefined, toMs: undefined };
+      const page = await incidents.list({ ...filter, state: 'resolved', limit: 1, cursor: undefined });
+      if (!page.ok) return sendReadError(reply, page.error);
+      return sendWithEtag(request, reply, jsonBody({ endedAtMs: page.value.items[0]?.endedAtMs ?? null }));
     },
   );
 

@@ -26,7 +26,6 @@ const pathOf = (id: string): string => withBasePath(`/api/incidents/${encodeURIC
 
 /** A null field matches all incidents. */
 export type IncidentSelection = {
-  state: 'open' | 'resolved';
   /** Part of the name of a member or an instance. */
   q?: string | null;
   cluster: string | null;
@@ -35,8 +34,8 @@ export type IncidentSelection = {
   toMs: number | null;
 };
 
-function listPath({ state, q, cluster, severity, fromMs, toMs }: IncidentSelection, cursor: string | null) {
-  const params = new URLSearchParams({ state, limit: String(PAGE_SIZE), impact: 'true' });
+function listPath({ q, cluster, severity, fromMs, toMs }: IncidentSelection, cursor: string | null) {
+  const params = new URLSearchParams({ limit: String(PAGE_SIZE), impact: 'true' });
   if (q) params.set('q', q);
   if (cluster !== null) params.set('cluster', cluster);
   if (severity !== null) params.set('severity', severity);

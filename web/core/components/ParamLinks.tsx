@@ -5,18 +5,22 @@ type ParamLinksProps<T> = {
   label: string;
   param: Param<T>;
   choices: readonly { value: T; text: string; title: string }[];
+  className?: string;
 };
 
 /**
  * A switch for a URL query parameter. The options are links, so they can be shared or opened in a new tab.
  */
-export function ParamLinks<T>({ label, param, choices }: ParamLinksProps<T>) {
+export function ParamLinks<T>({ label, param, choices, className = '' }: ParamLinksProps<T>) {
   const [params] = useSearchParams();
   const { pathname } = useLocation();
   const searchOf = (value: T): string => withParam(params, param, value).toString();
   const selected = searchOf(param.read(params));
   return (
-    <nav aria-label={label} className="flex h-7 shrink-0 rounded-sm border border-line text-sm">
+    <nav
+      aria-label={label}
+      className={`flex h-7 shrink-0 rounded-sm border border-line text-sm ${className}`}
+    >
       {choices.map(({ value, text, title }) => (
         <Link
           key={text}

@@ -13,16 +13,20 @@ type StackedTableProps = {
   columns: readonly Column[];
   /** The first cell is the heading of its row. On a phone, a null cell takes no space. */
   rows: readonly { key: string; cells: readonly ReactNode[] }[];
+  isDense?: boolean;
 };
 
-const CELL = 'md:px-3 md:py-2.5 md:first:pl-5 md:last:pr-5';
+const CELL = 'md:px-3 md:py-(--row) md:first:pl-5 md:last:pr-5';
 const PHONE_LABEL =
   'max-md:grid max-md:grid-cols-[5.5rem_minmax(0,1fr)] max-md:items-baseline max-md:before:text-sm max-md:before:text-faint max-md:before:content-[attr(data-label)]';
 
 /** A short table whose rows become labeled blocks on a phone, so that no text or button scrolls out of view. */
-export function StackedTable({ label, columns, rows }: StackedTableProps) {
+export function StackedTable({ label, columns, rows, isDense = false }: StackedTableProps) {
   return (
-    <table aria-label={label} className="w-full table-fixed text-left wrap-anywhere max-md:block">
+    <table
+      aria-label={label}
+      className={`w-full table-fixed text-left wrap-anywhere max-md:block ${isDense ? '[--row:0.375rem]' : '[--row:0.625rem]'}`}
+    >
       <thead className="border-b border-line bg-sunken text-sm text-faint max-md:hidden">
         <tr>
           {columns.map(({ head, width = '', isAction }) => (

@@ -80,7 +80,7 @@ export function SettingsPage() {
         {/* Bookmarks and runbooks written for older versions lead here for silences and channels. */}
         <section aria-label="Alerts">
           Silences, alert channels and browser notifications are under{' '}
-          <Link to={paths.incidents} className="text-accent underline underline-offset-3">
+          <Link to={`${paths.incidents}#channels`} className="text-accent underline underline-offset-3">
             Incidents
           </Link>
           .

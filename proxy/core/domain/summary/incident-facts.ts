@@ -49,9 +49,11 @@ export function factsShown(
   };
 }
 
-/** Returns a phrase such as `resolved after 4 min`. `isStale` means that an open incident may have ended. */
-export function describeProgress(incident: IncidentSummary, nowMs: number, isStale = false): string {
-  if (incident.endedAtMs !== null) return `resolved after ${formatSpan(incident)}`;
+/** Returns a length such as `4 min 2 s` or `20 min so far`. `isStale` means that an open incident may have ended. */
+export function describeIncidentLength(incident: IncidentSummary, nowMs: number, isStale: boolean): string {
+  if (incident.endedAtMs !== null) return formatSpan(incident);
   const { minMs, maxMs } = lengthOf(incident, nowMs);
-  return `open for ${isStale || maxMs !== minMs ? 'at least ' : ''}${formatDuration(minMs)}`;
+  return isStale
+    ? `at least ${formatDuration(minMs)}`
+    : `${maxMs === minMs ? '' : 'at least '}${formatDuration(minMs)} so far`;
 }

@@ -1,8 +1,9 @@
 /** Describes and searches the members and instances that an incident affected. */
 import type { Account } from '../../wire/account.ts';
-import type { IncidentSummary, ListedIncident } from '../../wire/incident.ts';
+import type { IncidentRow, IncidentSummary, ListedIncident } from '../../wire/incident.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
 import { pastTitleOf } from '../account/past-title.ts';
+import { incidentRowOf } from '../account/table-row.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
 import { leading, paragraph } from '../text/clause.ts';
@@ -15,6 +16,7 @@ export type IncidentImpact = {
   titled: { kind: string; name: string } | null;
   /** Store format 4 has the title of a resolved incident only in the present tense. */
   pastTitle: string | null;
+  row: IncidentRow | null;
 };
 
 /** Worst first. The labels have no tense, so they fit open and resolved incidents. */
@@ -49,6 +51,7 @@ export function incidentImpactOf(
     instances: Object.fromEntries([...groups].map(([result, own]) => [result, own.map(qualifiedName)])),
     titled: only?.name ? { kind: only.kind, name: qualifiedName({ ...only, name: only.name }) } : null,
     pastTitle: title ? paragraph(leading(title)) : null,
+    row: account && incidentRowOf(account),
   };
 }
 
@@ -63,7 +66,7 @@ export const withPastTitle = <T extends IncidentSummary>(incident: T, pastTitle:
 /** Names that contain `searched` come first, because lists are cut. */
 export function withImpact(
   incident: IncidentSummary,
-  { members, instances, titled, pastTitle }: IncidentImpact,
+  { members, instances, titled, pastTitle, row }: IncidentImpact,
   searched: string,
 ): ListedIncident {
   const list = (names: string[]): string =>
@@ -77,5 +80,5 @@ export function withImpact(
   const inTitle = new Set((incident.pastTitle ?? pastTitle ?? incident.title).split(/,? /));
   if (members.some((name) => !isTitled('member', name) && !inTitle.has(name)))
     sentences.push(`${members.length === 1 ? 'Member' : 'Members'}: ${list(members)}.`);
-  return { ...withPastTitle(incident, pastTitle), impact: sentences.join(' ') };
+  return { ...withPastTitle(incident, pastTitle), impact: sentences.join(' '), ...(row && { row }) };
 }

@@ -3,6 +3,7 @@
  * defines for its cluster.
  */
 import * as z from 'zod/mini';
+import { IncidentRow } from '../../wire/incident.ts';
 
 /** Records whose kind has this prefix are deleted when `atMs` is older than the retention of changes. */
 export const HISTORY_RECORD_PREFIX = 'incident/';
@@ -82,6 +83,7 @@ export const StoredImpact = z.object({
   instances: z.record(text, z.array(text)),
   titled: z.nullable(z.object({ kind: text, name: text })),
   pastTitle: textOrNull,
+  row: z._default(z.nullable(IncidentRow), null),
 });
 export type StoredImpact = z.infer<typeof StoredImpact>;
 

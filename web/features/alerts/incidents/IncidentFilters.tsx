@@ -3,14 +3,21 @@ import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import type { ClusterSummary } from '~wire/api.ts';
 import { Severity } from '~wire/incident.ts';
 import { useReadClock } from '../../../core/api/live-context.tsx';
+import { ParamLinks } from '../../../core/components/ParamLinks.tsx';
 import { TextFilter } from '../../../core/components/TextFilter.tsx';
 import { formatDateTimeValue, parseDateTimeValue } from '../../../lib/time/date-time-value.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { DateTimeField } from '../../../ui/DateTimeField.tsx';
-import { Field, Select } from '../../../ui/Field.tsx';
+import { Select } from '../../../ui/Field.tsx';
 import { useZone } from '../../../core/url/display.tsx';
-import { INCIDENT_RANGES, type IncidentFilter, NO_FILTER, isFiltered } from '../url/incident-filter.ts';
+import {
+  INCIDENT_FILTER,
+  INCIDENT_RANGES,
+  type IncidentFilter,
+  NO_FILTER,
+  isFiltered,
+} from '../url/incident-filter.ts';
 
 type IncidentFiltersProps = {
   filter: IncidentFilter;
@@ -23,91 +30,74 @@ export function IncidentFilters({ filter, clusters, onChange }: IncidentFiltersP
   const { cluster, severity, range, fromMs, toMs } = filter;
   const isCustom = fromMs !== null || toMs !== null;
   const change = (fields: Partial<IncidentFilter>): void => onChange({ ...filter, ...fields });
-  const selectRange = (name: string): void => {
-    const startMs = Math.floor((readClock() - (range?.ms ?? 7 * DAY_MS)) / MINUTE_MS) * MINUTE_MS;
-    change({
-      range: INCIDENT_RANGES.find((each) => each.name === name) ?? null,
-      fromMs: name === 'custom' ? startMs : null,
-      toMs: null,
-    });
-  };
+  const startMs = Math.floor((readClock() - (range?.ms ?? 7 * DAY_MS)) / MINUTE_MS) * MINUTE_MS;
+  const anyTime = { ...filter, range: null, fromMs: null, toMs: null };
+  const ranges = [
+    ...INCIDENT_RANGES.map((each) => ({
+      value: { ...anyTime, range: each },
+      text: each.name.replace(/\D/, ' $&'),
+      title: each.label,
+    })),
+    { value: anyTime, text: 'All', title: 'All time' },
+    { value: isCustom ? filter : { ...anyTime, fromMs: startMs }, text: 'Custom', title: 'Custom range' },
+  ];
   return (
-    <div role="search" aria-label="Incident filters" className="flex flex-wrap items-start gap-x-3 gap-y-2">
-      <div className="flex w-full sm:mt-[1.375rem] sm:w-52">
-        <TextFilter
-          label="Member or instance"
-          placeholder="Member or instance"
-          text={filter.q ?? ''}
-          onChange={(text) => change({ q: text || null })}
-        />
-      </div>
-      <Field label="Cluster" className="max-w-56">
-        {(props) => (
-          <Select
-            compact
-            {...props}
-            value={cluster ?? ''}
-            onChange={({ target }) => change({ cluster: target.value || null })}
-          >
-            <option value="">All clusters</option>
-            {clusters.map(({ key, name }) => (
-              <option key={key} value={key}>
-                {name}
-              </option>
-            ))}
-            {cluster !== null && !clusters.some(({ key }) => key === cluster) && (
-              <option value={cluster}>{cluster}</option>
-            )}
-          </Select>
-        )}
-      </Field>
-      <Field label="Severity">
-        {(props) => (
-          <Select
-            compact
-            {...props}
-            value={severity ?? ''}
-            onChange={({ target }) =>
-              change({ severity: Severity.options.find((each) => each === target.value) ?? null })
-            }
-          >
-            <option value="">Any</option>
-            {Severity.options.map((each) => (
-              <option key={each} value={each}>
-                {LEVEL_STYLES[each].label}
-              </option>
-            ))}
-          </Select>
-        )}
-      </Field>
-      <Field label="Time range">
-        {(props) => (
-          <Select
-            compact
-            {...props}
-            value={isCustom ? 'custom' : (range?.name ?? '')}
-            onChange={({ target }) => selectRange(target.value)}
-          >
-            <option value="">All time</option>
-            {INCIDENT_RANGES.map(({ name, label }) => (
-              <option key={name} value={name}>
-                {label}
-              </option>
-            ))}
-            <option value="custom">Custom</option>
-          </Select>
-        )}
-      </Field>
-      {isCustom && (
-        <>
-          <RangeEdge edge="start" filter={filter} onChange={(atMs) => change({ fromMs: atMs })} />
-          <RangeEdge edge="end" filter={filter} onChange={(atMs) => change({ toMs: atMs })} />
-        </>
+    <div
+      role="search"
+      aria-label="Incident filters"
+      className="flex flex-wrap items-center gap-x-3 gap-y-2 border-b border-line px-5 py-2.5"
+    >
+      <TextFilter
+        label="Member or instance"
+        placeholder="Member or instance"
+        text={filter.q ?? ''}
+        onChange={(text) => change({ q: text || null })}
+      />
+      {(clusters.length > 1 || cluster !== null) && (
+        <Select
+          compact
+          aria-label="Cluster"
+          value={cluster ?? ''}
+          onChange={({ target }) => change({ cluster: target.value || null })}
+          className="max-w-56"
+        >
+          <option value="">All clusters</option>
+          {clusters.map(({ key, name }) => (
+            <option key={key} value={key}>
+              {name}
+            </option>
+          ))}
+          {cluster !== null && !clusters.some(({ key }) => key === cluster) && (
+            <option value={cluster}>{cluster}</option>
+          )}
+        </Select>
       )}
+      <Select
+        compact
+        aria-label="Severity"
+        value={severity ?? ''}
+        onChange={({ target }) =>
+          change({ severity: Severity.options.find((each) => each === target.value) ?? null })
+        }
+      >
+        <option value="">Any severity</option>
+        {Severity.options.map((each) => (
+          <option key={each} value={each}>
+            {LEVEL_STYLES[each].label}
+          </option>
+        ))}
+      </Select>
       {isFiltered(filter) && (
-        <Button look="link" onClick={() => onChange(NO_FILTER)} className="h-8 sm:mt-[1.375rem]">
+        <Button look="link" onClick={() => onChange(NO_FILTER)} className="h-7">
           Clear filters
         </Button>
+      )}
+      <ParamLinks label="Time range" param={INCIDENT_FILTER} choices={ranges} className="sm:ml-auto" />
+      {isCustom && (
+        <div className="flex w-full flex-wrap gap-3 sm:justify-end">
+          <RangeEdge edge="start" filter={filter} onChange={(atMs) => change({ fromMs: atMs })} />
+          <RangeEdge edge="end" filter={filter} onChange={(atMs) => change({ toMs: atMs })} />
+        </div>
       )}
     </div>
   );

@@ -5,7 +5,7 @@ import { MemoryRouter } from 'react-router';
 import { describe, expect, it } from 'vitest';
 import { MINUTE, NOW_MS } from '~domain/testing/snapshots.ts';
 import type { AlertsResponse, ChannelState, Silence } from '~wire/alerts.ts';
-import type { IncidentSummary } from '~wire/incident.ts';
+import type { IncidentSummary, ListedIncident } from '~wire/incident.ts';
 import { alertsQuery } from '../../../core/api/alerts.ts';
 import { incidentsQuery } from '../../../core/api/incidents.ts';
 import { LiveContext, type LiveSources } from '../../../core/api/live-context.tsx';
@@ -43,7 +43,8 @@ const CHANNEL: ChannelState = { name: 'ops', type: 'slack', waiting: 0, problem:
 type Scene = Partial<AlertsResponse> & {
   role?: 'operator' | 'viewer';
   connection?: 'live' | 'lost';
-  open?: IncidentSummary[];
+  /** Null while the list loads. */
+  open?: ListedIncident[] | null;
   next?: string;
 };
 
@@ -75,14 +76,12 @@ function render(scene: Scene, node: ReactNode = <IncidentsPage />): string {
   const client = new QueryClient();
   client.setQueryData(alertsQuery().queryKey, { alerts: [], channels, silences });
   const all = { q: null, cluster: null, severity: null, fromMs: null, toMs: null };
-  client.setQueryData(incidentsQuery({ ...all, state: 'open' }).queryKey, {
-    pages: [{ items: open, next }],
-    pageParams: [null],
-  });
+  if (open !== null)
+    client.setQueryData(incidentsQuery(all).queryKey, { pages: [{ items: open, next }], pageParams: [null] });
   return renderToStaticMarkup(
     <QueryClientProvider client={client}>
       <LiveContext value={sourcesOf(scene, client)}>
-        <MemoryRouter>{node}</MemoryRouter>
+        <MemoryRouter initialEntries={['/incidents#channels']}>{node}</MemoryRouter>
       </LiveContext>
     </QueryClientProvider>,
   );
@@ -93,39 +92,60 @@ const textOf = (scene: Scene, node?: ReactNode): string => render(scene, node).r
 describe('the incident list', () => {
   it('shows the current severity and mentions the highest', () => {
     expect(textOf({ open: [OPEN] })).toContain(
-      'Degradedprod: Quorum is lostStarted 03:07:07 UTC, open for 5 min, was CriticalAcknowledge',
+      'Open: Quorum is lost · Degraded · was Critical03:07:07 UTC5 min so farAcknowledge',
     );
   });
 
   it('replaces the button with the acknowledgment, whose comment stays text', () => {
     expect(textOf({ open: [ACKNOWLEDGED] })).toContain(
-      'Acknowledged by ana at 03:11:07 UTC: new &lt;b&gt;diskSilence',
+      'Acknowledged by ana at 03:11:07 UTC: new &lt;b&gt;disk',
     );
   });
 
   it('lists the most severe open incident first', () => {
-    const critical: IncidentSummary = { ...OPEN, id: 'a2', cluster: 'lab', currentSeverity: 'critical' };
-    expect(textOf({ open: [OPEN, critical] })).toMatch(/lab: .*prod: /);
+    const critical: IncidentSummary = {
+      ...OPEN,
+      id: 'a2',
+      title: 'Ceph is full',
+      currentSeverity: 'critical',
+    };
+    expect(textOf({ open: [OPEN, critical] })).toMatch(/Ceph is full.*Quorum is lost/);
+  });
+
+  it('states the cause, the instances and the handling of a resolved incident', () => {
+    const row = { cause: 'h3 failed', down: ['a', 'b', 'c'], downCount: 5, otherInstances: '', action: null };
+    const resolved = {
+      ...OPEN,
+      severity: 'degraded',
+      currentSeverity: null,
+      endedAtMs: NOW_MS,
+      row,
+    } as const;
+    expect(textOf({ open: [resolved] })).toMatch(
+      /No incident is open1 was resolved.*h3 failed03:07:07 UTC5 mina, b, c \+2No action recorded/,
+    );
   });
 
   it('does not show the empty state while loading', () => {
-    expect(textOf({})).toMatch(/No open incidents.*HistoryLoading…/);
+    expect(textOf({ open: null })).toContain('Loading…');
+    expect(textOf({ open: null })).not.toContain('No incident');
   });
 
   it('offers the next page only if there is one', () => {
-    expect(textOf({ open: [OPEN], next: 'cursor' })).toMatch(/Open 1\+.*Show older incidents/);
+    expect(textOf({ open: [OPEN], next: 'cursor' })).toContain('Show older incidents');
     expect(textOf({ open: [OPEN] })).not.toContain('Show older incidents');
   });
 
   it('marks the list as stale when Rollcall is unreachable', () => {
-    expect(textOf({ connection: 'lost' })).toMatch(/OpenStale data.*No open incidents at that time/);
+    expect(textOf({ connection: 'lost' })).toMatch(/Stale data.*No incidents at that time/);
+    expect(textOf({ connection: 'lost' })).not.toContain('No incident is open');
     expect(render({ open: [OPEN], connection: 'lost' })).not.toContain('tone-attention');
   });
 
   it('shows a viewer why controls and panels are unavailable', () => {
     const scene: Scene = { open: [OPEN], role: 'viewer' };
     expect(render(scene).match(/aria-disabled="true"/g)).toHaveLength(3);
-    expect(textOf(scene)).toMatch(/Only operators can acknowledge.*Only operators can see silences/);
+    expect(textOf(scene)).toMatch(/Only operators can see silences.*Only operators can acknowledge/);
   });
 });
 

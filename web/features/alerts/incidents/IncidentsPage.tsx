@@ -1,15 +1,28 @@
-import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { useEffect, useRef, useState } from 'react';
+import { useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/react-query';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { Link, useLocation } from 'react-router';
+import { isChannelFailing } from '~features/alerts/rules/channel-state.ts';
+import { counted } from '~domain/summary/phrases.ts';
+import { alertsQuery } from '../../../core/api/alerts.ts';
+import { incidentsQuery } from '../../../core/api/incidents.ts';
 import { INCIDENTS_KEY } from '../../../core/api/queries.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
 import { clustersQuery } from '../../../core/api/queries.ts';
+import { StatusShape } from '../../../core/components/StatusShape.tsx';
+import { formatCount } from '../../../lib/text/units.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { DocLink } from '../../../ui/DocLink.tsx';
+import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
-import { INCIDENT_FILTER, NO_FILTER, isFiltered } from '../url/incident-filter.ts';
+import { SilenceButton } from '../components/SilenceButton.tsx';
+import { hasExpired } from '../components/silence-state.ts';
+import { INCIDENT_FILTER, isFiltered } from '../url/incident-filter.ts';
 import { useParam } from '../../../core/url/param.ts';
 import { ChannelsPanel } from './ChannelsPanel.tsx';
 import { IncidentFilters } from './IncidentFilters.tsx';
 import { IncidentList } from './IncidentList.tsx';
 import { SilencesPanel } from './SilencesPanel.tsx';
+import { useStaleness } from './useStaleness.tsx';
 
 export function IncidentsPage() {
   usePageTitle('Incidents');
@@ -20,34 +33,105 @@ export function IncidentsPage() {
   const [openedMs] = useState(useNow('live'));
   const { range, ...rest } = filter;
   const selection = { ...rest, fromMs: range === null ? rest.fromMs : openedMs - range.ms };
+  const query = useInfiniteQuery(incidentsQuery(selection));
+  const staleness = useStaleness(query);
+  const incidents = query.data?.pages.flatMap(({ items }) => items) ?? [];
   const filtered = isFiltered(filter);
-  const showAll = (): void => setFilter(NO_FILTER);
+  const { hash } = useLocation();
+  const showsAlerting = hash === '#silences' || hash === '#channels';
+  const open = incidents.filter(({ endedAtMs }) => endedAtMs === null).length;
+  const resolved = `${query.hasNextPage ? 'At least ' : ''}${formatCount(incidents.length - open)}`;
+  const isNarrowed = (filter.q ?? filter.cluster ?? filter.severity ?? filter.toMs) !== null;
+  const noun = `${isNarrowed ? 'matching ' : ''}incident`;
   return (
-    <main className="flex w-full max-w-[120rem] flex-col gap-5 px-3 py-5 md:px-6 md:py-7">
-      <header className="flex flex-col gap-3">
-        <div className="flex items-baseline justify-between gap-4">
-          <h1 className="text-verdict font-medium">Incidents</h1>
-          <a href="#silences" className="text-sm text-accent underline underline-offset-3 xl:hidden">
-            Silences and channels
-          </a>
+    <main className="flex w-full max-w-[120rem] flex-col gap-3 px-3 py-4 md:px-6">
+      <header className="flex flex-wrap items-center justify-between gap-x-6 gap-y-2">
+        <div>
+          <h1 className="sr-only">Incidents</h1>
+          <p role="status" className="text-verdict font-medium tracking-[-0.012em]">
+            {staleness.stale
+              ? 'Incidents'
+              : `${open === 0 ? `No ${noun}` : counted(open, noun)} ${open > 1 ? 'are' : 'is'} open`}
+          </p>
+          <p className="min-h-6 text-soft md:text-lg">
+            {incidents.length > open &&
+              `${resolved}${open > 0 ? ' more' : ''} ${incidents.length - open === 1 ? 'was' : 'were'} resolved${range === null ? '' : ` in the ${range.label.toLowerCase()}`}.`}
+          </p>
         </div>
-        <IncidentFilters filter={filter} clusters={clusters} onChange={setFilter} />
+        <AlertingLinks isOpen={showsAlerting} />
       </header>
-      <div className="grid items-start gap-5 xl:grid-cols-[minmax(0,1fr)_24rem]">
-        <div className="flex min-w-0 flex-col gap-5">
-          <IncidentList selection={{ ...selection, state: 'open' }} filtered={filtered} onShowAll={showAll} />
-          <IncidentList
-            selection={{ ...selection, state: 'resolved' }}
-            filtered={filtered}
-            onShowAll={showAll}
-          />
-        </div>
-        <div id="silences" className="flex min-w-0 scroll-mt-28 flex-col gap-5">
+      {showsAlerting && (
+        <div className="grid items-start gap-3 md:grid-cols-2">
           <SilencesPanel />
           <ChannelsPanel />
         </div>
-      </div>
+      )}
+      <section aria-label="Incidents" className="rounded-md border border-line bg-surface">
+        <IncidentFilters filter={filter} clusters={clusters} onChange={setFilter} />
+        {staleness.note}
+        {query.data !== undefined && incidents.length === 0 && (
+          <EmptyState
+            title={`No incidents${filtered ? ' match the filters' : ''}${staleness.stale ? ' at that time' : ''}`}
+            action={<DocLink page="incidents#problems">What opens an incident</DocLink>}
+          >
+            {filtered ? undefined : 'An incident opens when a problem lasts longer than the alert delay.'}
+          </EmptyState>
+        )}
+        {incidents.length > 0 && (
+          <IncidentList
+            {...{ incidents, staleness }}
+            namesCluster={clusters.length > 1}
+            isSearch={filter.q !== null}
+          />
+        )}
+        {query.hasNextPage && (
+          <div className="border-t border-line px-5 py-2">
+            <Button
+              look="tool"
+              onClick={() => void query.fetchNextPage()}
+              aria-busy={query.isFetchingNextPage}
+            >
+              Show older incidents
+            </Button>
+          </div>
+        )}
+      </section>
     </main>
+  );
+}
+
+/** The links open and close both panels. A channel that fails is flagged even while they are closed. */
+function AlertingLinks({ isOpen }: { isOpen: boolean }) {
+  const { search } = useLocation();
+  const nowMs = useNow('live');
+  const { data } = useQuery(alertsQuery());
+  const silences = data?.silences.filter((each) => !hasExpired(each, nowMs)).length;
+  const failing = data?.channels.filter(
+    (each) => isChannelFailing(each) || each.warning !== undefined,
+  ).length;
+  const link = (hash: string, text: string): ReactNode => (
+    <Link
+      to={{ search, hash: isOpen ? '' : hash }}
+      aria-expanded={isOpen}
+      className="text-accent hover:underline"
+    >
+      {text}
+    </Link>
+  );
+  return (
+    <nav aria-label="Alerting" className="flex flex-wrap items-center gap-x-4">
+      {link('#silences', silences ? counted(silences, 'silence') : 'Silences')}
+      <span className="flex items-center gap-1.5">
+        {Boolean(failing) && <StatusShape shape="attention" className="size-3" />}
+        {link(
+          '#channels',
+          data?.channels.length
+            ? `${counted(data.channels.length, 'channel')}${failing ? `, ${failing} with a problem` : ''}`
+            : 'Channels',
+        )}
+      </span>
+      <SilenceButton label="Add silence" />
+    </nav>
   );
 }
 

@@ -2,7 +2,6 @@ import { useQuery } from '@tanstack/react-query';
 import { alertsQuery } from '../../../core/api/alerts.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
 import { EndSilenceButton } from '../components/EndSilenceButton.tsx';
-import { SilenceButton } from '../components/SilenceButton.tsx';
 import { SilencePeriod, SilenceSubject } from '../components/SilenceText.tsx';
 import { hasExpired, isActive } from '../components/silence-state.ts';
 import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
@@ -18,13 +17,8 @@ export function SilencesPanel() {
   const query = useQuery(alertsQuery());
   const { note } = useStaleness(query);
   const silences = query.data?.silences.filter((each) => !hasExpired(each, nowMs));
-  const tools = (
-    <div className="ml-auto">
-      <SilenceButton look="tool" label="Add silence" />
-    </div>
-  );
   return (
-    <Panel title="Silences" tools={tools}>
+    <Panel title="Silences">
       {note}
       {silences?.length === 0 &&
         (isOperator ? (

@@ -1,72 +1,90 @@
+/** The cells of an incident's row. */
 import { Link } from 'react-router';
-import { describeProgress } from '~domain/summary/incident-facts.ts';
-import type { ListedIncident, Severity } from '~wire/incident.ts';
-import { AcknowledgeButton } from '../components/AcknowledgeButton.tsx';
-import { AcknowledgedBy } from '../../../core/components/incidents/AcknowledgedBy.tsx';
-import { SilenceButton } from '../components/SilenceButton.tsx';
-import { useClusterName } from '../components/useClusterName.ts';
+import { ListedIncident } from '~wire/incident.ts';
 import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
-import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { Badge } from '../../../ui/Badge.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { usePaths } from '../../../core/url/paths.ts';
+import { AcknowledgedBy } from '../../../core/components/incidents/AcknowledgedBy.tsx';
 import { SilencedBy } from '../../../core/components/incidents/SilencedBy.tsx';
+import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
+import { usePaths } from '../../../core/url/paths.ts';
+import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { AcknowledgeButton } from '../components/AcknowledgeButton.tsx';
+import { SilenceButton } from '../components/SilenceButton.tsx';
 
-type IncidentRowProps = { incident: ListedIncident; stale: boolean; asOfMs: number; nowMs: number };
+type CellProps = { incident: ListedIncident };
 
-export function IncidentRow({ incident, stale, asOfMs, nowMs }: IncidentRowProps) {
-  const paths = usePaths();
-  const nameOf = useClusterName();
-  const { id, cluster, severity, currentSeverity, startedAtMs, endedAtMs, acknowledgment, silence } =
-    incident;
-  const isOpen = endedAtMs === null;
+/** `isSearch` adds all affected names, which show why the incident matches. */
+type CauseProps = CellProps & { cluster: string | null; stale: boolean; isSearch: boolean };
+
+export function Cause({ incident, cluster, stale, isSearch }: CauseProps) {
+  const { id, severity, currentSeverity, title, pastTitle, row, impact = '' } = incident;
+  const { shape, label } = LEVEL_STYLES[currentSeverity ?? 'ok'];
+  const wasWorse = severity !== currentSeverity && (severity !== 'degraded' || currentSeverity !== null);
   return (
-    <li className="grid items-start gap-x-4 gap-y-1.5 px-5 py-2.5 sm:grid-cols-[6rem_minmax(0,1fr)_auto]">
-      <SeverityBadge severity={currentSeverity ?? severity} past={stale || !isOpen} />
-      <div className="flex min-w-0 flex-col gap-0.5">
-        <Link
-          to={paths.incident(id)}
-          className="w-fit font-medium wrap-anywhere underline-offset-3 hover:text-accent hover:underline"
-        >
-          <UntrustedText text={nameOf(cluster)} />:{' '}
-          <UntrustedText text={incident.pastTitle ?? incident.title} />
+    <div
+      className={`flex items-baseline gap-2 ${currentSeverity === null ? 'font-normal' : 'font-semibold'}`}
+    >
+      <StatusShape shape={shape} past={stale} className="size-3 translate-y-px" />
+      <p className="min-w-0">
+        <span className="sr-only">{currentSeverity === null ? 'Resolved' : 'Open'}: </span>
+        <Link to={usePaths().incident(id)} className="hover:text-accent hover:underline">
+          {cluster !== null && <UntrustedText text={`${cluster}: `} className="text-soft" />}
+          <UntrustedText text={currentSeverity === null ? (row?.cause ?? pastTitle ?? title) : title} />
         </Link>
-        <UntrustedText text={incident.impact ?? null} className="wrap-anywhere" />
-        <p className="text-sm text-soft">
-          Started <Timestamp atMs={startedAtMs} nowMs={nowMs} />, {describeProgress(incident, asOfMs, stale)}
-          {currentSeverity !== null &&
-            currentSeverity !== severity &&
-            `, was ${LEVEL_STYLES[severity].label}`}
-        </p>
-        {silence && (
-          <p className="text-sm font-medium">
-            <SilencedBy silence={silence} until={<Timestamp atMs={silence.toMs} nowMs={nowMs} />} />
-          </p>
+        {currentSeverity !== null && <span className="font-normal text-soft"> · {label}</span>}
+        {wasWorse && (
+          <span className={`font-normal text-tone ${TONES[LEVEL_STYLES[severity].shape]}`}>
+            {` · was ${LEVEL_STYLES[severity].label}`}
+          </span>
         )}
-        {acknowledgment !== null && (
-          <p className="text-sm text-soft">
-            <AcknowledgedBy acknowledgment={acknowledgment} nowMs={nowMs} />
-          </p>
-        )}
-      </div>
-      {isOpen && (
-        <div className="flex gap-2">
-          <AcknowledgeButton incident={incident} look="tool" />
-          <SilenceButton cluster={cluster} look="tool" />
-        </div>
-      )}
-    </li>
+        {isSearch && <UntrustedText text={impact} className="block text-sm font-normal text-soft" />}
+      </p>
+    </div>
   );
 }
 
-/** `past` removes the color, for a severity that no longer applies or may be out of date. */
-function SeverityBadge({ severity, past = false }: { severity: Severity; past?: boolean }) {
-  const { shape, label } = LEVEL_STYLES[severity];
+export function Instances({ incident: { row, impact = '' } }: CellProps) {
+  if (row === undefined) return <UntrustedText text={impact} className="text-soft" />;
+  const { down, downCount, otherInstances } = row;
+  const more = downCount - down.length;
   return (
-    <Badge {...(!past && { tone: TONES[shape] })}>
-      <StatusShape shape={shape} past={past} className="size-3" />
-      {label}
-    </Badge>
+    <p title={impact}>
+      <UntrustedText text={down.join(', ')} />
+      <span className="text-faint">
+        {more > 0 && ` +${more}`}
+        {downCount === 0 && (otherInstances || '–')}
+      </span>
+    </p>
+  );
+}
+
+/** Rollcall does not see what an operator does on a host, so it never says that an incident ended by itself. */
+export function Handling({ incident, nowMs }: CellProps & { nowMs: number }) {
+  const { cluster, endedAtMs, acknowledgment, silence, row } = incident;
+  const isOpen = endedAtMs === null;
+  return (
+    <div className="flex flex-wrap items-baseline gap-x-2 gap-y-1">
+      {isOpen && <AcknowledgeButton incident={incident} look="tool" />}
+      {isOpen && <SilenceButton cluster={cluster} look="tool" />}
+      {!isOpen &&
+        (row?.action ? (
+          <UntrustedText text={row.action} />
+        ) : (
+          acknowledgment === null && <span className="text-faint">No action recorded</span>
+        ))}
+      {silence && (
+        <p className="w-full font-medium">
+          <SilencedBy silence={silence} until={<Timestamp atMs={silence.toMs} nowMs={nowMs} />} />
+        </p>
+      )}
+      {acknowledgment !== null &&
+        (isOpen ? (
+          <p className="w-full text-soft">
+            <AcknowledgedBy acknowledgment={acknowledgment} nowMs={nowMs} />
+          </p>
+        ) : (
+          !row?.action && <UntrustedText text={`${acknowledgment.by ?? 'An operator'} acknowledged it`} />
+        ))}
+    </div>
   );
 }

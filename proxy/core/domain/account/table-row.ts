@@ -1,0 +1,68 @@
+/** States an incident in the few words of a table row. */
+import type { Account, AccountProblem } from '../../wire/account.ts';
+import type { IncidentRow } from '../../wire/incident.ts';
+import { type Predicate, did, textParam } from '../problems/kind.ts';
+import { nameList } from '../problems/phrases.ts';
+import { counted } from '../summary/phrases.ts';
+import { type Clause, leading, words } from '../text/clause.ts';
+import { hasRebooted, hostEventOf, isHostOutage, isShutdown } from './hosts.ts';
+import { describeOtherInstances, lostInstances } from './instance-counts.ts';
+import { groupOfProblem, isInstanceOutage, tally } from './instance-groups.ts';
+import { actorClauses } from './outcome.ts';
+import { clusterOutageOf } from './past-title.ts';
+import { eventsOf } from './summary-events.ts';
+import { type Alike, clauseOfAlike, instanceClause, membersOf, pastPredicate } from './topics.ts';
+import { isUnexpectedStop } from './why-down.ts';
+
+/** The row counts the others. */
+const MAX_NAMES = 3;
+
+/** A host that only did not respond for a while has not failed, as far as Rollcall knows. */
+function hostPredicate(problem: AccountProblem, account: Account): Predicate {
+  const { flapping, params, subject } = problem;
+  if (isShutdown(problem)) return did(hasRebooted(problem, account) ? 'shut down and rebooted' : 'shut down');
+  const isLoss =
+    hasRebooted(problem, account) || membersOf(lostInstances(account)).includes(subject.member ?? '');
+  if (isLoss && !flapping) return did(hostEventOf(problem, account));
+  return params.isDaemonOnly === true && !flapping ? did('had no running daemon') : pastPredicate(problem);
+}
+
+function eventClause(problems: Alike, account: Account): Clause {
+  const [first] = problems;
+  if (isHostOutage(first)) return clauseOfAlike(problems, hostPredicate(first, account), nameList);
+  if (!isInstanceOutage(first)) return clauseOfAlike(problems, pastPredicate(first), nameList);
+  const groups = problems.flatMap(groupOfProblem);
+  if (first.params.error !== undefined && groups.length > 0)
+    return words(`the ${textParam(first, 'operation')} of ${nameList(tally(groups).names)} failed`);
+  const predicate = isUnexpectedStop(first) ? did('stopped unexpectedly') : pastPredicate(first);
+  return groups.length > 0
+    ? instanceClause(groups, predicate, MAX_NAMES)
+    : clauseOfAlike(problems, predicate, nameList);
+}
+
+/** Names the event with which the incident began, and an outage of the whole cluster. Further events are counted. */
+function causeOf(account: Account): string | null {
+  const outage = clusterOutageOf([...account.open, ...account.ended]);
+  const events = eventsOf(account).filter(([first]) => first !== outage);
+  const clauses = new Map(events.map((each) => eventClause(each, account)).map((each) => [each.text, each]));
+  const [first, ...others] = [
+    ...[...clauses.values()].slice(0, outage ? 1 : 2),
+    ...(outage ? [clauseOfAlike([outage], pastPredicate(outage))] : []),
+  ];
+  if (first === undefined) return null;
+  const more = clauses.size - (outage ? 1 : 2);
+  const rest = [...others.map(({ text }) => text), ...(more > 0 ? [counted(more, 'more problem')] : [])];
+  return [leading(first), ...rest].join(' · ');
+}
+
+export function incidentRowOf(account: Account): IncidentRow {
+  const { names, total } = tally(lostInstances(account));
+  const [action] = actorClauses(account);
+  return {
+    cause: causeOf(account),
+    down: names.slice(0, MAX_NAMES),
+    downCount: total,
+    otherInstances: describeOtherInstances(account).join(', '),
+    action: action ? leading(action) : null,
+  };
+}
