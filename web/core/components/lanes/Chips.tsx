@@ -16,7 +16,7 @@ type ChipsProps<T> = {
   labelOf(interval: ValueInterval<T>): { shape: StatusShapeKind; label: string } | null;
 };
 
-/** Labels the intervals that are wide enough. */
+/** Covers each interval that is wide enough with a solid, labeled bar. */
 export function Chips<T>({ intervals, bounds, widthPx, bands, labelOf }: ChipsProps<T>) {
   return within(intervals, bounds).map((interval) => {
     const { fromMs, toMs } = interval;
@@ -28,8 +28,8 @@ export function Chips<T>({ intervals, bounds, widthPx, bands, labelOf }: ChipsPr
     return (
       <span
         key={fromMs}
-        style={{ left: x + 3, top, height, maxWidth: roomPx - 6 }}
-        className={`${TONES[chip.shape]} absolute flex items-center gap-1 rounded-sm bg-surface px-1 text-xs font-medium text-tone`}
+        style={{ left: x, top, height, width: roomPx }}
+        className={`${TONES[chip.shape]} absolute flex items-center gap-1 bg-(--mark) px-1.5 text-xs font-medium text-surface forced-color-adjust-none [&>svg]:text-surface`}
       >
         <StatusShape shape={chip.shape} className="size-2.5" />
         <UntrustedText text={chip.label} className="one-line" />

@@ -7,15 +7,6 @@ import type { Band, Bands } from './bands.ts';
 /** Paint order. The worst status is drawn on top where segments overlap. */
 const ORDER: readonly StatusShapeKind[] = ['online', 'evacuated', 'unknown', 'attention', 'offline'];
 
-/** Only unknown is hatched, with the pattern from `TrackTextures`. Planned work is outlined. */
-const FILLS: Readonly<Record<StatusShapeKind, string>> = {
-  online: 'fill-(--mark)',
-  evacuated: 'fill-(--mark) [fill-opacity:0.28] stroke-(--mark)',
-  unknown: '',
-  attention: 'fill-(--mark)',
-  offline: 'fill-(--mark)',
-};
-
 const pathOf = (pieces: readonly PixelSegment[], { top, height }: Band): string =>
   pieces.map(({ x, end }) => `M${x} ${top}h${end - x}v${height}h${x - end}z`).join('');
 
@@ -39,7 +30,7 @@ export function Track({ pieces, bands }: TrackProps) {
         key={shape}
         d={pathOf(own, bands[shape])}
         fill={`url(#${scope}-unknown)`}
-        className={`${TONES[shape]} ${FILLS[shape]}`}
+        className={`${TONES[shape]} ${shape === 'unknown' ? '' : 'fill-(--mark)'}`}
       />
     );
   });

@@ -32,6 +32,7 @@ import { NotesRow } from './notes/NotesRow.tsx';
 import { useLanes } from './lanes/useLanes.ts';
 import { Suspense } from '../../../ui/Suspense.tsx';
 import { countIncidents, describeImpact } from './range-headline.ts';
+import { coversRange } from './useTimelineHistory.ts';
 
 export const loadTimeline =
   (queryClient: QueryClient): LoaderFunction =>
@@ -66,6 +67,7 @@ export function TimelinePage() {
     dashboard,
   );
   const { sources, statusHistory, live } = loaded;
+  const isLoading = loaded.failure === null && !coversRange(loaded, bounds);
   const count =
     names.length === namesInRange.length
       ? String(namesInRange.length)
@@ -136,13 +138,14 @@ export function TimelinePage() {
   ].filter(Boolean).length;
   const tools = (
     <>
-      <p className="text-sm text-soft">
-        <Timestamp atMs={bounds.fromMs} nowMs={nowMs} /> to{' '}
-        {view.period.kind === 'last' ? 'now' : <Timestamp atMs={bounds.toMs} nowMs={nowMs} />},{' '}
-        {formatDuration(bounds.toMs - bounds.fromMs)}
-      </p>
-      <div className="timeline-option ml-auto flex items-center gap-2">
+      <FilterTools view={view} />
+      {/* The selection shares this row, so that on wide screens it does not move the lanes under the pointer. */}
+      <SelectionBar cluster={cluster} at={at} view={view} extent={extent} />
+      <div className="ml-auto flex items-center gap-2">
         <ViewTools view={view} dragMode={dragMode} onDragModeChange={setDragMode} />
+        <Button look="tool" aria-expanded={showsOptions} onClick={() => setShowsOptions(!showsOptions)}>
+          {filterCount === 0 ? 'Options' : `Options (${filterCount})`}
+        </Button>
       </div>
     </>
   );
@@ -151,19 +154,26 @@ export function TimelinePage() {
       <TrackTextures />
       <header className="flex flex-wrap items-center gap-2 *:first:grow max-sm:*:last:contents">
         <div className="min-w-0 basis-80 max-sm:basis-full">
-          <h1 className="text-sm text-soft">Timeline</h1>
+          <h1 className="inline text-sm text-soft">Timeline</h1>
+          <span className="text-sm text-soft">
+            {' · '}
+            <Timestamp atMs={bounds.fromMs} nowMs={nowMs} /> to{' '}
+            {view.period.kind === 'last' ? 'now' : <Timestamp atMs={bounds.toMs} nowMs={nowMs} />},{' '}
+            {formatDuration(bounds.toMs - bounds.fromMs)}
+          </span>
           <p className="text-verdict font-medium tracking-[-0.012em]">
-            {countIncidents(sources.incidents ?? [], loaded.hasAllIncidents, bounds)}{' '}
+            {isLoading
+              ? 'Incidents'
+              : countIncidents(sources.incidents ?? [], loaded.hasAllIncidents, bounds)}{' '}
             {view.period.kind === 'last'
               ? `in the last ${formatDuration(bounds.toMs - Math.max(bounds.fromMs, extent.firstMs))}`
               : 'in this range'}
           </p>
-          <p className="min-h-6 text-soft md:text-lg">{describeImpact(timeline, bounds)}</p>
+          <p className="min-h-6 text-soft md:text-lg">
+            {isLoading ? 'Loading the outages…' : describeImpact(timeline, bounds)}
+          </p>
         </div>
         <PeriodTools view={view} bounds={bounds} extent={extent}>
-          <Button look="tool" aria-expanded={showsOptions} onClick={() => setShowsOptions(!showsOptions)}>
-            {filterCount === 0 ? 'Options' : `Options (${filterCount})`}
-          </Button>
           <ExportMenu
             cluster={cluster}
             bounds={reviewBounds}
@@ -175,13 +185,6 @@ export function TimelinePage() {
         </PeriodTools>
       </header>
       <Panel title="Members" count={count} tools={tools}>
-        {/* The selection shares this row, so that on wide screens it does not move the lanes under the pointer. */}
-        <div
-          className={`flex shrink-0 flex-wrap items-center border-line sm:border-b ${showsOptions || selection !== null ? 'border-b' : ''}`}
-        >
-          <FilterTools view={view} />
-          <SelectionBar cluster={cluster} at={at} view={view} extent={extent} />
-        </div>
         {view.form === 'lanes' ? (
           <Lanes
             key={laneHeightPx(names.length)}
@@ -192,6 +195,7 @@ export function TimelinePage() {
             extent={extent}
             at={at}
             dragMode={dragMode}
+            isLoading={isLoading}
             notes={(line) => <NotesRow {...line} cluster={cluster} committedBounds={bounds} />}
           />
         ) : (
@@ -208,7 +212,7 @@ export function TimelinePage() {
         {timeline.lanes.length === 0 && !loaded.pending && (
           <NoLanes view={view} hasData={namesInRange.length > 0} />
         )}
-        <footer className="flex shrink-0 flex-col gap-1 border-t border-line px-5 py-2">
+        <footer className="flex shrink-0 flex-wrap items-center justify-between gap-x-6 gap-y-1 border-t border-line px-5 py-2">
           {view.form === 'lanes' && <Legend timeline={timeline} bounds={bounds} />}
           <HistoryNote history={loaded} extent={extent} bounds={bounds} />
           <PollStatusNote

@@ -12,6 +12,7 @@ import {
   rangeStatusHistoryQuery,
 } from '../../../core/api/history-queries.ts';
 import { rangeIncidentsQuery } from '../../../core/api/incidents.ts';
+import type { Bounds } from '../../../lib/time/intervals.ts';
 import { keepPreviousForCluster } from '../api/keep-previous.ts';
 import { runsQuery } from '../../maintenance/api/maintenance.ts';
 import { useThrottledValue } from '../../../ui/useThrottledValue.ts';
@@ -39,6 +40,18 @@ export type LoadedHistory = {
   failure: Error | null;
 };
 
+/** The data of the previous range stays while another one loads, and then lacks outages. */
+export function coversRange(
+  { statusHistory, instances, sources, live }: LoadedHistory,
+  bounds: Bounds,
+): boolean {
+  const covers = (loaded: Bounds | null | undefined): boolean =>
+    !!loaded &&
+    loaded.fromMs <= Math.max(bounds.fromMs, statusHistory?.firstMs ?? 0) &&
+    (live || loaded.toMs >= Math.min(bounds.toMs, statusHistory?.nowMs ?? 0));
+  return covers(statusHistory) && covers(instances) && sources.incidents !== undefined;
+}
+
 const NO_MEMBERS: ClusterView['snapshot']['members'] = [];
 
 /** Loads the history, and keeps the previous data while a new range is loading. */
@@ -61,10 +74,10 @@ export function useTimelineHistory(
   // `useMemo` below valid.
   const members = warnings.length === 0 ? NO_MEMBERS : view.snapshot.members;
   const reachesNow = tail !== null;
-  const incidentPage = useQuery({
+  const { data: incidentPage, error: incidentError } = useQuery({
     ...rangeIncidentsQuery(cluster, (closed ?? tail)?.fromMs ?? 0, reachesNow ? null : (closed?.toMs ?? 1)),
     placeholderData: (previous) => (previous?.items[0]?.cluster === cluster ? previous : undefined),
-  }).data;
+  });
   const incidents = incidentPage?.items;
   const instances = useQuery({
     ...instanceSpansQuery(cluster, {
@@ -117,7 +130,7 @@ export function useTimelineHistory(
     cutAtMs: cuts.length === 0 ? null : Math.max(...cuts),
     unreadable: lists.reduce((sum, list) => sum + (list?.unreadable ?? 0), 0),
     pending: older.pending || newer.pending,
-    failure: older.failure ?? newer.failure ?? instances.error,
+    failure: older.failure ?? newer.failure ?? instances.error ?? incidentError,
   };
 }
 

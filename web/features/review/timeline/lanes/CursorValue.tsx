@@ -37,7 +37,7 @@ export function CursorValue({ cursor, timeline, bounds, widthPx, extent, selecti
       aria-label="Cursor details"
       role="status"
       aria-live={cursor?.by === 'keys' ? 'polite' : 'off'}
-      className="flex min-h-10 shrink-0 flex-wrap items-center gap-x-4 gap-y-0.5 border-b border-line px-5 py-2 max-sm:h-15 max-sm:py-0 max-sm:content-center-safe max-sm:overflow-hidden max-sm:text-sm"
+      className={`flex min-h-10 shrink-0 flex-wrap items-center gap-x-4 gap-y-0.5 border-t border-line px-5 py-2 max-sm:h-15 max-sm:py-0 max-sm:content-center-safe max-sm:overflow-hidden max-sm:text-sm ${cursor === null ? '' : 'pointer-events-none sticky bottom-14 z-20 bg-surface md:bottom-0'}`}
     >
       {cursor === null ? (
         <span className="text-sm text-faint">

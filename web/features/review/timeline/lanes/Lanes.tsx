@@ -39,6 +39,7 @@ type LanesProps = {
   /** The selected time. */
   at: At;
   dragMode: DragMode;
+  isLoading: boolean;
   /** Renders the content of the notes row. */
   notes(line: TimelineScale): ReactNode;
 };
@@ -55,6 +56,7 @@ export function Lanes({
   extent,
   at,
   dragMode,
+  isLoading,
   notes,
 }: LanesProps) {
   const paths = usePaths();
@@ -178,14 +180,6 @@ export function Lanes({
   const leader = intervalAt(timeline.leaders, lastMs)?.value;
   return (
     <>
-      <CursorValue
-        cursor={activeCursor}
-        timeline={timeline}
-        bounds={bounds}
-        widthPx={widthPx}
-        extent={extent}
-        selecting={anchorMs !== null}
-      />
       <div
         ref={scroller}
         role="application"
@@ -288,9 +282,26 @@ export function Lanes({
             )}
             {at !== 'live' && <SelectedTimeMark px={toDrawnPx(at)} />}
           </SlideLayer>
+          {isLoading && (
+            <p
+              data-awaited
+              style={{ left: labelPx }}
+              className="pointer-events-none absolute inset-y-0 right-0 z-[12] bg-surface/80 pt-20 text-center font-medium"
+            >
+              Loading this range…
+            </p>
+          )}
           {activeMs !== null && <Crosshair px={labelPx + toPx(activeMs, bounds, widthPx)} />}
         </div>
       </div>
+      <CursorValue
+        cursor={activeCursor}
+        timeline={timeline}
+        bounds={bounds}
+        widthPx={widthPx}
+        extent={extent}
+        selecting={anchorMs !== null}
+      />
       <EventLinks cluster={cluster} events={eventsWithin(timeline.events, bounds)} nowMs={timeline.nowMs} />
       <LastingWarnings warnings={timeline.lasting} />
     </>

@@ -30,7 +30,7 @@ export function FilterTools({ view }: { view: TimelineView }) {
     <div
       role="group"
       aria-label="Filter"
-      className="timeline-option flex min-w-0 grow flex-wrap items-center gap-2 px-5 py-2"
+      className="timeline-option flex min-w-0 flex-wrap items-center gap-2 *:[label]:flex-none sm:*:[label:has([type=search])]:w-44 max-sm:order-1"
     >
       <TextFilter
         label="Filter by member"

@@ -20,7 +20,7 @@ export function SelectionBar({ cluster, at, view, extent }: SelectionBarProps) {
   if (at === 'live' && view.selection === null) return null;
   return (
     <div
-      className={`flex flex-wrap items-center gap-2 px-5 py-2 text-sm ${view.selection === null ? 'max-sm:hidden' : ''}`}
+      className={`flex flex-wrap items-center gap-2 text-sm max-sm:order-1 ${view.selection === null ? 'max-sm:hidden' : ''}`}
     >
       {at !== 'live' && (
         <Line label="Selected time" className="max-sm:hidden">

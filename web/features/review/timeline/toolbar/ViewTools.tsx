@@ -27,6 +27,7 @@ export function ViewTools({ view, dragMode, onDragModeChange }: ViewToolsProps) 
         labels={VIEW_LABELS}
         selected={view.form}
         onSelect={view.setForm}
+        className="timeline-option"
       />
     </>
   );
