@@ -5,6 +5,7 @@ import { ClusterView, Delta } from './delta.ts';
 import { HistoryPoint } from './history-point.ts';
 import { IncidentSummary } from './incident.ts';
 import { MaintenanceSummary } from './maintenance-summary.ts';
+import { OwnHost } from './own-host.ts';
 import { SessionViewer } from './session.ts';
 import { Level, ReasonCode } from './verdict.ts';
 
@@ -43,6 +44,8 @@ export const ClusterSummary = z.object({
   lastChangeId: z.optional(z.number()),
   /** The open incident. Omitted if there is none or the data is historical. */
   incident: z.exactOptional(IncidentSummary),
+  /** The member that Rollcall runs on, if it is one of this cluster. */
+  ownHost: z.exactOptional(OwnHost),
   /** The active rolling maintenance run. */
   maintenanceRun: z.exactOptional(MaintenanceSummary),
 });

@@ -1,6 +1,7 @@
 import { ownHostInMaintenance } from '~domain/maintenance/maintenance-run.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { useConnection } from '../../core/api/live-context.tsx';
+import { cannotReach } from '../../lib/status/page-assessment.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Timestamp } from '../../core/components/time/Timestamp.tsx';
 import { StatusShape } from '../../core/components/StatusShape.tsx';
@@ -39,7 +40,7 @@ export function StaleBanner({
             maintenance. This page returns by itself.
           </>
         ) : (
-          'This page cannot reach Rollcall. Retrying automatically.'
+          <UntrustedText text={`${cannotReach(view.snapshot.cluster.ownHost)} Retrying automatically.`} />
         )}
       </p>
     </section>

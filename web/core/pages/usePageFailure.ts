@@ -1,7 +1,10 @@
+import { useQuery } from '@tanstack/react-query';
 import { useEffect, useEffectEvent, useRef } from 'react';
 import { useRevalidator, useRouteError } from 'react-router';
+import { cannotReach } from '../../lib/status/page-assessment.ts';
 import { ProxyFailure } from '../api/client.ts';
 import { useConnection } from '../api/live-context.tsx';
+import { clustersQuery } from '../api/queries.ts';
 import { reloadWhenReachable } from '../api/reload.ts';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 
@@ -25,6 +28,8 @@ export function usePageFailure(): PageFailure {
   const error = useRouteError();
   const revalidator = useRevalidator();
   const { state } = useConnection();
+  const { data } = useQuery({ ...clustersQuery(), enabled: false });
+  const ownHost = data?.clusters.find((each) => each.ownHost)?.ownHost;
   const failure = error instanceof ProxyFailure ? error : null;
   const unknownCluster = failure?.code === 'unknown-cluster';
   const unreachable = failure?.kind === 'unreachable';
@@ -53,11 +58,12 @@ export function usePageFailure(): PageFailure {
     error,
     title,
     unknownCluster,
-    message: failure?.message ?? (lost ? UNREACHABLE_MESSAGE : 'An unexpected error occurred.'),
+    message:
+      lost && (failure === null || (unreachable && ownHost))
+        ? `${cannotReach(ownHost)} It will reconnect automatically.`
+        : (failure?.message ?? 'An unexpected error occurred.'),
     remedy: unknownCluster ? null : (failure?.remedy ?? null),
     thrown: failure === null && !lost ? String(error) : null,
     retry,
   };
 }
-
-const UNREACHABLE_MESSAGE = 'Cannot reach Rollcall. This page will reconnect automatically.';

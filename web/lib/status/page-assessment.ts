@@ -5,18 +5,23 @@ import { ownHostInMaintenance } from '~domain/maintenance/maintenance-run.ts';
 import { dataGapMs, noDataFor } from '~domain/verdict/recording-gap.ts';
 import type { ClusterResponse, ClusterSummary } from '~wire/api.ts';
 import type { Assessment } from '~wire/briefing.ts';
+import { OwnHost } from '~wire/own-host.ts';
 
 const QUORUM_UNKNOWN = 'Quorum unknown.';
 
+/** The member is the first place to look if Rollcall is gone. */
+export const cannotReach = (ownHost: OwnHost | null | undefined): string =>
+  `This page cannot reach Rollcall${ownHost ? `, which runs on ${ownHost.member}` : ''}.`;
+
 function whyNoData(
-  { maintenanceRun }: Pick<ClusterSummary, 'maintenanceRun'>,
+  { maintenanceRun, ownHost }: Pick<ClusterSummary, 'maintenanceRun' | 'ownHost'>,
   ageMs: number,
   proxyLost: boolean,
 ): string {
   if (!proxyLost) return 'This page has no current data about the cluster.';
   const host = ownHostInMaintenance(maintenanceRun, ageMs);
   return host === null
-    ? 'This page cannot reach Rollcall.'
+    ? cannotReach(ownHost)
     : `Rollcall's host ${host} is in planned maintenance. This page returns by itself.`;
 }
 
@@ -33,7 +38,10 @@ export function pageAssessment(
   const source = verdict.level === 'ok' ? snapshot.parts.members : snapshot;
   if (moment !== null || isFresh(source, snapshot, nowMs)) return view;
   const ageMs = verdict.level === 'ok' ? dataGapMs(snapshot, nowMs) : nowMs - snapshot.observedAtMs;
-  const [title, detail] = [noDataFor(ageMs), whyNoData(snapshot, ageMs, proxyLost)];
+  const [title, detail] = [
+    noDataFor(ageMs),
+    whyNoData({ ...snapshot, ...snapshot.cluster }, ageMs, proxyLost),
+  ];
   return {
     verdict: {
       level: 'unknown',

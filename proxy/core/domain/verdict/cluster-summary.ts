@@ -36,6 +36,7 @@ export function summaryOf(
     members: listedMembers(snapshot, nowMs, verdict),
     observedAtMs: parts.members.observedAtMs,
     rollCallIntervalMs,
+    ...(cluster.ownHost && { ownHost: cluster.ownHost }),
     ...(incident !== undefined && { incident }),
     ...(maintenanceRun !== undefined && { maintenanceRun }),
   };
