@@ -1,4 +1,5 @@
 /** Writes everything that a person reads about an event as Markdown, with the functions that the pages use. */
+import { memberOutagesOf } from '../../proxy/core/domain/account/member-outages.ts';
 import { affectedLists } from '../../proxy/core/domain/briefing/affected-instances.ts';
 import { isFaultItem } from '../../proxy/core/domain/briefing/statement.ts';
 import { qualifiedName } from '../../proxy/core/domain/instances/instance-name.ts';
@@ -8,7 +9,9 @@ import {
   describeLength,
   outagesOf,
 } from '../../proxy/core/domain/instances/spans.ts';
-import { describeProgress, factsShown } from '../../proxy/core/domain/summary/incident-facts.ts';
+import { latestProblems } from '../../proxy/core/domain/problems/interval.ts';
+import { describeIncidentLength, factsShown } from '../../proxy/core/domain/summary/incident-facts.ts';
+import { formatSpan } from '../../proxy/core/domain/summary/incident-span.ts';
 import { timePartsOf } from '../../proxy/core/domain/text/local-time.ts';
 import type { AlertMessage } from '../../proxy/core/wire/alerts.ts';
 import type { BriefingItem } from '../../proxy/core/wire/briefing.ts';
@@ -16,6 +19,7 @@ import type { InstancesResponse } from '../../proxy/core/wire/detail.ts';
 import type { IncidentResponse, IncidentsResponse } from '../../proxy/core/wire/incident.ts';
 import type { InstanceSpans } from '../../proxy/core/wire/instance-history.ts';
 import type { ReviewResponse } from '../../proxy/core/wire/review.ts';
+import { StatusHistory } from '../../proxy/core/wire/series.ts';
 import type { Verdict } from '../../proxy/core/wire/verdict.ts';
 import { CHAT_CHANNEL, CLUSTER } from '../simulation/checker.ts';
 
@@ -97,6 +101,9 @@ function incidentSections(
       .join(', '),
     label,
   ]);
+  const down = listed.row?.downCount
+    ? `${listed.row.downCount} down: ${listed.row.down.join(', ')}`
+    : listed.row?.otherInstances;
   return [
     `## Incident: ${title}`,
     review.opening.map(({ lead = '', text }) => lead + text).join(' '),
@@ -105,9 +112,9 @@ function incidentSections(
       Object.entries(facts).map(([term, { value, detail }]) => [term, value, detail]),
     ).join('\n'),
     section('### Row in the list', [
-      `- **${listed.pastTitle ?? listed.title}**`,
-      ...(listed.impact ? [`- ${listed.impact}`] : []),
-      `- Started ${time(listed.startedAtMs)}, ${describeProgress(listed, review.toMs)}`,
+      `- **${(listed.endedAtMs === null ? undefined : listed.row?.cause) ?? listed.pastTitle ?? listed.title}**`,
+      `- ${time(listed.startedAtMs)}, ${describeIncidentLength(listed, review.toMs, false)}`,
+      ...[down, listed.row?.action, listed.impact].flatMap((text) => (text ? `- ${text}` : [])),
     ]),
     section('### Impact', table(['Subject', 'Bars', 'Label'], lanes)),
     section('### Log', logOf(incident, review)),
@@ -122,6 +129,17 @@ const outageRows = ({ instances, toMs }: InstanceSpans): string[][] =>
       describeLength(outage, toMs),
       describeCause(outage.cause),
       outage.ending ? describeEnding(outage.ending) : '',
+    ]),
+  );
+
+const memberOutageRows = (history: StatusHistory): string[][] =>
+  Object.keys(history.members).flatMap((member) =>
+    memberOutagesOf(member, latestProblems(history)).map(({ span, isPlanned, event, instances }) => [
+      member,
+      `${time(span.startedAtMs)}${span.witnessed ? '' : ' or earlier'}`,
+      `${formatSpan(span, history.toMs)}${isPlanned ? ', planned' : ''}`,
+      event,
+      instances,
     ]),
   );
 
@@ -140,6 +158,7 @@ export async function renderTranscript({ truth, views, webhook, read }: Recordin
   const { value: instances }: InstancesResponse = JSON.parse(await read(`${base}/instances`));
   const query = (instances ?? []).map(({ project, name }) => `instance=${project}/${name}`).toSorted();
   const spans: InstanceSpans = JSON.parse(await read(`${base}/instance-spans?${query.join('&')}`));
+  const history: StatusHistory = JSON.parse(await read(`${base}/trails`));
   return [
     section(
       '## What happened',
@@ -158,6 +177,10 @@ export async function renderTranscript({ truth, views, webhook, read }: Recordin
       ),
     ),
     ...sections,
+    section(
+      "## Outages on the members' pages",
+      table(['Member', 'Start', 'Length', 'What happened', 'Instances'], memberOutageRows(history)),
+    ),
     section(
       "## Outages on the instances' pages",
       table(['Instance', 'Start', 'Length', 'Cause', 'End'], outageRows(spans)),

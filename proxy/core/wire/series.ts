@@ -64,7 +64,7 @@ export const StatusHistory = z.object({
   members: z.record(z.string(), z.array(StatusSpan)),
   /** The data gaps: the periods for which history is missing, oldest first. */
   blind: z.array(DataGap),
-  /** The problems that overlap the range, with their full duration. Omitted for a single member. */
+  /** The problems that overlap the range, with their full duration. For a single member, its own and the cluster's. */
   problems: z.exactOptional(z.array(ProblemRecord)),
   /** `member` is null while the leader is unknown. */
   leaders: z.array(z.object({ fromMs: z.number(), member: z.nullable(z.string()) })),

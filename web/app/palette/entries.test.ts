@@ -73,9 +73,9 @@ describe('the palette', () => {
         'Pages',
         [
           'Overview web-1',
-          'Hardware web-1',
           'Instances web-1',
           'Storage web-1',
+          'Hardware web-1',
           'Events web-1',
           'Raw web-1',
           'Overview prod',

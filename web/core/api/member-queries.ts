@@ -6,11 +6,12 @@ import { queryOptions } from '@tanstack/react-query';
 import type { HardwareResponse, InstancesResponse, MemberDetail } from '~wire/detail.ts';
 import type { Series, SeriesRange, StatusHistory } from '~wire/series.ts';
 import type { At } from '../url/at.tsx';
+import { RANGE_MS } from '../url/chart-range.ts';
 import { memberApiPaths } from '../url/member-paths.ts';
 import { historyApiPaths } from '../url/history-paths.ts';
 import { get } from './client.ts';
 import { keyOf } from './queries.ts';
-import { DAY_MS } from '~domain/time.ts';
+import { DAY_MS, HOUR_MS } from '~domain/time.ts';
 
 const GC_TIME_MS = 5 * 60_000;
 
@@ -45,28 +46,34 @@ export const clusterInstancesQuery = (cluster: string, at: At = 'live') =>
     ...CACHE_OPTIONS,
   });
 
-/** Queries a member's metrics for the time range that ends at `at`. */
+/** Queries a member's metrics for the time range that ends at `at`. The long ranges change too slowly to follow the stream. */
 export const seriesQuery = (cluster: string, member: string, range: SeriesRange, at: At = 'live') =>
   queryOptions({
-    queryKey: keyOf(at, 'cluster', cluster, 'series', member, range),
+    queryKey: keyOf(
+      at,
+      'cluster',
+      cluster,
+      RANGE_MS[range] > DAY_MS ? 'long-series' : 'series',
+      member,
+      range,
+    ),
     queryFn: ({ signal }) => get<Series>(memberApiPaths.series(cluster, member, range, at), signal),
+    refetchInterval: at === 'live' && GC_TIME_MS,
     ...CACHE_OPTIONS,
   });
 
-export function fetchStatusHistory(
-  cluster: string,
-  member: string | undefined,
-  at: At,
-  signal: AbortSignal,
-): Promise<StatusHistory> {
+export function fetchStatusHistory(cluster: string, at: At, signal: AbortSignal): Promise<StatusHistory> {
   const range = at === 'live' ? undefined : { fromMs: at - DAY_MS, toMs: at };
-  return get<StatusHistory>(historyApiPaths.statusHistory(cluster, member, range), signal);
+  return get<StatusHistory>(historyApiPaths.statusHistory(cluster, undefined, range), signal);
 }
 
-/** The status history for the 24 hours before `at`. Covers all members if `member` is omitted. */
-export const statusHistoryQuery = (cluster: string, member?: string, at: At = 'live') =>
-  queryOptions({
-    queryKey: keyOf(at, 'cluster', cluster, 'statusHistory', member ?? null),
-    queryFn: ({ signal }) => fetchStatusHistory(cluster, member, at, signal),
+/** Queries a member's status history from the start of an hour, so that the key stays the same for that long. */
+export function statusHistoryQuery(cluster: string, member: string, startMs: number, at: At) {
+  const range = { fromMs: Math.floor(startMs / HOUR_MS) * HOUR_MS, toMs: at === 'live' ? null : at };
+  return queryOptions({
+    queryKey: keyOf(at, 'cluster', cluster, 'statusHistory', member, String(range.fromMs)),
+    queryFn: ({ signal }) =>
+      get<StatusHistory>(historyApiPaths.statusHistory(cluster, member, range), signal),
     ...CACHE_OPTIONS,
   });
+}

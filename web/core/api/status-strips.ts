@@ -12,7 +12,7 @@ export const statusStripsQuery = (cluster: string, at: At) =>
     queryKey: ['cluster', cluster, 'status-strips', at],
     // The import keeps the history schemas out of the initial bundle.
     queryFn: async ({ signal }) =>
-      (await import('./member-queries.ts')).fetchStatusHistory(cluster, undefined, at, signal),
+      (await import('./member-queries.ts')).fetchStatusHistory(cluster, at, signal),
     staleTime: at === 'live' ? REFRESH_MS : Infinity,
     refetchInterval: at === 'live' ? REFRESH_MS : false,
     refetchOnMount: true,

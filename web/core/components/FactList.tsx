@@ -2,9 +2,11 @@
 import type { ReactNode } from 'react';
 import { LongText } from '../../ui/LongText.tsx';
 
-export function FactList({ children }: { children: ReactNode }) {
+export function FactList({ isNarrow = false, children }: { isNarrow?: boolean; children: ReactNode }) {
   return (
-    <dl className="grid grid-cols-[8.5rem_minmax(0,1fr)] gap-x-4 gap-y-1.5 px-5 py-3 max-sm:grid-cols-[7rem_minmax(0,1fr)]">
+    <dl
+      className={`grid gap-x-4 gap-y-1.5 px-5 py-3 ${isNarrow ? 'grid-cols-[5rem_minmax(0,1fr)]' : 'grid-cols-[7rem_minmax(0,1fr)] sm:grid-cols-[8.5rem_minmax(0,1fr)]'}`}
+    >
       {children}
     </dl>
   );

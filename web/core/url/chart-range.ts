@@ -1,22 +1,22 @@
-/** Time range of the member charts, such as `?range=24h`. Defaults to one hour. */
+/** The time range of a member's or an instance's page, such as `?range=24h`. */
+import { DAY_MS, HOUR_MS } from '~domain/time.ts';
 import type { SeriesRange } from '~wire/series.ts';
 import { enumParam } from './param.ts';
 
-export const CHART_RANGES = ['hour', 'day', 'week', 'month'] as const satisfies readonly SeriesRange[];
+const ALIASES = { hour: '1h', day: '24h', week: '7d', month: '30d' } as const;
+export const MEMBER_RANGE = enumParam<SeriesRange>('range', ['month', 'hour', 'day', 'week'], ALIASES);
+export const INSTANCE_RANGE = enumParam<SeriesRange>('range', ['day', 'hour', 'week', 'month'], ALIASES);
 
-/** Used in both the URL and the UI. */
-export const CHART_RANGE_LABELS: Readonly<Record<SeriesRange, string>> = {
-  hour: '1h',
-  day: '24h',
-  week: '7d',
-  month: '30d',
-};
+export const RANGE_MS = { hour: HOUR_MS, day: DAY_MS, week: 7 * DAY_MS, month: 30 * DAY_MS } as const;
 
-export const CHART_RANGE = enumParam<SeriesRange>('range', CHART_RANGES, CHART_RANGE_LABELS);
+export const RANGE_CHOICES = [
+  { value: 'hour', text: '1 h', title: 'Last hour' },
+  { value: 'day', text: '24 h', title: 'Last 24 hours' },
+  { value: 'week', text: '7 d', title: 'Last 7 days' },
+  { value: 'month', text: '30 d', title: 'Last 30 days' },
+] as const;
 
-/** The instance page defaults to 24 hours, because its range also applies to the uptime and the events. */
-export const INSTANCE_RANGE = enumParam<SeriesRange>(
-  'range',
-  ['day', 'hour', 'week', 'month'],
-  CHART_RANGE_LABELS,
-);
+/** Returns a shorter range if that covers the whole history, because it has a higher resolution. */
+export const coveringRange = (range: SeriesRange, firstMs: number | null, nowMs: number): SeriesRange =>
+  RANGE_CHOICES.find(({ value }) => value === range || RANGE_MS[value] >= nowMs - (firstMs ?? nowMs))
+    ?.value ?? range;

@@ -29,7 +29,7 @@ export const INSTANCE_SORT = sortParam('sort', INSTANCE_COLUMNS, { column: null,
   'memory',
 ]);
 
-const OPTIONAL_COLUMNS: readonly InstanceColumn[] = ['type', 'created', 'profiles'];
+const OPTIONAL_COLUMNS: readonly InstanceColumn[] = ['project', 'type', 'created', 'profiles'];
 const DEFAULT_COLUMNS = INSTANCE_COLUMNS.filter((column) => !OPTIONAL_COLUMNS.includes(column));
 
 /** The chosen columns, such as `?columns=name,status,type`. */

@@ -21,7 +21,7 @@ export const apiPaths = {
   },
 };
 
-export const MEMBER_TABS = ['overview', 'hardware', 'instances', 'storage', 'events', 'raw'] as const;
+export const MEMBER_TABS = ['overview', 'instances', 'storage', 'hardware', 'events', 'raw'] as const;
 export type MemberTab = (typeof MEMBER_TABS)[number];
 
 /** Returns the member tab for a path, defaulting to the overview. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { CHART_RANGE, CHART_RANGES } from './chart-range.ts';
+import { MEMBER_RANGE, RANGE_CHOICES } from './chart-range.ts';
 import { THEMES, ZONES, parseDisplay, withDisplay } from './display.tsx';
 import { parseAt, invalidAt, withAt } from './at.tsx';
 import { FILTER, toggleStatus } from './filters.ts';
@@ -112,10 +112,15 @@ describe('a URL round trip', () => {
   it('keeps any range, and any order of instances', () => {
     const sorts = fc.record({ column: fc.constantFrom(...INSTANCE_COLUMNS), descending: fc.boolean() });
     fc.assert(
-      fc.property(someParams, fc.constantFrom(...CHART_RANGES), sorts, (params, range, sort) => {
-        expect(through(params, CHART_RANGE, range)).toBe(range);
-        expect(through(params, INSTANCE_SORT, sort)).toEqual(sort);
-      }),
+      fc.property(
+        someParams,
+        fc.constantFrom(...RANGE_CHOICES.map(({ value }) => value)),
+        sorts,
+        (params, range, sort) => {
+          expect(through(params, MEMBER_RANGE, range)).toBe(range);
+          expect(through(params, INSTANCE_SORT, sort)).toEqual(sort);
+        },
+      ),
     );
   });
 
@@ -147,7 +152,7 @@ describe('defaults', () => {
       expect(SORT.read(params)).toEqual(WORST_FIRST);
       expect(parseDisplay(params)).toEqual({ zone: 'utc', theme: 'system' });
       expect(INSTANCE_SORT.read(new URLSearchParams('sort=-seen&range=9h'))).toEqual(WORST_FIRST);
-      expect(CHART_RANGE.read(new URLSearchParams('range=9h'))).toBe('hour');
+      expect(MEMBER_RANGE.read(new URLSearchParams('range=9h'))).toBe('month');
     },
   );
 
@@ -240,9 +245,9 @@ describe('paths', () => {
     const paths = pagePaths({ zone: 'utc', theme: 'dark' });
     expect(MEMBER_TABS.map((tab) => paths.member('prod', 'a', tab))).toEqual([
       '/clusters/prod/members/a',
-      '/clusters/prod/members/a/hardware',
       '/clusters/prod/members/a/instances',
       '/clusters/prod/members/a/storage',
+      '/clusters/prod/members/a/hardware',
       '/clusters/prod/members/a/events',
       '/clusters/prod/members/a/raw',
     ]);

@@ -9,7 +9,7 @@ import type { Episode, EpisodeProblem } from '../summary/episodes.ts';
 import { spanBetween } from '../summary/incident-span.ts';
 import { accountOf } from './account.ts';
 
-function fromRecord(record: EpisodeProblem): AccountProblem {
+export function fromRecord(record: EpisodeProblem): AccountProblem {
   const { key, code, subject, params, level, state, since, end, causedBy, isRepeated } = record;
   return {
     key,

@@ -1,3 +1,4 @@
+import { namesHiddenBy } from '../../domain/database/cut-off.ts';
 import type { Result } from '../../util/result.ts';
 import { assess } from '../../domain/verdict/assess.ts';
 import { MAX_CHANGES, MAX_EVENTS } from '../../domain/activity/limits.ts';
@@ -305,17 +306,22 @@ export function createHistoryReader({
     statusHistory: (fromMs, toMs, nowMs, member, signal) =>
       read(async (unreadable) => {
         const statusHistory = await readLanes(fromMs, toMs, nowMs, unreadable, signal);
-        if (member === undefined) {
-          const stop = statusHistory.blind.find(
-            (gap) => gap.toMs === null && isUnrecordedGap(gap) && toMs >= nowMs,
-          );
-          const problems = (
-            await readProblems({ ...statusHistory, recordedByMs: nowMs, signal }, unreadable)
-          ).map((each) => (stop === undefined ? each : asUnobserved(each, stop.fromMs)));
+        const stop = statusHistory.blind.find(
+          (gap) => gap.toMs === null && isUnrecordedGap(gap) && toMs >= nowMs,
+        );
+        const problems = (
+          await readProblems({ ...statusHistory, recordedByMs: nowMs, signal }, unreadable)
+        ).map((each) => (stop === undefined ? each : asUnobserved(each, stop.fromMs)));
+        if (member === undefined)
           return { ...statusHistory, levels: await withSentence(statusHistory.levels), problems };
-        }
         const spans = new Map(Object.entries(statusHistory.members)).get(member);
-        return spans === undefined ? undefined : { ...statusHistory, members: { [member]: spans } };
+        const own = problems.filter(
+          (each) =>
+            each.subject.kind === 'cluster' ||
+            each.subject.member === member ||
+            namesHiddenBy(each).includes(member),
+        );
+        return spans && { ...statusHistory, members: { [member]: spans }, problems: own };
       }),
   };
 }

@@ -1,10 +1,10 @@
 import { type ReactNode, lazy, useState } from 'react';
 import { formatInstant } from '../../../lib/time/instant.ts';
+import { Button } from '../../../ui/Button.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useZone } from '../../url/display.tsx';
 import { Input } from '../../../ui/Field.tsx';
 import { ChartTable } from './ChartTable.tsx';
-import { TableSwitch } from './TableSwitch.tsx';
 import { type ChartData, hasValues, readingOf } from './chart-data.ts';
 import { Suspense } from '../../../ui/Suspense.tsx';
 
@@ -35,7 +35,17 @@ export function ChartFigure({ chart, timesMs, at, onMove, nowMs, empty }: ChartF
       <figcaption className="flex min-h-7 flex-wrap items-center gap-x-3 gap-y-1">
         <h3 className="font-semibold">{chart.title}</h3>
         {chart.note !== null && <span className="text-sm text-faint">{chart.note}</span>}
-        {hasData && <TableSwitch on={asTable} onChange={setAsTable} subject={chart.title} />}
+        {hasData && (
+          <Button
+            look="tool"
+            aria-pressed={asTable}
+            aria-label={`Show as table: ${chart.title}`}
+            onClick={() => setAsTable(!asTable)}
+            className="ml-auto"
+          >
+            Show as table
+          </Button>
+        )}
       </figcaption>
       {!hasData && empty}
       {hasData && asTable && <ChartTable chart={chart} timesMs={timesMs} nowMs={nowMs} />}

@@ -1,4 +1,5 @@
 /** The definition of a time series chart, and functions that prepare and read its values. */
+import { MAX_MISSED_POLLS } from '~domain/freshness.ts';
 import type { ChartLine, ChartValue } from '../../../ui/Chart.tsx';
 
 export type ChartData = {
@@ -16,34 +17,46 @@ export const BINARY_STEPS = Array.from({ length: 30 }, (_, power) => 2 ** (20 + 
 /** The style of a reference line. */
 export const LIMIT = { color: '--color-faint', dash: [5, 4] } as const;
 
-const MIN_STEPS = 60;
+type Column = readonly (number | null)[];
 
-/** Returns the index of the first step with data, but leaves at least `MIN_STEPS` steps to draw. */
-export function firstShownStep(columns: readonly (readonly (number | null)[])[], steps: number): number {
-  const first = Math.min(...columns.map((values) => firstKnown(values)));
-  return Math.max(0, Math.min(first, steps - MIN_STEPS));
-}
-
-function firstKnown(values: readonly (number | null)[]): number {
-  const first = values.findIndex((value) => value !== null);
-  return first === -1 ? values.length : first;
-}
+/** `lineOf` places a column on the axis. `everyMs` is the interval at which its values are read. */
+type TimeAxis = { timesMs: number[]; lineOf(values: Column, everyMs?: number): ChartValue[] };
 
 /**
- * Replaces runs of up to `maxGap` nulls with undefined, which the chart draws across. Leading nulls are not
- * replaced.
+ * The axis starts at the first step with data, so that a short history fills it. It has an empty point after
+ * the start of each outage, because an outage can be shorter than a step.
  */
-export function bridgeGaps(values: readonly (number | null)[], maxGap: number): ChartValue[] {
-  const bridges: ChartValue[] = [...values];
-  let lastAt = -1;
-  for (const [index, value] of values.entries()) {
-    if (value === null) continue;
-    const missing = index - lastAt - 1;
-    if (lastAt >= 0 && missing > 0 && missing <= maxGap) bridges.fill(undefined, lastAt + 1, index);
-    lastAt = index;
-  }
-  if (lastAt >= 0 && values.length - 1 - lastAt <= maxGap) bridges.fill(undefined, lastAt + 1);
-  return bridges;
+export function timeAxisOf(
+  { fromMs, stepMs }: { fromMs: number; stepMs: number },
+  columns: readonly Column[],
+  outagesMs: readonly number[],
+): TimeAxis {
+  const steps = [...(columns[0] ?? []).keys()];
+  const first = steps.findIndex((step) => columns.some((values) => typeof values[step] === 'number'));
+  const breaks = new Map(outagesMs.map((atMs) => [Math.floor((atMs - fromMs) / stepMs), atMs]));
+  const points = steps.slice(Math.max(0, Math.min(first, steps.length - 2))).flatMap((step) => {
+    const [atMs, breakMs] = [fromMs + step * stepMs, breaks.get(step)];
+    return [
+      { atMs, step },
+      ...(breakMs === undefined ? [] : [{ atMs: Math.max(breakMs, atMs + 1), step: null }]),
+    ];
+  });
+  return {
+    timesMs: points.map(({ atMs }) => atMs),
+    lineOf(values, everyMs = 0) {
+      const line: ChartValue[] = points.map(({ step }) => (step === null ? null : (values[step] ?? null)));
+      // The line continues across missing samples until the last one would count as stale.
+      const maxGap = Math.ceil((MAX_MISSED_POLLS * everyMs) / stepMs) - 1;
+      let last = -Infinity;
+      for (const [index, point] of [...points, undefined].entries()) {
+        if (point?.step === null) last = -Infinity;
+        if (line[index] === null) continue;
+        if (index - last - 1 <= maxGap) line.fill(undefined, last + 1, index);
+        last = index;
+      }
+      return line;
+    },
+  };
 }
 
 /** Whether the chart has any data other than reference lines. */

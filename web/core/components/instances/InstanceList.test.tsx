@@ -63,8 +63,7 @@ function render({
     <InstanceList
       query={{ error, data: { part: instances === null ? REFUSED : OK, value: instances } }}
       usage={{ error: null, data: { part: usage === null ? REFUSED : OK, value: usage } }}
-      problems={problems}
-      records={records}
+      findings={{ instanceProblems: problems, problems: records }}
       polls={{ ...snapshotOf().rings, instances: { ...OK, everyMs, ...(isOutdated && { outdated: true }) } }}
       cluster={snapshotOf({}).cluster}
       nowMs={NOW_MS}
@@ -127,7 +126,7 @@ it('hides the usage columns and gives the reason if metrics are denied', () => {
 it('lists the running instances from the metrics if instances are denied', () => {
   const { head, names, html } = render({ instances: null, usage });
   expect(names).toEqual(['a', 'b', 'c']);
-  expect(head).toBe('NameMemberProjectCPUMemory');
+  expect(head).toBe('NameMemberCPUMemory');
   expect(html).toContain('Only running instances are shown');
 });
 

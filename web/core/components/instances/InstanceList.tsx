@@ -4,9 +4,7 @@ import { areInstancesLive } from '~domain/freshness.ts';
 import { describeLongInterval, describeReducedCoverage } from '~domain/instances/instance-coverage.ts';
 import { addressesOf, instanceId } from '~domain/instances/instance.ts';
 import type { InstancesResponse } from '~wire/detail.ts';
-import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsageResponse } from '~wire/instance-usage.ts';
-import type { ProblemRecord } from '~wire/problem.ts';
 import type { ClusterIdentity, SlowPolls } from '~wire/snapshot.ts';
 import type { Filter } from '../../../lib/rows.ts';
 import { isInAccessNotice } from '../../../lib/access/access-topics.ts';
@@ -31,6 +29,7 @@ import { InstanceTable } from './InstanceTable.tsx';
 import { WatchMenu } from './WatchMenu.tsx';
 import { useInstanceFilter } from './useInstanceFilter.ts';
 import {
+  type Findings,
   HAS_PROBLEM,
   type InstanceRow,
   UNWATCHED,
@@ -48,8 +47,7 @@ import { useStableValue } from '../../../ui/useStableValue.ts';
 type InstanceListProps = {
   query: Pick<UseQueryResult<InstancesResponse>, 'error' | 'data'>;
   usage: Pick<UseQueryResult<InstanceUsageResponse>, 'error' | 'data'>;
-  problems: readonly InstanceProblem[] | undefined;
-  records?: readonly ProblemRecord[] | undefined;
+  findings: Findings;
   polls: SlowPolls;
   cluster: ClusterIdentity;
   nowMs: number;
@@ -69,8 +67,7 @@ const METRICS_COLUMNS: ReadonlySet<InstanceColumn> = new Set(['name', 'member', 
 export function InstanceList({
   query,
   usage,
-  problems = NONE,
-  records,
+  findings: { instanceProblems, problems, briefing },
   polls,
   cluster,
   nowMs,
@@ -85,9 +82,14 @@ export function InstanceList({
   const readings = usage.data?.value ?? NONE;
   const part = query.data?.part;
   const metricsOnly = part?.status === 'refused' && instances.length === 0 && readings.length > 0;
+  // The sentences of the briefing contain durations, which would rebuild all rows with every poll.
+  const groups = useStableValue(briefing?.map((item) => ({ instances: item.instances })));
   const all = useMemo(
-    () => (metricsOnly ? readings.map(rowFromUsage) : toRows(instances, readings, problems, records)),
-    [metricsOnly, instances, readings, problems, records],
+    () =>
+      metricsOnly
+        ? readings.map(rowFromUsage)
+        : toRows(instances, readings, { instanceProblems, problems, briefing: groups }),
+    [metricsOnly, instances, readings, instanceProblems, problems, groups],
   );
   const { rows, isSettled, caveat } = useInstanceFilter(cluster.key, all, filter);
   const shown = useMemo(() => sortInstances(rows, sort), [rows, sort]);

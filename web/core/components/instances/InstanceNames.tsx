@@ -12,6 +12,7 @@ import { InstanceLink } from './InstanceLink.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 import { useDashboard } from '../useDashboard.ts';
 import { InstanceShape } from './InstanceStatus.tsx';
+import { type InstanceRow, shownStatus, toRows } from './instance-rows.ts';
 
 type InstanceNamesProps = {
   member: Member;
@@ -53,18 +54,10 @@ export function InstanceNames({
     isFresh(snapshot, snapshot, nowMs) &&
     areInstancesLive(snapshot.rings.instances, nowMs) &&
     memberState(member, snapshot, nowMs, false) !== 'offline';
-  // An instance that is down with its member has no problem of its own.
-  const down = useDashboard(snapshot.cluster.key)
-    .briefing.flatMap((item) => item.instances)
-    .flatMap((group) => (group.state === 'down' ? group.instances : []));
-  const failed = new Set([...down, ...(snapshot.instanceProblems ?? [])].map(qualifiedName));
-  const rankOf = (each: Instance): number =>
-    failed.has(qualifiedName(each)) || each.status === 'Error'
-      ? 0
-      : (each.lastKnown ?? each).status === 'Stopped'
-        ? 2
-        : 1;
-  const sorted = instances.toSorted(
+  const { briefing } = useDashboard(snapshot.cluster.key);
+  const rankOf = ({ down, problem, status, lastKnown }: InstanceRow): number =>
+    (down ?? problem) || status === 'Error' ? 0 : (lastKnown?.status ?? status) === 'Stopped' ? 2 : 1;
+  const sorted = toRows(instances, [], { ...snapshot, briefing }).toSorted(
     (a, b) => rankOf(a) - rankOf(b) || compareNatural(qualifiedName(a), qualifiedName(b)),
   );
   const names = sorted.map(qualifiedName);
@@ -73,8 +66,7 @@ export function InstanceNames({
   return (
     <ShortNamesContext value={shortenNames(names, widthRem - BESIDE_NAME_REM - MORE_LINK_REM)}>
       {sorted.slice(0, shown).map((each) => {
-        const status =
-          each.downWithHost && failed.has(qualifiedName(each)) ? 'Down' : isLive ? each.status : 'Unknown';
+        const status = isLive || (each.down?.since && !each.problem) ? shownStatus(each) : 'Unknown';
         return (
           <span
             key={qualifiedName(each)}

@@ -4,7 +4,7 @@ import { createContext, use, useEffect, useMemo, useState } from 'react';
 import { useParams } from 'react-router';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { MAX_SPAN_INSTANCES, availabilityOf } from '~domain/instances/spans.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '~domain/time.ts';
+import { MINUTE_MS } from '~domain/time.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
 import type { Instance } from '~wire/instance.ts';
 import { formatShare } from '~domain/text/share.ts';
@@ -15,7 +15,6 @@ import { minWidthPx, statusBands } from '../lanes/bands.ts';
 import { Track } from '../lanes/Track.tsx';
 import { toSpanIntervals } from './span-states.ts';
 
-export const STRIP_RANGE_MS = 30 * DAY_MS;
 const [WIDTH_PX, HEIGHT_PX] = [120, 24];
 const BANDS = statusBands(HEIGHT_PX);
 /** Rows that only scroll past are not requested. */
@@ -32,7 +31,7 @@ type Strips = {
 
 export const StripsContext = createContext<Strips | null>(null);
 
-export function useStrips(nowMs: number): Strips {
+export function useStrips(nowMs: number, rangeMs: number): Strips {
   const { cluster = '' } = useParams();
   const at = useAt();
   const [wanted, setWanted] = useState<readonly (readonly [string, string])[]>([]);
@@ -48,7 +47,7 @@ export function useStrips(nowMs: number): Strips {
   });
   const toMs = at === 'live' ? null : at;
   const range = {
-    fromMs: Math.ceil(((toMs ?? nowMs) - STRIP_RANGE_MS) / HOUR_MS) * HOUR_MS,
+    fromMs: Math.ceil(((toMs ?? nowMs) - rangeMs) / MINUTE_MS) * MINUTE_MS,
     toMs,
     revision: [Math.floor(nowMs / MINUTE_MS), wanted],
   };

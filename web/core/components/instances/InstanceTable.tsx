@@ -1,18 +1,20 @@
 import { useMemo } from 'react';
 import { instanceId } from '~domain/instances/instance.ts';
+import type { SeriesRange } from '~wire/series.ts';
 import type { Sort } from '../../../lib/rows.ts';
 import { Checkbox } from '../../../ui/Field.tsx';
 import { LongTable } from '../../../ui/LongTable.tsx';
+import { RANGE_CHOICES, RANGE_MS } from '../../url/chart-range.ts';
 import { INSTANCE_SORT, type InstanceColumn } from '../../url/instances.ts';
 import { INSTANCE_COLUMN_DEFS } from './instance-columns.tsx';
 import type { InstanceRow } from './instance-rows.ts';
 import { formatDuration } from '~domain/text/duration.ts';
-import { HOUR_MS } from '~domain/time.ts';
 import { TrackTextures } from '../lanes/Track.tsx';
-import { STRIP_RANGE_MS, StripsContext, useStrips } from './InstanceStrip.tsx';
+import { StripsContext, useStrips } from './InstanceStrip.tsx';
 
 const AGE_REFRESH_MS = 10_000;
 const CHECKBOX_REM = 1.625;
+const VM_REM = 1.5;
 
 type InstanceTableProps = {
   instances: readonly InstanceRow[];
@@ -21,32 +23,34 @@ type InstanceTableProps = {
   onSort(sort: Sort<InstanceColumn | null>): void;
   nowMs: number;
   /** The keys of the selected rows. Undefined hides the checkboxes. */
-  selected: ReadonlySet<string> | undefined;
-  onSelect(key: string, chosen: boolean): void;
+  selected?: ReadonlySet<string> | undefined;
+  onSelect?(key: string, chosen: boolean): void;
+  /** The time that the strips cover. */
+  range?: SeriesRange;
 };
 
 export function InstanceTable(props: InstanceTableProps) {
-  const { instances, columns, sort, onSort, nowMs, selected, onSelect } = props;
+  const { instances, columns, sort, onSort, nowMs, selected, onSelect, range = 'month' } = props;
   const wideStatus = useMemo(() => instances.some(hasStatusDetail), [instances]);
   const isDescribed = useMemo(() => instances.some(hasDescription), [instances]);
   const filled = useMemo(
     () => columns.filter((column) => column !== 'description' || isDescribed),
     [columns, isDescribed],
   );
-  const strips = useStrips(nowMs);
+  const strips = useStrips(nowMs, RANGE_MS[range]);
   const coveredMs = (strips.spans?.toMs ?? Infinity) - (strips.fromMs ?? 0);
-  const shortRange = coveredMs < STRIP_RANGE_MS - 2 * HOUR_MS ? formatDuration(coveredMs) : null;
+  const period =
+    coveredMs < RANGE_MS[range] * 0.98
+      ? `Last ${formatDuration(coveredMs)}`
+      : (RANGE_CHOICES.find(({ value }) => value === range)?.title ?? '');
   const looks = useMemo(
     () => ({
       ...INSTANCE_COLUMN_DEFS,
-      status: { ...INSTANCE_COLUMN_DEFS.status, ...(wideStatus && { track: '17rem' }) },
-      history: {
-        ...INSTANCE_COLUMN_DEFS.history,
-        ...(shortRange !== null && { label: `Last ${shortRange}` }),
-      },
+      status: { ...INSTANCE_COLUMN_DEFS.status, ...(wideStatus && { track: '20rem' }) },
+      history: { ...INSTANCE_COLUMN_DEFS.history, label: period },
       name: {
         ...INSTANCE_COLUMN_DEFS.name,
-        besideNameRem: selected === undefined ? 0 : CHECKBOX_REM,
+        besideNameRem: VM_REM + (selected === undefined ? 0 : CHECKBOX_REM),
         cell: (instance: InstanceRow) =>
           selected === undefined ? (
             INSTANCE_COLUMN_DEFS.name.cell(instance, 0)
@@ -55,14 +59,14 @@ export function InstanceTable(props: InstanceTableProps) {
               <Checkbox
                 aria-label={`Select ${instance.name}`}
                 checked={selected.has(instanceId(instance))}
-                onChange={(event) => onSelect(instanceId(instance), event.target.checked)}
+                onChange={(event) => onSelect?.(instanceId(instance), event.target.checked)}
               />
               <span className="one-line">{INSTANCE_COLUMN_DEFS.name.cell(instance, 0)}</span>
             </span>
           ),
       },
     }),
-    [selected, onSelect, wideStatus, shortRange],
+    [selected, onSelect, wideStatus, period],
   );
   return (
     <StripsContext value={strips}>
@@ -92,7 +96,7 @@ const compactRow = (): string => 'compact-row';
 const hasDescription = ({ description, ephemeral, stateful }: InstanceRow): boolean =>
   description !== '' || ephemeral || stateful;
 
-const hasStatusDetail = ({ problem, quiet, lastKnown, reason }: InstanceRow): boolean =>
-  (problem ?? quiet ?? lastKnown ?? reason) !== undefined;
+const hasStatusDetail = ({ down, problem, quiet, lastKnown, reason }: InstanceRow): boolean =>
+  (down ?? problem ?? quiet ?? lastKnown ?? reason) !== undefined;
 
 const guessPx = (_instance: InstanceRow, stacked: boolean): number => (stacked ? 65 : 35);

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { addressesOf } from '~domain/instances/instance.ts';
 import { KINDS } from '~domain/problems/registry.ts';
 import { MINUTE_MS } from '~domain/time.ts';
@@ -12,7 +13,7 @@ import { StatusShape } from '../StatusShape.tsx';
 import { InstanceLink } from './InstanceLink.tsx';
 import { MemberLink } from '../MemberLink.tsx';
 import { RelativeTime } from '../time/RelativeTime.tsx';
-import { Timestamp } from '../time/Timestamp.tsx';
+import { ElapsedTime, Timestamp } from '../time/Timestamp.tsx';
 import { UsageValue, usageOf } from './UsageValue.tsx';
 import { InstanceStatus } from './InstanceStatus.tsx';
 import { type InstanceRow, isUp, kindOf, shownStatus } from './instance-rows.ts';
@@ -42,10 +43,13 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
     label: 'Name',
     track: 'minmax(12rem,1.2fr)',
     narrow: 'max-md:flex-1 max-md:leading-6',
-    nameOf: ({ name }) => name,
+    nameOf: qualifiedName,
     cell: (instance) => (
       <>
-        <InstanceLink instance={instance} label={instance.name} />
+        <InstanceLink instance={instance} label={qualifiedName(instance)} />
+        {instance.type === 'virtual-machine' && (
+          <span aria-hidden="true" className="font-normal text-faint after:content-['_VM']" />
+        )}
         {instance.watched === false && (
           <span
             aria-hidden="true"
@@ -152,11 +156,18 @@ function Addresses({ instance, nowMs }: { instance: Instance; nowMs: number }) {
 }
 
 function Status({ instance, nowMs }: { instance: InstanceRow; nowMs: number }) {
-  const { reason, lastKnown, problem, quiet } = instance;
+  const { reason, down, quiet } = instance;
+  const { lastKnown, problem } = down ? { lastKnown: undefined, problem: undefined } : instance;
   return (
     <div className="flex flex-wrap items-center gap-x-2 max-md:contents">
       <InstanceStatus status={shownStatus(instance)} />
-      {reason && lastKnown === undefined && (
+      {down && (
+        <span className="block text-sm whitespace-normal text-soft max-md:order-6 max-md:ml-auto">
+          {down.since && <ElapsedTime since={down.since} nowMs={Math.max(nowMs, down.since.atMs)} />}
+          <UntrustedText prefix={down.since ? ', ' : ''} text={down.cause} />
+        </span>
+      )}
+      {reason && !down && lastKnown === undefined && (
         <span className="block text-sm whitespace-normal text-soft empty:hidden max-md:order-6 max-md:ml-auto">
           <UntrustedText text={describeReason(reason, nowMs)} />
         </span>

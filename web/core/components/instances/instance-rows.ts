@@ -1,8 +1,13 @@
+import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { addressesOf, instanceId } from '~domain/instances/instance.ts';
+import { briefCause } from '~domain/instances/why-stopped.ts';
+import type { InstanceGroup } from '~wire/account.ts';
+import type { BriefingItem } from '~wire/briefing.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
+import type { Since } from '~wire/since.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../../lib/rows.ts';
 import type { InstanceColumn } from '../../url/instances.ts';
@@ -12,6 +17,8 @@ export type InstanceRow = Instance & {
   usage?: InstanceUsage | undefined;
   problem?: InstanceProblem | undefined;
   quiet?: ProblemRecord[] | undefined;
+  /** Set if the instance should run and does not. `since` is null if the start is not known. */
+  down?: { since: Since | null; cause: string } | undefined;
 };
 
 /** The value of the status filter that matches instances with an open problem. */
@@ -20,8 +27,8 @@ export const HAS_PROBLEM = 'problem';
 /** The value of the status filter that matches instances that are not watched. */
 export const UNWATCHED = 'unwatched';
 
-/** The server cannot report the status of an instance whose host it has given up. */
-export const shownStatus = ({ status, downWithHost }: Instance): string => (downWithHost ? 'Down' : status);
+/** The server reports a crash as Stopped, and nothing about an instance whose host it has given up. */
+export const shownStatus = ({ status, down }: InstanceRow): string => (down ? 'Down' : status);
 
 const hasProblem = ({ problem, quiet }: InstanceRow): boolean => (problem ?? quiet) !== undefined;
 
@@ -29,12 +36,35 @@ const hasProblem = ({ problem, quiet }: InstanceRow): boolean => (problem ?? qui
 export const usageApplies = ({ status, location }: Instance, usage: InstanceUsage): boolean =>
   ['Running', 'Ready', 'Frozen'].includes(status) && usage.member === location;
 
+/** What the cluster's snapshot and briefing say about its instances. */
+export type Findings = {
+  instanceProblems?: readonly InstanceProblem[] | undefined;
+  problems?: readonly ProblemRecord[] | undefined;
+  briefing?: readonly Pick<BriefingItem, 'instances'>[] | undefined;
+};
+
+function downOf(instance: Instance, problem?: InstanceProblem, group?: InstanceGroup): InstanceRow['down'] {
+  const { status, location, downWithHost } = instance;
+  if (status === 'Stopped' && (problem?.kind === 'stopped' || problem?.kind === 'not-restarted'))
+    return { since: problem.since, cause: briefCause(problem) };
+  // An instance that is down with its member has no problem of its own.
+  if (!downWithHost && (group === undefined || (status !== 'Stopped' && status !== 'Unknown')))
+    return undefined;
+  const since = group ? { atMs: group.startedAtMs, witnessed: group.witnessed } : null;
+  return { since, cause: `${location} went down` };
+}
+
 export function toRows(
   instances: readonly Instance[],
   readings: readonly InstanceUsage[],
-  problems: readonly InstanceProblem[],
-  records?: readonly ProblemRecord[],
+  { instanceProblems: problems = [], problems: records, briefing = [] }: Findings,
 ): InstanceRow[] {
+  const groupByKey = new Map(
+    briefing
+      .flatMap((item) => item.instances)
+      .filter(({ state, problem }) => state === 'down' && problem === undefined)
+      .flatMap((group) => group.instances.map((each) => [instanceId(each), group])),
+  );
   const usageByKey = new Map(readings.map((usage) => [instanceId(usage), usage]));
   const quietByKey = quietFailuresOf(records);
   const problemByKey = new Map(problems.map((problem) => [instanceId(problem), problem]));
@@ -46,6 +76,7 @@ export function toRows(
       usage: usage !== undefined && usageApplies(instance, usage) ? usage : undefined,
       problem: problemByKey.get(key),
       quiet: quietByKey.get(key),
+      down: downOf(instance, problemByKey.get(key), groupByKey.get(key)),
     };
   });
 }
@@ -75,7 +106,7 @@ export const isUp = ({ status, lastUsedAtMs }: Pick<Instance, 'status' | 'lastUs
   (status === 'Running' || status === 'Frozen') && lastUsedAtMs !== null;
 
 const searchableFields = (instance: Instance): string[] => [
-  instance.name,
+  qualifiedName(instance),
   instance.location,
   instance.project,
   kindOf(instance),
@@ -97,7 +128,7 @@ export const filterInstances = (instances: readonly InstanceRow[], filter: Filte
   filterRows(instances, filter, statusesOf, searchableFields);
 
 const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>> = {
-  name: ({ name }) => name,
+  name: qualifiedName,
   member: ({ location }) => location,
   project: ({ project }) => project,
   type: kindOf,
@@ -114,8 +145,8 @@ const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>>
 };
 
 /** Stopped and Frozen are normal states, so they rank with Running. */
-function severityRank({ problem, quiet, status, downWithHost }: InstanceRow): number {
-  if (problem?.watched === true || downWithHost) return 0;
+function severityRank({ problem, quiet, status, down }: InstanceRow): number {
+  if (problem ? problem.watched : down) return 0;
   if (quiet?.some(({ level }) => level !== 'notice') === true) return 1;
   if ((problem ?? quiet) !== undefined || status === 'Error') return 2;
   return status === 'Unknown' ? 3 : 4;
@@ -130,12 +161,14 @@ export function sortInstances(
     (a, b) => compareNatural(a.project, b.project) || compareNatural(a.name, b.name),
   );
   if (column === null)
-    return byName.toSorted((a, b) => severityRank(a) - severityRank(b) || compareNatural(a.name, b.name));
+    return byName.toSorted(
+      (a, b) => severityRank(a) - severityRank(b) || compareNatural(qualifiedName(a), qualifiedName(b)),
+    );
   return sortRows(byName, KEYS[column], descending);
 }
 
 /** Counts the instances per status, with the most frequent status first. */
-export function countStatuses(instances: readonly Instance[]): [status: string, count: number][] {
+export function countStatuses(instances: readonly InstanceRow[]): [status: string, count: number][] {
   const counts = new Map<string, number>();
   for (const status of instances.map(shownStatus)) counts.set(status, (counts.get(status) ?? 0) + 1);
   return [...counts].toSorted(([a, m], [b, n]) => n - m || compareNatural(a, b));

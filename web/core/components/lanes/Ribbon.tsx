@@ -1,28 +1,24 @@
-import { type ReactNode, useState } from 'react';
+import { useState } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
 import { formatInstant } from '../../../lib/time/instant.ts';
-import { type Bounds, indexAt, toMs, toPx } from '../../../lib/time/intervals.ts';
+import { type Bounds, indexAt, toMs, toPx, toSegments } from '../../../lib/time/intervals.ts';
 import { Input } from '../../../ui/Field.tsx';
 import { useSize } from '../../../ui/useSize.ts';
 import { useAt } from '../../url/at.tsx';
 import { useZone } from '../../url/display.tsx';
 import { BrushMark } from './Overlays.tsx';
-import { TrackTextures } from './Track.tsx';
+import { Track, TrackTextures } from './Track.tsx';
+import { minWidthPx, statusBands } from './bands.ts';
+import type { LaneStates } from './lane-states.ts';
 
-export const RIBBON_PX = 44;
+const RIBBON_PX = 32;
+const BANDS = statusBands(RIBBON_PX);
 
-type RibbonProps<Span> = {
-  label: string;
-  /** Oldest first. */
-  spans: readonly Span[];
-  bounds: Bounds;
-  describe(span: Span): string;
-  /** Draws the lane, `RIBBON_PX` high. */
-  draw(widthPx: number): ReactNode;
-};
+/** `note` is shown while no interval is selected. */
+type RibbonProps = { states: LaneStates; bounds: Bounds; note: string };
 
-/** The frame for a single lane. Hovering or using the arrow keys shows the details of an interval. */
-export function Ribbon<Span extends Bounds>({ label, spans, bounds, describe, draw }: RibbonProps<Span>) {
+/** A single lane. Hovering or using the arrow keys shows the details of an interval. */
+export function Ribbon({ states: spans, bounds, note }: RibbonProps) {
   const zone = useZone();
   const at = useAt();
   const { ref, size } = useSize();
@@ -30,14 +26,14 @@ export function Ribbon<Span extends Bounds>({ label, spans, bounds, describe, dr
   const last = spans.length - 1;
   const index = selected === null ? last : Math.min(selected, last);
   const span = spans[index];
-  if (span === undefined) return null;
+  if (span === undefined) return <p className="px-5 py-2.5 text-sm text-soft">{note}</p>;
   const widthPx = size?.widthPx ?? 0;
   const time = (atMs: number): string => formatInstant(atMs, zone, bounds.toMs);
   const edge = at === 'live' ? 'now' : 'then';
   const end = span.toMs < bounds.toMs ? time(span.toMs) : edge;
-  const reading = `${time(span.fromMs)} to ${end}, ${formatDuration(span.toMs - span.fromMs)}: ${describe(span)}`;
+  const reading = `${time(span.fromMs)} to ${end}, ${formatDuration(span.toMs - span.fromMs)}: ${span.value.label}`;
   return (
-    <div className="flex flex-col gap-2 px-5 py-3">
+    <div className="flex flex-col px-5 py-1.5">
       <div
         ref={ref}
         style={{ height: RIBBON_PX }}
@@ -48,13 +44,13 @@ export function Ribbon<Span extends Bounds>({ label, spans, bounds, describe, dr
           if (hoveredIndex >= 0) setSelected(hoveredIndex);
         }}
         onPointerLeave={() => setSelected(null)}
-        className="relative cursor-crosshair rounded-sm bg-sunken outline-offset-2 outline-accent has-focus-visible:outline-2"
+        className="relative cursor-crosshair rounded-sm outline-offset-2 outline-accent has-focus-visible:outline-2"
       >
         {/* This slider lets keyboard and screen reader users step through the intervals. */}
         <span className="sr-only">
           <Input
             type="range"
-            aria-label={label}
+            aria-label="Status over time"
             max={last}
             value={index}
             aria-valuetext={reading}
@@ -63,15 +59,20 @@ export function Ribbon<Span extends Bounds>({ label, spans, bounds, describe, dr
           />
         </span>
         <TrackTextures />
-        {draw(widthPx)}
+        <svg aria-hidden="true" width={widthPx} height={RIBBON_PX} className="absolute inset-0 top-0.5">
+          <Track
+            pieces={toSegments(spans, ({ shape }) => shape, minWidthPx, bounds, widthPx)}
+            bands={BANDS}
+          />
+        </svg>
         {selected !== null && (
           <BrushMark fromPx={toPx(span.fromMs, bounds, widthPx)} toPx={toPx(span.toMs, bounds, widthPx)} />
         )}
       </div>
       <div className="flex flex-wrap justify-between gap-x-4 text-sm text-faint">
         <span>{time(bounds.fromMs)}</span>
-        <p aria-hidden="true" className="text-soft max-md:order-last max-md:w-full">
-          <bdi>{reading}</bdi>
+        <p className="text-soft max-md:order-last max-md:w-full">
+          {selected === null ? note : <bdi aria-hidden="true">{reading}</bdi>}
         </p>
         <span>{edge}</span>
       </div>

@@ -21,14 +21,6 @@ export function statusBands(rowPx: number): Bands {
   };
 }
 
-/** The thin line below the status band that shows the probe result. */
-export function probeBands(rowPx: number): Bands {
-  const middle = Math.round(rowPx * 0.84);
-  const thin = { top: middle - 1, height: 2 };
-  const thick = { top: middle - 3, height: 5 };
-  return { online: thin, evacuated: thin, unknown: thin, attention: thick, offline: thick };
-}
-
 /** Problems get a minimum width, so that short ones stay visible. */
 export const minWidthPx = (shape: StatusShapeKind | null): number =>
   shape === 'online' || shape === null ? 0 : 2;

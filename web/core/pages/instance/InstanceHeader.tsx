@@ -1,4 +1,5 @@
 import { areInstancesLive } from '~domain/freshness.ts';
+import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { instanceId } from '~domain/instances/instance.ts';
 import { type StatusShapeKind, productName } from '~domain/members/member-status.ts';
 import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
@@ -6,23 +7,22 @@ import { KINDS } from '~domain/problems/registry.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
-import { useViewer } from '../../api/live-context.tsx';
+import { ButtonAnchor } from '../../../ui/Button.tsx';
+import { useIsOperator } from '../../components/incidents/useIsOperator.ts';
 import { InstanceShape } from '../../components/instances/InstanceStatus.tsx';
 import { WatchMenu } from '../../components/instances/WatchMenu.tsx';
 import { quietFailuresOf } from '../../components/instances/quiet-failures.ts';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
-import { StatusShape } from '../../components/StatusShape.tsx';
-import { SubjectHeader } from '../../components/SubjectHeader.tsx';
+import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useAt } from '../../url/at.tsx';
 import { serverUiInstanceUrl } from '../../url/instance-paths.ts';
 import { usePaths } from '../../url/paths.ts';
 import { InstanceState } from './InstanceState.tsx';
-import { OpenProblem } from './OpenProblem.tsx';
-import { shownStatus } from '../../components/instances/instance-rows.ts';
+import { DismissButton, OpenProblem } from './OpenProblem.tsx';
+import { shownStatus, toRows } from '../../components/instances/instance-rows.ts';
 import { HeaderNote, HeaderTools } from '../../components/slots.tsx';
 import { Link } from 'react-router';
 
@@ -38,98 +38,83 @@ const STATUS_TONES: ReadonlyMap<string, StatusShapeKind> = new Map([
   ['Down', 'offline'],
 ]);
 
-function describeStatus(status: string, hasProblem: boolean): string {
+function describeStatus(status: string): string {
   if (status === 'Unknown') return 'has an unknown state';
-  if (status === 'Error') return 'is in Error';
-  return status === 'Stopped' && hasProblem ? 'is down' : `is ${status.toLowerCase()}`;
+  return status === 'Error' ? 'is in Error' : `is ${status.toLowerCase()}`;
 }
 
 /** Shows the instance's name, state, open problem and actions. */
 export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProps) {
   const { project, name, value, part } = history;
-  const { view, nowMs } = dashboard;
+  const { view, briefing, nowMs } = dashboard;
   const { cluster, rings: slowPolls, instanceProblems, problems, incident } = view.snapshot;
   const paths = usePaths();
   const live = useAt() === 'live';
-  const isOperator = useViewer()?.role !== 'viewer';
+  const isOperator = useIsOperator();
   const problem = instanceProblems?.find((each) => each.project === project && each.name === name);
   const quiet = quietFailuresOf(problems).get(instanceId(history)) ?? [];
   const isDegraded = problem?.watched === true || quiet.some(({ level }) => level !== 'notice');
   const stale =
     dashboard.stale || !areInstancesLive({ ...slowPolls.instances, observedAtMs: part.observedAtMs }, nowMs);
-  const status = value === null || stale ? 'Unknown' : shownStatus(value);
-  const tone = isDegraded && status !== 'Error' ? 'attention' : (STATUS_TONES.get(status) ?? 'unknown');
+  const [row] = toRows(value === null || stale ? [] : [value], [], { ...view.snapshot, briefing });
+  const status = row === undefined ? 'Unknown' : shownStatus(row);
+  const own = STATUS_TONES.get(status) ?? 'unknown';
   return (
-    <SubjectHeader
-      label="State"
-      shape={tone}
-      back={{
-        to: paths.instances(cluster.key),
-        label: (
-          <>
-            <UntrustedText text={cluster.name} />, all instances
-          </>
-        ),
-      }}
-      links={
-        cluster.uiUrl !== undefined &&
-        (value !== null || usage !== undefined) && (
-          <a
-            href={serverUiInstanceUrl(cluster.uiUrl, history)}
-            target="_blank"
-            rel="noreferrer"
-            className="text-accent underline underline-offset-3"
-          >
-            Open in the {productName(cluster)} UI
-          </a>
-        )
-      }
-      title={
-        <>
-          {value !== null && <InstanceShape status={status} className="size-6" />}
-          <span className="line-clamp-3 min-w-0">
-            {project !== 'default' && (
-              <span className="font-normal text-soft">
-                <UntrustedText text={project} />/
-              </span>
+    <section
+      aria-label="State"
+      className={`${TONES[isDegraded && own !== 'offline' ? 'attention' : own]} flex flex-col gap-1.5 rounded-md border border-line border-l-4 border-l-(--glow) bg-surface py-3.5 pr-5 pl-4`}
+    >
+      <div className="flex flex-wrap items-center justify-between gap-x-6 gap-y-2">
+        <div className="min-w-0 flex-[1_1_28rem]">
+          <div className="flex flex-wrap items-center gap-x-2 text-verdict font-medium tracking-[-0.012em]">
+            {value !== null && <InstanceShape status={status} className="size-6" />}
+            <h1 className="line-clamp-3 min-w-0">
+              <UntrustedText text={qualifiedName(history)} />
+            </h1>{' '}
+            <UntrustedText text={value && describeStatus(status)} />
+          </div>
+          <div className="text-pretty text-soft md:text-lg">
+            {problem !== undefined && row !== undefined && row.status !== 'Unknown' ? (
+              <OpenProblem problem={problem} records={problems} nowMs={nowMs} />
+            ) : (
+              <InstanceState history={history} down={row?.down} usage={usage} stale={stale} nowMs={nowMs} />
             )}
-            <UntrustedText text={name} />
-          </span>
-        </>
-      }
-      state={value === null ? null : describeStatus(status, problem !== undefined)}
-      actions={
-        <>
+          </div>
+        </div>
+        <div className="flex flex-wrap items-center gap-2">
           {incident !== undefined && (isDegraded || status === 'Down') && (
-            <Link to={paths.incident(incident.id)} className="order-first text-accent hover:underline">
+            <Link to={paths.incident(incident.id)} className="order-first mr-1 text-accent hover:underline">
               View incident
             </Link>
           )}
-          <CopyButton text={name} label="Copy name" caption="Name" />
+          {cluster.uiUrl !== undefined && (value !== null || usage !== undefined) && (
+            <ButtonAnchor
+              look="tool"
+              href={serverUiInstanceUrl(cluster.uiUrl, history)}
+              target="_blank"
+              rel="noreferrer"
+            >
+              Open in the {productName(cluster)} UI
+            </ButtonAnchor>
+          )}
+          {live && problem !== undefined && (
+            <DismissButton
+              key={`${problem.kind} ${problem.since.atMs}`}
+              cluster={cluster.key}
+              problem={problem}
+              isOperator={isOperator}
+            />
+          )}
           {live && value !== null && <WatchMenu cluster={cluster.key} instances={[history]} />}
           <HeaderTools cluster={cluster.key} instance={{ project, name }} value={value} stale={stale} />
-        </>
-      }
-    >
-      <p className="text-lg text-pretty">
-        <InstanceState history={history} usage={usage} stale={stale} nowMs={nowMs} />
-      </p>
+        </div>
+      </div>
       <PollStatusNote topic="instances" part={part} cluster={cluster} nowMs={nowMs} />
-      {problem !== undefined && (
-        <OpenProblem
-          key={`${problem.kind} ${problem.since.atMs}`}
-          cluster={cluster.key}
-          problem={problem}
-          records={problems}
-          isOperator={isOperator}
-          nowMs={nowMs}
-        />
-      )}
       {quiet.map((each) => (
         <QuietFailure key={each.key} problem={each} stale={stale} nowMs={nowMs} />
       ))}
       <HeaderNote cluster={cluster.key} member={value?.location ?? null} instance={{ project, name }} />
-    </SubjectHeader>
+    </section>
   );
 }
 

@@ -14,7 +14,7 @@ import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
 import { Failure } from '../../../ui/Failure.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useAt } from '../../url/at.tsx';
-import { CHART_RANGES, CHART_RANGE_LABELS, INSTANCE_RANGE } from '../../url/chart-range.ts';
+import { INSTANCE_RANGE, RANGE_CHOICES } from '../../url/chart-range.ts';
 import { useParam } from '../../url/param.ts';
 import { EventsPanel } from './EventsPanel.tsx';
 import { InstanceFacts } from './InstanceFacts.tsx';
@@ -33,18 +33,6 @@ export const loadInstance = prefetchLoader(
     ];
   },
 );
-
-const RANGE_TITLES = {
-  hour: 'Last hour',
-  day: 'Last 24 hours',
-  week: 'Last 7 days',
-  month: 'Last 30 days',
-} as const;
-const RANGE_CHOICES = CHART_RANGES.map((value) => ({
-  value,
-  text: CHART_RANGE_LABELS[value],
-  title: RANGE_TITLES[value],
-}));
 
 /** Shows the state and history of one instance at the selected time. */
 export function InstancePage() {
@@ -110,12 +98,20 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
             cluster={cluster}
             history={history}
             nowMs={nowMs}
-            tools={<ParamLinks label="Time range" param={INSTANCE_RANGE} choices={RANGE_CHOICES} />}
+            tools={
+              <ParamLinks
+                label="Time range"
+                param={INSTANCE_RANGE}
+                choices={RANGE_CHOICES}
+                className="ml-auto"
+              />
+            }
           />
           <UsagePanel
             cluster={cluster}
             instance={instance}
             range={range}
+            spans={history.spans}
             unavailable={whyNoUsage(readings, at === 'live')}
             isDenied={readings.data?.part.status === 'refused'}
             nowMs={nowMs}

@@ -9,7 +9,7 @@ import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { PartState } from '~wire/snapshot.ts';
 import { serverUiInstanceUrl } from '../../url/instance-paths.ts';
 import { InstanceState } from './InstanceState.tsx';
-import { OpenProblem } from './OpenProblem.tsx';
+import { DismissButton, OpenProblem } from './OpenProblem.tsx';
 
 const OK: PartState = { status: 'ok', failure: null, observedAtMs: NOW_MS, failingSinceMs: null };
 const EARLIER_MS = NOW_MS - MINUTE;
@@ -40,8 +40,8 @@ function stateOf(overrides: Partial<InstanceHistory>, stale = false): string {
   return textOf(render(<InstanceState history={history} usage={undefined} stale={stale} nowMs={NOW_MS} />));
 }
 
-it('names the status and the member', () => {
-  expect(stateOf({})).toMatch(/^Running on node-1, started at /);
+it('names the start and the member', () => {
+  expect(stateOf({})).toMatch(/^Started at .+, on node-1\.$/);
 });
 
 it('gives the last known state of an instance on an unreachable member', () => {
@@ -49,11 +49,11 @@ it('gives the last known state of an instance on an unreachable member', () => {
     status: 'Unknown',
     lastKnown: { status: 'Running', atMs: EARLIER_MS },
   });
-  expect(stateOf({ value })).toMatch(/unknown because node-1 is unreachable\. Last known state: Running at /);
+  expect(stateOf({ value })).toMatch(/Its member node-1 is unreachable\. Last known state: Running at /);
 });
 
 it('does not show a stale status as current', () => {
-  expect(stateOf({}, true)).toMatch(/^The state is unknown.*Last known state: Running at /);
+  expect(stateOf({}, true)).toMatch(/^The data is out of date.*Last known state: Running at /);
 });
 
 it('shows where a deleted instance was last seen', () => {
@@ -83,28 +83,28 @@ const STOPPED: InstanceProblem = {
   since: { atMs: NOW_MS, witnessed: true },
   watched: true,
 };
-const problemOf = (overrides: Partial<InstanceProblem>, isOperator = true): string =>
-  render(
-    <OpenProblem
-      cluster="prod"
-      problem={{ ...STOPPED, ...overrides }}
-      isOperator={isOperator}
-      nowMs={NOW_MS}
-    />,
-  );
 
 it.each<[Partial<InstanceProblem>, RegExp]>([
-  [{ outOfMemory: true }, /^Stopped at .+ without a request\. It ran out of memory\./],
-  [{ lastRunningAtMs: EARLIER_MS }, /^Stopped between .+ and .+\. No request was seen\./],
-  [{ kind: 'restart-loop', restarts: 4 }, /^Restarted 4 times/],
+  [{ outOfMemory: true }, /^Since .+, on node-1\. It stopped without a request\. It ran out of memory\.$/],
+  [
+    { since: { atMs: NOW_MS, witnessed: false }, lastRunningAtMs: EARLIER_MS },
+    /^Since a time between .+ and .+\. No request was seen\./,
+  ],
+  [
+    { operation: { description: 'Restarting instance', by: 'ana', error: 'No disk' } },
+    /by ana failed: .*No disk/,
+  ],
+  [{ kind: 'restart-loop', restarts: 4 }, /restarted 4 times/],
   [{ watched: false }, /only a notice/],
 ])('describes the problem %j', (overrides, text) => {
-  expect(textOf(problemOf(overrides))).toMatch(text);
+  expect(textOf(render(<OpenProblem problem={{ ...STOPPED, ...overrides }} nowMs={NOW_MS} />))).toMatch(text);
 });
 
 it('enables Dismiss only for operators, and gives viewers the reason', () => {
-  expect(problemOf({})).not.toContain('disabled=""');
-  expect(problemOf({}, false)).toMatch(/Only operators can dismiss it.*disabled=""/);
+  const buttonOf = (isOperator: boolean): string =>
+    render(<DismissButton cluster="prod" problem={STOPPED} isOperator={isOperator} />);
+  expect(buttonOf(true)).not.toMatch(/disabled="/);
+  expect(buttonOf(false)).toMatch(/aria-disabled="true".*Only operators can dismiss/);
 });
 
 it("encodes names in the link to the server's UI", () => {

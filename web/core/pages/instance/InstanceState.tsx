@@ -1,8 +1,9 @@
 import { Link, useSearchParams } from 'react-router';
+import { capitalize } from '~domain/text/clause.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
-import { isUp } from '../../components/instances/instance-rows.ts';
+import { type InstanceRow, isUp } from '../../components/instances/instance-rows.ts';
 import { MemberLink } from '../../components/MemberLink.tsx';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
@@ -12,6 +13,7 @@ import { describeReason } from '~domain/instances/instance-reason.ts';
 
 type InstanceStateProps = {
   history: InstanceHistory;
+  down?: InstanceRow['down'];
   usage: InstanceUsage | undefined;
   /** The instance list is too old to show the current state. */
   stale: boolean;
@@ -20,23 +22,24 @@ type InstanceStateProps = {
 
 const LINK = 'underline decoration-edge decoration-1 underline-offset-[0.18em]';
 
-const onMember = (member: string | null) =>
+export const onMember = (member: string | null, prefix = ' on ') =>
   member !== null &&
   member !== '' && (
     <>
-      {' '}
-      on <MemberLink name={member} className={LINK} />
+      {prefix}
+      <MemberLink name={member} className={LINK} />
     </>
   );
 
-/** Describes the state of an instance in one or two sentences. */
-export function InstanceState({ history, usage, stale, nowMs }: InstanceStateProps) {
+/** Adds the place, the start and the reason to the state, which the heading has. */
+export function InstanceState({ history, down, usage, stale, nowMs }: InstanceStateProps) {
   const { value, part } = history;
   if (value === null) return <MissingState history={history} usage={usage} stale={stale} nowMs={nowMs} />;
-  if (value.downWithHost && !stale) {
+  if (down) {
     return (
       <>
-        Down with <MemberLink name={value.location} className={LINK} />, which the cluster has evacuated.
+        Its host <MemberLink name={value.location} className={LINK} /> went down
+        {value.downWithHost && ', and the cluster has evacuated it'}.
         <LastKnown state={value.lastKnown} nowMs={nowMs} />
       </>
     );
@@ -44,7 +47,7 @@ export function InstanceState({ history, usage, stale, nowMs }: InstanceStatePro
   if (value.status === 'Unknown') {
     return (
       <>
-        The state is unknown because <MemberLink name={value.location} className={LINK} /> is unreachable.
+        Its member <MemberLink name={value.location} className={LINK} /> is unreachable.
         <LastKnown state={value.lastKnown} nowMs={nowMs} />
       </>
     );
@@ -53,22 +56,24 @@ export function InstanceState({ history, usage, stale, nowMs }: InstanceStatePro
     const { observedAtMs: atMs } = part;
     return (
       <>
-        The state is unknown because the data is out of date.
+        The data is out of date.
         <LastKnown state={atMs === null ? undefined : { status: value.status, atMs }} nowMs={nowMs} />
       </>
     );
   }
+  const reason = value.reason ? describeReason(value.reason, nowMs) : '';
+  if (reason !== '')
+    return (
+      <>
+        <UntrustedText text={capitalize(reason)} />
+        {onMember(value.location, ', on ')}.
+      </>
+    );
+  if (!isUp(value) || value.lastUsedAtMs === null) return <>{onMember(value.location, 'On ')}.</>;
   return (
     <>
-      <UntrustedText text={value.status === 'Error' ? 'In error' : value.status} />
-      {onMember(value.location)}
-      {value.reason && <UntrustedText prefix=" " text={describeReason(value.reason, nowMs)} />}
-      {isUp(value) && value.lastUsedAtMs !== null && (
-        <>
-          , started at <Timestamp atMs={value.lastUsedAtMs} nowMs={nowMs} />
-        </>
-      )}
-      .
+      Started at <Timestamp atMs={value.lastUsedAtMs} nowMs={nowMs} />
+      {onMember(value.location, ', on ')}.
     </>
   );
 }

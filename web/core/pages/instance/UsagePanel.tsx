@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
+import type { InstanceSpan } from '~wire/instance-history.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { SeriesRange } from '~wire/series.ts';
 import { instanceSeriesQuery } from '../../api/instance-queries.ts';
@@ -14,6 +15,7 @@ type UsagePanelProps = {
   cluster: string;
   instance: InstanceRef;
   range: SeriesRange;
+  spans: readonly InstanceSpan[];
   /** Explains why usage cannot be read. Null if it can. */
   unavailable: string | null;
   isDenied: boolean;
@@ -23,10 +25,18 @@ type UsagePanelProps = {
 const NO_DATA = 'No data for this time range.';
 
 /** Shows the CPU and memory charts, which share one crosshair. */
-export function UsagePanel({ cluster, instance, range, unavailable, isDenied, nowMs }: UsagePanelProps) {
+export function UsagePanel({
+  cluster,
+  instance,
+  range,
+  spans,
+  unavailable,
+  isDenied,
+  nowMs,
+}: UsagePanelProps) {
   const { data, error } = useQuery(instanceSeriesQuery(cluster, instance, range, useAt()));
   const [crosshair, setCrosshair] = useState<number | null>(null);
-  const content = useMemo(() => (data === undefined ? undefined : instanceCharts(data)), [data]);
+  const content = useMemo(() => data && instanceCharts(data, spans), [data, spans]);
   return (
     <Panel title="CPU and memory">
       {content === undefined ? (

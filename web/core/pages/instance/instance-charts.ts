@@ -1,23 +1,28 @@
 /** Builds the CPU and memory charts of an instance. */
-import { MAX_MISSED_POLLS } from '~domain/freshness.ts';
+import { outagesOf } from '~domain/instances/spans.ts';
 import { MINUTE_MS } from '~domain/time.ts';
+import type { InstanceSpan } from '~wire/instance-history.ts';
 import type { InstanceSeries } from '~wire/instance-usage.ts';
-import { BINARY_STEPS, type ChartData, bridgeGaps } from '../../components/charts/chart-data.ts';
+import { BINARY_STEPS, type ChartData, timeAxisOf } from '../../components/charts/chart-data.ts';
 import { formatBytes, formatCpu } from '../../../lib/text/units.ts';
 
 const MIN_CPU_SCALE_CORES = 0.05;
 
-export function instanceCharts({ fromMs, stepMs, cpuCores, memoryBytes }: InstanceSeries): {
+export function instanceCharts(
+  series: InstanceSeries,
+  spans: readonly InstanceSpan[],
+): {
   timesMs: number[];
   charts: ChartData[];
 } {
-  // Draw the line across missing samples until the last sample would count as stale.
-  const maxGap = Math.ceil((MAX_MISSED_POLLS * MINUTE_MS) / stepMs) - 1;
+  const { cpuCores, memoryBytes } = series;
+  const outagesMs = outagesOf(spans).map(({ fromMs }) => fromMs);
+  const { timesMs, lineOf } = timeAxisOf(series, [cpuCores, memoryBytes], outagesMs);
   const lines = (values: readonly (number | null)[]): ChartData['lines'] => [
-    { label: 'used', values: bridgeGaps(values, maxGap), color: '--color-chart-1', filled: true },
+    { label: 'used', values: lineOf(values, MINUTE_MS), color: '--color-chart-1', filled: true },
   ];
   return {
-    timesMs: cpuCores.map((_value, index) => fromMs + index * stepMs),
+    timesMs,
     charts: [
       {
         title: 'CPU',

@@ -17,7 +17,7 @@ export const loadClusterInstances = prefetchLoader(({ queryClient, cluster, at }
 /** Lists the instances on all members at the selected time. */
 export function InstancesPage() {
   const { cluster = '' } = useParams();
-  const { view, verdict, nowMs } = useDashboard(cluster);
+  const { view, verdict, briefing, nowMs } = useDashboard(cluster);
   const at = useAt();
   const identity = view.snapshot.cluster;
   useLevelTitle(verdict.level, 'Instances', identity.name);
@@ -27,8 +27,7 @@ export function InstancesPage() {
       <InstanceList
         query={useQuery(clusterInstancesQuery(cluster, at))}
         usage={useQuery(usageQuery(cluster, null, at))}
-        problems={view.snapshot.instanceProblems}
-        records={view.snapshot.problems}
+        findings={{ ...view.snapshot, briefing }}
         polls={view.snapshot.rings}
         cluster={identity}
         nowMs={nowMs}

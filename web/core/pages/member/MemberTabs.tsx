@@ -2,6 +2,8 @@ import { useLocation } from 'react-router';
 import { totalInstances } from '~domain/instances/instance.ts';
 import { formatCount } from '../../../lib/text/units.ts';
 import { Tab, Tabs } from '../../../ui/Tabs.tsx';
+import { ParamLinks } from '../../components/ParamLinks.tsx';
+import { MEMBER_RANGE, RANGE_CHOICES } from '../../url/chart-range.ts';
 import { type MemberTab, MEMBER_TABS, memberTabOf, usePaths } from '../../url/paths.ts';
 import { useMember } from './member-context.tsx';
 
@@ -20,19 +22,30 @@ export function MemberTabs() {
   const current = memberTabOf(useLocation().pathname);
   const { instances } = member.vitals;
   return (
-    <Tabs label="About this member">
-      {MEMBER_TABS.map((tab) => (
-        <Tab
-          key={tab}
-          to={paths.member(cluster, member.server_name, tab)}
-          isCurrent={tab === current}
-          count={
-            tab === 'instances' && instances !== null ? formatCount(totalInstances(instances)) : undefined
-          }
-        >
-          {LABELS[tab]}
-        </Tab>
-      ))}
-    </Tabs>
+    <div className="relative flex flex-col gap-3">
+      <Tabs label="About this member">
+        {MEMBER_TABS.map((tab) => (
+          <Tab
+            key={tab}
+            to={paths.member(cluster, member.server_name, tab)}
+            isCurrent={tab === current}
+            count={
+              tab === 'instances' && instances !== null ? formatCount(totalInstances(instances)) : undefined
+            }
+          >
+            {LABELS[tab]}
+            {tab === 'hardware' && <span className="max-sm:sr-only"> and server</span>}
+          </Tab>
+        ))}
+      </Tabs>
+      {current === 'overview' && (
+        <ParamLinks
+          label="Time range"
+          param={MEMBER_RANGE}
+          choices={RANGE_CHOICES}
+          className="top-0.5 right-0 self-end md:absolute"
+        />
+      )}
+    </div>
   );
 }

@@ -8,7 +8,7 @@ import { ButtonLink } from '../../../ui/Button.tsx';
 
 type NeighborLinksProps = { members: readonly Member[]; current: string; cluster: string };
 
-const LINK = 'max-w-56 min-w-0';
+const LINK = 'max-w-36 min-w-0';
 
 /** Links to the previous and next member in name order, preserving the current tab and query string. */
 export function NeighborLinks({ members, current, cluster }: NeighborLinksProps) {
@@ -22,7 +22,10 @@ export function NeighborLinks({ members, current, cluster }: NeighborLinksProps)
   const at = names.indexOf(current);
   const [before, after] = [names[at - 1], names[at + 1]];
   return (
-    <nav aria-label="Other members" className="-mr-1.5 flex min-w-0 gap-1">
+    <nav
+      aria-label="Other members"
+      className="flex h-7 min-w-0 rounded-sm border border-line text-sm text-soft empty:hidden"
+    >
       {before !== undefined && (
         <ButtonLink look="ghost" to={to(before)} rel="prev" className={LINK}>
           <Icon name="left" />

@@ -8,6 +8,7 @@ import {
 import { isStandalone } from '~domain/members/standalone.ts';
 import type { Since } from '~wire/since.ts';
 import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
+import { UptimeSummary } from '../../components/UptimeSummary.tsx';
 import { SinceWhen, Timestamp } from '../../components/time/Timestamp.tsx';
 import { LongText } from '../../../ui/LongText.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
@@ -44,6 +45,9 @@ export function StatusSources() {
         detail={probe.failure?.message ?? `GET /1.0 at ${probe.url ?? member.url}`}
         atMs={probe.observedAtMs}
       />
+      <p className="empty:hidden">
+        <UptimeSummary snapshot={snapshot} member={member.server_name} />
+      </p>
     </div>
   );
 }

@@ -24,7 +24,7 @@ export function memberBriefing(
   const worst = own.find(isFaultItem);
   if (worst !== undefined && worst.level !== 'notice')
     return { level: worst.level, items: [worst, ...own.filter((each) => each !== worst)] };
-  const { word, shape, note } = conclusionOf(member, snapshot, nowMs);
+  const { word, shape, note, since } = conclusionOf(member, snapshot, nowMs);
   // The problem of the whole cluster explains why the member's status is unknown.
   const [headline] = briefing;
   if (shape === 'unknown' && headline?.level === 'unknown')
@@ -44,5 +44,6 @@ export function memberBriefing(
   ];
   // A status without a problem, such as a silence during an election, is not known to be healthy.
   const level = shape === 'offline' ? 'unknown' : 'ok';
-  return { level, items: [statementOf(level, `${name} is ${word.toLowerCase()}`, detail.join(' ')), ...own] };
+  const statement = statementOf(level, `${name} is ${word.toLowerCase()}`, detail.join(' '));
+  return { level, items: [{ ...statement, sinceMs: since?.witnessed ? since.atMs : null }, ...own] };
 }

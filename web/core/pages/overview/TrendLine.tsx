@@ -4,7 +4,7 @@ import { trendsQuery } from '../../api/overview.ts';
 import { Sparkline } from '../../components/charts/Sparkline.tsx';
 import { formatCount, formatShare } from '../../../lib/text/units.ts';
 import { useAt } from '../../url/at.tsx';
-import { TREND_RANGES, type TrendRange } from '~domain/trend-ranges.ts';
+import { MIN_LOAD_SCALE, type TrendRange, describeTrendPeriod, trendLine } from '~domain/trend-ranges.ts';
 
 export type TrendLineProps = {
   cluster: string;
@@ -12,22 +12,17 @@ export type TrendLineProps = {
   /** Ends the line, because the history has only completed steps. Null if it is unknown. */
   current: number | null;
   range: TrendRange;
+  /** The start of the history, at which the line begins. */
+  firstMs: number | null;
   nowMs: number;
 };
 
-/** Load is usually far below its capacity, where its changes would be invisible. */
-const MIN_LOAD_SCALE = 0.25;
-
 /** One figure over time. All lines share one request. */
-export function TrendLine({ cluster, trend, current, range: name, nowMs }: TrendLineProps) {
+export function TrendLine({ cluster, trend, current, range: name, firstMs, nowMs }: TrendLineProps) {
   const { data, isError } = useQuery(trendsQuery(cluster, useAt(), name));
   if (data === undefined)
     return isError && <p className="text-sm text-faint">The history could not be loaded.</p>;
-  const recorded = data[trend];
-  // Steps that a failed refresh has missed are a gap. The latest one may still be on its way.
-  const missed = Math.round((nowMs - data.fromMs) / data.stepMs) - recorded.length - 1;
-  const gap = Array.from({ length: Math.min(missed, recorded.length) }, () => null);
-  const values = [...recorded.slice(gap.length), ...gap, current];
+  const values = trendLine(data, data[trend], { current, firstMs, nowMs });
   const known = values.filter((value) => value !== null);
   const format = (value: number): string =>
     trend === 'runningInstances' ? formatCount(Math.round(value)) : formatShare(value);
@@ -38,7 +33,7 @@ export function TrendLine({ cluster, trend, current, range: name, nowMs }: Trend
     <Sparkline
       values={values}
       atLeast={trend === 'load' ? MIN_LOAD_SCALE : 1}
-      label={`Last ${TREND_RANGES[name].label}: ${summary}`}
+      label={`Last ${describeTrendPeriod(firstMs, nowMs)}: ${summary}`}
       className="size-full"
     />
   );

@@ -1,5 +1,6 @@
 import { type ReactNode, lazy } from 'react';
 import { share } from '~domain/resources/usage.ts';
+import { TrendCard } from '../../components/charts/TrendCard.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { isInAccessNotice } from '../../../lib/access/access-topics.ts';
 import { formatBytes, formatCount, formatShare } from '../../../lib/text/units.ts';
@@ -7,7 +8,7 @@ import { Suspense } from '../../../ui/Suspense.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import type { TrendLineProps } from './TrendLine.tsx';
 import { type ClusterTotals, NO_TOTALS, totalsOf } from './totals.ts';
-import { TREND_RANGES, fittingRange } from '~domain/trend-ranges.ts';
+import { describeTrendPeriod, fittingRange } from '~domain/trend-ranges.ts';
 
 const TrendLine = lazy(async () => ({ default: (await import('./TrendLine.tsx')).TrendLine }));
 const AccessNotice = lazy(async () => ({ default: (await import('./AccessNotice.tsx')).AccessNotice }));
@@ -18,32 +19,32 @@ export function Trends({ board: { view, stale, nowMs } }: { board: ClusterDashbo
   const { cluster, members, rings: slowPolls } = snapshot;
   const { load, memory, pool, instances } = stale ? NO_TOTALS : totalsOf(snapshot, nowMs);
   const range = fittingRange(snapshot.recording.firstMs, nowMs);
+  const { firstMs } = snapshot.recording;
   const card = (label: string, trend: TrendLineProps['trend'], figure: Figure | null): ReactNode => (
-    <Card
-      period={TREND_RANGES[range].label}
+    <TrendCard
+      period={describeTrendPeriod(firstMs, nowMs)}
       label={
         figure === null || figure.of === members.length
           ? label
           : `${label}, ${formatCount(figure.of)} of ${formatCount(members.length)} members`
       }
+      value={figure?.text}
+      detail={
+        figure?.detail ??
+        (trend === 'load' && slowPolls.state.status === 'unsupported' ? 'not reported' : 'no data')
+      }
     >
-      <dd className="line-clamp-3 text-soft">
-        <span className="mr-0.5 text-xl font-semibold text-ink">{figure?.text ?? '–'}</span>{' '}
-        {figure?.detail ??
-          (trend === 'load' && slowPolls.state.status === 'unsupported' ? 'not reported' : 'no data')}
-      </dd>
-      <dd className="mt-auto h-12 pt-2">
-        <Suspense>
-          <TrendLine
-            cluster={cluster.key}
-            trend={trend}
-            range={range}
-            current={figure?.value ?? null}
-            nowMs={nowMs}
-          />
-        </Suspense>
-      </dd>
-    </Card>
+      <Suspense>
+        <TrendLine
+          cluster={cluster.key}
+          trend={trend}
+          range={range}
+          firstMs={firstMs}
+          current={figure?.value ?? null}
+          nowMs={nowMs}
+        />
+      </Suspense>
+    </TrendCard>
   );
   return (
     <section aria-label="Totals and trends">
@@ -56,11 +57,11 @@ export function Trends({ board: { view, stale, nowMs } }: { board: ClusterDashbo
         )}
         {card('Fullest pool', 'fullestPool', pool && shareFigure(pool, <PoolName pool={pool} />))}
         {isInAccessNotice('instances', slowPolls.instances) ? (
-          <Card label="Instances running">
+          <TrendCard label="Instances running">
             <Suspense>
               <AccessNotice snapshot={snapshot} />
             </Suspense>
-          </Card>
+          </TrendCard>
         ) : (
           card('Instances running', 'runningInstances', instances && instancesFigure(instances))
         )}
@@ -68,16 +69,6 @@ export function Trends({ board: { view, stale, nowMs } }: { board: ClusterDashbo
     </section>
   );
 }
-
-const Card = ({ label, period, children }: { label: string; period?: string; children: ReactNode }) => (
-  <div className="panel flex min-w-0 flex-col gap-0.5 rounded-md border border-line bg-surface px-5 py-3">
-    <dt className="flex justify-between gap-2 text-faint">
-      {label}
-      {period && <span className="shrink-0 text-sm/5 max-sm:hidden">{period}</span>}
-    </dt>
-    {children}
-  </div>
-);
 
 /** `of` is the number of members that it covers. */
 type Figure = { value: number; text: string; detail: ReactNode; of: number };

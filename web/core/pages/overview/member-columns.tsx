@@ -2,6 +2,7 @@ import { type ReactNode, lazy } from 'react';
 import { Link, useParams } from 'react-router';
 import { databaseRole } from '~domain/database/roles.ts';
 import { type StatusShapeKind, formatLatency } from '~domain/members/member-status.ts';
+import { describeTrendPeriod } from '~domain/trend-ranges.ts';
 import { ElapsedTime } from '../../components/time/Timestamp.tsx';
 import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
 import { Suspense } from '../../../ui/Suspense.tsx';
@@ -11,7 +12,6 @@ import type { Column } from '../../url/overview.ts';
 import { usePaths } from '../../url/paths.ts';
 import { type MemberRow, otherRoles } from './member-rows.ts';
 import { instancesCell, loadCell, memoryCell, storageCell, uptimeCell } from './metric-cells.tsx';
-import { TREND_RANGES, fittingRange } from '~domain/trend-ranges.ts';
 
 const StatusStrip = lazy(async () => ({ default: (await import('./member-strip-cell.tsx')).StatusStrip }));
 
@@ -122,12 +122,12 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
 export function columnDefsFor(rows: readonly MemberRow[]): ColumnDefs {
   const { name, status, seen, history } = MEMBER_COLUMN_DEFS;
   const snapshot = rows[0]?.snapshot;
-  const range = snapshot ? fittingRange(snapshot.recording.firstMs, snapshot.observedAtMs) : '24h';
+  const period = snapshot ? describeTrendPeriod(snapshot.recording.firstMs, snapshot.observedAtMs) : '24 h';
   const hasNote = rows.some(({ conclusion }) => conclusion.note !== null);
   return {
     ...MEMBER_COLUMN_DEFS,
     name: rows.some(({ hostsRollcall }) => hostsRollcall) ? { ...name, besideNameRem: 5.25 } : name,
-    history: { ...history, label: `Last ${TREND_RANGES[range].label}` },
+    history: { ...history, label: `Last ${period}` },
     status: hasNote ? { ...status, track: 'minmax(13rem,1.2fr)' } : status,
     seen: rows.every(showsOnlyLatency) ? seen : { ...seen, track: 'minmax(7.5rem,12rem)' },
   };

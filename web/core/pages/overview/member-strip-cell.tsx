@@ -1,3 +1,4 @@
+import { useMemo } from 'react';
 import { Link, useParams } from 'react-router';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { DAY_MS } from '~domain/time.ts';
@@ -6,8 +7,7 @@ import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import { useAt, withAt } from '../../url/at.tsx';
 import { suffixOf } from '../../url/paths.ts';
 import type { MemberRow } from './member-rows.ts';
-import { STRIP_PX, stripOf } from './member-strip.ts';
-import { TREND_RANGES, fittingRange } from '~domain/trend-ranges.ts';
+import { STRIP_PX, recordedStates, stripOf } from './member-strip.ts';
 
 const HEIGHT_PX = 14;
 
@@ -23,24 +23,16 @@ const BANDS: readonly { shape: StatusShapeKind; heightPx: number; fill: string }
 type StatusStripProps = { row: MemberRow; history: StatusHistory; nowMs: number };
 
 /** A member's status over the last 24 hours. Only a dotted line remains where there is no data. */
-export function StatusStrip({
-  row: { member, lxd, probeStatus, snapshot },
-  history,
-  nowMs,
-}: StatusStripProps) {
+export function StatusStrip({ row: { member, conclusion, snapshot }, history, nowMs }: StatusStripProps) {
   const { cluster = '' } = useParams();
   const at = useAt();
   const period: Record<string, string> =
     at === 'live' ? { range: '24h' } : { from: formatRfc3339(at - DAY_MS), to: formatRfc3339(at) };
   const query = withAt(new URLSearchParams({ ...period, member: member.server_name }), at);
-  const current = { status: lxd.stale ? null : member.status, ours: probeStatus.state };
-  const { segments, description } = stripOf(
-    history,
-    member.server_name,
-    current,
-    nowMs,
-    TREND_RANGES[fittingRange(snapshot.recording.firstMs, snapshot.observedAtMs)].lengthMs,
-  );
+  const states = useMemo(() => recordedStates(history, member.server_name), [history, member.server_name]);
+  const toMs = Math.max(nowMs, history.toMs);
+  const fromMs = Math.min(toMs - 1, Math.max(toMs - DAY_MS, snapshot.recording.firstMs ?? 0));
+  const { segments, description } = stripOf(states, conclusion.shape, { fromMs, toMs });
   return (
     <span className="relative flex h-5 items-center md:mr-3 max-md:h-4 max-md:w-14">
       <svg

@@ -2,18 +2,7 @@ import { useState } from 'react';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { Input } from '../../../../ui/Field.tsx';
 
-/** Servers have hundreds of API extensions, so the list is rendered only when expanded. */
 export function ApiExtensions({ extensions }: { extensions: readonly string[] }) {
-  const [open, setOpen] = useState(false);
-  return (
-    <details onToggle={(event) => setOpen(event.currentTarget.open)} className="border-t border-line">
-      <summary className="px-5 py-2.5 text-soft hover:text-ink">{extensions.length} API extensions</summary>
-      {open && <ExtensionList extensions={extensions} />}
-    </details>
-  );
-}
-
-function ExtensionList({ extensions }: { extensions: readonly string[] }) {
   const [text, setText] = useState('');
   const matches = extensions.filter((name) => name.includes(text.trim().toLowerCase())).toSorted();
   return (

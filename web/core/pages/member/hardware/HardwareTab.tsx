@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { hardwareQuery } from '../../../api/member-queries.ts';
+import { detailQuery, hardwareQuery } from '../../../api/member-queries.ts';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { prefetchLoader } from '../../../api/prefetch-loader.ts';
@@ -10,10 +10,13 @@ import { GpuPanel } from './GpuPanel.tsx';
 import { MemoryPanel } from './MemoryPanel.tsx';
 import { NetworkPanel } from './NetworkPanel.tsx';
 import { PciPanel, UsbPanel } from './BusPanels.tsx';
+import { SoftwareFacts } from './SoftwareFacts.tsx';
 import { SystemPanel } from './SystemPanel.tsx';
+import { UsageFacts } from './UsageFacts.tsx';
 
 export const loadHardware = prefetchLoader(({ queryClient, cluster, member, at }) => [
   queryClient.prefetchQuery(hardwareQuery(cluster, member, at)),
+  queryClient.prefetchQuery(detailQuery(cluster, member, at)),
 ]);
 
 export function HardwareTab() {
@@ -30,13 +33,15 @@ export function HardwareTab() {
           className="rounded-md border border-line bg-surface px-5 py-3 text-soft"
         />
       )}
+      <div className="gap-4 md:columns-2 [&>*]:break-inside-avoid [&>*+*]:mt-4">
+        {value !== null && <CpuPanel cpu={value.cpu} />}
+        <UsageFacts />
+        {value !== null && <MemoryPanel memory={value.memory} atMs={part?.observedAtMs ?? null} />}
+        {value !== null && <SystemPanel system={value.system} />}
+        <SoftwareFacts />
+      </div>
       {value !== null && (
         <>
-          <div className="gap-4 md:columns-2 [&>*]:break-inside-avoid [&>*+*]:mt-4">
-            <CpuPanel cpu={value.cpu} />
-            <MemoryPanel memory={value.memory} atMs={part?.observedAtMs ?? null} />
-            <SystemPanel system={value.system} />
-          </div>
           <DiskPanel storage={value.storage} />
           <NetworkPanel network={value.network} />
           <GpuPanel gpu={value.gpu} />

@@ -1,32 +1,19 @@
 import type { Hardware } from '~wire/hardware.ts';
-import { share } from '~domain/resources/usage.ts';
-import { formatBytes, formatCount, formatShare } from '../../../../lib/text/units.ts';
+import { formatBytes, formatCount } from '../../../../lib/text/units.ts';
 import { DataTable } from '../../../../ui/DataTable.tsx';
 import { Panel } from '../../../../ui/Panel.tsx';
 import { Fact, FactList, Unknown } from '../../../components/FactList.tsx';
-import { LastKnownNote, MemberValue } from '../last-known.tsx';
-import { UsageBar } from '../UsageBar.tsx';
+import { LastKnownNote } from '../last-known.tsx';
 import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
 
-/** Shows memory and huge pages, in total and per NUMA node. Used memory excludes the page cache. */
+/** Shows the huge pages, and the memory of each NUMA node. Used memory excludes the page cache. */
 export function MemoryPanel({ memory, atMs }: { memory: Hardware['memory']; atMs: number | null }) {
   if (memory === null || memory.total === null) return <EmptyHardwarePanel title="Memory" />;
-  const { total, used, nodes } = memory;
+  const { total, nodes } = memory;
   return (
     <Panel title="Memory" count={formatBytes(total)}>
       <LastKnownNote atMs={atMs} />
       <FactList>
-        <Fact label="Used">
-          {used === null ? (
-            <Unknown />
-          ) : (
-            <MemberValue atMs={atMs} poll="resources">
-              <UsageBar share={share(used, total)}>
-                {formatBytes(used)}, {formatShare(share(used, total))}
-              </UsageBar>
-            </MemberValue>
-          )}
-        </Fact>
         <Fact label="Huge pages">
           <HugePages
             total={memory.hugepages_total}

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ServerFacts } from '~wire/detail.ts';
 import { probeStatusOf } from '~domain/members/member-status.ts';
+import { Collapsible } from '../../../../ui/Collapsible.tsx';
 import { detailQuery } from '../../../api/member-queries.ts';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { CopyButton } from '../../../../ui/CopyButton.tsx';
@@ -76,7 +77,9 @@ function Facts({ facts }: { facts: ServerFacts }) {
         <Features label="Kernel features" features={facts.kernel_features} />
         <Features label="LXC features" features={facts.lxc_features} />
       </FactList>
-      <ApiExtensions extensions={facts.api_extensions} />
+      <Collapsible title={`${facts.api_extensions.length} API extensions`}>
+        <ApiExtensions extensions={facts.api_extensions} />
+      </Collapsible>
     </>
   );
 }

@@ -14,7 +14,7 @@ export const loadInstances = prefetchLoader(({ queryClient, cluster, member, at 
 const COLUMNS = INSTANCE_COLUMNS.filter((column) => column !== 'member');
 
 export function InstancesTab() {
-  const { cluster, member, at, view, nowMs } = useMember();
+  const { cluster, member, at, view, briefing, nowMs } = useMember();
   const identity = view.snapshot.cluster;
   const query = useQuery(instancesQuery(cluster, member.server_name, at));
   const hasUnknown = query.data?.value?.some(({ status }) => status === 'Unknown') === true;
@@ -22,8 +22,7 @@ export function InstancesTab() {
     <InstanceList
       query={query}
       usage={useQuery(usageQuery(cluster, member.server_name, at))}
-      problems={view.snapshot.instanceProblems}
-      records={view.snapshot.problems}
+      findings={{ ...view.snapshot, briefing }}
       polls={view.snapshot.rings}
       cluster={identity}
       nowMs={nowMs}

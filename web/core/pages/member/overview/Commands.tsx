@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
+import { Collapsible } from '../../../../ui/Collapsible.tsx';
 import { actionsQuery } from '../../../api/cluster-actions.ts';
 import { CommandLine } from '../../../components/CommandLine.tsx';
 import { commandsOf } from '../../../../lib/cli.ts';
 import { Message } from '../../../../ui/Message.tsx';
-import { Panel } from '../../../../ui/Panel.tsx';
 import { useMember } from '../member-context.tsx';
 import { whyMemberUnreachable } from '../../../../lib/status/why-unreachable.ts';
 
@@ -23,8 +23,8 @@ export function Commands() {
   const pool = vitals.fullestPool?.name;
   const { word } = reportedStatusOf(member, snapshot, nowMs);
   return (
-    <Panel title="Commands" count={product === 'incus' ? 'incus' : 'lxc'}>
-      <div className="flex flex-col gap-2.5 px-5 py-3">
+    <Collapsible title="Commands">
+      <div className="flex flex-col gap-2.5 px-5 pb-3">
         {whyMemberUnreachable(member, snapshot, nowMs) === null && (
           <>
             {isClustered && word === 'Online' && (
@@ -60,6 +60,6 @@ export function Commands() {
         <CommandLine description="List operations" command={commands.operations()} />
         <CommandLine description="List warnings" command={commands.warnings()} />
       </div>
-    </Panel>
+    </Collapsible>
   );
 }

@@ -1,15 +1,16 @@
+import { counted } from '~domain/summary/phrases.ts';
 import { clip } from '../../../../lib/text/untrusted-text.ts';
 import { compareNatural } from '../../../../lib/text/natural.ts';
+import { Collapsible } from '../../../../ui/Collapsible.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { LongText } from '../../../../ui/LongText.tsx';
-import { Panel } from '../../../../ui/Panel.tsx';
 
 export function ConfigTable({ config }: { config: Readonly<Record<string, string>> }) {
   const entries = Object.entries(config).toSorted(([a], [b]) => compareNatural(a, b));
   return (
-    <Panel title="Configuration" count={entries.length === 0 ? '' : String(entries.length)}>
+    <Collapsible title="Configuration" count={counted(entries.length, 'key')}>
       {entries.length === 0 ? (
-        <p className="px-5 py-4 text-soft">No keys are set on this member.</p>
+        <p className="px-5 pb-3 text-soft">No keys are set on this member.</p>
       ) : (
         <table className="w-full table-fixed">
           <thead className="sr-only">
@@ -21,7 +22,7 @@ export function ConfigTable({ config }: { config: Readonly<Record<string, string
           <tbody>
             {entries.map(([key, value]) => (
               <tr key={key} className="border-b border-line align-top last:border-b-0">
-                <th scope="row" className="w-2/5 px-5 py-1.5 text-left font-normal text-soft">
+                <th scope="row" className="w-1/2 px-5 py-1.5 text-left font-normal text-soft">
                   <UntrustedText text={key} />
                 </th>
                 <td className="py-1.5 pr-5">
@@ -32,6 +33,6 @@ export function ConfigTable({ config }: { config: Readonly<Record<string, string
           </tbody>
         </table>
       )}
-    </Panel>
+    </Collapsible>
   );
 }

@@ -1,55 +1,79 @@
 import { useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
 import { Link } from 'react-router';
+import { areInstancesLive } from '~domain/freshness.ts';
 import { lastKnownRunning } from '~domain/members/unreachable.ts';
+import { usageQuery } from '../../../api/instance-queries.ts';
 import { instancesQuery } from '../../../api/member-queries.ts';
-import { InstanceNames } from '../../../components/instances/InstanceNames.tsx';
+import { InstanceTable } from '../../../components/instances/InstanceTable.tsx';
+import { sortInstances, toRows } from '../../../components/instances/instance-rows.ts';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { formatCount } from '../../../../lib/text/units.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
+import type { At } from '../../../url/at.tsx';
+import { MEMBER_RANGE } from '../../../url/chart-range.ts';
 import { useDisplay } from '../../../url/display.tsx';
+import { INSTANCE_SORT } from '../../../url/instances.ts';
+import { useParam } from '../../../url/param.ts';
 import { pagePaths } from '../../../url/paths.ts';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { useIsDown } from '../last-known.tsx';
 import { useMember } from '../member-context.tsx';
 
-/** About two lines on a laptop. The Instances tab has the rest. */
-const MAX_NAMES = 20;
+/** More rows would push the outages off a laptop's screen. */
+const MAX_ROWS = 6;
+const COLUMNS = ['name', 'status', 'cpu', 'memory', 'history'] as const;
 
+/** Lists the member's first instances: those with a problem, or the top consumers once a column is sorted. */
 export function InstancesPanel() {
-  const { cluster, member, at, view, nowMs } = useMember();
+  const { cluster, member, at, view, briefing, stale, nowMs } = useMember();
   const { snapshot } = view;
-  const query = useQuery(instancesQuery(cluster, member.server_name, at));
+  const name = member.server_name;
+  const query = useQuery(instancesQuery(cluster, name, at));
+  const readings = useQuery(usageQuery(cluster, name, at)).data?.value ?? [];
+  const [[sort, setSort], [range]] = [useParam(INSTANCE_SORT), useParam(MEMBER_RANGE)];
   const display = useDisplay();
-  const instances = query.data?.value;
   const last = useIsDown() ? lastKnownRunning(member, snapshot) : null;
-  return (
-    <Panel
-      title="Instances"
-      tools={
-        last !== null &&
-        last.running > 0 && (
-          <Link
-            to={pagePaths(display, last.atMs).member(cluster, member.server_name, 'instances')}
-            className="text-sm text-accent hover:underline"
-          >
-            {formatCount(last.running)} running at <Timestamp atMs={last.atMs} nowMs={nowMs} />
-          </Link>
-        )
-      }
+  const instances = query.data?.value;
+  const isLive = !stale && areInstancesLive(snapshot.rings.instances, nowMs);
+  const known = (instances ?? []).map((each) =>
+    isLive ? each : { ...each, status: 'Unknown', reason: null },
+  );
+  const rows = sortInstances(toRows(known, readings, { ...snapshot, briefing }), sort);
+  const linkAt = (atMs: At, text: ReactNode): ReactNode => (
+    <Link
+      to={pagePaths(display, atMs).member(cluster, name, 'instances')}
+      className="text-accent hover:underline"
     >
-      {instances ? (
-        <p className="flex flex-wrap gap-x-5 gap-y-1 px-5 py-2.5 leading-6">
-          <InstanceNames
-            member={member}
-            instances={instances}
-            snapshot={snapshot}
-            nowMs={nowMs}
-            max={MAX_NAMES}
-          />
-          {instances.length === 0 && <span className="text-soft">No visible instances.</span>}
-        </p>
-      ) : (
-        <MemberQueryNote query={query} part={snapshot.rings.instances} topic="instances" />
+      {text}
+    </Link>
+  );
+  const tools = (
+    <p className="ml-auto flex gap-4">
+      {last !== null &&
+        last.running > 0 &&
+        linkAt(
+          last.atMs,
+          <>
+            {formatCount(last.running)} running at <Timestamp atMs={last.atMs} nowMs={nowMs} />
+          </>,
+        )}
+      {linkAt(at, rows.length > MAX_ROWS ? `All ${formatCount(rows.length)}` : 'All')}
+    </p>
+  );
+  return (
+    <Panel title="Instances" tools={tools}>
+      {!instances && <MemberQueryNote query={query} part={snapshot.rings.instances} topic="instances" />}
+      {instances?.length === 0 && <p className="px-5 py-2.5 text-soft">No visible instances.</p>}
+      {rows.length > 0 && (
+        <InstanceTable
+          instances={rows.slice(0, MAX_ROWS)}
+          columns={COLUMNS}
+          range={range}
+          sort={sort}
+          onSort={setSort}
+          nowMs={nowMs}
+        />
       )}
     </Panel>
   );

@@ -1,26 +1,42 @@
+import { useQuery } from '@tanstack/react-query';
 import { databaseRole } from '~domain/database/roles.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
-import { reportedStatusOf } from '~domain/members/member-status.ts';
+import { productName, reportedStatusOf } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
+import { detailQuery } from '../../../api/member-queries.ts';
 import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../../ui/Panel.tsx';
 import { Fact, FactList, TextFact } from '../../../components/FactList.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { useMember } from '../member-context.tsx';
+import { Commands } from './Commands.tsx';
+import { ConfigTable } from './ConfigTable.tsx';
 
 export function MemberFacts() {
-  const { member, view } = useMember();
+  const { cluster, member, at, view, nowMs } = useMember();
   const { snapshot } = view;
   const { ownHost } = snapshot.cluster;
+  const server = useQuery(detailQuery(cluster, member.server_name, at)).data?.server.value;
+  const system = server
+    ? [`${server.os_name} ${server.os_version}`, `${server.kernel} ${server.kernel_version}`]
+    : [];
+  const { version } = member.probe;
+  const bootAtMs = member.host?.bootAtMs ?? null;
   return (
     <Panel title="Details">
-      <FactList>
-        <TextFact label="Server name" text={member.server_name} />
+      <FactList isNarrow>
+        <TextFact label="Name" text={member.server_name} />
         <TextFact label="URL" text={member.url} />
         {!isStandalone(snapshot) && <ReportedFacts />}
-        <TextFact label="Version" text={member.probe.version} />
-        <TextFact label="Architecture" text={member.architecture} />
+        {!isStandalone(snapshot) && <PlacementFacts />}
+        <TextFact label="Version" text={version && `${productName(snapshot.cluster)} ${version}`} />
+        <TextFact
+          label="System"
+          text={[...system, member.architecture].filter((part) => part.trim()).join(', ')}
+        />
+        <Fact label="Booted">{bootAtMs && <Timestamp atMs={bootAtMs} nowMs={nowMs} />}</Fact>
         {ownHost?.member === member.server_name && (
           <TextFact
             label="Rollcall"
@@ -29,8 +45,9 @@ export function MemberFacts() {
             }
           />
         )}
-        {!isStandalone(snapshot) && <PlacementFacts />}
       </FactList>
+      <ConfigTable config={member.config} />
+      <Commands />
     </Panel>
   );
 }
@@ -46,7 +63,7 @@ function ReportedFacts() {
       <TextFact label="Message" text={stale ? null : plainMessage(message)} />
       <TextFact label="Database" text={`${database ? 'Yes' : 'No'}, ${databaseRole(roles)}`} />
       <TextFact label="Roles" text={roles.join(', ')} />
-      <TextFact label="Description" text={description} />
+      {description !== '' && <TextFact label="Description" text={description} />}
     </>
   );
 }
@@ -60,7 +77,7 @@ function PlacementFacts() {
   ).length;
   return (
     <>
-      <Fact label="Failure domain">
+      <Fact label="Domain">
         <UntrustedText text={member.failure_domain} full />
         <span className="text-soft">
           {others === 0

@@ -1,43 +1,29 @@
-import { detailQuery, instancesQuery, seriesQuery, statusHistoryQuery } from '../../../api/member-queries.ts';
+import { detailQuery, instancesQuery } from '../../../api/member-queries.ts';
 import { usageQuery } from '../../../api/instance-queries.ts';
-import { CHART_RANGE } from '../../../url/chart-range.ts';
 import { prefetchLoader } from '../../../api/prefetch-loader.ts';
-import { useMember } from '../member-context.tsx';
-import { ChartsPanel } from './ChartsPanel.tsx';
-import { Commands } from './Commands.tsx';
-import { ConfigTable } from './ConfigTable.tsx';
 import { InstancesPanel } from './InstancesPanel.tsx';
 import { MemberFacts } from './MemberFacts.tsx';
-import { RibbonPanel } from './RibbonPanel.tsx';
-import { SoftwareFacts } from './SoftwareFacts.tsx';
-import { TopConsumers } from './TopConsumers.tsx';
-import { UsageFacts } from './UsageFacts.tsx';
+import { MemberOutages, useMemberHistory } from './MemberOutages.tsx';
+import { MemberTrends } from './MemberTrends.tsx';
 
-export const loadOverview = prefetchLoader(({ queryClient, cluster, member, at, params }) => [
+export const loadOverview = prefetchLoader(({ queryClient, cluster, member, at }) => [
   queryClient.prefetchQuery(detailQuery(cluster, member, at)),
   queryClient.prefetchQuery(instancesQuery(cluster, member, at)),
-  queryClient.prefetchQuery(seriesQuery(cluster, member, CHART_RANGE.read(params), at)),
-  queryClient.prefetchQuery(statusHistoryQuery(cluster, member, at)),
   queryClient.prefetchQuery(usageQuery(cluster, member, at)),
 ]);
 
 export function OverviewTab() {
-  const { member } = useMember();
+  const history = useMemberHistory();
   return (
-    <>
-      <InstancesPanel />
-      <ChartsPanel />
-      <div className="grid items-start gap-3 md:grid-cols-2 xl:grid-cols-3">
-        <MemberFacts />
-        <UsageFacts />
-        <SoftwareFacts />
+    <div className="grid items-start gap-3 xl:grid-cols-[minmax(0,1fr)_22.5rem]">
+      <div className="flex min-w-0 flex-col gap-3">
+        <MemberTrends
+          outagesMs={history.outages.flatMap(({ span, isPlanned }) => (isPlanned ? [] : span.startedAtMs))}
+        />
+        <InstancesPanel />
+        <MemberOutages {...history} />
       </div>
-      <RibbonPanel />
-      <TopConsumers />
-      <div className="grid items-start gap-3 md:grid-cols-2">
-        <Commands />
-        <ConfigTable config={member.config} />
-      </div>
-    </>
+      <MemberFacts />
+    </div>
   );
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Series } from '~wire/series.ts';
 import { GIB, NOW_MS } from '~domain/testing/snapshots.ts';
-import { bridgeGaps, hasValues, readingOf, valueAt } from '../../../components/charts/chart-data.ts';
-import { trimLeadingGap, chartsOf, timesOf } from './member-charts.ts';
+import { hasValues, readingOf, timeAxisOf, valueAt } from '../../../components/charts/chart-data.ts';
+import { chartsOf } from './member-charts.ts';
 
 const series = (differs: Partial<Series> = {}): Series => ({
   nowMs: NOW_MS,
@@ -18,67 +18,37 @@ const series = (differs: Partial<Series> = {}): Series => ({
   ...differs,
 });
 const EVERY_MS = { state: 10_000, resources: 10_000, pools: 10_000 };
-const LIMITS = { cpuThreads: 8, memoryTotalBytes: 4 * GIB, everyMs: EVERY_MS };
+const LIMITS = { cpuThreads: 8, memoryTotalBytes: 4 * GIB, everyMs: EVERY_MS, outagesMs: [] };
 const chart = (key: string, of = series()) => {
-  const found = chartsOf(of, LIMITS).find((each) => each.key === key);
+  const found = chartsOf(of, LIMITS).charts.find((each) => each.key === key);
   if (found === undefined) throw new Error(`there is no chart of ${key}`);
   return found;
 };
 
-describe('trimLeadingGap', () => {
-  const nulls = (count: number): null[] => Array.from({ length: count }, () => null);
-  const hour = (known: number): Series => {
-    const column = [...nulls(360 - known), ...Array.from({ length: known }, () => 1)];
-    return series({
-      fromMs: 0,
-      latencyMs: column,
-      latencyMaxMs: column,
-      answered: column,
-      load: nulls(360),
-      memoryUsedBytes: column,
-      memoryFreeBytes: nulls(360),
-      pools: { local: nulls(360) },
-    });
+describe('a chart line', () => {
+  /** The steps are 3 ms long. A reading is stale after three intervals, so at most `everyMs - 1` steps are bridged. */
+  const draw = (values: (number | null)[], everyMs: number, outagesMs: number[] = []) => {
+    const { timesMs, lineOf } = timeAxisOf({ fromMs: 0, stepMs: 3 }, [values], outagesMs);
+    return { timesMs, line: lineOf(values, everyMs) };
   };
 
-  it.each([
-    ['everything', 360, 360],
-    ['a third', 120, 120],
-    ['hardly anything', 5, 60],
-    ['nothing', 0, 60],
-  ])('keeps all values and at least 60 steps with %s recorded', (_what, known, steps) => {
-    const cut = trimLeadingGap(hour(known));
-    expect(cut.fromMs).toBe((360 - steps) * 10_000);
-    expect(
-      [cut.load, cut.latencyMaxMs, cut.memoryFreeBytes, cut.pools['local']].map((each) => each?.length),
-    ).toEqual([steps, steps, steps, steps]);
-    expect(cut.latencyMs.filter((value) => value !== null)).toHaveLength(known);
+  it('starts at the first step with data', () => {
+    expect(draw([null, null, 1, 2, 3], 3)).toEqual({ timesMs: [6, 9, 12], line: [1, 2, 3] });
   });
-});
 
-it('timestamps each step at its start', () => {
-  expect(timesOf(series())).toEqual([NOW_MS - 30_000, NOW_MS - 20_000, NOW_MS - 10_000]);
-});
-
-describe('a chart line', () => {
   it('bridges short gaps between readings, but not long ones', () => {
-    expect(bridgeGaps([1, null, null, 2, null, null, null, 3, null], 2)).toEqual([
-      1,
-      undefined,
-      undefined,
-      2,
-      null,
-      null,
-      null,
-      3,
-      undefined,
-    ]);
-    expect(bridgeGaps([null, null, 1], 2)).toEqual([null, null, 1]);
+    const { line } = draw([1, null, null, 2, null, null, null, 3], 3);
+    expect(line).toEqual([1, undefined, undefined, 2, null, null, null, 3]);
   });
 
   it('extends past its last reading until that is stale', () => {
-    expect(bridgeGaps([1, null, null], 2)).toEqual([1, undefined, undefined]);
-    expect(bridgeGaps([1, null, null], 1)).toEqual([1, null, null]);
+    expect(draw([1, null, null], 3).line).toEqual([1, undefined, undefined]);
+    expect(draw([1, null, null], 2).line).toEqual([1, null, null]);
+  });
+
+  it('breaks at an outage, however short', () => {
+    expect(draw([1, 2, 3], 3, [4])).toEqual({ timesMs: [0, 3, 4, 6], line: [1, 2, null, 3] });
+    expect(draw([1, null, null, 2], 3, [4]).line).toEqual([1, null, null, null, 2]);
   });
 
   it('has the previous value in a bridged gap', () => {
@@ -119,11 +89,7 @@ it('omits the line of a metric without values', () => {
 });
 
 it('omits the limit line if the limit is unknown', () => {
-  const [load, memory] = chartsOf(series(), {
-    cpuThreads: null,
-    memoryTotalBytes: null,
-    everyMs: EVERY_MS,
-  });
+  const [load, memory] = chartsOf(series(), { ...LIMITS, cpuThreads: null, memoryTotalBytes: null }).charts;
   expect(load?.lines.map(({ label }) => label)).toEqual(['1 min average']);
   expect(memory?.lines.map(({ label }) => label)).toEqual(['used', 'free']);
 });

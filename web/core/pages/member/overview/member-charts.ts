@@ -1,5 +1,4 @@
 /** Builds the chart definitions for a member from its time series. */
-import { MAX_MISSED_POLLS } from '~domain/freshness.ts';
 import type { Series } from '~wire/series.ts';
 import { formatLatency } from '~domain/members/member-status.ts';
 import { formatBytes, formatCount, formatLoad, formatShare } from '../../../../lib/text/units.ts';
@@ -7,12 +6,13 @@ import {
   BINARY_STEPS,
   type ChartData,
   LIMIT,
-  bridgeGaps,
-  firstShownStep,
+  timeAxisOf,
+  valueAt,
 } from '../../../components/charts/chart-data.ts';
-import type { ChartLine } from '../../../../ui/Chart.tsx';
+import type { ChartLine, ChartValue } from '../../../../ui/Chart.tsx';
 
-export type ChartKey = 'load' | 'memory' | 'storage' | 'latency';
+export const CHART_KEYS = ['load', 'memory', 'storage', 'latency'] as const;
+export type ChartKey = (typeof CHART_KEYS)[number];
 
 export type MemberChart = ChartData & { key: ChartKey };
 
@@ -23,6 +23,7 @@ export type MemberChartScale = {
   memoryTotalBytes: number | null;
   /** The poll interval of each metric, which can be longer than the time between two chart points. */
   everyMs: { state: number; resources: number; pools: number };
+  outagesMs: readonly number[];
 };
 
 /** A chart shows at most this many pools, because there are no more distinguishable line styles. */
@@ -35,54 +36,26 @@ const POOL_STYLES = [
   { color: '--color-chart-4', dash: [9, 3, 2, 3] },
 ] as const;
 
-/** Removes the leading steps without data, which occur when recording started recently. */
-export function trimLeadingGap(series: Series): Series {
-  const from = firstShownStep(columnsOf(series), series.load.length);
-  const cut = (values: (number | null)[]): (number | null)[] => values.slice(from);
-  return {
-    ...series,
-    fromMs: series.fromMs + from * series.stepMs,
-    latencyMs: cut(series.latencyMs),
-    latencyMaxMs: cut(series.latencyMaxMs),
-    answered: cut(series.answered),
-    load: cut(series.load),
-    memoryUsedBytes: cut(series.memoryUsedBytes),
-    memoryFreeBytes: cut(series.memoryFreeBytes),
-    pools: Object.fromEntries(Object.entries(series.pools).map(([name, values]) => [name, cut(values)])),
-  };
-}
-
-const columnsOf = (series: Series): (number | null)[][] => [
-  series.latencyMs,
-  series.answered,
-  series.load,
-  series.memoryUsedBytes,
-  series.memoryFreeBytes,
-  ...Object.values(series.pools),
-];
-
-/** Returns the start time of each step, in ms since the epoch. */
-export const timesOf = ({ fromMs, stepMs, load }: Series): number[] =>
-  load.map((_value, index) => fromMs + index * stepMs);
-
 /** Returns the charts in display order, including those without data. */
 export function chartsOf(
   series: Series,
-  { cpuThreads, memoryTotalBytes, everyMs }: MemberChartScale,
-): MemberChart[] {
-  // Draw the line across missing samples until the last sample would count as stale.
-  const maxGap = (intervalMs: number): number =>
-    Math.ceil((MAX_MISSED_POLLS * intervalMs) / series.stepMs) - 1;
+  { cpuThreads, memoryTotalBytes, everyMs, outagesMs }: MemberChartScale,
+): { timesMs: number[]; charts: MemberChart[] } {
+  const { timesMs, lineOf } = timeAxisOf(
+    series,
+    [series.answered, series.load, series.memoryUsedBytes],
+    outagesMs,
+  );
   const limit = (label: string, value: number | null): ChartLine[] =>
-    value === null ? [] : [{ label, values: series.load.map(() => value), ...LIMIT }];
-  return [
+    value === null ? [] : [{ label, values: timesMs.map(() => value), ...LIMIT }];
+  const charts: MemberChart[] = [
     {
       key: 'load',
       title: 'Load',
       lines: [
         {
           label: '1 min average',
-          values: bridgeGaps(series.load, maxGap(everyMs.state)),
+          values: lineOf(series.load, everyMs.state),
           color: '--color-chart-1',
           filled: true,
         },
@@ -98,7 +71,7 @@ export function chartsOf(
       lines: [
         {
           label: 'used',
-          values: bridgeGaps(series.memoryUsedBytes, maxGap(everyMs.resources)),
+          values: lineOf(series.memoryUsedBytes, everyMs.resources),
           color: '--color-chart-1',
           filled: true,
         },
@@ -107,7 +80,7 @@ export function chartsOf(
           ? [
               {
                 label: 'free',
-                values: bridgeGaps(series.memoryFreeBytes, maxGap(everyMs.state)),
+                values: lineOf(series.memoryFreeBytes, everyMs.state),
                 color: '--color-chart-2',
                 dash: [9, 3],
               },
@@ -120,23 +93,34 @@ export function chartsOf(
       format: formatBytes,
       note: null,
     },
-    storageChart(series, maxGap(everyMs.pools)),
+    storageChart(series, (values) => lineOf(values, everyMs.pools)),
     {
       key: 'latency',
-      title: 'Latency',
+      title: 'Response time',
       lines: [
-        { label: 'mean', values: series.latencyMs, color: '--color-chart-1', filled: true },
-        { label: 'max', values: series.latencyMaxMs, color: '--color-chart-2', dash: [3, 2] },
+        { label: 'mean', values: lineOf(series.latencyMs), color: '--color-chart-1', filled: true },
+        { label: 'max', values: lineOf(series.latencyMaxMs), color: '--color-chart-2', dash: [3, 2] },
       ],
       atLeast: MIN_LATENCY_SCALE_MS,
       format: formatLatency,
       note: null,
     },
   ];
+  return { timesMs, charts };
+}
+
+/** Reduces a chart to its first line. Memory and storage keep their capacity as the scale. */
+export function trendOf({ key, lines, atLeast }: MemberChart): {
+  values: (number | null)[];
+  atLeast: number;
+} {
+  const values = lines[0]?.values ?? [];
+  const total = key === 'memory' ? valueAt(lines.at(-1)?.values ?? [], null) : null;
+  return { values: values.map((_, index) => valueAt(values, index)), atLeast: total ?? atLeast };
 }
 
 /** Charts the fullest pools, ranked by their latest value. */
-function storageChart({ pools }: Series, maxGap: number): MemberChart {
+function storageChart({ pools }: Series, lineOf: (values: (number | null)[]) => ChartValue[]): MemberChart {
   const lastOf = (values: readonly (number | null)[]): number =>
     values.findLast((value) => value !== null) ?? -1;
   const fullest = Object.entries(pools).toSorted(([, a], [, b]) => lastOf(b) - lastOf(a));
@@ -146,7 +130,7 @@ function storageChart({ pools }: Series, maxGap: number): MemberChart {
     title: 'Storage used',
     lines: fullest.slice(0, MAX_POOLS).map(([label, values], index) => ({
       label,
-      values: bridgeGaps(values, maxGap),
+      values: lineOf(values),
       color: '--color-chart-1',
       ...POOL_STYLES[index],
     })),

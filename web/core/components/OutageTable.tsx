@@ -1,0 +1,91 @@
+import { useQuery } from '@tanstack/react-query';
+import { type ReactNode, useState } from 'react';
+import { Link } from 'react-router';
+import { HOUR_MS } from '~domain/time.ts';
+import { formatCount } from '../../lib/text/units.ts';
+import type { Bounds } from '../../lib/time/intervals.ts';
+import { Button } from '../../ui/Button.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { rangeIncidentsQuery } from '../api/incidents.ts';
+import { usePaths } from '../url/paths.ts';
+import { StackedTable } from './StackedTable.tsx';
+import { StatusShape } from './StatusShape.tsx';
+import { Timestamp } from './time/Timestamp.tsx';
+
+/** `texts` has one entry for each of the table's `heads`. */
+export type OutageRow = Bounds & { witnessed: boolean; isPlanned: boolean; length: string; texts: string[] };
+
+type OutageTableProps = {
+  cluster: string;
+  heads: readonly string[];
+  /** Oldest first. */
+  rows: readonly OutageRow[];
+  nowMs: number;
+};
+
+const INITIAL_ROWS = 10;
+
+/** Lists the outages of a member or an instance, with a link to the incident of each. */
+export function OutageTable({ cluster, heads, rows, nowMs }: OutageTableProps) {
+  const paths = usePaths();
+  const [showsAll, setShowsAll] = useState(false);
+  const fromMs = Math.floor((rows[0]?.fromMs ?? 0) / HOUR_MS) * HOUR_MS;
+  const incidents = useQuery(rangeIncidentsQuery(cluster, fromMs, null)).data?.items ?? [];
+  const incidentLink = (row: OutageRow): ReactNode => {
+    const incident = incidents.find(
+      ({ startedAtMs, endedAtMs }) => startedAtMs < row.toMs && row.fromMs < (endedAtMs ?? Infinity),
+    );
+    return (
+      incident &&
+      !row.isPlanned && (
+        <Link to={paths.incident(incident.id)} className="text-accent hover:underline">
+          Incident
+        </Link>
+      )
+    );
+  };
+  const shown = rows.toReversed().slice(0, showsAll ? undefined : INITIAL_ROWS);
+  return (
+    <>
+      <StackedTable
+        isDense
+        label="Outages, newest first"
+        columns={[
+          { head: 'Start', width: 'w-56' },
+          { head: 'Length', width: 'w-42' },
+          ...heads.map((head, index) => ({ head, width: index === 0 ? '' : 'w-1/5' })),
+          { head: 'Details', width: 'w-22', isAction: true },
+        ]}
+        rows={shown.map((row) => ({
+          key: `${row.fromMs} ${row.isPlanned}`,
+          cells: [
+            <span key="start" className="md:font-normal">
+              <Timestamp atMs={row.fromMs} nowMs={nowMs} />
+              {!row.witnessed && ' or earlier'}
+            </span>,
+            <span key="length" className="flex items-baseline gap-1.5">
+              <StatusShape
+                shape={row.isPlanned ? 'evacuated' : 'offline'}
+                className="size-3 translate-y-px"
+              />
+              {row.length}
+            </span>,
+            ...row.texts.map((text, index) =>
+              text === '' ? null : <UntrustedText key={index} text={text} />,
+            ),
+            incidentLink(row) || null,
+          ],
+        }))}
+      />
+      {rows.length > shown.length && (
+        <Button
+          look="link"
+          onClick={() => setShowsAll(true)}
+          className="border-t border-line px-5 py-2 text-left"
+        >
+          Show all {formatCount(rows.length)}
+        </Button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,98 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { useMemo } from 'react';
+import { Link } from 'react-router';
+import { memberOutagesOf } from '~domain/account/member-outages.ts';
+import { latestProblems } from '~domain/problems/interval.ts';
+import { availability } from '~domain/summary/availability.ts';
+import { formatSpan } from '~domain/summary/incident-span.ts';
+import { formatDuration } from '~domain/text/duration.ts';
+import { formatShare } from '~domain/text/share.ts';
+import { MINUTE_MS } from '~domain/time.ts';
+import { within } from '../../../../lib/time/intervals.ts';
+import { Panel } from '../../../../ui/Panel.tsx';
+import { statusHistoryQuery } from '../../../api/member-queries.ts';
+import { OutageTable } from '../../../components/OutageTable.tsx';
+import { Ribbon } from '../../../components/lanes/Ribbon.tsx';
+import { memberStates, problemsByMember } from '../../../components/lanes/lane-states.ts';
+import { endLane, lanesOf, lastSeen } from '../../../components/lanes/member-lanes.ts';
+import { MEMBER_RANGE, RANGE_MS } from '../../../url/chart-range.ts';
+import { useParam } from '../../../url/param.ts';
+import { reviewPaths } from '../../../url/review-paths.ts';
+import { MemberQueryNote } from '../MemberQueryNote.tsx';
+import { useMember } from '../member-context.tsx';
+
+/** Loads the member's history for the page's range, and continues it with the problems of the snapshot. */
+export function useMemberHistory() {
+  const { cluster, member, at, view, nowMs } = useMember();
+  const [range] = useParam(MEMBER_RANGE);
+  const query = useQuery({
+    ...statusHistoryQuery(cluster, member.server_name, nowMs - RANGE_MS[range], at),
+    placeholderData: keepPreviousData,
+  });
+  const [history, current] = [query.data, view.snapshot.problems];
+  const content = useMemo(() => {
+    const recorded = history?.problems ?? [];
+    // The records of a past range have their final ends, which the snapshot of that time lacks.
+    const problems = latestProblems({
+      problems: at === 'live' ? [...recorded, ...(current ?? [])] : recorded,
+    });
+    return { problems, outages: memberOutagesOf(member.server_name, problems) };
+  }, [history, current, at, member.server_name]);
+  return { query, ...content };
+}
+
+/** Shows the member's states over time, and a row for each outage or maintenance. */
+export function MemberOutages({ query, problems, outages }: ReturnType<typeof useMemberHistory>) {
+  const { cluster, member, view, nowMs } = useMember();
+  const name = member.server_name;
+  const [range] = useParam(MEMBER_RANGE);
+  const history = query.data;
+  if (history === undefined)
+    return (
+      <Panel title="Outages">
+        <MemberQueryNote query={query} part={undefined} topic="state" />
+      </Panel>
+    );
+  const startMs = nowMs - RANGE_MS[range];
+  const fromMs = Math.max(startMs, history.firstMs ?? startMs);
+  const bounds = { fromMs, toMs: Math.max(nowMs, fromMs + 1) };
+  const seen = lastSeen(member, view.snapshot, nowMs);
+  const lane = endLane(lanesOf(history.members)(name), seen, bounds.toMs);
+  const states = within(memberStates(lane, problemsByMember(problems)(name), bounds.toMs), bounds);
+  const knownMs = Math.max(history.toMs, Math.min(seen.lxdMs, seen.probeMs));
+  const [own] = availability({ ...history, problems, toMs: knownMs, nowMs }, fromMs, nowMs).members;
+  const rows = outages.flatMap(({ span, isPlanned, event, instances }) => {
+    const toMs = span.endedAtMs ?? Infinity;
+    // An open outage is known to have lasted only until the last data.
+    const length = `${formatSpan(span, knownMs)}${toMs === Infinity ? ' so far' : ''}${isPlanned ? ', planned' : ''}`;
+    const { startedAtMs, witnessed } = span;
+    return toMs > fromMs
+      ? { fromMs: startedAtMs, toMs, witnessed, isPlanned, length, texts: [event, instances] }
+      : [];
+  });
+  const unknownMs = own?.probe.unknown ?? 0;
+  const notes = [
+    rows.length === 0 && 'No outages.',
+    fromMs > startMs + MINUTE_MS && `The history covers only ${formatDuration(nowMs - fromMs)}.`,
+    unknownMs >= 1000 && `The state was unknown for ${formatDuration(unknownMs)}, which is not counted.`,
+  ].filter((note) => note !== false);
+  return (
+    <Panel
+      title="Outages"
+      count={typeof own?.upShare === 'number' ? `${formatShare(own.upShare)} reachable` : ''}
+      tools={
+        <Link
+          to={`${reviewPaths.timelineOf(cluster, bounds)}&member=${encodeURIComponent(name)}`}
+          className="ml-auto text-accent hover:underline"
+        >
+          Timeline
+        </Link>
+      }
+    >
+      <Ribbon states={states} bounds={bounds} note={notes.join(' ')} />
+      {rows.length > 0 && (
+        <OutageTable cluster={cluster} heads={['What happened', 'Instances']} rows={rows} nowMs={nowMs} />
+      )}
+    </Panel>
+  );
+}
