@@ -130,6 +130,8 @@ describe('the OpenAPI document', () => {
       '/api/clusters/{cluster}/instance-matches': [200, 400, 401, 403, 404],
       '/api/clusters/{cluster}/instance-spans': past,
       '/api/clusters/{cluster}/instance-states': [200, 304, 401, 403, 404],
+      '/api/clusters/{cluster}/last-incident': [200, 304, 401, 403, 404, 503],
+      '/api/clusters/{cluster}/load-trends': [200, 304, 401, 403, 404, 503],
       '/api/clusters/{cluster}/instance-usage': past,
       '/api/clusters/{cluster}/instances': past,
       '/api/clusters/{cluster}/projects/{project}/instances/{instance}': past,

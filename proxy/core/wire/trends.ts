@@ -18,3 +18,11 @@ export const Trends = z.object({
   runningInstances: Column,
 });
 export type Trends = z.infer<typeof Trends>;
+
+/** Response to `GET /api/clusters/:cluster/load-trends`: the one-minute load average of each member, as in `Trends`. */
+export const LoadTrends = z.object({
+  fromMs: z.number(),
+  stepMs: z.number(),
+  members: z.record(z.string(), Column),
+});
+export type LoadTrends = z.infer<typeof LoadTrends>;

@@ -3,7 +3,7 @@ import { type Metric, fromStoredValue, poolMetric } from '../../domain/resources
 import { poolSpacesOf } from '../../domain/resources/pools.ts';
 import type { DataGap } from '../../wire/history-point.ts';
 import type { Member } from '../../wire/snapshot.ts';
-import type { Trends } from '../../wire/trends.ts';
+import { LoadTrends, type Trends } from '../../wire/trends.ts';
 import type { Fact, SampleRow } from '../store.ts';
 import { SlowPollsFact } from '../stored/cluster.ts';
 import { CountsFact } from '../stored/member.ts';
@@ -75,6 +75,25 @@ export function trendsOf(sources: TrendSources, unreadable: UnreadableRow[]): Tr
     memory: columnOf(memory),
     fullestPool: columnOf(pool),
     runningInstances: columnOf(runningInstances(sources, unreadable)),
+  };
+}
+
+export function loadTrendsOf(
+  steps: Steps,
+  names: readonly string[],
+  samples: readonly SampleRow[],
+): LoadTrends {
+  const { fromMs, stepMs } = steps;
+  const loads = new Map(names.map((name) => [name, noFractions(steps)]));
+  for (const { member, atMs, sum, count } of samples) {
+    const step = loads.get(member)?.[(atMs - fromMs) / stepMs];
+    if (step !== undefined && count > 0)
+      Object.assign(step, { above: fromStoredValue('load1', sum / count), below: 1 });
+  }
+  return {
+    fromMs,
+    stepMs,
+    members: Object.fromEntries([...loads].map(([name, own]) => [name, columnOf(own)])),
   };
 }
 

@@ -1,15 +1,23 @@
-/** `/api/clusters/:cluster/trends`: cluster-wide usage over the last day. */
+/** `/api/clusters/:cluster/trends` and `/load-trends`: usage over the last day. */
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { trendRange } from '../../history/read/trends.ts';
+import { loadTrendsOf, trendRange } from '../../history/read/trends.ts';
 import type { StoreFailure } from '../../history/store.ts';
+import { ClusterParams, resolveCluster } from '../../http/request/cluster.ts';
+import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
+import { sendReadError } from '../../http/request/list.ts';
 import { AtQuery, sendLiveOrHistorical } from '../../http/request/live-or-historical.ts';
 import type { Result } from '../../util/result.ts';
 import { ApiError } from '../../wire/api.ts';
-import { Trends } from '../../wire/trends.ts';
+import { LoadTrends, Trends } from '../../wire/trends.ts';
 import type { HistoryRoutesDeps } from './history-list.ts';
-import { TREND_RANGE_NAMES, type TrendRange } from '../../domain/trend-ranges.ts';
+import {
+  MAX_DETAILED_MEMBERS,
+  TREND_RANGE_NAMES,
+  type TrendRange,
+  fittingRange,
+} from '../../domain/trend-ranges.ts';
 
 /**
  * The cost of a read grows with the members, and so does the time for which viewers share it. It expires within
@@ -42,6 +50,29 @@ export function registerTrends(app: FastifyInstance, { clusters, now }: HistoryR
       const past = await cluster.history.view(atMs);
       return past.ok ? cluster.history.trends(past.value.view.snapshot.members, atMs, range) : past;
     };
+
+  app.get(
+    '/api/clusters/:cluster/load-trends',
+    {
+      config: { access: 'display' },
+      schema: {
+        tags: ['history'],
+        summary: `Get the load of each member over up to 24 hours, for at most ${MAX_DETAILED_MEMBERS} members`,
+        params: ClusterParams,
+        response: { 200: LoadTrends, 304: z.null(), 404: ApiError, 503: ApiError },
+      },
+    },
+    async (request, reply) => {
+      const cluster = resolveCluster(request, clusters);
+      if (!cluster.ok) return reply.code(404).send(cluster.error);
+      const { members, recording } = cluster.value.view().snapshot;
+      const names = members.slice(0, MAX_DETAILED_MEMBERS).map(({ server_name }) => server_name);
+      const steps = trendRange(now(), fittingRange(recording.firstMs, now()));
+      const rows = await cluster.value.history.samples({ members: names, metrics: ['load1'], ...steps });
+      if (!rows.ok) return sendReadError(reply, rows.error);
+      return sendWithEtag(request, reply, jsonBody(loadTrendsOf(steps, names, rows.value)));
+    },
+  );
 
   app.get(
     '/api/clusters/:cluster/trends',

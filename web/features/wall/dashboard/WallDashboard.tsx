@@ -24,6 +24,7 @@ export function WallDashboard({ cluster }: { cluster: string }) {
   const { view, verdict, briefing, stale } = board;
   const [headline] = briefing;
   const isBroken = headline !== undefined && isFaultItem(headline);
+  const isCritical = verdict.level === 'critical';
   const portrait = isPortrait(useWallDisplay());
   const { name } = view.snapshot.cluster;
   const { maintenanceRun: run, actions = [] } = view.snapshot;
@@ -36,7 +37,7 @@ export function WallDashboard({ cluster }: { cluster: string }) {
       <main
         data-stale={stale || undefined}
         style={{ container: 'board / size' }}
-        className="absolute inset-0"
+        className={`absolute inset-0 ${isCritical ? 'wall-critical-screen' : ''}`}
       >
         <p role="status" className="sr-only">
           {`Cluster ${name}: ${LEVEL_STYLES[verdict.level].label}`}
@@ -46,9 +47,11 @@ export function WallDashboard({ cluster }: { cluster: string }) {
             {isBroken ? <WallProblems board={board} /> : headline && <WallVerdict {...{ board, headline }} />}
             <WallMembers board={board} isBesideProblems={isBroken} />
           </div>
-          {run !== undefined && <WallMaintenance run={run} />}
-          <WallActions runs={wallRuns(otherActions, board.nowMs)} />
-          <WallFooter board={board} />
+          <div className={`flex shrink-0 flex-col gap-[inherit] ${isCritical ? 'loud' : ''}`}>
+            {run !== undefined && <WallMaintenance run={run} />}
+            <WallActions runs={wallRuns(otherActions, board.nowMs)} />
+            <WallFooter board={board} />
+          </div>
         </div>
         {stale && <div aria-hidden="true" className="wall-hatched pointer-events-none absolute inset-0" />}
       </main>

@@ -6,10 +6,10 @@ import { formatClock, zoneName } from '../../../lib/time/instant.ts';
 import { useZone } from '../../../core/url/display.tsx';
 import { FittingText } from '../text/FittingText.tsx';
 import { WallAge } from './WallAge.tsx';
-import { WallChanges } from './WallChanges.tsx';
 import { useWallDisplay } from '../wall-display.ts';
+import { WallLastIncident } from './WallLastIncident.tsx';
 
-/** Shows the quorum if a voter is missing and otherwise the latest changes, then the data age and the clock. */
+/** Shows the quorum if a voter is missing and otherwise the last incident, then the data age and the clock. */
 export function WallFooter({ board }: { board: ClusterDashboard }) {
   const { view, verdict, stale, nowMs } = board;
   const { show } = useWallDisplay();
@@ -21,7 +21,7 @@ export function WallFooter({ board }: { board: ClusterDashboard }) {
   return (
     <footer className="wall-small flex shrink-0 flex-wrap items-center justify-end gap-x-[1.5em] px-[0.3em]">
       {showsQuorum && <QuorumNote quorum={verdict.quorum} />}
-      {!showsQuorum && show.includes('activity') && <WallChanges view={view} nowMs={nowMs} />}
+      {!showsQuorum && show.includes('activity') && <WallLastIncident board={board} />}
       <WallAge board={board} />
       {show.includes('clock') && <Clock nowMs={nowMs} />}
     </footer>

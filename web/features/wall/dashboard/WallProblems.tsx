@@ -3,6 +3,7 @@ import { formatDuration } from '~domain/text/duration.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
+import { withoutReferences } from '../../../lib/manual.ts';
 import { formatClock, formatDay, zoneName } from '../../../lib/time/instant.ts';
 import { keepUnits } from '../../../lib/text/keep-units.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
@@ -107,6 +108,9 @@ function Headline({ board: { view, stale, nowMs }, item, isAlone }: HeadlineProp
   const lastListMs = parts.members.observedAtMs;
   return (
     <>
+      {item.level === 'critical' && (
+        <StatusShape shape="offline" className="float-right -mr-[3cqw] size-[min(30cqw,34cqh)]" />
+      )}
       <h1 className={`wall-title font-semibold ${title.length > MAX_LARGE_TITLE ? 'wall-title-long' : ''}`}>
         <WallSentence text={keepCounts(title)} />
       </h1>
@@ -125,6 +129,11 @@ function Headline({ board: { view, stale, nowMs }, item, isAlone }: HeadlineProp
         </p>
       )}
       <WallAffected groups={item.instances} budget={isAlone ? NAME_BUDGET.only : NAME_BUDGET.first} />
+      {item.nextStep !== null && (
+        <p aria-label="Next step" role="note" className="clear-both mt-[0.8em] font-semibold text-pretty">
+          <WallSentence text={keepUnits(withoutReferences(item.nextStep.text))} />
+        </p>
+      )}
     </>
   );
 }

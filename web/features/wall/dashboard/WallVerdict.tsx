@@ -26,7 +26,7 @@ export function WallVerdict({ board: { view, verdict, briefing }, headline }: Wa
       className={`wall-small shrink-0 rounded-md px-[0.7em] py-[0.4em] ${isPlanned ? 'tone-evacuated tint-tone border-2 border-(--glow) [--tint:14%]' : `${TONES[shape]} border border-l-[0.5em] border-line border-l-(--glow) bg-surface`}`}
     >
       <div className="flex flex-wrap items-baseline justify-between gap-x-[1em]">
-        <h1 className="line-clamp-3 text-[length:clamp(1.4em,6.4cqw,2.6em)] leading-[1.25] font-semibold">
+        <h1 className="text-[length:clamp(1.4em,6.4cqw,2.6em)] wrap-anywhere leading-[1.25] font-semibold">
           <WallSentence text={keepUnits(`${demo ? 'DEMO: ' : ''}${headline.title}`)} />
         </h1>
         <p

@@ -23,7 +23,7 @@ type WallFormProps = {
 const THEMES = { dark: 'Dark', light: 'Light', system: 'System' } as const;
 const CONTRASTS = { normal: 'Normal', high: 'High' } as const;
 const PART_LABELS: Readonly<Record<WallPart, string>> = {
-  activity: 'Recent changes',
+  activity: 'Last incident',
   quorum: 'Quorum while a voter is missing',
   clock: 'Clock',
   numbers: 'Running instances, memory and storage on tiles',

@@ -6,13 +6,15 @@ import { useSize } from '../../../ui/useSize.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import { WallTile } from './WallTile.tsx';
 import { useWallDisplay } from '../wall-display.ts';
+import { useLoadTrends } from './useLoadTrends.ts';
 import {
   FORMS,
   MAX_FONT_UNITS,
   REST_UNITS,
   type TileGrid,
-  formsWithInstances,
+  detailedForms,
   tileGrid,
+  tilesInRow,
 } from './wall-grid.ts';
 import { type WallMember, membersWithProblems, wallMembers } from './wall-members.ts';
 import { longestNameEm, nameShortener } from './wall-names.ts';
@@ -32,7 +34,9 @@ export function WallMembers({ board, isBesideProblems }: WallMembersProps) {
   const { snapshot } = board.view;
   const { area: screen, unitPx, show } = useWallDisplay();
   const { ref, size } = useSize();
-  const namesByMember = useRunningNames(snapshot, !isBesideProblems && show.includes('numbers'));
+  const isDetailed = !isBesideProblems && show.includes('numbers');
+  const namesByMember = useRunningNames(snapshot, isDetailed);
+  const trends = useLoadTrends(snapshot, board.nowMs, isDetailed);
   if (snapshot.members.length === 0) {
     const none = `${productName(snapshot.cluster)} lists no members.`;
     return (
@@ -43,6 +47,7 @@ export function WallMembers({ board, isBesideProblems }: WallMembersProps) {
   const members = wallMembers(board).map((member) => ({
     ...member,
     instances: (member.running.length > 0 && namesByMember?.get(member.name)) || [],
+    trend: trends.get(member.name),
   }));
   if (members.length === 0) return null;
 
@@ -54,7 +59,7 @@ export function WallMembers({ board, isBesideProblems }: WallMembersProps) {
   const hasNumbers = members.some(({ running, usage }) => running.length + usage.length > 0);
   const forms = hasNumbers && show.includes('numbers') ? FORMS.withNumbers : FORMS.withoutNumbers;
   const grid = tileGrid(members.length, nameEm, { width, height }, [
-    ...formsWithInstances(Math.max(...members.map(({ instances }) => instances.length))),
+    ...detailedForms(Math.max(...members.map(({ instances }) => instances.length)), trends.size > 0),
     ...forms,
   ]);
   const apart = grid.shows === 'name' || grid.shown < members.length ? membersWithProblems(members) : [];
@@ -105,6 +110,9 @@ type TilesProps = {
 function Tiles({ label, members, grid, names, grow }: TilesProps) {
   const { shows, columns, rows, widthEm, heightEm, nameRoomEm, shown } = grid;
   const shorten = nameShortener(names, nameRoomEm);
+  const gap = shows === 'name' ? '0.15em' : '0.3em';
+  // A fraction of a pixel is left over, so that rounding never wraps a tile.
+  const shareOf = (count: number): string => `calc((100% - ${count - 1} * ${gap}) / ${count} - 0.1px)`;
   const rest = members.slice(shown);
   const more = `and ${formatCount(rest.length)} more`;
   const [word, ...otherWords] = new Set(rest.map(({ status }) => status.at(-1)));
@@ -118,14 +126,18 @@ function Tiles({ label, members, grid, names, grow }: TilesProps) {
           style={{
             // Container units also size the text of a server-rendered page correctly.
             fontSize: `min(100cqw / ${columns * widthEm}, 100cqh / ${rows * heightEm}, ${MAX_FONT_UNITS}em)`,
-            gap: shows === 'name' ? '0.15em' : '0.3em',
-            gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))`,
-            gridTemplateRows: `repeat(${rows}, minmax(0, 1fr))`,
+            gap,
           }}
-          className="absolute inset-0 grid"
+          className="absolute inset-0 flex flex-wrap"
         >
-          {members.slice(0, shown).map((member) => (
-            <WallTile key={member.name} member={member} shortName={shorten(member.name)} form={grid} />
+          {members.slice(0, shown).map((member, index) => (
+            <WallTile
+              key={member.name}
+              member={member}
+              shortName={shorten(member.name)}
+              form={grid}
+              style={{ width: shareOf(tilesInRow(index, grid)), height: shareOf(rows) }}
+            />
           ))}
         </ul>
       </div>

@@ -1,18 +1,25 @@
+import type { CSSProperties } from 'react';
 import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
+import { Sparkline } from '../../../core/components/charts/Sparkline.tsx';
 import { FittingText } from '../text/FittingText.tsx';
-import type { TileForm } from './wall-grid.ts';
+import type { TileGrid } from './wall-grid.ts';
 import type { MemberShape, WallMember } from './wall-members.ts';
 
-type WallTileProps = { member: WallMember; shortName: string; form: TileForm };
+type WallTileProps = { member: WallMember; shortName: string; form: TileGrid; style: CSSProperties };
+
+/** The width of a column of instance names. */
+const INSTANCE_COLUMN_EM = 5.4;
 
 /** A member's name and running count, above its memory and storage or any status that needs words. */
-export function WallTile({ member, shortName, form: { shows, secondaryEm, instanceLines } }: WallTileProps) {
-  const { name, icon, status, isCalm, running, usage } = member;
+export function WallTile({ member, shortName, form, style }: WallTileProps) {
+  const { shows, secondaryEm, instanceLines, hasTrend, nameRoomEm, paddingEm } = form;
+  const { name, icon, status, isCalm, running, usage, instances = [], trend } = member;
   const secondary = { fontSize: `${secondaryEm}em` };
   const showsUsage = shows === 'numbers' && isCalm && usage.length > 0;
   return (
     <li
       aria-label={`${name}: ${status[0]}`}
+      style={style}
       className={`flex min-w-0 flex-col gap-[0.15em] overflow-hidden rounded-md px-[0.45em] ${instanceLines === undefined ? 'justify-center' : 'py-[0.3em]'} ${tileClasses(icon)}`}
     >
       <p className="flex items-center gap-[0.3em]">
@@ -25,7 +32,18 @@ export function WallTile({ member, shortName, form: { shows, secondaryEm, instan
         )}
       </p>
       {instanceLines !== undefined && (
-        <Instances names={member.instances ?? []} cells={2 * instanceLines} fontSize={secondary.fontSize} />
+        <Instances
+          names={instances}
+          lines={instanceLines}
+          maxColumns={Math.floor((nameRoomEm + paddingEm) / INSTANCE_COLUMN_EM)}
+          fontSize={secondary.fontSize}
+        />
+      )}
+      {hasTrend === true && trend !== undefined && (
+        <div style={secondary} className="mt-auto flex max-h-[7em] min-h-0 flex-[9] flex-col text-soft">
+          <Sparkline {...trend} label="Load" className="min-h-0 w-full flex-1 *:stroke-3" />
+          <FittingText plain texts={[`load, last ${trend.period}`]} className="shrink-0" />
+        </div>
       )}
       {shows !== 'name' && (
         <p style={secondary} className={isCalm || icon.past ? 'text-soft' : 'font-medium text-tone'}>
@@ -36,25 +54,25 @@ export function WallTile({ member, shortName, form: { shows, secondaryEm, instan
   );
 }
 
-function Instances({
-  names,
-  cells,
-  fontSize,
-}: {
-  names: readonly string[];
-  cells: number;
-  fontSize: string;
-}) {
-  const shown = names.slice(0, names.length > cells ? cells - 1 : cells);
+type InstancesProps = { names: readonly string[]; lines: number; maxColumns: number; fontSize: string };
+
+function Instances({ names, lines, maxColumns, fontSize }: InstancesProps) {
+  const cells = lines * maxColumns;
+  const shown = names.slice(0, names.length > cells ? Math.max(0, cells - 1) : cells);
   return (
-    <div style={{ fontSize }} className="grid flex-1 grid-cols-2 content-start gap-x-[0.6em] leading-[1.4]">
+    <div
+      style={{ fontSize, gridTemplateRows: `repeat(${lines}, 1.4em)` }}
+      className="grid shrink-0 grow auto-cols-fr grid-flow-col gap-x-[0.6em] leading-[1.4]"
+    >
       {shown.map((name) => (
         <p key={name} className="flex min-w-0 items-center gap-[0.35em]">
           <StatusShape shape="online" className="size-[0.6em]" />
           <FittingText texts={[name]} />
         </p>
       ))}
-      {names.length > shown.length && <p className="text-soft">and {names.length - shown.length} more</p>}
+      {lines > 0 && names.length > shown.length && (
+        <p className="text-soft">and {names.length - shown.length} more</p>
+      )}
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { MAX_DETAILED_MEMBERS } from '~domain/trend-ranges.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import type { InstanceStates } from '~wire/instance-states.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
@@ -8,7 +9,6 @@ import { apiPaths } from '../../../core/url/paths.ts';
 
 /** With more, a tile could name only a small part of its instances. */
 const MAX_PER_MEMBER = 24;
-const MAX_MEMBERS = 12;
 
 /** Returns the names of the running instances by member, or null if they are not loaded or would not fit. */
 export function useRunningNames(
@@ -18,7 +18,7 @@ export function useRunningNames(
   const counts = members.map(({ vitals }) => vitals.instances?.running ?? 0);
   const enabled =
     isWanted &&
-    members.length <= MAX_MEMBERS &&
+    members.length <= MAX_DETAILED_MEMBERS &&
     counts.some((count) => count > 0) &&
     Math.max(...counts) <= MAX_PER_MEMBER;
   const { data, isError } = useQuery({

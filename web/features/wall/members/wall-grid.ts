@@ -6,8 +6,9 @@
 export type TileForm = {
   /** What a tile has room for besides the name. */
   shows: 'numbers' | 'status' | 'name';
-  /** The number of lines for the names of instances. Each has two. */
+  /** The number of lines for the names of instances. */
   instanceLines?: number;
+  hasTrend?: boolean;
   /** The font size of everything but the name. */
   secondaryEm: number;
   /** The minimum width, the width needed beside the name, and the height. All include the gap. */
@@ -55,19 +56,36 @@ export const FORMS = {
 
 const MAX_INSTANCE_LINES = 6;
 const INSTANCE_LINE_EM = 0.85;
+const TREND_EM = 2.3;
 
-/** Returns the forms that name up to `count` instances of each member, from the most lines to the fewest. */
-export function formsWithInstances(count: number): TileForm[] {
-  const lines = Math.min(Math.ceil(count / 2), MAX_INSTANCE_LINES);
-  return Array.from({ length: lines }, (_, fewer) => ({
+/**
+ * Returns the forms for up to `count` instances of each member, from the most lines to the fewest. The trend gives
+ * way before the names do.
+ */
+export function detailedForms(count: number, hasTrends: boolean): TileForm[] {
+  const formOf = (instanceLines: number, hasTrend: boolean): TileForm => ({
     shows: 'numbers',
-    instanceLines: lines - fewer,
+    instanceLines,
+    hasTrend,
     secondaryEm: 0.6,
     widthEm: 11,
     paddingEm: 6.4,
-    heightEm: 3.4 + (lines - fewer) * INSTANCE_LINE_EM,
+    heightEm: 3.4 + instanceLines * INSTANCE_LINE_EM + (hasTrend ? TREND_EM : 0),
     minFontUnits: 1.7,
-  }));
+  });
+  const most = Math.min(count, MAX_INSTANCE_LINES);
+  const lines = Array.from({ length: most }, (_, fewer) => most - fewer);
+  return [
+    ...(hasTrends ? lines.filter((each) => 2 * each >= most).map((each) => formOf(each, true)) : []),
+    ...lines.map((each) => formOf(each, false)),
+    ...(hasTrends ? [formOf(0, true)] : []),
+  ];
+}
+
+/** The tiles are spread evenly over the rows, and those of a shorter row are wider, so that no cell stays empty. */
+export function tilesInRow(index: number, { shown, rows }: TileGrid): number {
+  const fewest = Math.floor(shown / rows);
+  return index < (shown % rows) * (fewest + 1) ? fewest + 1 : fewest;
 }
 
 export const MAX_FONT_UNITS = 3.4;
@@ -75,7 +93,7 @@ export const MAX_FONT_UNITS = 3.4;
 export const REST_UNITS = 1.5;
 /** A longer name is shortened before the tiles lose details. */
 const MAX_NAME_EM = 9;
-/** Full rows look better than a slightly larger font. */
+/** Rows of equal length look better than a slightly larger font. */
 const EMPTY_CELL_PENALTY = 0.5;
 
 /** Returns the most detailed grid that is readable. `nameEm` is the width of the longest name. */

@@ -11,6 +11,7 @@ import type { ClusterDashboard } from '../../../core/components/useDashboard.ts'
 import { compareNatural } from '../../../lib/text/natural.ts';
 import { formatCount, formatShare } from '../../../lib/text/units.ts';
 import { splitAtNames } from '../../../lib/text/untrusted-text.ts';
+import type { LoadTrend } from './useLoadTrends.ts';
 
 /** A status icon. `past` marks a last known status, which is drawn without color. */
 export type MemberShape = { shape: StatusShapeKind; past: boolean };
@@ -29,6 +30,7 @@ export type WallMember = TileStatus & {
   running: string[];
   usage: string[];
   instances?: readonly string[];
+  trend?: LoadTrend | undefined;
 };
 
 type Board = Pick<ClusterDashboard, 'view' | 'briefing' | 'stale' | 'nowMs'>;

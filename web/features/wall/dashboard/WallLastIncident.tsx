@@ -1,0 +1,25 @@
+import { useQuery } from '@tanstack/react-query';
+import { formatDuration } from '~domain/text/duration.ts';
+import { MINUTE_MS } from '~domain/time.ts';
+import { LastIncident } from '~wire/incident.ts';
+import { get } from '../../../core/api/client.ts';
+import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
+import { apiPaths } from '../../../core/url/paths.ts';
+import { FittingText } from '../text/FittingText.tsx';
+
+/** Says how long the cluster has been without an incident. */
+export function WallLastIncident({ board: { view, stale, nowMs } }: { board: ClusterDashboard }) {
+  const { cluster, incident, recording } = view.snapshot;
+  const { data, isError } = useQuery({
+    queryKey: ['cluster', cluster.key, 'last-incident', incident?.id ?? null],
+    queryFn: ({ signal }) => get<LastIncident>(`${apiPaths.cluster(cluster.key)}/last-incident`, signal),
+    gcTime: 0,
+    refetchInterval: MINUTE_MS,
+  });
+  if (data === undefined || isError || stale || incident !== undefined) return null;
+  const text =
+    data.endedAtMs === null
+      ? `No incident in ${formatDuration(nowMs - (recording.firstMs ?? nowMs))} of history`
+      : `Last incident ${formatDuration(nowMs - data.endedAtMs)} ago`;
+  return <FittingText plain texts={[text, '']} className="flex-[1_1_8em] text-[1.4em] text-soft" />;
+}
