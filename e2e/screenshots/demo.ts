@@ -25,11 +25,12 @@ export const captureDemo = (): Promise<void> =>
     await applyVariant(page, WIDE_LIGHT);
 
     await page.getByRole('heading', { level: 1, name: /^All 5 members are online/ }).waitFor();
-    await members.getByRole('link', { name: 'ash', exact: true }).click();
+    await members.getByRole('link', { name: 'elm', exact: true }).click();
     await page
-      .getByRole('region', { name: /^Metrics/ })
-      .locator('canvas')
+      .getByRole('table', { name: /^Outages/ })
+      .getByRole('link')
       .first()
       .waitFor();
+    await page.getByRole('table', { name: 'Instances' }).getByText('available').first().waitFor();
     await capture(page, 'member-page.png', false);
   });

@@ -64,8 +64,9 @@ test('an operator tests a channel, acknowledges an incident and sees it resolved
   expect(chat.messages).toHaveLength(1);
 
   await sim.control.kill('node-2');
-  const open = panelOf(page, 'Open');
-  await expect(open.getByRole('listitem')).toContainText(/prod: .*node-2/);
+  const open = panelOf(page, 'Incidents');
+  await expect(open.getByRole('rowheader')).toContainText(/^Open: .*node-2/);
+  await expect(page.getByText('1 incident is open')).toBeVisible();
   await expect(page.getByRole('link', { name: /^Incidents ?, 1 open/ })).toBeVisible();
   await open.getByRole('button', { name: 'Acknowledge' }).click();
   await page.getByLabel('Comment').fill('replacing the disk');
@@ -80,8 +81,8 @@ test('an operator tests a channel, acknowledges an incident and sees it resolved
   await expect(panelOf(page, 'Acknowledgment')).toContainText('replacing the disk');
   await page.goBack();
   await sim.control.start('node-2');
-  await expect(panelOf(page, 'History').getByRole('listitem')).toContainText(/node-2.*resolved after/);
-  await expect(open).toContainText('No open incidents');
+  await expect(open.getByRole('rowheader')).toContainText(/^Resolved: node-2/);
+  await expect(page.getByText('No incident is open')).toBeVisible();
 });
 
 test.describe('with failing requests', () => {
@@ -93,7 +94,8 @@ test.describe('with failing requests', () => {
     async ({ page }) => {
       await page.goto('/incidents?zone=Asia/Tokyo');
       const silences = panelOf(page, 'Silences');
-      await silences.getByRole('button', { name: 'Add silence' }).click();
+      await page.getByRole('link', { name: 'Silences' }).click();
+      await page.getByRole('button', { name: 'Add silence' }).click();
       const dialog = page.getByRole('dialog');
       const submit = dialog.getByRole('button', { name: 'Silence' });
       await dialog.getByLabel('Member').fill('node-33');
@@ -127,7 +129,7 @@ test.describe('with failing requests', () => {
     { tag: '@slow' },
     async ({ page }) => {
       let isDown = false;
-      await page.route('**/api/incidents?state=resolved*', (route) => {
+      await page.route('**/api/incidents?limit=25*', (route) => {
         if (isDown) return route.abort();
         const query = new URL(route.request().url()).searchParams;
         const id = query.get('cursor') ?? 'first';
@@ -140,17 +142,17 @@ test.describe('with failing requests', () => {
         return route.fulfill({ json });
       });
       await page.goto('/incidents?zone=Asia/Tokyo');
-      const history = panelOf(page, 'History');
+      const history = panelOf(page, 'Incidents');
       await history.getByRole('button', { name: 'Show older incidents' }).click();
-      await expect(history.getByRole('link')).toHaveText([/first page/, /second page/]);
+      await expect(history.getByRole('table').getByRole('link')).toHaveText([/first page/, /second page/]);
 
       await page.getByLabel('Severity').selectOption('Critical');
-      await page.getByLabel('Time range').selectOption('Custom');
+      await page.getByRole('link', { name: 'Custom' }).click();
       await page.getByLabel('From (Tokyo)').fill('2026-01-02T09:00');
       await expect(page).toHaveURL(/severity=critical&from=2026-01-02T00/);
       await page.reload();
-      await expect(history.getByRole('link')).toHaveText([
-        'prod: first page, critical, 2026-01-02T00:00:00Z',
+      await expect(history.getByRole('table').getByRole('link')).toHaveText([
+        'first page, critical, 2026-01-02T00:00:00Z',
       ]);
 
       isDown = true;
@@ -196,7 +198,7 @@ test(
     await page.clock.install();
     await stubNotifications(page, `told.push(title + ': ' + body)`);
     const notifications = () => page.evaluate<string[]>('told');
-    await page.goto('/incidents');
+    await page.goto('/incidents#channels');
     // The checkbox is checked only after the browser grants permission.
     await page.getByLabel('Notify me in this browser').click();
     await expect(page.getByLabel('Notify me in this browser')).toBeChecked();

@@ -302,7 +302,7 @@ fullBrowserTest(
     for (const colorScheme of THEMES) {
       await page.emulateMedia({ colorScheme });
       for (const { path, contents } of [
-        { path: '/clusters/prod/members/node-3', contents: 'role=region[name="Status over time"]' },
+        { path: '/clusters/prod/members/node-3', contents: 'role=slider[name="Status over time"]' },
         { path: '/clusters/prod/timeline', contents: 'role=region[name="Summary"]' },
       ]) {
         await page.goto(path);

@@ -62,7 +62,7 @@ const CLUSTER_PAGES: readonly PageCase[] = [
 const memberPages = (member: string): PageCase[] =>
   [
     // A member that failed before its first poll has no charts or hardware data.
-    ['', 'role=region[name="Status over time"]'],
+    ['', 'role=slider[name="Status over time"]'],
     ['/hardware', 'text=/Network cards|Hardware(:| could) not/'],
     ['/instances', 'role=rowheader'],
     ['/storage', 'text=Space'],

@@ -74,10 +74,10 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await expect(page.getByRole('main')).toContainText('Degraded');
 
   await page.goto('/incidents?q=node-1');
-  await expect(panel('History')).toContainText('No resolved incidents match');
+  await expect(panel('Incidents')).toContainText('No incidents match');
   await page.getByLabel('Member or instance').fill(instance);
   await expect(page).toHaveURL((url) => url.searchParams.get('q') === instance);
-  await expect(panel('History')).toContainText(new RegExp(`node-3 was .*${instance}`));
+  await expect(panel('Incidents')).toContainText(new RegExp(`node-3 had no running daemon.*${instance}`));
 
   await page.goto('/incidents/missing');
   await expect(page.getByRole('heading', { name: 'Incident not found' })).toBeVisible();

@@ -27,29 +27,32 @@ instanceTest(
     await page.goto('/clusters/prod/instances?q=shop');
     await page
       .getByRole('table', { name: 'Instances' })
-      .getByRole('link', { name: 'db-1', exact: true })
+      .getByRole('link', { name: 'shop/db-1', exact: true })
       .click();
     await expect(page).toHaveURL('/clusters/prod/instances/shop/db-1');
-    await expect(state).toContainText('Running on node-2');
+    await expect(state).toContainText(/shop\/db-1 is running.*on node-2/);
     await expect(page.getByRole('region', { name: 'Details' })).toContainText(/Memory limit4GiB.*WatchedYes/);
     await expect(page.getByRole('region', { name: 'Where it ran' })).toContainText('node-2');
     const runningAt = new Date((await rollcall.cluster('prod')).snapshot.observedAtMs).toISOString();
 
     await sim.control.exitInstance(DB);
     await expect(problem).toContainText('without a request');
-    await expect(state).toContainText('Stopped on node-2');
+    await expect(state).toContainText(/shop\/db-1 is downSince .*, on node-2/);
+    await page.goBack();
+    await expect(page.getByRole('row', { name: /db-1/ })).toContainText(/Down\d+ s, stopped unexpectedly/);
+    await page.goForward();
     await expectAccessible(page, 'an instance with a problem');
     await page.setViewportSize({ width: 390, height: 844 });
     await expectNoSidewaysScroll(page, 'an instance on a phone');
-    await problem.getByRole('button', { name: 'Dismiss' }).click();
+    await state.getByRole('button', { name: 'Dismiss' }).click();
     await expect(problem).toBeHidden();
     await state.getByRole('button', { name: 'Start' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Start', exact: true }).click();
-    await expect(state).toContainText('Running on node-2');
+    await expect(state).toContainText(/shop\/db-1 is running.*on node-2/);
 
     const response = await page.goto(`/clusters/prod/instances/shop/db-1?at=${runningAt}`);
     expect(response?.status()).toBe(200);
-    await expect(state).toContainText('Running on node-2');
+    await expect(state).toContainText(/shop\/db-1 is running.*on node-2/);
 
     await sim.control.deleteInstance(DB);
     await page.goto('/clusters/prod/instances/shop/db-1');
@@ -84,9 +87,9 @@ instanceTest.describe('without actions', () => {
       const details = page.getByRole('region', { name: 'Details' });
       await page.goto('/clusters/prod/instances');
       await page.getByRole('searchbox', { name: 'Filter instances' }).fill('user.owner="Ana Lee" node-2');
-      await expect(names).toHaveText(['db-1']);
+      await expect(names).toHaveText(['shop/db-1']);
       await page.reload();
-      await expect(names).toHaveText(['db-1']);
+      await expect(names).toHaveText(['shop/db-1']);
 
       await page.getByRole('checkbox', { name: 'Select db-1' }).check();
       await page.getByRole('button', { name: 'Watched', exact: true }).click();
@@ -111,7 +114,7 @@ test.describe('a virtual machine', () => {
     await page.goto('/clusters/prod/instances?q=shop');
     await page
       .getByRole('table', { name: 'Instances' })
-      .getByRole('link', { name: 'db-1', exact: true })
+      .getByRole('link', { name: 'shop/db-1', exact: true })
       .click();
     await expect(page.getByRole('region', { name: 'Details' })).toContainText(
       /Not monitored.*OOM kills, kernel panics/,

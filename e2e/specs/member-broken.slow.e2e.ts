@@ -7,13 +7,15 @@ test.describe('a server that reports no load', () => {
   test.use({ plans: { prod: { speed: 10, version: 'lxd-5.0' } } });
 
   test('shows a notice in place of the load', async ({ page }) => {
-    await page.goto(member('node-1'));
+    await page.goto(member('node-1', '?chart=load'));
     const lacks = /LXD 5\.0 does not report load.*: requires the API extension cluster_member_state\./;
     await expect(page.getByRole('figure', { name: 'Load' })).toContainText(lacks);
-    await expect(page.getByRole('region', { name: 'Load and memory' })).toContainText(lacks);
-    await expect(page.getByRole('region', { name: 'Load and memory' })).toContainText(/Memory used\s*\d/);
+    await page.getByRole('link', { name: 'Memory chart' }).click();
     await expect(page.getByRole('figure', { name: 'Memory' }).locator('canvas')).toBeVisible();
     await expectAccessible(page, 'LXD 5.0');
+    await page.goto(member('node-1', '/hardware'));
+    await expect(page.getByRole('region', { name: 'Load and memory' })).toContainText(lacks);
+    await expect(page.getByRole('region', { name: 'Load and memory' })).toContainText(/Memory used\s*\d/);
   });
 });
 
@@ -28,7 +30,7 @@ async function expectAllTabs({ page, title }: Board, name: string, state: string
 
 test('an unresponsive member shows its last known state', async ({ board, sim }) => {
   const { page } = board;
-  await page.goto(member('node-3'));
+  await page.goto(member('node-3', '/hardware'));
   await expect(page.getByRole('region', { name: 'Server' })).toContainText('PID');
   await sim.control.freeze('node-3');
   await expect(board.verdict).toContainText(/node-3 is (?:offline|unreachable)/);

@@ -34,7 +34,7 @@ test.describe('a healthy member', () => {
     'shows its details, with a URL per tab',
     { tag: '@slow' },
     async ({ board, context, page, rollcall }) => {
-      await checkedStep(page, 'shows its API details and copies its name, URL and fingerprint', async () => {
+      await checkedStep(page, 'shows its API details and copies a command and its fingerprint', async () => {
         await context.grantPermissions(['clipboard-write']);
 
         await page.goto(member('node-2'));
@@ -46,26 +46,33 @@ test.describe('a healthy member', () => {
         const listed = snapshot.members.find(({ server_name }) => server_name === 'node-2');
         if (listed === undefined) throw new Error('the API does not have node-2');
         expect(await factsOf(facts)).toEqual({
-          'Server name': 'node-2',
+          Name: 'node-2',
           Status: listed.status,
           Message: listed.message,
           Database: 'Yes, voter',
           Roles: listed.roles.join(', '),
           Description: listed.description,
           URL: listed.url,
-          Version: listed.probe.version,
-          Architecture: listed.architecture,
-          'Failure domain': `${listed.failure_domain}, with 1 other member`,
+          Version: `LXD ${listed.probe.version}`,
+          System: expect.stringContaining(listed.architecture),
+          Booted: expect.any(String),
+          Domain: `${listed.failure_domain}, with 1 other member`,
           Groups: expect.stringContaining('gpu: With graphics cards'),
         });
         await expect(
           page.getByRole('region', { name: 'Instances' }).getByRole('link').first(),
         ).toBeInViewport();
-        await expect(chartOf(page, 'Memory')).toBeInViewport();
+        await expect(page.getByRole('link', { name: 'Memory chart' })).toBeInViewport();
         await board.showEvidence();
         await expect(page.getByRole('group', { name: 'LXD status' })).toContainText(listed.status);
         await expect(page.getByRole('group', { name: 'Rollcall’s probe' })).toContainText(/responds in \d/);
 
+        await page.getByText('Commands', { exact: true }).click();
+        await page.getByRole('button', { name: 'Copy command: Show member details', exact: true }).click();
+        await expect.poll(() => pasted(page)).toBe('lxc cluster show node-2');
+
+        await tabsOf(page).getByRole('link', { name: 'Hardware and server' }).click();
+        await expect(page.getByRole('region', { name: 'Server' })).toContainText('PID');
         const { server } = await rollcall.detail('node-2');
         const own = server.value;
         if (own === null) throw new Error('the API does not have what node-2 says of itself');
@@ -88,16 +95,8 @@ test.describe('a healthy member', () => {
         await expect(page.getByRole('list', { name: 'API extensions' })).toHaveText('cluster_member_state');
         await expectAccessible(page, 'a member with its API extensions');
 
-        const clipboard = (): Promise<string> => pasted(page);
-        await page.getByRole('button', { name: 'Copy name' }).click();
-        await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toHaveText('Copied');
-        expect(await clipboard()).toBe('node-2');
-        await page.getByRole('button', { name: 'Copy URL' }).click();
-        await expect.poll(clipboard).toBe(listed.url);
-        await page.getByRole('button', { name: 'Copy command: Show member details', exact: true }).click();
-        await expect.poll(clipboard).toBe('lxc cluster show node-2');
         await page.getByRole('button', { name: 'Copy fingerprint' }).click();
-        await expect.poll(clipboard).toMatch(/^[0-9a-f]{64}$/);
+        await expect.poll(() => pasted(page)).toMatch(/^[0-9a-f]{64}$/);
       });
 
       await checkedStep(page, 'has a URL per tab and keeps the tab for adjacent members', async () => {
@@ -129,16 +128,20 @@ test.describe('a healthy member', () => {
   );
 });
 
-test('member history is charted and readable by keyboard', { tag: '@slow' }, async ({ board, page, sim }) => {
+test('an outage is listed and readable by keyboard', { tag: '@slow' }, async ({ board, page, sim }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto(member('node-3'));
   await expect(board.verdict).toContainText('node-3 is online');
-  await sim.control.freeze('node-3');
-  await expect(board.verdict).toContainText(/node-3 is (?:offline|unreachable)/);
+  const outages = page.getByRole('table', { name: 'Outages, newest first' });
   const ribbon = ribbonOf(page);
-  await expect(ribbon).toHaveAttribute('aria-valuetext', /to now, .*: LXD reported Offline; unreachable$/);
+  await sim.control.freeze('node-3');
+  await expect(outages).toContainText(/ so farStopped responding/);
+  await expect(ribbon).toHaveAttribute('aria-valuetext', /to now, .*: (?:Offline|Unreachable)$/);
   await sim.control.thaw('node-3');
   await expect(board.verdict).toContainText('node-3 is online');
-  await expect(ribbon).toHaveAttribute('aria-valuetext', /to now, .*: LXD reported Online; reachable$/);
+  await expect(outages).not.toContainText('so far');
+  await expect(outages).toBeInViewport({ ratio: 1 });
+  await expect(ribbon).toHaveAttribute('aria-valuetext', /to now, .*: Online$/);
 
   await ribbon.focus();
   const read: string[] = [];
@@ -147,82 +150,61 @@ test('member history is charted and readable by keyboard', { tag: '@slow' }, asy
     if ((await ribbon.inputValue()) === '0') break;
     await page.keyboard.press('ArrowLeft');
   }
-  expect(read.join('\n')).toMatch(
-    /reported Online; reachable\n(.*\n)*.*reported Offline; unreachable\n(.*\n)*/,
-  );
+  expect(read.join('\n')).toMatch(/Online\n(.*\n)*.*(?:Offline|Unreachable)\n/);
   await page.keyboard.press('End');
   await expect(ribbon).toHaveAttribute('aria-valuetext', /to now/);
   await expectAccessible(page, 'a member with a past');
-
-  await page.getByRole('button', { name: 'Show as table: status over time' }).click();
-  const table = page.getByRole('group', { name: 'Status over time, newest first' });
-  await expect(table.getByRole('row').nth(1)).toContainText('LXD reported Online; reachable');
-  await expect(table.getByRole('row').filter({ hasText: 'Offline; unreachable' })).not.toHaveCount(0);
-  await expectAccessible(page, 'its past as a table');
 });
 
-test(
-  'charts share a crosshair, offer a table and follow the range and theme',
-  { tag: '@slow' },
-  async ({ page }) => {
-    await checkedStep(
-      page,
-      'charts share a keyboard-controlled crosshair, and each has a table',
-      async () => {
-        await page.goto(member('node-1'));
-        const sliderOf = (title: string): Locator => chartOf(page, title).getByRole('slider');
-        const valueText = async (title: string): Promise<string> =>
-          (await sliderOf(title).getAttribute('aria-valuetext')) ?? '';
-        for (const title of ['Load', 'Memory', 'Storage used', 'Latency']) {
-          await expect(chartOf(page, title).locator('canvas')).toBeVisible();
-          expect(await valueText(title), title).toMatch(/^latest, /);
-        }
-        await sliderOf('Latency').focus();
-        await page.keyboard.press('End');
-        await page.keyboard.press('ArrowLeft');
-        await expect.poll(() => valueText('Latency')).toMatch(/^\S+ UTC, mean .*, max /);
-        const [time = ''] = (await valueText('Latency')).split(',');
-        expect(await valueText('Load')).toContain(time);
-        expect(await valueText('Memory')).toContain(time);
-        await page.keyboard.press('Home');
-        await expect(sliderOf('Load')).toHaveValue('0');
-        expect(await valueText('Latency')).toMatch(/mean –, max –$/);
+test('charts offer a table and follow the range and theme', { tag: '@slow' }, async ({ page }) => {
+  await checkedStep(page, 'each trend opens a chart with a crosshair and a table', async () => {
+    await page.goto(member('node-1'));
+    const slider = page.getByRole('figure').getByRole('slider');
+    for (const trend of ['Load', 'Memory', 'Fullest pool', 'Response time']) {
+      await page.getByRole('link', { name: `${trend} chart` }).click();
+      await expect(
+        chartOf(page, trend.replace('Fullest pool', 'Storage used')).locator('canvas'),
+      ).toBeVisible();
+      await expect(slider).toHaveAttribute('aria-valuetext', /^latest, /);
+    }
+    await expect(page).toHaveURL(/\?chart=latency$/);
+    await slider.focus();
+    await page.keyboard.press('Home');
+    await expect(slider).toHaveAttribute('aria-valuetext', /^\S+ UTC, mean .*, max /);
 
-        await page.getByRole('button', { name: 'Show as table: Latency' }).click();
-        const rows = chartOf(page, 'Latency').getByRole('row');
-        await expect(rows.first()).toHaveText(/Time.*mean.*max/);
-        await expect(rows.filter({ hasText: ' ms' })).not.toHaveCount(0);
-        await expectAccessible(page, 'a chart as a table');
-      },
-    );
+    await page.getByRole('button', { name: 'Show as table: Response time' }).click();
+    const rows = chartOf(page, 'Response time').getByRole('row');
+    await expect(rows.first()).toHaveText(/Time.*mean.*max/);
+    await expect(rows.filter({ hasText: ' ms' })).not.toHaveCount(0);
+    await expectAccessible(page, 'a chart as a table');
+  });
 
-    await checkedStep(page, 'charts follow the time range in the URL and the selected colors', async () => {
-      await page.goto(member('node-1'));
-      const picture = chartOf(page, 'Latency').locator('canvas');
-      await expect(picture).toBeVisible();
-      const range = page.getByRole('navigation', { name: 'Chart time range' });
-      await range.getByRole('link', { name: '24h' }).click();
-      await expect(page).toHaveURL(/\?range=24h$/);
-      await page.getByRole('link', { name: /^Next member/ }).click();
-      await expect(page).toHaveURL(/\/node-2\?range=24h$/);
-      await expect(page.getByRole('heading', { level: 1, name: 'node-2' })).toBeVisible();
-      await expect(range.getByRole('link', { name: '24h' })).toHaveAttribute('aria-current', 'true');
-      await range.getByRole('link', { name: '1h' }).click();
-      await expect(page).toHaveURL(/\/node-2$/);
+  await checkedStep(page, 'charts follow the time range in the URL and the selected colors', async () => {
+    await page.goto(member('node-1', '?chart=latency'));
+    const picture = chartOf(page, 'Response time').locator('canvas');
+    await expect(picture).toBeVisible();
+    const range = page.getByRole('navigation', { name: 'Time range' });
+    await range.getByRole('link', { name: '24 h' }).click();
+    await expect(page).toHaveURL(/&range=24h$/);
+    await page.getByRole('link', { name: /^Next member/ }).click();
+    await expect(page).toHaveURL(/\/node-2\?chart=latency&range=24h$/);
+    await expect(page.getByRole('heading', { level: 1, name: 'node-2' })).toBeVisible();
+    await expect(range.getByRole('link', { name: '24 h' })).toHaveAttribute('aria-current', 'true');
+    await range.getByRole('link', { name: '30 d' }).click();
+    await expect(page).toHaveURL(/\/node-2\?chart=latency$/);
 
-      const ink = (): Promise<string> =>
-        picture.evaluate((canvas: { toDataURL(): string }) => canvas.toDataURL());
-      await page.emulateMedia({ colorScheme: 'light' });
-      await expect(picture).toBeVisible();
-      const light = await ink();
-      await chooseDisplay(page, 'Dark');
-      await expect.poll(ink).not.toBe(light);
-    });
+    const ink = (): Promise<string> =>
+      picture.evaluate((canvas: { toDataURL(): string }) => canvas.toDataURL());
+    await page.emulateMedia({ colorScheme: 'light' });
+    await expect(picture).toBeVisible();
+    const light = await ink();
+    await chooseDisplay(page, 'Dark');
+    await expect.poll(ink).not.toBe(light);
+  });
 
-    await checkedStep(page, 'draws the charts if the browser\'s language is "C"', async () => {
-      await page.addInitScript(`Object.defineProperty(Navigator.prototype, 'language', { get: () => 'C' })`);
-      await page.goto(member('node-1'));
-      await expect(chartOf(page, 'Memory').locator('canvas')).toBeVisible();
-    });
-  },
-);
+  await checkedStep(page, 'draws the charts if the browser\'s language is "C"', async () => {
+    await page.addInitScript(`Object.defineProperty(Navigator.prototype, 'language', { get: () => 'C' })`);
+    await page.goto(member('node-1', '?chart=memory'));
+    await expect(chartOf(page, 'Memory').locator('canvas')).toBeVisible();
+  });
+});

@@ -21,7 +21,7 @@ test('shows the verdict, one status per member and how to monitor instances', as
     'Load',
     'Memory',
     'Storage',
-    'Last 15 min',
+    /^Last \d+ (?:s|min)$/,
   ]);
   await expect(board.cell('node-1', 'Database')).toHaveText('leader');
   await expect(board.rows.filter({ hasText: 'voter' })).toHaveCount(2);

@@ -180,7 +180,7 @@ test('the quorum summary fits every screen with 5 to 51 voters', async ({ page, 
 
 test('the layout fits every screen with different scale and show settings', async ({ page, serve }) => {
   const boards = await serve([{ key: 'prod', members: healthyMembers(12) }]);
-  const { title, tiles, changes, database, clock, age } = wallOf(page);
+  const { title, tiles, lastIncident, database, clock, age } = wallOf(page);
   await page.setViewportSize({ width: 1920, height: 1080 });
   await page.goto(`${boards.url}/wall`);
   await expect(tiles.first()).toContainText('3 runningmemory 25% · storage 20%');
@@ -197,7 +197,7 @@ test('the layout fits every screen with different scale and show settings', asyn
       await expect(age).toContainText('live');
     }
     if (query.startsWith('show')) {
-      await expect(changes.or(database)).toHaveCount(0);
+      await expect(lastIncident.or(database)).toHaveCount(0);
       await expect(clock).toHaveCount(query.includes('clock') ? 1 : 0);
       await resizeWall(page, { width: 1920, height: 1080 });
       await expect(tiles.first().filter({ hasText: 'memory' })).toHaveCount(

@@ -138,7 +138,7 @@ fakeClustersTest(
     boards.show([
       { key: 'prod', members: HEALTHY_MEMBERS.with(2, evacuated('node-3', 0, { roles: ['database'] })) },
     ]);
-    await expect(wallOf(page).changes).toContainText('Evacuated');
+    await expect(wallOf(page).members).toContainText('Evacuated');
     await expect(dimOf(page)).toHaveCount(0);
   },
 );
@@ -290,7 +290,7 @@ test.describe('the setup page', () => {
     await form.getByLabel('Contrast').selectOption('Normal');
     await form.getByLabel('Zone').selectOption('Asia/Dhaka');
     await expect(preview.locator('footer time')).toContainText('GMT+6');
-    await form.getByLabel('Recent changes').uncheck();
+    await form.getByLabel('Last incident').uncheck();
     await expect(preview.locator('ol')).toHaveCount(0);
     const [before = 0] = await fontPx(board);
     await form.getByLabel('Size').fill('1.5');

@@ -13,7 +13,7 @@ const areaShareOf = async (part: Locator): Promise<number> => {
 };
 
 test('members fill a healthy wall, also in maintenance, and a problem takes over', async ({ page, sim }) => {
-  const { title, verdict, members, tiles, changes, database, clock, age } = wallOf(page);
+  const { title, verdict, tiles, lastIncident, database, clock, age } = wallOf(page);
   await page.setViewportSize(WIDE);
   await page.goto('/wall/prod');
   await expect(title).toHaveText(HEALTHY);
@@ -21,23 +21,23 @@ test('members fill a healthy wall, also in maintenance, and a problem takes over
   await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
   await expect(page.getByRole('banner')).toHaveCount(0);
   await expect(page.locator('a, button, input, select, [tabindex]')).toHaveCount(0);
-  await expect(changes).toContainText('No changes yet.');
+  await expect(lastIncident).toHaveText(/^No incident in \d+ s of history$/);
+  await expect(tiles.first().getByRole('img', { name: 'Load' })).toBeVisible();
   await expect(database).toHaveCount(0);
   await expect(clock).toHaveText(/^\d\d:\d\d:\d\d UTC$/);
   await expect(age).toContainText(/live · \d s old/);
-  expect(await areaShareOf(members)).toBeGreaterThan(0.65);
+  const shares = await Promise.all((await tiles.all()).map(areaShareOf));
+  expect(shares.reduce((sum, each) => sum + each)).toBeGreaterThan(0.65);
 
   await sim.control.evacuate('node-3');
   await expect(title).toHaveText('2 of 3 members are online');
   await expect(tiles.filter({ hasText: 'node-3' })).toContainText('Evacuated');
-  await expect(changes.getByRole('listitem').first()).toHaveText(
-    /^\d\d:\d\d:\d\d node-3 Online → Evacuated$/,
-  );
   await expect(page.locator('.loud')).toHaveCount(0);
 
   await sim.control.kill('node-2');
   await expect(title).toContainText(/node-2 is (?:offline|unreachable)/);
   await expect(verdict).toContainText(/^prod·Degraded.*for \d+\ss, since \d\d:\d\d/);
+  await expect(verdict.getByRole('note', { name: 'Next step' })).toContainText('node-2');
   await expect(tiles).toHaveText([/node-1/, /node-3.*Evacuated/]);
   await expect(database).toHaveText('2 of 3 voters: no other may fail');
   expect(await areaShareOf(verdict)).toBeGreaterThan(0.5);
@@ -53,7 +53,9 @@ test.describe('with access to instances', () => {
     await sim.control.createInstance({ ...running, name: 'job', ephemeral: true });
     await page.goto('/wall/prod?shift=off');
     await resizeWall(page, WIDE);
-    await expect(tiles.nth(1)).toHaveText(/^node-22 runningdb-1jobmemory \d+% · storage \d+%$/);
+    await expect(tiles.nth(1)).toHaveText(
+      /^node-22 runningdb-1jobLoadload, last \d+ smemory \d+% · storage \d+%$/,
+    );
 
     await sim.control.cutPower('node-2');
     await expect(title).toContainText('2 instances affected');
@@ -64,36 +66,29 @@ test.describe('with access to instances', () => {
   });
 });
 
-fakeClustersTest(
-  'many flapping members are labeled per tile and grouped in one line',
-  { tag: '@slow' },
-  async ({ page, serve }) => {
-    // Six outages per member produce far more changes than the page's list of recent changes contains.
-    const roles = (number: number) =>
-      ['database-leader', 'database'].slice(Math.min(number - 1, 1), number <= 3 ? 2 : 0);
-    const well = memberRow(60, (name, number) => online(name, roles(number)));
-    const away = well.map((each, index) => (index < 20 ? each : offline(each.server_name, 0)));
-    const boards = await serve([{ key: 'prod', members: well }]);
-    const { title, changes, tiles, apart } = wallOf(page);
-    const flapping = tiles.or(apart).filter({ hasText: 'flapped 6x' });
-    await page.setViewportSize(WIDE);
-    await page.goto(`${boards.url}/wall?shift=off`);
-    await expect(title).toHaveText('All 60 members are online');
-    for (let time = 1; time <= 6; time += 1) {
-      for (const members of [away, well]) boards.show([{ key: 'prod', members }]);
-    }
-    await expect(flapping).toHaveCount(40);
-    await expect(changes.getByRole('listitem').filter({ hasText: 'flapped' })).toHaveText([
-      /node-\d+ and 39 others flapped 6x in 10 min$/,
-    ]);
-    await expect(flapping.first()).toHaveClass(/tone-attention/);
-    await expectReadableLayout(page, WIDE, 'flapping');
-    await expectAccessible(page, 'flapping');
-    // The flap count survives a reload.
-    await page.reload();
-    await expect(flapping).toHaveCount(40);
-  },
-);
+fakeClustersTest('many flapping members are labeled per tile', { tag: '@slow' }, async ({ page, serve }) => {
+  // Six outages per member produce far more changes than the page's list of recent changes contains.
+  const roles = (number: number) =>
+    ['database-leader', 'database'].slice(Math.min(number - 1, 1), number <= 3 ? 2 : 0);
+  const well = memberRow(60, (name, number) => online(name, roles(number)));
+  const away = well.map((each, index) => (index < 20 ? each : offline(each.server_name, 0)));
+  const boards = await serve([{ key: 'prod', members: well }]);
+  const { title, tiles, apart } = wallOf(page);
+  const flapping = tiles.or(apart).filter({ hasText: 'flapped 6x' });
+  await page.setViewportSize(WIDE);
+  await page.goto(`${boards.url}/wall?shift=off`);
+  await expect(title).toHaveText('All 60 members are online');
+  for (let time = 1; time <= 6; time += 1) {
+    for (const members of [away, well]) boards.show([{ key: 'prod', members }]);
+  }
+  await expect(flapping).toHaveCount(40);
+  await expect(flapping.first()).toHaveClass(/tone-attention/);
+  await expectReadableLayout(page, WIDE, 'flapping');
+  await expectAccessible(page, 'flapping');
+  // The flap count survives a reload.
+  await page.reload();
+  await expect(flapping).toHaveCount(40);
+});
 
 test.describe('the browser tab', () => {
   test.use({ failedRequestsExpected: true });

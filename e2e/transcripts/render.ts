@@ -19,7 +19,7 @@ import type { InstancesResponse } from '../../proxy/core/wire/detail.ts';
 import type { IncidentResponse, IncidentsResponse } from '../../proxy/core/wire/incident.ts';
 import type { InstanceSpans } from '../../proxy/core/wire/instance-history.ts';
 import type { ReviewResponse } from '../../proxy/core/wire/review.ts';
-import { StatusHistory } from '../../proxy/core/wire/series.ts';
+import type { StatusHistory } from '../../proxy/core/wire/series.ts';
 import type { Verdict } from '../../proxy/core/wire/verdict.ts';
 import { CHAT_CHANNEL, CLUSTER } from '../simulation/checker.ts';
 

@@ -47,6 +47,16 @@ describe('pageAssessment', () => {
     expect(verdict.sentence).toMatch(/^No data for 12 s\. .*node-2.*returns by itself/);
   });
 
+  it('names the member that an unreachable proxy runs on', () => {
+    const snapshot = {
+      ...view.snapshot,
+      cluster: { ...view.snapshot.cluster, ownHost: { member: 'node-2' } },
+    };
+    expect(pageAssessment({ ...view, snapshot }, NOW_MS + 12_000, true).verdict.sentence).toContain(
+      'Rollcall, which runs on node-2',
+    );
+  });
+
   it('does not blame a reachable proxy for stale data', () => {
     expect(pageAssessment(view, NOW_MS + 12_000, false).verdict.sentence).not.toContain(
       'cannot reach Rollcall',

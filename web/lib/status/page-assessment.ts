@@ -5,7 +5,7 @@ import { ownHostInMaintenance } from '~domain/maintenance/maintenance-run.ts';
 import { dataGapMs, noDataFor } from '~domain/verdict/recording-gap.ts';
 import type { ClusterResponse, ClusterSummary } from '~wire/api.ts';
 import type { Assessment } from '~wire/briefing.ts';
-import { OwnHost } from '~wire/own-host.ts';
+import type { OwnHost } from '~wire/own-host.ts';
 
 const QUORUM_UNKNOWN = 'Quorum unknown.';
 

@@ -3,7 +3,7 @@ import { type Metric, toStoredValue } from '../../domain/resources/metrics.ts';
 import { GIB, MINUTE, NOW_MS, online, vitals } from '../../domain/testing/snapshots.ts';
 import { NO_INSTANCES } from '../../domain/instances/instance.ts';
 import type { Fact, SampleRow } from '../store.ts';
-import { capacitiesOf, trendRange, trendsOf } from './trends.ts';
+import { capacitiesOf, loadTrendsOf, trendRange, trendsOf } from './trends.ts';
 
 const { fromMs, toMs, stepMs } = trendRange(NOW_MS);
 const at = (steps: number): number => fromMs + steps * stepMs;
@@ -78,4 +78,11 @@ it('has a step for each minute of a short range', () => {
   const range = trendRange(NOW_MS, '15m');
   const samples = [{ ...sample('a', 'load1', 0, 1), atMs: range.toMs - range.stepMs }];
   expect(trendsOf({ ...NOTHING, ...range, samples }, []).load).toEqual([...Array(14).fill(null), 0.5]);
+});
+
+it('lists the load of each named member', () => {
+  const samples = [sample('a', 'load1', 0, 2), sample('a', 'load1', 2, 1), sample('other', 'load1', 0, 9)];
+  const { members } = loadTrendsOf(NOTHING, ['a', 'b'], samples);
+  expect(Object.keys(members)).toEqual(['a', 'b']);
+  expect(members['a']?.slice(0, 3)).toEqual([2, null, 1]);
 });

@@ -3,7 +3,8 @@ import { type Metric, fromStoredValue, poolMetric } from '../../domain/resources
 import { poolSpacesOf } from '../../domain/resources/pools.ts';
 import type { DataGap } from '../../wire/history-point.ts';
 import type { Member } from '../../wire/snapshot.ts';
-import { LoadTrends, type Trends } from '../../wire/trends.ts';
+import type { LoadTrends } from '../../wire/trends.ts';
+import { type Trends } from '../../wire/trends.ts';
 import type { Fact, SampleRow } from '../store.ts';
 import { SlowPollsFact } from '../stored/cluster.ts';
 import { CountsFact } from '../stored/member.ts';

@@ -273,6 +273,8 @@ describe('a display session', () => {
       '/api/clusters/lab',
       '/api/clusters/edge',
       '/api/clusters/edge/instance-states',
+      '/api/clusters/edge/load-trends',
+      '/api/clusters/edge/last-incident',
       '/api/stream?cluster=lab&compress=1&once=1',
     ];
     for (const url of [...clustersNow, '/api/session', '/healthz', '/readyz']) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { instance as running } from '~domain/testing/snapshots.ts';
 import type { Instance } from '~wire/instance.ts';
-import { countStatuses, filterInstances, isUp, sortInstances } from './instance-rows.ts';
+import { countStatuses, filterInstances, isUp, shownStatus, sortInstances, toRows } from './instance-rows.ts';
 
 const instance = (name: string, differs: Partial<Instance> = {}): Instance =>
   running(name, 'node-1', { createdAtMs: 1000, lastUsedAtMs: 2000, ...differs });
@@ -77,4 +77,21 @@ it('isUp requires a running instance with a start time', () => {
   expect(isUp(instance('a'))).toBe(true);
   expect(isUp(instance('a', { status: 'Stopped' }))).toBe(false);
   expect(isUp(instance('a', { lastUsedAtMs: null }))).toBe(false);
+});
+
+it('shows a crash as Down, and a requested stop as Stopped', () => {
+  const since = { atMs: 1000, witnessed: true };
+  const crash = {
+    project: 'default',
+    name: 'a',
+    member: 'node-1',
+    kind: 'stopped',
+    since,
+    watched: true,
+  } as const;
+  const stopped = ['a', 'b'].map((name) => instance(name, { status: 'Stopped' }));
+  const rows = toRows(stopped, [], { instanceProblems: [crash] });
+  expect(rows.map(shownStatus)).toEqual(['Down', 'Stopped']);
+  expect(rows[0]?.down).toEqual({ since, cause: 'stopped unexpectedly' });
+  expect(names(filterInstances(rows, { text: '', statuses: ['Stopped'] }))).toEqual(['a', 'b']);
 });

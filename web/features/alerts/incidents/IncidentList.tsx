@@ -1,6 +1,6 @@
 import { LEVEL_RANK } from '~domain/problems/record.ts';
 import { describeIncidentLength } from '~domain/summary/incident-facts.ts';
-import { ListedIncident } from '~wire/incident.ts';
+import type { ListedIncident } from '~wire/incident.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
 import { StackedTable } from '../../../core/components/StackedTable.tsx';
 import { Timestamp } from '../../../core/components/time/Timestamp.tsx';

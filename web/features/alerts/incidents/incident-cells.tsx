@@ -1,6 +1,6 @@
 /** The cells of an incident's row. */
 import { Link } from 'react-router';
-import { ListedIncident } from '~wire/incident.ts';
+import type { ListedIncident } from '~wire/incident.ts';
 import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
 import { AcknowledgedBy } from '../../../core/components/incidents/AcknowledgedBy.tsx';
 import { SilencedBy } from '../../../core/components/incidents/SilencedBy.tsx';

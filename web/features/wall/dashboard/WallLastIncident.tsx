@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { formatDuration } from '~domain/text/duration.ts';
 import { MINUTE_MS } from '~domain/time.ts';
-import { LastIncident } from '~wire/incident.ts';
+import type { LastIncident } from '~wire/incident.ts';
 import { get } from '../../../core/api/client.ts';
 import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
 import { apiPaths } from '../../../core/url/paths.ts';

@@ -8,7 +8,7 @@ import {
   trendLine,
 } from '~domain/trend-ranges.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { LoadTrends } from '~wire/trends.ts';
+import type { LoadTrends } from '~wire/trends.ts';
 import { get } from '../../../core/api/client.ts';
 import { apiPaths } from '../../../core/url/paths.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { FORMS, tileGrid } from './wall-grid.ts';
+import { FORMS, detailedForms, tileGrid, tilesInRow } from './wall-grid.ts';
 
 /** The areas on a 16:9 screen. */
 const FULL = { width: 78, height: 34 };
@@ -51,4 +51,17 @@ it('leaves members out instead of making their names unreadable', () => {
 
 it('shows one member with a problem in an area that is too small for any', () => {
   expect(tileGrid(5, SHORT_NAME_EM, { width: 2, height: 1 }, FORMS.labeled).shown).toBe(1);
+});
+
+it('puts three members side by side, with their instances and trends', () => {
+  const grid = tileGrid(3, SHORT_NAME_EM, FULL, detailedForms(4, true));
+  expect(grid).toMatchObject({ columns: 3, rows: 1, instanceLines: 4, hasTrend: true });
+});
+
+it('fills every row for 1 to 12 members', () => {
+  for (let count = 1; count <= 12; count += 1) {
+    const grid = tileGrid(count, SHORT_NAME_EM, FULL, detailedForms(4, true));
+    const widths = Array.from({ length: count }, (_, index) => 1 / tilesInRow(index, grid));
+    expect(widths.reduce((sum, width) => sum + width)).toBeCloseTo(grid.rows);
+  }
 });
