@@ -1,19 +1,13 @@
 import os from 'node:os';
-import { type Sim, startSim } from '../../proxy/sim/sim.ts';
+import { startSim } from '../../proxy/sim/sim.ts';
 import { trueClock, trueNow, wallClock } from './clock.ts';
 import type { PreparedFault } from './quiet/fault.ts';
 import { QUIET_FAULTS } from './quiet/faults.ts';
 import { type RunResult, runScenario } from './run.ts';
 import type { Scenario } from './scenario.ts';
 import { prepareCluster, simOptionsOf } from './simulated/cluster.ts';
-import { capturePackets, dropPacketsTo } from './virtual/network.ts';
-
-/** A frozen daemon accepts connections and an unreachable host does not. */
-function isUnreachable({ endpoints, control }: Sim, port: number): boolean {
-  const index = endpoints.findIndex((url) => url.endsWith(`:${port}`));
-  const member = control.state().world.find(`node-${index + 1}`);
-  return member !== undefined && (member.isHostOff || member.isPathBlocked);
-}
+import { createRoutes } from './simulated/routes.ts';
+import { capturePackets, routePackets } from './virtual/network.ts';
 
 export async function runSimulated(scenario: Scenario): Promise<RunResult> {
   const sim = await startSim({ ...simOptionsOf(scenario), clock: trueClock });
@@ -29,10 +23,17 @@ export async function runSimulated(scenario: Scenario): Promise<RunResult> {
       const host = cluster.truth().ownHost;
       return host ? (trueNow() - host.bootedAtMs) / 1000 : uptime();
     };
-    dropPacketsTo((port) => isUnreachable(sim, port));
+    const network = createRoutes(sim, scenario.setup.gateway);
+    routePackets(network.route);
     const step = scenario.steps.find((each) => each.kind === 'quiet');
     quiet = step && (await QUIET_FAULTS[step.code].prepare(sim, step));
-    const connection = { endpoints, serverCertPem, client, actions, options: quiet?.options };
+    const connection = {
+      endpoints: network.endpoints,
+      serverCertPem,
+      client,
+      actions,
+      options: quiet?.options,
+    };
     const received: RunResult['received'] = [];
     if (scenario.capture)
       capturePackets((port, text) => {

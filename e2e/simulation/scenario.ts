@@ -39,6 +39,11 @@ export type Setup = {
   healing: boolean;
   /** The `MEMBER` or `PROJECT/INSTANCE` that hosts Rollcall. Omitted if it runs outside the cluster. */
   runsOn?: string | undefined;
+  /**
+   * The only way to the cluster: a port that is forwarded to the first member, or a round-robin load balancer. If
+   * omitted, Rollcall reaches every member.
+   */
+  gateway?: 'port' | 'balancer' | undefined;
   /** If omitted, everything arrives at once and in order. */
   disorder?: Disorder;
 };

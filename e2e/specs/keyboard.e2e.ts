@@ -110,7 +110,7 @@ test('the member page and the member table work by keyboard', { tag: '@slow' }, 
   await checkedStep(page, 'the member page is navigable by keyboard', async () => {
     await page.goto('/clusters/prod/members/node-2');
     await expect(board.title).toHaveText('node-2');
-    await expect(page.getByRole('figure').locator('canvas')).toHaveCount(4);
+    await expect(page.getByRole('link', { name: 'Timeline' }).last()).toBeVisible();
     const stops = await tabThrough(page);
     const head = [
       'Members',
@@ -122,18 +122,18 @@ test('the member page and the member table work by keyboard', { tag: '@slow' }, 
       /Evidence/,
     ];
     const tabs = [/Overview/, /Hardware/, /Instances/, /Storage/, /Events/, /Raw/];
-    const past = [/Show as table: status over time/, /Status over time/];
-    const charts = ['Load', 'Memory', 'Storage used', 'Latency'].flatMap((title) => [
-      new RegExp(`Show as table: ${title}`),
-      new RegExp(`${title} over time`),
-    ]);
-    const own = [...head, ...tabs, 'How to grant access', '1h', '24h', '7d', '30d', ...charts];
+    const trends = ['Load', 'Memory', 'Fullest pool', 'Response time'].map((title) => `${title} chart`);
+    const own = [...head, ...tabs, '1 h', '24 h', '7 d', '30 d', ...trends];
     const first = stops.findIndex((stop) => stop.includes('"Members"'));
     expectStops(stops.slice(first, first + own.length), own);
-    const ribbon = stops.findIndex((stop) => stop.includes('status over time'));
-    expectStops(stops.slice(ribbon, ribbon + past.length), past);
+
+    // A trend opens its chart, which has a table.
+    await page.getByRole('link', { name: 'Response time chart' }).focus();
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('button', { name: /Show as table: Latency/ })).toBeVisible();
 
     // Collapsed lists can also be expanded with the keyboard.
+    await page.getByRole('link', { name: /Hardware/ }).press('Enter');
     await page.getByText(/\d+ API extensions/).focus();
     await page.keyboard.press('Enter');
     const filter = page.getByRole('searchbox', { name: 'Filter API extensions' });

@@ -162,7 +162,8 @@ historyTest.describe('a cluster with 95 days of history', () => {
       );
       await expectNoSlips(page);
       await page.goto('/clusters/prod/members/node-2');
-      await expect(page.getByRole('region', { name: 'Status over time' })).toContainText(
+      await board.showEvidence();
+      await expect(page.getByRole('main')).toContainText(
         /Reachable [\d.]+% over 24 h.*, [\d.]+% over 30 days.*, [\d.]+% over 90 days/,
       );
     },

@@ -94,6 +94,16 @@ export const VARIANTS: Readonly<Record<string, Event>> = {
     restart('node-3', 13, 194),
     restart('node-1', 48, 155),
   ]),
+  'forwarded-port': event(
+    'The only port that Rollcall can reach leads to a host that is rebooted',
+    [reboot('node-1', 100, 70)],
+    { runsOn: undefined, gateway: 'port' },
+  ),
+  'load-balancer': event(
+    'The leader loses power behind a load balancer',
+    [{ kind: 'power-loss', atS: 70, members: ['node-1'], forS: 120 }],
+    { runsOn: undefined, gateway: 'balancer' },
+  ),
   'healing-short': event(
     'A host that was healed returns within a minute',
     [powerCut(['node-3'], 90), { kind: 'restore', atS: 220, member: 'node-3' }],

@@ -39,7 +39,7 @@ export async function startLeakyCluster(): Promise<LeakyCluster> {
   });
   return {
     client,
-    endpoints: createEndpoints([server.origin], []),
+    endpoints: createEndpoints([server.origin]),
     origin: server.origin,
     received: server.received,
     clientIdentity,

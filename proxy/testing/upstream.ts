@@ -50,7 +50,7 @@ export async function startUpstream({
     nowMs,
   );
   await sim.control.clearRequests();
-  const endpoints = createEndpoints(sim.endpoints, []);
+  const endpoints = createEndpoints(sim.endpoints);
   return {
     sim,
     client,

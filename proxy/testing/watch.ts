@@ -2,7 +2,7 @@
 import { expect, onTestFinished } from 'vitest';
 import type { Authority } from '../core/lxd/authority.ts';
 import { type LxdClient, createLxdClient } from '../core/lxd/client.ts';
-import { createEndpoints } from '../core/lxd/endpoints.ts';
+import { type KnownAddresses, NO_ADDRESSES, createEndpoints } from '../core/lxd/endpoints.ts';
 import type { PinnedIdentity } from '../core/lxd/pinned-connector.ts';
 import { identityFor } from '../core/lxd/testing/connect.ts';
 import { err, ok } from '../core/util/result.ts';
@@ -25,8 +25,8 @@ export type Watching = {
   latest(): ClusterSnapshot;
   /** Returns a member of the latest snapshot, or throws if it is missing. */
   member(name: string): Member;
-  /** The most recently saved list of discovered endpoints. */
-  learned(): readonly string[];
+  /** The most recently saved addresses. */
+  known(): KnownAddresses;
   /** The LXD events published with the snapshots, oldest first. */
   events: LifecycleEvent[];
   register: MemberDetails;
@@ -47,6 +47,8 @@ export type WatchOptions = {
   endpoints: readonly string[];
   /** Configured member addresses, by name. */
   members?: ReadonlyMap<string, string>;
+  /** What an earlier run knew about the addresses. */
+  saved?: KnownAddresses;
   /** Whether to accept a successor of the pinned certificate. Defaults to false. */
   follows?: boolean;
   /** The CA that can validate a successor certificate. */
@@ -68,7 +70,8 @@ function watch(
   {
     identity: initial,
     endpoints,
-    members,
+    members = new Map(),
+    saved = NO_ADDRESSES,
     follows = false,
     authority,
     intervalMs = 2000,
@@ -85,7 +88,7 @@ function watch(
   const events: LifecycleEvent[] = [];
   const register = createMemberDetails();
   const mismatches: string[] = [];
-  let learned: readonly string[] = [];
+  let known = saved;
   const client = createLxdClient(initial);
   const timed = time.through(client);
   const cluster = {
@@ -126,7 +129,7 @@ function watch(
         return ok({ ...answer.value, body, ms: answer.value.ms + slowMs(path) });
       },
     }),
-    endpoints: createEndpoints(endpoints, [], members),
+    endpoints: createEndpoints(endpoints, { members, saved, onChange: (next) => void (known = next) }),
     validity: () => ({ clientNotAfterMs: null, serverNotAfterMs: null }),
     details: register,
     publish(snapshot, heard) {
@@ -135,9 +138,6 @@ function watch(
     },
     onFrame: () => {},
     onMismatch: (origin) => void mismatches.push(origin),
-    onLearned: (origins) => {
-      learned = origins;
-    },
     ...(follows ? { onSuccessor: succeed } : {}),
     ...fleet,
     authority: () => authority ?? null,
@@ -161,7 +161,7 @@ function watch(
       if (member === undefined) throw new Error(`${name} is not in the list`);
       return member;
     },
-    learned: () => learned,
+    known: () => known,
     use,
     asked,
     lookedAtMs,

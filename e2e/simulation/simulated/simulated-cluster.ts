@@ -6,7 +6,7 @@ import type { Instance } from '../../../proxy/sim/instances/instance.ts';
 import type { Member } from '../../../proxy/sim/member.ts';
 import type { Cluster } from '../../../proxy/sim/request.ts';
 import type { ClusterStep, Setup } from '../scenario.ts';
-import type { OwnHostTruth, TestedCluster, Truth } from '../truth.ts';
+import type { MemberTruth, OwnHostTruth, TestedCluster, Truth } from '../truth.ts';
 import { Hosts } from './hosts.ts';
 import type { Undo } from './hosts.ts';
 import { Operator } from './operator.ts';
@@ -25,6 +25,12 @@ const permanent = (wasPossible: boolean): Undo | null => (wasPossible ? nothingT
 
 const needsStart = (instance: Instance): boolean => !isUp(instance) && instance.stopCause !== 'requested';
 
+/** The only path to the other members leads through the daemon of the first. */
+const behindFirst = ([first, ...others]: readonly MemberTruth[]): MemberTruth[] =>
+  first === undefined
+    ? []
+    : [first, ...others.map((each) => ({ ...each, isBlocked: !first.isDaemonUp || first.isBlocked }))];
+
 /** Performs the steps of a scenario on the simulator. */
 export class SimulatedCluster implements TestedCluster {
   readonly #control: SimControl;
@@ -32,12 +38,14 @@ export class SimulatedCluster implements TestedCluster {
   readonly #hosts: Hosts;
   readonly #operator: Operator;
   readonly #runsOn: string | undefined;
+  readonly #gateway: Setup['gateway'];
   /** The active faults that are either on or off, by kind and subject. */
   readonly #switches = new Map<string, Undo>();
   /** Steps that are being applied or undone. A repair waits for them. */
   readonly #changes: Promise<unknown>[] = [];
 
-  constructor(control: SimControl, { runsOn, disorder }: Setup) {
+  constructor(control: SimControl, { runsOn, gateway, disorder }: Setup) {
+    this.#gateway = gateway;
     this.#runsOn = runsOn;
     this.#control = control;
     this.#cluster = control.state();
@@ -48,8 +56,10 @@ export class SimulatedCluster implements TestedCluster {
 
   truth(): Truth {
     const ownHost = this.#ownHost();
+    const truth = readTruth(this.#cluster);
     return {
-      ...readTruth(this.#cluster),
+      ...truth,
+      ...(this.#gateway === 'port' && { members: behindFirst(truth.members) }),
       areEventsLost: this.#switches.has('lose-events'),
       areResponsesSlow: this.#switches.has('slow-responses'),
       ...(ownHost && { ownHost }),

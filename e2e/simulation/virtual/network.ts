@@ -22,11 +22,14 @@ const contextOf = ({ cert }: { cert?: string }): Context => ({
   certificate: cert === undefined ? undefined : new X509Certificate(cert),
 });
 
-let isDropped: ((port: number) => boolean) | undefined;
+let route: ((port: number) => number | null) | undefined;
 
-/** Connections to these ports hang before the TCP handshake, which a real listener cannot simulate. */
-export function dropPacketsTo(test: (port: number) => boolean): void {
-  isDropped = test;
+/**
+ * Chooses the port that receives a new connection. With null, the connection hangs before the TCP handshake, which
+ * a real listener cannot simulate.
+ */
+export function routePackets(choose: (port: number) => number | null): void {
+  route = choose;
 }
 
 let onReceived: ((port: number, text: string) => void) | undefined;
@@ -41,28 +44,27 @@ export function installNetwork(scheduler: Scheduler): () => void {
   const listeners = new Map<EventEmitter, net.AddressInfo>();
   let nextPort = FIRST_PORT;
 
-  const connect = ({ host, port }: ConnectOptions): MemorySocket => {
+  const connect = ({ host, port: dialed }: ConnectOptions): MemorySocket => {
     const client = new MemorySocket(scheduler, nextPort++);
     client.connecting = true;
     const attempt = (): void => {
       if (client.destroyed) return;
-      if (isDropped?.(Number(port))) {
+      const port = route === undefined ? Number(dialed) : route(Number(dialed));
+      if (port === null) {
         scheduler.add(SYN_RETRY_MS, attempt);
         return;
       }
-      const [server] = [...listeners].find(([, at]) => at.address === host && at.port === Number(port)) ?? [];
-      onReceived?.(Number(port), server === undefined ? 'refused' : 'accepted');
+      const [server] = [...listeners].find(([, at]) => at.address === host && at.port === port) ?? [];
+      onReceived?.(port, server === undefined ? 'refused' : 'accepted');
       if (server === undefined) {
         client.destroy(systemError('connect', 'ECONNREFUSED', `${host}:${port}`));
         return;
       }
-      client.peer = new MemorySocket(scheduler, Number(port));
+      client.peer = new MemorySocket(scheduler, port);
       client.peer.peer = client;
       client.connecting = false;
       if (onReceived !== undefined)
-        client.on('received', (bytes: Buffer | null) =>
-          onReceived?.(Number(port), String(bytes ?? 'closed')),
-        );
+        client.on('received', (bytes: Buffer | null) => onReceived?.(port, String(bytes ?? 'closed')));
       server.emit('connection', client.peer);
       client.emit('connect');
     };
@@ -89,7 +91,7 @@ export function installNetwork(scheduler: Scheduler): () => void {
   });
   installTls(scheduler, connect);
   return () => {
-    isDropped = undefined;
+    route = undefined;
     onReceived = undefined;
     listeners.clear();
     nextPort = FIRST_PORT;

@@ -4,6 +4,7 @@ import type { ClusterConfig } from '../config/config.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
 import { type Sim, startSim } from '../../sim/sim.ts';
+import { NO_ADDRESSES } from '../lxd/endpoints.ts';
 import { openClusters, type ManagedClusters } from './clusters.ts';
 
 let sims: Sim[];
@@ -21,7 +22,7 @@ beforeEach(async () => {
     now: Date.now,
     run: 'run-1',
     lastChangeId: 0,
-    addresses: { load: async () => [], save: async () => {} },
+    addresses: { load: async () => NO_ADDRESSES, save: async () => {} },
     rollCallIntervalMs: 200,
     probeIntervalMs: 200,
     random: () => 0.5,

@@ -1,30 +1,40 @@
 /**
- * Persists member addresses across restarts, so the cluster stays reachable after all configured endpoints
- * have been replaced. The file is only a cache, so errors are logged and otherwise ignored.
+ * Persists what is known about a cluster's addresses. After a restart, the cluster stays reachable even if all
+ * configured endpoints have been replaced, and a member without a route is not mistaken for one that is down. The
+ * file is only a cache, so errors are logged and otherwise ignored.
  */
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { type KnownAddresses, NO_ADDRESSES } from '../lxd/endpoints.ts';
 
-const EndpointFile = z.object({ endpoints: z.array(z.string()) });
+const SavedRoute = z.union([
+  z.object({ via: z.enum(['advertised', 'endpoint']), origin: z.url({ protocol: /^https$/ }) }),
+  z.object({ via: z.literal('none') }),
+]);
+const EndpointFile = z.object({
+  endpoints: z.array(z.string()),
+  routes: z.record(z.string(), SavedRoute).default({}),
+  shared: z.array(z.string()).default([]),
+});
 
 export type EndpointCache = {
-  /** Returns an empty list if the file is missing or invalid. */
-  load(key: string): Promise<string[]>;
+  /** Returns no addresses if the file is missing or invalid. */
+  load(key: string): Promise<KnownAddresses>;
   /**
    * Replaces the cached endpoints. The promise never rejects, and of several concurrent calls the last one
    * wins.
    */
-  save(key: string, endpoints: readonly string[]): Promise<void>;
+  save(key: string, known: KnownAddresses): Promise<void>;
 };
 
 export function createEndpointCache(dataDir: string, onError: (error: unknown) => void): EndpointCache {
   const fileOf = (key: string): string => join(dataDir, `${key}.endpoints.json`);
-  const write = async (key: string, endpoints: readonly string[]): Promise<void> => {
+  const write = async (key: string, known: KnownAddresses): Promise<void> => {
     try {
       await mkdir(dataDir, { recursive: true });
       const scratch = `${fileOf(key)}.new`;
-      await writeFile(scratch, `${JSON.stringify({ endpoints })}\n`);
+      await writeFile(scratch, `${JSON.stringify(known)}\n`);
       await rename(scratch, fileOf(key));
     } catch (error) {
       onError(error);
@@ -35,15 +45,15 @@ export function createEndpointCache(dataDir: string, onError: (error: unknown) =
   return {
     async load(key) {
       try {
-        return EndpointFile.parse(JSON.parse(await readFile(fileOf(key), 'utf8'))).endpoints;
+        return EndpointFile.parse(JSON.parse(await readFile(fileOf(key), 'utf8')));
       } catch (error) {
         const missing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
         if (!missing) onError(error);
-        return [];
+        return NO_ADDRESSES;
       }
     },
-    save(key, endpoints) {
-      last = last.then(() => write(key, endpoints));
+    save(key, known) {
+      last = last.then(() => write(key, known));
       return last;
     },
   };

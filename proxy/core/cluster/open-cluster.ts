@@ -23,7 +23,7 @@ import {
 } from '../history/resume/saved-state.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { createLxdClient } from '../lxd/client.ts';
-import { createEndpoints } from '../lxd/endpoints.ts';
+import { NO_ADDRESSES, createEndpoints } from '../lxd/endpoints.ts';
 import { createUserKeys } from '../lxd/user-keys.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import type { LifecycleEvent } from '../wire/event.ts';
@@ -85,7 +85,7 @@ export async function openCluster(
   const { views, store, run, addresses, rollCallIntervalMs, probeIntervalMs, log, now } = deps;
   const { key, name } = configured;
   const watched = { key, name, demo: addresses === null, rollCallIntervalMs, probeIntervalMs };
-  const learned = (await addresses?.load(key)) ?? [];
+  const savedAddresses = (await addresses?.load(key)) ?? NO_ADDRESSES;
   let recalled = await loadSavedState(store, key);
   onLoaded?.();
   const holding = recalled?.resumeState ?? null;
@@ -93,11 +93,11 @@ export async function openCluster(
   const clock = { ...systemClock, nowMs: now };
   const costly = createCostlyRequests({ clock, mayStall: () => canStallLists(view().snapshot, now()) });
   const client = costly.limit(createLxdClient(configured));
-  const endpoints = createEndpoints(
-    configured.endpoints,
-    learned,
-    new Map(Object.entries(configured.members ?? {})),
-  );
+  const endpoints = createEndpoints(configured.endpoints, {
+    saved: savedAddresses,
+    members: new Map(Object.entries(configured.members ?? {})),
+    onChange: (known) => void addresses?.save(key, known),
+  });
   const members = createMemberDetails();
   members.instances.restore(savedInstances(holding));
   const dismissed = new Map<string, string | null>();
@@ -232,7 +232,6 @@ export async function openCluster(
       published: baseline,
       onFrame: events.publish,
       onCeph: (state) => void (ceph = state),
-      onLearned: (found) => void addresses?.save(key, found),
       onMismatch: logMismatch(key, log),
       authority: () => config.authority ?? null,
       onSuccessor: (next) => void adoptCertificate(next),

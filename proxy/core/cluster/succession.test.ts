@@ -7,6 +7,7 @@ import type { ClusterConfig } from '../config/config.ts';
 import { systemFiles } from '../config/files.ts';
 import { storedPinFile, withStoredPin } from '../config/stored-pin.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
+import { NO_ADDRESSES } from '../lxd/endpoints.ts';
 import { identityFor } from '../lxd/testing/connect.ts';
 import { startSim } from '../../sim/sim.ts';
 import { openCluster } from './open-cluster.ts';
@@ -40,7 +41,7 @@ it('accepts a certificate that the cluster announced, and stores its pin', async
     run: 'run-1',
     log: pino({ base: null }, { write: (line: string) => void logged.push(line) }),
     now: Date.now,
-    addresses: { load: async () => [], save: async () => {} },
+    addresses: { load: async () => NO_ADDRESSES, save: async () => {} },
     pins: createPinStore(dataDir),
     rollCallIntervalMs: 200,
     probeIntervalMs: 200,

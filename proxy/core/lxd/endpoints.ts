@@ -1,10 +1,28 @@
 /** Tracks the endpoints of a cluster, the order in which to try them, and the address of each member. */
+import { isDeepStrictEqual } from 'node:util';
 import type { Member } from '../wire/snapshot.ts';
 
 /** This limit exceeds any cluster's size, and bounds memory use when members are replaced often. */
 const MAX_LEARNED = 4096;
 
 export type ListedMember = Pick<Member, 'server_name' | 'url'>;
+
+/**
+ * What is known about the way to a member that does not respond at its listed address. It responds at an address
+ * that it `advertised` or at a configured `endpoint`, or it is running and `none` of these reaches it.
+ */
+export type Route = { via: 'advertised' | 'endpoint'; origin: string } | { via: 'none' };
+
+/** What Rollcall has learned about a cluster's addresses. It is kept across restarts. */
+export type KnownAddresses = {
+  endpoints: string[];
+  /** By listed URL, which a rename does not change. */
+  routes: Record<string, Route>;
+  /** Configured endpoints at which more than one member has responded, such as a load balancer. */
+  shared: string[];
+};
+
+export const NO_ADDRESSES: KnownAddresses = { endpoints: [], routes: {}, shared: [] };
 
 export type Endpoints = {
   /**
@@ -14,7 +32,7 @@ export type Endpoints = {
   order(silent: ReadonlySet<string>): string[];
   /** Adds member URLs and returns true if any was new. Non-HTTPS URLs are ignored. */
   learn(urls: readonly string[]): boolean;
-  /** Returns the discovered endpoints, to be persisted across restarts. */
+  /** Returns the discovered endpoints. */
   learned(): string[];
   configured(): string[];
   markResponding(origin: string): void;
@@ -27,6 +45,13 @@ export type Endpoints = {
   hasConfiguredOrigin(member: ListedMember): boolean;
   /** Records that a member responds at `origin` instead of its listed address. */
   setOrigin(member: ListedMember, origin: string): void;
+  /** Returns undefined for a member that responds at its listed address, or about which nothing is known. */
+  routeOf(member: ListedMember): Route | undefined;
+  setRoute(member: ListedMember, route: Route | undefined): void;
+  /** Forgets the routes to all other members. */
+  retainRoutes(members: readonly ListedMember[]): void;
+  markShared(origin: string): void;
+  isShared(origin: string): boolean;
 };
 
 /** Wildcard listen addresses, which other hosts cannot connect to. */
@@ -47,17 +72,23 @@ export function originOf(url: string): string | null {
   return origin;
 }
 
-/** `members` maps member names to their configured addresses. */
+export type EndpointOptions = {
+  saved?: KnownAddresses;
+  /** The configured addresses of members, by name. */
+  members?: ReadonlyMap<string, string>;
+  onChange?: (known: KnownAddresses) => void;
+};
+
 export function createEndpoints(
-  configured: readonly string[],
-  cached: readonly string[],
-  members: ReadonlyMap<string, string> = new Map(),
+  configuredUrls: readonly string[],
+  { saved = NO_ADDRESSES, members = new Map(), onChange }: EndpointOptions = {},
 ): Endpoints {
-  /**
-   * Discovered addresses by member name. The listed URL is stored too, to recognize the member after a
-   * rename.
-   */
-  const found = new Map<string, { url: string; origin: string }>();
+  const configured = configuredUrls.map((url) => new URL(url).origin);
+  const shared = new Set(saved.shared.filter((origin) => configured.includes(origin)));
+  // An endpoint that was removed from the configuration must not be contacted again.
+  const stillValid = (route: Route): Route =>
+    route.via === 'endpoint' && !configured.includes(route.origin) ? { via: 'none' } : route;
+  const routes = new Map(Object.entries(saved.routes).map(([url, route]) => [url, stillValid(route)]));
   const known = new Set<string>();
   const learned = new Set<string>();
   let best: string | null = null;
@@ -68,8 +99,10 @@ export function createEndpoints(
     return true;
   };
   // Configured wildcard addresses are allowed, because they reach the daemon on the member's own host.
-  for (const url of configured) known.add(new URL(url).origin);
+  for (const origin of configured) known.add(origin);
   for (const url of members.values()) add(url);
+  const save = (): void =>
+    onChange?.({ endpoints: [...learned], routes: Object.fromEntries(routes), shared: [...shared] });
   const learn = (urls: readonly string[]): boolean => {
     let anyNew = false;
     for (const url of urls) {
@@ -81,27 +114,49 @@ export function createEndpoints(
     }
     return anyNew;
   };
-  learn(cached);
+  learn(saved.endpoints);
+  for (const route of routes.values()) if (route.via !== 'none') add(route.origin);
+  const routeOf = ({ url }: ListedMember): Route | undefined => routes.get(url);
+  const setRoute = ({ url }: Pick<ListedMember, 'url'>, route: Route | undefined): void => {
+    if (isDeepStrictEqual(routes.get(url), route)) return;
+    if (route === undefined) routes.delete(url);
+    else routes.set(url, route);
+    save();
+  };
   return {
-    learn,
+    learn(urls) {
+      const anyNew = learn(urls);
+      if (anyNew) save();
+      return anyNew;
+    },
     learned: () => [...learned],
-    configured: () => configured.map((url) => new URL(url).origin),
+    configured: () => configured,
     markResponding(origin) {
       best = origin;
     },
-    originFor({ server_name, url }) {
-      const set = members.get(server_name);
-      if (set !== undefined) return set;
-      if (found.size === 0) return originOf(url);
-      const own = found.get(server_name);
-      const there = own?.url === url ? own : [...found.values()].find((each) => each.url === url);
-      return there?.origin ?? originOf(url);
+    originFor(member) {
+      const route = routeOf(member);
+      const found = route === undefined || route.via === 'none' ? originOf(member.url) : route.origin;
+      return members.get(member.server_name) ?? found;
     },
     hasConfiguredOrigin: ({ server_name }) => members.has(server_name),
-    setOrigin({ server_name, url }, origin) {
-      found.set(server_name, { url, origin });
+    setOrigin(member, origin) {
+      const via = configured.includes(origin) ? 'endpoint' : 'advertised';
+      setRoute(member, origin === originOf(member.url) ? undefined : { via, origin });
       add(origin);
     },
+    routeOf,
+    setRoute,
+    retainRoutes(listed) {
+      const urls = new Set(listed.map(({ url }) => url));
+      for (const url of routes.keys()) if (!urls.has(url)) setRoute({ url }, undefined);
+    },
+    markShared(origin) {
+      if (shared.has(origin) || !configured.includes(origin)) return;
+      shared.add(origin);
+      save();
+    },
+    isShared: (origin) => shared.has(origin),
     order(silent) {
       const all = best === null ? [...known] : [best, ...[...known].filter((origin) => origin !== best)];
       const answering = all.filter((origin) => !silent.has(origin));

@@ -5,6 +5,7 @@ import { type ManagedClusters, openClusters } from '../cluster/clusters.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { valueOf } from '../history/testing/store-suite.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
+import { NO_ADDRESSES } from '../lxd/endpoints.ts';
 import { err, ok } from '../util/result.ts';
 import { type Sim, startSim } from '../../sim/sim.ts';
 import { clusterOf } from '../../testing/service.ts';
@@ -57,7 +58,7 @@ async function start(by: HistoryStore = store) {
     now: Date.now,
     run: 'none',
     lastChangeId: 0,
-    addresses: { load: async () => [], save: async () => {} },
+    addresses: { load: async () => NO_ADDRESSES, save: async () => {} },
     rollCallIntervalMs: 200,
     probeIntervalMs: 200,
     random: () => 0.5,

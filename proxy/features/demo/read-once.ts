@@ -48,7 +48,7 @@ export async function readOnce(
     first: firstSnapshot(watched, Date.now()),
     client,
     costly,
-    endpoints: createEndpoints(config.endpoints, [], new Map()),
+    endpoints: createEndpoints(config.endpoints),
     validity: () => ({ clientNotAfterMs: null, serverNotAfterMs: null }),
     publish(snapshot) {
       if (isComplete(snapshot)) resolve(snapshot);
@@ -56,7 +56,6 @@ export async function readOnce(
     recording: () => ({ state: 'recording', sinceMs: null, reason: null, firstMs: null }),
     details,
     onFrame() {},
-    onLearned() {},
     onMismatch() {},
     clock: fastClock,
     random: Math.random,

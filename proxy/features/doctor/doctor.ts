@@ -75,7 +75,9 @@ export async function runChecks({
           }),
         ]
       : []),
-    ...clusters.map(async (cluster) => examineCluster(cluster, await memory.load(cluster.key), tools)),
+    ...clusters.map(async (cluster) =>
+      examineCluster(cluster, (await memory.load(cluster.key)).endpoints, tools),
+    ),
     examineNames(clusters, config.alerts.channels, tools),
     ...(oidc === null
       ? []

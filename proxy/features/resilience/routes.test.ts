@@ -123,6 +123,17 @@ test('shows both outcomes to a viewer, who cannot read the setting', async () =>
   });
 });
 
+test('takes a healing as evidence that the setting is on', { tags: 'slow' }, async () => {
+  const { sim, waitFor, metrics } = await start({ certificate: 'viewer' });
+  await waitFor({ healing: { state: 'unknown' } });
+  await sim.control.kill('node-2');
+  await vi.waitFor(async () => {
+    expect(await metrics()).toMatch(/^rollcall_member_online\{.*member="node-2".*\} 0/m);
+  }, WAIT);
+  await sim.control.heal('node-2');
+  await waitFor({ healing: { state: 'on', source: 'observed' } });
+});
+
 test('warns a viewer that healing can crash the leader of LXD 5.21', async () => {
   const { waitFor } = await start({ version: 'lxd-5.21', certificate: 'viewer' });
   const finding = expect.objectContaining({ code: 'healing-crash', members: ['node-2'] });

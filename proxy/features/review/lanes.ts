@@ -203,7 +203,12 @@ function courseOfRestart(interruption: Interruption): Course | undefined {
 }
 
 /** Without a record of its own, the downtime of an instance is bounded by that of its member's workload. */
-function courseOfMember(instance: AffectedInstance, bars: ReviewBar[], isDown: boolean): Course {
+function courseOfMember(
+  instance: AffectedInstance,
+  bars: ReviewBar[],
+  isDown: boolean,
+  groups: readonly InstanceGroup[],
+): Course {
   if (isDown)
     return {
       label: 'down',
@@ -217,7 +222,15 @@ function courseOfMember(instance: AffectedInstance, bars: ReviewBar[], isDown: b
   if (toMs === null) return { label, bars, outage: null };
   if (instance.outcome !== 'restarted' && instance.outcome !== 'healed')
     return { label, bars, outage: 'an unknown time' };
-  const outage = `up to ${formatPreciseDuration(toMs - fromMs)}`;
+  // The bars are no upper bound of an outage that may have begun earlier.
+  const unbounded = groups.find(
+    (each) =>
+      each.member === instance.member &&
+      each.state === 'restarted' &&
+      !each.witnessed &&
+      each.startedAfterMs === undefined,
+  );
+  const outage = unbounded ? formatLongest([unbounded]) : `up to ${formatPreciseDuration(toMs - fromMs)}`;
   return { label: `${outage}, ${label}`, bars, outage };
 }
 
@@ -283,7 +296,7 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
       ? { ...own, bars: [...uncovered(inherited, own.bars), ...own.bars] }
       : restart
         ? { ...restart, bars: [restart, ...others].flatMap(({ bars }) => bars) }
-        : courseOfMember(instance, inherited, isDown);
+        : courseOfMember(instance, inherited, isDown, groups);
     lanes.set(key, { ...course, subject });
     if (restart && !own) inferred.add(key);
   }

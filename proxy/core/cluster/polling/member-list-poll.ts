@@ -56,8 +56,6 @@ export type MemberListPollDeps = {
    * events of the other members.
    */
   onLeft(origin: string): void;
-  /** Called when new endpoints are discovered, so that they can be persisted. */
-  onLearned(endpoints: readonly string[]): void;
   /**
    * Called when a server's certificate does not match the pinned one, so that the mismatch is reported even
    * if another server responds.
@@ -128,10 +126,14 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
 
   /**
    * Returns the name of the member at an origin. The member list takes precedence, because a renamed LXD 5.0
-   * server reports its old name until it restarts.
+   * server reports its old name until it restarts. Any member can respond at a shared address.
    */
   const nameAt = (origin: string, members: readonly LxdMember[]): string | null =>
-    members.find((member) => originsOf(member).includes(origin))?.server_name ?? names.get(origin) ?? null;
+    endpoints.isShared(origin)
+      ? null
+      : (members.find((member) => originsOf(member).includes(origin))?.server_name ??
+        names.get(origin) ??
+        null);
 
   const recordServer = (origin: string, { serverName }: ServerInfo): void => {
     names.set(origin, serverName);
@@ -259,7 +261,8 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
         now(),
       ),
     );
-    if (endpoints.learn([...staying])) deps.onLearned(endpoints.learned());
+    endpoints.learn([...staying]);
+    endpoints.retainRoutes(members);
     removedOrigins = new Set(
       [...removedOrigins, ...endpoints.learned(), ...gone].filter((url) => !staying.has(url)),
     );

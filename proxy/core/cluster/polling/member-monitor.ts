@@ -114,6 +114,7 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
     members,
     listed: current.member,
     candidates: listPoll.candidates,
+    canForward: () => current.get().parts.members.status === 'ok',
     onOutcome: onProbeResult,
     clock,
     signal,
@@ -129,7 +130,9 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
     isStandalone: () => isStandalone(current.get()),
     onFinding(member, finding, server) {
       const result = addressFinder.interpret(member, finding);
-      if (result !== null) onProbeResult(member, result, server);
+      // The process ID of another member would look like a restart of this one.
+      const isOther = 'failure' in finding && finding.failure.kind === 'other-member';
+      if (result !== null) onProbeResult(member, result, isOther ? null : server);
     },
   });
 

@@ -1,4 +1,5 @@
 /** Polls each member directly, at low frequency, for its state, resources and pools. */
+import { hasNoRoute } from '../../domain/members/member-status.ts';
 import type { Clock } from '../../util/clock.ts';
 import type { GetOptions, LxdClient } from '../../lxd/client.ts';
 import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
@@ -227,6 +228,12 @@ export function withUnsupportedPolls(
   nowMs: number,
 ): ClusterSnapshot {
   const { members, rings: slowPolls } = snapshot;
+  // These polls need a route to a member. Without any, their last results would only grow stale.
+  if (members.length > 0 && members.every(({ probe }) => hasNoRoute(probe))) {
+    const idle = (poll: SlowPollName): SlowPollState => ({ ...PENDING, everyMs: slowPolls[poll].everyMs });
+    const rings = { ...slowPolls, state: idle('state'), resources: idle('resources'), pools: idle('pools') };
+    return { ...snapshot, rings };
+  }
   if (members.every(({ url }) => extensionsOf(url) === undefined)) return snapshot;
   const missing = (extension: string): boolean =>
     !members.some(({ url }) => extensionsOf(url)?.has(extension) === true);

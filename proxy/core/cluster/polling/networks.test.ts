@@ -103,6 +103,35 @@ describe('members on a separate cluster network', () => {
   });
 });
 
+describe('members behind one forwarded port', () => {
+  const ONE = ['answering', 'pending', 'pending'];
+  const blamed = ({ snapshots }: Watching): string[] =>
+    snapshots.flatMap(({ members }) =>
+      members.slice(1).flatMap(({ probe }) => (probe.state === 'silent' ? probe.state : [])),
+    );
+
+  it(
+    'are not called unreachable while the member at that port is down, also after a restart',
+    { tags: 'slow' },
+    async () => {
+      const { sim, watch, until, pass, during } = await begin({ unreachable: ['node-2', 'node-3'] });
+      const first = watch();
+      await until(() => expect(Object.keys(first.known().routes)).toHaveLength(3));
+      await until(() => expect(states(first)).toEqual(ONE));
+      await sim.control.kill('node-1');
+      await pass(70_000);
+      expect(states(first)).toEqual(['silent', 'pending', 'pending']);
+      expect(blamed(first)).toEqual([]);
+
+      await during(sim.control.start('node-1'));
+      const second = watch({ saved: first.known(), fails: (path) => path.startsWith('/1.0?target=') });
+      await until(() => expect(verdictOf(second).reasons.map(({ code }) => code)).toContain('out-of-reach'));
+      expect(states(second)).toEqual(ONE);
+      expect(blamed(second)).toEqual([]);
+    },
+  );
+});
+
 describe('a running member with no route from Rollcall', () => {
   it('is reported as impossible to probe, not as a fault', async () => {
     const { watch, until } = await begin({ unreachable: ['node-3'] });
@@ -119,7 +148,7 @@ describe('a running member with no route from Rollcall', () => {
     expect(verdictOf(watching).reasons.find(({ code }) => code === 'out-of-reach')).toMatchObject({
       level: 'notice',
       members: ['node-3'],
-      text: 'No route from here to node-3: only LXD reports its status.',
+      text: 'No route from here to node-3: only LXD reports its status. Load, memory and storage are not monitored there.',
     });
   });
 

@@ -25,7 +25,7 @@ describe('a healthy cluster', () => {
       leadership: { member: 'node-1', since: { witnessed: false } },
       certificates: { clientNotAfterMs: null, serverNotAfterMs: expect.any(Number) },
     });
-    expect(watching.learned().toSorted()).toEqual([urlOf(1), urlOf(3)].toSorted());
+    expect(watching.known().endpoints.toSorted()).toEqual([urlOf(1), urlOf(3)].toSorted());
   });
 
   it('gets one list request and one publish per poll, including probes', async () => {

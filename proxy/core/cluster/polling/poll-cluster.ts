@@ -81,8 +81,6 @@ export type ClusterPollingDeps = {
   /** Receives each message from the event WebSocket before it is validated. */
   onFrame(frame: unknown): void;
   onCeph?: (state: CephState) => void;
-  /** Called when new endpoints are discovered, so that they can be persisted. */
-  onLearned(endpoints: readonly string[]): void;
   /** Called on every attempt in which a server's certificate does not match the pin. */
   onMismatch(origin: string, message: string): void;
   /** The configured CA that may issue a replacement cluster certificate. */
@@ -223,7 +221,6 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
     onResponse: scheduler.onResponse,
     onWaiting: () => monitor.probeAll(),
     onLeft: (origin) => events.disconnectFrom(origin),
-    onLearned: deps.onLearned,
     onMismatch(origin, message) {
       deps.onMismatch(origin, message);
       trustWatch.onMismatch();

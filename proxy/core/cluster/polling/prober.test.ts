@@ -25,7 +25,7 @@ let listed: string[];
 function probing(through: LxdClient): Pick<Prober, 'probe'> {
   const prober = createProber({
     client: through,
-    endpoints: createEndpoints([], []),
+    endpoints: createEndpoints([]),
     spacing: createSpacing(time.clock),
     clock: time.clock,
     signal: stop.signal,

@@ -113,7 +113,8 @@ export function createProber(deps: ProberDeps): Prober {
     state.sent = { origin, response: pending };
     const response = await pending;
     state.sent = null;
-    if (signal.aborted) return;
+    // The result says nothing about an address that was found in the meantime.
+    if (signal.aborted || endpoints.originFor(member) !== origin) return;
     state.isConnected = response.ok;
     state.wasSlow = response.ok ? response.value.ms > PROBE_DEADLINE_MS / 4 : anonymousLatencyMs !== null;
     if (!response.ok) {

@@ -33,7 +33,12 @@ function afterHosts(
   account: Account,
 ): Clause {
   const impact = `${instanceClause(lost, was('down'), MAX_INSTANCE_NAMES).text} for ${formatLongest(lost)}`;
-  if (hosts.length === 0) return words(`the cluster failed, and ${impact}`);
+  if (hosts.length === 0) {
+    const gateway = clusterOutageOf(account.ended)?.params.gateway;
+    return typeof gateway === 'string' && lost.every(({ member }) => member === gateway)
+      ? named(`${gateway} went down, and ${impact}`)
+      : words(`the cluster failed, and ${impact}`);
+  }
   const [event, other] = new Set(hosts.map((each) => hostEventOf(each, account)));
   return named(`${shortList(membersOf(hosts), 'member')} ${other ? 'went down' : event}, and ${impact}`);
 }

@@ -36,6 +36,14 @@ it('leads with a summary if nothing is wrong', () => {
   expect(briefingOf({})).toMatchObject([{ level: 'ok', title: 'All 3 members are online', problems: [] }]);
 });
 
+it('does not cut off a headline that has no shorter form', () => {
+  const name = 'n'.repeat(63);
+  const pool: ProblemRecord = { ...fullPool, subject: { kind: 'pool', name, member: name }, members: [name] };
+  const [item] = briefingOf({ members: [one, two, online(name)], problems: [pool] });
+  expect(item?.title).toContain('97% full');
+  expect(item?.title).not.toContain('…');
+});
+
 it('lists the instances of a dead host under its outage, and another problem on its own', () => {
   const problems = [outage, workload({ pending: ['db'], pendingCount: 3, unknownCount: 3 }), fullPool];
   expect(briefingOf({ members: [one, dead, three], problems })).toMatchObject([

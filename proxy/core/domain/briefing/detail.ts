@@ -51,12 +51,12 @@ function describeReason(
   situation: Situation,
 ): string {
   const { first, problems, reason } = group;
-  const { quorum, product } = situation;
+  const { quorum, product, snapshot } = situation;
   const { code, key, subject } = first;
   const problem = account.open.find((each) => each.key === key);
   if (reason.level === 'notice' || code === 'workload-down' || isInstanceOutage(first)) return '';
   if (code === 'quorum-lost')
-    return `${votersReachable(quorum)}, ${quorum.needed} needed. ${DATABASE_STOPPED}`;
+    return `${votersReachable(quorum, snapshot)}, ${quorum.needed} needed. ${DATABASE_STOPPED}`;
   if (code === 'healed') return `${product} evacuated ${nameList(reason.members)} after a failure.`;
   if (problem?.host !== undefined && isNotResponding(problem)) return '';
   // The title of these problems does not say why Rollcall reports them.

@@ -1,5 +1,6 @@
 /** Assesses database quorum. dqlite (LXD) and cowsql (Incus) follow the same rule. */
 import { quorumWithout, votersOf } from '../conditions.ts';
+import { hasNoRoute } from '../members/member-status.ts';
 import { databaseRecord, hiddenMembers, namesHiddenBy } from './cut-off.ts';
 import { isVoter, quorumOf } from './roles.ts';
 import type { ClusterSnapshot, Member, Since } from '../../wire/snapshot.ts';
@@ -100,10 +101,11 @@ export function assessQuorum(snapshot: ClusterSnapshot, nowMs: number): Quorum {
   const state = stateOf(snapshot, nowMs, counts.voters);
   if (isStandalone(snapshot))
     return { state, ...counts, sentence: 'Standalone server: quorum does not apply.' };
-  if (!mayBeElecting(snapshot, nowMs)) return { state, ...counts, sentence: quorumSentence(state, counts) };
+  if (!mayBeElecting(snapshot, nowMs))
+    return { state, ...counts, sentence: quorumSentence(state, counts, snapshot) };
   const sentence = isListOutdated(snapshot)
     ? LIST_OUTDATED
-    : `The cluster database does not respond: ${votersReachable(counts)}, ${counts.needed} needed.`;
+    : `The cluster database does not respond: ${votersReachable(counts, snapshot)}, ${counts.needed} needed.`;
   return { state, ...counts, sentence };
 }
 
@@ -123,11 +125,11 @@ type Counts = Pick<Quorum, 'voters' | 'present' | 'needed' | 'headroom'>;
 
 export const DATABASE_STOPPED = 'The cluster database has stopped.';
 
-function quorumSentence(state: QuorumState, counts: Counts): string {
+function quorumSentence(state: QuorumState, counts: Counts, snapshot: ClusterSnapshot): string {
   const { voters, needed } = counts;
   switch (state) {
     case 'lost':
-      return `Quorum is lost: ${votersReachable(counts)}, ${needed} needed. ${DATABASE_STOPPED}`;
+      return `Quorum is lost: ${votersReachable(counts, snapshot)}, ${needed} needed. ${DATABASE_STOPPED}`;
     case 'unknown':
       return voters === 0
         ? 'Quorum unknown: no voter is known.'
@@ -138,8 +140,18 @@ function quorumSentence(state: QuorumState, counts: Counts): string {
 }
 
 /** Formats text such as "2 of 3 voters reachable", for use when only probe results are available. */
-export const votersReachable = ({ voters, present }: Pick<Quorum, 'voters' | 'present'>): string =>
-  `${present} of ${formatVoters(voters)} reachable`;
+export function votersReachable(
+  { voters, present }: Pick<Quorum, 'voters' | 'present'>,
+  snapshot: ClusterSnapshot,
+): string {
+  const unknown = votingMembers(snapshot).filter(
+    ({ probe, status }) => hasNoRoute(probe) && status !== 'Offline',
+  ).length;
+  if (unknown === 0) return `${present} of ${formatVoters(voters)} reachable`;
+  return present === 0
+    ? `${unknown} of ${formatVoters(voters)} in an unknown state`
+    : `${present} of ${formatVoters(voters)} reachable and ${unknown} unknown`;
+}
 
 const formatVoters = (voters: number): string => `${voters} ${voters === 1 ? 'voter' : 'voters'}`;
 

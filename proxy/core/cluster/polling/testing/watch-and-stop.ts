@@ -29,12 +29,11 @@ const watcher = pollCluster({
   recording: () => first.recording,
   client,
   costly,
-  endpoints: createEndpoints(endpoints, []),
+  endpoints: createEndpoints(endpoints),
   validity: () => ({ clientNotAfterMs: null, serverNotAfterMs: null }),
   publish: ({ members }) => say(members.map(({ probe }) => probe.state).join(' ')),
   details: createMemberDetails(),
   onFrame: () => {},
-  onLearned: () => {},
   onMismatch: () => {},
   clock: systemClock,
   // Minimizes the delay before the event socket connects.

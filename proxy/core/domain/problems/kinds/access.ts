@@ -4,7 +4,7 @@ import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
 import type { ReasonCode } from '../../../wire/verdict.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { isFresh } from '../../freshness.ts';
-import { failureLabel } from '../../members/member-status.ts';
+import { failureLabel, hasNoRoute } from '../../members/member-status.ts';
 import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from '../../database/reachability.ts';
 import { isStandalone } from '../../members/standalone.ts';
 import { upgradeOf } from '../../members/upgrade.ts';
@@ -164,6 +164,12 @@ function refusalOf({ snapshot, nowMs }: Situation): ProblemParams {
   return { wasRefused: true, ...(isIntact && { isDaemonOnly: true }) };
 }
 
+/** Names the only member to which Rollcall has a route. Its failure hides the others. */
+function gatewayOf({ snapshot: { members } }: Situation): ProblemParams {
+  const [only, ...others] = members.filter(({ probe }) => !hasNoRoute(probe));
+  return only === undefined || others.length > 0 || members.length === 1 ? {} : { gateway: only.server_name };
+}
+
 export const areAllDaemonsDown = ({ key, params }: Pick<Detected, 'key' | 'params'>): boolean =>
   key === UNREACHABLE_KEY && params.wasRefused === true;
 
@@ -196,7 +202,7 @@ export const unreachable: ProblemKind = {
       {
         subject: CLUSTER,
         level: 'unknown',
-        params: refusalOf(situation),
+        params: { ...refusalOf(situation), ...gatewayOf(situation) },
         since: sinceResponse(lastResponseTime(situation.snapshot), situation.snapshot),
       },
     ];
@@ -220,11 +226,15 @@ export const unreachable: ProblemKind = {
   sentence(group, situation) {
     const { snapshot, nowMs } = situation;
     if (areAllDaemonsDown(group.first)) return refusedText(group.first, situation);
+    const { gateway } = group.first.params;
+    if (typeof gateway === 'string')
+      return `Rollcall reaches the cluster only through ${gateway}, which does not respond. The other members may be running.`;
     return (
       standaloneSentence(group, situation) ?? unreachableText(snapshot, lastResponseTime(snapshot), nowMs)
     );
   },
   nextStep({ params }) {
+    if (typeof params.gateway === 'string') return `Check ${params.gateway} and the network path to it.`;
     if (params.isDaemonOnly === true) return 'Start the daemons. A reboot would stop the instances.';
     return params.wasRefused === true
       ? 'Start the daemons if they do not start by themselves.'

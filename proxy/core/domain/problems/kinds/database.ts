@@ -92,7 +92,8 @@ export const quorumLost: ProblemKind = {
   label: 'quorum lost',
   name: () => 'quorum',
   wording: { present: is('lost'), past: was('lost'), resolved: is('restored') },
-  sentence: (_group, { quorum }) => `Quorum is lost: ${votersReachable(quorum)}, ${quorum.needed} needed.`,
+  sentence: (_group, { snapshot, quorum }) =>
+    `Quorum is lost: ${votersReachable(quorum, snapshot)}, ${quorum.needed} needed.`,
   nextStep: () => 'Start the members that are down.',
 };
 
@@ -173,7 +174,9 @@ export const databaseSilent: ProblemKind = {
   wording: NO_RESPONSE,
   sentence(_group, { snapshot, quorum, nowMs }) {
     const reachable =
-      quorum.voters > 0 && quorum.present >= quorum.needed ? `, with ${votersReachable(quorum)}` : '';
+      quorum.voters > 0 && quorum.present >= quorum.needed
+        ? `, with ${votersReachable(quorum, snapshot)}`
+        : '';
     return `The cluster database has not responded for ${formatDuration(listFailingMs(snapshot, nowMs))}${reachable}.`;
   },
   nextStep: () => `Check ${CHECK_VOTERS}.`,
@@ -190,11 +193,13 @@ export const quorumRecovering: ProblemKind = {
   label: 'no response yet',
   wording: { ...NO_RESPONSE, recovering: is('not ready yet') },
   detail: (_group, { snapshot, quorum }) =>
-    isListOutdated(snapshot) ? undefined : `${votersReachable(quorum)} again, ${quorum.needed} needed.`,
+    isListOutdated(snapshot)
+      ? undefined
+      : `${votersReachable(quorum, snapshot)} again, ${quorum.needed} needed.`,
   sentence: (_group, { snapshot, quorum }) =>
     isListOutdated(snapshot)
       ? LIST_OUTDATED
-      : `The cluster database does not respond yet: ${votersReachable(quorum)} again, ${quorum.needed} needed.`,
+      : `The cluster database does not respond yet: ${votersReachable(quorum, snapshot)} again, ${quorum.needed} needed.`,
   nextStep: null,
 };
 
@@ -231,14 +236,14 @@ export const electing: ProblemKind = {
   label: 'no response',
   name: () => 'the cluster database',
   wording: { ...NO_RESPONSE, recovering: is('not ready yet') },
-  detail: ({ first, members }, { quorum }) =>
+  detail: ({ first, members }, { snapshot, quorum }) =>
     members.length === 0 && first.state === 'present'
-      ? `${votersReachable(quorum)}, ${quorum.needed} needed.`
+      ? `${votersReachable(quorum, snapshot)}, ${quorum.needed} needed.`
       : undefined,
   sentence({ members }, { snapshot, quorum }) {
     if (isListOutdated(snapshot)) return LIST_OUTDATED;
     return members.length === 0
-      ? `The cluster database does not respond: ${votersReachable(quorum)}.`
+      ? `The cluster database does not respond: ${votersReachable(quorum, snapshot)}.`
       : `The cluster database does not respond, and ${namesWithBe(members)} unreachable.`;
   },
   nextStep: () => `An election takes up to a minute. If this lasts longer, check ${CHECK_VOTERS}.`,

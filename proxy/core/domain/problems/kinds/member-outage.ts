@@ -73,8 +73,12 @@ export const offline: ProblemKind = {
       .map(withBound(situation));
   },
   label: 'offline',
-  sentence: ({ members }, { snapshot, nowMs }) =>
-    `${namesWithHave(members)} been offline${durationSuffix(members, (member) => statusStart(member, snapshot), nowMs)}.`,
+  sentence({ members }, { snapshot, nowMs }) {
+    const duration = durationSuffix(members, (member) => statusStart(member, snapshot), nowMs);
+    return duration === ''
+      ? `${namesWithBe(members)} offline.`
+      : `${namesWithHave(members)} been offline${duration}.`;
+  },
 };
 
 /** The cluster does not report that an evacuated member has lost contact with it. */

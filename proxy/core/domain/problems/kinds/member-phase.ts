@@ -20,6 +20,9 @@ export const memberRecovery: ProblemKind['recovery'] = byMember((member, situati
   // The first probes fail before Rollcall can tell that its own host may be the cause.
   if (since?.atMs === probe.since.atMs && isHidden(member, snapshot, nowMs))
     return { outcome: 'superseded', params: WITHDRAWN };
+  // The cluster never reported a failure, and the failed probes are now known not to lead to this member.
+  if (hasNoRoute(probe) && member.status !== 'Offline' && (since?.atMs ?? 0) >= statusSince.atMs)
+    return { outcome: 'superseded', params: WITHDRAWN };
   if (!hasStatuses(situation) || member.status === 'Offline')
     return isResponding ? 'recovering' : 'unobserved';
   if (!isResponding) return condition === 'up' && hasNoRoute(probe) ? RECOVERED : 'unobserved';
