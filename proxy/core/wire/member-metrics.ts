@@ -35,6 +35,8 @@ const MemoryUsage = z.object({
   guestRam: z.exactOptional(z.enum(['estimated', 'missing'])),
   /** The used memory without the estimate. Set only in live snapshots, if `guestRam` is `estimated`. */
   measuredBytes: z.exactOptional(z.number()),
+  /** The part that the member's instances use. Set only in live snapshots, if the cluster has a ZFS pool. */
+  instanceBytes: z.exactOptional(z.number()),
   /** Omitted if none are reserved. The whole reservation is part of the member's `usedBytes`. */
   hugePages: z.exactOptional(z.object({ totalBytes: z.number(), usedBytes: z.number() })),
 });

@@ -69,6 +69,7 @@ export const ReasonCode = z.enum([
   'ceph-health',
   'not-monitored',
   'instance-frozen',
+  'address-lost',
 ]);
 export type ReasonCode = z.infer<typeof ReasonCode>;
 

@@ -8,6 +8,7 @@ import type { ActionRun } from '../../wire/action.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Recording } from '../../wire/history-point.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { createAddressSensor } from '../sensors/address-sensor.ts';
 import { createCurrentSnapshot } from '../state/current-snapshot.ts';
 import { createMaintenanceTracker } from '../state/maintenance-tracker.ts';
 import { createMemberConditions } from '../state/member-conditions.ts';
@@ -293,6 +294,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const inspectionPoll = createInspectionPoll({ ...shared, candidates, monitoring: deps.monitoring });
   const sensors: Sensors = {
     'snapshot-overdue': createSnapshotSensor(inspectionPoll),
+    'address-lost': createAddressSensor(inspectionPoll),
     'check-failing': createCheckSensor({
       request: (check) => requestCheck(check, signal),
       published: deps.published ?? snapshot,

@@ -110,6 +110,29 @@ test.each([
   expect(setUp().pass(6, { rootDisk: { type, size, avail } })).toHaveLength(count);
 });
 
+const VOLUME = { path: '/srv', device: '/dev/sdb', type: 'ext4', size: 1000, avail: 10 };
+const WITH_VOLUME = { rootDisk: { type: 'ext4', size: 1000, avail: 900 }, mounts: [VOLUME] };
+
+test('reports a full volume of a watched instance until it has room', () => {
+  const { pass } = setUp([DB, { ...DB, name: 'scratch', watch: false }]);
+  expect(pass(5, WITH_VOLUME)).toEqual([]);
+  expect(pass(1, WITH_VOLUME)).toMatchObject([{ subject: { name: 'db' }, params: { path: '/srv' } }]);
+  expect(outcomes(pass(1, { ...WITH_VOLUME, mounts: [{ ...VOLUME, avail: 500 }] }))).toEqual(['recovered']);
+});
+
+test.each([
+  ['once for the containers that share it', 'container', 1],
+  ['for each VM that has one of the same name', 'virtual-machine', 2],
+])('reports a full device %s', (_title, type, count) => {
+  const list = ['a', 'b'].map((name) => ({ ...DB, name, type }));
+  expect(setUp(list).pass(6, WITH_VOLUME)).toHaveLength(count);
+});
+
+test('leaves a volume without a quota to the problem of its pool', () => {
+  const mounts = [{ ...VOLUME, size: POOL.totalBytes, avail: 100 }];
+  expect(setUp([{ ...DB, pools: ['data'] }]).pass(6, { ...WITH_VOLUME, mounts })).toEqual([]);
+});
+
 test.each<[string, NonNullable<MonitoredInstance['limits']>, string, string[] | undefined]>([
   ['a quota on a btrfs pool', { disk: '1GiB' }, 'btrfs', ['disk']],
   ['no quota on a btrfs pool', { memory: '1GiB' }, 'btrfs', undefined],

@@ -1,9 +1,12 @@
-/** The rules for OOM kills, and for the memory and root disk of an instance. */
+/** The rules for OOM kills, and for the memory and the file systems of an instance. */
+import { isWatched } from '../../domain/instances/instance-watch.ts';
+import { instanceId } from '../../domain/instances/instance.ts';
 import { RECOVERED } from '../../domain/problems/recovery.ts';
 import { poolSpacesOf } from '../../domain/resources/pools.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
-import type { RootDisk } from '../../lxd/read/metrics.ts';
+import type { Mount, RootDisk } from '../../lxd/read/metrics.ts';
 import type { PoolSpace } from '../../wire/member-metrics.ts';
+import type { MonitoredInstance } from '../../wire/placement.ts';
 import { OOM_RETENTION_MS, diskShare, guestMemoryShare } from '../state/instance-usage.ts';
 import {
   type MetricInput,
@@ -46,10 +49,10 @@ const isLimitedBy = (
 ): boolean =>
   type === 'zfs' ? avail >= (totalBytes - usedBytes) / 2 : Math.abs(size - totalBytes) <= totalBytes / 1000;
 
-function diskRule(input: MetricInput): MetricResult {
+function rootRule(input: MetricInput): MetricResult {
   const { instance, member, counters, config } = input;
   const { rootDisk } = counters;
-  const result = compare(diskShare(counters), config.instanceDiskThreshold ?? DEFAULT_THRESHOLD, input);
+  const result = compare(diskShare(rootDisk), config.instanceDiskThreshold ?? DEFAULT_THRESHOLD, input);
   if (result === RECOVERED || rootDisk === undefined || instance.type !== 'container') return result;
   const pool =
     member && poolSpacesOf(member.vitals).find(({ name }) => name === instance.placement?.rootPool);
@@ -57,6 +60,52 @@ function diskRule(input: MetricInput): MetricResult {
   // `pool-full` reports the pool once for all of its instances.
   return isLimitedBy(pool, rootDisk) ? { outcome: 'superseded' } : result;
 }
+
+/** The name of a device of these types means the same on every host. */
+const NETWORK_TYPES = /^(?:nfs4?|ceph|cifs|smb3|virtiofs|9p|fuse\.(?:glusterfs|ceph))/;
+
+/** Returns a value that is equal for all mounts of one volume. A VM's own block devices are never shared. */
+function volumeOf(instance: MonitoredInstance, { type, device, size }: Mount): string {
+  const owner = instance.type === 'container' ? instance.location : instanceId(instance);
+  return [NETWORK_TYPES.test(type) ? '' : owner, type, device, size].join(' ');
+}
+
+/** Returns the first watched instance that has the volume mounted. It reports the volume for all of them. */
+function reporterOf(
+  volume: string,
+  { instances, usage }: MetricSources,
+  { config, reading }: MetricInput,
+): MonitoredInstance | undefined {
+  return instances.list()?.find((each) => {
+    const counters = usage.counters(each.location, reading.atMs)?.counters.get(instanceId(each));
+    const isMounted = counters?.mounts?.some((mount) => volumeOf(each, mount) === volume) === true;
+    return isMounted && each.status !== 'Stopped' && isWatched(each, config.watch);
+  });
+}
+
+/** An instance has one problem: that of its root disk, or else that of its fullest other file system. */
+function diskRule(input: MetricInput, sources: MetricSources): MetricResult {
+  const { instance, member, counters, config } = input;
+  const root = rootRule(input);
+  if (hasStarted(root) || counters.mounts === undefined || !isWatched(instance, config.watch)) return root;
+  const threshold = config.instanceDiskThreshold ?? DEFAULT_THRESHOLD;
+  const pools = instance.type === 'container' && member ? poolSpacesOf(member.vitals) : [];
+  const fullest = counters.mounts
+    .filter((mount) => (diskShare(mount) ?? 0) >= threshold * RECOVERY_FACTOR)
+    .filter((mount) => !pools.some((pool) => instance.pools?.includes(pool.name) && isLimitedBy(pool, mount)))
+    .toSorted((a, b) => (diskShare(b) ?? 0) - (diskShare(a) ?? 0))
+    .find(
+      (mount) =>
+        instanceId(reporterOf(volumeOf(instance, mount), sources, input) ?? instance) ===
+        instanceId(instance),
+    );
+  const result = fullest && compare(diskShare(fullest), threshold, input);
+  return fullest && typeof result === 'object' && 'params' in result
+    ? { ...result, params: { ...result.params, path: fullest.path } }
+    : root;
+}
+
+const hasStarted = (result: MetricResult): boolean => typeof result === 'object' && 'since' in result;
 
 function oomRule({ counters, reading }: MetricInput, [first, second]: readonly number[]): MetricResult {
   if (first !== undefined)
@@ -75,5 +124,5 @@ export const createUsageSensors = (sources: MetricSources): Sensors => ({
     );
   }),
   'instance-memory-full': createMetricSensor(sources, memoryRule),
-  'instance-disk-full': createMetricSensor(sources, diskRule),
+  'instance-disk-full': createMetricSensor(sources, (input) => diskRule(input, sources)),
 });

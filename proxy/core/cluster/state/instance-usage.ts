@@ -1,6 +1,6 @@
 /** The latest CPU and memory readings of instances, by member. */
 import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
-import type { InstanceCounters } from '../../lxd/read/metrics.ts';
+import type { InstanceCounters, RootDisk } from '../../lxd/read/metrics.ts';
 import type { Result } from '../../util/result.ts';
 import type { StoragePool } from '../../wire/detail.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
@@ -224,8 +224,26 @@ function hasHiddenQuota(
 export const guestMemoryShare = (counters: InstanceCounters): number | null =>
   counters.isHostSide ? null : usedShare(counters.memoryTotalBytes, counters.memoryAvailableBytes);
 
-export const diskShare = ({ rootDisk }: InstanceCounters): number | null =>
-  usedShare(rootDisk?.size ?? null, rootDisk?.avail ?? null);
+export const diskShare = (disk: RootDisk | undefined): number | null =>
+  usedShare(disk?.size ?? null, disk?.avail ?? null);
+
+/** Returns the memory that a member's instances occupy on their host, or undefined if any figure is missing. */
+export function hostMemoryOf(
+  reading: MemberCounters,
+  listed: readonly MonitoredInstance[],
+): number | undefined {
+  let sum = 0;
+  for (const instance of listed) {
+    if (!WITH_PROCESSES.has(instance.status)) continue;
+    const { memoryTotalBytes: total = null, memoryAvailableBytes: available = null } =
+      reading.counters.get(instanceId(instance)) ?? {};
+    // The host also backs the cache of a guest.
+    const bytes = instance.type === 'virtual-machine' ? total : usedBytes(total, available);
+    if (bytes === null) return undefined;
+    sum += bytes;
+  }
+  return sum;
+}
 
 function unmonitoredOf(
   counters: InstanceCounters,
@@ -233,7 +251,7 @@ function unmonitoredOf(
 ): NonNullable<InstanceUsage['unmonitored']> {
   // With a soft limit, the total is the host's memory.
   const memory = instance?.limits?.softMemory ? null : guestMemoryShare(counters);
-  const values = { memory, disk: diskShare(counters), oom: counters.oomKills };
+  const values = { memory, disk: diskShare(counters.rootDisk), oom: counters.oomKills };
   return (['memory', 'disk', 'oom'] as const).filter((metric) => values[metric] === null);
 }
 

@@ -25,7 +25,12 @@ import { jsonEqual } from '../../domain/members/same-listing.ts';
 import type { Series } from '../../wire/series.ts';
 import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
 import type { InstanceCounts, MemberMetrics } from '../../wire/member-metrics.ts';
-import { type InstanceUsageState, type SharedUsage, createInstanceUsage } from './instance-usage.ts';
+import {
+  type InstanceUsageState,
+  type SharedUsage,
+  createInstanceUsage,
+  hostMemoryOf,
+} from './instance-usage.ts';
 import { type Instances, createInstances } from './instances.ts';
 import {
   type MemberRecord,
@@ -133,6 +138,14 @@ export function createMemberDetails(): MemberDetails {
     return slow === undefined ? rest : { ...rest, slow };
   };
   /** Memoized, because every published snapshot reads this for up to 1,000 members. */
+  /** Only this figure tells the ZFS cache from memory that is needed. */
+  const withInstanceMemory = (vitals: MemberMetrics, name: string): MemberMetrics => {
+    const { memory, stateAtMs, resourcesAtMs, instances: counts } = vitals;
+    if (memory === null || counts === null || !pools?.some(({ driver }) => driver === 'zfs')) return vitals;
+    const reading = usage.counters(name, Math.max(stateAtMs ?? 0, resourcesAtMs ?? 0));
+    const instanceBytes = reading && hostMemoryOf(reading, instances.on(name));
+    return instanceBytes === undefined ? vitals : { ...vitals, memory: { ...memory, instanceBytes } };
+  };
   const viewOf = ({ url, server_name }: ListedMember): MemberView => {
     const record = recordOf(url);
     const { state, hardware, poolUsage, unavailablePools, server } = record;
@@ -152,7 +165,10 @@ export function createMemberDetails(): MemberDetails {
     const from = { state, hardware, poolUsage, unavailablePools, server: server.value, list: pools, counts };
     const view = {
       ...from,
-      vitals: vitalsOf(record, counts, () => instances.on(server_name)),
+      vitals: withInstanceMemory(
+        vitalsOf(record, counts, () => instances.on(server_name)),
+        server_name,
+      ),
       pools: poolsOf(record, pools),
     };
     views.set(url, view);

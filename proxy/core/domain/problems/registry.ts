@@ -9,6 +9,7 @@ import {
   unreachable,
   waiting,
 } from './kinds/access.ts';
+import { addressLost } from './kinds/addresses.ts';
 import { memoryFull, poolFull } from './kinds/capacity.ts';
 import { certificateExpiring, certificateMismatch } from './kinds/certificates.ts';
 import { checkFailing } from './kinds/check-failing.ts';
@@ -110,6 +111,7 @@ export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
   'instance-memory-full': instanceMemoryFull,
   'instance-disk-full': instanceDiskFull,
   'snapshot-overdue': snapshotOverdue,
+  'address-lost': addressLost,
   'certificate-expiring': certificateExpiring,
   'check-failing': checkFailing,
   'operation-stuck': operationStuck,

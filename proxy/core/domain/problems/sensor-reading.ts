@@ -17,7 +17,7 @@ export const QUIET_CODES = [
 ] as const;
 export type QuietCode = (typeof QUIET_CODES)[number];
 
-export const SENSOR_CODES = [...QUIET_CODES, 'ceph-health', 'not-monitored'] as const;
+export const SENSOR_CODES = [...QUIET_CODES, 'ceph-health', 'not-monitored', 'address-lost'] as const;
 export type SensorCode = (typeof SENSOR_CODES)[number];
 
 export const isFromSensor = ({ code }: Described): boolean => SENSOR_CODES.some((each) => each === code);

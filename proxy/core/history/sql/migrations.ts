@@ -96,6 +96,8 @@ export const MIGRATIONS: readonly string[] = [
   '',
   // Format 7 changes no table. Older versions would skip the new kinds of problem, and show their time as healthy.
   '',
+  // Format 8 changes no table. Older versions would skip a lost address, and report a full volume as a root disk.
+  '',
 ];
 
 export const SCHEMA_VERSION = MIGRATIONS.length;

@@ -89,13 +89,16 @@ test.each<[string, Record<string, number>, number | null]>([
   expect(await fetchBody(lines.join('\n'))).toMatchObject({ value: [{ memoryAvailableBytes }] });
 });
 
-test('reads only the root file system', async () => {
+test('reads the writable file systems', async () => {
   const lines = [
     'lxd_filesystem_size_bytes{fstype="zfs",mountpoint="/",name="a"} 9',
     'lxd_filesystem_avail_bytes{fstype="zfs",mountpoint="/",name="a"} 4',
-    'lxd_filesystem_avail_bytes{fstype="ext4",mountpoint="/mnt",name="a"} 0',
+    'lxd_filesystem_avail_bytes{device="/dev/sdb",fstype="ext4",mountpoint="/mnt",name="a"} 0',
+    'lxd_filesystem_avail_bytes{fstype="squashfs",mountpoint="/snap/core/1",name="a"} 0',
+    'lxd_filesystem_avail_bytes{fstype="tmpfs",mountpoint="/run/lxd_agent",name="a"} 0',
   ];
+  const mounts = [{ path: '/mnt', device: '/dev/sdb', type: 'ext4', avail: 0 }];
   expect(await fetchBody(lines.join('\n'))).toMatchObject({
-    value: [{ rootDisk: { type: 'zfs', size: 9, avail: 4 } }],
+    value: [{ rootDisk: { type: 'zfs', size: 9, avail: 4 }, mounts }],
   });
 });

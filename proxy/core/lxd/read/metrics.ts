@@ -10,9 +10,11 @@ const PATH = '/1.0/metrics';
 const MAX_BODY_BYTES = 64 * 1024 * 1024;
 const MAX_LINE_LENGTH = 16_384;
 const MAX_INSTANCES = 10_000;
+const MAX_MOUNTS = 64;
 
 /** In bytes. `avail` excludes the blocks that are reserved for root. */
 export type RootDisk = { type: string; size?: number; avail?: number };
+export type Mount = RootDisk & { path: string; device: string };
 
 /** A value is null if the server does not report it. */
 export type InstanceCounters = {
@@ -24,6 +26,8 @@ export type InstanceCounters = {
   memoryAvailableBytes: number | null;
   oomKills: number | null;
   rootDisk?: RootDisk;
+  /** The other writable file systems. */
+  mounts?: Mount[];
   /** Set if QEMU reported instead of the VM's agent. Used memory then includes the guest's cache. */
   isHostSide?: true;
 };
@@ -55,7 +59,17 @@ const LABEL = /(\w+)="((?:[^"\\]|\\.)*)",?/gy;
 const METRICS_LINE = /^(?:#|(?:lxd|incus)_|\s*$)/;
 const NOT_BUSY_MODES: ReadonlySet<string> = new Set(['idle', 'iowait', 'steal']);
 /** These are always full. */
-const READ_ONLY_TYPES: ReadonlySet<string> = new Set(['squashfs', 'erofs', 'iso9660']);
+const READ_ONLY_TYPES: ReadonlySet<string> = new Set([
+  'squashfs',
+  'erofs',
+  'iso9660',
+  'udf',
+  'cramfs',
+  'fuse.snapfuse',
+  'fuse.squashfuse',
+]);
+/** The server mounts a small file system here, and fills it with the agent of a VM. */
+const AGENT_PATH = /^\/run\/(?:lxd|incus)_(?:agent|config)(?:\/|$)/;
 
 function labelsOf(text: string): Map<string, string> {
   const labels = new Map<string, string>();
@@ -91,6 +105,18 @@ function availableInContainer(counters: InstanceCounters, parts: MemoryParts): n
   if (total === null || (listed === 0 && (reported === null || reported > total))) return null;
   const includesKernel = reported !== null && (listed === 0 || parts.SReclaimable !== undefined);
   return Math.max(0, Math.min(total - listed, includesKernel ? reported - shared : Infinity));
+}
+
+/** Finds or adds the file system that a sample describes. Returns undefined for one that cannot fill up. */
+function diskOf(counters: InstanceCounters, labels: ReadonlyMap<string, string>): RootDisk | undefined {
+  const label = (name: string): string => labelText(labels.get(name) ?? '');
+  const [path, type] = [label('mountpoint'), label('fstype')];
+  if (path === '' || READ_ONLY_TYPES.has(type) || AGENT_PATH.test(path)) return undefined;
+  if (path === '/') return (counters.rootDisk ??= { type });
+  const mounts = (counters.mounts ??= []);
+  if (mounts.length < MAX_MOUNTS && !mounts.some((each) => each.path === path))
+    mounts.push({ path, type, device: label('device') });
+  return mounts.find((each) => each.path === path);
 }
 
 type MetricsParser = {
@@ -132,7 +158,7 @@ function createMetricsParser(): MetricsParser {
       memoryAvailableBytes: null,
       oomKills: null,
     };
-    const [mode = '', type = ''] = [labels.get('mode'), labels.get('fstype')];
+    const mode = labels.get('mode') ?? '';
     const isVm = labels.get('type') === 'virtual-machine';
     if (isMemoryPart(field)) {
       // A VM's agent reports the guest kernel's own figure, which needs no correction.
@@ -143,8 +169,8 @@ function createMetricsParser(): MetricsParser {
       // A VM's counter is always 0, with or without an agent.
       if (!isVm) counters.oomKills = value;
     } else if (field === 'size' || field === 'avail') {
-      if (labels.get('mountpoint') === '/' && !READ_ONLY_TYPES.has(type))
-        (counters.rootDisk ??= { type: labelText(type) })[field] = value;
+      const disk = diskOf(counters, labels);
+      if (disk !== undefined) disk[field] = value;
     } else if (field !== 'cpuSeconds') counters[field] = value;
     else if (!NOT_BUSY_MODES.has(mode)) counters.cpuSeconds = (counters.cpuSeconds ?? 0) + value;
     else if (mode === 'idle' && isVm) vmIdleSeconds.set(counters, (vmIdleSeconds.get(counters) ?? 0) + value);

@@ -191,3 +191,16 @@ it.each([
     { code: 'memory-full', level, text: expect.stringContaining('estimated') },
   ]);
 });
+
+it.each([
+  ['notice', 1, /ZFS cache/],
+  ['notice', undefined, /ZFS cache/],
+  ['degraded', 93, /used on node-1\.$/],
+])('reports full memory beside a ZFS pool as %s if the instances use %s GiB', (level, gib, text) => {
+  const usage = { totalBytes: 100 * GIB, usedBytes: 97 * GIB, freeBytes: null };
+  const pools = [{ name: 'local', driver: 'zfs', remote: false, usedBytes: 0, totalBytes: 1, members: 3 }];
+  const scene = with3({ memory: { ...usage, ...(gib !== undefined && { instanceBytes: gib * GIB }) } });
+  expect(verdictOf({ ...scene, pools }).reasons).toMatchObject([
+    { code: 'memory-full', level, text: expect.stringMatching(text) },
+  ]);
+});

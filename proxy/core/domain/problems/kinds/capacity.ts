@@ -41,7 +41,7 @@ function poolTitle(group: ProblemGroup): string {
 }
 
 const memoryTitle = (group: ProblemGroup): string =>
-  `Memory is ${group.first.params.isEstimated === true ? 'an estimated ' : ''}${percentRange(group)} used on ${namesOf(group.members)}`;
+  `Memory is ${group.first.params.isEstimated === true ? 'an estimated ' : ''}${percentRange(group)} used on ${namesOf(group.members)}${group.first.params.isCache === true ? ', probably by the ZFS cache' : ''}`;
 
 type FullPool = { member: Member; pool: PoolSpace };
 
@@ -136,10 +136,17 @@ export const poolFull: ProblemKind = {
     `Delete unused snapshots, images or volumes in pool ${name}${member === null ? '' : ` on ${member}`}, or enlarge it.`,
 };
 
-/** An estimate from the limits of overcommitted VMs is too high, so only measured usage is a fault. */
-function findMemoryUsage(member: Member, used: number, limits: UsageLimits): Finding[] {
-  const { guestRam, measuredBytes = 0, totalBytes = 0 } = member.vitals.memory ?? {};
+/**
+ * Only measured need is a fault. An estimate from the limits of overcommitted VMs is too high, and ZFS takes nearly
+ * all free memory for a cache that the server counts as used.
+ */
+function findMemoryUsage(member: Member, used: number, snapshot: ClusterSnapshot): Finding[] {
+  const { guestRam, measuredBytes = 0, totalBytes = 0, instanceBytes = 0 } = member.vitals.memory ?? {};
+  const limits = memoryLimits(snapshot);
   const findings = findUsage(subjectOf(member), used, limits, member);
+  const hasZfs = snapshot.pools.some(({ driver }) => driver === 'zfs');
+  if (hasZfs && share(instanceBytes, totalBytes) < Math.min(limits.notice, limits.degraded))
+    return findings.map((each) => ({ ...each, level: 'notice', params: { ...each.params, isCache: true } }));
   if (guestRam !== 'estimated') return findings;
   const level = share(measuredBytes, totalBytes) >= limits.degraded ? 'degraded' : 'notice';
   return findings.map((each) => ({ ...each, level, params: { ...each.params, isEstimated: true } }));
@@ -150,7 +157,7 @@ export const memoryFull: ProblemKind = {
     snapshot.members.flatMap((member) => {
       const used = memoryShare(member.vitals);
       return used !== null && isReadingFresh(member.vitals.resourcesAtMs, snapshot.rings.resources, nowMs)
-        ? findMemoryUsage(member, used, memoryLimits(snapshot))
+        ? findMemoryUsage(member, used, snapshot)
         : [];
     }),
   recovery: byMember(({ vitals }, { snapshot, nowMs }) =>
@@ -164,9 +171,11 @@ export const memoryFull: ProblemKind = {
     past: was('almost out of memory'),
     resolved: is('below the memory limit again'),
   },
-  groupBy: ({ params }) => params.isEstimated,
+  groupBy: ({ params }) => [params.isEstimated, params.isCache],
   title: memoryTitle,
   sentence: (group) => `${memoryTitle(group)}.`,
-  nextStep: ({ subject }) =>
-    `Move instances away from ${subject.member}, which can require stopping them, or reduce their memory use.`,
+  nextStep: ({ subject, params }) =>
+    params.isCache === true
+      ? `ZFS releases its cache when memory is needed. To see its size, run \`arc_summary\` on ${subject.member}.`
+      : `Move instances away from ${subject.member}, which can require stopping them, or reduce their memory use.`,
 };

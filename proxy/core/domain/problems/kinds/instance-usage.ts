@@ -46,7 +46,16 @@ export const instanceDiskFull: ProblemKind = {
     past: was('almost out of disk space'),
     resolved: has('enough disk space again'),
   },
-  sentence: (group) =>
-    `Root disk usage of ${namesIn(group)} has reached ${textParam(group.first, 'threshold')}%.`,
-  nextStep: (problem) => `Delete files in ${nameOf(problem)}, or enlarge its root disk.`,
+  groupBy: ({ params }) => params.path,
+  sentence(group) {
+    const { path } = group.first.params;
+    const usage = path === undefined ? `Root disk usage of` : `Usage of ${path} in`;
+    return `${usage} ${namesIn(group)} has reached ${textParam(group.first, 'threshold')}%.`;
+  },
+  nextStep(problem) {
+    const { path } = problem.params;
+    return path === undefined
+      ? `Delete files in ${nameOf(problem)}, or enlarge its root disk.`
+      : `Delete files under ${path} in ${nameOf(problem)}, or enlarge that file system.`;
+  },
 };

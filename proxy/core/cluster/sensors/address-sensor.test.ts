@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import { instanceId } from '../../domain/instances/instance.ts';
+import { MINUTE, NOW_MS, instance, snapshotOf } from '../../domain/testing/snapshots.ts';
+import { applyAddresses, applyInstance, createTarget } from '../inspection/target.ts';
+import { trackProblems } from '../problems/tracker.ts';
+import { createAddressSensor } from './address-sensor.ts';
+import { readSensors } from './sensor.ts';
+
+const SHOP = instance('shop', 'node-1', {
+  watch: true,
+  networks: ['br0'],
+  lastUsedAtMs: NOW_MS - 60 * MINUTE,
+});
+const [MAIN, DOCKER] = ['192.0.2.20', '172.17.0.1'];
+
+function setUp(listed = SHOP) {
+  const target = createTarget(listed, null, NOW_MS);
+  let version = 0;
+  const create = () =>
+    createAddressSensor({ targets: new Map([[instanceId(listed), target]]), version: () => version });
+  let sensor = create();
+  let snapshot = snapshotOf({ problems: [] });
+  /** Returns the state of each problem after a reading of these addresses. */
+  const read = (addresses: string[], changes = {}): string[] => {
+    applyInstance(target, { ...target.instance, ...changes }, null, NOW_MS);
+    applyAddresses(target, addresses, NOW_MS);
+    version += 1;
+    const readings = readSensors({ 'address-lost': sensor }, snapshot);
+    snapshot = trackProblems(snapshot, { ...snapshot, readings });
+    const problems = snapshot.problems?.filter(({ code }) => code === 'address-lost') ?? [];
+    return problems.map(({ end, level, params }) => end?.outcome ?? `${level} ${params.address}`);
+  };
+  return { read, restart: () => void (sensor = create()) };
+}
+
+test('reports a lost address as a notice until it is back, also across a restart of Rollcall', () => {
+  const { read, restart } = setUp();
+  expect(read([MAIN, DOCKER])).toEqual([]);
+  expect(read([DOCKER, '2001:db8::20'])).toEqual([`notice ${MAIN}`]);
+  restart();
+  expect(read([DOCKER])).toEqual([`notice ${MAIN}`]);
+  expect(read([MAIN, DOCKER])).toEqual(['recovered']);
+});
+
+test.each([
+  ['has another address', ['192.0.2.21'], {}],
+  ['is still booting', [], { lastUsedAtMs: NOW_MS - MINUTE }],
+  ['was removed from its network', [], { networks: [] }],
+  ['is not watched', [], { watch: false }],
+])('does not report an instance that %s', (_title, addresses, changes) => {
+  const { read } = setUp();
+  read([MAIN]);
+  expect(read(addresses, changes)).toEqual([]);
+});
+
+test('does not report an instance that never had an address', () => {
+  expect(setUp().read([])).toEqual([]);
+});
