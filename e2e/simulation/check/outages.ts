@@ -135,9 +135,8 @@ function instanceDueMs(
 }
 
 function instanceOutages(frames: readonly Frame[], instance: InstanceSetup, { version }: Setup): Outage[] {
-  const { id, type, watch, autostart } = instance;
-  const eventMs =
-    type === 'virtual-machine' && version.startsWith('lxd') ? GUEST_REBOOT_MS : INSTANCE_EVENT_MS;
+  const { id, watch, autostart } = instance;
+  const eventMs = version.startsWith('lxd') ? GUEST_REBOOT_MS : INSTANCE_EVENT_MS;
   const names = [...new Set(frames.map((frame) => instanceIn(frame, id)?.name ?? id))];
   const parts = partsOf(
     frames,

@@ -1,6 +1,6 @@
 /** Interprets the servers' schedules: lists of cron expressions and aliases. */
-import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import { type CronParser, type CronRuns, longestCronGapMs, nextCronRunMs, parseCron } from './cron.ts';
+import { type Server, isIncusFrom } from './server-behavior.ts';
 import { DAY_MS, HOUR_MS } from './time.ts';
 
 export type Schedule = {
@@ -13,7 +13,6 @@ export type Schedule = {
   nextRunMs(lastRunMs: number | null, nowMs: number): number | null;
 };
 
-type Server = Pick<ClusterSnapshot['cluster'], 'product' | 'serverVersion'>;
 type Entry = { gapMs: number; runs?: CronRuns };
 
 /** For snapshots, the server picks the time of an alias from a database ID that it does not expose. */
@@ -33,11 +32,11 @@ const MAX_CACHED = 2000;
 const cache = new Map<string, Schedule | null>();
 
 /** Incus changed its parser in 6.0.5 and 6.12, without an API extension. Null if the server is unknown. */
-export function cronParserOf({ product, serverVersion }: Server): CronParser | null {
-  if (product === 'lxd') return 'robfig';
-  const [major, minor = 0, patch = 0] = serverVersion?.match(/\d+/g)?.map(Number) ?? [];
-  if (product === null || major === undefined) return null;
-  return major > 6 || (major === 6 && (minor === 0 ? patch >= 5 : minor >= 12)) ? 'gronx' : 'robfig';
+export function cronParserOf(server: Server): CronParser | null {
+  if (server.product === 'lxd') return 'robfig';
+  const isNew = server.product === null ? null : isIncusFrom(server, 5, 12);
+  if (isNew === null) return null;
+  return isNew ? 'gronx' : 'robfig';
 }
 
 function parseEntry(text: string, parser: CronParser): Entry | null {

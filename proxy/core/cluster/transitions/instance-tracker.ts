@@ -23,6 +23,7 @@ import { shutdownOf } from '../../domain/instances/shutdown.ts';
 import { isRequested, readableFromMs, withOperations } from '../../domain/instances/stop-evidence.ts';
 import { awaitsHeartbeat } from '../../domain/members/member-status.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
+import { hidesGuestReboots } from '../../domain/server-behavior.ts';
 import type { Outage } from '../../wire/disruption.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
@@ -179,7 +180,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
         host: members.get(instance?.location),
         disruptionOf,
         canDecide: instance ? isFresh(parts.members, snapshot, nowMs) : slowPolls.instances.failure === null,
-        hidesGuestReboots: cluster.product !== 'incus',
+        hidesGuestReboots: hidesGuestReboots(cluster, instance?.type),
         isLooping: loops.problems.has(id),
         seesOperations: seesOperations(snapshot),
       };

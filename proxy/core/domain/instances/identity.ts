@@ -18,11 +18,13 @@ export function isSameInstance(a: Identity, b: Identity): boolean {
 }
 
 /**
- * A move to another project copies the instance with its UUID and its name, and deletes the original afterward. Any
- * other twin, such as an imported backup, is an instance of its own.
+ * A move to another project copies the instance with its UUID, possibly under a new name, and deletes the original
+ * afterward. Any other twin is an instance of its own, such as an imported backup, which keeps its creation time.
  */
-export const isMovedTwin = (original: Identity, twin: Identity): boolean =>
-  twin.name === original.name && (twin.createdAtMs ?? 0) >= (original.createdAtMs ?? Infinity);
+export function isMovedTwin(original: Identity, twin: Identity): boolean {
+  const laterByMs = (twin.createdAtMs ?? 0) - (original.createdAtMs ?? Infinity);
+  return twin.name === original.name ? laterByMs >= 0 : twin.project !== original.project && laterByMs > 0;
+}
 
 /** Returns a function that finds the items which may be the same instance, without comparing all of them. */
 export function indexByIdentity<T>(

@@ -114,7 +114,7 @@ export type InstanceObservation = {
   disruptionOf(member: string | undefined): Disruption | undefined;
   /** False while the member list is stale, or a missing instance may merely have been left out. */
   canDecide: boolean;
-  /** Whether the server reports the reboot of a virtual machine as a shutdown. */
+  /** Whether the server reports a reboot from inside the instance as a shutdown. */
   hidesGuestReboots: boolean;
   isLooping: boolean;
   /** Whether the certificate sees the operations on instances. */

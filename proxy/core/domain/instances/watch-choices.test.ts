@@ -42,3 +42,13 @@ it('does not pass the choice for an imported backup to its original', () => {
   expect([applies(target, TWIN), applies(target, DB)]).toEqual([true, false]);
   expect(applies(locate(target, [DB]), DB)).toBe(false);
 });
+
+it('follows an instance that moves to another project under a new name', () => {
+  const moved = { ...DB, project: 'lab', name: 'shop-db', createdAtMs: 9 };
+  expect(locate(locate(DB, [DB, moved]), [moved])).toEqual(moved);
+});
+
+it('does not pass the choice for a deleted instance to a copy that gets its UUID', () => {
+  const copy = { ...DB, name: 'db-2', createdAtMs: 9 };
+  expect(applies(locate(locate(DB, []), [copy]), copy)).toBe(false);
+});

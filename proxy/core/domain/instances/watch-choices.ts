@@ -18,11 +18,15 @@ export type WatchChoice = { target: WatchTarget; watched: boolean; by: string | 
 /** Returns the choices that apply to an instance, newest first. */
 export type FindChoices<T extends WatchChoice = WatchChoice> = (instance: Identity) => T[];
 
-/** The name alone does not tell whether an instance that was missing is back. */
-const isRecognizable = (target: WatchTarget, instance: Identity): boolean =>
-  target.missingSinceMs === undefined ||
-  (target.uuid !== undefined && instance.uuid !== undefined) ||
-  (target.createdAtMs !== null && instance.createdAtMs !== null);
+/**
+ * Neither the name nor the UUID alone tells whether an instance that was missing is back. A copy gets the UUID of its
+ * deleted original when one of the copied snapshots is restored.
+ */
+function isRecognizable(target: WatchTarget, instance: Identity): boolean {
+  if (target.missingSinceMs === undefined) return true;
+  if (target.createdAtMs !== null && target.createdAtMs === instance.createdAtMs) return true;
+  return target.name === instance.name && target.uuid !== undefined && instance.uuid !== undefined;
+}
 
 const appliesTo = (target: WatchTarget, instance: Identity): boolean =>
   isRecognizable(target, instance) && (!target.hasTwin || instanceId(target) === instanceId(instance));
