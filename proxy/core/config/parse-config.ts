@@ -262,7 +262,7 @@ function readLogLevel(
   findings: ConfigDiagnostics,
 ): (typeof LOG_LEVELS)[number] {
   const name = 'ROLLCALL_LOG_LEVEL';
-  const level = oneOf(LOG_LEVELS, 'not a log level')(environment.read(env, name)?.toLowerCase() ?? 'info');
+  const level = oneOf(LOG_LEVELS, 'not a log level')(environment.read(env, name) ?? 'info');
   if (level.ok) return level.value;
   findings.problem(environment.variable(name), level.what, level.remedy);
   return 'info';

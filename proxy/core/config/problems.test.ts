@@ -11,7 +11,7 @@ import {
 } from './testing/settings.ts';
 
 const URL_REMEDY = 'use https://HOST:PORT, such as https://10.0.0.1:8443';
-const NAME_REMEDY = 'use 1 to 63 characters, including at least one letter or digit';
+const NAME_REMEDY = 'use 1 to 63 characters, including at least one letter, digit or emoji';
 const ID_REMEDY =
   'use 1 to 63 letters (a to z), digits, dots, hyphens and underscores, starting with a letter or digit';
 const PATH_REMEDY = 'use the path of a PEM file, relative to /etc/rollcall';

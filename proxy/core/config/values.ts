@@ -16,16 +16,22 @@ export const parseString = (text: string): Parsed<string> => ({ ok: true, value:
 const either = new Intl.ListFormat('en', { type: 'disjunction' });
 
 /**
- * Creates a parser that accepts only the given values. `what` describes an invalid value, such as `not a
- * role`.
+ * Creates a parser that accepts only the given names, which users have chosen. `what` describes an invalid one,
+ * such as `not a configured cluster`.
  */
-export const oneOf =
+export const exactlyOneOf =
   <T extends string>(known: readonly T[], what: string) =>
   (text: string): Parsed<T> => {
     const found = known.find((each) => each === text);
     if (found !== undefined) return { ok: true, value: found };
     return invalid(`${quote(text)} is ${what}`, `use ${suggest(text, known) ?? either.format(known)}`);
   };
+
+/** Like `exactlyOneOf`, for fixed values, which are accepted in any letter case. */
+export const oneOf =
+  <T extends string>(known: readonly T[], what: string) =>
+  (text: string): Parsed<T> =>
+    exactlyOneOf(known, what)(known.find((each) => each.toLowerCase() === text.toLowerCase()) ?? text);
 
 const MS_PER_UNIT = new Map([
   ['d', DAY_MS],
@@ -208,14 +214,18 @@ export function parseFingerprint(text: string): Parsed<string> {
 }
 
 const MAX_NAME_LENGTH = 63;
+const EMOJI = /\p{RGI_Emoji}/gv;
 
 /** Creates a parser for display names, such as "Büro Köln". `what` names the field in error messages. */
 const parseName =
   (what: string) =>
   (text: string): Parsed<string> => {
-    const isLegible = !/[\p{C}\p{Zl}\p{Zp}]/u.test(text) && /[\p{L}\p{N}]/u.test(text);
-    if (isLegible && text.length <= MAX_NAME_LENGTH) return { ok: true, value: text };
-    const remedy = `use 1 to ${MAX_NAME_LENGTH} characters, including at least one letter or digit`;
+    // An emoji can consist of many code points, some of them invisible.
+    const plain = text.replaceAll(EMOJI, 'x');
+    if (/[\p{C}\p{Zl}\p{Zp}]/u.test(plain))
+      return invalid(`${quote(text)} is not valid as ${what}`, 'remove its control and invisible characters');
+    if (/[\p{L}\p{N}]/u.test(plain) && [...plain].length <= MAX_NAME_LENGTH) return { ok: true, value: text };
+    const remedy = `use 1 to ${MAX_NAME_LENGTH} characters, including at least one letter, digit or emoji`;
     return invalid(`${quote(text)} is not valid as ${what}`, remedy);
   };
 

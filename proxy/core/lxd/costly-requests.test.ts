@@ -56,6 +56,7 @@ it.each([
   [STATE, 'state'],
   ['/1.0/storage-pools/remote/resources', 'pool'],
   ['/1.0/resources?target=a', 'hardware'],
+  ['/1.0/networks?recursion=1', 'networks'],
   ['/1.0/metrics', 'metrics'],
   ['/1.0/instances/db/state?project=shop', 'instance'],
   ['/1.0/instances/db/snapshots/snap0?project=shop', 'instance'],

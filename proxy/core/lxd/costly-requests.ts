@@ -29,6 +29,8 @@ const KINDS = {
   hardware: { path: /^\/1\.0\/resources(?:\?|$)/, costShare: 0.001 },
   // Reads the file systems of every container, and calls the agent of every VM.
   metrics: { path: /^\/1\.0\/metrics(?:\?|$)/, costShare: 0.002 },
+  // Loads all instances of the cluster for each interface of the host, which has one for every running VM.
+  networks: { path: /^\/1\.0\/networks\?recursion=1/, costShare: 0.001 },
   // Measures disks with `rbd du`, `zfs get` or `lvs`, and calls the agent of a VM.
   instance: { path: /^\/1\.0\/instances\/[^/?]+\/(?:state|snapshots\/[^/?]+)(?:\?|$)/, costShare: Infinity },
   volume: { path: /^\/1\.0\/storage-pools\/[^/?]+\/volumes\/[^?]+\/state(?:\?|$)/, costShare: Infinity },
@@ -90,9 +92,11 @@ function pauseOf({ kind, costMs }: Budget): number {
   return Math.min(pauseMs, MAX_OPEN_MS);
 }
 
-/** Any member can forward a request whose path names its subject. */
+/** Any member can forward a request whose path names its subject, and all have the same managed networks. */
 const subjectOf = (kind: CostlyKind, origin: string, path: string): string =>
-  kind === 'state' || kind === 'instance' || path.includes('target=') ? path : origin + path;
+  kind === 'state' || kind === 'instance' || kind === 'networks' || path.includes('target=')
+    ? path
+    : origin + path;
 
 export function createCostlyRequests({ clock, mayStall = () => false }: CostlyRequestsDeps): CostlyRequests {
   const open = new Map<string, OpenRequest>();

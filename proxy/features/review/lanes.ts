@@ -1,5 +1,6 @@
 /** Builds the chart of a review: one lane for each affected subject. */
 import { isInstanceOutage } from '../../core/domain/account/instance-groups.ts';
+import { formatLongest } from '../../core/domain/account/topics.ts';
 import { downtimeOf } from '../../core/domain/instances/downtime.ts';
 import { instancesIn } from '../../core/domain/instances/instance-lists.ts';
 import { POOL_USERS } from '../../core/domain/resources/pool-users.ts';

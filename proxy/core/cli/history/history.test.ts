@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
@@ -191,6 +191,17 @@ describe('with a history', () => {
   test('a backup exports the same data as the original', async () => {
     expect(await run(['backup', inside('rollcall.db')])).toMatchObject({ exitCode: EXIT.ok, stderr: '' });
     expect((await run(['export'], '.')).stdout).toBe((await run(['export'])).stdout);
+  });
+
+  test('a backup includes the accepted certificates, the addresses and the session keys', async () => {
+    const names = ['prod.endpoints.json', 'prod.pin.json', 'session.keys'];
+    for (const name of [...names, 'removed.pin.json']) await writeFile(inside(`data/${name}`), name);
+    await run(['backup', inside('b.db')]);
+    await rm(inside('data/removed.pin.json'));
+    expect((await run(['backup', inside('b.db'), '--force'])).stdout).toContain(names.join(', '));
+    expect(await readdir(inside('b.db.files'))).toEqual(names);
+    expect(await readFile(inside('b.db.files/prod.pin.json'), 'utf8')).toBe('prod.pin.json');
+    expect((await stat(inside('b.db.files/session.keys'))).mode & 0o777).toBe(0o600);
   });
 
   test.each([['export'], ['backup']])(

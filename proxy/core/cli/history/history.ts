@@ -60,7 +60,7 @@ async function runOn(
         out,
       });
     case 'history backup':
-      return backupTo(named ?? '', place, switches.has('force'));
+      return backupTo(named ?? '', place, config.dataDir, switches.has('force'));
     case 'history check':
       return checkHistoryCommand(place);
   }

@@ -119,7 +119,9 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
     defaultNetworks = {
       names: response.ok ? response.value.value : (defaultNetworks?.names ?? []),
       hasFailed: !response.ok && !FINAL_FAILURES.has(response.error.kind),
-      expiresAtMs: now() + (response.ok ? intervalMs(ROUTINE, costMs) : RECHECK.everyMs),
+      // A response that was reused can predate a new network.
+      expiresAtMs:
+        now() + (response.ok && !response.value.ageMs ? intervalMs(ROUTINE, costMs) : RECHECK.everyMs),
     };
     return defaultNetworks.names;
   };

@@ -12,16 +12,16 @@ import { NO_NAME, flag, listOf, optionalScalar, reject, scalar, scalarOf } from 
 import { quote } from '../problems.ts';
 import { type Section, withoutUnset } from '../section.ts';
 import {
+  type Parsed,
+  exactlyOneOf,
   idFromName,
-  oneOf,
+  invalid,
   parseClusterId,
   parseClusterName,
   parseEndpoint,
   parseFingerprint,
   parseLabel,
   parseLabelName,
-  type Parsed,
-  invalid,
 } from '../values.ts';
 import { CephOptions } from './ceph.ts';
 
@@ -125,7 +125,7 @@ export const readClusterIds = <Options extends z.ZodObject>(
   known: readonly string[],
 ): string[] | undefined =>
   section.has('clusters')
-    ? (section.get('clusters', listOf(oneOf(known, 'not a configured cluster'), NO_NAME)) ?? [])
+    ? (section.get('clusters', listOf(exactlyOneOf(known, 'not a configured cluster'), NO_NAME)) ?? [])
     : undefined;
 
 function filesOf(section: ClusterSection): ClusterFiles {

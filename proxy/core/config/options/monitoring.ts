@@ -94,7 +94,7 @@ function parseUserKey(text: string): Parsed<string> {
 }
 
 function parseQuietCode(text: string): Parsed<QuietCode> {
-  const code = QUIET_CODES.find((each) => each === text);
+  const code = QUIET_CODES.find((each) => each === text.toLowerCase());
   return code === undefined
     ? invalid(
         `${quote(text)} is not a problem that can be turned off`,
@@ -110,7 +110,7 @@ export type RunsOn =
 
 /** The servers reserve the member name `none`, and reject names with a slash. */
 function parseRunsOn(text: string): Parsed<RunsOn> {
-  if (text === 'none') return { ok: true, value: { kind: 'none' } };
+  if (text.toLowerCase() === 'none') return { ok: true, value: { kind: 'none' } };
   const [, project, name] = /^(?:([^\s/]+)\/)?([^\s/]+)$/.exec(text) ?? [];
   if (name === undefined)
     return invalid(`${quote(text)} is not a member or an instance`, 'use MEMBER, PROJECT/INSTANCE or none');

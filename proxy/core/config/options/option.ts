@@ -41,7 +41,7 @@ export function listOf<T>(
   ifEmpty: string,
   choices?: readonly string[],
 ): z.ZodType<T[], string[]> {
-  const forms = choices === undefined ? [] : [{ enum: choices }, /,$/];
+  const forms = choices === undefined ? [] : [{ enum: choices }, anyCase(...choices), /,$/];
   return z.array(scalarOf((text) => parse(text.replace(/,$/, '')), ...forms)).min(1, ifEmpty);
 }
 
@@ -52,7 +52,7 @@ export const orSingle = <T>(list: z.ZodType<T>): z.ZodType<T> =>
     .meta({ type: ['array', 'string', 'number'] });
 
 export const choice = <T extends string>(known: readonly T[], what: string): z.ZodType<T, string> =>
-  scalarOf(oneOf(known, what), { enum: known });
+  scalarOf(oneOf(known, what), { enum: known }, anyCase(...known));
 
 export const duration = (minMs: number, maxMs: number): z.ZodType<number, string> =>
   scalarOf((text) => parseDuration(text, minMs, maxMs), DURATION);
