@@ -345,7 +345,7 @@ test.describe('with actions unavailable', () => {
     await page.keyboard.type('evacuate node-2');
     await expect(page.locator('[role=option][data-highlighted]')).toHaveText('node-2prod');
     await page.keyboard.press('Enter');
-    const commands = page.getByRole('region', { name: 'Commands' });
+    const commands = await board.openCommands();
     await expect(commands).toContainText('lxc cluster evacuate node-2');
     await expect(commands).toContainText('Actions are disabled for this cluster.');
     await expect(commands.getByRole('link', { name: 'Manual: Actions' })).toHaveAttribute(

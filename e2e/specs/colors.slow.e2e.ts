@@ -307,7 +307,7 @@ fullBrowserTest(
       ]) {
         await page.goto(path);
         await expect(page.locator(contents)).toBeVisible();
-        await expect(page.getByText('Offline').first()).toBeVisible();
+        await expect(page.getByText('Offline').filter({ visible: true }).first()).toBeVisible();
         await expect(page.getByText(/Loading/)).toHaveCount(0);
         await withoutScripts(page, () => expectHighContrast(page, `${path}, ${colorScheme}`));
       }

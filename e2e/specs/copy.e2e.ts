@@ -26,16 +26,17 @@ test.describe('names with shell metacharacters', () => {
     for (const [name, rest] of expected) {
       await page.goto(`/clusters/prod/members/${encodeURIComponent(name)}`);
       await expect(board.title).toHaveText(name);
+      await board.openCommands();
       await page.getByRole('button', { name: 'Copy command: Show member details', exact: true }).click();
       await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
       const command = await pasted(page);
       expect(await argumentsIn(command), command).toEqual(['cluster', 'show', ...rest]);
     }
     await page.goto(`/clusters/prod/members/${encodeURIComponent('new\nline')}`);
+    await expect(await board.openCommands()).toContainText('control characters');
     await expect(
       page.getByRole('button', { name: 'Copy command: Show member details', exact: true }),
     ).toHaveCount(0);
-    await expect(page.getByRole('region', { name: 'Commands' })).toContainText('control characters');
   });
 });
 
@@ -43,15 +44,17 @@ test(
   'a copy button confirms, works without the Clipboard API and reports failure',
   { tag: '@slow' },
   async ({ board, page, context }) => {
+    const copyButton = async () =>
+      (await board.openCommands()).getByRole('button', { name: 'Copy command: Show member details' });
     await checkedStep(page, 'copies and shows a temporary confirmation', async () => {
       await context.grantPermissions(['clipboard-write']);
       await page.goto('/clusters/prod/members/node-2');
       await expect(board.title).toHaveText('node-2');
       const copied = page.getByRole('status').filter({ hasText: 'Copied' });
       await board.started();
-      await page.getByRole('button', { name: 'Copy name' }).press('Enter');
+      await (await copyButton()).press('Enter');
       await expect(copied).toHaveCount(1);
-      expect(await pasted(page)).toBe('node-2');
+      expect(await pasted(page)).toBe('lxc cluster show node-2');
       await expectAccessible(page, 'something was copied');
       await expect(copied).toHaveCount(0);
     });
@@ -62,20 +65,20 @@ test(
       await page.goto('/clusters/prod/members/node-3');
       await expect(board.title).toHaveText('node-3');
       await awaitKeyboard(page);
-      await page.getByRole('button', { name: 'Copy name' }).click();
+      await (await copyButton()).click();
       await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
       await page.keyboard.press('Control+k');
       const field = page.getByRole('combobox', { name: /^Find/ });
       await expect(field).toBeFocused();
       await page.keyboard.press('Control+v');
-      await expect(field).toHaveValue('node-3');
+      await expect(field).toHaveValue('lxc cluster show node-3');
     });
 
     await checkedStep(page, 'reports blocked clipboard access', async () => {
       await page.addInitScript(NO_COPYING);
       await page.goto('/clusters/prod/members/node-2');
       await expect(board.title).toHaveText('node-2');
-      await page.getByRole('button', { name: 'Copy name' }).click();
+      await (await copyButton()).click();
       const refusal = page.getByRole('status').filter({ hasText: 'The browser blocked clipboard access' });
       await expect(refusal).toBeVisible();
     });

@@ -58,7 +58,7 @@ test(
 
     await checkedStep(page, 'the latest incident has its outcome and its notifications', async () => {
       await page.goto('/incidents');
-      await page.getByRole('link', { name: /rowan failed, and/ }).click();
+      await page.getByRole('link', { name: 'rowan failed', exact: true }).first().click();
       await expect(page.getByRole('region', { name: 'Summary' })).toContainText('ana restored rowan');
       await expect(page.getByRole('region', { name: 'Impact' })).toContainText('restarted on');
       const log = page.getByRole('region', { name: 'Log' }).getByRole('listitem');

@@ -99,7 +99,8 @@ async function expectToFit(
     for (const screen of SCREENS) {
       await page.setViewportSize(screen);
       const label = `${path}, ${state}, ${screen.width} wide`;
-      await expect(board.title, label).toBeInViewport();
+      // On a member's page, the band below the hidden heading shows the name.
+      await expect(page.locator('h1:not(.sr-only), h1.sr-only + *'), label).toBeInViewport();
       await expectNoSidewaysScroll(page, label);
       await expectApart(controls(board), label);
       if (scrolled !== undefined) await expectApart(scrolled(board), label);

@@ -168,7 +168,8 @@ async function checkVerdicts(board: Board): Promise<void> {
 
   const { tiles, title } = wallOf(page);
   await page.goto('/wall');
-  await expect(tiles).toHaveCount(NAMES.length);
+  // The member that the title names has no tile.
+  await expect(tiles).toHaveCount(NAMES.length - 1);
   await expect(title).toContainText('xxx');
   await expectNoMarkupOfOthers(page);
   for (const screen of SCREENS) {

@@ -42,6 +42,7 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
 
   await test.step('a row shows the project, type and address', async () => {
     await panel.getByRole('button', { name: 'Columns' }).click();
+    await page.getByRole('checkbox', { name: 'Project' }).click();
     await page.getByRole('checkbox', { name: 'Type' }).click();
     await expect(table.getByRole('button', { name: 'Type' })).toBeVisible();
     await page.keyboard.press('Escape');
@@ -53,7 +54,7 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
     await expect(address ?? first).toHaveText(/^10\.42\.\d+\.\d+$/);
     await expect(address ?? first).toBeInViewport({ ratio: 1 });
     const name = await first.getByRole('rowheader').innerText();
-    const matches = all.filter((each) => each.name === name);
+    const matches = all.filter((each) => each.name === name.split('/').at(-1));
     expect(matches.map((each) => each.project)).toContain(await project?.innerText());
     expect(matches.map((each) => each.type.replace('-', ' '))).toContain(await type?.innerText());
   });

@@ -112,16 +112,8 @@ test('the member page and the member table work by keyboard', { tag: '@slow' }, 
     await expect(board.title).toHaveText('node-2');
     await expect(page.getByRole('link', { name: 'Timeline' }).last()).toBeVisible();
     const stops = await tabThrough(page);
-    const head = [
-      'Members',
-      /Previous member: node-1/,
-      /Next member: node-3/,
-      /Copy name/,
-      /Copy URL/,
-      'Silence',
-      /Evidence/,
-    ];
-    const tabs = [/Overview/, /Hardware/, /Instances/, /Storage/, /Events/, /Raw/];
+    const head = ['Members', /Previous member: node-1/, /Next member: node-3/, 'Silence', /Evidence/];
+    const tabs = [/Overview/, /Instances/, /Storage/, /Hardware/, /Events/, /Raw/];
     const trends = ['Load', 'Memory', 'Fullest pool', 'Response time'].map((title) => `${title} chart`);
     const own = [...head, ...tabs, '1 h', '24 h', '7 d', '30 d', ...trends];
     const first = stops.findIndex((stop) => stop.includes('"Members"'));

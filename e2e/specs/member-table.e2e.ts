@@ -65,7 +65,7 @@ test.describe('with access to instances', () => {
       await sim.control.heal('node-3');
       await sim.control.start('node-3');
       await expect(board.statusCell('node-3')).toHaveText('Evacuatedafter its failure');
-      await expect(board.cell('node-3', 'Instances')).toHaveText('dbStoppedarchiveStopped');
+      await expect(board.cell('node-3', 'Instances')).toHaveText('dbDownarchiveStopped');
     },
   );
 });
@@ -122,7 +122,7 @@ test.describe('with 40 members', () => {
         await page.setViewportSize({ width: 1440, height });
         await expect.poll(cutRows).toBe(0);
       }
-      const strip = board.row('node-2').getByRole('img', { name: /no data for/ });
+      const strip = board.row('node-2').getByRole('img', { name: /^Online for/ });
       await strip.locator('..').click();
       await expect(page).toHaveURL(/\/timeline\?.*member=node-2/);
     },

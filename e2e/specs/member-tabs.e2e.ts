@@ -115,27 +115,27 @@ test.describe('with full read access', () => {
       await page.goto(`${tab('instances')}?q=zoo`);
       const table = page.getByRole('table', { name: 'Instances' });
       const names = table.getByRole('rowheader');
-      await expect(names).toHaveText(['ape-1', 'zebra-2', 'zebra-10']);
+      await expect(names).toHaveText(['zoo/ape-1', 'zoo/zebra-2', 'zoo/zebra-10']);
       await expect(table.getByRole('row').filter({ hasText: 'zebra-2' })).toContainText('up, started');
       await expect(table.getByRole('row').filter({ hasText: 'ape-1' })).toContainText('never');
       await table.getByRole('button', { name: 'Name' }).click();
       await expect(page).toHaveURL(/sort=name$/);
       await table.getByRole('button', { name: 'Name' }).click();
-      await expect(names).toHaveText(['zebra-10', 'zebra-2', 'ape-1']);
+      await expect(names).toHaveText(['zoo/zebra-10', 'zoo/zebra-2', 'zoo/ape-1']);
       await page
         .getByRole('group', { name: 'Filter by status' })
         .getByRole('button', { name: /^Stopped/ })
         .click();
-      await expect(names).toHaveText(['zebra-10', 'ape-1']);
+      await expect(names).toHaveText(['zoo/zebra-10', 'zoo/ape-1']);
       await expect(page).toHaveURL(/\?q=zoo&sort=-name&status=Stopped$/);
       await expectAccessible(page, 'instances in order');
 
       await page.reload();
-      await expect(names).toHaveText(['zebra-10', 'ape-1']);
+      await expect(names).toHaveText(['zoo/zebra-10', 'zoo/ape-1']);
       await page.getByRole('searchbox', { name: 'Filter instances' }).fill('nowhere');
       await page.getByRole('button', { name: /^Show all/ }).click();
       await expect(page).toHaveURL(/\?sort=-name$/);
-      await expect(names.first()).toHaveText('zebra-10');
+      await expect(names.first()).toHaveText('zoo/zebra-10');
     },
   );
 

@@ -215,7 +215,7 @@ test.describe('with access to instances', () => {
       await parts.getByRole('link', { name: 'Overview' }).click();
       await expect(board.verdict).toContainText('its host is up');
       await expect(board.verdict).toContainText('systemctl status');
-      const commands = page.getByRole('region', { name: 'Commands' });
+      const commands = await board.openCommands();
       await expect(commands, 'it would have to do that itself').not.toContainText('evacuate');
       // The cluster overview shows the same advice and links to the member.
       await menuOf(page).getByRole('link', { name: 'Overview' }).click();

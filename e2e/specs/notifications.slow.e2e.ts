@@ -17,7 +17,7 @@ test('enabling notifications creates a sample browser notification', async ({ co
       }
     };
   `);
-  await page.goto('/incidents');
+  await page.goto('/incidents#channels');
   await page.getByLabel('Notify me in this browser').click();
   await expect
     .poll(() => page.evaluate('told'))

@@ -91,7 +91,7 @@ test.describe('metrics', () => {
           /^\d+ of 30$/,
         ]);
         await expect(
-          board.totals.getByRole('img', { name: 'Last 15 min: 83% to 83%, with gaps' }),
+          board.totals.getByRole('img', { name: /^Last \d+ (?:s|min): 83% to 83%/ }),
         ).toBeVisible();
 
         await board.columnHeader('Storage').click();

@@ -80,9 +80,11 @@ test.describe('cluster rotation', () => {
       expect(await verdict.innerText()).toContain(name);
       expect(await tiles.count()).toBe(name === 'beta' ? 5 : 3);
     }).toPass();
-    // The data of each cluster arrives on the stream before its turn.
+    // The state of each cluster arrives on the stream before its turn. Only its history is fetched.
     expect(
-      requests.filter((url) => url.startsWith(`${rollcall.url}/api/`) && !url.includes('stream')),
+      requests.filter(
+        (url) => url.startsWith(`${rollcall.url}/api/`) && !/stream|load-trends|last-incident/.test(url),
+      ),
     ).toEqual([]);
     await expectAccessible(page, 'in turns');
     for (const screen of SCREENS) {

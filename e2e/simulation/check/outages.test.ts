@@ -57,7 +57,7 @@ function outagesWith(fault: Fault, access: Access = 'admin'): Outage[] {
       },
     };
   });
-  return outagesOf({ version: 'lxd-6', access, members: 2, instances: [db], healing: false }, frames);
+  return outagesOf({ version: 'incus-7', access, members: 2, instances: [db], healing: false }, frames);
 }
 
 it.each<[string, number, Fault]>([

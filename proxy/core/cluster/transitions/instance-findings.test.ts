@@ -208,7 +208,7 @@ describe('the workload of a member', () => {
       s.advance(100);
     }
     start(s, 'db', 'node-1');
-    expect(sentences(s)).toContain('LXD restarted db on node-1 after 40 s. 1 instance is still down.');
+    expect(sentences(s)).toContain('Incus restarted db on node-1 after 40 s. 1 instance is still down.');
     boot(s);
     wait(s, 31 * SECOND);
     expect(s.problems).toMatchObject([{ name: 'web', watched: true, cause: { kind: 'healing' } }]);
@@ -257,6 +257,7 @@ describe('an instance that an evacuation stopped', () => {
 
 it('gives a virtual machine time to reboot from inside', () => {
   const s = begin({ type: 'virtual-machine' });
+  s.product = 'lxd';
   stop(s);
   wait(s, 10 * SECOND);
   expect([...s.reported]).toEqual([]);

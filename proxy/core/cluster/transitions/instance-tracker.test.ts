@@ -74,6 +74,16 @@ describe.each([
     expect(s.problems).toEqual([]);
   });
 
+  it('gives a container on LXD 15 s to reboot', () => {
+    const s = begin();
+    s.product = 'lxd';
+    exit(s, none);
+    s.advance(14 * SECOND);
+    expect(s.problems).toEqual([]);
+    s.advance(2 * SECOND);
+    expect(s.problems).toMatchObject([{ name: 'db', kind: 'stopped' }]);
+  });
+
   it('ignores an evacuation that ends before the member list shows it', () => {
     const s = begin();
     s.operations = [operation('1', { description: 'Evacuating cluster member', location: 'node-2' })];

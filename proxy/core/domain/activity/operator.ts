@@ -39,7 +39,7 @@ const ANONYMOUS = { operator: 'a Rollcall operator', local: 'a local user' };
 
 /** The history stores an actor as the label that `actorOf` returns, so only that is known of it later. */
 const isDescription = (actor: string): boolean =>
-  Object.values(ANONYMOUS).includes(actor) || /^certificate [0-9a-f]{12}$/.test(actor);
+  [...Object.values(ANONYMOUS), 'an operator'].includes(actor) || /^certificate [0-9a-f]{12}$/.test(actor);
 
 /** Returns a clause such as `ana started db`. Unlike a name, a description such as `a local user` is capitalized. */
 export const actorClause = (actor: string, predicate: string): Clause => ({

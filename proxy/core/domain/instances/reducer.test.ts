@@ -132,7 +132,7 @@ it.each<[keyof typeof READINGS, keyof typeof EVIDENCE, keyof typeof HOSTS, numbe
       host: online('node-1', [], host === 'away' ? { status: 'Offline', disruption: HOSTS.away } : {}),
       disruptionOf: (member) => (member === 'node-1' ? HOSTS[host] : undefined),
       canDecide: true,
-      hidesGuestReboots: true,
+      hidesGuestReboots: false,
       isLooping: false,
       seesOperations: true,
     });

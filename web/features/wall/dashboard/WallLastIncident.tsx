@@ -17,9 +17,11 @@ export function WallLastIncident({ board: { view, stale, nowMs } }: { board: Clu
     refetchInterval: MINUTE_MS,
   });
   if (data === undefined || isError || stale || incident !== undefined) return null;
+  const { firstMs } = recording;
+  if (firstMs === null) return null;
   const text =
     data.endedAtMs === null
-      ? `No incident in ${formatDuration(nowMs - (recording.firstMs ?? nowMs))} of history`
+      ? `No incident in ${formatDuration(nowMs - firstMs)} of history`
       : `Last incident ${formatDuration(nowMs - data.endedAtMs)} ago`;
   return <FittingText plain texts={[text, '']} className="flex-[1_1_8em] text-[1.4em] text-soft" />;
 }

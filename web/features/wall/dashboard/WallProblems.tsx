@@ -20,6 +20,8 @@ import { SilencedBy } from '../../../core/components/incidents/SilencedBy.tsx';
 const MAX_PROBLEMS = 4;
 /** A longer title is set smaller. */
 const MAX_LARGE_TITLE = 44;
+/** A longer next step would make all text too small. */
+const MAX_STEP = 110;
 /** The number of characters for the instance names of a problem. */
 const NAME_BUDGET = { only: 220, first: 110, other: 45 } as const;
 
@@ -106,6 +108,8 @@ function Headline({ board: { view, stale, nowMs }, item, isAlone }: HeadlineProp
   const { cluster, parts } = view.snapshot;
   const title = `${cluster.demo ? 'DEMO: ' : ''}${item.title}`;
   const lastListMs = parts.members.observedAtMs;
+  const whole = withoutReferences(item.nextStep?.text ?? '');
+  const step = [whole, ...whole.split(/(?<=\.) /, 1)].find((each) => each.length <= MAX_STEP);
   return (
     <>
       {item.level === 'critical' && (
@@ -129,9 +133,9 @@ function Headline({ board: { view, stale, nowMs }, item, isAlone }: HeadlineProp
         </p>
       )}
       <WallAffected groups={item.instances} budget={isAlone ? NAME_BUDGET.only : NAME_BUDGET.first} />
-      {item.nextStep !== null && (
+      {step && (
         <p aria-label="Next step" role="note" className="clear-both mt-[0.8em] font-semibold text-pretty">
-          <WallSentence text={keepUnits(withoutReferences(item.nextStep.text))} />
+          <WallSentence text={keepUnits(step)} />
         </p>
       )}
     </>

@@ -14,7 +14,7 @@ import { apiPaths } from '../../../core/url/paths.ts';
 
 export type LoadTrend = { values: readonly (number | null)[]; atLeast: number; period: string };
 
-/** Returns the load over time by member. It is empty if the server reports no load. */
+/** Returns the load over time by member. It is empty without history, or if the server reports no load. */
 export function useLoadTrends(
   snapshot: ClusterSnapshot,
   nowMs: number,
@@ -22,7 +22,10 @@ export function useLoadTrends(
 ): Map<string, LoadTrend> {
   const { cluster, members, recording, rings: slowPolls } = snapshot;
   const enabled =
-    isWanted && members.length <= MAX_DETAILED_MEMBERS && members.some(({ vitals }) => vitals.load !== null);
+    isWanted &&
+    recording.firstMs !== null &&
+    members.length <= MAX_DETAILED_MEMBERS &&
+    members.some(({ vitals }) => vitals.load !== null);
   const { data } = useQuery({
     queryKey: ['cluster', cluster.key, 'load-trends'],
     queryFn: ({ signal }) => get<LoadTrends>(`${apiPaths.cluster(cluster.key)}/load-trends`, signal),

@@ -21,6 +21,7 @@ import { trackInstanceStates } from '../instance-tracker.ts';
 import { createInstances } from '../../state/instances.ts';
 
 const STEP_MS = 100;
+const CLUSTER = snapshotOf().cluster;
 
 export type Requestor = { username: string; protocol: string; address: string } | undefined;
 
@@ -28,6 +29,8 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS, i
   const server = new Map(initial.map((each) => [each.name, each]));
   const world = {
     nowMs: startMs,
+    /** On Incus, a stop cannot be the start of a reboot. */
+    product: 'incus' as 'incus' | 'lxd',
     members: threeHealthy(),
     operations: [] as Operation[],
     watch: undefined as WatchRules | undefined,
@@ -48,6 +51,7 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS, i
     world.members.find(({ server_name }) => server_name === location)?.probe.state === 'answering';
   const snapshot = (): ClusterSnapshot =>
     snapshotOf({
+      cluster: { ...CLUSTER, product: world.product, serverVersion: '7.0' },
       observedAtMs: world.nowMs,
       watchedSinceMs,
       members: world.members.map((each) => ({
