@@ -14,11 +14,16 @@ import {
   onTestFinished,
   test,
 } from 'vitest';
+import { CompiledQuery, PostgresQueryCompiler } from 'kysely';
+import { z } from 'zod';
 import { systemFiles } from '../../proxy/core/config/files.ts';
 import { ConfigDiagnostics } from '../../proxy/core/config/problems.ts';
 import { readPostgresUrl } from '../../proxy/core/config/options/store.ts';
+import { connectPostgres } from '../../proxy/core/history/sql/postgres/postgres.ts';
+import { periodicQueries } from '../../proxy/core/history/testing/periodic-queries.ts';
 import { inspectConnection } from '../../proxy/core/history/upkeep/postgres-inspect.ts';
 import { connectClient } from '../../proxy/core/history/sql/postgres/connect.ts';
+import { prepare } from '../../proxy/core/history/sql/postgres/format.ts';
 import { checkHistory } from '../../proxy/core/history/upkeep/check.ts';
 import { exportHistory } from '../../proxy/core/history/transfer/export.ts';
 import { importHistory } from '../../proxy/core/history/transfer/import.ts';
@@ -391,6 +396,34 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       valueOf(await open().lastChangeId());
       expect(await server.query(place, 'select version from rollcall.format')).toEqual([{ version: 8 }]);
       expect(await textOf(place)).toBe(exported);
+    });
+
+    test('no periodic query reads more than a few pages of a large history', async () => {
+      const db = connectPostgres(place, {
+        writes: true,
+        maxConnections: 1,
+        queryTimeoutMs: 60_000,
+        keepIdleConnections: true,
+        prepare: (client) => prepare(client, 'keep'),
+      });
+      onTestFinished(() => db.destroy());
+      const queries = await periodicQueries(db, new PostgresQueryCompiler(), 100_000);
+      await server.query(place, 'analyze');
+      const Plans = z.tuple([
+        z.object({ Plan: z.object({ 'Shared Hit Blocks': z.int(), 'Shared Read Blocks': z.int() }) }),
+      ]);
+      const costly: string[] = [];
+      for (const { sql, parameters } of queries.filter((each) => !each.sql.startsWith('insert'))) {
+        const explained = CompiledQuery.raw(`explain (analyze, buffers, format json) ${sql}`, [
+          ...parameters,
+        ]);
+        const { rows } = await db.executeQuery<{ 'QUERY PLAN': unknown }>(explained);
+        const [{ Plan: plan }] = Plans.parse(rows[0]?.['QUERY PLAN']);
+        // The smallest of the tables has 700 pages.
+        if (plan['Shared Hit Blocks'] + plan['Shared Read Blocks'] > 100) costly.push(sql);
+      }
+      expect(queries.length).toBeGreaterThan(20);
+      expect(costly).toEqual([]);
     });
 
     test('an empty database is neither read as a history nor initialized', async () => {

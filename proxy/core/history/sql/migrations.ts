@@ -96,8 +96,11 @@ export const MIGRATIONS: readonly string[] = [
   '',
   // Format 7 changes no table. Older versions would skip the new kinds of problem, and show their time as healthy.
   '',
-  // Format 8 changes no table. Older versions would skip a lost address, and report a full volume as a root disk.
-  '',
+  // Older versions than format 8 would skip a lost address, and report a full volume as a root disk.
+  `
+  CREATE INDEX IF NOT EXISTS records_by_time ON records (kind, at_ms);
+  CREATE INDEX IF NOT EXISTS records_by_expiry ON records (until_ms) WHERE until_ms IS NOT NULL;
+  `,
 ];
 
 export const SCHEMA_VERSION = MIGRATIONS.length;

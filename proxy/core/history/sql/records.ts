@@ -2,6 +2,7 @@
 import type { ExpectedRecord, ParsedRows, RecordsQuery, StoredRecord } from '../store.ts';
 import { HISTORY_RECORD_PREFIX } from '../stored/incident-records.ts';
 import { FINISHED_RUN_PREFIX } from '../stored/maintenance-run.ts';
+import { distinctValues } from './distinct.ts';
 import { StoreError } from './store-error.ts';
 import type { Sql } from './tables.ts';
 
@@ -73,15 +74,8 @@ export async function putRecords(
 
 /** Deletes expired records of all kinds, and the incidents and maintenance runs from before `fromMs`. */
 export async function expireRecords(db: Sql, fromMs: number, nowMs: number): Promise<void> {
-  await db
-    .deleteFrom('records')
-    .where(({ or, and, eb }) =>
-      or([
-        eb('until_ms', '<=', nowMs),
-        ...[HISTORY_RECORD_PREFIX, FINISHED_RUN_PREFIX].map((prefix) =>
-          and([eb('kind', 'like', `${prefix}%`), eb('at_ms', '<', fromMs)]),
-        ),
-      ]),
-    )
-    .execute();
+  await db.deleteFrom('records').where('until_ms', '<=', nowMs).execute();
+  for (const kind of await distinctValues(db, 'records', 'kind'))
+    if ([HISTORY_RECORD_PREFIX, FINISHED_RUN_PREFIX].some((prefix) => kind.startsWith(prefix)))
+      await db.deleteFrom('records').where('kind', '=', kind).where('at_ms', '<', fromMs).execute();
 }

@@ -1,3 +1,4 @@
+import { distinctValues } from '../distinct.ts';
 import type { Sql } from '../tables.ts';
 
 const DELETE_BATCH_SIZE = 1000;
@@ -21,15 +22,25 @@ async function drop(db: Sql, list: List, beforeMs: number): Promise<number> {
     .selectFrom(list)
     .select((eb) => eb.fn.max('id').as('id'))
     .executeTakeFirst();
-  const old = db
-    .selectFrom(list)
-    .select('id')
-    .where('at_ms', '<', beforeMs)
-    .where('id', '<', last?.id ?? 0)
-    .orderBy('at_ms')
-    .limit(DELETE_BATCH_SIZE);
-  const { numDeletedRows } = await db.deleteFrom(list).where('id', 'in', old).executeTakeFirst();
-  return Number(numDeletedRows);
+  const old: { id: number; at_ms: number }[] = [];
+  // The index on the time begins with the cluster. Without that condition, every row would be read.
+  for (const cluster of await distinctValues(db, list, 'cluster')) {
+    const rows = db.selectFrom(list).select(['id', 'at_ms']).where('cluster', '=', cluster);
+    old.push(
+      ...(await rows
+        .where('at_ms', '<', beforeMs)
+        .orderBy('at_ms')
+        .limit(DELETE_BATCH_SIZE + 1)
+        .execute()),
+    );
+  }
+  const ids = old
+    .filter(({ id }) => id !== last?.id)
+    .toSorted((a, b) => a.at_ms - b.at_ms)
+    .slice(0, DELETE_BATCH_SIZE)
+    .map(({ id }) => id);
+  if (ids.length > 0) await db.deleteFrom(list).where('id', 'in', ids).execute();
+  return ids.length;
 }
 
 /**

@@ -1,0 +1,67 @@
+/** Collects the queries that Rollcall repeats while nobody uses it, for tests of their plans. */
+import { type CompiledQuery, type QueryCompiler, sql } from 'kysely';
+import { HISTORY_RECORD_PREFIX } from '../stored/incident-records.ts';
+import { createSqlStore } from '../sql/store.ts';
+import type { Sql } from '../sql/tables.ts';
+import { DEFAULT_RETENTION } from '../upkeep/retention.ts';
+import { DAY, DAY_0, batch, change, fact, lifecycle, sample } from './batches.ts';
+import { valueOf } from './store-suite.ts';
+
+/** The columns and values of row `i` of each table that grows with time. No row has expired. */
+const ROWS = {
+  facts: `(id, entity, from_ms, value) SELECT i, 1, ${DAY_0} + i, '{}'`,
+  changes: `(id, cluster, at_ms, kind, shown) SELECT i, 'prod', ${DAY_0} + i, 'status', ''`,
+  occurrences: `(id, cluster, at_ms, kind, shown, body) SELECT i, 'prod', ${DAY_0} + i, 'lifecycle', '', '{}'`,
+  audit: `(id, at_ms, kind, "by", address) SELECT i, ${DAY_0} + i, 'log-in', 'ana', ''`,
+  records: `(kind, id, at_ms, body) SELECT '${HISTORY_RECORD_PREFIX}prod', 'id-' || i, ${DAY_0} + i, '{}'`,
+};
+
+export const GROWING_TABLES = [...Object.keys(ROWS), 'samples'];
+
+/** Adds `count` rows to each growing table, and then runs a write, the upkeep and the periodic reads. */
+export async function periodicQueries(
+  db: Sql,
+  compiler: QueryCompiler,
+  count: number,
+): Promise<CompiledQuery[]> {
+  const queries: CompiledQuery[] = [];
+  const recorded = db.withPlugin({
+    transformQuery({ node, queryId }) {
+      queries.push(compiler.compileQuery(node, queryId));
+      return node;
+    },
+    transformResult: async ({ result }) => result,
+  });
+  const store = createSqlStore(recorded, {
+    exceeds: () => false,
+    shrink: () => false,
+    bytes: () => 0,
+    reading: (work) => work(recorded),
+    recording: (_batch, write) => write(recorded),
+    backup: async () => {},
+    close() {},
+  });
+  const write = async (seq: number, atMs: number): Promise<void> => {
+    const content = {
+      facts: [fact('node-1', atMs, { seq })],
+      changes: [change(seq, atMs)],
+      occurrences: [lifecycle(atMs, 'instance-started')],
+      samples: [sample(atMs)],
+    };
+    valueOf(await store.write(batch(seq, atMs, content)));
+  };
+  await write(1, DAY_0);
+  const numbers = `WITH RECURSIVE n(i) AS (SELECT 10 UNION ALL SELECT i + 1 FROM n WHERE i < ${count})`;
+  const samples = `(id, series, step_ms, from_ms, data) SELECT i, series, step_ms, ${DAY_0 + 9 * DAY} + i, data`;
+  for (const [table, rows] of Object.entries(ROWS))
+    await sql.raw(`${numbers} INSERT INTO ${table} ${rows} FROM n`).execute(db);
+  await sql.raw(`${numbers} INSERT INTO samples ${samples} FROM n, samples WHERE id = 1`).execute(db);
+  queries.length = 0;
+
+  const nowMs = DAY_0 + DAY;
+  await write(2, nowMs);
+  while (valueOf(await store.upkeep(DEFAULT_RETENTION, nowMs)));
+  valueOf(await store.endings());
+  valueOf(await store.tokens());
+  return queries;
+}
