@@ -25,41 +25,41 @@ import { type SingleSignOn, startSingleSignOn } from './fixtures/single-sign-on.
 import { mountSmallDisk, type SmallDisk } from './system/small-disk.ts';
 
 export { expect } from '@playwright/test';
-export { accessSettings, loginPageOf as logInPageOf, openAs } from './fixtures/login.ts';
+export { accessSettings, loginPageOf, openAs } from './fixtures/login.ts';
 export { logInAtProvider } from './fixtures/single-sign-on.ts';
 export { expectAccessible, expectAccessibleInBothThemes } from './fixtures/accessibility.ts';
-export { checkedStep, expectNoLeakedValues as expectNoSlips } from './fixtures/browser-errors.ts';
+export { checkedStep, expectNoLeakedValues } from './fixtures/browser-errors.ts';
 export type { Sim } from '../proxy/sim/sim.ts';
 export { holdableClock } from '../proxy/sim/testing/holdable-clock.ts';
-export type { Dashboard as Board } from './fixtures/dashboard.ts';
-export { startUnenrolledCluster as startStrangeCluster } from './fixtures/enrollment.ts';
-export { readClipboard as pasted } from './fixtures/clipboard.ts';
+export type { Dashboard } from './fixtures/dashboard.ts';
+export { startUnenrolledCluster } from './fixtures/enrollment.ts';
+export { readClipboard } from './fixtures/clipboard.ts';
 export { awaitKeyboard, keyboardOf, pressAll } from './fixtures/keyboard.ts';
-export { type InputDevice as Hand, keysOn, mouseOn } from './fixtures/input-device.ts';
+export { type InputDevice, keysOn, mouseOn } from './fixtures/input-device.ts';
 export {
-  expectNoOverlap as expectApart,
+  expectNoOverlap,
   expectInside,
-  expectNoHorizontalScroll as expectNoSidewaysScroll,
+  expectNoHorizontalScroll,
   expectVirtualized,
   scrollTopOf,
 } from './fixtures/layout.ts';
-export { expectNoInjectedMarkup as expectNoMarkupOfOthers } from './fixtures/markup.ts';
-export { simulateOutage as goAndComeBack } from './fixtures/outage.ts';
+export { expectNoInjectedMarkup } from './fixtures/markup.ts';
+export { simulateOutage } from './fixtures/outage.ts';
 export { startOtherSite } from './fixtures/other-site.ts';
-export { colorsOf as coloursOf, hasOutline, recordText } from './fixtures/observe.ts';
+export { colorsOf, hasOutline, recordText } from './fixtures/observe.ts';
 export { whyNoLxd } from './system/lxd-available.ts';
 export { whyNoSmallDisk } from './system/small-disk.ts';
 export { recordRequests } from './fixtures/requests.ts';
 export { argumentsIn } from './fixtures/shell.ts';
 export {
-  type TimelineRange as Stretch,
-  countDomChanges as countDrawn,
-  timeInUrl as momentIn,
+  type TimelineRange,
+  countDomChanges,
+  timeInUrl,
   openTimeline,
-  laneCoordinates as placeOn,
-  visibleRange as shownOn,
-  rangeInUrl as stretchIn,
-  rangeQuery as stretchQuery,
+  laneCoordinates,
+  visibleRange,
+  rangeInUrl,
+  rangeQuery,
   timelineOf,
 } from './fixtures/timeline.ts';
 export { fingersOn } from './fixtures/touch.ts';

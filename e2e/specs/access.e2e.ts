@@ -6,8 +6,8 @@ import {
   awaitKeyboard,
   expect,
   expectAccessible,
-  expectNoSidewaysScroll,
-  logInPageOf,
+  expectNoHorizontalScroll,
+  loginPageOf,
   openAs,
   pressAll,
   recordRequests,
@@ -31,7 +31,7 @@ test.describe('with accounts', () => {
 
   test('login returns to the original page', async ({ page, board }) => {
     await page.goto('/clusters/prod?q=node-2&sort=name');
-    const form = logInPageOf(page);
+    const form = loginPageOf(page);
     await expect(form.title).toBeVisible();
     await expect(form.name).toBeFocused();
     await expect(page).toHaveTitle('Log in · Rollcall');
@@ -52,7 +52,7 @@ test.describe('with accounts', () => {
     { tag: '@slow' },
     async ({ page, board }) => {
       await page.goto('/login?next=/clusters/prod');
-      const form = logInPageOf(page);
+      const form = loginPageOf(page);
       await form.fill('ana', 'wrong');
       await expect(form.problem).toContainText('Incorrect user name or password.');
       await expectAccessible(page, 'a wrong password');
@@ -75,7 +75,7 @@ test.describe('with accounts', () => {
 
   test('an unreachable proxy shows an error', { tag: '@slow' }, async ({ page, rollcall }) => {
     await page.goto('/login');
-    const form = logInPageOf(page);
+    const form = loginPageOf(page);
     await expect(form.title).toBeVisible();
     await expect(form.button).toBeVisible();
     await rollcall.kill();
@@ -96,7 +96,7 @@ test.describe('with accounts', () => {
       await board.open('/clusters/prod?sort=name');
       await expect(sessionOf(page).button).toBeVisible();
       await logOut(page, 'Log out');
-      const form = logInPageOf(page);
+      const form = loginPageOf(page);
       await expect(form.title).toBeVisible();
       // Either dashboard URL is possible, because the previous page may have redirected to the login page
       // first.
@@ -119,8 +119,8 @@ test.describe('with accounts', () => {
       await openAs(page, 'ana');
       for (const each of [board, other, ben]) await expect(each.header).toContainText('live');
       await logOut(page, 'Log out everywhere');
-      await expect(logInPageOf(page).title).toBeVisible();
-      await expect(logInPageOf(other.page).title).toBeVisible();
+      await expect(loginPageOf(page).title).toBeVisible();
+      await expect(loginPageOf(other.page).title).toBeVisible();
       await expect(other.page).toHaveURL(`/login?next=${encodeURIComponent('/clusters/prod?sort=name')}`);
       await expect(ben.header).toContainText('live');
     },
@@ -164,7 +164,7 @@ test.describe('with accounts', () => {
         expect(box?.height).toBeGreaterThan(50);
         await expectAccessible(page, 'a wall without a log-in');
         await page.getByRole('link', { name: 'Log in' }).click();
-        await logInPageOf(page).fill('ben', 'battery staple');
+        await loginPageOf(page).fill('ben', 'battery staple');
         await expect(page).toHaveURL('/wall/prod');
         await expect(page.getByText('node-1').first()).toBeVisible();
         await page.request.delete('/api/session', { headers: { 'X-Rollcall': '1' } });
@@ -174,25 +174,25 @@ test.describe('with accounts', () => {
       await checkedStep(page, 'login and logout work by keyboard and fit a phone', async () => {
         await page.setViewportSize({ width: 390, height: 844 });
         await page.goto('/clusters/prod');
-        await expect(logInPageOf(page).name).toBeFocused();
-        await expectNoSidewaysScroll(page, 'the log-in');
+        await expect(loginPageOf(page).name).toBeFocused();
+        await expectNoHorizontalScroll(page, 'the log-in');
         await page.keyboard.type('ana');
         await page.keyboard.press('Tab');
         await page.keyboard.type('correct horse');
         await page.keyboard.press('Enter');
         await expect(board.names.first()).toBeVisible();
-        await expectNoSidewaysScroll(page, 'logged in');
+        await expectNoHorizontalScroll(page, 'logged in');
         await expect(sessionOf(page).button).toBeVisible();
         await awaitKeyboard(page);
         await pressAll(page, 'Control+k');
         await page.getByRole('combobox', { name: /^Find/ }).fill('log out');
         await page.keyboard.press('Enter');
-        await expect(logInPageOf(page).title).toBeVisible();
+        await expect(loginPageOf(page).title).toBeVisible();
       });
 
       await checkedStep(page, 'login never redirects to another site', async () => {
         await page.goto(`/login?next=${encodeURIComponent('//evil.example/')}`);
-        await logInPageOf(page).fill('ana', 'correct horse');
+        await loginPageOf(page).fill('ana', 'correct horse');
         await expect(page).toHaveURL('/clusters/prod');
         await expect(page.getByRole('region', { name: 'Verdict' })).toBeVisible();
       });

@@ -1,6 +1,6 @@
 /** The action dialog: its instance table, its guards against a changed preview, and edits. */
 import type { Page } from '@playwright/test';
-import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectNoHorizontalScroll, test } from '../fixtures.ts';
 import { type ActionRequest, openMemberAction } from '../fixtures/action-dialog.ts';
 
 test.use({
@@ -70,7 +70,7 @@ test('keeps hundreds of instances usable on a phone', async ({ page, sim }) => {
   await expect(rows).toHaveCount(300);
   await expect(typed).toBeInViewport({ ratio: 1 });
   await expect(submit).toBeInViewport({ ratio: 1 });
-  await expectNoSidewaysScroll(page, 'a long preview on a phone');
+  await expectNoHorizontalScroll(page, 'a long preview on a phone');
   await dialog.getByRole('button', { name: 'Stops 3' }).click();
   await expect(rows).toHaveText([/^worker-0/, /^worker-1/, /^worker-2/]);
 });

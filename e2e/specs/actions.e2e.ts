@@ -1,11 +1,11 @@
 /** Cluster actions in the UI: previews, progress and the audit log. */
 import { randomUUID } from 'node:crypto';
 import {
-  type Board,
+  type Dashboard,
   awaitKeyboard,
   expect,
   expectAccessible,
-  expectNoSidewaysScroll,
+  expectNoHorizontalScroll,
   holdableClock,
   openAs,
   accessSettings,
@@ -255,13 +255,13 @@ test.describe('two operators', () => {
       const boards = { ana: board, ben: await newVisitor() };
       await openAs(boards.ana.page, 'ana');
       await openAs(boards.ben.page, 'ben');
-      const menuOf = async ({ page, row }: Board, member: string) => {
+      const menuOf = async ({ page, row }: Dashboard, member: string) => {
         await row(member)
           .getByRole('button', { name: `Actions on ${member}` })
           .click();
         return page.getByRole('group', { name: `Actions on ${member}` });
       };
-      const prepareEvacuation = async (who: Board, member: string) => {
+      const prepareEvacuation = async (who: Dashboard, member: string) => {
         await (await menuOf(who, member)).getByRole('button', { name: /^Evacuate/ }).click();
         const evacuation = actionDialog(who.page, `Evacuate ${member}`);
         await evacuation.typed.fill(member);
@@ -275,7 +275,7 @@ test.describe('two operators', () => {
       clock.hold();
       await Promise.all([evacuation.ana.submit.click(), evacuation.ben.submit.click()]);
 
-      const actionsPanel = ({ page }: Board) => page.getByRole('region', { name: 'Actions' });
+      const actionsPanel = ({ page }: Dashboard) => page.getByRole('region', { name: 'Actions' });
       // The dialog closes for the operator whose request is accepted.
       const dialogsClosed = async (): Promise<boolean[]> =>
         Promise.all([evacuation.ana.dialog.isHidden(), evacuation.ben.dialog.isHidden()]);
@@ -323,7 +323,7 @@ test.describe('a lost response', () => {
     await page.getByRole('button', { name: /^Evacuate/ }).click();
     const { dialog, typed, submit, preview } = actionDialog(page, 'Evacuate node-2');
     await expect(preview).toBeVisible();
-    await expectNoSidewaysScroll(page, 'a dialog on a phone');
+    await expectNoHorizontalScroll(page, 'a dialog on a phone');
     if (await typed.isVisible()) await typed.fill('node-2');
     await submit.click();
     await expect(dialog.getByRole('alert')).toContainText('It is safe to retry');

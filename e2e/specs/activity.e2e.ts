@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { checkedStep, expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { checkedStep, expect, expectAccessible, expectNoHorizontalScroll, test } from '../fixtures.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 } }, certificate: 'admin' });
 
@@ -34,7 +34,7 @@ test('the overview lists operations, events and changes', { tag: '@slow' }, asyn
     await expect(panel).toContainText('1 running, 1 just ended');
     for (const width of [390, 1440]) {
       await page.setViewportSize({ width, height: 900 });
-      await expectNoSidewaysScroll(page, `operations and warnings, ${width} wide`);
+      await expectNoHorizontalScroll(page, `operations and warnings, ${width} wide`);
     }
     await expectAccessible(page, 'operations');
     await operation.getByRole('link', { name: 'node-2' }).click();

@@ -4,7 +4,7 @@ import {
   accessSettings,
   expect,
   expectAccessible,
-  expectNoSidewaysScroll,
+  expectNoHorizontalScroll,
   openAs,
   test as base,
 } from '../fixtures.ts';
@@ -75,7 +75,7 @@ test('an operator tests a channel, acknowledges an incident and sees it resolved
   await expect(open).toContainText(/Acknowledged at .*: replacing the disk/);
   await expect(page.getByRole('dialog')).toBeHidden();
   await expectAccessible(page, 'an open incident');
-  await expectNoSidewaysScroll(page, 'an open incident');
+  await expectNoHorizontalScroll(page, 'an open incident');
 
   await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Wall' }).click();
   await expect(panelOf(page, 'Acknowledgment')).toContainText('replacing the disk');

@@ -1,4 +1,4 @@
-import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectNoHorizontalScroll, test } from '../fixtures.ts';
 
 test('the overview and Settings show how to let a restricted certificate read instances', async ({
   board,
@@ -67,7 +67,7 @@ test('a changed cluster certificate is shown with both fingerprints and next ste
   ]) {
     await board.page.setViewportSize(viewport);
     await expect(panel.getByText(after, { exact: true })).toBeVisible();
-    await expectNoSidewaysScroll(board.page, 'a changed certificate');
+    await expectNoHorizontalScroll(board.page, 'a changed certificate');
   }
   await expectAccessible(board.page, 'a changed certificate');
 });

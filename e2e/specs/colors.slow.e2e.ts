@@ -3,7 +3,7 @@
  * enough.
  */
 import type { Locator, Page } from '@playwright/test';
-import { type Board, expect } from '../fixtures.ts';
+import { type Dashboard, expect } from '../fixtures.ts';
 import { fullBrowserTest, fullContext } from '../fixtures/full-browser.ts';
 import {
   type FakeServer,
@@ -115,7 +115,7 @@ async function openLostWall(page: Page, url: string): Promise<Locator> {
 }
 
 /** Opens the overview of prod and returns a cell for each status. */
-async function openProdTable({ page, statusCell }: Board, url: string): Promise<Record<string, Locator>> {
+async function openProdTable({ page, statusCell }: Dashboard, url: string): Promise<Record<string, Locator>> {
   await page.goto(url);
   await expect(statusCell(MEMBERS.offline)).toContainText('Offline');
   await expect(statusCell(MEMBERS.evacuated)).toContainText('Evacuated');
@@ -124,7 +124,7 @@ async function openProdTable({ page, statusCell }: Board, url: string): Promise<
   return Object.fromEntries(Object.entries(MEMBERS).map(([status, name]) => [status, statusCell(name)]));
 }
 
-async function openSilentTable({ page, statusCell }: Board, url: string): Promise<Locator> {
+async function openSilentTable({ page, statusCell }: Dashboard, url: string): Promise<Locator> {
   await page.goto(url);
   await expect(page).toHaveTitle(/Unknown/);
   return statusCell('node-1');

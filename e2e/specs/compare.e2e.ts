@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { checkedStep, expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { checkedStep, expect, expectAccessible, expectNoHorizontalScroll, test } from '../fixtures.ts';
 import { WITH_PROBES } from '../fixtures/dashboard.ts';
 
 const compareOf = (page: Page) => {
@@ -49,7 +49,7 @@ test('compares two times field by field and summarizes the interval', async ({
   await expect(first).toContainText('UTC');
   await expectAccessible(page, 'two moments');
   await page.setViewportSize({ width: 390, height: 844 });
-  await expectNoSidewaysScroll(page, 'two moments');
+  await expectNoHorizontalScroll(page, 'two moments');
 
   // Swapping the two times gives the same result, with the earlier time first.
   await page.goto(`/clusters/prod/compare?from=${iso(after)}&to=${iso(before)}`);

@@ -5,7 +5,7 @@ import {
   accessSettings,
   expect,
   expectAccessible,
-  expectNoSidewaysScroll,
+  expectNoHorizontalScroll,
   openAs,
   test,
 } from '../fixtures.ts';
@@ -94,7 +94,7 @@ test.describe('with accounts', () => {
     await expect(page.getByText('No problems found')).toHaveCount(0);
     await expectAccessible(page, 'rejected configuration');
     await page.setViewportSize({ width: 390, height: 844 });
-    await expectNoSidewaysScroll(page, 'rejected configuration');
+    await expectNoHorizontalScroll(page, 'rejected configuration');
 
     await page.goto('/clusters/prod');
     await expect(notice).toBeVisible();

@@ -4,7 +4,7 @@ import {
   checkedStep,
   expect,
   expectAccessible,
-  pasted,
+  readClipboard,
   test,
 } from '../fixtures.ts';
 
@@ -29,7 +29,7 @@ test.describe('names with shell metacharacters', () => {
       await board.openCommands();
       await page.getByRole('button', { name: 'Copy command: Show member details', exact: true }).click();
       await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
-      const command = await pasted(page);
+      const command = await readClipboard(page);
       expect(await argumentsIn(command), command).toEqual(['cluster', 'show', ...rest]);
     }
     await page.goto(`/clusters/prod/members/${encodeURIComponent('new\nline')}`);
@@ -54,7 +54,7 @@ test(
       await board.started();
       await (await copyButton()).press('Enter');
       await expect(copied).toHaveCount(1);
-      expect(await pasted(page)).toBe('lxc cluster show node-2');
+      expect(await readClipboard(page)).toBe('lxc cluster show node-2');
       await expectAccessible(page, 'something was copied');
       await expect(copied).toHaveCount(0);
     });

@@ -1,4 +1,4 @@
-import { expect, expectAccessible, expectApart, recordText, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectNoOverlap, recordText, test } from '../fixtures.ts';
 import { WITH_PROBES } from '../fixtures/dashboard.ts';
 
 /** Matches a probe latency. */
@@ -75,7 +75,7 @@ test.describe('at 10x simulation speed', () => {
     await expectAccessible(board.page, 'quorum is lost');
     await board.page.setViewportSize({ width: 390, height: 844 });
     await board.page.getByRole('button', { name: 'Options' }).click();
-    await expectApart(board.tools, 'quorum is lost, on a telephone');
+    await expectNoOverlap(board.tools, 'quorum is lost, on a telephone');
 
     await sim.control.mend();
     await expect(board.title).toHaveText('All 4 members are online');

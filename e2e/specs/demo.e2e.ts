@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { checkedStep, expect, expectAccessible, pasted, test } from '../fixtures.ts';
+import { checkedStep, expect, expectAccessible, readClipboard, test } from '../fixtures.ts';
 import { openExportMenu } from '../fixtures/timeline.ts';
 
 test.use({ plans: {}, failedRequestsExpected: true });
@@ -40,7 +40,7 @@ test(
       const menu = await openExportMenu(page);
       await menu.getByRole('button', { name: 'Copy summary as Markdown' }).click();
       await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
-      expect(await pasted(page)).toMatch(/^\*\*demo \(DEMO\), /);
+      expect(await readClipboard(page)).toMatch(/^\*\*demo \(DEMO\), /);
       await page.keyboard.press('Escape');
       await page.emulateMedia({ media: 'print' });
       await expect(page.getByRole('article')).toContainText('Incident report: demo (DEMO)');

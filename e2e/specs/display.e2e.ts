@@ -5,7 +5,7 @@ import {
   awaitKeyboard,
   expect,
   expectAccessible,
-  expectNoSidewaysScroll,
+  expectNoHorizontalScroll,
   openAs,
   test,
 } from '../fixtures.ts';
@@ -192,7 +192,7 @@ test(
     await page.getByRole('region', { name: 'Settings' }).getByLabel('Theme').selectOption('Light');
     await expect(link).toHaveText(/\/wall\?theme=light#display=/);
     await page.setViewportSize({ width: 390, height: 844 });
-    await expectNoSidewaysScroll(page, 'a display link');
+    await expectNoHorizontalScroll(page, 'a display link');
     await made.getByRole('button', { name: 'Hide link' }).click();
     await expect(made).toBeHidden();
     await expect(page.getByText('#display=')).toHaveCount(0);

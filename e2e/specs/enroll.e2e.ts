@@ -2,21 +2,21 @@ import { readFile, stat, writeFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import {
   accessSettings,
-  type Board,
+  type Dashboard,
   expect,
   expectAccessible,
-  expectNoSidewaysScroll,
-  logInPageOf,
-  startStrangeCluster,
+  expectNoHorizontalScroll,
+  loginPageOf,
+  startUnenrolledCluster,
   test as base,
 } from '../fixtures.ts';
 
-type NewCluster = Awaited<ReturnType<typeof startStrangeCluster>>;
+type NewCluster = Awaited<ReturnType<typeof startUnenrolledCluster>>;
 
 const test = base.extend<{ strange: NewCluster }>({
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
   async strange({}, use) {
-    const strange = await startStrangeCluster();
+    const strange = await startUnenrolledCluster();
     await use(strange);
     await strange.close();
   },
@@ -43,7 +43,7 @@ async function changeConfig(page: Page, more: object): Promise<string> {
   return path;
 }
 
-async function expectLiveDashboard({ page, rows, verdict }: Board, key = 'prod-eu'): Promise<void> {
+async function expectLiveDashboard({ page, rows, verdict }: Dashboard, key = 'prod-eu'): Promise<void> {
   await expect(page).toHaveURL(new RegExp(`/clusters/${key}$`));
   await expect(rows).toHaveCount(3);
   await expect(verdict.getByText('OK', { exact: true })).toBeVisible();
@@ -120,7 +120,7 @@ test.describe('with no cluster configured', () => {
       await expect(outcome).toContainText('Rollcall is connected');
       await expect(page.getByText(secret)).toHaveCount(0);
       expect(page.url()).not.toContain(secret.slice(0, 20));
-      await expectNoSidewaysScroll(page, 'enrolled');
+      await expectNoHorizontalScroll(page, 'enrolled');
       await expectAccessible(page, 'enrolled');
       const [config = '', , key = ''] = await outcome.getByRole('listitem').allInnerTexts();
       expect(JSON.parse(await readFile(config, 'utf8'))).toMatchObject({ clusters: [{ name: 'prod-eu' }] });
@@ -143,7 +143,7 @@ test.describe('with no cluster configured', () => {
       });
       await enroll(page, await strange.token([]));
       await expect(page).toHaveURL(/\/login\?next=%2Fclusters%2Fprod-eu$/);
-      await logInPageOf(page).fill('ana', 'correct horse');
+      await loginPageOf(page).fill('ana', 'correct horse');
       await expectLiveDashboard(board);
     },
   );
@@ -181,7 +181,7 @@ test.describe('with no cluster configured', () => {
       await expect(outcome).toContainText('Restart Rollcall');
       await expect(outcome).toContainText('The configuration is invalid: rollcall.yaml');
       await expect(outcome).toContainText('nowhere.crt');
-      await expectNoSidewaysScroll(page, 'start again');
+      await expectNoHorizontalScroll(page, 'start again');
       await expectAccessible(page, 'start again');
       expect((await rollcall.cluster('demo')).snapshot.cluster.demo).toBe(true);
     },
@@ -213,7 +213,7 @@ test.describe('with a login', () => {
     async ({ board, strange }) => {
       const { page } = board;
       await page.goto('/clusters/prod');
-      await logInPageOf(page).fill('ana', 'correct horse');
+      await loginPageOf(page).fill('ana', 'correct horse');
       await menuOf(page).getByRole('link', { name: 'Add cluster' }).click();
       await enroll(page, await strange.token([]));
       await expectLiveDashboard(board);
@@ -230,7 +230,7 @@ test.describe('with a login', () => {
     async ({ board }) => {
       const { page } = board;
       await page.goto('/clusters/prod');
-      await logInPageOf(page).fill('cleo', 'correct horse');
+      await loginPageOf(page).fill('cleo', 'correct horse');
       await expect(menuOf(page).getByRole('link', { name: 'Settings' })).toBeVisible();
       await expect(page.getByRole('link', { name: 'Add cluster' })).toHaveCount(0);
       await page.goto('/enrol');

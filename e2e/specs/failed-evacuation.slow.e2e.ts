@@ -1,6 +1,6 @@
 /** Recovery from an evacuation that failed partway. */
 import type { Locator, Page } from '@playwright/test';
-import { type Sim, expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { type Sim, expect, expectAccessible, expectNoHorizontalScroll, test } from '../fixtures.ts';
 import { type ActionDialog, actionDialog, openMemberAction } from '../fixtures/action-dialog.ts';
 
 test.use({ acting: true, certificate: 'viewer' });
@@ -97,7 +97,7 @@ test.describe('on a phone', () => {
     sim,
   }) => {
     const panel = await failEvacuation(page, sim);
-    await expectNoSidewaysScroll(page, 'a failed evacuation on a phone');
+    await expectNoHorizontalScroll(page, 'a failed evacuation on a phone');
     await panel.getByRole('button', { name: 'Dismiss' }).click();
     await expect(panel).toBeHidden();
     await page.reload();

@@ -1,5 +1,5 @@
 /** The overview and timeline of all clusters. */
-import { awaitKeyboard, expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { awaitKeyboard, expect, expectAccessible, expectNoHorizontalScroll, test } from '../fixtures.ts';
 import { fakeClustersTest } from '../fixtures/fake-clusters.ts';
 import { fakeFleet } from '../fixtures/fake-fleet.ts';
 
@@ -26,7 +26,7 @@ fakeClustersTest(
     await awaitKeyboard(page);
     await expectAccessible(page, 'in groups');
     await page.setViewportSize({ width: 390, height: 844 });
-    await expectNoSidewaysScroll(page, 'a hundred clusters on a phone');
+    await expectNoHorizontalScroll(page, 'a hundred clusters on a phone');
 
     await main.getByRole('button', { name: 'Find a member or instance' }).click();
     await page.keyboard.type('linz-99 node-7');

@@ -1,10 +1,10 @@
 import type { Locator } from '@playwright/test';
 import {
   expectAccessibleInBothThemes,
-  type Board,
+  type Dashboard,
   expect,
-  expectApart,
-  expectNoSidewaysScroll,
+  expectNoOverlap,
+  expectNoHorizontalScroll,
   type Sim,
   test,
 } from '../fixtures.ts';
@@ -21,25 +21,26 @@ type PageCase = {
   /** A selector that matches once the content has loaded. */
   contents: string;
   /** Controls that must not overlap. */
-  controls(board: Board): Locator;
+  controls(board: Dashboard): Locator;
   /** Controls in a scrolling frame, which must not overlap each other. */
-  scrolled?(board: Board): Locator;
+  scrolled?(board: Dashboard): Locator;
 };
 
-const inTable = ({ page, tools }: Board): Locator => tools.or(page.getByRole('banner').getByRole('link'));
-const inVerdict = ({ verdict }: Board): Locator => verdict.getByRole('button').or(verdict.getByRole('link'));
-const inSummary = ({ page }: Board): Locator => {
+const inTable = ({ page, tools }: Dashboard): Locator => tools.or(page.getByRole('banner').getByRole('link'));
+const inVerdict = ({ verdict }: Dashboard): Locator =>
+  verdict.getByRole('button').or(verdict.getByRole('link'));
+const inSummary = ({ page }: Dashboard): Locator => {
   const summary = page.getByRole('region', { name: 'Summary' });
   return summary.getByRole('button').or(summary.getByRole('link'));
 };
-const inMain = ({ page }: Board): Locator => {
+const inMain = ({ page }: Dashboard): Locator => {
   const main = page.getByRole('main');
   return main.getByRole('navigation').getByRole('link').or(main.getByRole('button'));
 };
 /** Lanes that are scrolled out of view are clipped, so the frame stands in for their buttons. */
-const aroundLanes = (board: Board): Locator =>
+const aroundLanes = (board: Dashboard): Locator =>
   inMain(board).and(board.page.locator(':not([role=application] *)')).or(board.page.getByRole('application'));
-const inLanes = ({ page }: Board): Locator => page.getByRole('application').getByRole('button');
+const inLanes = ({ page }: Dashboard): Locator => page.getByRole('application').getByRole('button');
 
 const CLUSTER = '/clusters/prod';
 
@@ -86,7 +87,7 @@ const STATIC_PAGES: readonly PageCase[] = [
 ];
 
 async function expectToFit(
-  board: Board,
+  board: Dashboard,
   pages: readonly PageCase[],
   state: string,
   check?: (label: string) => Promise<void>,
@@ -101,9 +102,9 @@ async function expectToFit(
       const label = `${path}, ${state}, ${screen.width} wide`;
       // On a member's page, the band below the hidden heading shows the name.
       await expect(page.locator('h1:not(.sr-only), h1.sr-only + *'), label).toBeInViewport();
-      await expectNoSidewaysScroll(page, label);
-      await expectApart(controls(board), label);
-      if (scrolled !== undefined) await expectApart(scrolled(board), label);
+      await expectNoHorizontalScroll(page, label);
+      await expectNoOverlap(controls(board), label);
+      if (scrolled !== undefined) await expectNoOverlap(scrolled(board), label);
     }
     await check?.(`${path}, ${state}`);
   }
@@ -120,7 +121,7 @@ async function breakSome({ control }: Sim): Promise<void> {
 }
 
 /** Opens the healthy cluster, then causes the problems. */
-async function openBroken(board: Board, sim: Sim, last: string): Promise<void> {
+async function openBroken(board: Dashboard, sim: Sim, last: string): Promise<void> {
   await board.open(CLUSTER);
   await expect(board.page).toHaveTitle(/OK/);
   await breakSome(sim);
@@ -139,7 +140,7 @@ test.describe('5 members', () => {
     for (const { path, contents } of ALL_PAGES) {
       await page.goto(path);
       await expect(page.locator(contents).first(), path).toBeVisible();
-      await expectNoSidewaysScroll(page, path);
+      await expectNoHorizontalScroll(page, path);
     }
   });
 

@@ -1,6 +1,12 @@
 /** Checks every page with hostile text in all names and messages from the cluster. */
 import type { Page } from '@playwright/test';
-import { awaitKeyboard, expect, expectNoMarkupOfOthers, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import {
+  awaitKeyboard,
+  expect,
+  expectNoInjectedMarkup,
+  expectNoHorizontalScroll,
+  test,
+} from '../fixtures.ts';
 
 const MARKUP = '<img src=x onerror=alert(1)><script>alert(2)</script>';
 /** An unterminated right-to-left override, which would also reverse the text that follows it. */
@@ -92,8 +98,8 @@ test('hostile cluster text stays in its container on every page', async ({ board
       { width: 390, height: 844 },
     ]) {
       await page.setViewportSize(size);
-      await expectNoMarkupOfOthers(page);
-      await expectNoSidewaysScroll(page, path);
+      await expectNoInjectedMarkup(page);
+      await expectNoHorizontalScroll(page, path);
       expect([path, await notIsolated(page)]).toEqual([path, []]);
     }
     // The browser shows the title on one line next to its own text, so it must have no control characters.
@@ -109,7 +115,7 @@ test('hostile cluster text stays in its container on every page', async ({ board
   await expect(page.getByRole('dialog', { name: 'Find' }).getByRole('combobox')).toBeFocused();
   await page.keyboard.type('node');
   await expect(page.getByRole('option').filter({ hasText: 'enilffo' }).first()).toBeVisible();
-  await expectNoMarkupOfOthers(page);
+  await expectNoInjectedMarkup(page);
   expect(await notIsolated(page)).toEqual([]);
   expect(dialogs).toEqual([]);
 });

@@ -4,14 +4,14 @@
  */
 import {
   awaitKeyboard,
-  type Board,
+  type Dashboard,
   expect,
   expectAccessible,
-  expectApart,
+  expectNoOverlap,
   expectInside,
-  expectNoMarkupOfOthers,
-  expectNoSidewaysScroll,
-  expectNoSlips,
+  expectNoInjectedMarkup,
+  expectNoHorizontalScroll,
+  expectNoLeakedValues,
   openTimeline,
   test as base,
 } from '../fixtures.ts';
@@ -62,16 +62,16 @@ const test = base.extend({
 test.use({ certificate: 'admin', plans: { prod: { speed: 10, memberNames: NAMES } } });
 
 /** Asserts that text from the cluster is not parsed as markup and does not overflow the page. */
-async function expectOnlyText({ page }: Board, state: string): Promise<void> {
-  await expectNoMarkupOfOthers(page);
+async function expectOnlyText({ page }: Dashboard, state: string): Promise<void> {
+  await expectNoInjectedMarkup(page);
   for (const size of [WIDE, PHONE]) {
     await page.setViewportSize(size);
-    await expectNoSidewaysScroll(page, `${state}, ${size.width} wide`);
+    await expectNoHorizontalScroll(page, `${state}, ${size.width} wide`);
   }
-  await expectNoSlips(page);
+  await expectNoLeakedValues(page);
 }
 
-async function checkTable(board: Board): Promise<void> {
+async function checkTable(board: Dashboard): Promise<void> {
   await board.open(
     '/clusters/prod?columns=name,status,seen,database,roles,failure-domain,groups,version,architecture,description,url',
   );
@@ -87,7 +87,7 @@ async function checkTable(board: Board): Promise<void> {
   await expectOnlyText(board, 'all columns');
 }
 
-async function checkPalette(board: Board): Promise<void> {
+async function checkPalette(board: Dashboard): Promise<void> {
   const { page } = board;
   const palette = page.getByRole('dialog', { name: 'Find' });
   await awaitKeyboard(page);
@@ -103,7 +103,7 @@ async function checkPalette(board: Board): Promise<void> {
   await expect(board.title).toHaveText(MARKUP);
 }
 
-async function checkDetails(board: Board): Promise<void> {
+async function checkDetails(board: Dashboard): Promise<void> {
   const { page } = board;
   for (const [member, text] of [
     [MARKUP, LONG],
@@ -119,7 +119,7 @@ async function checkDetails(board: Board): Promise<void> {
   await expectAccessible(page, 'the page of a member with hostile text');
 }
 
-async function checkTabs(board: Board, member: string): Promise<void> {
+async function checkTabs(board: Dashboard, member: string): Promise<void> {
   const { page } = board;
   const tabs = page.getByRole('navigation', { name: 'About this member' });
   const openTab = async (name: string): Promise<void> => {
@@ -141,7 +141,7 @@ async function checkTabs(board: Board, member: string): Promise<void> {
   await expectInside(page.getByRole('listitem'), page.getByRole('main'));
 }
 
-async function checkTimeline(board: Board): Promise<void> {
+async function checkTimeline(board: Dashboard): Promise<void> {
   const { page } = board;
   await page.setViewportSize(WIDE);
   const { lanes, cursorDetails, entries } = await openTimeline(page);
@@ -157,7 +157,7 @@ async function checkTimeline(board: Board): Promise<void> {
 }
 
 /** Checks the overview and the wall while the member with the longest name is down. */
-async function checkVerdicts(board: Board): Promise<void> {
+async function checkVerdicts(board: Dashboard): Promise<void> {
   const { page } = board;
   await page.setViewportSize(WIDE);
   await board.open();
@@ -171,10 +171,10 @@ async function checkVerdicts(board: Board): Promise<void> {
   // The member that the title names has no tile.
   await expect(tiles).toHaveCount(NAMES.length - 1);
   await expect(title).toContainText('xxx');
-  await expectNoMarkupOfOthers(page);
+  await expectNoInjectedMarkup(page);
   for (const screen of SCREENS) {
     await resizeWall(page, screen);
-    await expectApart(tiles.or(title), `${screen.width} wide`);
+    await expectNoOverlap(tiles.or(title), `${screen.width} wide`);
   }
   await expectAccessible(page, 'the wall with hostile names');
 }

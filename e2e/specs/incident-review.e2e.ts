@@ -1,5 +1,11 @@
 /** The page of one incident, and its report. */
-import { expect, expectAccessible, expectNoSidewaysScroll, pasted, test as base } from '../fixtures.ts';
+import {
+  expect,
+  expectAccessible,
+  expectNoHorizontalScroll,
+  readClipboard,
+  test as base,
+} from '../fixtures.ts';
 import { waitForIncident } from '../fixtures/incident-review.ts';
 import { startChat } from '../fixtures/receivers.ts';
 
@@ -51,7 +57,7 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await expect(panel('Log').getByRole('list')).toContainText('Replacing the disk');
   await page.getByText('Evidence', { exact: true }).click();
   await expectAccessible(page, 'open incident');
-  await expectNoSidewaysScroll(page, 'open incident');
+  await expectNoHorizontalScroll(page, 'open incident');
 
   await sim.control.start('node-3');
   await expect(panel('Summary')).toContainText(
@@ -62,7 +68,7 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await page.context().grantPermissions(['clipboard-write']);
   await page.getByRole('button', { name: 'Copy summary' }).click();
   await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
-  expect(await pasted(page)).toMatch(/^node-3 was unreachable from/);
+  expect(await readClipboard(page)).toMatch(/^node-3 was unreachable from/);
   const href = await page.getByRole('link', { name: 'Download report' }).getAttribute('href');
   const report = await (await page.request.get(href ?? '')).text();
   expect(report).toMatch(/because its daemon was down\. .*kept running/);

@@ -1,4 +1,4 @@
-import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectNoHorizontalScroll, test } from '../fixtures.ts';
 
 const DB = { project: 'shop', name: 'db-1' };
 
@@ -43,7 +43,7 @@ instanceTest(
     await page.goForward();
     await expectAccessible(page, 'an instance with a problem');
     await page.setViewportSize({ width: 390, height: 844 });
-    await expectNoSidewaysScroll(page, 'an instance on a phone');
+    await expectNoHorizontalScroll(page, 'an instance on a phone');
     await state.getByRole('button', { name: 'Dismiss' }).click();
     await expect(problem).toBeHidden();
     await state.getByRole('button', { name: 'Start' }).click();

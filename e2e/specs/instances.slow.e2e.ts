@@ -1,4 +1,4 @@
-import { expect, expectAccessible, expectNoSidewaysScroll, expectVirtualized, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectNoHorizontalScroll, expectVirtualized, test } from '../fixtures.ts';
 
 const INSTANCES = 10_000;
 
@@ -104,6 +104,6 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
     await expect(board.header).toContainText(/history · .+ ago/);
     await page.setViewportSize({ width: 390, height: 844 });
     await expect(rows.first()).toBeVisible();
-    await expectNoSidewaysScroll(page, 'the instances of then');
+    await expectNoHorizontalScroll(page, 'the instances of then');
   });
 });

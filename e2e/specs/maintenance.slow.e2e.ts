@@ -2,11 +2,11 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import {
-  type Board,
-  type Hand,
+  type Dashboard,
+  type InputDevice,
   accessSettings,
   expect,
-  expectNoSidewaysScroll,
+  expectNoHorizontalScroll,
   holdableClock,
   keysOn,
   mouseOn,
@@ -30,7 +30,7 @@ test.use({
 /** A restore can start and end within the same second. */
 const TIME = String.raw`(?:From|At) \d\d:\d\d:\d\d[^,]*,`;
 
-async function selectAction({ page, row }: Board, { press }: Hand, word: string): Promise<void> {
+async function selectAction({ page, row }: Dashboard, { press }: InputDevice, word: string): Promise<void> {
   await press(row('node-2').getByRole('button', { name: 'Actions on node-2' }));
   await press(page.getByRole('group', { name: 'Actions on node-2' }).getByRole('button', { name: word }));
 }
@@ -40,7 +40,7 @@ const actionsRegion = (page: Page) => page.getByRole('region', { name: 'Actions'
 type EvacuationCounts = { moved: string; stopped: string };
 
 /** Evacuates node-2 and checks the progress halfway through. */
-async function evacuate(board: Board, hand: Hand): Promise<EvacuationCounts> {
+async function evacuate(board: Dashboard, hand: InputDevice): Promise<EvacuationCounts> {
   const { page, statusCell } = board;
   const actions = actionsRegion(page);
   await selectAction(board, hand, 'Evacuate');
@@ -49,14 +49,14 @@ async function evacuate(board: Board, hand: Hand): Promise<EvacuationCounts> {
   await expect(outcomes).toContainText(/Stops \d+/);
   await expect(outcomes).toContainText(/Restarts \d+/);
   await expect(evacuation).toContainText('Quorum without node-2: 2 of 3 voters, none may fail.');
-  await expectNoSidewaysScroll(page, 'with the dialog');
+  await expectNoHorizontalScroll(page, 'with the dialog');
   await hand.write(evacuation.getByRole('textbox', { name: /to confirm$/ }), 'node-2');
   clock.hold();
   await hand.press(evacuation.getByRole('button', { name: 'Evacuate' }));
   await expect(actions).toContainText('ana is evacuating node-2');
   clock.pass(EVACUATION_MS / 2);
   await expect(actions).toContainText(/ana is evacuating node-2, [1-9]\d* of \d+/);
-  await expectNoSidewaysScroll(page, 'while it goes on');
+  await expectNoHorizontalScroll(page, 'while it goes on');
   clock.pass(EVACUATION_MS);
   const sentence = /ana evacuated node-2: (\d+) instances moved, (\d+) stopped/;
   await expect(actions).toContainText(sentence);
@@ -66,7 +66,11 @@ async function evacuate(board: Board, hand: Hand): Promise<EvacuationCounts> {
   return { moved, stopped };
 }
 
-async function restore(board: Board, hand: Hand, { moved, stopped }: EvacuationCounts): Promise<void> {
+async function restore(
+  board: Dashboard,
+  hand: InputDevice,
+  { moved, stopped }: EvacuationCounts,
+): Promise<void> {
   const { page, statusCell } = board;
   await selectAction(board, hand, 'Restore');
   const restoring = page.getByRole('dialog', { name: 'Restore node-2' });
@@ -82,7 +86,7 @@ async function restore(board: Board, hand: Hand, { moved, stopped }: EvacuationC
 }
 
 /** Exports the last hour and returns the paragraph about operator actions. */
-async function exportedActionsParagraph(page: Page, { press }: Hand): Promise<string | undefined> {
+async function exportedActionsParagraph(page: Page, { press }: InputDevice): Promise<string | undefined> {
   await press(page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Timeline' }));
   await press(
     page.getByRole('navigation', { name: 'Time range' }).getByRole('link', { name: '1 h', exact: true }),

@@ -1,4 +1,4 @@
-import { type Board, expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { type Dashboard, expect, expectAccessible, expectNoHorizontalScroll, test } from '../fixtures.ts';
 
 const TABS = ['', '/hardware', '/instances', '/storage', '/events', '/raw'] as const;
 const member = (name: string, tab = ''): string => `/clusters/prod/members/${encodeURIComponent(name)}${tab}`;
@@ -19,12 +19,12 @@ test.describe('a server that reports no load', () => {
   });
 });
 
-async function expectAllTabs({ page, title }: Board, name: string, state: string): Promise<void> {
+async function expectAllTabs({ page, title }: Dashboard, name: string, state: string): Promise<void> {
   for (const tab of TABS) {
     await page.goto(member(name, tab));
     await expect(title, `${tab}, ${state}`).toHaveText(name);
     await expect(page.getByRole('navigation', { name: 'About this member' })).toBeVisible();
-    await expectNoSidewaysScroll(page, `${tab}, ${state}`);
+    await expectNoHorizontalScroll(page, `${tab}, ${state}`);
   }
 }
 

@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import {
   expect,
   expectAccessible,
-  expectNoSlips,
+  expectNoLeakedValues,
   expectVirtualized,
   scrollTopOf,
   test,
@@ -46,7 +46,7 @@ fullTest(
     }
     await expectAccessible(page, 'the hardware of a member');
     await expect(board.title).toHaveText('node-1');
-    await expectNoSlips(page);
+    await expectNoLeakedValues(page);
 
     await parts.getByRole('link', { name: 'Storage' }).click();
     const pools = region(page, 'Storage pools').getByRole('listitem');
@@ -58,7 +58,7 @@ fullTest(
       await expect(pools.filter({ hasText: name })).toContainText(pool?.driver ?? 'a driver');
     }
     await expectAccessible(page, 'the storage of a member');
-    await expectNoSlips(page);
+    await expectNoLeakedValues(page);
     await region(page, 'Disks').getByRole('link', { name: 'All hardware' }).click();
     await expect(region(page, 'Processors')).toBeVisible();
 
@@ -72,7 +72,7 @@ fullTest(
     await expectAccessible(page, 'instances refused');
     await parts.getByRole('link', { name: 'Events' }).click();
     await expect(region(page, 'Warnings')).toContainText(advice);
-    await expectNoSlips(page);
+    await expectNoLeakedValues(page);
 
     await parts.getByRole('link', { name: 'Raw' }).click();
     const { snapshot } = await rollcall.cluster('prod');

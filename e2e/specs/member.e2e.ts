@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { checkedStep, expect, expectAccessible, pasted, test } from '../fixtures.ts';
+import { checkedStep, expect, expectAccessible, readClipboard, test } from '../fixtures.ts';
 import { chooseDisplay } from '../fixtures/user-menu.ts';
 
 const member = (name: string, tab = ''): string => `/clusters/prod/members/${name}${tab}`;
@@ -69,7 +69,7 @@ test.describe('a healthy member', () => {
 
         await page.getByText('Commands', { exact: true }).click();
         await page.getByRole('button', { name: 'Copy command: Show member details', exact: true }).click();
-        await expect.poll(() => pasted(page)).toBe('lxc cluster show node-2');
+        await expect.poll(() => readClipboard(page)).toBe('lxc cluster show node-2');
 
         await tabsOf(page).getByRole('link', { name: 'Hardware and server' }).click();
         await expect(page.getByRole('region', { name: 'Server' })).toContainText('PID');
@@ -96,7 +96,7 @@ test.describe('a healthy member', () => {
         await expectAccessible(page, 'a member with its API extensions');
 
         await page.getByRole('button', { name: 'Copy fingerprint' }).click();
-        await expect.poll(() => pasted(page)).toMatch(/^[0-9a-f]{64}$/);
+        await expect.poll(() => readClipboard(page)).toMatch(/^[0-9a-f]{64}$/);
       });
 
       await checkedStep(page, 'has a URL per tab and keeps the tab for adjacent members', async () => {

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { type Board, expect, expectApart, test } from '../fixtures.ts';
+import { type Dashboard, expect, expectNoOverlap, test } from '../fixtures.ts';
 
 /** Menu labels and the headings of their pages. */
 const NAV_ITEMS = [
@@ -103,7 +103,7 @@ async function expectAtTheBottom(page: Page): Promise<void> {
   await page.mouse.wheel(0, 100_000);
   await expect(last).toBeInViewport({ ratio: 1 });
   await expect.poll(bottom).toBe(PHONE.height);
-  await expectApart(menu.or(last), 'at the end of the page');
+  await expectNoOverlap(menu.or(last), 'at the end of the page');
 }
 
 /** The link target of each menu item for the cluster `prod`. */
@@ -125,7 +125,7 @@ test.describe('direct page loads', () => {
 
   /** Checks the menu links and the cluster switcher on the page at `path`. */
   async function expectNavItems(
-    board: Board,
+    board: Dashboard,
     path: string,
     ends: Record<string, string>,
     scope = 'prod',

@@ -1,11 +1,11 @@
 import {
   checkedStep,
-  type Board,
+  type Dashboard,
   awaitKeyboard,
   expect,
   expectAccessible,
-  expectNoSidewaysScroll,
-  pasted,
+  expectNoHorizontalScroll,
+  readClipboard,
   pressAll,
   test,
 } from '../fixtures.ts';
@@ -19,13 +19,13 @@ const TABS = ['', '/hardware', '/instances', '/storage', '/events', '/raw'] as c
 const FIRST = 'description none → first';
 
 const rfc = (atMs: number): string => new Date(atMs).toISOString();
-const timeBanner = ({ page }: Board) => page.getByRole('region', { name: 'Selected time' });
-const steps = (board: Board) => timeBanner(board).getByRole('navigation', { name: 'Time navigation' });
+const timeBanner = ({ page }: Dashboard) => page.getByRole('region', { name: 'Selected time' });
+const steps = (board: Dashboard) => timeBanner(board).getByRole('navigation', { name: 'Time navigation' });
 /** An open dialog hides the rest of the page from role queries. */
-const behindDialog = ({ page }: Board) => page.locator('body');
+const behindDialog = ({ page }: Dashboard) => page.locator('body');
 
 /** Runs `die` and waits until LXD reports node-3 as offline. */
-async function loseMember(board: Board, die: () => Promise<void>): Promise<void> {
+async function loseMember(board: Dashboard, die: () => Promise<void>): Promise<void> {
   await die();
   await expect(board.statusCell('node-3')).toContainText('Offline');
 }
@@ -46,7 +46,7 @@ test(
     await copyLink.click();
     await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
     await page.keyboard.press('Escape');
-    const linkToThen = await pasted(page);
+    const linkToThen = await readClipboard(page);
     expect(linkToThen).toMatch(/\/clusters\/prod\?at=/);
     await loseMember(board, () => sim.control.freeze('node-3'));
 
@@ -144,7 +144,7 @@ test.describe('with access to instances', () => {
       );
 
       await page.setViewportSize({ width: 390, height: 844 });
-      await expectNoSidewaysScroll(page, tab);
+      await expectNoHorizontalScroll(page, tab);
       await page.setViewportSize({ width: 1280, height: 720 });
     }
     await expect(page.getByRole('main')).toContainText('Raw cluster responses are not stored');
@@ -288,7 +288,7 @@ test.describe('choosing a time', () => {
       await pressAll(page, 'Escape');
       await expect(page.getByRole('dialog')).toBeHidden();
 
-      await page.goto(await pasted(page));
+      await page.goto(await readClipboard(page));
       await expect(timeBanner(board)).toContainText('Viewing');
       await expect(board.activity).toContainText(FIRST);
     });

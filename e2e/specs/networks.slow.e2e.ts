@@ -1,11 +1,11 @@
-import { type Board, type Sim, expect, startStrangeCluster, test } from '../fixtures.ts';
+import { type Dashboard, type Sim, expect, startUnenrolledCluster, test } from '../fixtures.ts';
 import { wallOf } from '../fixtures/wall.ts';
 import { WITH_PROBES } from '../fixtures/dashboard.ts';
 
 const WELL = 'All 3 members are online';
 
 /** Checks the overview, a member page, an outage and recovery, the timeline and the wall. */
-async function walk({ page, ...board }: Board, control: Sim['control']): Promise<void> {
+async function walk({ page, ...board }: Dashboard, control: Sim['control']): Promise<void> {
   await board.open(`${WITH_PROBES},load,memory,storage,instances`);
   await expect(board.title).toHaveText(WELL);
   await expect(board.cell('node-3', 'Reachable')).toHaveText(/^[\d.]+ ms$/);
@@ -42,7 +42,7 @@ for (const [what, network] of [
 
     test('shows the correct status from enrollment to the wall', async ({ board }) => {
       const { page } = board;
-      const cluster = await startStrangeCluster({ version: 'lxd-6', ...network });
+      const cluster = await startUnenrolledCluster({ version: 'lxd-6', ...network });
       try {
         await page.goto('/enrol');
         await page.getByRole('textbox', { name: 'Trust token' }).fill(await cluster.token([]));

@@ -1,5 +1,5 @@
 /** The next step in the band: a button if actions are enabled, and otherwise a command. */
-import { type Board, type Sim, expect, expectAccessible, test } from '../fixtures.ts';
+import { type Dashboard, type Sim, expect, expectAccessible, test } from '../fixtures.ts';
 import { actionDialog } from '../fixtures/action-dialog.ts';
 import { HEALTHY } from '../fixtures/healthy.ts';
 
@@ -8,7 +8,7 @@ test.use({
   plans: { prod: { members: 3, speed: 10, instances: 0, version: 'incus-7' } },
 });
 
-async function startWatched(board: Board, { control }: Sim): Promise<void> {
+async function startWatched(board: Dashboard, { control }: Sim): Promise<void> {
   await control.createInstance({ name: 'db', member: 'node-3' });
   await control.configureInstance({ name: 'db', config: { 'user.rollcall.watch': 'true' } });
   await control.startInstance({ name: 'db' });
@@ -17,7 +17,7 @@ async function startWatched(board: Board, { control }: Sim): Promise<void> {
 }
 
 /** Leaves node-3 back but evacuated, with its instance down. */
-async function failAndHeal(board: Board, { control }: Sim): Promise<void> {
+async function failAndHeal(board: Dashboard, { control }: Sim): Promise<void> {
   await control.cutPower('node-3');
   await expect(board.title).toContainText(/node-3 is (?:offline|unreachable)/);
   await expect(board.verdict.getByRole('definition')).toHaveText('db');
@@ -37,7 +37,7 @@ test('shows the command if actions are not enabled', async ({ board, sim }) => {
 test.describe('with actions', () => {
   test.use({ acting: true });
 
-  async function carryOut({ page, verdict }: Board, title: string, name: string): Promise<void> {
+  async function carryOut({ page, verdict }: Dashboard, title: string, name: string): Promise<void> {
     await verdict.getByRole('button', { name: `${title}…` }).click();
     const { preview, typed, submit } = actionDialog(page, title);
     await expect(preview).toBeVisible();

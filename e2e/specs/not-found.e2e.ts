@@ -1,4 +1,4 @@
-import { expect, expectAccessible, expectNoSlips, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectNoLeakedValues, test } from '../fixtures.ts';
 
 // The browser logs 404 responses as errors.
 test.use({ failedRequestsExpected: true });
@@ -50,7 +50,7 @@ test('unknown URLs show a not-found page with links', async ({ board, page, sim 
       await expect(main).toContainText(shown);
       // The other cases use the same components.
       if (shown === 'nosuch') await expectAccessible(page, title);
-      await expectNoSlips(page);
+      await expectNoLeakedValues(page);
 
       await main.getByRole('link', { name: linkName, exact: true }).click();
       await expect(board.rows).toHaveCount(3);

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { checkedStep, expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { checkedStep, expect, expectAccessible, expectNoHorizontalScroll, test } from '../fixtures.ts';
 
 const notesOf = (page: Page) => {
   const panel = page.getByRole('region', { name: 'Notes', exact: true });
@@ -153,7 +153,7 @@ test("a note's Markdown cannot inject HTML, images or unsafe links", async ({ pa
   await expect(notes.items.locator('a[target]')).toHaveCount(1);
   for (const width of [1440, 390]) {
     await page.setViewportSize({ width, height: 900 });
-    await expectNoSidewaysScroll(page, `a hostile note, ${width} wide`);
+    await expectNoHorizontalScroll(page, `a hostile note, ${width} wide`);
   }
   await expectAccessible(page, 'a hostile note');
 });

@@ -3,9 +3,9 @@ import {
   checkedStep,
   expect,
   expectAccessible,
-  expectNoSidewaysScroll,
+  expectNoHorizontalScroll,
   logInAtProvider,
-  logInPageOf,
+  loginPageOf,
   singleSignOnTest as test,
 } from '../fixtures.ts';
 
@@ -19,7 +19,7 @@ test('logs in through the provider, returns to the original page and logs out', 
   singleSignOn,
 }) => {
   await page.goto(`${publicUrl}/clusters/prod?q=node-2`);
-  const { title, name } = logInPageOf(page);
+  const { title, name } = loginPageOf(page);
   await expect(title).toBeVisible();
   await expect(name).toHaveCount(0);
   await expectAccessible(page, 'the log-in by a provider');
@@ -55,7 +55,7 @@ test('shows only its own messages, such as a missing role', async ({ board, page
       'href',
       '/api/login/oidc?next=%2F',
     );
-    await expect(logInPageOf(page).problem).toHaveCount(0);
+    await expect(loginPageOf(page).problem).toHaveCount(0);
     await expect(page.getByText('555')).toHaveCount(0);
   });
 
@@ -64,11 +64,11 @@ test('shows only its own messages, such as a missing role', async ({ board, page
     await page.goto(publicUrl);
     await page.getByRole('link', { name: 'Log in with Acme SSO' }).click();
     await logInAtProvider(page, 'eve');
-    await expect(logInPageOf(page).problem).toContainText('you have no role in Rollcall');
+    await expect(loginPageOf(page).problem).toContainText('you have no role in Rollcall');
     await expectAccessible(page, 'no role');
-    await expectNoSidewaysScroll(page, 'no role');
+    await expectNoHorizontalScroll(page, 'no role');
     await page.goto(`${publicUrl}/clusters/prod`);
-    await expect(logInPageOf(page).title).toBeVisible();
+    await expect(loginPageOf(page).title).toBeVisible();
     await expect(board.names).toHaveCount(0);
     // The provider session is still active, so switching users must force a new login prompt.
     await page.goBack();

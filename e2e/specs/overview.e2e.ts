@@ -1,4 +1,11 @@
-import { checkedStep, expect, expectAccessible, expectNoSlips, historyTest, test } from '../fixtures.ts';
+import {
+  checkedStep,
+  expect,
+  expectAccessible,
+  expectNoLeakedValues,
+  historyTest,
+  test,
+} from '../fixtures.ts';
 
 test.use({ plans: { prod: { members: 5, speed: 10, failureDomains: 3 } } });
 
@@ -41,7 +48,7 @@ test('shows the verdict, one status per member and how to monitor instances', as
   await page.keyboard.press('Escape');
   // The closed Columns menu also gives the reason.
   await expect(page.getByText('No access to').filter({ visible: true })).toHaveCount(0);
-  await expectNoSlips(page);
+  await expectNoLeakedValues(page);
 
   await test.step('a row opens the member page by mouse and by keyboard', async () => {
     // The whole row is clickable, not only the name.
@@ -160,7 +167,7 @@ historyTest.describe('a cluster with 95 days of history', () => {
       await expect(page.getByRole('region', { name: 'Recent incidents' })).toContainText(
         /Database available [\d.]+% over 24 h \(no data for 0\.\d\d%\), [\d.]+% over 30 days.*, [\d.]+% over 90 days/,
       );
-      await expectNoSlips(page);
+      await expectNoLeakedValues(page);
       await page.goto('/clusters/prod/members/node-2');
       await board.showEvidence();
       await expect(page.getByRole('main')).toContainText(

@@ -1,5 +1,5 @@
 /** Pool and instance problems on the overview and the wall, and in alerts, the timeline and exports. */
-import { expect, expectAccessible, expectNoSidewaysScroll, test as base } from '../fixtures.ts';
+import { expect, expectAccessible, expectNoHorizontalScroll, test as base } from '../fixtures.ts';
 import { type Receiver, startChat } from '../fixtures/receivers.ts';
 import { wallOf } from '../fixtures/wall.ts';
 
@@ -36,7 +36,7 @@ test('reports a pool that is unavailable after a reboot', async ({ board, page, 
   await expect(help.getByRole('term').first()).toHaveText('Used by');
   await expect.poll(() => chat.messages.join()).toContain('Storage pool local is unavailable on node-3');
   await expectAccessible(page, 'unavailable pool');
-  await expectNoSidewaysScroll(page, 'unavailable pool');
+  await expectNoHorizontalScroll(page, 'unavailable pool');
 
   await page.goto('/wall/prod');
   await expect(wallOf(page).title).toContainText('pool local on node-3 is unavailable');

@@ -2,7 +2,7 @@ import {
   expectAccessibleInBothThemes,
   diskTest as test,
   expect,
-  expectNoSidewaysScroll,
+  expectNoHorizontalScroll,
   whyNoSmallDisk,
 } from '../fixtures.ts';
 
@@ -32,7 +32,7 @@ test('a full disk is reported on the overview, which stays live', async ({ board
   await expect(board.activity).toContainText(`→ v${revision}`);
   await expectAccessibleInBothThemes(page, 'not recording');
   await page.setViewportSize({ width: 390, height: 844 });
-  await expectNoSidewaysScroll(page, 'not recording');
+  await expectNoHorizontalScroll(page, 'not recording');
   await page.goto('/clusters/prod/members/node-1');
   await expect(note).toBeVisible();
 

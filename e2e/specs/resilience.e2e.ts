@@ -1,4 +1,4 @@
-import { expect, expectAccessible, expectNoSidewaysScroll, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectNoHorizontalScroll, test } from '../fixtures.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10, instances: 18 } }, certificate: 'viewer' });
 
@@ -36,7 +36,7 @@ test('predicts single and joint failures, and follows the cluster', async ({ boa
   expect((await page.reload())?.status()).toBe(200);
   await joint.getByRole('button').click();
   await expect(joint).toContainText('Voters left: 1 of 3.');
-  await expectNoSidewaysScroll(page, 'with a joint failure');
+  await expectNoHorizontalScroll(page, 'with a joint failure');
 
   await sim.control.kill('node-3');
   await expect(lineOf('node-3')).toBeHidden();

@@ -3,8 +3,8 @@ import {
   awaitKeyboard,
   expect,
   expectAccessible,
-  expectNoSidewaysScroll,
-  logInPageOf,
+  expectNoHorizontalScroll,
+  loginPageOf,
   test,
 } from '../fixtures.ts';
 
@@ -53,17 +53,17 @@ test.describe('with a reverse proxy user who has no role', () => {
 
   test('the page reports the missing access', async ({ page }) => {
     await page.goto('/clusters/prod');
-    const { title, problem, password } = logInPageOf(page);
+    const { title, problem, password } = loginPageOf(page);
     await expect(title).toBeVisible();
     await expect(problem).toContainText('you have no role in Rollcall');
     await expect(password).toHaveCount(0);
     await expectAccessible(page, 'no role by the reverse proxy');
-    await expectNoSidewaysScroll(page, 'no role by the reverse proxy');
+    await expectNoHorizontalScroll(page, 'no role by the reverse proxy');
   });
 });
 
 test('explains how to log in when the reverse proxy names no user', async ({ page }) => {
   await page.goto('/clusters/prod');
-  await expect(logInPageOf(page).title).toBeVisible();
+  await expect(loginPageOf(page).title).toBeVisible();
   await expect(page.getByText('Open Rollcall through the reverse proxy')).toBeVisible();
 });

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, goAndComeBack, pasted, test } from '../fixtures.ts';
+import { expect, simulateOutage, readClipboard, test } from '../fixtures.ts';
 import { openExportMenu } from '../fixtures/timeline.ts';
 
 const reviewOf = (page: Page) => ({
@@ -15,7 +15,7 @@ test(
     await board.open();
     const { observedAtMs } = (await rollcall.cluster('prod')).snapshot;
     const quiet = `${new Date(observedAtMs - 2000).toISOString()}..${new Date(observedAtMs).toISOString()}`;
-    await goAndComeBack(board, sim.control);
+    await simulateOutage(board, sim.control);
     await page.goto(`/clusters/prod/timeline?range=all&sel=${quiet}`);
     const { summary, lines } = reviewOf(page);
     await expect(summary).toContainText('of the selection');
@@ -24,7 +24,7 @@ test(
     await expect(summary).toContainText('of the visible range');
     await expect(lines).toContainText(/node-3 was (?:offline|unreachable) for/);
 
-    const clipboard = (): Promise<string> => pasted(page);
+    const clipboard = (): Promise<string> => readClipboard(page);
     const menu = await openExportMenu(page);
     await menu.getByRole('button', { name: 'Copy summary as Markdown' }).click();
     await expect(menu).toContainText('Copied');

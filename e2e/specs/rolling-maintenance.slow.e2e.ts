@@ -1,12 +1,6 @@
 import type { Page } from '@playwright/test';
-import {
-  accessSettings,
-  expect,
-  expectAccessible,
-  expectNoSidewaysScroll,
-  openAs,
-  test,
-} from '../fixtures.ts';
+import { accessSettings, expect, expectAccessible, openAs, test } from '../fixtures.ts';
+import { expectNoHorizontalScroll } from '../fixtures/layout.ts';
 
 test.use({
   acting: true,
@@ -95,7 +89,7 @@ test('takes a cluster through a run and reports the downtime', async ({ page, si
   await expect(page.getByRole('region', { name: 'Downtime' })).toContainText(
     /([1-9]\d*) of \1 ended up running/,
   );
-  await expectNoSidewaysScroll(page, 'with the report');
+  await expectNoHorizontalScroll(page, 'with the report');
   await expectAccessible(page, 'report');
   await page.getByRole('button', { name: 'More' }).click();
   await page.getByRole('link', { name: 'Maintenance', exact: true }).click();

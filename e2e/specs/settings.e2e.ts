@@ -4,7 +4,7 @@ import {
   awaitKeyboard,
   expect,
   expectAccessible,
-  expectNoSidewaysScroll,
+  expectNoHorizontalScroll,
   openAs,
   test,
 } from '../fixtures.ts';
@@ -70,7 +70,7 @@ test.describe('with an actions certificate', () => {
       await tab(name).click();
       await expect(tab(name)).toHaveAttribute('aria-current', 'page');
       await expectAccessible(page, name);
-      await expectNoSidewaysScroll(page, name);
+      await expectNoHorizontalScroll(page, name);
     }
   });
 });
@@ -107,7 +107,7 @@ test.describe('with unrestricted certificates on many clusters', () => {
       await expect(clusters.getByRole('region', { name: second })).toBeVisible();
       for (const width of [390, 768, 1440]) {
         await page.setViewportSize({ width, height: 844 });
-        await expectNoSidewaysScroll(page, `${width} wide`);
+        await expectNoHorizontalScroll(page, `${width} wide`);
       }
     },
   );

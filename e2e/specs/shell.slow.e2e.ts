@@ -6,7 +6,7 @@ import {
   awaitKeyboard,
   expect,
   expectAccessible,
-  expectApart,
+  expectNoOverlap,
   expectInside,
   holdableClock,
   test,
@@ -32,7 +32,7 @@ test.describe('on a phone, with a long cluster name', () => {
       await expect(note).toBeInViewport({ ratio: 1 });
       const parts = header.getByRole('button').or(header.getByRole('link')).or(note);
       await expectInside(parts, header);
-      await expectApart(parts, state);
+      await expectNoOverlap(parts, state);
       expect((await header.boundingBox())?.height).toBe(48);
     };
     await page.goto(`/clusters/${LONG_NAME}?at=2026-01-01T12:00:00Z`);
@@ -143,7 +143,7 @@ test.describe('with a running action', () => {
     await expectAccessible(page, 'a running action');
     await expect(async () => {
       await page.evaluate('scrollTo(0, document.body.scrollHeight)');
-      await expectApart(panel.or(menuOf(page)).or(page.getByRole('main')), 'at the end of the page');
+      await expectNoOverlap(panel.or(menuOf(page)).or(page.getByRole('main')), 'at the end of the page');
     }).toPass();
 
     await panel.getByRole('button', { name: 'Collapse' }).click();

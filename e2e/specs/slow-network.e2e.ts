@@ -1,8 +1,10 @@
 import type { Page } from '@playwright/test';
-import { checkedStep, type Board, expect, test } from '../fixtures.ts';
+import { expect, test } from '../fixtures.ts';
+import { checkedStep } from '../fixtures/browser-errors.ts';
+import type { Dashboard } from '../fixtures/dashboard.ts';
 import { delayChunk } from '../fixtures/delay-chunk.ts';
-import { openUserMenu } from '../fixtures/user-menu.ts';
 import { waitUntilHealthy } from '../fixtures/healthy.ts';
+import { openUserMenu } from '../fixtures/user-menu.ts';
 
 test.use({ plans: { prod: { members: 3, speed: 10 } } });
 
@@ -34,7 +36,7 @@ test(
   },
 );
 
-async function expectOpensOnFirstClick(board: Board, button: string): Promise<void> {
+async function expectOpensOnFirstClick(board: Dashboard, button: string): Promise<void> {
   const { page } = board;
   const loadKeyboard = await delayChunk(page, 'common');
   const loadDialogs = await delayChunk(page, 'Modal');

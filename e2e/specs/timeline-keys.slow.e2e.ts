@@ -2,12 +2,12 @@ import {
   awaitKeyboard,
   checkedStep,
   expect,
-  momentIn,
+  timeInUrl,
   openTimeline,
   historyTest as test,
-  shownOn,
-  stretchIn,
-  stretchQuery,
+  visibleRange,
+  rangeInUrl,
+  rangeQuery,
 } from '../fixtures.ts';
 import { goToLane } from '../fixtures/timeline.ts';
 
@@ -23,7 +23,7 @@ async function openByKeys(
 ) {
   const { observedAtMs } = (await rollcall.cluster('prod')).snapshot;
   const before = { fromMs: observedAtMs - 3 * DAY_MS, toMs: observedAtMs - DAY_MS };
-  const timeline = await openTimeline(page, stretchQuery(before));
+  const timeline = await openTimeline(page, rangeQuery(before));
   await expect(page.getByText('Loading history…')).toBeHidden();
   await page.getByRole('button', { name: 'Table', exact: true }).focus();
   await timeline.lanes.focus();
@@ -62,14 +62,14 @@ test('the lanes respond to the keyboard', async ({ page, rollcall }) => {
     const { before } = await openByKeys(page, rollcall);
     await page.keyboard.press('Home');
     const length = async (): Promise<number> => {
-      const { fromMs, toMs } = await shownOn(page);
+      const { fromMs, toMs } = await visibleRange(page);
       return toMs - fromMs;
     };
     await page.keyboard.press('+');
     await expect.poll(length).toBe(DAY_MS);
     await page.keyboard.press('-');
     await expect.poll(length).toBe(2 * DAY_MS);
-    await page.goto(`/clusters/prod/timeline${stretchQuery(before)}`);
+    await page.goto(`/clusters/prod/timeline${rangeQuery(before)}`);
     await page.getByRole('application').focus();
     for (const [key, days] of [
       ['[', -1],
@@ -81,7 +81,7 @@ test('the lanes respond to the keyboard', async ({ page, rollcall }) => {
       const expected = before.fromMs + days * DAY_MS;
       // Allow a tolerance, because the range is clamped to the recorded history.
       await expect
-        .poll(async () => Math.abs((await shownOn(page)).fromMs - expected), key)
+        .poll(async () => Math.abs((await visibleRange(page)).fromMs - expected), key)
         .toBeLessThan(HOUR_MS);
     }
   });
@@ -102,14 +102,14 @@ test('the lanes respond to the keyboard', async ({ page, rollcall }) => {
       await expect(cursorDetails).not.toContainText('selecting');
       await page.keyboard.press('z');
       const [from = '', to = ''] = (new URL(page.url()).searchParams.get('sel') ?? '').split('..');
-      await expect.poll(() => stretchIn(page)).toEqual({ fromMs: Date.parse(from), toMs: Date.parse(to) });
+      await expect.poll(() => rangeInUrl(page)).toEqual({ fromMs: Date.parse(from), toMs: Date.parse(to) });
 
       await page.keyboard.press('Escape');
       await expect(selection).toBeHidden();
       await expect(selectedTime).toBeVisible();
       await page.keyboard.press('Escape');
       await expect(selectedTime).toBeHidden();
-      expect(momentIn(page)).toBeNaN();
+      expect(timeInUrl(page)).toBeNaN();
       await page.keyboard.press('Escape');
       await expect(cursorDetails).toContainText('Hover for details');
     },

@@ -1,15 +1,15 @@
 import {
   checkedStep,
-  type Stretch,
-  countDrawn,
+  type TimelineRange,
+  countDomChanges,
   expect,
-  momentIn,
+  timeInUrl,
   openTimeline,
   historyTest as test,
-  placeOn,
+  laneCoordinates,
   recordRequests,
-  stretchIn,
-  stretchQuery,
+  rangeInUrl,
+  rangeQuery,
 } from '../fixtures.ts';
 
 const HOUR_MS = 3_600_000;
@@ -18,28 +18,28 @@ test.use({ past: { members: 3, days: 4 }, beatMs: 2000 });
 /** Returns a 12-hour range that starts 40 hours ago. */
 async function halfADay(rollcall: {
   cluster(name: string): Promise<{ snapshot: { observedAtMs: number } }>;
-}): Promise<Stretch> {
+}): Promise<TimelineRange> {
   const { observedAtMs } = (await rollcall.cluster('prod')).snapshot;
   const fromMs = Math.round(observedAtMs - 40 * HOUR_MS);
   return { fromMs, toMs: fromMs + 12 * HOUR_MS };
 }
 
-const lengthOf = ({ fromMs, toMs }: Stretch): number => toMs - fromMs;
+const lengthOf = ({ fromMs, toMs }: TimelineRange): number => toMs - fromMs;
 
 test('the lanes respond to wheel, drag and click', async ({ page, rollcall }) => {
   await checkedStep(page, 'the wheel zooms around the pointer', async () => {
     const before = await halfADay(rollcall);
-    const { lanes } = await openTimeline(page, stretchQuery(before));
-    const place = await placeOn(page, lanes);
+    const { lanes } = await openTimeline(page, rangeQuery(before));
+    const place = await laneCoordinates(page, lanes);
     const { x, y } = place(0.25);
     await page.mouse.move(x, y);
     await page.mouse.wheel(0, -300);
-    await expect.poll(() => lengthOf(stretchIn(page))).toBeLessThan(lengthOf(before) / 2);
-    const closer = stretchIn(page);
-    const under = (stretch: Stretch): number => stretch.fromMs + 0.25 * lengthOf(stretch);
+    await expect.poll(() => lengthOf(rangeInUrl(page))).toBeLessThan(lengthOf(before) / 2);
+    const closer = rangeInUrl(page);
+    const under = (stretch: TimelineRange): number => stretch.fromMs + 0.25 * lengthOf(stretch);
     expect(Math.abs(under(closer) - under(before))).toBeLessThan(0.01 * lengthOf(before));
     await page.mouse.wheel(0, 300);
-    await expect.poll(() => lengthOf(stretchIn(page))).toBeGreaterThan(0.95 * lengthOf(before));
+    await expect.poll(() => lengthOf(rangeInUrl(page))).toBeGreaterThan(0.95 * lengthOf(before));
 
     // Outside the plot area, the wheel scrolls the page and does not zoom.
     const url = page.url();
@@ -51,23 +51,23 @@ test('the lanes respond to wheel, drag and click', async ({ page, rollcall }) =>
 
   await checkedStep(page, 'horizontal scrolling and Shift+wheel pan', async () => {
     const before = await halfADay(rollcall);
-    const { lanes } = await openTimeline(page, stretchQuery(before));
-    const { x, y } = (await placeOn(page, lanes))(0.5);
+    const { lanes } = await openTimeline(page, rangeQuery(before));
+    const { x, y } = (await laneCoordinates(page, lanes))(0.5);
     await page.mouse.move(x, y);
     await page.mouse.wheel(200, 0);
-    await expect.poll(() => stretchIn(page).fromMs).toBeGreaterThan(before.fromMs);
-    const later = stretchIn(page);
+    await expect.poll(() => rangeInUrl(page).fromMs).toBeGreaterThan(before.fromMs);
+    const later = rangeInUrl(page);
     expect(Math.abs(lengthOf(later) - lengthOf(before))).toBeLessThan(2);
     await page.keyboard.down('Shift');
     await page.mouse.wheel(0, -400);
     await page.keyboard.up('Shift');
-    await expect.poll(() => stretchIn(page).fromMs).toBeLessThan(before.fromMs);
+    await expect.poll(() => rangeInUrl(page).fromMs).toBeLessThan(before.fromMs);
   });
 
   await checkedStep(page, 'dragging selects a range that can be zoomed to and cleared', async () => {
     const before = await halfADay(rollcall);
-    const { lanes, selection } = await openTimeline(page, stretchQuery(before));
-    const place = await placeOn(page, lanes);
+    const { lanes, selection } = await openTimeline(page, rangeQuery(before));
+    const place = await laneCoordinates(page, lanes);
     const [from, to] = [place(0.75), place(0.5)];
     await page.mouse.move(from.x, from.y);
     await page.mouse.down();
@@ -80,7 +80,7 @@ test('the lanes respond to wheel, drag and click', async ({ page, rollcall }) =>
     expect(Math.abs(toMs - (before.fromMs + 9 * HOUR_MS))).toBeLessThan(0.01 * lengthOf(before));
 
     await selection.getByRole('button', { name: 'Zoom to selection' }).click();
-    await expect.poll(() => stretchIn(page)).toEqual({ fromMs, toMs });
+    await expect.poll(() => rangeInUrl(page)).toEqual({ fromMs, toMs });
     await selection.getByRole('button', { name: 'Clear selection' }).click();
     await expect(selection).toBeHidden();
     expect(new URL(page.url()).searchParams.has('sel')).toBe(false);
@@ -88,13 +88,13 @@ test('the lanes respond to wheel, drag and click', async ({ page, rollcall }) =>
 
   await checkedStep(page, 'a click selects a time that carries over to other pages', async () => {
     const before = await halfADay(rollcall);
-    const { lanes, selectedTime } = await openTimeline(page, stretchQuery(before));
-    const { x, y } = (await placeOn(page, lanes))(0.5);
+    const { lanes, selectedTime } = await openTimeline(page, rangeQuery(before));
+    const { x, y } = (await laneCoordinates(page, lanes))(0.5);
     await page.mouse.click(x, y);
     await expect
-      .poll(() => Math.abs(momentIn(page) - (before.fromMs + 6 * HOUR_MS)))
+      .poll(() => Math.abs(timeInUrl(page) - (before.fromMs + 6 * HOUR_MS)))
       .toBeLessThan(10 * 60_000);
-    const atMs = momentIn(page);
+    const atMs = timeInUrl(page);
     await expect(lanes.getByRole('link', { name: 'node-1' })).toHaveAttribute(
       'href',
       /\/members\/node-1\?at=2/,
@@ -104,7 +104,7 @@ test('the lanes respond to wheel, drag and click', async ({ page, rollcall }) =>
     await page.mouse.click(x, y);
     await selectedTime.getByRole('link', { name: 'View cluster at this time' }).click();
     await expect(page).toHaveURL(/\/clusters\/prod\?at=/);
-    expect(momentIn(page)).toBe(atMs);
+    expect(timeInUrl(page)).toBe(atMs);
   });
 
   await checkedStep(
@@ -112,8 +112,8 @@ test('the lanes respond to wheel, drag and click', async ({ page, rollcall }) =>
     'Shift-drag pans without rerendering; middle-drag and Pan mode also pan',
     async () => {
       const before = await halfADay(rollcall);
-      const { lanes, members } = await openTimeline(page, stretchQuery(before));
-      const place = await placeOn(page, lanes);
+      const { lanes, members } = await openTimeline(page, rangeQuery(before));
+      const place = await laneCoordinates(page, lanes);
       const pull = async (button: 'left' | 'middle'): Promise<void> => {
         const [from, to] = [place(0.5), place(0.6)];
         await page.mouse.move(from.x, from.y);
@@ -123,7 +123,7 @@ test('the lanes respond to wheel, drag and click', async ({ page, rollcall }) =>
       const shift = 0.1 * lengthOf(before);
       const expectMoved = async (times: number): Promise<void> => {
         await expect
-          .poll(() => Math.abs(stretchIn(page).fromMs - (before.fromMs - times * shift)))
+          .poll(() => Math.abs(rangeInUrl(page).fromMs - (before.fromMs - times * shift)))
           .toBeLessThan(0.01 * lengthOf(before));
       };
 
@@ -133,12 +133,12 @@ test('the lanes respond to wheel, drag and click', async ({ page, rollcall }) =>
       await page.mouse.down();
       await page.mouse.move(further.x, further.y, { steps: 2 });
       const requests = recordRequests(page);
-      const drawn = await countDrawn(lanes);
+      const drawn = await countDomChanges(lanes);
       const to = place(0.6);
       await page.mouse.move(to.x, to.y, { steps: 20 });
       expect(await drawn()).toBe(0);
       expect(requests.filter((path) => /trails|changes|events\?/.test(path))).toEqual([]);
-      expect(stretchIn(page)).toEqual(before);
+      expect(rangeInUrl(page)).toEqual(before);
       await page.mouse.up();
       await page.keyboard.up('Shift');
       await expectMoved(1);

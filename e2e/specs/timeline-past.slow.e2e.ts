@@ -2,11 +2,11 @@ import {
   checkedStep,
   expect,
   expectAccessible,
-  expectApart,
-  expectNoSidewaysScroll,
+  expectNoOverlap,
+  expectNoHorizontalScroll,
   openTimeline,
   historyTest as test,
-  stretchQuery,
+  rangeQuery,
 } from '../fixtures.ts';
 import { goToLane } from '../fixtures/timeline.ts';
 import { storeUnreadableEvent } from '../fixtures/history.ts';
@@ -49,8 +49,8 @@ test.describe('30 days of history for 60 members', () => {
         for (const viewport of VIEWPORTS) {
           await page.setViewportSize(viewport);
           const seen = `${form}, ${viewport.width} wide`;
-          await expectNoSidewaysScroll(page, seen);
-          await expectApart(page.getByRole('region', { name: 'Members' }).getByRole('button'), seen);
+          await expectNoHorizontalScroll(page, seen);
+          await expectNoOverlap(page.getByRole('region', { name: 'Members' }).getByRole('button'), seen);
         }
         await expectAccessible(page, form);
       }
@@ -87,10 +87,10 @@ test.describe('recorded history', () => {
 
       // The generated history has a two-hour gap five days after its start.
       const fromMs = firstMs + 5 * DAY_MS;
-      await page.goto(`/clusters/prod/timeline${stretchQuery({ fromMs, toMs: fromMs + 8 * HOUR_MS })}`);
+      await page.goto(`/clusters/prod/timeline${rangeQuery({ fromMs, toMs: fromMs + 8 * HOUR_MS })}`);
       await expect(lanes).toContainText('Rollcall was stopped');
       await page.goto(
-        `/clusters/prod/timeline${stretchQuery({ fromMs: firstMs - DAY_MS, toMs: firstMs + DAY_MS })}`,
+        `/clusters/prod/timeline${rangeQuery({ fromMs: firstMs - DAY_MS, toMs: firstMs + DAY_MS })}`,
       );
       await expect(lanes).toContainText('before recording started');
       await lanes.focus();

@@ -1,15 +1,15 @@
 import {
-  type Stretch,
+  type TimelineRange,
   checkedStep,
   expect,
   fingersOn,
-  momentIn,
+  timeInUrl,
   openTimeline,
   historyTest as test,
-  placeOn,
+  laneCoordinates,
   scrollTopOf,
-  stretchIn,
-  stretchQuery,
+  rangeInUrl,
+  rangeQuery,
   timelineOf,
 } from '../fixtures.ts';
 
@@ -22,7 +22,7 @@ test.use({
   viewport: { width: 390, height: 844 },
 });
 
-const lengthOf = ({ fromMs, toMs }: Stretch): number => toMs - fromMs;
+const lengthOf = ({ fromMs, toMs }: TimelineRange): number => toMs - fromMs;
 
 /** Opens a 12-hour range that starts 40 hours ago and scrolls the lanes into view. */
 async function openHalfADay(
@@ -31,9 +31,9 @@ async function openHalfADay(
 ) {
   const { observedAtMs } = (await rollcall.cluster('prod')).snapshot;
   const before = { fromMs: observedAtMs - 40 * HOUR_MS, toMs: observedAtMs - 28 * HOUR_MS };
-  const { lanes } = await openTimeline(page, stretchQuery(before));
+  const { lanes } = await openTimeline(page, rangeQuery(before));
   await lanes.getByRole('link', { name: 'node-3', exact: true }).scrollIntoViewIfNeeded();
-  return { before, lanes, place: await placeOn(page, lanes), fingers: await fingersOn(page) };
+  return { before, lanes, place: await laneCoordinates(page, lanes), fingers: await fingersOn(page) };
 }
 
 test('the lanes respond to touch', async ({ page, rollcall }) => {
@@ -42,7 +42,7 @@ test('the lanes respond to touch', async ({ page, rollcall }) => {
     const { x, y } = place(0.5, 1);
     await page.touchscreen.tap(x, y);
     await expect
-      .poll(() => Math.abs(momentIn(page) - (before.fromMs + 6 * HOUR_MS)))
+      .poll(() => Math.abs(timeInUrl(page) - (before.fromMs + 6 * HOUR_MS)))
       .toBeLessThan(HOUR_MS / 4);
   });
 
@@ -53,9 +53,9 @@ test('the lanes respond to touch', async ({ page, rollcall }) => {
     await fingers.up();
     const expected = before.fromMs + 0.4 * lengthOf(before);
     await expect
-      .poll(() => Math.abs(stretchIn(page).fromMs - expected))
+      .poll(() => Math.abs(rangeInUrl(page).fromMs - expected))
       .toBeLessThan(0.05 * lengthOf(before));
-    expect(Math.abs(lengthOf(stretchIn(page)) - lengthOf(before))).toBeLessThan(2);
+    expect(Math.abs(lengthOf(rangeInUrl(page)) - lengthOf(before))).toBeLessThan(2);
   });
 
   await checkedStep(page, 'spreading two fingers zooms in', async () => {
@@ -63,9 +63,9 @@ test('the lanes respond to touch', async ({ page, rollcall }) => {
     await fingers.down(place(0.4, 1), place(0.6, 1));
     await fingers.move(place(0.2, 1), place(0.8, 1));
     await fingers.up();
-    await expect.poll(() => lengthOf(stretchIn(page))).toBeLessThan(0.5 * lengthOf(before));
-    const closer = stretchIn(page);
-    const middle = ({ fromMs, toMs }: Stretch): number => (fromMs + toMs) / 2;
+    await expect.poll(() => lengthOf(rangeInUrl(page))).toBeLessThan(0.5 * lengthOf(before));
+    const closer = rangeInUrl(page);
+    const middle = ({ fromMs, toMs }: TimelineRange): number => (fromMs + toMs) / 2;
     expect(Math.abs(middle(closer) - middle(before))).toBeLessThan(0.05 * lengthOf(before));
   });
 
@@ -80,7 +80,7 @@ test('the lanes respond to touch', async ({ page, rollcall }) => {
       await fingers.up();
       await expect(selection).toContainText('6 h', { timeout: 1000 });
     }).toPass();
-    expect(stretchIn(page)).toEqual(before);
+    expect(rangeInUrl(page)).toEqual(before);
   });
 
   await checkedStep(page, 'a vertical swipe scrolls the lanes', async () => {
@@ -91,7 +91,7 @@ test('the lanes respond to touch', async ({ page, rollcall }) => {
     await fingers.move({ x, y: y - 150 });
     await fingers.up();
     await expect.poll(() => scrollTopOf(lanes)).toBeGreaterThan(was);
-    expect(stretchIn(page)).toEqual(before);
-    expect(momentIn(page)).toBeNaN();
+    expect(rangeInUrl(page)).toEqual(before);
+    expect(timeInUrl(page)).toBeNaN();
   });
 });

@@ -2,17 +2,17 @@ import {
   checkedStep,
   expect,
   expectAccessible,
-  goAndComeBack,
+  simulateOutage,
   openTimeline,
   historyTest,
-  placeOn,
-  stretchIn,
+  laneCoordinates,
+  rangeInUrl,
   test,
 } from '../fixtures.ts';
 import { goToLane } from '../fixtures/timeline.ts';
 
 test('shows which member was down and when, by keyboard', { tag: '@slow' }, async ({ board, page, sim }) => {
-  await goAndComeBack(board, sim.control);
+  await simulateOutage(board, sim.control);
   const { cursorDetails } = await openTimeline(page);
   await expect(page.getByRole('main')).toContainText('Recorded since');
   await expectAccessible(page, 'lanes');
@@ -46,7 +46,7 @@ test.describe(() => {
   test.use({ beatMs: 4000 });
 
   test('shows the timeline data as a table', { tag: '@slow' }, async ({ board, page, sim }) => {
-    await goAndComeBack(board, sim.control);
+    await simulateOutage(board, sim.control);
     const { entries, table } = await openTimeline(page, '?as=table');
     await expect(entries.filter({ hasText: 'node-3' }).filter({ hasText: 'Offline' })).toHaveCount(1);
     await expect(entries.filter({ hasText: 'unreachable' }).first()).toContainText('node-3');
@@ -81,7 +81,7 @@ test(
 
       await steps.getByRole('button', { name: 'Zoom in' }).click();
       await expect(page).toHaveURL(/[?&]from=[^&]+&to=[^&]+$/);
-      const { fromMs, toMs } = stretchIn(page);
+      const { fromMs, toMs } = rangeInUrl(page);
       expect(fromMs).toBeGreaterThanOrEqual(watchedSinceMs - 60_000);
       expect(toMs).toBeGreaterThan(fromMs);
       await expect(ranges.locator('[aria-current]')).toHaveCount(0);
@@ -125,7 +125,7 @@ test(
 test('hovering shows details', async ({ page }) => {
   const { lanes, cursorDetails } = await openTimeline(page);
   await expect(cursorDetails).toContainText('Hover for details');
-  const place = await placeOn(page, lanes);
+  const place = await laneCoordinates(page, lanes);
   const { x, y } = place(0.99);
   await page.mouse.move(x, y);
   await expect(cursorDetails).toContainText(/\d\d:\d\d:\d\d UTC\s*node-1\s*Online\s*since/);
@@ -190,7 +190,7 @@ historyTest.describe('a short outage', () => {
         await expectAccessible(page, 'custom range');
         await form.getByRole('button', { name: 'Apply' }).click();
         await expect(form).toBeHidden();
-        await expect.poll(() => stretchIn(page)).toEqual({ fromMs, toMs });
+        await expect.poll(() => rangeInUrl(page)).toEqual({ fromMs, toMs });
       });
     },
   );

@@ -2,7 +2,7 @@ import {
   accessSettings,
   expect,
   expectAccessible,
-  expectNoSidewaysScroll,
+  expectNoHorizontalScroll,
   openAs,
   test,
 } from '../fixtures.ts';
@@ -31,7 +31,7 @@ test('an API token is shown once and grants access until it is revoked', async (
     (await request.get(new URL('/metrics', page.url()).href, { headers })).status();
   expect(await statusOf()).toBe(200);
   await expectAccessible(page, 'a new token');
-  await expectNoSidewaysScroll(page, 'a new token');
+  await expectNoHorizontalScroll(page, 'a new token');
   await made.getByRole('button', { name: 'Done' }).click();
   await expect(made).toBeHidden();
 

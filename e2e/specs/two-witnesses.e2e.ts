@@ -1,4 +1,4 @@
-import { expect, expectAccessible, expectNoSlips, test } from '../fixtures.ts';
+import { expect, expectAccessible, expectNoLeakedValues, test } from '../fixtures.ts';
 import { WITH_PROBES } from '../fixtures/dashboard.ts';
 
 test(
@@ -13,7 +13,7 @@ test(
     await board.showEvidence();
     await expect(board.verdict.getByText('LXD version is older than other members')).toBeVisible();
     await expect(board.names.first()).toHaveText('node-3');
-    await expectNoSlips(board.page);
+    await expectNoLeakedValues(board.page);
 
     await sim.control.unblock('node-3');
     await sim.control.evacuate('node-3');

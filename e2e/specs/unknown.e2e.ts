@@ -1,5 +1,5 @@
-import type { Board } from '../fixtures.ts';
-import { coloursOf, expect, expectAccessible, awaitKeyboard, recordRequests, test } from '../fixtures.ts';
+import type { Dashboard } from '../fixtures.ts';
+import { colorsOf, expect, expectAccessible, awaitKeyboard, recordRequests, test } from '../fixtures.ts';
 import { waitUntilHealthy } from '../fixtures/healthy.ts';
 import { WITH_PROBES } from '../fixtures/dashboard.ts';
 
@@ -8,24 +8,24 @@ const BEAT_MS = 1000;
 test.use({ beatMs: BEAT_MS, failedRequestsExpected: true });
 
 /** Checks that no text or color presents a member as healthy. */
-async function expectNothingOnline({ page, rows, verdict, header }: Board, well: string[]) {
+async function expectNothingOnline({ page, rows, verdict, header }: Dashboard, well: string[]) {
   await expect(rows.filter({ hasText: 'Online' })).toHaveCount(0);
   await expect(rows.filter({ hasText: / ms\b/ })).toHaveCount(0);
   await expect(verdict).not.toContainText('survives the loss');
   await expect(verdict).not.toContainText('Online');
   await expect(header).not.toContainText(/(?<!not )live · /);
   const shapes = page.locator('svg');
-  await expect.poll(async () => (await coloursOf(shapes)).filter((c) => well.includes(c))).toEqual([]);
+  await expect.poll(async () => (await colorsOf(shapes)).filter((c) => well.includes(c))).toEqual([]);
 }
 
 /**
  * Returns the color of the Online icon. Waits for live data first, because the server-rendered data may be
  * stale.
  */
-async function onlineColours({ header, statusCell }: Board): Promise<string[]> {
+async function onlineColours({ header, statusCell }: Dashboard): Promise<string[]> {
   await expect(header).toContainText(/(?<!not )live · /);
   await expect(statusCell('node-1')).toContainText('Online');
-  const colours = await coloursOf(statusCell('node-1').locator('svg'));
+  const colours = await colorsOf(statusCell('node-1').locator('svg'));
   expect(colours).toHaveLength(1);
   return colours;
 }

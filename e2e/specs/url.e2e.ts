@@ -1,9 +1,9 @@
-import { checkedStep, type Board, expect, test } from '../fixtures.ts';
+import { checkedStep, type Dashboard, expect, test } from '../fixtures.ts';
 import { chooseDisplay } from '../fixtures/user-menu.ts';
 
 test.use({ plans: { prod: { members: 6, speed: 10, failureDomains: 2 } } });
 
-async function expectSelectedView(board: Board): Promise<void> {
+async function expectSelectedView(board: Dashboard): Promise<void> {
   await expect(board.names).toHaveText(['node-5', 'node-3', 'node-1']);
   await expect(board.table.getByRole('columnheader')).toHaveText(['Name', 'Status', 'URL']);
   await expect(board.table.getByRole('columnheader', { name: 'Name' })).toHaveAttribute(
@@ -17,7 +17,7 @@ async function expectSelectedView(board: Board): Promise<void> {
 }
 
 async function expectDisplay(
-  { page }: Board,
+  { page }: Dashboard,
   colours: 'dark' | 'light',
   zone: 'UTC' | 'GMT\\+9',
 ): Promise<void> {

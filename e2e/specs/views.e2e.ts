@@ -1,11 +1,12 @@
-import { checkedStep, type Board, expect, expectAccessible, test } from '../fixtures.ts';
+import { checkedStep, type Dashboard, expect, expectAccessible, test } from '../fixtures.ts';
 
 test.use({ plans: { prod: { members: 6, speed: 10, failureDomains: 3 } } });
 
-const lanesOf = ({ page }: Board, name: string) => page.getByRole('group', { name }).getByRole('listitem');
+const lanesOf = ({ page }: Dashboard, name: string) =>
+  page.getByRole('group', { name }).getByRole('listitem');
 
 /** Finds a lane by its heading, because the member chips inside it are also list items. */
-const lane = (board: Board, kind: string, name: string) =>
+const lane = (board: Dashboard, kind: string, name: string) =>
   lanesOf(board, kind).filter({ has: board.page.getByRole('heading', { name, exact: true }) });
 
 test.describe('with no spare member to replace a voter', () => {

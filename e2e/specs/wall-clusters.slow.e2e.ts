@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { awaitKeyboard, expect, expectAccessible, expectApart, test } from '../fixtures.ts';
+import { awaitKeyboard, expect, expectAccessible, expectNoOverlap, test } from '../fixtures.ts';
 import { SCREENS, THREE_CLUSTERS, cutOff, fontPx, wallOf } from '../fixtures/wall.ts';
 
 test.describe('several clusters', () => {
@@ -26,7 +26,7 @@ test.describe('several clusters', () => {
     await expect(others.getByRole('heading')).toHaveText(['alpha', 'beta']);
     for (const screen of SCREENS) {
       await page.setViewportSize(screen);
-      await expectApart(wallOf(page).members.or(verdict).or(others), `${screen.width} wide`);
+      await expectNoOverlap(wallOf(page).members.or(verdict).or(others), `${screen.width} wide`);
       await expect.poll(() => cutOff(others.locator('p')), `cut off, ${screen.width} wide`).toEqual([]);
     }
 
@@ -89,7 +89,7 @@ test.describe('cluster rotation', () => {
     await expectAccessible(page, 'in turns');
     for (const screen of SCREENS) {
       await page.setViewportSize(screen);
-      await expectApart(page.getByRole('list').or(verdict), `${screen.width} wide`);
+      await expectNoOverlap(page.getByRole('list').or(verdict), `${screen.width} wide`);
       const least = async (): Promise<number> => Math.min(...(await fontPx(entries)));
       await expect.poll(least).toBeGreaterThanOrEqual(screen.height / 45);
       expect(await cutOff(entries), `cut off, ${screen.width} wide`).toEqual([]);

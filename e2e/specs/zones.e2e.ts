@@ -3,7 +3,7 @@ import {
   awaitKeyboard,
   expect,
   expectAccessible,
-  expectNoSidewaysScroll,
+  expectNoHorizontalScroll,
   pressAll,
   test,
 } from '../fixtures.ts';
@@ -107,7 +107,7 @@ test(
       for (const zone of ['America/Argentina/ComodRivadavia', 'Asia/Kolkata']) {
         await phone.goto(`/clusters/prod?zone=${zone}&${AT}`);
         await expect(phone.getByRole('region', { name: 'Selected time' })).toBeVisible();
-        await expectNoSidewaysScroll(phone, zone);
+        await expectNoHorizontalScroll(phone, zone);
       }
     });
   },
