@@ -1,8 +1,10 @@
 /** The worker thread that runs scenarios on the virtual clock, one at a time. Started by `runner.ts`. */
 import { parentPort } from 'node:worker_threads';
+import { enableFreezing } from '../../proxy/core/util/freeze.ts';
 import type { Scenario } from './scenario.ts';
 import { installVirtualEnvironment } from './virtual/install.ts';
 
+enableFreezing();
 const runVirtually = installVirtualEnvironment();
 const { runSimulated } = await import('./run-simulated.ts');
 // The product loads this on demand, and virtual time would pass while its files are read.

@@ -1,6 +1,9 @@
 /** Runs before each unit test file. */
 import fc from 'fast-check';
 import { afterAll, afterEach, vi } from 'vitest';
+import { enableFreezing } from '../core/util/freeze.ts';
+
+enableFreezing();
 
 // A fixed seed makes property test failures reproducible.
 fc.configureGlobal({ seed: 20_261_125 });

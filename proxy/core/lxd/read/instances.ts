@@ -232,7 +232,8 @@ const InstanceSchema = z
       const networks = distinctNames(expanded_devices.map(networkOf));
       const macs = macsOf(config.all, expanded_devices);
       const placement = placementOf(expanded_devices, expanded_config, config.group);
-      return {
+      // Unchanged instances are recognized by their identity, so nobody may modify one.
+      return frozenInTests({
         ...instance,
         createdAtMs: created_at,
         lastUsedAtMs: last_used_at,
@@ -247,7 +248,7 @@ const InstanceSchema = z
         ...(config.uuid === '' ? {} : { uuid: config.uuid }),
         // An instance without a creation time is listed without its configuration.
         ...(created_at !== null && userKeys),
-      };
+      });
     },
   );
 
