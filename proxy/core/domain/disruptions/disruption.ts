@@ -1,4 +1,7 @@
-/** The only place that decides whether a member failed, rebooted, or was healed, evacuated or restored. */
+/**
+ * The only place that decides whether a member failed, rebooted, or was healed, evacuated or restored. Paths refer to
+ * the source of LXD 6.9 and Incus 7.
+ */
 import type { Disruption, Outage } from '../../wire/disruption.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import {
@@ -18,17 +21,26 @@ type Cause = Disruption['cause'];
 const isEvacuated = (member: Member | undefined): boolean =>
   member !== undefined && shapeOf(member.status) === 'evacuated';
 
-/** A request that the server has not accepted yet changes nothing. */
+/**
+ * A request that the server has not accepted yet changes nothing. See `clusterMemberStatePost` in
+ * lxd/api_cluster_member.go.
+ */
 const acceptedWork = (member: Member): ReturnType<typeof runningMaintenance> =>
   member.maintenance?.operation === null && (member.status === 'Online' || member.status === 'Evacuated')
     ? null
     : runningMaintenance(member);
 
-/** Incus 7 also shows Evacuating during healing, so only an operation or a user proves a request. */
+/**
+ * Incus 7 also shows Evacuating during healing, so only an operation or a user proves a request. See
+ * `evacuateClusterMember` in cmd/incusd/api_cluster_evacuation.go.
+ */
 const hasRequest = ({ maintenance }: Member): boolean =>
   maintenance?.kind === 'evacuate' && (maintenance.operation ?? maintenance.by) !== null;
 
-/** Healing needs a failure, so an evacuated member without a known outage is treated as planned work. */
+/**
+ * Healing needs a failure, so an evacuated member without a known outage is treated as planned work. See
+ * `autoHealCluster` in lxd/api_cluster.go.
+ */
 export const isEvacuation = ({ cause, outage }: Disruption): boolean =>
   cause === 'evacuation' || (cause === 'unknown' && outage === undefined);
 
@@ -39,11 +51,14 @@ export const isGivenUp = (disruption: Disruption | undefined): boolean =>
   (disruption.outage?.contact === 'silent' || disruption.outage?.contact === 'booting') &&
   disruption.outage.backAtMs === null;
 
-/** Whether the same daemon is back, so that its operations were not lost. */
+/** Whether the same daemon is back, so that its operations were not lost. See lxd/operations/operations.go. */
 const hasSurvived = (outage: Outage | undefined): boolean =>
   outage !== undefined && outage.backAtMs !== null && !outage.restarted;
 
-/** Explains a status that has just changed to Evacuated. The member list does not say who changed it. */
+/**
+ * Explains a status that has just changed to Evacuated. The member list does not say who changed it. See
+ * `clusterMemberStatePost` and `restoreClusterMember` in lxd/api_cluster_member.go.
+ */
 function evacuatedBy({ member, previous }: MemberObservation): Cause {
   // LXD sets the member Online during a restore, and Evacuated again if that fails.
   if (member.maintenance?.kind === 'restore' && member.maintenance.state !== 'done') return 'restore';
@@ -74,6 +89,7 @@ function causeOf(
   if (cause !== 'unknown') return cause;
   if (isDismissed || hasRequest(member) || outage?.planned) return 'evacuation';
   // Healing cannot stop an instance on the member. If its daemon has survived, only an evacuation can have.
+  // See `healClusterMember` in lxd/api_cluster.go.
   if (observed.startup?.hasMarkedStop && hasSurvived(outage) && outage?.rebooted === false)
     return 'evacuation';
   // An operator would have had to evacuate the member between Rollcall's last write and the power failure.
@@ -90,7 +106,8 @@ const wasInterrupted = ({ outage, work }: Disruption): boolean =>
 function resultOf(disruption: Disruption, member: Member): WorkResult {
   if (disruption.cause === 'restore') {
     const state = member.maintenance?.state;
-    // Every server sets the member Evacuated again if its restore fails.
+    // Every server sets the member Evacuated again if its restore fails. See `restoreClusterMember` in
+    // lxd/api_cluster_member.go.
     return state === 'failed' || isEvacuated(member) ? 'failed' : state === 'done' ? state : 'unknown';
   }
   const state = evacuationBehind(member)?.state;
@@ -194,7 +211,8 @@ const failsAfterRestore = ({ cause, work }: Disruption, outage: Outage | undefin
 
 /**
  * An evacuated member starts instances only during a restore. If some run there after a data gap, the evacuation or
- * a restore has failed in that gap. Without access to operations, either could still be running.
+ * a restore has failed in that gap. Without access to operations, either could still be running. See
+ * `instancesStart` in lxd/instances.go.
  */
 function withUnseenFailure(
   open: Disruption,

@@ -8,7 +8,7 @@ export const GRACE_MS = {
   lateEvent: 5 * SECOND_MS,
   /** An instance can be in Error briefly while it starts or stops. */
   error: 10 * SECOND_MS,
-  /** LXD reports a virtual machine that reboots from inside as stopped until it has started again. */
+  /** Some servers report an instance that reboots from inside as stopped until it has started again. */
   guestReboot: 15 * SECOND_MS,
   /** A server starts instances one after another, and does not announce the last. */
   start: 30 * SECOND_MS,

@@ -1,6 +1,6 @@
 /**
  * The transitions of an instance. One that was running is expected to run until it has a lasting reason not
- * to, such as a user's stop. Everything else only excuses it for a time.
+ * to, such as a user's stop. Everything else only excuses it for a time. Paths refer to the source of LXD 6.9.
  */
 import type { Instance } from '../../wire/instance.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
@@ -59,7 +59,10 @@ function running(record: InstanceRecord, observed: Listed): InstanceState {
   };
 }
 
-/** A daemon that has just started reports Error for an instance whose pool or network is not up yet. */
+/**
+ * A daemon that has just started reports Error for an instance whose pool or network is not up yet. See
+ * `validateStartup` in lxd/instance/drivers/driver_common.go.
+ */
 const awaitsItsHost = ({ instance, host }: Listed): boolean =>
   host?.status !== 'Online' || missingResource(instance, host) !== undefined;
 
@@ -70,7 +73,7 @@ const isMovedFrom = (member: string, { instance }: Listed): boolean =>
 
 /**
  * An evacuation stops instances until the restore, but starts those that it moves. Work that has failed starts nothing
- * any more.
+ * any more. See `evacuateInstances` in lxd/api_cluster_member.go.
  */
 function isPlannedDowntime(disruption: Disruption, member: string, observed: Listed): boolean {
   // The member's outage does not keep an instance elsewhere from running.
@@ -87,7 +90,10 @@ function isPlannedDowntime(disruption: Disruption, member: string, observed: Lis
   );
 }
 
-/** A host that has rebooted starts its instances one by one. Until its uptime is read, it may have rebooted. */
+/**
+ * A host that has rebooted starts its instances one by one. Until its uptime is read, it may have rebooted. See
+ * `instancesStart` in lxd/instances.go.
+ */
 function mayStartWithHost(record: InstanceRecord, disruption: Disruption, { instance }: Listed): boolean {
   const { outage } = disruption;
   const mayHaveRebooted = outage?.rebooted === null && outage.backAtMs !== null;
@@ -96,7 +102,10 @@ function mayStartWithHost(record: InstanceRecord, disruption: Disruption, { inst
   );
 }
 
-/** A restart, a move or a snapshot restore starts the instance again before it ends, unless it hangs. */
+/**
+ * A restart, a move or a snapshot restore starts the instance again before it ends, unless it hangs. See
+ * `restartCommon` in lxd/instance/drivers/driver_common.go, and `migrateInstance` in lxd/instance_post.go.
+ */
 function runningOperation(record: InstanceRecord, { nowMs }: Listed): InstanceReason | undefined {
   const operation = operationOf(record.evidence);
   if (operation?.result !== 'running' || nowMs - stoppedSince(record).atMs > GRACE_MS.work) return undefined;
@@ -118,7 +127,10 @@ function excuseOf(record: InstanceRecord, observed: Listed): InstanceState | und
   return reason && { is: 'excused', reason };
 }
 
-/** Whether a user asked for the latest stop. Evacuations, restores and healing make requests too. */
+/**
+ * Whether a user asked for the latest stop. Evacuations, restores and healing make requests too. See
+ * `restoreClusterMember` in lxd/api_cluster_member.go.
+ */
 function isByUser(record: InstanceRecord): boolean {
   const { evidence, state, by } = record;
   if (!isStopIntended(evidence)) return false;
@@ -132,13 +144,17 @@ function requested({ evidence, noticedAtMs }: InstanceRecord): InstanceReason & 
   return { kind: 'requested', by: evidence.requestedBy ?? null, atMs };
 }
 
-/** Only a user moves an instance away from a member that is in service, and has to stop it first. */
+/**
+ * Only a user moves an instance away from a member that is in service, and has to stop it first. An evacuation
+ * records the origin. See `evacuateInstances` in lxd/api_cluster_member.go.
+ */
 const isMovedByUser = ({ member, origin }: InstanceRecord, { instance }: Listed): boolean =>
   ![member, origin].includes(instance.location) && instance.evacuatedFrom !== member;
 
 /**
  * The server forces a stop itself if a device fails after the start. On LXD, a user's forced stop of a VM has no
- * requestor either, so only its operation tells them apart.
+ * requestor either, so only its operation tells them apart. See `Start` in lxd/instance/drivers/driver_lxc.go, and
+ * `onStop` in driver_qemu.go.
  */
 const mayBeForcedByUser = ({ evidence }: InstanceRecord, { seesOperations }: Listed): boolean =>
   evidence.stop?.isExit === false && !seesOperations;
@@ -165,6 +181,7 @@ function graceMs(record: InstanceRecord, observed: Listed): number {
   // The member's disruption has already allowed for the start.
   if (isByHost(record) || isByWork(record)) return 0;
   if (stop && withMember) return GRACE_MS.shutdown;
+  // See `onStop` in lxd/instance/drivers/driver_lxc.go and driver_qemu.go.
   const mayReboot =
     instance.type === 'virtual-machine' ? hidesGuestReboots || !stop : hidesGuestReboots && stop?.isExit;
   if (mayReboot) return GRACE_MS.guestReboot;
@@ -218,7 +235,10 @@ function due(
   return { is: 'due', atMs, dueAtMs: atMs + waitMs };
 }
 
-/** A list can omit an instance that is new or is being moved, so a deletion is confirmed by another reading. */
+/**
+ * A list can omit an instance that is new or is being moved, so a deletion is confirmed by another reading. See
+ * `instancesGet` in lxd/instances_get.go.
+ */
 function whenUnlisted(record: InstanceRecord, observed: InstanceObservation): InstanceState {
   const { state, by } = record;
   const { canDecide, readAtMs, previousReadAtMs, nowMs } = observed;
@@ -228,7 +248,10 @@ function whenUnlisted(record: InstanceRecord, observed: InstanceObservation): In
   return isConfirmed ? { is: 'idle', atMs: nowMs, reason: { kind: 'removed' } } : state;
 }
 
-/** The server marks a stop as part of a shutdown or an evacuation only after its event. */
+/**
+ * The server marks a stop as part of a shutdown or an evacuation only after its event. See `instancesShutdown` in
+ * lxd/instances.go, and `clusterMemberStatePost` in lxd/api_cluster_member.go.
+ */
 const isMarkedLate = (before: InstanceRecord, { evidence }: InstanceRecord): boolean =>
   evidence.stop !== undefined && evidence.withMember !== before.evidence.withMember;
 
@@ -294,7 +317,10 @@ function nextState(before: InstanceRecord, record: InstanceRecord, observed: Lis
   };
 }
 
-/** Healing can start an instance before the member list shows that the member is evacuated. */
+/**
+ * Healing can start an instance before the member list shows that the member is evacuated. See `healClusterMember`
+ * in lxd/api_cluster.go.
+ */
 function withLateHealing(record: InstanceRecord, observed: Listed): InstanceRecord {
   const { state } = record;
   return state.is === 'running' && state.on !== record.member && isHealed(record, observed)
