@@ -7,7 +7,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { isatty } from 'node:tty';
 import type { Logger } from 'pino';
 import { adaptOutput } from './core/cli/adapt-output.ts';
-import { check, formatWarnings, configErrorOutput } from './core/cli/check.ts';
+import { formatWarnings, configErrorOutput } from './core/cli/check.ts';
 import { type CommandLine, parseCommandLine } from './core/cli/command-line.ts';
 import { listenErrorOutput } from './core/cli/listen-error.ts';
 import { EXIT, type Output, dataInUse, errorOutput } from './core/cli/output.ts';
@@ -254,73 +254,22 @@ async function runCommand({ command, given: typed }: Extract<CommandLine, { kind
     await start(cacheUntilFilesChange(readSettings), resolve(cwd, given.values.config ?? DEFAULT_FILE));
     return;
   }
-  const commands = await import('./app/all-commands.ts');
-  if (command === 'enroll') {
-    const { enrollCommand, systemPlace } = commands;
-    const { stdin } = process;
-    print(await enrollCommand({ given, env, cwd, stdin, place: systemPlace, nowMs: Date.now(), pause }));
-    return;
-  }
-  if (command === 'setup') {
-    print(await commands.setupCommand({ given, env, cwd, configCwd, installation, streams: process }));
-    return;
-  }
-  if (command === 'passwd') {
-    print(await commands.passwdCommand({ stdin: process.stdin, prompt: process.stderr }));
-    return;
-  }
-  if (command === 'unenroll') {
-    const { stdin, stdout } = process;
-    print(await commands.unenrollCommand({ given, env, cwd, stdin, stdout, readSettings }));
-    return;
-  }
-  if (commands.isUserCommand(command)) {
-    const { stdin, stderr: prompt } = process;
-    print(await commands.userCommand(command, { given, env, cwd, stdin, prompt }));
-    return;
-  }
-  if (commands.isOfService(command)) {
-    print(await commands.runService(command, installation));
-    return;
-  }
-  if (commands.isMaintenanceCommand(command)) {
-    const onProgress = (text: string): void => void process.stderr.write(text);
-    const sources = { given, env, cwd, files: systemFiles, readSettings };
-    print(await commands.maintenanceCommand(command, { ...sources, onProgress }));
-    return;
-  }
-  const settings = readSettings();
-  if (command === 'health') {
-    print(await commands.healthCommand(settings));
-    return;
-  }
-  const { dataDir } = settings.ok ? settings.config : settings.partial;
-  process.once('exit', () => commands.restoreDataOwnership(dataDir));
-  if (command === 'check') {
-    print(check(settings, Date.now()));
-    return;
-  }
-  if (command === 'doctor') {
-    const { doctorCommand, systemLookup } = commands;
-    print(await doctorCommand({ given, cwd, settings, pid, now: Date.now, lookup: systemLookup }));
-    // Flush the output and exit, because a hung DNS lookup or disk would keep the process alive.
-    process.stdout.write('', () => process.exit());
-    return;
-  }
-  if (!settings.ok) {
-    print(configErrorOutput(settings));
-    return;
-  }
-  const { config } = settings;
-  if (command === 'alerts test') {
-    print(await commands.testAlerts(config, given));
-    return;
-  }
-  if (commands.isOfTokens(command)) {
-    print(await commands.token(command, { config, given, now: Date.now }));
-    return;
-  }
-  print(await commands.history(command, { config, given, pid, cwd, out: process.stdout }));
+  const { HANDLERS } = await import('./app/all-commands.ts');
+  print(
+    await HANDLERS[command]({
+      given,
+      env,
+      cwd,
+      configCwd,
+      pid,
+      installation,
+      streams: process,
+      readSettings,
+      onExit: (cleanUp) => void process.once('exit', cleanUp),
+    }),
+  );
+  // Flush the output and exit, because a hung DNS lookup or disk would keep the process alive.
+  if (command === 'doctor') process.stdout.write('', () => process.exit());
 }
 
 allowDistantServers();

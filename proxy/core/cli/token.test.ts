@@ -2,13 +2,14 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { isCommandOf } from '../../testing/commands.ts';
 import { fileWith, parse } from '../config/testing/settings.ts';
 import { historyFile } from '../history/location/location.ts';
 import { openSqlite } from '../history/sqlite.ts';
 import { valueOf } from '../history/testing/store-suite.ts';
 import { parseCommandLine } from './command-line.ts';
 import type { Output } from './output.ts';
-import { isTokenCommand, token } from './token.ts';
+import { token } from './token.ts';
 
 let dir: string;
 let nowMs: number;
@@ -22,7 +23,7 @@ async function run(...args: string[]): Promise<Output> {
   const line = parseCommandLine(['token', ...args], '1.2.3');
   if (line.kind === 'print') return line.output;
   const settings = parse(fileWith());
-  if (!isTokenCommand(line.command) || !settings.ok) throw new Error('no command of tokens');
+  if (!isCommandOf('token ', line.command) || !settings.ok) throw new Error('no command of tokens');
   return token(line.command, {
     config: { ...settings.config, dataDir: dir },
     given: line.given,

@@ -21,7 +21,6 @@ import { toColumns } from './history/columns.ts';
 import { type Output, successOutput, failureOutput, noHistory, errorOutput } from './output.ts';
 
 export type TokenCommand = Extract<CommandName, `token${string}`>;
-export const isTokenCommand = (command: CommandName): command is TokenCommand => command.startsWith('token');
 
 type TokenCommandDeps = { config: Config; given: CommandArgs; now(): number };
 type TokenCommandContext = TokenCommandDeps & { tokens: Tokens; store: HistoryStore };

@@ -14,11 +14,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { isCommandOf } from '../../testing/commands.ts';
 import { cheapHash } from '../auth/testing/cheap-hash.ts';
 import { systemFiles } from '../config/files.ts';
 import { parseConfig } from '../config/parse-config.ts';
 import { parseCommandLine } from './command-line.ts';
-import { isUserCommand, userCommand } from './user.ts';
+import { userCommand } from './user.ts';
 
 let cwd: string;
 let file: string;
@@ -32,7 +33,8 @@ afterEach(() => rmSync(cwd, { recursive: true }));
 
 function user(args: string, input = 'correct horse\n') {
   const line = parseCommandLine(['user', ...args.split(' ')], '1.0.0');
-  if (line.kind !== 'run' || !isUserCommand(line.command)) throw new Error(`not a user command: ${args}`);
+  if (line.kind !== 'run' || !isCommandOf('user ', line.command))
+    throw new Error(`not a user command: ${args}`);
   const hash = async (password: string): Promise<string> => {
     const result = cheapHash(password);
     hashes.set(result, password);

@@ -25,7 +25,6 @@ import { EXIT, type Output, errorOutput, successOutput } from './output.ts';
 import { type PasswordInput, readPasswordHash } from './passwd.ts';
 
 export type UserCommand = Extract<CommandName, `user ${string}`>;
-export const isUserCommand = (command: CommandName): command is UserCommand => command.startsWith('user ');
 
 type UserDeps = PasswordInput & { given: CommandArgs; env: Environment; cwd: string };
 type ConfigText = { path: string; text: string; accounts: ListedAccount[] };

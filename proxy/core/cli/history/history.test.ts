@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { isCommandOf } from '../../../testing/commands.ts';
 import { DEFAULT_ALERTS } from '../../config/options/alerts.ts';
 import type { Config } from '../../config/config.ts';
 import { acquireLock } from '../../history/location/lock.ts';
@@ -15,7 +16,7 @@ import type { Batch } from '../../history/store.ts';
 import type { MemberFact } from '../../history/stored/member.ts';
 import { EXIT, type Output } from '../output.ts';
 import { parseCommandLine } from '../command-line.ts';
-import { history, isHistoryCommand } from './history.ts';
+import { history } from './history.ts';
 
 const PID = 4711;
 const NOW_MS = Date.UTC(2026, 10, 25, 18);
@@ -53,7 +54,7 @@ const configOf = (data: string): Config => ({
 async function run(args: string[], data = 'data'): Promise<Output> {
   const line = parseCommandLine(['history', ...args], '1.2.3');
   if (line.kind === 'print') return line.output;
-  if (!isHistoryCommand(line.command)) throw new Error('no command of the history');
+  if (!isCommandOf('history', line.command)) throw new Error('no command of the history');
   const out = new PassThrough();
   const written = text(out);
   const output = await history(line.command, {

@@ -16,9 +16,6 @@ import { sizeCommand } from './size.ts';
 
 export type HistoryCommand = Extract<CommandName, `history${string}`>;
 
-export const isHistoryCommand = (command: CommandName): command is HistoryCommand =>
-  command.startsWith('history');
-
 type HistoryCommandContext = {
   config: Config;
   given: CommandArgs;

@@ -4,6 +4,7 @@
  */
 import { unescape } from 'node:querystring';
 import { z } from 'zod';
+import { frozenInTests } from '../../util/freeze.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type {
   InstancePlacement,

@@ -14,8 +14,9 @@ import { escapeLines } from '../../../core/util/escape-control-characters.ts';
 import type { MaintenanceReport } from '../../../core/wire/maintenance-run.ts';
 import type { MaintenanceStep } from '../../../core/wire/maintenance-summary.ts';
 import { parseCommandLine } from '../../../core/cli/command-line.ts';
+import { isCommandOf } from '../../../testing/commands.ts';
 import { targetsService } from '../../setup/service/context.ts';
-import { isMaintenanceCommand, maintenanceCommand } from './maintenance.ts';
+import { maintenanceCommand } from './maintenance.ts';
 
 const ID = '0b9d2a4e-5d0f-4c5e-9a53-3f1f6f0c7d11';
 const RUNS = '/api/clusters/prod/maintenance';
@@ -76,7 +77,7 @@ async function serve(routes: Record<string, Reply[]> = {}, tls?: Pair) {
 async function run(args: string[], env: Environment, contents: Record<string, string> = {}) {
   const line = parseCommandLine(['maintenance', ...args], '1.0.0');
   if (line.kind === 'print') return { ...line.output, progress: [] };
-  if (!isMaintenanceCommand(line.command)) throw new Error(`parsed as ${line.command}`);
+  if (!isCommandOf('maintenance ', line.command)) throw new Error(`parsed as ${line.command}`);
   const files: Files = {
     read(path) {
       const content = contents[path.slice(1)];

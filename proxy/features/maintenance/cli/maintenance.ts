@@ -25,12 +25,9 @@ import { type WaitOptions, waitForRun } from './wait.ts';
 const CONTINUE_RETRY_MS = 2 * MINUTE_MS;
 
 const PREFIX = 'maintenance ';
-type MaintenanceCliCommand = Extract<CommandName, `${typeof PREFIX}${string}`>;
+export type MaintenanceCliCommand = Extract<CommandName, `${typeof PREFIX}${string}`>;
 
 type MaintenanceDeps = ConnectionSources & Pick<WaitOptions, 'onProgress'> & { pollIntervalMs?: number };
-
-export const isMaintenanceCommand = (command: CommandName): command is MaintenanceCliCommand =>
-  command.startsWith(PREFIX);
 
 export async function maintenanceCommand(
   command: MaintenanceCliCommand,

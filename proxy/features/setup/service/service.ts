@@ -21,9 +21,6 @@ import {
 
 export type ServiceCommand = Extract<CommandName, `service ${string}`>;
 
-export const isServiceCommand = (command: CommandName): command is ServiceCommand =>
-  command.startsWith('service ');
-
 export async function runService(command: ServiceCommand, installed: Installation): Promise<Output> {
   try {
     const problem = checkPreconditions(command, installed, existsSync('/run/systemd/system'));
