@@ -122,6 +122,12 @@ describe('originFor', () => {
     expect(moved.order(nobody)).toEqual([at(2)]);
   });
 
+  it('tries an endpoint with several members behind it more than once', () => {
+    const endpoints = createEndpoints([at(1), at(2)]);
+    endpoints.markShared(at(1));
+    expect(endpoints.order(nobody)).toEqual([at(1), at(1), at(1), at(2)]);
+  });
+
   it('returns null for a wildcard address', () => {
     expect(createEndpoints([]).originFor({ server_name: 'a', url: 'https://[::]:8443' })).toBeNull();
   });

@@ -5,6 +5,9 @@ import type { Member } from '../wire/snapshot.ts';
 /** This limit exceeds any cluster's size, and bounds memory use when members are replaced often. */
 const MAX_LEARNED = 4096;
 
+/** A load balancer can keep sending connections to a member that hangs, so one failure there says little. */
+const SHARED_ATTEMPTS = 3;
+
 export type ListedMember = Pick<Member, 'server_name' | 'url'>;
 
 /**
@@ -27,7 +30,8 @@ export const NO_ADDRESSES: KnownAddresses = { endpoints: [], routes: {}, shared:
 export type Endpoints = {
   /**
    * Returns the last responding origin first, then configured ones, then discovered ones. The unresponsive
-   * origins in `silent` would each cost a connect timeout, so they are omitted unless no other remains.
+   * origins in `silent` would each cost a connect timeout, so they are omitted unless no other remains. A shared
+   * origin is repeated.
    */
   order(silent: ReadonlySet<string>): string[];
   /** Adds member URLs and returns true if any was new. Non-HTTPS URLs are ignored. */
@@ -160,7 +164,9 @@ export function createEndpoints(
     order(silent) {
       const all = best === null ? [...known] : [best, ...[...known].filter((origin) => origin !== best)];
       const answering = all.filter((origin) => !silent.has(origin));
-      return answering.length === 0 ? all : answering;
+      return (answering.length === 0 ? all : answering).flatMap((origin) =>
+        shared.has(origin) ? Array<string>(SHARED_ATTEMPTS).fill(origin) : origin,
+      );
     },
   };
 }

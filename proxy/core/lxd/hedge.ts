@@ -39,7 +39,7 @@ export function hedge<T>(
   const { hedgeAfterMs, deadlineMs, maxInFlight, onWaiting, signal, clock = systemClock } = options;
   return new Promise((resolve) => {
     /** The origins that have not failed, in the order of their next attempt. */
-    let candidates = [...origins];
+    const candidates = [...origins];
     const failures: Failure[] = [];
     const inFlight: AbortController[] = [];
     let isSettled = false;
@@ -73,7 +73,8 @@ export function hedge<T>(
           return;
         }
         failures.push(result.error);
-        candidates = candidates.filter((candidate) => candidate !== origin);
+        // An origin that is listed several times has as many chances.
+        if (candidates.includes(origin)) candidates.splice(candidates.indexOf(origin), 1);
         start();
       });
     };

@@ -18,6 +18,15 @@ const backSince = (atMs: number): Member['probe'] => ({
 
 const down = (name: string, roles = ['database']): Member => offline(name, 0, { roles });
 
+it('rejects a list in which most voters have become Offline, if they have no route', () => {
+  const unrouted = before.map((each): Member => ({ ...each, probe: { ...silent(), state: 'pending' } }));
+  const context = { ...afterTrouble, answeringMember: null, before: unrouted };
+  expect(detectStaleView([leader, down('node-2'), down('node-3')], context)).toMatchObject({
+    kind: 'stale-view',
+  });
+  expect(detectStaleView([leader, two, down('node-3')], context)).toBeNull();
+});
+
 describe('a member list is accepted', () => {
   it.each([
     ['all are online', before, calm],

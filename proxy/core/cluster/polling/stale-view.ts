@@ -3,7 +3,8 @@
  * list healthy members as Offline, because heartbeats stopped with the old leader.
  */
 import { allReportedOffline } from '../../domain/conditions.ts';
-import { isLeader } from '../../domain/database/roles.ts';
+import { isLeader, isVoter, quorumOf } from '../../domain/database/roles.ts';
+import { hasNoRoute } from '../../domain/members/member-status.ts';
 import type { Failure, LxdMember, Member } from '../../wire/snapshot.ts';
 
 /**
@@ -46,6 +47,17 @@ export function detectStaleView(listed: readonly LxdMember[], context: StaleView
   if (own !== undefined) return stale(`${own.server_name}, which returned it,`);
   const leader = offline.find((member) => isLeader(member.roles) && isReachable(member));
   if (leader !== undefined) return stale(`the leader ${leader.server_name}, which is reachable,`);
+  // No probe can contradict the status of a member without a route, but the list itself proves quorum.
+  const unrouted = new Set(
+    context.before.flatMap((each) => (hasNoRoute(each.probe) ? each.server_name : [])),
+  );
+  const voters = listed.filter(({ roles }) => isVoter(roles));
+  const lost = voters.filter((member) => offline.includes(member));
+  if (
+    voters.length - lost.length < quorumOf(voters.length) &&
+    lost.some((each) => unrouted.has(each.server_name) && wasUp(each))
+  )
+    return stale('most voters');
   const [fallen] = context.unsettled ? newlyOffline(offline, context) : [];
   return fallen === undefined ? null : stale(`${fallen.server_name}, which is reachable,`);
 }

@@ -10,9 +10,12 @@ export const capitalize = (text: string): string => text.charAt(0).toUpperCase()
 export const leading = ({ text, startsWithName }: Clause): string =>
   startsWithName ? text : capitalize(text);
 
+/** The group matches a joiner that is part of an emoji. */
+const INVISIBLE = /(\u200d)(?=\p{Extended_Pictographic})|[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu;
+
 /** Text from a cluster or a user may contain line breaks and invisible characters. */
 export const paragraph = (...sentences: string[]): string =>
   sentences
     .filter((sentence) => sentence !== '')
     .join(' ')
-    .replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]+/gu, ' ');
+    .replaceAll(INVISIBLE, (found, joiner: string | undefined) => (joiner === undefined ? ' ' : found));
