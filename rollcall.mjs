@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { isatty } from 'node:tty';
 import { fileURLToPath } from 'node:url';
 import './bin/follow-npm.mjs';
-import { FLAGS } from './bin/memory.mjs';
+import { FLAGS, OWN_NODE_FLAGS } from './bin/memory.mjs';
 import { OLDEST_NODE, isNewEnough } from './bin/oldest-node.mjs';
 
 // Messages show commands in a form that runs this installation (proxy/core/util/invocation.ts). A wrapper sets its own path.
@@ -25,6 +25,7 @@ if (existsSync(new URL('proxy/main.ts', import.meta.url))) {
     dependencies: 'production',
     builds: serves,
     programs: [[...FLAGS, join(ROOT, serves ? 'compiled/main.js' : 'proxy/main.ts'), ...args]],
+    ownNodeFlags: OWN_NODE_FLAGS,
     // The server must see a terminal on stdin to know that SIGHUP means that it was closed.
     input: readsStdin || (serves && isatty(0)),
     cwd: process.cwd(),

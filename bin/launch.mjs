@@ -1,4 +1,4 @@
-import { dirname } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ensureBuilds } from './build.mjs';
 import { startNode, superviseAll } from './child.mjs';
@@ -16,6 +16,7 @@ export const ROOT = dirname(dirname(fileURLToPath(import.meta.url)));
  * @param {boolean} [plan.builds] whether to build the web app and the proxy first
  * @param {boolean} [plan.bundlesNode] whether the programs copy their Node into a release
  * @param {string[][]} plan.programs the Node arguments of each program; the programs run concurrently
+ * @param {string[]} [plan.ownNodeFlags] further Node arguments if the programs run on the Node in `.node/`
  * @param {boolean} [plan.input] whether the programs read stdin
  * @param {string} [plan.cwd] defaults to the package directory
  * @returns {Promise<number>} the exit code
@@ -25,6 +26,7 @@ export async function launch({
   builds = false,
   bundlesNode = false,
   programs,
+  ownNodeFlags = [],
   input = false,
   cwd = ROOT,
 }) {
@@ -33,7 +35,10 @@ export async function launch({
     await ensureDependencies(ROOT, dependencies, env);
     if (builds) await ensureBuilds(ROOT, { node, env });
     if (programs.length === 0) return 0;
-    return await superviseAll(programs.map((args) => startNode(node, args, { cwd, env, input })));
+    const flags = node.startsWith(join(ROOT, '.node', sep)) ? ownNodeFlags : [];
+    return await superviseAll(
+      programs.map((args) => startNode(node, [...flags, ...args], { cwd, env, input })),
+    );
   } catch (error) {
     return report(error);
   }

@@ -4,8 +4,15 @@ export const FLAGS = [
   '--max-semi-space-size=2',
   // Large instance lists do the same to the old generation.
   '--heap-growing-percent=50',
-  // Optimizing undici's WebAssembly parser takes memory that the allocator never returns.
-  '--liftoff-only',
   // Each background thread gets its own allocator arena.
   '--v8-pool-size=1',
+];
+
+/**
+ * Only for the Node that Rollcall bundles or fetches. V8 has these flags for testing and can remove them, and Node
+ * does not start with a flag that it does not know.
+ */
+export const OWN_NODE_FLAGS = [
+  // Optimizing undici's WebAssembly parser takes memory that the allocator never returns.
+  '--liftoff-only',
 ];

@@ -1,7 +1,7 @@
 /** Assembles the application directory that the archive and the Debian package share. */
 import { chmodSync, copyFileSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { FLAGS } from '../bin/memory.mjs';
+import { FLAGS, OWN_NODE_FLAGS } from '../bin/memory.mjs';
 import type { Dependency } from './dependencies.ts';
 import { EXECUTABLE, ROOT, run, write } from './files.ts';
 import type { Runtime } from './runtime.ts';
@@ -66,6 +66,6 @@ ROLLCALL_LAUNCHER=$(readlink -f -- "$0") || exit
 export ROLLCALL_LAUNCHER
 root=\${ROLLCALL_LAUNCHER%/bin/*}
 ${distribution === 'deb' ? serviceCommand : ''}# SIGUSR1 would open the inspector, which exposes the private keys.
-exec "$root/${NODE}" --disable-sigusr1 ${FLAGS.join(' ')} "$root/rollcall.mjs" "$@"
+exec "$root/${NODE}" --disable-sigusr1 ${[...FLAGS, ...OWN_NODE_FLAGS].join(' ')} "$root/rollcall.mjs" "$@"
 `;
 }

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod/mini';
-import { FLAGS } from '../../bin/memory.mjs';
+import { FLAGS, OWN_NODE_FLAGS } from '../../bin/memory.mjs';
 import type { Scope } from '../harness/scope.ts';
 import { type Actor, startActor } from './actor.ts';
 import type { Upstream } from './upstream.ts';
@@ -13,9 +13,10 @@ export type RollcallActor = Actor & {
   key: string;
 };
 
-/** The same arguments that rollcall.mjs uses. */
+/** The same arguments that the packages use. */
 const proxyArgs = (checkout = join(import.meta.dirname, '../..')): string[] => [
   ...FLAGS,
+  ...OWN_NODE_FLAGS,
   join(checkout, 'compiled/main.js'),
   'start',
 ];

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
 import { readCommit } from '../../bin/commit.mjs';
-import { FLAGS } from '../../bin/memory.mjs';
+import { FLAGS, OWN_NODE_FLAGS } from '../../bin/memory.mjs';
 import { readReleased, readReleasedJson } from '../../proxy/testing/released.ts';
 import { RELEASE } from '../../proxy/core/util/version.ts';
 import { ClusterResponse } from '../../proxy/core/wire/api.ts';
@@ -218,7 +218,7 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)(
     const SERVICE_PROCESS = '/proc/$(systemctl show --property=MainPID --value rollcall)';
 
     async function expectProtections({ run }: Host): Promise<void> {
-      const flags = expect.arrayContaining([...FLAGS, '--disable-sigusr1']);
+      const flags = expect.arrayContaining([...FLAGS, ...OWN_NODE_FLAGS, '--disable-sigusr1']);
       expect((await run(`cat ${SERVICE_PROCESS}/cmdline`)).split('\0')).toEqual(flags);
       const manually = 'ROLLCALL_LISTEN=127.0.0.1:0 rollcall start >start.log 2>&1 &';
       const waitForStart = 'until grep -qs "is at" start.log; do kill -0 $! || exit; sleep 0.1; done';
