@@ -30,3 +30,20 @@ jobs:
           # SHA256SUMS lists .dockerignore.
           include-hidden-files: true
           if-no-files-found: error
+
+  # Only this job can write to the repository, and it runs none of the project's code.
+  publish:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          name: rollcall-${{ github.ref_name }}
+          path: release/
+      - run: gh release create "$GITHUB_REF_NAME" release/* --verify-tag --title "Rollcall ${GITHUB_REF_NAME#v}" --notes 'See CHANGELOG.md.'
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
