@@ -18,7 +18,8 @@ const offlineFlags = [
   '--disable-sync',
 ];
 
-/** File names and tags that `npm test` skips. */
+/** These match file names and tags. The projects are the tiers of e2e/run.ts. */
+const QUICK = /@quick/;
 const SLOW = /\.slow\.e2e\.ts|@slow/;
 
 export default defineConfig({
@@ -28,7 +29,8 @@ export default defineConfig({
   testDir: 'e2e/specs',
   testMatch: '**/*.e2e.ts',
   projects: [
-    { name: 'daily', grepInvert: SLOW },
+    { name: 'quick', grep: QUICK },
+    { name: 'integration', grepInvert: [QUICK, SLOW] },
     { name: 'slow', grep: SLOW },
   ],
   outputDir: 'test-results',

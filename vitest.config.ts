@@ -8,7 +8,7 @@ const EXPECT_OPTIONS = { poll: { timeout: 30_000, interval: 20 } };
 /** Allows for a few heartbeat timeouts of a real cluster. A test that scripts a whole outage sets its own. */
 const CLUSTER_TIMEOUT_MS = 120_000;
 
-const tags = [{ name: 'slow', description: 'Excluded from `npm test`.' }];
+const tags = [{ name: 'slow', description: 'Runs only in `npm run test:full`.' }];
 
 const alias = {
   '~wire': `${import.meta.dirname}/proxy/core/wire`,

@@ -10,6 +10,7 @@ const vite = ['node_modules/vite/bin/vite.js'];
 /** `test` and `check` run the build themselves, so that they can report a build error as one of their failures. */
 const COMMANDS = {
   test: { programs: [['e2e/run.ts', ...args]] },
+  'test:integration': { programs: [['e2e/run.ts', '--integration', ...args]] },
   'test:full': { programs: [['e2e/run.ts', '--full', ...args]] },
   simulate: { programs: [['e2e/simulation/main.ts', ...args]] },
   check: { programs: [['bin/check/main.ts', ...args]] },

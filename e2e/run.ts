@@ -1,5 +1,5 @@
 /**
- * `npm test` and `npm run test:full`: installs the system packages, calls Vitest and Playwright, and adds up their
+ * `npm test`, `npm run test:integration` and `npm run test:full`: installs the system packages, calls Vitest and Playwright, and adds up their
  * results. Started by bin/npm-scripts.mjs.
  */
 import { spawnSync } from 'node:child_process';
@@ -19,10 +19,13 @@ import {
 import { type Totals, readPlaywright, readReport, readVitest } from './run/reports.ts';
 import { NONE, type RunnerResult, add, summarizeRun } from './run/totals.ts';
 
+/** `quick` and `integration` have no test in common. `all` adds the slow tests to both. */
+type Tier = 'quick' | 'integration' | 'all';
+
 type Selection = {
   /** Vitest projects, or `specs` for Playwright. The groups run in sequence, because each uses two cores. */
   groups: readonly (readonly string[])[];
-  includesSlow: boolean;
+  tier: Tier;
   /** Substrings of the paths of test files. */
   filters: readonly string[];
   changedSince?: string;
@@ -35,8 +38,13 @@ const NEEDS: Readonly<Record<string, readonly Need[]>> = {
   system: ALL_NEEDS,
 };
 /** Contract tests mostly wait for real clusters, so they run beside the unit tests. */
-const DAILY = [['unit', 'contract'], ['specs']];
-const FULL = [...DAILY, ['system']];
+const GROUPS = [['unit', 'contract'], ['specs']];
+const FULL = [...GROUPS, ['system']];
+/** The Vitest files of the integration tier. They need root, or take minutes. */
+const INTEGRATION_FILES = ['e2e/contract/lxd.contract.ts', 'e2e/simulation/simulation.test.ts'];
+const LEFT_OUT = `
+Not run: the contract on real LXD, the simulation's scenarios and most browser tests (npm run test:integration),
+and the slow and system tests (npm run test:full). Both need root for real clusters.`;
 const REPORTS = join(ROOT, '.cache/reports');
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
@@ -47,16 +55,19 @@ if (typeof requested === 'string') {
   process.exitCode = 2;
 } else {
   const totals = await runTests(requested);
+  if (requested.tier === 'quick') print(LEFT_OUT);
   print(`\n${formatTotals(totals)}`);
   process.exitCode = totals.failed > 0 ? 1 : 0;
 }
 
 /** Returns an error message if the arguments are invalid. */
 function parseArguments([first, ...rest]: readonly string[]): Selection | string {
-  if (first === undefined) return { groups: DAILY, includesSlow: false, filters: [] };
-  if (Object.hasOwn(NEEDS, first)) return { groups: [[first]], includesSlow: true, filters: rest };
+  if (first === undefined) return { groups: GROUPS, tier: 'quick', filters: [] };
+  if (first === '--integration' && rest.length === 0)
+    return { groups: GROUPS, tier: 'integration', filters: [] };
+  if (Object.hasOwn(NEEDS, first)) return { groups: [[first]], tier: 'all', filters: rest };
   if (first !== '--full') return `Unknown kind of test ${first}: use ${Object.keys(NEEDS).join(', ')}.`;
-  const everything = { groups: FULL, includesSlow: true, filters: [] };
+  const everything: Selection = { groups: FULL, tier: 'all', filters: [] };
   if (rest.length === 0) return everything;
   if (rest[0] !== '--changed' || rest.length > 2)
     return `npm run test:full takes --changed [COMMIT], not ${rest.join(' ')}.`;
@@ -75,7 +86,9 @@ function git(...args: readonly string[]): string {
 
 async function runTests(selection: Selection): Promise<Totals> {
   const signal = untilInterrupted();
-  const needs = new Set(selection.groups.flat().flatMap((kind) => NEEDS[kind] ?? []));
+  const needs = new Set<Need>(
+    selection.tier === 'quick' ? ['chromium'] : selection.groups.flat().flatMap((kind) => NEEDS[kind] ?? []),
+  );
   const { missing, failures } = await preparePackages([...needs], print);
   for (const failure of failures) print(`FAILED: ${failure}`);
   for (const reason of missing.values()) print(`Some tests are skipped: ${reason}.`);
@@ -87,16 +100,11 @@ async function runTests(selection: Selection): Promise<Totals> {
     if (signal.aborted) return add([...all, { ...NONE, failed: 1 }]);
     const title = kinds.join(' and ');
     process.stdout.write(heading(title));
-    if (title === 'specs' && missing.has('chromium')) {
-      print(`SKIPPED: all specs: ${missing.get('chromium')}`);
-      all.push({ ...NONE, skipped: 1 });
-      continue;
-    }
     const startedMs = performance.now();
     const report = join(REPORTS, `${kinds.join('-')}.json`);
     await rm(report, { force: true });
     const result = await (title === 'specs'
-      ? playwright(selection, report, options)
+      ? playwright(selection, report, options, missing.has('chromium'))
       : vitest(kinds, selection, report, options));
     const { totals, failed, skipped } = summarizeRun(result, {
       maySkipAll: missing.size > 0,
@@ -112,13 +120,15 @@ async function runTests(selection: Selection): Promise<Totals> {
 
 async function vitest(
   projects: readonly string[],
-  { includesSlow, filters, changedSince }: Selection,
+  { tier, filters, changedSince }: Selection,
   report: string,
   options: RunOptions,
 ): Promise<RunnerResult> {
   const args = [
     ...projects.map((project) => `--project=${project}`),
-    ...(includesSlow ? [] : ['--exclude=**/*.slow.*', '--tags-filter=!slow']),
+    ...(tier === 'all' ? [] : ['--exclude=**/*.slow.*', '--tags-filter=!slow']),
+    ...(tier === 'quick' ? INTEGRATION_FILES.map((file) => `--exclude=${file}`) : []),
+    ...(tier === 'integration' ? INTEGRATION_FILES : []),
     ...(changedSince === undefined ? [] : [`--changed=${changedSince}`, '--passWithNoTests']),
     '--reporter=default',
     '--reporter=json',
@@ -127,19 +137,21 @@ async function vitest(
   const exitCode = await run(dependencyBin('vitest'), ['run', ...args, ...filters], options);
   return {
     exitCode,
-    report: await readReport(report, (json) => readVitest(json, includesSlow ? undefined : 'slow')),
+    report: await readReport(report, (json) => readVitest(json, tier === 'all' ? undefined : 'slow')),
   };
 }
 
+/** Without a browser, the tests are only listed, and the report has each of them as skipped. */
 async function playwright(
-  { includesSlow, filters, changedSince }: Selection,
+  { tier, filters, changedSince }: Selection,
   report: string,
   { env, signal }: RunOptions,
+  lacksBrowser: boolean,
 ): Promise<RunnerResult> {
   const args = [
-    ...(includesSlow ? [] : ['--project=daily']),
+    ...(tier === 'all' ? [] : [`--project=${tier}`]),
     ...(changedSince === undefined ? [] : [`--only-changed=${changedSince}`, '--pass-with-no-tests']),
-    '--reporter=list,json',
+    ...(lacksBrowser ? ['--list', '--reporter=json'] : ['--reporter=list,json']),
   ];
   const options = { env: { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: report }, signal };
   const exitCode = await run(dependencyBin('playwright'), ['test', ...args, ...filters], options);

@@ -128,6 +128,19 @@ test.describe('a healthy member', () => {
   );
 });
 
+test(
+  'shows the status and details of a member, and then its outage',
+  { tag: '@quick' },
+  async ({ board, page, sim }) => {
+    await page.goto(member('node-2'));
+    await expect(board.verdict).toContainText('node-2 is online');
+    await expect(page.getByRole('region', { name: 'Details' })).toContainText('Fully operational');
+    await sim.control.kill('node-2');
+    await expect(board.verdict).toContainText(/node-2 is (?:unreachable|offline)/);
+    await expect(page.getByRole('region', { name: 'Outages' })).toContainText('so far');
+  },
+);
+
 test('an outage is listed and readable by keyboard', { tag: '@slow' }, async ({ board, page, sim }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.goto(member('node-3'));

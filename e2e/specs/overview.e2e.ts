@@ -9,60 +9,64 @@ import {
 
 test.use({ plans: { prod: { members: 5, speed: 10, failureDomains: 3 } } });
 
-test('shows the verdict, one status per member and how to monitor instances', async ({ board, sim }) => {
-  await board.open();
-  const { page } = board;
+test(
+  'shows the verdict, one status per member and how to monitor instances',
+  { tag: '@quick' },
+  async ({ board, sim }) => {
+    await board.open();
+    const { page } = board;
 
-  await expect(page).toHaveURL(/\/clusters\/prod$/);
-  await expect(page).toHaveTitle('● OK · prod · Rollcall');
-  await expect(board.title).toHaveText('All 5 members are online');
-  await expect(board.verdict).toContainText('Instances are not monitored.');
-  await expect(board.verdict).toContainText('survives the loss of 1 member');
-  await expect(board.header).toContainText(/live · \d s ago/);
+    await expect(page).toHaveURL(/\/clusters\/prod$/);
+    await expect(page).toHaveTitle('● OK · prod · Rollcall');
+    await expect(board.title).toHaveText('All 5 members are online');
+    await expect(board.verdict).toContainText('Instances are not monitored.');
+    await expect(board.verdict).toContainText('survives the loss of 1 member');
+    await expect(board.header).toContainText(/live · \d s ago/);
 
-  await expect(page.getByRole('region', { name: 'Members' })).toContainText(/LXD 5\.21\.\d/);
-  await expect(board.table.getByRole('columnheader')).toHaveText([
-    'Name',
-    'Status',
-    'Database',
-    'Load',
-    'Memory',
-    'Storage',
-    /^Last \d+ (?:s|min)$/,
-  ]);
-  await expect(board.cell('node-1', 'Database')).toHaveText('leader');
-  await expect(board.rows.filter({ hasText: 'voter' })).toHaveCount(2);
+    await expect(page.getByRole('region', { name: 'Members' })).toContainText(/LXD 5\.21\.\d/);
+    await expect(board.table.getByRole('columnheader')).toHaveText([
+      'Name',
+      'Status',
+      'Database',
+      'Load',
+      'Memory',
+      'Storage',
+      /^Last \d+ (?:s|min)$/,
+    ]);
+    await expect(board.cell('node-1', 'Database')).toHaveText('leader');
+    await expect(board.rows.filter({ hasText: 'voter' })).toHaveCount(2);
 
-  await expect(board.table).toHaveAttribute('aria-rowcount', '6');
-  for (const { name } of await sim.control.members())
-    await expect(board.statusCell(name)).toHaveText(/^Online(at least )?\d/);
-  await expect(page.getByRole('region', { name: 'Recent incidents' })).toContainText(
-    'No resolved incidents.',
-  );
-  await expectAccessible(page, 'all is well');
+    await expect(board.table).toHaveAttribute('aria-rowcount', '6');
+    for (const { name } of await sim.control.members())
+      await expect(board.statusCell(name)).toHaveText(/^Online(at least )?\d/);
+    await expect(page.getByRole('region', { name: 'Recent incidents' })).toContainText(
+      'No resolved incidents.',
+    );
+    await expectAccessible(page, 'all is well');
 
-  const notice = page.getByRole('note', { name: 'Limited access' });
-  await expect(notice).toContainText(/cannot read instances.* or warnings/);
-  await notice.getByRole('button', { name: 'Get read access' }).click();
-  await expect(notice.getByText('rollcall enroll --renew prod TOKEN')).toBeVisible();
-  await page.keyboard.press('Escape');
-  // The closed Columns menu also gives the reason.
-  await expect(page.getByText('No access to').filter({ visible: true })).toHaveCount(0);
-  await expectNoLeakedValues(page);
+    const notice = page.getByRole('note', { name: 'Limited access' });
+    await expect(notice).toContainText(/cannot read instances.* or warnings/);
+    await notice.getByRole('button', { name: 'Get read access' }).click();
+    await expect(notice.getByText('rollcall enroll --renew prod TOKEN')).toBeVisible();
+    await page.keyboard.press('Escape');
+    // The closed Columns menu also gives the reason.
+    await expect(page.getByText('No access to').filter({ visible: true })).toHaveCount(0);
+    await expectNoLeakedValues(page);
 
-  await test.step('a row opens the member page by mouse and by keyboard', async () => {
-    // The whole row is clickable, not only the name.
-    await board.row('node-2').click();
-    await expect(page).toHaveURL(/\/clusters\/prod\/members\/node-2$/);
-    await expect(board.title).toHaveText('node-2');
-    await expect(page).toHaveTitle('● OK · node-2 · prod · Rollcall');
+    await test.step('a row opens the member page by mouse and by keyboard', async () => {
+      // The whole row is clickable, not only the name.
+      await board.row('node-2').click();
+      await expect(page).toHaveURL(/\/clusters\/prod\/members\/node-2$/);
+      await expect(board.title).toHaveText('node-2');
+      await expect(page).toHaveTitle('● OK · node-2 · prod · Rollcall');
 
-    await page.getByRole('link', { name: 'Members', exact: true }).click();
-    await board.row('node-5').getByRole('link').focus();
-    await page.keyboard.press('Enter');
-    await expect(board.title).toHaveText('node-5');
-  });
-});
+      await page.getByRole('link', { name: 'Members', exact: true }).click();
+      await board.row('node-5').getByRole('link').focus();
+      await page.keyboard.press('Enter');
+      await expect(board.title).toHaveText('node-5');
+    });
+  },
+);
 
 test.describe('metrics', () => {
   test.use({ certificate: 'admin' });

@@ -12,36 +12,40 @@ const areaShareOf = async (part: Locator): Promise<number> => {
   return (width * height) / (WIDE.width * WIDE.height);
 };
 
-test('members fill a healthy wall, also in maintenance, and a problem takes over', async ({ page, sim }) => {
-  const { title, verdict, tiles, lastIncident, database, clock, age } = wallOf(page);
-  await page.setViewportSize(WIDE);
-  await page.goto('/wall/prod');
-  await expect(title).toHaveText(HEALTHY);
-  await expect(verdict).toContainText('Instances are not monitored.');
-  await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
-  await expect(page.getByRole('banner')).toHaveCount(0);
-  await expect(page.locator('a, button, input, select, [tabindex]')).toHaveCount(0);
-  await expect(lastIncident).toHaveText(/^No incident in \d+ s of history$/);
-  await expect(tiles.first().getByRole('img', { name: 'Load' })).toBeVisible();
-  await expect(database).toHaveCount(0);
-  await expect(clock).toHaveText(/^\d\d:\d\d:\d\d UTC$/);
-  await expect(age).toContainText(/live · \d s old/);
-  const shares = await Promise.all((await tiles.all()).map(areaShareOf));
-  expect(shares.reduce((sum, each) => sum + each)).toBeGreaterThan(0.65);
+test(
+  'members fill a healthy wall, also in maintenance, and a problem takes over',
+  { tag: '@quick' },
+  async ({ page, sim }) => {
+    const { title, verdict, tiles, lastIncident, database, clock, age } = wallOf(page);
+    await page.setViewportSize(WIDE);
+    await page.goto('/wall/prod');
+    await expect(title).toHaveText(HEALTHY);
+    await expect(verdict).toContainText('Instances are not monitored.');
+    await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
+    await expect(page.getByRole('banner')).toHaveCount(0);
+    await expect(page.locator('a, button, input, select, [tabindex]')).toHaveCount(0);
+    await expect(lastIncident).toHaveText(/^No incident in \d+ s of history$/);
+    await expect(tiles.first().getByRole('img', { name: 'Load' })).toBeVisible();
+    await expect(database).toHaveCount(0);
+    await expect(clock).toHaveText(/^\d\d:\d\d:\d\d UTC$/);
+    await expect(age).toContainText(/live · \d s old/);
+    const shares = await Promise.all((await tiles.all()).map(areaShareOf));
+    expect(shares.reduce((sum, each) => sum + each)).toBeGreaterThan(0.65);
 
-  await sim.control.evacuate('node-3');
-  await expect(title).toHaveText('2 of 3 members are online');
-  await expect(tiles.filter({ hasText: 'node-3' })).toContainText('Evacuated');
-  await expect(page.locator('.loud')).toHaveCount(0);
+    await sim.control.evacuate('node-3');
+    await expect(title).toHaveText('2 of 3 members are online');
+    await expect(tiles.filter({ hasText: 'node-3' })).toContainText('Evacuated');
+    await expect(page.locator('.loud')).toHaveCount(0);
 
-  await sim.control.kill('node-2');
-  await expect(title).toContainText(/node-2 is (?:offline|unreachable)/);
-  await expect(verdict).toContainText(/^prod·Degraded.*for \d+\ss, since \d\d:\d\d/);
-  await expect(verdict.getByRole('note', { name: 'Next step' })).toContainText('node-2');
-  await expect(tiles).toHaveText([/node-1/, /node-3.*Evacuated/]);
-  await expect(database).toHaveText('2 of 3 voters: no other may fail');
-  expect(await areaShareOf(verdict)).toBeGreaterThan(0.5);
-});
+    await sim.control.kill('node-2');
+    await expect(title).toContainText(/node-2 is (?:offline|unreachable)/);
+    await expect(verdict).toContainText(/^prod·Degraded.*for \d+\ss, since \d\d:\d\d/);
+    await expect(verdict.getByRole('note', { name: 'Next step' })).toContainText('node-2');
+    await expect(tiles).toHaveText([/node-1/, /node-3.*Evacuated/]);
+    await expect(database).toHaveText('2 of 3 voters: no other may fail');
+    expect(await areaShareOf(verdict)).toBeGreaterThan(0.5);
+  },
+);
 
 test.describe('with access to instances', () => {
   test.use({ certificate: 'admin', plans: { prod: { members: 3, instances: 0, speed: 10 } } });
