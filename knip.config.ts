@@ -18,7 +18,6 @@ export default {
         'packaging/{release,sbom}.ts',
         'bin/check/{main,licenses,advisories,lint-plugin}.ts',
         'bench/*.ts',
-        'bench/actors/*-process.ts',
         'bin/follow-parent.mjs',
         'proxy/vite.config.ts',
       ],

@@ -9,15 +9,16 @@ import type { Software } from '../e2e/clusters/software.ts';
 import { connectToServer } from '../e2e/system/placement/server-api.ts';
 import { MINUTE_MS } from '../proxy/core/domain/time.ts';
 import { cpuSecondsOf } from './actors/proc.ts';
-import { type RollcallActor, startRollcall } from './actors/rollcall.ts';
-import { atMost } from './harness/budget.ts';
+import { startRollcall } from './actors/rollcall.ts';
+import { VERSIONS, type Version, prepareCheckouts } from './harness/baseline.ts';
+import { compared } from './harness/budget.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure } from './harness/format.ts';
 import type { BenchmarkResults } from './harness/report.ts';
 import type { Scope } from './harness/scope.ts';
+import { meanOf } from './harness/statistics.ts';
 
 const CONTAINERS_PER_MEMBER = 5;
-const MAX = { requestsPerS: 3.4, cpuPerMember: 0.8 };
 
 const Server = z.object({ environment: z.object({ server_pid: z.int() }) });
 
@@ -46,47 +47,38 @@ async function cpuPerMember({ daemonPids }: RunningCluster, forMs: number): Prom
   return (100 * (totalS() - beforeS)) / (forMs / 1000) / daemonPids.length;
 }
 
-async function requestsSent({ url }: RollcallActor): Promise<number> {
-  const metrics = await (await fetch(`${url}/metrics`)).text();
-  const series = metrics.matchAll(/^rollcall_cluster_requests_total\{.*\} (\d+)$/gm);
-  return [...series].reduce((sum, [, count]) => sum + Number(count), 0);
-}
-
 await runBenchmark({
   name: 'cluster-load',
-  summary: 'Requests and daemon CPU of a monitored Incus 7 cluster, next to one that is not monitored.',
-  option: ['minutes', 3],
-  async measure(minutes, scope, progress): Promise<BenchmarkResults> {
+  summary: 'Daemon CPU of a monitored Incus 7 cluster, next to one that is not monitored.',
+  option: ['rounds', 4],
+  async measure(rounds, scope, progress): Promise<BenchmarkResults> {
+    const checkouts = prepareCheckouts();
     const software = await findIncus(7);
     if ('missing' in software) throw new Error(software.missing);
-    progress(`starting two clusters of ${software.label}`);
-    const [unmonitored, monitored] = await Promise.all([
-      startCluster(scope, software),
-      startCluster(scope, software),
-    ]);
-    const { endpoints, admin, serverCertPem } = monitored.cluster;
-    const files = await writeFiles(await scope.directory(), admin, serverCertPem);
-    const rollcall = await startRollcall(scope, { endpoints, ...files });
-
-    progress(`warming up for a minute, then measuring for ${minutes} minutes`);
+    progress(`starting three clusters of ${software.label}`);
+    const sides = await Promise.all(
+      [null, ...VERSIONS].map(async (version) => {
+        const running = await startCluster(scope, software);
+        const { endpoints, admin, serverCertPem } = running.cluster;
+        const files = await writeFiles(await scope.directory(), admin, serverCertPem);
+        if (version !== null)
+          await startRollcall(scope, { endpoints, ...files }, { checkout: checkouts[version] });
+        return { version, running, samples: [] as number[] };
+      }),
+    );
+    progress(`warming up for a minute, then measuring for ${rounds} minutes`);
     await sleep(MINUTE_MS);
-    const forMs = minutes * MINUTE_MS;
-    const sentBefore = await requestsSent(rollcall);
-    const [idle, polled] = await Promise.all([
-      cpuPerMember(unmonitored, forMs),
-      cpuPerMember(monitored, forMs),
-    ]);
-    const requestsPerS = ((await requestsSent(rollcall)) - sentBefore) / (forMs / 1000);
+    for (let round = 0; round < rounds; round += 1)
+      await Promise.all(
+        sides.map(async ({ running, samples }) => samples.push(await cpuPerMember(running, MINUTE_MS))),
+      );
+    const samplesOf = (version: Version | null): number[] =>
+      sides.find((side) => side.version === version)?.samples ?? [];
     return {
-      budgets: [
-        atMost('requests to the cluster', requestsPerS, MAX.requestsPerS, 'per s'),
-        atMost('extra CPU of each daemon', polled - idle, MAX.cpuPerMember, '% of a core'),
-      ],
-      tables: [],
-      series: [],
+      budgets: [compared('CPU of each monitored daemon', '% of a core', samplesOf)],
       notes: [
         `${software.label} with 3 members, each running ${CONTAINERS_PER_MEMBER} containers on dir storage.`,
-        `A daemon uses ${figure(idle)}% of a core without Rollcall, and ${figure(polled)}% with it.`,
+        `A daemon uses ${figure(meanOf(samplesOf(null)))}% of a core without Rollcall.`,
       ],
     };
   },

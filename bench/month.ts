@@ -1,6 +1,6 @@
 /** Checks for memory leaks by replaying a simulated month with fake timers. No requests are sent. */
 import { mock } from 'node:test';
-import { setFlagsFromString } from 'node:v8';
+import { getHeapCodeStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { pino } from 'pino';
 import { DAY_MS, createScenario } from '../e2e/fixtures/month/scenario.ts';
@@ -36,13 +36,14 @@ const collectGarbage: () => void = runInNewContext('gc');
 
 /**
  * Returns the main thread's heap and buffer size after garbage collection, in MiB. The history worker has a
- * separate heap.
+ * separate heap. Compiled code is left out, because V8 keeps compiling rarely used functions for weeks.
  */
 function retainedMiB(): number {
   // The second pass collects objects that were waiting for a finalizer.
   for (let time = 0; time < 2; time += 1) collectGarbage();
   const { heapUsed, external } = process.memoryUsage();
-  return (heapUsed + external) / 2 ** 20;
+  const code = getHeapCodeStatistics();
+  return (heapUsed + external - code.code_and_metadata_size - code.bytecode_and_metadata_size) / 2 ** 20;
 }
 
 /** Returns the retained memory at the end of each day. */
@@ -145,15 +146,10 @@ await runBenchmark({
           met: growth <= MAX_GROWTH_MIB,
         },
       ],
-      tables: [
-        {
-          title: 'Retained memory after garbage collection, MiB',
-          columns: ['day', 'heap and buffers'],
-          rows: samples.map((each, index) => [`${index + 1}`, figure(each)]),
-        },
+      notes: [
+        `MiB at the end of each day: ${samples.map(figure).join(', ')}.`,
+        'Members fail, are evacuated and replaced, and hundreds of operations end each day.',
       ],
-      series: [{ name: 'heap and buffers', unit: 'MiB', samples }],
-      notes: ['Members fail, are evacuated and replaced, and hundreds of operations end each day.'],
     };
   },
 });

@@ -63,10 +63,6 @@ await runBenchmark({
           met: growth <= MAX_GROWTH[metric],
         };
       }),
-      tables: [],
-      series: [
-        { name: 'heap', unit: 'bytes', samples: [...early, ...late].map(({ heapBytes }) => heapBytes) },
-      ],
       notes: [
         `Stream frames: ${frames}. Changes: ${changes}. Streams: ${streams}. Proxy restarts: ${restarts}.`,
       ],

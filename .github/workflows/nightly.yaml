@@ -44,3 +44,25 @@ jobs:
       - run: chown --recursive root .
       # Each run has its own 200 seeds, and a rerun repeats them.
       - run: npm run simulate -- --brief --profile ${{ matrix.profile }} --allow ${{ matrix.allow }} --seeds "${GITHUB_RUN_NUMBER}0001..${GITHUB_RUN_NUMBER}0200"
+
+  bench:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    container:
+      image: node:24-bookworm
+      options: --init --privileged
+    strategy:
+      fail-fast: false
+      matrix:
+        benchmark: [all, month]
+    steps:
+      # The benchmarks build the previous release from the history.
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      # Git and npm expect the checkout to belong to the current user.
+      - run: chown --recursive root .
+      - run: apt-get update && apt-get install --yes --no-install-recommends chromium iproute2
+      - run: npm run build
+      - run: node bench/${{ matrix.benchmark }}.ts

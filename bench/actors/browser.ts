@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Browser, type BrowserContext, type Page, chromium } from 'playwright';
+import { type Browser, type BrowserContext, chromium } from 'playwright';
 import type { Scope } from '../harness/scope.ts';
 import { reportFirstRow } from '../page/first-row.ts';
 import { CHROMIUM } from './programs.ts';
@@ -45,16 +45,8 @@ export async function newVisitor(browser: Browser): Promise<BrowserContext> {
 const FIRST_ROW = 'bench: first row painted, ms';
 
 /** Opens the URL in an empty tab and measures the time from navigation start to the first painted member row. */
-export async function openUntilRows(
-  visitor: BrowserContext,
-  url: string,
-): Promise<{ page: Page; ms: number }> {
+export async function openUntilRows(visitor: BrowserContext, url: string): Promise<number> {
   const page = await visitor.newPage();
-  return { page, ms: await goUntilRows(page, url) };
-}
-
-/** Like `openUntilRows`, in an existing tab. */
-export async function goUntilRows(page: Page, url: string): Promise<number> {
   const painted = page.waitForEvent('console', {
     predicate: (message) => message.text().startsWith(FIRST_ROW),
     timeout: FIRST_ROW_DEADLINE_MS,

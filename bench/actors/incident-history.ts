@@ -15,17 +15,14 @@ import { readReleased } from '../../proxy/testing/released.ts';
 
 const MEMBERS = ['node-1', 'node-2', 'node-3', 'node-4', 'node-5'];
 
-const RECORDINGS = {
-  '1.0.0': { commit: 'f3474e7a', format: 5 },
-  '1.1.0': { commit: '311a6a95', format: 6 },
-} as const;
-export type RecordedVersion = keyof typeof RECORDINGS;
+/** Version 1.1.0, whose history every later release can open. */
+const RECORDED = { commit: '311a6a95', format: 6 } as const;
 
 type Recording = { facts: Fact[]; incidents: PastIncident[]; firstMs: number; lastMs: number };
 
-async function readRecording(directory: string, version: RecordedVersion): Promise<Recording> {
+async function readRecording(directory: string): Promise<Recording> {
   const path = join(directory, 'recording.db');
-  await writeFile(path, readReleased('rollcall.db', RECORDINGS[version].commit));
+  await writeFile(path, readReleased('rollcall.db', RECORDED.commit));
   const store = await unwrap(openSqlite(path));
   const { firstMs = 0, atMs: lastMs = 0 } = (await unwrap(store.last('lxd'))) ?? {};
   const kinds = [...VIEW_KINDS, 'lane', 'instance-state', ...MEMBERS.map(instanceKind)];
@@ -44,13 +41,8 @@ function moved(recording: Recording, startMs: number): Recording {
   return JSON.parse(JSON.stringify(recording), move);
 }
 
-export async function writeIncidents(
-  directory: string,
-  cluster: string,
-  count: number,
-  version: RecordedVersion,
-): Promise<void> {
-  const recording = await readRecording(directory, version);
+export async function writeIncidents(directory: string, cluster: string, count: number): Promise<void> {
+  const recording = await readRecording(directory);
   const copies = Math.ceil(count / recording.incidents.length);
   const store = await unwrap(openSqlite(historyFile(directory)));
   const nowMs = Date.now();
@@ -70,8 +62,8 @@ export async function writeIncidents(
     await unwrap(store.putRecords(records, nowMs));
   }
   await store.close();
-  // These formats have the same tables, so the release can open the file too.
+  // These formats have the same tables, so the baseline can open the file too.
   const database = new Database(historyFile(directory));
-  database.pragma(`user_version = ${RECORDINGS[version].format}`);
+  database.pragma(`user_version = ${RECORDED.format}`);
   database.close();
 }

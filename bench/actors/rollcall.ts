@@ -79,3 +79,9 @@ async function isSettled(url: string): Promise<boolean> {
   const responding = members.filter(({ probe }) => probe.state === 'answering');
   return parts.members.status === 'ok' && responding.length >= MIN_RESPONDING_SHARE * members.length;
 }
+
+export async function requestsSent({ url }: RollcallActor): Promise<number> {
+  const metrics = await (await fetch(`${url}/metrics`)).text();
+  const series = metrics.matchAll(/^rollcall_cluster_requests_total\{.*\} (\d+)$/gm);
+  return [...series].reduce((sum, [, count]) => sum + Number(count), 0);
+}

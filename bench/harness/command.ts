@@ -41,6 +41,7 @@ export async function runBenchmark({ name, summary, option, measure }: Benchmark
   const report: BenchmarkReport = { benchmark: name, machine, atMs, tookMs: Date.now() - atMs, ...findings };
   if (values.json !== undefined) await writeFile(values.json, `${JSON.stringify(report, null, 2)}\n`);
   process.stdout.write(formatReport(report));
+  if (report.budgets.some(({ met }) => !met)) process.exitCode = 1;
 }
 
 function wholeNumber(option: string, text: string): number {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { figure, markdownTable, percent, withRange } from './format.ts';
+import { figure, markdownTable } from './format.ts';
 
 describe('figure', () => {
   it.each([
@@ -11,26 +11,6 @@ describe('figure', () => {
     [Number.POSITIVE_INFINITY, '–'],
   ])('%d is %s', (value, text) => {
     expect(figure(value)).toBe(text);
-  });
-});
-
-describe('withRange', () => {
-  it('shows the minimum and maximum beside the median', () => {
-    expect(withRange({ median: 41_337, min: 39_000, max: 43_100, count: 5 })).toBe(
-      '41,300 (39,000 to 43,100)',
-    );
-  });
-
-  it('omits the range when both ends round to the same value', () => {
-    expect(withRange({ median: 2, min: 2, max: 2, count: 1 })).toBe('2');
-    expect(withRange({ median: 2001, min: 2000, max: 2002, count: 3 })).toBe('2,000');
-  });
-});
-
-describe('percent', () => {
-  it('rounds to a whole number', () => {
-    expect(percent(0.126)).toBe('13 %');
-    expect(percent(Number.NaN)).toBe('–');
   });
 });
 
