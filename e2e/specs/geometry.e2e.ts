@@ -101,7 +101,7 @@ async function expectToFit(
       await page.setViewportSize(screen);
       const label = `${path}, ${state}, ${screen.width} wide`;
       // On a member's page, the band below the hidden heading shows the name.
-      await expect(page.locator('h1:not(.sr-only), h1.sr-only + *'), label).toBeInViewport();
+      await expect(page.locator('h1:not(.sr-only), h1.sr-only + *').first(), label).toBeInViewport();
       await expectNoHorizontalScroll(page, label);
       await expectNoOverlap(controls(board), label);
       if (scrolled !== undefined) await expectNoOverlap(scrolled(board), label);

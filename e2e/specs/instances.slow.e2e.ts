@@ -1,3 +1,4 @@
+import { qualifiedName } from '../../proxy/core/domain/instances/instance-name.ts';
 import { expect, expectAccessible, expectNoHorizontalScroll, expectVirtualized, test } from '../fixtures.ts';
 
 const INSTANCES = 10_000;
@@ -95,7 +96,9 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
   await test.step('a past time shows the instances at that time', async () => {
     await sim.control.evacuate('node-5');
     await page.goto(`/clusters/prod/instances?q=${one.name}`);
-    const found = rows.filter({ has: page.getByRole('link', { name: one.name, exact: true }) }).first();
+    const found = rows
+      .filter({ has: page.getByRole('link', { name: qualifiedName(one), exact: true }) })
+      .first();
     await expect(found).not.toContainText(/Running.*node-5/);
     await page.goto(
       `/clusters/prod/instances?q=${one.name}&status=Running&at=${new Date(healthyMs).toISOString()}`,

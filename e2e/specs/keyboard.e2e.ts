@@ -112,17 +112,17 @@ test('the member page and the member table work by keyboard', { tag: '@slow' }, 
     await expect(board.title).toHaveText('node-2');
     await expect(page.getByRole('link', { name: 'Timeline' }).last()).toBeVisible();
     const stops = await tabThrough(page);
-    const head = ['Members', /Previous member: node-1/, /Next member: node-3/, 'Silence', /Evidence/];
+    const head = [/Previous member: node-1/, /Next member: node-3/, 'Silence', /Evidence/];
     const tabs = [/Overview/, /Instances/, /Storage/, /Hardware/, /Events/, /Raw/];
     const trends = ['Load', 'Memory', 'Fullest pool', 'Response time'].map((title) => `${title} chart`);
     const own = [...head, ...tabs, '1 h', '24 h', '7 d', '30 d', ...trends];
-    const first = stops.findIndex((stop) => stop.includes('"Members"'));
+    const first = stops.findIndex((stop) => stop.includes('Previous member'));
     expectStops(stops.slice(first, first + own.length), own);
 
     // A trend opens its chart, which has a table.
     await page.getByRole('link', { name: 'Response time chart' }).focus();
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('button', { name: /Show as table: Latency/ })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Show as table: Response time' })).toBeVisible();
 
     // Collapsed lists can also be expanded with the keyboard.
     await page.getByRole('link', { name: /Hardware/ }).press('Enter');

@@ -60,7 +60,7 @@ test(
       await expect(board.title).toHaveText('node-2');
       await expect(page).toHaveTitle('● OK · node-2 · prod · Rollcall');
 
-      await page.getByRole('link', { name: 'Members', exact: true }).click();
+      await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Overview' }).click();
       await board.row('node-5').getByRole('link').focus();
       await page.keyboard.press('Enter');
       await expect(board.title).toHaveText('node-5');

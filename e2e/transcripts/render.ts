@@ -9,7 +9,7 @@ import {
   describeLength,
   outagesOf,
 } from '../../proxy/core/domain/instances/spans.ts';
-import { latestProblems } from '../../proxy/core/domain/problems/interval.ts';
+import { latestProblems } from '../../proxy/core/domain/problems/record.ts';
 import { describeIncidentLength, factsShown } from '../../proxy/core/domain/summary/incident-facts.ts';
 import { formatSpan } from '../../proxy/core/domain/summary/incident-span.ts';
 import { timePartsOf } from '../../proxy/core/domain/text/local-time.ts';

@@ -1,7 +1,8 @@
 /** Reads the facts for a report's opening paragraph: trigger, impact, recovery and access. */
 import { isLimitedToProjects } from '../../core/domain/access/grant.ts';
 import { accountOfEpisode, listsInstances } from '../../core/domain/account/recorded.ts';
-import { endOf, isReported, problemsWithin } from '../../core/domain/problems/interval.ts';
+import { isReported, problemsWithin } from '../../core/domain/problems/interval.ts';
+import { endOf, isMemberOutage } from '../../core/domain/problems/record.ts';
 import type { Situation } from '../../core/domain/problems/situation.ts';
 import { type Episode, episodeOfIncident, episodesOf } from '../../core/domain/summary/episodes.ts';
 import { MINUTE_MS } from '../../core/domain/time.ts';
@@ -15,7 +16,6 @@ import type { Incident, IncidentSummary } from '../../core/wire/incident.ts';
 import type { AffectedInstance, ReviewResponse } from '../../core/wire/review.ts';
 import type { StatusHistory } from '../../core/wire/series.ts';
 import { readPreceding } from './preceding.ts';
-import { isMemberOutage } from '../../core/domain/problems/record.ts';
 
 /** A report describes this many incidents beside the worst, and as many unwatched instances. It counts the rest. */
 export const MAX_DESCRIBED = 3;

@@ -6,16 +6,15 @@ import { instancesIn } from '../../core/domain/instances/instance-lists.ts';
 import { POOL_USERS } from '../../core/domain/resources/pool-users.ts';
 import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
 import {
-  endOf,
   formatLength,
   indexByKey,
   indexProblems,
   isReported,
   knownDuration,
-  knownUntil,
   overlaps,
   problemsWithin,
 } from '../../core/domain/problems/interval.ts';
+import { endOf, knownUntil, isMemberOutage } from '../../core/domain/problems/record.ts';
 import { areAllDaemonsDown } from '../../core/domain/problems/kinds/access.ts';
 import { failureWordOf } from '../../core/domain/problems/kinds/member-phase.ts';
 import { KINDS } from '../../core/domain/problems/registry.ts';
@@ -30,7 +29,6 @@ import type { InstanceGroup } from '../../core/wire/account.ts';
 import type { ProblemSubject } from '../../core/wire/incident.ts';
 import type { ProblemRecord } from '../../core/wire/problem.ts';
 import type { AffectedInstance, ReviewBar, ReviewLane } from '../../core/wire/review.ts';
-import { isMemberOutage } from '../../core/domain/problems/record.ts';
 import { type TimeIndex, indexByTime } from '../../core/domain/time-index.ts';
 import type { Report } from './report-data.ts';
 

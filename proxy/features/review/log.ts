@@ -4,7 +4,8 @@ import { needsRestore } from '../../core/domain/account/next-step.ts';
 import { movedClause } from '../../core/domain/account/outcome.ts';
 import { inState, instanceClause, keyOfGroup } from '../../core/domain/account/topics.ts';
 import { describeAction } from '../../core/domain/activity/action.ts';
-import { endOf, overlaps } from '../../core/domain/problems/interval.ts';
+import { overlaps } from '../../core/domain/problems/interval.ts';
+import { endOf, isMemberOutage } from '../../core/domain/problems/record.ts';
 import { is } from '../../core/domain/problems/kind.ts';
 import type { EpisodeProblem } from '../../core/domain/summary/episodes.ts';
 import { leading } from '../../core/domain/text/clause.ts';
@@ -14,7 +15,6 @@ import type { ProblemRecord } from '../../core/wire/problem.ts';
 import type { ReviewLogEntry } from '../../core/wire/review.ts';
 import type { ActionEvent } from './actions.ts';
 import { transitionsOf } from './transitions.ts';
-import { isMemberOutage } from '../../core/domain/problems/record.ts';
 
 /** `problems` are those of the incident, and `records` all that were recorded during it. */
 type LogSources = {

@@ -7,13 +7,13 @@ import { pastTitleOf } from '../../core/domain/account/past-title.ts';
 import { titleOf } from '../../core/domain/account/title.ts';
 import { longList } from '../../core/domain/account/topics.ts';
 import {
-  endOf,
   formatLength,
   isFault,
   isReported,
   pastClause,
   problemsWithin,
 } from '../../core/domain/problems/interval.ts';
+import { endOf } from '../../core/domain/problems/record.ts';
 import type { FormatTime } from '../../core/domain/problems/situation.ts';
 import { unrecordedIn } from '../../core/domain/summary/intervals.ts';
 import { counted } from '../../core/domain/summary/phrases.ts';

@@ -2,8 +2,8 @@
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { detectPastProblems, detectProblems } from '../../domain/problems/detect.ts';
 import type { Detected } from '../../domain/problems/finding.ts';
-import { isRetrospective } from '../../domain/problems/interval.ts';
 import {
+  isRetrospective,
   LEVEL_RANK,
   STABLE_MS,
   asUnobserved,

@@ -2,8 +2,8 @@
 import type { Account, AccountProblem } from '../../wire/account.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Span } from '../../wire/span.ts';
-import { byStart, endOf, overlaps, pastClause } from '../problems/interval.ts';
-import { isMemberOutage, isOpenProblem } from '../problems/record.ts';
+import { byStart, overlaps, pastClause } from '../problems/interval.ts';
+import { endOf, isMemberOutage, isOpenProblem } from '../problems/record.ts';
 import { spanBetween } from '../summary/incident-span.ts';
 import { SECOND_MS } from '../time.ts';
 import { accountOf, isOpenSpan } from './account.ts';

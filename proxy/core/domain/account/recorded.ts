@@ -2,8 +2,8 @@
 import type { Account, AccountProblem } from '../../wire/account.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
-import { endOf, isFault, overlaps } from '../problems/interval.ts';
-import { UNREACHABLE_KEY, isOpenProblem, isWithdrawn } from '../problems/record.ts';
+import { isFault, overlaps } from '../problems/interval.ts';
+import { endOf, UNREACHABLE_KEY, isOpenProblem, isWithdrawn } from '../problems/record.ts';
 import type { Situation } from '../problems/situation.ts';
 import type { Episode, EpisodeProblem } from '../summary/episodes.ts';
 import { spanBetween } from '../summary/incident-span.ts';

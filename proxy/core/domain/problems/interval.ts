@@ -2,15 +2,11 @@
 import type { ProblemRecord } from '../../wire/problem.ts';
 import { formatBounds, formatSpan, spanBetween } from '../summary/incident-span.ts';
 import { clauseOf, predicateOf } from './describe.ts';
-import { atWorst, isWithdrawn } from './record.ts';
+import { type Timed, atWorst, endOf, knownUntil } from './record.ts';
 import { KINDS } from './registry.ts';
 import { type TimeIndex, indexByTime } from '../time-index.ts';
 
-export type Timed = Pick<ProblemRecord, 'since' | 'end' | 'lastPresentAtMs'>;
-
-export const endOf = ({ end }: Timed): number => end?.atMs ?? Infinity;
 export const byStart = (a: Timed, b: Timed): number => a.since.atMs - b.since.atMs;
-export const occurrenceId = ({ key, seenAtMs }: ProblemRecord): string => `${key} ${seenAtMs}`;
 
 export const overlaps = (problem: Timed, fromMs: number, toMs: number): boolean =>
   problem.since.atMs < toMs && endOf(problem) > fromMs;
@@ -33,19 +29,6 @@ export const problemsWithin = (
   fromMs: number,
   toMs: number,
 ): ProblemRecord[] => problems.filter((each) => overlaps(each, fromMs, toMs)).map(atWorst);
-
-/** Returns the last version of each problem, in its most serious phase. List the newer source last. */
-export const latestProblems = ({
-  problems = [],
-}: {
-  problems?: readonly ProblemRecord[] | undefined;
-}): ProblemRecord[] =>
-  [...new Map(problems.map((each) => [occurrenceId(each), each])).values()]
-    .filter((each) => !isWithdrawn(each))
-    .map(atWorst);
-
-/** Whether the problem was already over when it was recorded. It can lie in a data gap. */
-export const isRetrospective = ({ code }: ProblemRecord): boolean => 'detectPast' in KINDS[code];
 
 /** Whether the problem belongs in an incident, as opposed to planned work or a mere notice. */
 const isAdverse = ({ code, level, planned }: ProblemRecord): boolean =>
@@ -75,10 +58,6 @@ export const isReported = (problem: ProblemRecord): boolean =>
 /** Returns a clause such as `node-2 was offline` or `Instance db was stopped`. */
 export const pastClause = (problem: ProblemRecord): string =>
   clauseOf([problem], predicateOf(problem, 'past'));
-
-/** Returns the time up to which the problem is known to have lasted. */
-export const knownUntil = ({ end, lastPresentAtMs = Infinity }: Timed, nowMs: number): number =>
-  Math.min(nowMs, end === undefined ? lastPresentAtMs : (end.afterMs ?? end.atMs));
 
 export const knownDuration = (problem: Timed, nowMs: number): number =>
   Math.max(0, knownUntil(problem, nowMs) - problem.since.atMs);

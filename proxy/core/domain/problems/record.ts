@@ -45,3 +45,27 @@ export const asUnobserved = (problem: ProblemRecord, atMs: number): ProblemRecor
         lastPresentAtMs: problem.lastPresentAtMs ?? atMs,
       }
     : problem;
+
+export const occurrenceId = ({ key, seenAtMs }: ProblemRecord): string => `${key} ${seenAtMs}`;
+
+/** Returns the last version of each problem, in its most serious phase. List the newer source last. */
+export const latestProblems = ({
+  problems = [],
+}: {
+  problems?: readonly ProblemRecord[] | undefined;
+}): ProblemRecord[] =>
+  [...new Map(problems.map((each) => [occurrenceId(each), each])).values()]
+    .filter((each) => !isWithdrawn(each))
+    .map(atWorst);
+
+export type Timed = Pick<ProblemRecord, 'since' | 'end' | 'lastPresentAtMs'>;
+
+export const endOf = ({ end }: Timed): number => end?.atMs ?? Infinity;
+
+/** Returns the time up to which the problem is known to have lasted. */
+export const knownUntil = ({ end, lastPresentAtMs = Infinity }: Timed, nowMs: number): number =>
+  Math.min(nowMs, end === undefined ? lastPresentAtMs : (end.afterMs ?? end.atMs));
+
+/** Whether the problem was already over when it was recorded. It can lie in a data gap. */
+export const isRetrospective = ({ code }: Pick<ProblemRecord, 'code'>): boolean =>
+  code === 'rebooted' || code === 'cluster-down';

@@ -10,8 +10,15 @@ import { type TimeInterval, intervalsOf } from './intervals.ts';
 import type { Level } from '../../wire/verdict.ts';
 import { shapeOf } from '../members/member-status.ts';
 import { SAME_CHANGE_MS, namesHiddenBy } from '../database/cut-off.ts';
-import { endOf, indexProblems, isRetrospective, knownUntil, problemsWithin } from '../problems/interval.ts';
-import { DATABASE_KEY, atWorst, isMemberOutage } from '../problems/record.ts';
+import { indexProblems, problemsWithin } from '../problems/interval.ts';
+import {
+  endOf,
+  isRetrospective,
+  knownUntil,
+  DATABASE_KEY,
+  atWorst,
+  isMemberOutage,
+} from '../problems/record.ts';
 import { bisect } from '../time-index.ts';
 
 /**

@@ -1,16 +1,14 @@
 /** Selects the recorded problems that a report describes together. */
 import { causeOf } from '../problems/describe.ts';
+import { byStart, isConsequence, isFault, knownDuration, overlaps } from '../problems/interval.ts';
 import {
   type Timed,
-  byStart,
   endOf,
-  isConsequence,
-  isFault,
-  knownDuration,
   knownUntil,
-  overlaps,
-} from '../problems/interval.ts';
-import { LEVEL_RANK, UNREACHABLE_KEY, isMemberOutage } from '../problems/record.ts';
+  LEVEL_RANK,
+  UNREACHABLE_KEY,
+  isMemberOutage,
+} from '../problems/record.ts';
 import { CODES } from '../problems/registry.ts';
 import { MINUTE_MS } from '../time.ts';
 import type { Incident, IncidentSummary, Problem } from '../../wire/incident.ts';

@@ -6,10 +6,10 @@ import type { SummaryEntry, SummaryLineKind } from '../../wire/review.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { problemOfChange } from '../activity/problem-changes.ts';
-import { endOf, indexProblems, isReported, knownUntil, pastClause } from '../problems/interval.ts';
+import { indexProblems, isReported, pastClause } from '../problems/interval.ts';
+import { endOf, knownUntil, isMemberOutage } from '../problems/record.ts';
 import { KINDS } from '../problems/registry.ts';
 import { formatNameList, times, uniqueOf } from './phrases.ts';
-import { isMemberOutage } from '../problems/record.ts';
 
 /** Returns the periods of the instance problems and the unavailable pools and networks. */
 export function periodsOf(

@@ -8,10 +8,10 @@ import { unwrap } from './store-reads.ts';
 import { type Downtime, type MemberImpact, type Period, type Transitions, impactOf } from './transitions.ts';
 import { readUnrecordedImpact } from '../compat/unrecorded-impact.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
-import { endOf, indexByKey, knownDuration, knownUntil, overlaps } from '../../domain/problems/interval.ts';
+import { indexByKey, knownDuration, overlaps } from '../../domain/problems/interval.ts';
+import { endOf, knownUntil, UNREACHABLE_KEY, isMemberOutage } from '../../domain/problems/record.ts';
 import { isFromSensor } from '../../domain/problems/sensor-reading.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
-import { UNREACHABLE_KEY, isMemberOutage } from '../../domain/problems/record.ts';
 import { mergePeriods } from '../../domain/summary/intervals.ts';
 
 type Past = Pick<HistoryReader, 'instances' | 'transitions'>;

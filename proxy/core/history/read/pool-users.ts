@@ -1,7 +1,7 @@
 /** Finds the instances that were using a storage pool while it hung, was full or had stopped its I/O. */
 import { countOf, instancesIn, namesIn } from '../../domain/instances/instance-lists.ts';
 import { instanceKey } from '../../domain/instances/instance-events.ts';
-import { knownUntil } from '../../domain/problems/interval.ts';
+import { knownUntil } from '../../domain/problems/record.ts';
 import { poolsAffectedBy } from '../../domain/resources/ceph.ts';
 import { POOL_USERS, usesPool } from '../../domain/resources/pool-users.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';

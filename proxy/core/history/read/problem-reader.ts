@@ -1,8 +1,8 @@
 /** Reads the problem intervals of a time range. */
 import { PROBLEM_CHANGES } from '../../domain/activity/problem-changes.ts';
 import type { Detected } from '../../domain/problems/finding.ts';
-import { byStart, endOf, overlaps } from '../../domain/problems/interval.ts';
-import { isWithdrawn } from '../../domain/problems/record.ts';
+import { byStart, overlaps } from '../../domain/problems/interval.ts';
+import { endOf, isWithdrawn } from '../../domain/problems/record.ts';
 import { situationOf } from '../../domain/problems/situation.ts';
 import { detectUnrecorded } from '../../domain/problems/unrecorded.ts';
 import { DAY_MS } from '../../domain/time.ts';

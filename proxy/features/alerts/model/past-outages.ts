@@ -1,6 +1,14 @@
 /** Reports the outages that were over when they were recorded, such as a fast reboot, in one notification. */
 import { isClusterOutage, worstSeverity } from '../../../core/domain/account/seriousness.ts';
-import { endOf, isFault, isRetrospective, occurrenceId } from '../../../core/domain/problems/interval.ts';
+import { isFault } from '../../../core/domain/problems/interval.ts';
+import {
+  endOf,
+  isRetrospective,
+  occurrenceId,
+  STABLE_MS,
+  isOpenProblem,
+  isMemberOutage,
+} from '../../../core/domain/problems/record.ts';
 import { coversReboot } from '../../../core/domain/problems/kinds/reboots.ts';
 import { MINUTE_MS } from '../../../core/domain/time.ts';
 import type { IncidentState } from '../../../core/history/stored/incident-state.ts';
@@ -19,7 +27,6 @@ import type { Recipient } from './routing.ts';
 import { type EndedProblem, fromRecord, isPending } from './tracking.ts';
 import { describeAlert, wordPastOutages } from './wording.ts';
 import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
-import { STABLE_MS, isOpenProblem, isMemberOutage } from '../../../core/domain/problems/record.ts';
 import type { ClusterSnapshot, SlowPolls } from '../../../core/wire/snapshot.ts';
 
 /** How long an outage waits for a problem that is about to open an incident, so that they share it. */

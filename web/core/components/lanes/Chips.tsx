@@ -29,7 +29,7 @@ export function Chips<T>({ intervals, bounds, widthPx, bands, labelOf }: ChipsPr
       <span
         key={fromMs}
         style={{ left: x, top, height, width: roomPx }}
-        className={`${TONES[chip.shape]} absolute flex items-center gap-1 bg-(--mark) px-1.5 text-xs font-medium text-surface forced-color-adjust-none [&>svg]:text-surface`}
+        className={`${TONES[chip.shape]} absolute flex items-center gap-1 bg-(--mark) strong:bg-(--tone) px-1.5 text-xs font-medium text-surface forced-color-adjust-none [&>svg]:text-surface`}
       >
         <StatusShape shape={chip.shape} className="size-2.5" />
         <UntrustedText text={chip.label} className="one-line" />

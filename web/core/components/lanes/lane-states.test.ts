@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ProblemRecord } from '~wire/problem.ts';
+import { kindLabel } from './kind-label.ts';
 import { lanesOf } from './member-lanes.ts';
 import { memberStates, problemsByMember } from './lane-states.ts';
 
@@ -18,7 +19,7 @@ const outage: ProblemRecord = {
   ...{ since: { atMs: 10, witnessed: true }, end: { atMs: 40, outcome: 'recovered' } },
 };
 const statesWith = (fields: Partial<ProblemRecord>): string[] =>
-  memberStates(lane, problemsByMember([{ ...outage, ...fields }])('a'), 50).map(
+  memberStates(lane, problemsByMember([{ ...outage, ...fields }])('a'), 50, kindLabel).map(
     ({ fromMs, value }) => `${fromMs} ${value.shape}`,
   );
 

@@ -1,12 +1,10 @@
 /** Reduces the recorded problems of a subject to one state at a time. */
 import { namesHiddenBy } from '~domain/database/cut-off.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
-import { endOf, isRetrospective, knownUntil } from '~domain/problems/interval.ts';
-import { KINDS } from '~domain/problems/registry.ts';
+import { endOf, isRetrospective, knownUntil, isMemberOutage } from '~domain/problems/record.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { type Lane, type LaneStatus, intervalAt, laneStatusLabel, statusKind } from './member-lanes.ts';
 import { type Bounds, type ValueInterval, indexAt } from '../../../lib/time/intervals.ts';
-import { isMemberOutage } from '~domain/problems/record.ts';
 
 /** A state without a shape is not drawn. */
 type LaneState = { shape: StatusShapeKind | null; label: string };
@@ -32,12 +30,15 @@ function shapeOf(problem: ProblemRecord): LaneState['shape'] {
   return isDown || level === 'critical' ? 'offline' : 'attention';
 }
 
-function spansOf(problem: ProblemRecord): Span[] {
+/** The overview passes its own, because the labels of all kinds of problem would add 25 kB to its scripts. */
+export type LabelOf = (problem: ProblemRecord, shape: StatusShapeKind) => string;
+
+function spansOf(problem: ProblemRecord, labelOf: LabelOf): Span[] {
   if (problem.code === 'cut-off')
     return [{ fromMs: problem.since.atMs, toMs: endOf(problem), value: UNKNOWN }];
   const shape = shapeOf(problem);
   if (shape === null) return [];
-  const label = KINDS[problem.code].label.replace(/^./, (first) => first.toUpperCase());
+  const label = labelOf(problem, shape);
   const fromMs = problem.since.atMs;
   // A problem of unknown duration still gets a mark.
   const toMs = Math.max(fromMs + 1, knownUntil(problem, Infinity));
@@ -58,8 +59,9 @@ function flatten(
   edges: readonly Bounds[],
   baseAt: (atMs: number) => LaneState | null,
   range: Bounds,
+  labelOf: LabelOf,
 ): LaneStates {
-  const spans = problems.flatMap(spansOf);
+  const spans = problems.flatMap((each) => spansOf(each, labelOf));
   const starting = Map.groupBy(spans, ({ fromMs }) => fromMs);
   const times = [...new Set([range, ...edges, ...spans].flatMap(({ fromMs, toMs }) => [fromMs, toMs]))];
   const states: ValueInterval<LaneState>[] = [];
@@ -93,6 +95,7 @@ export function memberStates(
   { status, probe: probes }: Lane,
   problems: readonly ProblemRecord[],
   toMs: number,
+  labelOf: LabelOf,
 ): LaneStates {
   const baseAt = (atMs: number): LaneState | null => {
     const reported = intervalAt(status, atMs)?.value ?? null;
@@ -102,7 +105,13 @@ export function memberStates(
     // Only a problem marks a member as down. The status lags behind a recovery until the next heartbeat.
     return probe === 'answering' ? { shape: 'online', label: 'Reachable' } : UNKNOWN;
   };
-  return flatten(problems, [...status, ...probes], baseAt, { fromMs: status[0]?.fromMs ?? toMs, toMs });
+  return flatten(
+    problems,
+    [...status, ...probes],
+    baseAt,
+    { fromMs: status[0]?.fromMs ?? toMs, toMs },
+    labelOf,
+  );
 }
 
 /** For pools, networks and instances that were not down. Their lanes are blank between problems. */
@@ -110,7 +119,14 @@ export function resourceStates(
   problems: readonly ProblemRecord[],
   unobserved: readonly Bounds[],
   range: Bounds,
+  labelOf: LabelOf,
 ): LaneStates {
   const blank = { shape: null, label: 'No problem recorded' };
-  return flatten(problems, unobserved, (atMs) => (indexAt(unobserved, atMs) < 0 ? blank : null), range);
+  return flatten(
+    problems,
+    unobserved,
+    (atMs) => (indexAt(unobserved, atMs) < 0 ? blank : null),
+    range,
+    labelOf,
+  );
 }

@@ -44,7 +44,7 @@ it('keeps an outage of a few seconds visible', () => {
   const states = statesOf([[DAY, ONLINE]], [atNoon('offline', 'member-down/a', 5 * SECOND)]);
   const { segments, description } = stripOf(states, 'online', LAST_DAY);
   expect(segments.get('offline')).toEqual([{ x: 48, end: 50 }]);
-  expect(description).toContain('Offline for 5 s');
+  expect(description).toContain('Down for 5 s');
 });
 
 it('shows a healing as degraded, not as maintenance', () => {

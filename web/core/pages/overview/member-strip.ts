@@ -1,10 +1,15 @@
 /** Condenses a member's status history into the pixels and the description of its 24-hour strip. */
-import { latestProblems } from '~domain/problems/interval.ts';
+import { latestProblems } from '~domain/problems/record.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import { type Bounds, type PixelSegment, toSegments, within } from '../../../lib/time/intervals.ts';
-import { type LaneStates, memberStates, problemsByMember } from '../../components/lanes/lane-states.ts';
+import {
+  type LabelOf,
+  type LaneStates,
+  memberStates,
+  problemsByMember,
+} from '../../components/lanes/lane-states.ts';
 import { endLane, lanesOf } from '../../components/lanes/member-lanes.ts';
 
 export const STRIP_PX = 96;
@@ -12,13 +17,16 @@ export const STRIP_PX = 96;
 /** A pixel covers up to 15 minutes, so shorter outages and data gaps need a minimum width. */
 const minWidthPx = (shape: StatusShapeKind | null): number => (shape === 'unknown' ? 1 : 2);
 
+const LABELS: Partial<Record<StatusShapeKind, string>> = { offline: 'Down', evacuated: 'Evacuated' };
+const labelOf: LabelOf = (_problem, shape) => LABELS[shape] ?? 'Degraded';
+
 type Strip = { segments: ReadonlyMap<StatusShapeKind | null, readonly PixelSegment[]>; description: string };
 
 /** The same states as in the member's lane of the timeline, up to the time at which the history was read. */
 export function recordedStates(history: StatusHistory, member: string): LaneStates {
   const { toMs, members } = history;
   const lane = endLane(lanesOf(members)(member), { lxdMs: toMs, probeMs: toMs }, toMs);
-  return memberStates(lane, problemsByMember(latestProblems(history))(member), toMs);
+  return memberStates(lane, problemsByMember(latestProblems(history))(member), toMs, labelOf);
 }
 
 /**

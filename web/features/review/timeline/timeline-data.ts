@@ -4,10 +4,11 @@ import type { DataGap } from '~wire/history-point.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import type { Level, Verdict } from '~wire/verdict.ts';
-import { isRetrospective, latestProblems } from '~domain/problems/interval.ts';
+import { isRetrospective, latestProblems } from '~domain/problems/record.ts';
 import { levelsOf } from '~domain/summary/availability.ts';
 import { isUnrecordedGap } from '~domain/verdict/recording-gap.ts';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
+import { kindLabel } from '../../../core/components/lanes/kind-label.ts';
 import { type Bounds, type ValueInterval, endedAt, toIntervals } from '../../../lib/time/intervals.ts';
 import { type TimelineFilter, includesKind } from '../url/timeline-filter.ts';
 import { HEAD_ROWS, type HeadRow } from './lanes/geometry.ts';
@@ -178,7 +179,7 @@ export function buildTimelineData(
       name,
       subject: { kind: 'member', name, member: name },
       hasLeft: !present.has(name),
-      states: memberStates(ended, history.problemsOf(name), endMs),
+      states: memberStates(ended, history.problemsOf(name), endMs, kindLabel),
       events: history.byMember.get(name) ?? NO_EVENTS,
     };
     return expanded.includes(name) ? [lane, ...evidenceLanes(lane, ended, filter)] : [lane];
@@ -194,7 +195,9 @@ export function buildTimelineData(
   const unobserved = [...dataGaps, { fromMs: untilMs(stale), toMs: endMs }];
   const recorded = { fromMs: history.levels[0]?.fromMs ?? endMs, toMs: endMs };
   const problems = history.byRow.get('lanes')?.flatMap(({ problem }) => problem ?? []) ?? [];
-  const others = resourceLanes(problems, bounds, (own) => resourceStates(own, unobserved, recorded));
+  const others = resourceLanes(problems, bounds, (own) =>
+    resourceStates(own, unobserved, recorded, kindLabel),
+  );
   const down = instanceLanes(instances, bounds, live ? untilMs(stale) : null).filter(
     ({ name, subject }) => matchesMember(filter, `${subject.member} ${name}`) && hasWords(name, filter.text),
   );

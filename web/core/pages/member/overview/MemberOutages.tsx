@@ -2,7 +2,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { Link } from 'react-router';
 import { memberOutagesOf } from '~domain/account/member-outages.ts';
-import { latestProblems } from '~domain/problems/interval.ts';
+import { latestProblems } from '~domain/problems/record.ts';
 import { availability } from '~domain/summary/availability.ts';
 import { formatSpan } from '~domain/summary/incident-span.ts';
 import { formatDuration } from '~domain/text/duration.ts';
@@ -13,6 +13,7 @@ import { Panel } from '../../../../ui/Panel.tsx';
 import { statusHistoryQuery } from '../../../api/member-queries.ts';
 import { OutageTable } from '../../../components/OutageTable.tsx';
 import { Ribbon } from '../../../components/lanes/Ribbon.tsx';
+import { kindLabel } from '../../../components/lanes/kind-label.ts';
 import { memberStates, problemsByMember } from '../../../components/lanes/lane-states.ts';
 import { endLane, lanesOf, lastSeen } from '../../../components/lanes/member-lanes.ts';
 import { MEMBER_RANGE, RANGE_MS } from '../../../url/chart-range.ts';
@@ -58,7 +59,7 @@ export function MemberOutages({ query, problems, outages }: ReturnType<typeof us
   const bounds = { fromMs, toMs: Math.max(nowMs, fromMs + 1) };
   const seen = lastSeen(member, view.snapshot, nowMs);
   const lane = endLane(lanesOf(history.members)(name), seen, bounds.toMs);
-  const states = within(memberStates(lane, problemsByMember(problems)(name), bounds.toMs), bounds);
+  const states = within(memberStates(lane, problemsByMember(problems)(name), bounds.toMs, kindLabel), bounds);
   const knownMs = Math.max(history.toMs, Math.min(seen.lxdMs, seen.probeMs));
   const [own] = availability({ ...history, problems, toMs: knownMs, nowMs }, fromMs, nowMs).members;
   const rows = outages.flatMap(({ span, isPlanned, event, instances }) => {

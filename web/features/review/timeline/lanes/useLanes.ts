@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { kindLabel } from '../../../../core/components/lanes/kind-label.ts';
 import type { ClusterDashboard } from '../../../../core/components/useDashboard.ts';
 import { useStableValue } from '../../../../ui/useStableValue.ts';
 import type { TimelineView } from '../../url/period.ts';
@@ -44,7 +45,7 @@ export function useLanes(cluster: string, view: TimelineView, dashboard: Cluster
   }, [snapshot.members, history]);
   const namesInRange = allNames.filter((name) => wasMember(history.laneOf(name), bounds));
   const hasProblem = (name: string): boolean =>
-    within(memberStates(history.laneOf(name), history.problemsOf(name), nowMs), bounds).some(
+    within(memberStates(history.laneOf(name), history.problemsOf(name), nowMs, kindLabel), bounds).some(
       ({ value: { shape } }) => shape !== null && shape !== 'online' && shape !== 'unknown',
     );
   const names = namesInRange.filter(

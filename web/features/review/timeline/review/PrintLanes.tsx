@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { StatusHistory } from '~wire/series.ts';
 import { isUnrecordedGap } from '~domain/verdict/recording-gap.ts';
+import { kindLabel } from '../../../../core/components/lanes/kind-label.ts';
 import { compareNatural } from '../../../../lib/text/natural.ts';
 import { type Bounds, endedAt } from '../../../../lib/time/intervals.ts';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
@@ -52,7 +53,7 @@ export function PrintLanes({ statusHistory, bounds }: { statusHistory: StatusHis
             <Grid {...line} ticks={ticks} firstMs={bounds.fromMs} />
             <StateTrack
               {...line}
-              states={memberStates(row, history.problemsOf(row.name), endMs)}
+              states={memberStates(row, history.problemsOf(row.name), endMs, kindLabel)}
               events={[]}
               rowPx={HEAD_ROW_PX}
             />

@@ -1,4 +1,5 @@
-import { byStart, occurrenceId } from '~domain/problems/interval.ts';
+import { byStart } from '~domain/problems/interval.ts';
+import { occurrenceId } from '~domain/problems/record.ts';
 import type { DataGap } from '~wire/history-point.ts';
 import type { StatusHistory } from '~wire/series.ts';
 

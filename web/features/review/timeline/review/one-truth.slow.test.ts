@@ -22,7 +22,8 @@ import type { StatusHistory } from '~wire/series.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { compare } from '../../compare/compare.ts';
-import { knownUntil, problemsWithin } from '~domain/problems/interval.ts';
+import { problemsWithin } from '~domain/problems/interval.ts';
+import { knownUntil } from '~domain/problems/record.ts';
 
 type Words = { status: string | null; ours: string };
 /**
