@@ -5,11 +5,14 @@ import { join } from 'node:path';
 import { isatty } from 'node:tty';
 import { fileURLToPath } from 'node:url';
 import './bin/follow-npm.mjs';
-import { FLAGS, OWN_NODE_FLAGS } from './bin/memory.mjs';
+import { ALLOCATOR, FLAGS, OWN_NODE_FLAGS } from './bin/memory.mjs';
 import { OLDEST_NODE, isNewEnough } from './bin/oldest-node.mjs';
 
 // Messages show commands in a form that runs this installation (proxy/core/util/invocation.ts). A wrapper sets its own path.
 process.env.ROLLCALL_LAUNCHER ??= fileURLToPath(import.meta.url);
+
+// These apply to the process that runs the command, which is started or executed below.
+for (const [name, value] of Object.entries(ALLOCATOR)) process.env[name] ??= value;
 
 // A service reloads on SIGHUP (proxy/main.ts), so the signal must not end it while it loads.
 if (process.argv[2] === 'start' && ![0, 1, 2].some(isatty)) process.on('SIGHUP', () => {});

@@ -15,4 +15,14 @@ export const FLAGS = [
 export const OWN_NODE_FLAGS = [
   // Optimizing undici's WebAssembly parser takes memory that the allocator never returns.
   '--liftoff-only',
+  // Collects garbage sooner, and returns the freed pages.
+  '--optimize-for-size',
 ];
+
+/** Settings of glibc's allocator. Other allocators ignore them, and the user's own take precedence. */
+export const ALLOCATOR = {
+  // An arena for each thread keeps the memory that this thread has freed.
+  MALLOC_ARENA_MAX: '1',
+  // This is the initial value. Setting it stops glibc from raising it, after which large blocks are never returned.
+  MALLOC_MMAP_THRESHOLD_: '131072',
+};

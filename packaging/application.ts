@@ -1,7 +1,7 @@
 /** Assembles the application directory that the archive and the Debian package share. */
 import { chmodSync, copyFileSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { FLAGS, OWN_NODE_FLAGS } from '../bin/memory.mjs';
+import { ALLOCATOR, FLAGS, OWN_NODE_FLAGS } from '../bin/memory.mjs';
 import type { Dependency } from './dependencies.ts';
 import { EXECUTABLE, ROOT, run, write } from './files.ts';
 import type { Runtime } from './runtime.ts';
@@ -60,11 +60,13 @@ function formatLauncher(distribution: 'deb' | 'archive'): string {
   const serviceCommand = `# Commands in messages are meant for the service, unless a user starts a separate server.
 [ "\${1-}" = start ] || export ROLLCALL_COMMAND="\${ROLLCALL_COMMAND:-sudo rollcall}"
 `;
+  const allocator = Object.entries(ALLOCATOR).map(([name, value]) => `${name}="\${${name}-${value}}"`);
   return `#!/bin/sh
 # Runs Rollcall with the bundled Node.js.
 ROLLCALL_LAUNCHER=$(readlink -f -- "$0") || exit
 export ROLLCALL_LAUNCHER
 root=\${ROLLCALL_LAUNCHER%/bin/*}
+export ${allocator.join(' ')}
 ${distribution === 'deb' ? serviceCommand : ''}# SIGUSR1 would open the inspector, which exposes the private keys.
 exec "$root/${NODE}" --disable-sigusr1 ${[...FLAGS, ...OWN_NODE_FLAGS].join(' ')} "$root/rollcall.mjs" "$@"
 `;

@@ -2,7 +2,6 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod/mini';
-import { FLAGS, OWN_NODE_FLAGS } from '../../bin/memory.mjs';
 import type { Scope } from '../harness/scope.ts';
 import { type Actor, startActor } from './actor.ts';
 import type { Upstream } from './upstream.ts';
@@ -13,14 +12,12 @@ export type RollcallActor = Actor & {
   key: string;
 };
 
-/** The same arguments that the packages use. */
-const proxyArgs = (checkout = join(import.meta.dirname, '../..')): string[] => [
-  ...FLAGS,
-  ...OWN_NODE_FLAGS,
-  join(checkout, 'compiled/main.js'),
-  'start',
-];
-export const PROXY_ARGS = proxyArgs();
+/** Each version runs with the settings that its own packages use. Earlier ones have only `FLAGS`. */
+const MemorySettings = z.object({
+  FLAGS: z.array(z.string()),
+  OWN_NODE_FLAGS: z.optional(z.array(z.string())),
+  ALLOCATOR: z.optional(z.record(z.string(), z.string())),
+});
 export const CLUSTER_KEY = 'bench';
 const SETTLED_DEADLINE_MS = 90_000;
 
@@ -31,15 +28,21 @@ const MIN_RESPONDING_SHARE = 0.99;
 export async function startRollcall(
   scope: Scope,
   upstream: Pick<Upstream, 'endpoints' | 'clientCert' | 'clientKey' | 'serverCert'>,
-  { checkout, dataDir }: { checkout?: string | undefined; dataDir?: string } = {},
+  { checkout, dataDir }: { checkout: string; dataDir?: string },
 ): Promise<RollcallActor> {
   const dir = dataDir ?? (await scope.directory());
+  const {
+    FLAGS,
+    OWN_NODE_FLAGS = [],
+    ALLOCATOR,
+  } = MemorySettings.parse(await import(join(checkout, 'bin/memory.mjs')));
   const actor = scope.own(
     await startActor({
       command: process.execPath,
-      args: proxyArgs(checkout),
+      args: [...FLAGS, ...OWN_NODE_FLAGS, join(checkout, 'compiled/main.js'), 'start'],
       cwd: dir,
       env: {
+        ...ALLOCATOR,
         ROLLCALL_LISTEN: '127.0.0.1:0',
         ROLLCALL_DATA: dir,
         ROLLCALL_LOG_LEVEL: 'warn',
