@@ -84,3 +84,9 @@ test(
     });
   },
 );
+
+test('the former page on standalone servers leads to its section', { tag: '@slow' }, async ({ page }) => {
+  await page.goto('/docs/standalone');
+  await expect(page).toHaveURL(/\/docs\/enrollment#standalone-servers$/);
+  await expect(page.getByRole('heading', { name: 'Standalone servers' })).toBeInViewport();
+});

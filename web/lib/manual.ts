@@ -29,7 +29,6 @@ const TITLES = {
   scale: 'High availability',
   security: 'Security model',
   setup: 'Setup',
-  standalone: 'Standalone servers',
   troubleshooting: 'Troubleshooting',
   tutorial: 'Tutorial',
   wall: 'Wall display',

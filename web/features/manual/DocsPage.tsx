@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { Link, NavLink, useParams } from 'react-router';
+import { Link, NavLink, useParams, Navigate } from 'react-router';
 import { useInvocation } from '../../core/api/installation.ts';
 import { MANUAL_SECTIONS, ManualIndex } from './components/ManualIndex.tsx';
 import { type ManualPage, isManualPage, manualTitle } from '../../lib/manual.ts';
@@ -15,6 +15,8 @@ export function DocsPage() {
   const { page } = useParams();
   // The proxy never renders the manual. This check keeps its text out of the server bundle.
   if (import.meta.env.SSR) return null;
+  // This was a page of its own in version 1.2.0.
+  if (page === 'standalone') return <Navigate to="/docs/enrollment#standalone-servers" replace />;
   return page !== undefined && isManualPage(page) ? (
     <Page key={page} page={page} />
   ) : (

@@ -28,7 +28,6 @@ export const MANUAL_SECTIONS: readonly ManualSection[] = [
       ['install', 'Packages, containers and upgrades'],
       ['setup', 'One command for cluster, login and alerts'],
       ['enrollment', 'Tokens, certificates and permissions'],
-      ['standalone', 'Servers that are not clustered'],
       ['configuration', 'Every option of rollcall.yaml'],
       ['alerts', 'Email, chat and paging channels'],
       ['compatibility', 'Supported LXD and Incus versions'],
