@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
 
-export const RELEASES = ['2bff5bf', '7a671a7c', 'd0e21adf', 'f3474e7a', '311a6a95'] as const;
+export const RELEASES = ['2bff5bf', '7a671a7c', 'd0e21adf', 'f3474e7a', '311a6a95', '9c907bd6'] as const;
 export type Release = (typeof RELEASES)[number];
 
 type CommonFile = 'rollcall.db' | 'history.jsonl' | 'expected.json' | 'openapi.json';
@@ -12,6 +12,7 @@ type ReleasedFiles = {
   d0e21adf: ReleasedFiles['7a671a7c'];
   f3474e7a: ReleasedFiles['7a671a7c'];
   '311a6a95': ReleasedFiles['7a671a7c'];
+  '9c907bd6': ReleasedFiles['7a671a7c'];
 };
 
 /** Reads from the oldest release by default. */
