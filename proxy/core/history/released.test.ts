@@ -197,7 +197,7 @@ describe('2bff5bf', () => {
   });
 });
 
-describe.each(['7a671a7c', 'd0e21adf'] as const)('%s', (release) => {
+describe.each(['7a671a7c', 'd0e21adf', '9c907bd6'] as const)('%s', (release) => {
   const range = RANGES[release];
   const expected = z
     .object({
@@ -209,7 +209,6 @@ describe.each(['7a671a7c', 'd0e21adf'] as const)('%s', (release) => {
       audit: rows,
       tokens: rows,
       displays: rows,
-      throwAway: z.object({ tokens: z.record(text, text) }),
     })
     .parse(readReleasedJson('expected.json', release));
 
@@ -237,11 +236,16 @@ describe.each(['7a671a7c', 'd0e21adf'] as const)('%s', (release) => {
       '/api/displays': { displays: expected.displays },
     });
   });
+});
 
+describe.each(['7a671a7c', 'd0e21adf'] as const)('%s', (release) => {
   it('accepts the stored tokens, except the revoked one', async () => {
+    const { throwAway } = z
+      .object({ throwAway: z.object({ tokens: z.record(text, text) }) })
+      .parse(readReleasedJson('expected.json', release));
     const store = valueOf(await openSqlite(await copyStore(release)));
     const tokens = await openTokens({ store, onError: () => {}, now: () => Date.parse('2027-01-01') });
-    const accepted = Object.entries(expected.throwAway.tokens).flatMap(([name, secret]) =>
+    const accepted = Object.entries(throwAway.tokens).flatMap(([name, secret]) =>
       tokens.identifyApiToken(secret) === null ? [] : name,
     );
     await store.close();
@@ -250,41 +254,18 @@ describe.each(['7a671a7c', 'd0e21adf'] as const)('%s', (release) => {
 });
 
 describe('d0e21adf', () => {
-  const expected = z
-    .object({
-      incidents: z.array(z.looseObject({ id: text })),
-      maintenance: z.array(z.looseObject({ id: text })),
-      instanceProblems: z.record(text, rows),
-      instanceUsage: z.record(text, rows),
-      instanceSeries: z.object({ at: text, response: row }),
-    })
+  const { incidents } = z
+    .object({ incidents: z.array(z.looseObject({ id: text })) })
     .parse(readReleasedJson('expected.json', 'd0e21adf'));
 
   it.each(SOURCES)('reads incidents from the %s', async (_source, open) => {
     const responses: Responses = {
-      '/api/incidents': { items: expected.incidents.map(({ id }) => ({ id })) },
+      '/api/incidents': { items: incidents.map(({ id }) => ({ id })) },
     };
-    for (const incident of expected.incidents) {
+    for (const incident of incidents) {
       // An export changes the queued delivery of the open incident, which `stored-alerts.test.ts` covers.
       if (incident['endedAtMs'] !== null) responses[`/api/incidents/${incident.id}`] = incident;
     }
-    await expectResponses(await open('d0e21adf'), responses);
-  });
-
-  it.each(SOURCES)('reads maintenance runs from the %s', async (_source, open) => {
-    const responses = expected.maintenance.map((run) => [`${API}/maintenance/${run.id}`, run] as const);
-    await expectResponses(await open('d0e21adf'), Object.fromEntries(responses));
-  });
-
-  it.each(SOURCES)('reads the problems and usage of instances from the %s', async (_source, open) => {
-    const series = expected.instanceSeries;
-    const responses: Responses = {
-      [`${API}/projects/default/instances/wiki-1/series?range=hour&at=${series.at}`]: series.response,
-    };
-    for (const [at, instanceProblems] of Object.entries(expected.instanceProblems))
-      if (instanceProblems.length > 0) responses[`${API}?at=${at}`] = { snapshot: { instanceProblems } };
-    for (const [at, value] of Object.entries(expected.instanceUsage))
-      responses[`${API}/instance-usage?at=${at}`] = { value };
     await expectResponses(await open('d0e21adf'), responses);
   });
 
@@ -299,14 +280,114 @@ describe('d0e21adf', () => {
   });
 });
 
-it.each(SOURCES)('finds the incidents of f3474e7a in the %s by what they affected', async (_source, open) => {
-  const { incidentSearch } = z
-    .object({ incidentSearch: z.record(text, texts) })
-    .parse(readReleasedJson('expected.json', 'f3474e7a'));
-  const responses = Object.entries(incidentSearch).map(
-    ([name, ids]) => [`/api/incidents?q=${name}`, { items: ids.map((id) => ({ id })) }] as const,
+describe.each(['d0e21adf', '9c907bd6'] as const)('%s', (release) => {
+  const expected = z
+    .object({
+      maintenance: z.array(z.looseObject({ id: text })),
+      instanceProblems: z.record(text, rows),
+      instanceUsage: z.record(text, rows),
+      instanceSeries: z.object({ at: text, response: row }),
+    })
+    .parse(readReleasedJson('expected.json', release));
+
+  it.each(SOURCES)('reads maintenance runs from the %s', async (_source, open) => {
+    const responses = expected.maintenance.map((run) => [`${API}/maintenance/${run.id}`, run] as const);
+    await expectResponses(await open(release), Object.fromEntries(responses));
+  });
+
+  it.each(SOURCES)('reads the problems and usage of instances from the %s', async (_source, open) => {
+    const series = expected.instanceSeries;
+    const responses: Responses = {
+      [`${API}/projects/default/instances/wiki-1/series?range=hour&at=${series.at}`]: series.response,
+    };
+    for (const [at, instanceProblems] of Object.entries(expected.instanceProblems))
+      if (instanceProblems.length > 0) responses[`${API}?at=${at}`] = { snapshot: { instanceProblems } };
+    for (const [at, value] of Object.entries(expected.instanceUsage))
+      responses[`${API}/instance-usage?at=${at}`] = { value };
+    await expectResponses(await open(release), responses);
+  });
+});
+
+const IncidentSearch = z.object({ incidentSearch: z.record(text, texts) });
+
+const searchResponses = (idsByName: Record<string, string[]>): Responses =>
+  Object.fromEntries(
+    Object.entries(idsByName).map(([name, ids]) => [
+      `/api/incidents?q=${name}`,
+      { items: ids.map((id) => ({ id })) },
+    ]),
   );
-  await expectResponses(await open('f3474e7a'), Object.fromEntries(responses));
+
+it.each(SOURCES)('finds the incidents of f3474e7a in the %s by what they affected', async (_source, open) => {
+  const { incidentSearch } = IncidentSearch.parse(readReleasedJson('expected.json', 'f3474e7a'));
+  await expectResponses(await open('f3474e7a'), searchResponses(incidentSearch));
+});
+
+describe('9c907bd6', () => {
+  const expected = z
+    .object({
+      range: z.object({ from: text }),
+      incidents: z.array(
+        z.object({
+          id: text,
+          severity: text,
+          startedAtMs: z.number(),
+          endedAtMs: z.number().nullable(),
+          acknowledgment: row.nullable(),
+          problems: rows,
+          history: rows,
+        }),
+      ),
+      instanceSpans: z.object({ to: text, response: row }),
+      availability: z.object({
+        at: text,
+        response: z.object({ ranges: z.array(z.looseObject({ cluster: row })) }),
+      }),
+    })
+    .parse(readReleasedJson('expected.json', '9c907bd6'));
+
+  it.each(SOURCES)('reads the incidents, including the open one, from the %s', async (_source, open) => {
+    const responses = expected.incidents.map(
+      (incident) => [`/api/incidents/${incident.id}`, incident] as const,
+    );
+    await expectResponses(await open('9c907bd6'), Object.fromEntries(responses));
+  });
+
+  it.each(SOURCES)(
+    'finds the incidents in the %s, and the Ceph incident by its instances',
+    async (_source, open) => {
+      const { incidentSearch } = IncidentSearch.parse(readReleasedJson('expected.json', '9c907bd6'));
+      // The release stored this incident's impact without instances, so its search did not find it.
+      const ceph = 'e2d1aea1de195424';
+      for (const name of ['queue-1', 'shop-1']) incidentSearch[name]?.unshift(ceph);
+      await expectResponses(await open('9c907bd6'), searchResponses(incidentSearch));
+    },
+  );
+
+  it.each(SOURCES)('reads the spans of instances from the %s', async (_source, open) => {
+    const { range, instanceSpans } = expected;
+    const url = `${API}/instance-spans?from=${range.from}&to=${instanceSpans.to}`;
+    const Spans = z.object({ instances: z.array(z.looseObject({ spans: rows })) });
+    // The release counted the time between the last reading and a host's failure as up. It is unknown.
+    const comparable = (response: unknown) =>
+      Spans.parse(response).instances.map((instance) => ({
+        ...instance,
+        spans: instance.spans
+          .filter(({ condition }) => condition !== 'unknown')
+          .map((span) =>
+            span['condition'] === 'up' && span['member'] === 'node-3' ? { ...span, toMs: null } : span,
+          ),
+      }));
+    const responses = await responsesFrom(await open('9c907bd6'), [url]);
+    expect(comparable(responses[url])).toMatchObject(comparable(instanceSpans.response));
+  });
+
+  it.each(SOURCES)('reads the availability from the %s', async (_source, open) => {
+    const { at, response } = expected.availability;
+    // The release counted the Ceph outage against the database.
+    const ranges = response.ranges.map((range) => ({ ...range, cluster: { ...range.cluster, up: 1 } }));
+    await expectResponses(await open('9c907bd6'), { [`${API}/uptime?at=${at}`]: { ranges } });
+  });
 });
 
 it('rejects the export of a newer store format', async () => {
