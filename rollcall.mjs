@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 // The `rollcall` command. It must run on Node 18, so that a checkout can download a newer Node.
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { isatty } from 'node:tty';

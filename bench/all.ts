@@ -1,4 +1,5 @@
 /** Runs the benchmarks in sequence. Fails if one of them fails or exceeds a budget. */
+
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 

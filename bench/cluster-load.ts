@@ -1,4 +1,5 @@
 /** Measures what monitoring costs the daemons of a real cluster. Requires root. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod/mini';
 import type { TestCluster } from '../e2e/clusters/cluster.ts';

@@ -1,4 +1,5 @@
 /** Measures the time from navigation start to the first painted member row. */
+
 import type { Browser } from 'playwright';
 import { newVisitor, openUntilRows, startBrowser } from './actors/browser.ts';
 import { CLUSTER_KEY, startRollcall } from './actors/rollcall.ts';

@@ -1,4 +1,5 @@
 /** Checks for memory leaks by replaying a simulated month with fake timers. No requests are sent. */
+
 import { mock } from 'node:test';
 import { getHeapCodeStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -8,13 +9,13 @@ import { recordCluster } from '../proxy/core/cluster/recording.ts';
 import { createMemberDetails } from '../proxy/core/cluster/state/member-details.ts';
 import { DEFAULT_ALERTS } from '../proxy/core/config/options/alerts.ts';
 import { NOW_MS } from '../proxy/core/domain/testing/snapshots.ts';
-import { startAlerting } from '../proxy/features/alerts/alerting.ts';
-import { createHub } from '../proxy/core/routes/stream/hub.ts';
 import { readSavedState } from '../proxy/core/history/resume/saved-state.ts';
 import { DEFAULT_RETENTION } from '../proxy/core/history/upkeep/retention.ts';
 import { startUpkeep } from '../proxy/core/history/upkeep/upkeep.ts';
 import { openInThread } from '../proxy/core/history/worker.ts';
+import { createHub } from '../proxy/core/routes/stream/hub.ts';
 import { ok } from '../proxy/core/util/result.ts';
+import { startAlerting } from '../proxy/features/alerts/alerting.ts';
 import { createTestClusters } from '../proxy/testing/clusters.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure } from './harness/format.ts';

@@ -1,4 +1,5 @@
 /** Measures what an idle Rollcall costs its host and a simulated cluster. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MINUTE_MS } from '../proxy/core/domain/time.ts';
 import { requestsSent, startRollcall } from './actors/rollcall.ts';

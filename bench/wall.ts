@@ -1,4 +1,5 @@
 /** Checks a wall display for memory leaks by playing simulated hours to it as fast as it can follow. */
+
 import { serveMonth } from '../e2e/fixtures/month/serve-month.ts';
 import { startBrowser } from './actors/browser.ts';
 import { runBenchmark } from './harness/command.ts';

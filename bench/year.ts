@@ -1,4 +1,5 @@
 /** Measures the report of a year and searches in it, through the API of a running Rollcall. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DAY_MS } from '../proxy/core/domain/time.ts';
 import { writeIncidents } from './actors/incident-history.ts';

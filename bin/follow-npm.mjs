@@ -1,5 +1,6 @@
 // Stops Rollcall when the npm process that started it exits, as with `npm start`. npm forwards
 // signals only to its shell, and forwards none if it is killed.
+
 import { readFileSync } from 'node:fs';
 
 const CHECK_INTERVAL_MS = 1000;

@@ -1,4 +1,5 @@
 // Runs the npm scripts in package.json. Unlike rollcall.mjs, it also installs the development dependencies.
+
 import './follow-npm.mjs';
 import { launch } from './launch.mjs';
 

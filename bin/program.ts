@@ -1,4 +1,5 @@
 /** Shared by the scripts behind `npm test` and `npm run check`. */
+
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 /** The cache for software that tests download: Incus, Debian and an old Node.js. */
+
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 

@@ -2,6 +2,7 @@
  * Playwright fixtures. Each test gets its own simulated clusters, a real proxy configured for them, and a
  * page.
  */
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,7 +10,7 @@ import { test as base, type BrowserContextOptions, type TestInfo } from '@playwr
 import type { Sim } from '../proxy/sim/sim.ts';
 import type { TestCluster } from './clusters/cluster.ts';
 import { startLxd } from './clusters/lxd.ts';
-import { dashboardOf, type Dashboard } from './fixtures/dashboard.ts';
+import { collectBrowserErrors, expectNoLeakedValuesIn } from './fixtures/browser-errors.ts';
 import {
   closeClusters,
   startClusters,
@@ -18,7 +19,7 @@ import {
   type Clusters,
   type TestProxyConfig,
 } from './fixtures/clusters.ts';
-import { collectBrowserErrors, expectNoLeakedValuesIn } from './fixtures/browser-errors.ts';
+import { dashboardOf, type Dashboard } from './fixtures/dashboard.ts';
 import { type HistoryPlan, writeHistory } from './fixtures/history.ts';
 import { createReusableProxy, type ReusableProxy, type Rollcall } from './fixtures/rollcall.ts';
 import { type SingleSignOn, startSingleSignOn } from './fixtures/single-sign-on.ts';

@@ -1,4 +1,5 @@
 // web/features/manual/manual.test.tsx checks that the app serves each of these pages.
+
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 /** Runs Rollcall as a child process and exposes its URL, output and exit code. */
+
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';

@@ -2,10 +2,10 @@
  * `npm test`, `npm run test:integration` and `npm run test:full`: installs the system packages, calls Vitest and Playwright, and adds up their
  * results. Started by bin/npm-scripts.mjs.
  */
+
 import { spawnSync } from 'node:child_process';
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { ALL_NEEDS, type Need, preparePackages, skipEnvironment } from './packages.ts';
 import {
   dependencyBin,
   formatElapsed,
@@ -16,6 +16,7 @@ import {
   type RunOptions,
   untilInterrupted,
 } from '../bin/program.ts';
+import { ALL_NEEDS, type Need, preparePackages, skipEnvironment } from './packages.ts';
 import { type Totals, readPlaywright, readReport, readVitest } from './run/reports.ts';
 import { NONE, type RunnerResult, add, summarizeRun } from './run/totals.ts';
 

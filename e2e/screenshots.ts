@@ -2,13 +2,14 @@
  * `node e2e/screenshots.ts [board|review|maintenance|demo]` regenerates docs/screenshots. All sets except
  * `demo` use real three-member LXD clusters, which require root on Linux.
  */
+
 import { argv, stderr } from 'node:process';
 import { startContainers } from './screenshots/containers.ts';
 import { captureDashboard } from './screenshots/dashboard.ts';
 import { captureDemo } from './screenshots/demo.ts';
+import { withEnvironment } from './screenshots/environment.ts';
 import { captureMaintenance } from './screenshots/maintenance.ts';
 import { captureReview } from './screenshots/review.ts';
-import { withEnvironment } from './screenshots/environment.ts';
 
 /** Each set starts with a new, healthy cluster. */
 const SUBJECTS = new Map([

@@ -1,4 +1,5 @@
 /** Assembles the application directory that the archive and the Debian package share. */
+
 import { chmodSync, copyFileSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { ALLOCATOR, FLAGS, OWN_NODE_FLAGS } from '../bin/memory.mjs';

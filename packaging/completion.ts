@@ -1,4 +1,5 @@
 /** Generates Bash completion from the command definitions. */
+
 import { COMMANDS, type CommandInfo, VALUES } from '../proxy/core/cli/commands.ts';
 
 const commands: readonly CommandInfo[] = COMMANDS;

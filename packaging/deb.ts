@@ -1,11 +1,12 @@
 /** Builds the Debian package. */
+
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { RELEASE } from '../proxy/core/util/version.ts';
 import { EXAMPLE_CONFIG } from '../proxy/features/setup/service/example-config.ts';
 import { SYSUSERS_ENTRY, UNIT_MARKER, formatUnit } from '../proxy/features/setup/service/unit.ts';
-import { RELEASE } from '../proxy/core/util/version.ts';
 import { NODE, SQLITE_ADDON, finishApplication } from './application.ts';
 import { formatBashCompletion } from './completion.ts';
 import { EXECUTABLE, run, write } from './files.ts';

@@ -1,4 +1,5 @@
 /** Selects the npm packages that a release contains, using the lockfile. */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from './files.ts';

@@ -1,4 +1,5 @@
 /** Generates rollcall(1) from the command definitions. */
+
 import { COMMANDS, type CommandInfo } from '../proxy/core/cli/commands.ts';
 import {
   ENVIRONMENT,

@@ -1,4 +1,5 @@
 /** The bill of materials and the licenses of everything that a release bundles. */
+
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

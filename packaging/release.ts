@@ -1,10 +1,11 @@
 /** `npm run release [DIRECTORY]`: builds the release artifacts. Started by bin/npm-scripts.mjs after the build. */
+
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { readCommit } from '../bin/commit.mjs';
-import { EXAMPLE_CONFIG } from '../proxy/features/setup/service/example-config.ts';
 import { RELEASE } from '../proxy/core/util/version.ts';
+import { EXAMPLE_CONFIG } from '../proxy/features/setup/service/example-config.ts';
 import { assembleApplication, finishApplication } from './application.ts';
 import { formatBashCompletion } from './completion.ts';
 import { buildDeb } from './deb.ts';

@@ -1,4 +1,5 @@
 /** The Node.js runtime that a release bundles: the one that builds it. */
+
 import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { NODE_LICENSE, isSelfContained } from '../bin/node-runtime.mjs';

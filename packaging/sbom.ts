@@ -2,6 +2,7 @@
  * `npm run sbom [DIRECTORY]`: writes bills of materials for production dependencies and for all dependencies.
  * Started by bin/npm-scripts.mjs.
  */
+
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -2,38 +2,39 @@
  * The entry point: parses the command line, runs the command and sets the exit code. Only this file controls
  * `process`.
  */
+
 import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { isatty } from 'node:tty';
 import type { Logger } from 'pino';
+import { checkConfigChange } from './app/config-change.ts';
+import { createRestarter } from './app/restart.ts';
+import { type Service, serve } from './app/serve.ts';
 import { adaptOutput } from './core/cli/adapt-output.ts';
 import { formatWarnings, configErrorOutput } from './core/cli/check.ts';
 import { type CommandLine, parseCommandLine } from './core/cli/command-line.ts';
 import { listenErrorOutput } from './core/cli/listen-error.ts';
 import { EXIT, type Output, dataInUse, errorOutput } from './core/cli/output.ts';
-import { enterServiceContext } from './features/setup/service/context.ts';
-import { readInstallation } from './features/setup/service/installation.ts';
 import type { Config } from './core/config/config.ts';
-import { type ServerHandover, createBrowserEnrollment } from './features/setup/enroll/browser-enrollment.ts';
+import { cacheUntilFilesChange } from './core/config/file-cache.ts';
 import { systemFiles } from './core/config/files.ts';
 import { type ConfigResult, DEFAULT_FILE, parseConfig } from './core/config/parse-config.ts';
-import { cacheUntilFilesChange } from './core/config/file-cache.ts';
-import { waitForAddress } from './core/http/listen-address.ts';
-import { createRestarter } from './app/restart.ts';
-import { logDamagedRows } from './core/history/upkeep/damaged-rows.ts';
 import { warnIfEmptyFile } from './core/history/location/empty-file.ts';
 import { type Lock, acquireLock } from './core/history/location/lock.ts';
+import { logDamagedRows } from './core/history/upkeep/damaged-rows.ts';
 import { openInThread } from './core/history/worker.ts';
+import { waitForAddress } from './core/http/listen-address.ts';
 import { allowDistantServers } from './core/util/connection-attempts.ts';
 import { escapeLines } from './core/util/escape-control-characters.ts';
-import { readNetworkIdentity } from './core/util/network-identity.ts';
 import { INVOCATION } from './core/util/invocation.ts';
 import { createLog } from './core/util/log.ts';
-import { err } from './core/util/result.ts';
-import { type Service, serve } from './app/serve.ts';
-import { checkConfigChange } from './app/config-change.ts';
-import { VERSION } from './core/util/version.ts';
 import { keepOutputHarmless, lossy } from './core/util/lossy-output.ts';
+import { readNetworkIdentity } from './core/util/network-identity.ts';
+import { err } from './core/util/result.ts';
+import { VERSION } from './core/util/version.ts';
+import { type ServerHandover, createBrowserEnrollment } from './features/setup/enroll/browser-enrollment.ts';
+import { enterServiceContext } from './features/setup/service/context.ts';
+import { readInstallation } from './features/setup/service/installation.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 const IN_MEMORY = ':memory:';

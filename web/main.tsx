@@ -2,30 +2,31 @@
  * Browser entry. Creates the query cache, clock, stream and router, and hydrates the server-rendered HTML if
  * there is any.
  */
+
 import './old-browser.ts';
 import { type ReactNode, startTransition } from 'react';
 import { type Root, createRoot, hydrateRoot } from 'react-dom/client';
 import { type HydrationState, createBrowserRouter } from 'react-router';
 import type { FirstPage } from '~wire/first-page.ts';
 import { App, createQueryClient, seedQueryCache, loadPage } from './app/app.tsx';
-import { openPolledStream } from './core/api/polled-stream.ts';
+import { preloadPagesOnIntent } from './app/preload-pages.ts';
+import { appRoutes } from './app/routes.tsx';
 import { captureDisplayToken } from './core/api/display-token.ts';
 import { leaveRemovedCluster } from './core/api/leave-removed-cluster.ts';
 import { createLive } from './core/api/live.ts';
+import { openPolledStream } from './core/api/polled-stream.ts';
 import { reloadWhenReachable } from './core/api/reload.ts';
 import { leaveIfLoggedOut } from './core/api/session.ts';
 import { shareStreams } from './core/api/share-streams.ts';
 import { createUpdates } from './core/api/updates.ts';
 import { watchBrowser } from './core/api/watch-browser.ts';
+import { BASE_PATH, redirectToBasePath, withBasePath, pagePath } from './core/url/base-path.ts';
+import { parseDisplay, importAppearanceFromUrl, syncAppearanceCookie } from './core/url/display.tsx';
+import { keyHistoryEntries } from './core/url/history-keys.ts';
+import { restoreInlineStyles } from './lib/rendered-styles.ts';
 import { readBrowserClocks } from './lib/time/browser-clocks.ts';
 import { createProxyClock } from './lib/time/clock.ts';
 import { setLocalZone } from './lib/time/instant.ts';
-import { restoreInlineStyles } from './lib/rendered-styles.ts';
-import { preloadPagesOnIntent } from './app/preload-pages.ts';
-import { appRoutes } from './app/routes.tsx';
-import { parseDisplay, importAppearanceFromUrl, syncAppearanceCookie } from './core/url/display.tsx';
-import { BASE_PATH, redirectToBasePath, withBasePath, pagePath } from './core/url/base-path.ts';
-import { keyHistoryEntries } from './core/url/history-keys.ts';
 import './styles.css';
 
 redirectToBasePath();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { responseOf } from '~domain/testing/assessed.ts';
-import { summariesOf } from '~domain/verdict/cluster-summary.ts';
 import { NOW_MS, memberRow, offline, online, snapshotOf } from '~domain/testing/snapshots.ts';
+import { summariesOf } from '~domain/verdict/cluster-summary.ts';
 import type { FirstPage } from '~wire/first-page.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { attributesOf, renderPage } from './render.tsx';

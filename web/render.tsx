@@ -1,18 +1,19 @@
 /** Server rendering entry. The proxy calls it to produce HTML that is readable without JavaScript. */
+
 import type { ReactNode } from 'react';
 import { prerender } from 'react-dom/static';
 import { createMemoryRouter } from 'react-router';
 import type { FirstPage, RenderedPage } from '~wire/first-page.ts';
 import { App, createQueryClient, seedQueryCache, loadPage } from './app/app.tsx';
+import { appRoutes } from './app/routes.tsx';
 import type { LiveSources } from './core/api/live-context.tsx';
 import { createLive } from './core/api/live.ts';
 import { createUpdates } from './core/api/updates.ts';
-import { createProxyClock } from './lib/time/clock.ts';
-import { type Zone, setLocalZone, toZone } from './lib/time/instant.ts';
-import { extractInlineStyles } from './lib/rendered-styles.ts';
-import { appRoutes } from './app/routes.tsx';
 import { type Appearance, parseDisplay } from './core/url/display.tsx';
 import { parseWallSettings } from './core/url/wall-settings.ts';
+import { extractInlineStyles } from './lib/rendered-styles.ts';
+import { createProxyClock } from './lib/time/clock.ts';
+import { type Zone, setLocalZone, toZone } from './lib/time/instant.ts';
 
 export async function renderPage(page: FirstPage, root: string): Promise<RenderedPage> {
   const queryClient = createQueryClient();

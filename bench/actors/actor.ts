@@ -1,4 +1,5 @@
 /** Starts benchmark processes, pins them to a core and reads their CPU and memory usage. */
+
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';

@@ -1,4 +1,5 @@
 /** Builds a year of history by repeating the resolved incidents that a release recorded. */
+
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';

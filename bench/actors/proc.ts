@@ -1,4 +1,5 @@
 /** Reads process statistics from /proc. Source: proc_pid_stat(5), proc_pid_statm(5). */
+
 import { readFileSync } from 'node:fs';
 
 /** USER_HZ, the unit of CPU times in /proc. */

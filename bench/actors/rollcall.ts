@@ -1,4 +1,5 @@
 /** Runs the compiled proxy in its own process, with one cluster. */
+
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod/mini';

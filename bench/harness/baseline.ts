@@ -1,4 +1,5 @@
 /** Builds the release with which the benchmarks compare this checkout. */
+
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';

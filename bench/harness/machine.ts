@@ -1,4 +1,5 @@
 /** Describes the machine for a report. Values that cannot be determined are null. */
+
 import { execFile } from 'node:child_process';
 import { availableParallelism, cpus, loadavg, release, totalmem } from 'node:os';
 import { promisify } from 'node:util';

@@ -2,6 +2,7 @@
  * Fails on high or critical advisories for production dependencies. Skipped if the registry is unreachable.
  * Part of `npm run check`.
  */
+
 import { spawnSync } from 'node:child_process';
 import { ROOT, SKIPPED } from '../program.ts';
 

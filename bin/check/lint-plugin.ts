@@ -2,6 +2,7 @@
  * The lint rule for the layers in oxlint.config.ts. Unlike `no-restricted-imports`, it resolves relative paths, so it
  * works at any folder depth.
  */
+
 import { posix, sep } from 'node:path';
 
 /** Paths are relative to the checkout. */

@@ -1,4 +1,5 @@
 /** `npm run check`: static checks. Started by bin/npm-scripts.mjs. */
+
 import { spawn } from 'node:child_process';
 import {
   dependencyBin,

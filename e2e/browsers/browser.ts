@@ -1,4 +1,5 @@
 /** Starts a browser, and adds mouse and keyboard input to its driver. */
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 /** A smoke test of every page in Firefox and WebKit. The browser tests in e2e/specs run only in Chromium. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';

@@ -2,6 +2,7 @@
  * What the tests need from a browser. Debian has no geckodriver and its WebKitGTK speaks only classic
  * WebDriver, so each browser has its own small implementation.
  */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';

@@ -1,4 +1,5 @@
 /** Drives Firefox through WebDriver BiDi: https://www.w3.org/TR/webdriver-bidi/ */
+
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';

@@ -2,9 +2,10 @@
  * An HTTP proxy that adds an error recorder to every page. Classic WebDriver cannot read the console, and
  * WebKit does not print it during automation.
  */
+
 import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
-import { pipeline } from 'node:stream/promises';
 import { text } from 'node:stream/consumers';
+import { pipeline } from 'node:stream/promises';
 import { failedResponse, type Launch, listen } from './driver.ts';
 
 /** The content security policy allows a script from the page's own origin, so the policy stays in force. */

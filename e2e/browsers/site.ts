@@ -1,13 +1,14 @@
 /** A proxy with simulated clusters, and enough data that every page has something to show. */
+
 import { randomUUID } from 'node:crypto';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { cheapHash } from '../../proxy/core/auth/testing/cheap-hash.ts';
-import { type Sim, startSim } from '../../proxy/sim/sim.ts';
 import { ClusterResponse } from '../../proxy/core/wire/api.ts';
 import { IncidentsResponse } from '../../proxy/core/wire/incident.ts';
+import { type Sim, startSim } from '../../proxy/sim/sim.ts';
 import { writeConfig } from '../fixtures/clusters.ts';
 import { startProxy } from '../proxy-process.ts';
 import { type Launch, WAIT } from './driver.ts';

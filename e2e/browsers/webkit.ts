@@ -1,4 +1,5 @@
 /** Drives WebKitGTK's MiniBrowser under Xvfb through classic WebDriver: https://www.w3.org/TR/webdriver2/ */
+
 import { vi } from 'vitest';
 import { z } from 'zod';
 import { freePort } from '../proxy-process.ts';

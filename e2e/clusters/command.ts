@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { observeLxd } from '../system/lxd-observer.ts';
 import type { TestCluster } from './cluster.ts';
-import { describeIncidentEvent, playIncident } from './incident.ts';
 import { environmentOf } from './environment.ts';
+import { describeIncidentEvent, playIncident } from './incident.ts';
 
 const ON_MEMBER = [
   'stop',

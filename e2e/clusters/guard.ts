@@ -1,5 +1,6 @@
 // Cleanup process: `node guard.ts DIR`. When standard input closes, it kills every daemon that logs below DIR
 // and their containers, then removes DIR. Daemons are identified by their log path rather than a stored PID.
+
 import { readFile, readdir, rm } from 'node:fs/promises';
 import { sep } from 'node:path';
 import { argv, stdin } from 'node:process';

@@ -2,6 +2,7 @@
  * Runs a scripted incident on a three-member cluster, and records each fault and when the cluster reported
  * it.
  */
+
 import { isReliable, statusIn, type LxdObserver, type MemberListSample } from '../system/lxd-observer.ts';
 import type { TestCluster } from './cluster.ts';
 

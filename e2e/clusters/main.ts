@@ -1,4 +1,5 @@
 // Starts a real cluster with an interactive prompt for faults: node e2e/clusters/main.ts lxd|incus|incus-7
+
 import { stderr, stdin, stdout } from 'node:process';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';

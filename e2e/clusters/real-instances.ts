@@ -1,10 +1,10 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { join } from 'node:path';
 import * as z from 'zod/mini';
 import type { TestCluster } from './cluster.ts';
 import { IDLE_IMAGE, importIdleImage } from './idle-image.ts';
 import type { Member } from './member.ts';
 import type { Roster } from './roster.ts';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { join } from 'node:path';
 
 const Projects = z.array(z.object({ name: z.string() }));
 const Instances = z.array(z.object({ name: z.string(), location: z.string() }));

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { Administrator } from './administrator.ts';
-import type { TestCluster, Token } from './cluster.ts';
 import { cancellable } from './cancellable.ts';
+import type { TestCluster, Token } from './cluster.ts';
 import { fingerprintOf } from './identity.ts';
 
 const Begun = z.object({ id: z.string(), metadata: z.object({ secret: z.string() }) });

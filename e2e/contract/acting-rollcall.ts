@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect } from 'vitest';
-import { openSqlite } from '../../proxy/core/history/sqlite.ts';
 import type { Service } from '../../proxy/app/serve.ts';
-import { startService } from '../../proxy/testing/service.ts';
+import { openSqlite } from '../../proxy/core/history/sqlite.ts';
 import {
   type Action,
   ActionPreview,
@@ -11,6 +10,7 @@ import {
   ActionStarted,
   ActionsResponse,
 } from '../../proxy/core/wire/action.ts';
+import { startService } from '../../proxy/testing/service.ts';
 import type { Identity } from '../clusters/cluster.ts';
 import { eventually } from './eventually.ts';
 import type { Subject } from './subject.ts';

@@ -2,6 +2,7 @@
  * Compares the simulated LXD 5.21 and 6 with the response schemas, and the latter with `seen/lxd-6.9.json`, which
  * has one recorded item per endpoint. Unlike the contract tests, this needs no daemon of those versions.
  */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';

@@ -1,5 +1,5 @@
-import { makeIdentity } from '../clusters/identity.ts';
 import type { Identity, TestCluster } from '../clusters/cluster.ts';
+import { makeIdentity } from '../clusters/identity.ts';
 import type { Difference } from './differences.ts';
 import { connectTo, type Client } from './https.ts';
 import { Members, type Member } from './shapes/cluster.ts';

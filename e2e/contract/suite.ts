@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, describe, it } from 'vitest';
-import { permissionChecks } from './checks/permissions.ts';
 import { actionChecks } from './checks/actions.ts';
 import { certificateChecks } from './checks/certificates.ts';
 import { eventChecks } from './checks/events.ts';
@@ -9,14 +8,15 @@ import { instanceChecks } from './checks/instances.ts';
 import { joiningChecks, leavingChecks } from './checks/joining.ts';
 import { maintenanceChecks } from './checks/maintenance.ts';
 import { memberChecks } from './checks/members.ts';
-import { serverChecks } from './checks/server.ts';
 import { operationChecks } from './checks/operations.ts';
+import { permissionChecks } from './checks/permissions.ts';
 import { resourceChecks } from './checks/resources.ts';
-import { writeAccessChecks } from './checks/write-access.ts';
-import { visibilityChecks } from './checks/visibility.ts';
+import { serverChecks } from './checks/server.ts';
 import { storageChecks } from './checks/storage.ts';
+import { visibilityChecks } from './checks/visibility.ts';
 import { warningChecks } from './checks/warnings.ts';
 import { workEventChecks } from './checks/work-events.ts';
+import { writeAccessChecks } from './checks/write-access.ts';
 import { makeSubject, type Subject } from './subject.ts';
 import type { Target } from './targets.ts';
 

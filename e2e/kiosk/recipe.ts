@@ -1,4 +1,5 @@
 /** Reads the kiosk setup from `docs/wall.md` and its example files. */
+
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 

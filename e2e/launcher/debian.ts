@@ -2,6 +2,7 @@
  * Creates a clean Debian root directory, using the host's network. Requires root, debootstrap and
  * systemd-nspawn.
  */
+
 import { execFile } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { copyFile, mkdir, rename, writeFile } from 'node:fs/promises';

@@ -1,4 +1,5 @@
 /** Launches a Debian root file system as an instance on a real cluster, using lxc. */
+
 import { chmod, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from 'vitest';

@@ -1,4 +1,5 @@
 // Installs the npm package by each method in docs/install.md and connects it to a real LXD cluster.
+
 import { execFile } from 'node:child_process';
 import { appendFile, copyFile, cp, mkdir, mkdtemp, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,5 @@
 /** Runs Podman with its storage in a test directory. Requires root, but not systemd. */
+
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 

@@ -1,4 +1,5 @@
 // Installs the archive and the Debian package as docs/install.md describes, on a Debian without Node.
+
 import { execFile } from 'node:child_process';
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -8,13 +9,13 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { z } from 'zod';
 import { readCommit } from '../../bin/commit.mjs';
 import { FLAGS, OWN_NODE_FLAGS } from '../../bin/memory.mjs';
-import { readReleased, readReleasedJson } from '../../proxy/testing/released.ts';
+import { ROOT } from '../../bin/program.ts';
 import { RELEASE } from '../../proxy/core/util/version.ts';
 import { ClusterResponse } from '../../proxy/core/wire/api.ts';
+import { readReleased, readReleasedJson } from '../../proxy/testing/released.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { realLxd } from '../contract/targets.ts';
 import { freePort } from '../proxy-process.ts';
-import { ROOT } from '../../bin/program.ts';
 import { DEBIAN_SKIP_REASON, type DebianVariant, packDebian } from './debian.ts';
 import { importImage, launchInstance } from './instance.ts';
 import { INSTALL_TIMEOUT_MS, TIMEOUT_MS, isResponding } from './program.ts';

@@ -2,6 +2,7 @@
  * A browser-like client for a reverse proxy. It uses the site's host name, trusts one certificate, and
  * supports HTTP/1.1 and HTTP/2.
  */
+
 import { connect as connectHttp2 } from 'node:http2';
 import { type RequestOptions, request } from 'node:https';
 import { type ClientOptions, WebSocket } from 'ws';

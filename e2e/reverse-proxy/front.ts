@@ -2,6 +2,7 @@
  * Runs a reverse proxy as a child process with its configuration from `docs/reverse-proxy`. The system's
  * service is not affected.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';

@@ -1,4 +1,5 @@
 /** The documented reverse proxies and their test overrides: ports, files and system defaults. */
+
 import type { Need } from '../packages.ts';
 
 export type FrontLayout = {

@@ -1,4 +1,5 @@
 /** Saves screenshots to docs/screenshots. */
+
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';

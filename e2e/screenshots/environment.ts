@@ -1,18 +1,19 @@
 /**
  * The screenshot environment: a real three-member LXD cluster, a Rollcall that monitors it, and a browser.
  */
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { chromium, type Page } from '@playwright/test';
-import { fullBrowser } from '../fixtures/full-browser.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { writeFiles } from '../clusters/credentials.ts';
+import { environmentOf } from '../clusters/environment.ts';
 import { startLxd } from '../clusters/lxd.ts';
+import { fullBrowser } from '../fixtures/full-browser.ts';
 import { startRestartableProxy, type RestartableProxy } from '../system/restartable-proxy.ts';
 import { nameMembers } from './name-members.ts';
-import { environmentOf } from '../clusters/environment.ts';
 
 export const CLUSTER = 'prod-eu';
 

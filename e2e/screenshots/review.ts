@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeIncidentEvent, type IncidentEvent, playIncident } from '../clusters/incident.ts';
 import { observeLxd } from '../system/lxd-observer.ts';
-import { captureIncident } from './review-pictures.ts';
 import { CLUSTER, type ScreenshotEnvironment } from './environment.ts';
+import { captureIncident } from './review-pictures.ts';
 
 /** How long each failure lasts after the cluster detects it, so that it is visible on the timeline. */
 const LINGER_MS = 20_000;

@@ -2,6 +2,7 @@
  * The true time, and Rollcall's wall clock, which a scenario can step. `Date.now()` is the wall clock, so the
  * simulator and the checker must use `trueNow()`.
  */
+
 import { type Clock, systemClock } from '../../proxy/core/util/clock.ts';
 
 /** More than twice as long as a run, so that each timestamp shows by itself on which side of a step it was taken. */

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-
 import { scenarioOf } from './generate.ts';
 
 const seeds = Array.from({ length: 200 }, (_, seed) => seed);

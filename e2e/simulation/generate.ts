@@ -1,4 +1,5 @@
 /** Derives a cluster and a schedule of overlapping steps from a seed. */
+
 import { hashOf, pick, seededRandom } from '../../proxy/sim/random.ts';
 import type { Random } from '../../proxy/sim/random.ts';
 import { versionNames } from '../../proxy/sim/versions.ts';

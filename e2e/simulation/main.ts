@@ -1,4 +1,5 @@
 /** `npm run simulate`. Exits with 1 after a violation, and with 2 if the command line is invalid. */
+
 import { existsSync } from 'node:fs';
 import type { InvariantResult } from './checker.ts';
 import { scenarioOf } from './generate.ts';
@@ -14,12 +15,12 @@ import {
   violationLines,
   violationsOf,
 } from './output.ts';
+import { findRegressions } from './regressions.ts';
 import type { RunResult } from './run.ts';
 import { RUN_COMPLETES, Runner } from './runner.ts';
 import { loadScenario, saveScenario } from './scenario-file.ts';
 import type { Scenario } from './scenario.ts';
 import { shrink } from './shrink.ts';
-import { findRegressions } from './regressions.ts';
 
 type Run = { scenario: Scenario; result: RunResult };
 type RunSummary = { invariants: InvariantResult[]; messageCounts: number[]; durationMs: number };

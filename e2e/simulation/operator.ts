@@ -1,4 +1,5 @@
 /** An operator who uses the dashboard and follows its advice. */
+
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { IncidentsResponse } from '../../proxy/core/wire/incident.ts';

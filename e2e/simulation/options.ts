@@ -1,4 +1,5 @@
 /** The command line of `npm run simulate`. */
+
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { type Result, err, ok } from '../../proxy/core/util/result.ts';

@@ -1,4 +1,5 @@
 /** Formats the results of runs for the terminal. Times are seconds on the scale of a step's `atS`. */
+
 import { HARMS, harmOf, worstHarm } from './check/harm.ts';
 import type { InvariantResult, Violation } from './checker.ts';
 import type { RunResult } from './run.ts';

@@ -1,4 +1,5 @@
 /** Claims that the web app derives from a response. The checker receives them as observations. */
+
 import { diagnoseUnreachable } from '../../proxy/core/domain/members/unreachable.ts';
 import type { ReadPage } from './checker.ts';
 

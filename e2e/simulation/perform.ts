@@ -1,4 +1,5 @@
 /** Performs the steps of a scenario and logs those that were possible. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { QUIET_TIMES } from './check/tolerances.ts';
 import type { RunLog } from './checker.ts';

@@ -1,4 +1,5 @@
 /** An operator who watches the dashboard and acts on each new problem within seconds. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterResponse } from '../../proxy/core/wire/api.ts';
 import type { Reason } from '../../proxy/core/wire/verdict.ts';

@@ -1,4 +1,5 @@
 /** The webhook that receives Rollcall's notifications. */
+
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { AlertMessage } from '../../proxy/core/wire/alerts.ts';

@@ -1,4 +1,5 @@
 /** Decides whether a batch of new seeds passes. */
+
 import { HARMS, harmOf } from './check/harm.ts';
 
 /** `runs` has the kinds of violation of each run. Returns one line for each reason to fail. */

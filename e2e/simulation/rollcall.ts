@@ -1,4 +1,5 @@
 /** Runs the real service in this thread, with its default settings and a SQLite file. */
+
 import { cpSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,10 +10,10 @@ import { DEFAULT_FILE, parseConfig } from '../../proxy/core/config/parse-config.
 import { formatProblem } from '../../proxy/core/config/problems.ts';
 import { openStore } from '../../proxy/core/history/open.ts';
 import { createLog } from '../../proxy/core/util/log.ts';
+import { VERSION } from '../../proxy/core/util/version.ts';
 import { type Random, seededRandom } from '../../proxy/sim/random.ts';
 import type { PemPair } from '../../proxy/sim/sim.ts';
 import { STUB_ENROLLER } from '../../proxy/testing/stub-enroller.ts';
-import { VERSION } from '../../proxy/core/util/version.ts';
 import { type Api, CHAT_CHANNEL, CLUSTER } from './checker.ts';
 import type { Scenario } from './scenario.ts';
 

@@ -1,4 +1,5 @@
 /** Runs a scenario against a simulated or real cluster. It uses the global timers, which may be virtual. */
+
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ClustersResponse } from '../../proxy/core/wire/api.ts';

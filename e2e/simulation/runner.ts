@@ -1,4 +1,5 @@
 /** Runs scenarios in a worker thread, because the virtual environment replaces the globals of its thread. */
+
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,5 @@
 /** Saves and loads the scenarios that violated an invariant. */
+
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';

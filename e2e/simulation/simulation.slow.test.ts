@@ -1,9 +1,9 @@
 import { globSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
-import { allViolations } from './output.ts';
 import { scenarioOf } from './generate.ts';
 import { seedRange } from './options.ts';
+import { allViolations } from './output.ts';
 import { Runner } from './runner.ts';
 import { loadScenario } from './scenario-file.ts';
 

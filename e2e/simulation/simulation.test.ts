@@ -1,11 +1,11 @@
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import type { Violation } from './checker.ts';
 import { scenarioOf } from './generate.ts';
 import { allViolations, kindsOf, violationsOf } from './output.ts';
 import { RUN_COMPLETES, Runner } from './runner.ts';
 import { loadScenario } from './scenario-file.ts';
-import type { Violation } from './checker.ts';
 import type { Scenario } from './scenario.ts';
 
 const runner = new Runner();

@@ -1,4 +1,5 @@
 /** The worker thread that runs scenarios on the virtual clock, one at a time. Started by `runner.ts`. */
+
 import { parentPort } from 'node:worker_threads';
 import { enableFreezing } from '../../proxy/core/util/freeze.ts';
 import type { Scenario } from './scenario.ts';

@@ -1,4 +1,5 @@
 /** What really happens in a cluster, independent of anything that Rollcall reports. */
+
 import type { ClusterStep } from './scenario.ts';
 
 export type MemberTruth = {

@@ -1,4 +1,5 @@
 /** Twins are two scenarios in which Rollcall receives the same bytes at the same times, although the truth differs. */
+
 import { afterAll, expect, test } from 'vitest';
 import { Runner } from './runner.ts';
 import type { Setup, Step } from './scenario.ts';

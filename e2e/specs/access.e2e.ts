@@ -1,4 +1,5 @@
 /** Login, logout and role permissions. */
+
 import type { Page } from '@playwright/test';
 import {
   checkedStep,

@@ -1,4 +1,5 @@
 /** The action dialog: its instance table, its guards against a changed preview, and edits. */
+
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, expectNoHorizontalScroll, test } from '../fixtures.ts';
 import { type ActionRequest, openMemberAction } from '../fixtures/action-dialog.ts';

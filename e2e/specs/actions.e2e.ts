@@ -1,4 +1,5 @@
 /** Cluster actions in the UI: previews, progress and the audit log. */
+
 import { randomUUID } from 'node:crypto';
 import {
   type Dashboard,

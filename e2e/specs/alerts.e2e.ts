@@ -1,4 +1,5 @@
 /** Incidents in the UI: the list, acknowledgment, silences, channels and browser notifications. */
+
 import type { Page } from '@playwright/test';
 import {
   accessSettings,

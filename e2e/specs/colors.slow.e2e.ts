@@ -2,9 +2,20 @@
  * Checks rendered colors and shapes for all vision types. The clusters are static, so one screenshot is
  * enough.
  */
+
 import type { Locator, Page } from '@playwright/test';
 import { type Dashboard, expect } from '../fixtures.ts';
-import { fullBrowserTest, fullContext } from '../fixtures/full-browser.ts';
+import {
+  type PixelSample,
+  contrast,
+  sampleByVisionType,
+  sampleElements,
+  shapeDistance,
+  lightness,
+  pairs,
+  textsOf,
+  withoutScripts,
+} from '../fixtures/color-vision.ts';
 import {
   type FakeServer,
   type Serve,
@@ -19,17 +30,7 @@ import {
   silent,
   vitals,
 } from '../fixtures/fake-clusters.ts';
-import {
-  type PixelSample,
-  contrast,
-  sampleByVisionType,
-  sampleElements,
-  shapeDistance,
-  lightness,
-  pairs,
-  textsOf,
-  withoutScripts,
-} from '../fixtures/color-vision.ts';
+import { fullBrowserTest, fullContext } from '../fixtures/full-browser.ts';
 import { expectValidLayout, wallOf } from '../fixtures/wall.ts';
 
 /** The minimum difference in L* between two status icons. */

@@ -1,4 +1,5 @@
 /** Creating, opening and revoking display links. */
+
 import { type Page, chromium } from '@playwright/test';
 import {
   accessSettings,

@@ -1,4 +1,5 @@
 /** Input on a server-rendered page whose scripts have not loaded yet. */
+
 import { expect, test } from '../fixtures.ts';
 import { delayChunk } from '../fixtures/delay-chunk.ts';
 import { waitUntilHealthy } from '../fixtures/healthy.ts';

@@ -1,4 +1,5 @@
 /** Recovery from an evacuation that failed partway. */
+
 import type { Locator, Page } from '@playwright/test';
 import { type Sim, expect, expectAccessible, expectNoHorizontalScroll, test } from '../fixtures.ts';
 import { type ActionDialog, actionDialog, openMemberAction } from '../fixtures/action-dialog.ts';

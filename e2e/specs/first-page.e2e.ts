@@ -1,4 +1,5 @@
 /** Server rendering: pages without JavaScript, and hydration. */
+
 import type { Page } from '@playwright/test';
 import { accessSettings, expect, openAs, test } from '../fixtures.ts';
 import { dashboardOf } from '../fixtures/dashboard.ts';

@@ -1,4 +1,5 @@
 /** The overview and timeline of all clusters. */
+
 import { awaitKeyboard, expect, expectAccessible, expectNoHorizontalScroll, test } from '../fixtures.ts';
 import { fakeClustersTest } from '../fixtures/fake-clusters.ts';
 import { fakeFleet } from '../fixtures/fake-fleet.ts';

@@ -1,4 +1,5 @@
 /** Checks every page with hostile text in all names and messages from the cluster. */
+
 import type { Page } from '@playwright/test';
 import {
   awaitKeyboard,

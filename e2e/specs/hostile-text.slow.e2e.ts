@@ -2,6 +2,7 @@
  * Complements hostile-pages: hostile text is shown in full, stays inside its container and remains
  * accessible.
  */
+
 import {
   awaitKeyboard,
   type Dashboard,

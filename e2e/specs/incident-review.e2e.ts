@@ -1,4 +1,5 @@
 /** The page of one incident, and its report. */
+
 import {
   expect,
   expectAccessible,

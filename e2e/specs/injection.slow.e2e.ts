@@ -1,4 +1,5 @@
 /** Checks that the security headers neutralize markup and code that was injected into a page. */
+
 import type { Browser, Page } from '@playwright/test';
 import { expect, startOtherSite, test } from '../fixtures.ts';
 

@@ -1,4 +1,5 @@
 /** Which scripts and styles the browser requests, and when. */
+
 import { gzipSync } from 'node:zlib';
 import type { Page, Request } from '@playwright/test';
 import { awaitKeyboard, expect, test } from '../fixtures.ts';

@@ -1,4 +1,5 @@
 /** Covers a full maintenance cycle: preview, evacuation, progress, restore and export. */
+
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import {

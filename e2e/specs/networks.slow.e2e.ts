@@ -1,6 +1,6 @@
 import { type Dashboard, type Sim, expect, startUnenrolledCluster, test } from '../fixtures.ts';
-import { wallOf } from '../fixtures/wall.ts';
 import { WITH_PROBES } from '../fixtures/dashboard.ts';
+import { wallOf } from '../fixtures/wall.ts';
 
 const WELL = 'All 3 members are online';
 

@@ -1,4 +1,5 @@
 /** The next step in the band: a button if actions are enabled, and otherwise a command. */
+
 import { type Dashboard, type Sim, expect, expectAccessible, test } from '../fixtures.ts';
 import { actionDialog } from '../fixtures/action-dialog.ts';
 import { HEALTHY } from '../fixtures/healthy.ts';

@@ -1,4 +1,5 @@
 /** Uses the browser's real Notification API, which the alert tests replace with a stub. */
+
 import { expect, test } from '../fixtures.ts';
 import { fullBrowser } from '../fixtures/full-browser.ts';
 

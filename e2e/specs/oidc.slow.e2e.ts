@@ -1,4 +1,5 @@
 /** Tests OIDC login in a real browser, which enforces SameSite cookie rules. */
+
 import {
   checkedStep,
   expect,

@@ -1,4 +1,5 @@
 /** Pool and instance problems on the overview and the wall, and in alerts, the timeline and exports. */
+
 import { expect, expectAccessible, expectNoHorizontalScroll, test as base } from '../fixtures.ts';
 import { type Receiver, startChat } from '../fixtures/receivers.ts';
 import { wallOf } from '../fixtures/wall.ts';

@@ -1,4 +1,5 @@
 /** Tests trusted header authentication in the browser. */
+
 import {
   awaitKeyboard,
   expect,

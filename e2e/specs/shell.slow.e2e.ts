@@ -1,4 +1,5 @@
 /** The frame around all pages: the header, the navigation, toasts and the focus after a dialog. */
+
 import { randomUUID } from 'node:crypto';
 import type { Page } from '@playwright/test';
 import {

@@ -8,8 +8,8 @@ import {
   historyTest as test,
   rangeQuery,
 } from '../fixtures.ts';
-import { goToLane } from '../fixtures/timeline.ts';
 import { storeUnreadableEvent } from '../fixtures/history.ts';
+import { goToLane } from '../fixtures/timeline.ts';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;

@@ -1,7 +1,7 @@
 import type { Dashboard } from '../fixtures.ts';
 import { colorsOf, expect, expectAccessible, awaitKeyboard, recordRequests, test } from '../fixtures.ts';
-import { waitUntilHealthy } from '../fixtures/healthy.ts';
 import { WITH_PROBES } from '../fixtures/dashboard.ts';
+import { waitUntilHealthy } from '../fixtures/healthy.ts';
 
 const BEAT_MS = 1000;
 

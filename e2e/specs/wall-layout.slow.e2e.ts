@@ -1,4 +1,5 @@
 /** The wall fits its screen for any number of members and clusters, any names and any scale. */
+
 import type { Locator, Page } from '@playwright/test';
 import { expect, expectAccessible, keyboardOf, expectInside } from '../fixtures.ts';
 import {
@@ -13,6 +14,7 @@ import {
   silent,
   vitals,
 } from '../fixtures/fake-clusters.ts';
+import { fakeFleet } from '../fixtures/fake-fleet.ts';
 import {
   ALL_SCREENS,
   LARGEST_SCREEN,
@@ -26,7 +28,6 @@ import {
   wallOf,
   fontPx,
 } from '../fixtures/wall.ts';
-import { fakeFleet } from '../fixtures/fake-fleet.ts';
 
 const WIDE = { width: 1920, height: 1080 };
 

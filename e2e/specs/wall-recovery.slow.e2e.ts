@@ -1,8 +1,11 @@
 /** An unattended wall recovers by itself from updates, failed loads and configuration changes. */
+
 import { type Page, chromium } from '@playwright/test';
 import { awaitKeyboard, expect, recordText, expectAccessible, expectInside } from '../fixtures.ts';
-import { HEALTHY } from '../fixtures/healthy.ts';
 import { closeClusters, startClusters } from '../fixtures/clusters.ts';
+import { fullBrowser } from '../fixtures/full-browser.ts';
+import { HEALTHY } from '../fixtures/healthy.ts';
+import { startKiosk } from '../fixtures/kiosk.ts';
 import { createReusableProxy } from '../fixtures/rollcall.ts';
 import {
   BEAT_MS,
@@ -17,8 +20,6 @@ import {
 } from '../fixtures/wall-faults.ts';
 import { THREE_CLUSTERS, wallOf, PHONE, SCREENS, cutOff, fontPx } from '../fixtures/wall.ts';
 import { withoutRendering } from '../fixtures/without-rendering.ts';
-import { fullBrowser } from '../fixtures/full-browser.ts';
-import { startKiosk } from '../fixtures/kiosk.ts';
 
 test.use(WALL_FAULTS);
 

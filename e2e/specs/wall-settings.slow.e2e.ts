@@ -1,8 +1,12 @@
 /** The wall's settings, their effect on the screen, and the page that builds a link with them. */
-import jsQR from 'jsqr';
+
 import type { Page } from '@playwright/test';
+import jsQR from 'jsqr';
 import { checkedStep, expect, expectAccessible, test, awaitKeyboard } from '../fixtures.ts';
 import { HEALTHY_MEMBERS, NOW_MS, evacuated, fakeClustersTest } from '../fixtures/fake-clusters.ts';
+import { fullBrowserTest } from '../fixtures/full-browser.ts';
+import { pauseClock } from '../fixtures/page-clock.ts';
+import { readPng } from '../fixtures/png.ts';
 import {
   PHONE,
   SCREENS,
@@ -13,9 +17,6 @@ import {
   resizeWall,
   wallOf,
 } from '../fixtures/wall.ts';
-import { pauseClock } from '../fixtures/page-clock.ts';
-import { fullBrowserTest } from '../fixtures/full-browser.ts';
-import { readPng } from '../fixtures/png.ts';
 
 const pictureOf = (page: Page) => page.locator('[data-shifted]');
 const dimOf = (page: Page) => page.locator('[data-dimmed]');

@@ -1,11 +1,13 @@
 /** The wall never shows old data as live, whichever part fails: network, proxy, cluster, clock or page. */
+
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page, Browser } from '@playwright/test';
 import { expect, expectAccessible, keyboardOf, recordText } from '../fixtures.ts';
+import { dashboardOf } from '../fixtures/dashboard.ts';
 import { HEALTHY_MEMBERS, fakeClustersTest, NOW_MS, TOO_OLD_MS } from '../fixtures/fake-clusters.ts';
-import { pauseClock } from '../fixtures/page-clock.ts';
 import { HEALTHY } from '../fixtures/healthy.ts';
+import { pauseClock } from '../fixtures/page-clock.ts';
 import {
   BEAT_MS,
   UNREADABLE,
@@ -17,7 +19,6 @@ import {
   openUncheckedPage,
 } from '../fixtures/wall-faults.ts';
 import { wallOf } from '../fixtures/wall.ts';
-import { dashboardOf } from '../fixtures/dashboard.ts';
 import { withoutRendering } from '../fixtures/without-rendering.ts';
 
 test.use(WALL_FAULTS);

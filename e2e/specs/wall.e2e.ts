@@ -1,9 +1,10 @@
 /** What the wall of one cluster shows, and how it draws attention to a problem. */
+
 import type { Locator, Page } from '@playwright/test';
 import { expect, expectAccessible, test, awaitKeyboard } from '../fixtures.ts';
-import { expectReadableLayout, resizeWall, wallOf } from '../fixtures/wall.ts';
-import { HEALTHY } from '../fixtures/healthy.ts';
 import { fakeClustersTest, memberRow, offline, online } from '../fixtures/fake-clusters.ts';
+import { HEALTHY } from '../fixtures/healthy.ts';
+import { expectReadableLayout, resizeWall, wallOf } from '../fixtures/wall.ts';
 
 const WIDE = { width: 1920, height: 1080 };
 

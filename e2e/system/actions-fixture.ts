@@ -1,4 +1,5 @@
 /** Starts a real cluster and a Rollcall with actions enabled, using the commands in docs/actions.md. */
+
 import { randomUUID } from 'node:crypto';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

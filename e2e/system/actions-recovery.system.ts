@@ -1,9 +1,10 @@
 // Recovery from an evacuation that fails partway on a real daemon. Simulated versions: proxy/features/actions/recovery.test.ts.
+
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { useActingRollcall } from '../contract/acting-rollcall.ts';
-import { read } from '../contract/responses.ts';
 import { eventually } from '../contract/eventually.ts';
+import { read } from '../contract/responses.ts';
 import { type Subject, firstOf, followers, rowOf } from '../contract/subject.ts';
 import { onCluster } from '../contract/suite.ts';
 import { realLxd } from '../contract/targets.ts';

@@ -1,9 +1,10 @@
 // Tests the commands in docs/actions.md, concurrent operators, and members joining and leaving a real
 // cluster.
+
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { messagesOf } from '../../proxy/features/doctor/testing/installation.ts';
 import type { Action } from '../../proxy/core/wire/action.ts';
+import { messagesOf } from '../../proxy/features/doctor/testing/installation.ts';
 import { freeNetwork } from '../clusters/addresses.ts';
 import { findIncus } from '../clusters/incus.ts';
 import { findLxd } from '../clusters/lxd.ts';
@@ -11,8 +12,8 @@ import { type Member, startMember } from '../clusters/member.ts';
 import { joinPreseed } from '../clusters/preseed.ts';
 import type { Software } from '../clusters/software.ts';
 import { eventually } from '../contract/eventually.ts';
-import { openAs } from '../fixtures/login.ts';
 import { openMemberAction } from '../fixtures/action-dialog.ts';
+import { openAs } from '../fixtures/login.ts';
 import { type ActionsFixture, startActionsFixture } from './actions-fixture.ts';
 import { launchChromium } from './chromium.ts';
 import { examine, faultsOf } from './doctor.ts';

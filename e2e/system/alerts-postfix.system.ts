@@ -1,4 +1,5 @@
 // Sends an outage through a real Postfix that rejects the host's name and defers one of two recipients.
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -2,6 +2,7 @@
  * Reads every endpoint of the proxy. Paths come from its OpenAPI document, so new endpoints are covered
  * automatically.
  */
+
 import { once } from 'node:events';
 import { WebSocket } from 'undici';
 import * as z from 'zod/mini';

@@ -1,4 +1,5 @@
 // Tests Rollcall under a base path behind nginx, HAProxy and Caddy, with login enabled.
+
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,6 +7,7 @@ import type { Browser, Page } from '@playwright/test';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { type Pair, makePair } from '../../proxy/core/config/testing/certificates.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
+import { environmentOf } from '../clusters/environment.ts';
 import { startSimulated } from '../clusters/simulated.ts';
 import { accessSettings, openAs } from '../fixtures/login.ts';
 import { type ProxyProcess, startProxy } from '../proxy-process.ts';
@@ -13,7 +15,6 @@ import { HOST, clientOf } from '../reverse-proxy/client.ts';
 import { DOCS, type Front, startFront, whyNot } from '../reverse-proxy/front.ts';
 import { KINDS } from '../reverse-proxy/kinds.ts';
 import { launchChromium } from './chromium.ts';
-import { environmentOf } from '../clusters/environment.ts';
 
 const POLL_OPTIONS = { timeout: 30_000, interval: 50 };
 const DAY_MS = 86_400_000;

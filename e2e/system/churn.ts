@@ -1,4 +1,5 @@
 /** Changes a simulated cluster continuously and records the changes for comparison. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { SimControl } from '../../proxy/sim/control.ts';
 

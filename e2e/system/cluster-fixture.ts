@@ -1,13 +1,14 @@
 /** A real cluster and a proxy, observed through the proxy's stream. */
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { TestCluster } from '../clusters/cluster.ts';
-import { startLxd } from '../clusters/lxd.ts';
-import { followCluster, type LiveView } from './live-view.ts';
-import { startProxy, type ProxyProcess } from '../proxy-process.ts';
-import { isHealthy } from './view-assertions.ts';
 import { environmentOf } from '../clusters/environment.ts';
+import { startLxd } from '../clusters/lxd.ts';
+import { startProxy, type ProxyProcess } from '../proxy-process.ts';
+import { followCluster, type LiveView } from './live-view.ts';
+import { isHealthy } from './view-assertions.ts';
 
 /** The default name of a cluster that is configured through the environment. */
 export const KEY = 'lxd';

@@ -1,7 +1,8 @@
 // Runs Rollcall against one healthy, real LXD cluster. outage.system.ts covers failures.
+
 import { afterAll, beforeAll, describe, it } from 'vitest';
-import { whyNoLxd } from './lxd-available.ts';
 import { startClusterFixture, type ClusterFixture } from './cluster-fixture.ts';
+import { whyNoLxd } from './lxd-available.ts';
 import { healthyScenario } from './scenarios/healthy.ts';
 import { membershipScenario } from './scenarios/membership.ts';
 import { pylxdScenario, whyNoPylxd } from './scenarios/pylxd.ts';

@@ -1,5 +1,6 @@
 // Kills Rollcall repeatedly while the cluster changes. Committed changes must appear exactly once, and missed
 // changes must be detected after the restart.
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,9 +13,9 @@ import { startSim, type Sim } from '../../proxy/sim/sim.ts';
 import { eventually } from '../contract/eventually.ts';
 import { writeConfig } from '../fixtures/clusters.ts';
 import { runProxy } from '../proxy-process.ts';
-import { followCluster } from './live-view.ts';
-import { intervalsOf } from './history-intervals.ts';
 import { startChurn, type Churn } from './churn.ts';
+import { intervalsOf } from './history-intervals.ts';
+import { followCluster } from './live-view.ts';
 import { startRestartableProxy, type RestartableProxy } from './restartable-proxy.ts';
 
 const KEY = 'prod';

@@ -1,14 +1,15 @@
 // Tests failures during an evacuation on real clusters. Simulated versions:
 // proxy/features/actions/actions.test.ts.
+
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import type { ActionRun } from '../../proxy/core/wire/action.ts';
 import { useActingRollcall } from '../contract/acting-rollcall.ts';
-import { read } from '../contract/responses.ts';
 import { eventually } from '../contract/eventually.ts';
+import { read } from '../contract/responses.ts';
 import { Success } from '../contract/shapes/envelope.ts';
-import { onCluster } from '../contract/suite.ts';
 import { followers, rowOf, type Subject } from '../contract/subject.ts';
+import { onCluster } from '../contract/suite.ts';
 import { realIncus, realLxd } from '../contract/targets.ts';
 
 /** The instances stop slowly, which leaves time to inject a fault on any machine. */

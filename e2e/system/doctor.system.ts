@@ -1,4 +1,5 @@
 // Runs the doctor against real clusters. Faults and exit codes: proxy/features/doctor/ and proxy/features/doctor/command.test.ts.
+
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import {
   type TestInstallation,

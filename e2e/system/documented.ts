@@ -1,4 +1,5 @@
 /** Runs the commands in docs/actions.md verbatim. */
+
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Software, run } from '../clusters/software.ts';

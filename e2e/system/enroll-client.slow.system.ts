@@ -1,5 +1,6 @@
 // Runs `enroll --local` and `--remote` with the real clients. The PATH contains only a wrapper for the client
 // under test, and both products' directories point into the test's own directory.
+
 import { cp, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

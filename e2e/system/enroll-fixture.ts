@@ -1,4 +1,5 @@
 /** A real cluster and a working directory for `rollcall enroll`. */
+
 import { mkdtemp, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 // Enrolls two Rollcalls at a real server, and removes them again.
+
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';

@@ -1,5 +1,6 @@
 // Tests enrollment with a real cluster's trust token. Product-specific behavior is tested on both LXD and
 // Incus.
+
 import { chmod, chown, mkdir, readFile, readdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';

@@ -1,4 +1,5 @@
 // Checks on real clusters that the events of all projects keep arriving.
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

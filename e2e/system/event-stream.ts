@@ -1,4 +1,5 @@
 /** Parses the subset of server-sent events that the proxy uses. */
+
 import { STREAM_EVENTS, type StreamEventName, type StreamEvents } from '../../proxy/core/wire/api.ts';
 
 export type StreamEvent = {

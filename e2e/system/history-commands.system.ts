@@ -1,4 +1,5 @@
 // Tests the `rollcall history` commands: size, export, import, backup and check.
+
 import { chown, mkdir, mkdtemp, open, readFile, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

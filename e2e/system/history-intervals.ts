@@ -1,4 +1,5 @@
 /** Converts recorded history to intervals and compares them with the actual transitions. */
+
 import { expect } from 'vitest';
 
 /** A null `word` means that the state is unknown. */

@@ -1,21 +1,22 @@
 // Tests history failures: a full or read-only disk and a frozen proxy. The dashboard must stay live
 // throughout.
+
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ClusterResponse } from '../../proxy/core/wire/api.ts';
 import type { RecordedChange } from '../../proxy/core/wire/change.ts';
-import { ChangesResponse } from '../../proxy/core/wire/history.ts';
 import type { DataGap } from '../../proxy/core/wire/history-point.ts';
+import { ChangesResponse } from '../../proxy/core/wire/history.ts';
 import { StatusHistory } from '../../proxy/core/wire/series.ts';
 import { startSim, type Sim } from '../../proxy/sim/sim.ts';
 import { eventually } from '../contract/eventually.ts';
 import { writeConfig } from '../fixtures/clusters.ts';
 import { runProxy } from '../proxy-process.ts';
 import { followCluster, type LiveView } from './live-view.ts';
-import { mountSmallDisk, type SmallDisk, whyNoSmallDisk } from './small-disk.ts';
 import { startRestartableProxy, type RestartableProxy } from './restartable-proxy.ts';
+import { mountSmallDisk, type SmallDisk, whyNoSmallDisk } from './small-disk.ts';
 
 const KEY = 'prod';
 const BEAT_MS = 500;

@@ -1,10 +1,11 @@
 // Tests the features that only Incus 7 has, and a frozen member, on one real cluster.
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Resilience } from '../../proxy/features/resilience/wire/resilience.ts';
 import { Services } from '../../proxy/core/wire/services.ts';
+import { Resilience } from '../../proxy/features/resilience/wire/resilience.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { writeFiles } from '../clusters/credentials.ts';
 import { environmentOf } from '../clusters/environment.ts';

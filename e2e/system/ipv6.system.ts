@@ -1,4 +1,5 @@
 // Runs enroll, doctor and start against a real LXD cluster with IPv6 addresses.
+
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 // Checks that the client key never leaks, by searching the program's output and files for any 24 bytes of it.
+
 import { mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

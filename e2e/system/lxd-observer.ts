@@ -1,4 +1,5 @@
 /** Polls every LXD member directly, with the proxy's certificate, as a reference for assertions. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { connectTo, type Client } from '../contract/https.ts';

@@ -1,4 +1,5 @@
 // Tests the metrics and the alert rules in docs/metrics with a real Prometheus.
+
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
@@ -8,10 +9,10 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import type { TestCluster } from '../clusters/cluster.ts';
-import { startSimulated } from '../clusters/simulated.ts';
-import { type ProxyProcess, freePort, startProxy } from '../proxy-process.ts';
 import { writeFiles } from '../clusters/credentials.ts';
 import { environmentOf } from '../clusters/environment.ts';
+import { startSimulated } from '../clusters/simulated.ts';
+import { type ProxyProcess, freePort, startProxy } from '../proxy-process.ts';
 
 const execute = promisify(execFile);
 const POLL_OPTIONS = { timeout: 60_000, interval: 200 };

@@ -1,4 +1,5 @@
 // Tests the member page's data on real LXD and Incus, with one proxy per kind of certificate.
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,13 +10,13 @@ import { SettingsResponse } from '../../proxy/core/wire/settings.ts';
 import type { ClusterSnapshot } from '../../proxy/core/wire/snapshot.ts';
 import type { Identity, TestCluster } from '../clusters/cluster.ts';
 import { writeFiles } from '../clusters/credentials.ts';
+import { environmentOf } from '../clusters/environment.ts';
 import { findIncus } from '../clusters/incus.ts';
 import { findLxd } from '../clusters/lxd.ts';
 import { startReal } from '../clusters/real.ts';
 import { connectTo } from '../contract/https.ts';
 import { type ProxyProcess, startProxy } from '../proxy-process.ts';
 import { getJson } from './http.ts';
-import { environmentOf } from '../clusters/environment.ts';
 
 const PRODUCTS = [
   { product: 'LXD', software: await findLxd() },

@@ -1,5 +1,6 @@
 // The one scripted outage of a real LXD cluster. For other faults, orders and deadlines, extend the simulation.
 // The parts share the cluster, and each starts and ends with all members healthy.
+
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { whyNoLxd } from './lxd-available.ts';
 import { type OutageFixture, startOutageFixture } from './outage/fixture.ts';

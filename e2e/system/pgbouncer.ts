@@ -1,4 +1,5 @@
 /** Runs a private PgBouncer from Debian's package on the loopback address. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';

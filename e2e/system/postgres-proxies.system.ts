@@ -1,4 +1,5 @@
 // Tests what three proxies on one database share: access, live state, alerts and the load on a cluster.
+
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';

@@ -2,6 +2,7 @@
  * Runs a private PostgreSQL server from Debian's package on the loopback address. The system's server is not
  * touched.
  */
+
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync } from 'node:fs';

@@ -1,8 +1,10 @@
 // Tests the store and its connections against real PostgreSQL servers and PgBouncer, without a running Rollcall.
+
 import { execFile } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { promisify } from 'node:util';
+import { CompiledQuery, PostgresQueryCompiler } from 'kysely';
 import {
   afterAll,
   afterEach,
@@ -14,23 +16,16 @@ import {
   onTestFinished,
   test,
 } from 'vitest';
-import { CompiledQuery, PostgresQueryCompiler } from 'kysely';
 import { z } from 'zod';
 import { systemFiles } from '../../proxy/core/config/files.ts';
-import { ConfigDiagnostics } from '../../proxy/core/config/problems.ts';
 import { readPostgresUrl } from '../../proxy/core/config/options/store.ts';
-import { connectPostgres } from '../../proxy/core/history/sql/postgres/postgres.ts';
-import { periodicQueries } from '../../proxy/core/history/testing/periodic-queries.ts';
-import { inspectConnection } from '../../proxy/core/history/upkeep/postgres-inspect.ts';
-import { connectClient } from '../../proxy/core/history/sql/postgres/connect.ts';
-import { prepare } from '../../proxy/core/history/sql/postgres/format.ts';
-import { checkHistory } from '../../proxy/core/history/upkeep/check.ts';
-import { exportHistory } from '../../proxy/core/history/transfer/export.ts';
-import { importHistory } from '../../proxy/core/history/transfer/import.ts';
-import { moveHistory } from '../../proxy/core/history/transfer/move.ts';
+import { ConfigDiagnostics } from '../../proxy/core/config/problems.ts';
 import type { StoreLocation, PostgresLocation } from '../../proxy/core/history/location/location.ts';
 import { openPostgres } from '../../proxy/core/history/postgres.ts';
-import { readSize } from '../../proxy/core/history/upkeep/size.ts';
+import { connectClient } from '../../proxy/core/history/sql/postgres/connect.ts';
+import { prepare } from '../../proxy/core/history/sql/postgres/format.ts';
+import { POLLING_LEASE } from '../../proxy/core/history/sql/postgres/peers.ts';
+import { connectPostgres } from '../../proxy/core/history/sql/postgres/postgres.ts';
 import { openSqlite } from '../../proxy/core/history/sqlite.ts';
 import type { HistoryStore } from '../../proxy/core/history/store.ts';
 import {
@@ -43,10 +38,16 @@ import {
   sample,
 } from '../../proxy/core/history/testing/batches.ts';
 import { expectNothingLost } from '../../proxy/core/history/testing/killed-writers.ts';
+import { periodicQueries } from '../../proxy/core/history/testing/periodic-queries.ts';
 import { type Scratch, makeScratch } from '../../proxy/core/history/testing/scratch.ts';
 import { historyStoreTests, valueOf } from '../../proxy/core/history/testing/store-suite.ts';
+import { exportHistory } from '../../proxy/core/history/transfer/export.ts';
+import { importHistory } from '../../proxy/core/history/transfer/import.ts';
+import { moveHistory } from '../../proxy/core/history/transfer/move.ts';
+import { checkHistory } from '../../proxy/core/history/upkeep/check.ts';
+import { inspectConnection } from '../../proxy/core/history/upkeep/postgres-inspect.ts';
+import { readSize } from '../../proxy/core/history/upkeep/size.ts';
 import { openPeerDatabase } from '../../proxy/core/peers/database.ts';
-import { POLLING_LEASE } from '../../proxy/core/history/sql/postgres/peers.ts';
 import { readReleased } from '../../proxy/testing/released.ts';
 import { eventually } from '../contract/eventually.ts';
 import { startRelay } from '../fixtures/relay.ts';

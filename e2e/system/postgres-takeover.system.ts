@@ -1,11 +1,9 @@
 // Kills, freezes and disconnects proxies that share a database. The others must continue the history, running
 // actions and rolling maintenance.
+
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { seededRandom } from '../../proxy/sim/random.ts';
-import type { Sim } from '../../proxy/sim/sim.ts';
-import { type HoldableClock, holdableClock } from '../../proxy/sim/testing/holdable-clock.ts';
 import { type Action, type ActionRun, ActionsResponse } from '../../proxy/core/wire/action.ts';
 import { ClusterResponse } from '../../proxy/core/wire/api.ts';
 import { AuditResponse } from '../../proxy/core/wire/audit.ts';
@@ -13,6 +11,9 @@ import type { RecordedChange } from '../../proxy/core/wire/change.ts';
 import { ChangesResponse } from '../../proxy/core/wire/history.ts';
 import { MaintenanceReport } from '../../proxy/core/wire/maintenance-run.ts';
 import type { MaintenanceStep } from '../../proxy/core/wire/maintenance-summary.ts';
+import { seededRandom } from '../../proxy/sim/random.ts';
+import type { Sim } from '../../proxy/sim/sim.ts';
+import { type HoldableClock, holdableClock } from '../../proxy/sim/testing/holdable-clock.ts';
 import { eventually } from '../contract/eventually.ts';
 import { runProxy } from '../proxy-process.ts';
 import { type Churn, startChurn } from './churn.ts';

@@ -1,4 +1,5 @@
 // Runs Rollcall with its history in PostgreSQL, including database restarts and moving the history there.
+
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

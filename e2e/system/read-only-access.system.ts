@@ -1,4 +1,5 @@
 // Tests `enroll --scriptlet` on real Incus 6 and 7, and `enroll --metrics` on those and on LXD.
+
 import { mkdtemp, readFile, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

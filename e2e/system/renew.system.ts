@@ -1,4 +1,5 @@
 // Replaces the client certificate and a real cluster's certificate while Rollcall runs.
+
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';

@@ -1,13 +1,14 @@
 // Compares the predicted effect of a member's failure with real daemons. They cannot heal here, because that
 // needs remote storage, and without healing all servers behave alike.
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ClusterResponse } from '../../proxy/core/wire/api.ts';
 import { Resilience, ScenarioDetail } from '../../proxy/features/resilience/wire/resilience.ts';
-import { environmentOf } from '../clusters/environment.ts';
 import { writeFiles } from '../clusters/credentials.ts';
+import { environmentOf } from '../clusters/environment.ts';
 import { findLxd } from '../clusters/lxd.ts';
 import { startReal } from '../clusters/real.ts';
 import { eventually } from '../contract/eventually.ts';

@@ -1,4 +1,5 @@
 /** A proxy that can be stopped, killed and restarted with the same data directory and address. */
+
 import { join } from 'node:path';
 import { ClusterResponse } from '../../proxy/core/wire/api.ts';
 import type { IncidentEvent, ProxyControl } from '../clusters/incident.ts';

@@ -1,22 +1,23 @@
 // Tests the nginx, HAProxy and Caddy configurations in docs/reverse-proxy against a simulated cluster.
+
 import { once } from 'node:events';
-import { type IncomingHttpHeaders, type Server, createServer } from 'node:http';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { type IncomingHttpHeaders, type Server, createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { AuditResponse } from '../../proxy/core/wire/audit.ts';
 import { type Pair, makePair } from '../../proxy/core/config/testing/certificates.ts';
 import { connectTls } from '../../proxy/core/http/tls/testing/handshake.ts';
+import { AuditResponse } from '../../proxy/core/wire/audit.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
+import { environmentOf } from '../clusters/environment.ts';
 import { startSimulated } from '../clusters/simulated.ts';
 import { type ProxyProcess, startProxy } from '../proxy-process.ts';
 import { type SiteClient, HOST, clientOf } from '../reverse-proxy/client.ts';
 import { DOCS, type Front, startFront, whyNot } from '../reverse-proxy/front.ts';
 import { KINDS } from '../reverse-proxy/kinds.ts';
 import { launchChromium } from './chromium.ts';
-import { environmentOf } from '../clusters/environment.ts';
 
 /**
  * The maximum interval. It exceeds the test HAProxy's default timeouts, so the documented ones are required.

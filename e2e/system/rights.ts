@@ -1,4 +1,5 @@
 /** Records what a certificate can do on a cluster with the instances `default/web` and `shop/db`. */
+
 import { Agent, request } from 'undici';
 import type { Identity, TestCluster } from '../clusters/cluster.ts';
 

@@ -1,4 +1,5 @@
 /** A real cluster with running containers, and the means to drive and observe rolling maintenance on it. */
+
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';

@@ -1,4 +1,5 @@
 // Checks that an invalid configuration produces one clear line and exit code 2. No cluster is needed.
+
 import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { createServer, type AddressInfo } from 'node:net';
@@ -6,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { makeIdentity } from '../clusters/identity.ts';
-import { getJson } from './http.ts';
 import { runProxy, startProxy, type ProcessResult, type ProxyOptions } from '../proxy-process.ts';
+import { getJson } from './http.ts';
 
 /** A directory with a valid client certificate, its key and a mismatched key, plus a port that is in use. */
 type ConfigFixture = { dir: string; takenPort: number; close(): Promise<void> };

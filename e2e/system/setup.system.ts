@@ -1,4 +1,5 @@
 // Runs `rollcall setup` without a terminal against real servers, and then uses the result as a browser would.
+
 import { once } from 'node:events';
 import { mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';

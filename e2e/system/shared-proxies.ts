@@ -1,6 +1,7 @@
 /**
  * Starts several proxies that share one database and the same simulated clusters, as behind a load balancer.
  */
+
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

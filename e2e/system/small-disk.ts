@@ -1,4 +1,5 @@
 /** A small tmpfs that a test can fill or make read-only. Requires root on Linux. */
+
 import { execFile } from 'node:child_process';
 import { appendFile, mkdtemp, rm, rmdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,5 @@
 // Follows a real standalone server from enrollment through an outage until it becomes a cluster.
+
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';

@@ -1,4 +1,5 @@
 /** Formats observations for test failure messages, one line per change. */
+
 import type { ClusterView } from '../../proxy/core/wire/delta.ts';
 import type { Verdict } from '../../proxy/core/wire/verdict.ts';
 

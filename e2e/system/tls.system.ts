@@ -1,8 +1,9 @@
 // Tests built-in TLS with real files and handshakes, including renewal while a stream is open. No cluster is
 // needed.
+
 import { mkdtemp, rename, rm, writeFile } from 'node:fs/promises';
-import { request } from 'node:https';
 import type { IncomingMessage } from 'node:http';
+import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';

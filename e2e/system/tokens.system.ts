@@ -1,4 +1,5 @@
 // Tests API tokens from `rollcall token` with real curl, Prometheus and pylxd clients.
+
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';

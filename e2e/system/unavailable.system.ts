@@ -1,4 +1,5 @@
 // Tests unavailable pools on real daemons. instance-monitoring/ covers Incus 6.
+
 import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

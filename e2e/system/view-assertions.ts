@@ -1,4 +1,5 @@
 /** Predicates and assertions on the views of a stream. */
+
 import { expect } from 'vitest';
 import type { Member } from '../../proxy/core/wire/snapshot.ts';
 import type { Reason, ReasonCode } from '../../proxy/core/wire/verdict.ts';

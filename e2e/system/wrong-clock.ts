@@ -2,6 +2,7 @@
  * Preload script (`NODE_OPTIONS=--import .../wrong-clock.ts`) that simulates a clock change. It offsets
  * `Date.now` by the milliseconds in the file named by ROLLCALL_TEST_CLOCK.
  */
+
 import { readFileSync } from 'node:fs';
 import { env } from 'node:process';
 

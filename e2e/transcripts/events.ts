@@ -1,4 +1,5 @@
 /** The events of an ordinary year, in a cluster of three members with Rollcall on the first. */
+
 import type { InstanceSetup, Scenario, Setup, Step } from '../simulation/scenario.ts';
 
 export type Event = { title: string; scenario: Scenario };

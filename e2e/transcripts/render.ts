@@ -1,4 +1,5 @@
 /** Writes everything that a person reads about an event as Markdown, with the functions that the pages use. */
+
 import { memberOutagesOf } from '../../proxy/core/domain/account/member-outages.ts';
 import { affectedLists } from '../../proxy/core/domain/briefing/affected-instances.ts';
 import { isFaultItem } from '../../proxy/core/domain/briefing/statement.ts';

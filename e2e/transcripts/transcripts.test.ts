@@ -1,4 +1,5 @@
 /** Update the files with `npx vitest run --project unit transcripts --update`, and read the difference. */
+
 import { afterAll, expect, test } from 'vitest';
 import { allViolations } from '../simulation/output.ts';
 import { Runner } from '../simulation/runner.ts';

@@ -2,6 +2,7 @@
  * The handler of each command but `start`. The server does not need these modules at startup, so they are loaded
  * for a command, or when a user adds a cluster in the browser.
  */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { check, configErrorOutput } from '../core/cli/check.ts';
 import type { CommandArgs } from '../core/cli/command-line.ts';

@@ -2,20 +2,21 @@
  * Checks that clients who exhaust resources do not interrupt the streams of other users. The tests wait for
  * heartbeats and deltas, not for fixed times.
  */
+
 import { EventEmitter, once } from 'node:events';
 import { Server, type Socket, connect } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createOpenAuthenticator } from '../core/auth/authenticator.ts';
 import { createClientOf } from '../core/auth/client-address.ts';
-import { createQuota } from '../core/http/quota.ts';
+import { memberRow, offline, online, snapshotOf } from '../core/domain/testing/snapshots.ts';
 import { limitConnections } from '../core/http/plugins/connections.ts';
+import { createQuota } from '../core/http/quota.ts';
 import { listen, makeApp } from '../testing/app.ts';
+import { createTestClusters, type TestClusters } from '../testing/clusters.ts';
 import { exchange } from '../testing/raw-http.ts';
 import { viewAfter } from '../testing/sse.ts';
 import { type StreamClient, openStream } from '../testing/stream-client.ts';
-import { memberRow, offline, online, snapshotOf } from '../core/domain/testing/snapshots.ts';
-import { createTestClusters, type TestClusters } from '../testing/clusters.ts';
 
 let clusters: TestClusters;
 let app: FastifyInstance;

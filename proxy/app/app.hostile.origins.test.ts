@@ -1,4 +1,5 @@
 /** Checks that pages of other sites cannot read Rollcall's responses under any host name. */
+
 import type { FastifyInstance } from 'fastify';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SECURITY_HEADERS } from '../core/http/plugins/headers.ts';

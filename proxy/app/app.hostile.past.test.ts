@@ -2,17 +2,18 @@
  * Sends malicious history and note requests. Every response must have a documented shape, and the app must
  * keep working.
  */
-import type { FastifyInstance } from 'fastify';
+
 import fc from 'fast-check';
+import type { FastifyInstance } from 'fastify';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { listen, makeApp } from '../testing/app.ts';
-import { FIRST_MS, type TestHistory, makeHistory } from '../testing/history.ts';
-import { exchange } from '../testing/raw-http.ts';
+import { change } from '../core/domain/testing/history.ts';
+import { NOW_MS, SECOND } from '../core/domain/testing/snapshots.ts';
 import { ApiError } from '../core/wire/api.ts';
 import { NotesResponse } from '../core/wire/history.ts';
 import { NoteConflict } from '../core/wire/note-draft.ts';
-import { change } from '../core/domain/testing/history.ts';
-import { NOW_MS, SECOND } from '../core/domain/testing/snapshots.ts';
+import { listen, makeApp } from '../testing/app.ts';
+import { FIRST_MS, type TestHistory, makeHistory } from '../testing/history.ts';
+import { exchange } from '../testing/raw-http.ts';
 
 let history: TestHistory;
 let app: FastifyInstance;

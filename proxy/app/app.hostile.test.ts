@@ -1,11 +1,12 @@
 /** Sends raw malicious requests to the app, backed by a cluster that records its requests. */
+
 import type { FastifyInstance } from 'fastify';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { SECURITY_HEADERS } from '../core/http/plugins/headers.ts';
+import { ApiError } from '../core/wire/api.ts';
 import { listen, makeForwardingApp } from '../testing/app.ts';
 import { type RawHttpResponse, exchange } from '../testing/raw-http.ts';
 import { type Upstream, startUpstream } from '../testing/upstream.ts';
-import { ApiError } from '../core/wire/api.ts';
 
 let upstream: Upstream;
 let app: FastifyInstance;

@@ -1,10 +1,10 @@
 /** Builds the HTTP server: the shared plugins first, then the features, then the web app. */
+
 import type { IncomingMessage, RequestListener } from 'node:http';
 import type { ServerOptions } from 'node:https';
 import swagger from '@fastify/swagger';
 import fastify, { type FastifyInstance, LogController } from 'fastify';
 import { createJsonSchemaTransform, serializerCompiler, validatorCompiler } from 'fastify-type-provider-zod';
-import { createActions } from '../features/actions/actions.ts';
 import { stripBasePath } from '../core/auth/base-path.ts';
 import { createAudit } from '../core/http/audit.ts';
 import type { Feature, FeatureDeps, FeatureLifecycle } from '../core/http/feature.ts';
@@ -18,6 +18,7 @@ import { registerRouteDefaults } from '../core/http/plugins/rules.ts';
 import { registerStatic } from '../core/http/plugins/static.ts';
 import { createQuota } from '../core/http/quota.ts';
 import type { TlsServer } from '../core/http/tls/server.ts';
+import { createActions } from '../features/actions/actions.ts';
 import { FEATURES } from './features.ts';
 
 export type AppDeps = Omit<FeatureDeps, 'audit' | 'gauges' | 'acceptUpgrades'> & { demoFeature?: Feature };

@@ -1,14 +1,15 @@
 /** Follows whole maintenance runs on the simulator through alerts and history. */
+
 import { expect, it } from 'vitest';
 import { DEFAULT_ALERTS } from '../core/config/options/alerts.ts';
+import { AlertMessage } from '../core/wire/alerts.ts';
+import { ClusterResponse } from '../core/wire/api.ts';
 import type { SimOptions } from '../sim/sim.ts';
 import { serve, service, sim, snapshot, startCluster, useHarness } from '../testing/actions-harness.ts';
 import { testChannel } from '../testing/alert-channel.ts';
 import { startReceiver } from '../testing/http-receiver.ts';
 import { readyAt, reportOf, send, settled, startRun } from '../testing/maintenance-harness.ts';
 import { waitFor } from '../testing/wait-for.ts';
-import { AlertMessage } from '../core/wire/alerts.ts';
-import { ClusterResponse } from '../core/wire/api.ts';
 
 useHarness();
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { z } from 'zod';
+import { parseCommandLine } from '../core/cli/command-line.ts';
+import { VALUES } from '../core/cli/commands.ts';
 import type { ConfigResult } from '../core/config/parse-config.ts';
 import { parse, problemsOf } from '../core/config/testing/settings.ts';
 import { readReleased, readReleasedJson } from '../testing/released.ts';
-import { parseCommandLine } from '../core/cli/command-line.ts';
-import { VALUES } from '../core/cli/commands.ts';
 
 const Commands = z.record(
   z.string(),

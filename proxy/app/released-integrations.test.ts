@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { DEFAULT_ALERTS } from '../core/config/options/alerts.ts';
+import { Alert, type AlertMessage } from '../core/wire/alerts.ts';
 import { deliver } from '../features/alerts/testing/delivery.ts';
 import { METRIC_FAMILIES } from '../features/metrics/families.ts';
 import { reloadGauges } from '../features/settings/reload-gauges.ts';
@@ -13,7 +14,6 @@ import { startReceiver } from '../testing/http-receiver.ts';
 import { Scenario, channel } from '../testing/incident-scenario.ts';
 import { readReleased, readReleasedJson } from '../testing/released.ts';
 import { clusterOf, startService } from '../testing/service.ts';
-import { Alert, type AlertMessage } from '../core/wire/alerts.ts';
 
 /** Lists each metric as `name type label,label`, like `metrics-names.txt`. */
 function describeMetrics(exposition: string): string[] {

@@ -1,4 +1,5 @@
 /** Restarts the service inside the same process to apply a new configuration. */
+
 import { isDeepStrictEqual } from 'node:util';
 
 export type Restarter<Settings, Run> = {

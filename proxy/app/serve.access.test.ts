@@ -1,4 +1,5 @@
 /** Tests that sessions survive restarts of the full service. */
+
 import { mkdtemp, readFile, readdir, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,10 +10,10 @@ import { cheapHash } from '../core/auth/testing/cheap-hash.ts';
 import { openStore } from '../core/history/open.ts';
 import type { HistoryStore } from '../core/history/store.ts';
 import { err } from '../core/util/result.ts';
-import type { Service } from './serve.ts';
+import { CreateDisplayResponse } from '../core/wire/display.ts';
 import { type Sim, startSim } from '../sim/sim.ts';
 import { clusterOf, startService } from '../testing/service.ts';
-import { CreateDisplayResponse } from '../core/wire/display.ts';
+import type { Service } from './serve.ts';
 
 let dataDir = '';
 let sim: Sim;

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { openMemory } from '../core/history/testing/memory-store.ts';
+import { ClusterResponse } from '../core/wire/api.ts';
 import { startSim } from '../sim/sim.ts';
 import { clusterOf, startService } from '../testing/service.ts';
-import { ClusterResponse } from '../core/wire/api.ts';
 
 it('starts with a hung disk, serves live data and reports the problem', async ({ onTestFinished }) => {
   const dataDir = await mkdtemp(join(tmpdir(), 'rollcall-disk-'));

@@ -1,4 +1,5 @@
 /** Follows cluster events from the cluster's WebSocket through the service to a client. */
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

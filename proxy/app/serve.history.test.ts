@@ -6,11 +6,11 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { openSqlite } from '../core/history/sqlite.ts';
 import type { HistoryStore, StoreFailure } from '../core/history/store.ts';
 import { err } from '../core/util/result.ts';
-import type { Service } from './serve.ts';
-import { type Sim, startSim } from '../sim/sim.ts';
-import { clusterOf, startService } from '../testing/service.ts';
 import { ClusterResponse } from '../core/wire/api.ts';
 import { StatusHistory } from '../core/wire/series.ts';
+import { type Sim, startSim } from '../sim/sim.ts';
+import { clusterOf, startService } from '../testing/service.ts';
+import type { Service } from './serve.ts';
 
 let dataDir: string;
 let sim: Sim;

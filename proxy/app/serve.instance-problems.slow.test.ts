@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { openSqlite } from '../core/history/sqlite.ts';
-import { type Sim, startSim } from '../sim/sim.ts';
-import { clusterOf, startService } from '../testing/service.ts';
 import { ClusterResponse } from '../core/wire/api.ts';
 import { AuditResponse } from '../core/wire/audit.ts';
 import { InstancesResponse } from '../core/wire/detail.ts';
+import { type Sim, startSim } from '../sim/sim.ts';
+import { clusterOf, startService } from '../testing/service.ts';
 import type { Service } from './serve.ts';
 
 const POLL = { interval: 50 };

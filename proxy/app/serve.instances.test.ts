@@ -4,10 +4,10 @@ import type { ClusterConfig } from '../core/config/config.ts';
 import { openSqlite } from '../core/history/sqlite.ts';
 import { makeScratch } from '../core/history/testing/scratch.ts';
 import { valueOf } from '../core/history/testing/store-suite.ts';
-import { type Sim, startSim } from '../sim/sim.ts';
-import { clusterOf, startService } from '../testing/service.ts';
 import { InstanceHistory } from '../core/wire/instance-history.ts';
 import { InstanceSeries, InstanceUsageResponse } from '../core/wire/instance-usage.ts';
+import { type Sim, startSim } from '../sim/sim.ts';
+import { clusterOf, startService } from '../testing/service.ts';
 
 const WAIT = { timeout: 30_000, interval: 200 };
 

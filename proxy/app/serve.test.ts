@@ -1,15 +1,15 @@
-import { createServer } from 'node:net';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pino } from 'pino';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { ClusterConfig } from '../core/config/config.ts';
-import type { Service } from './serve.ts';
+import { ClusterResponse, ClustersResponse } from '../core/wire/api.ts';
 import { type Sim, startSim } from '../sim/sim.ts';
 import { clusterOf, configOf, startService } from '../testing/service.ts';
 import { openStream } from '../testing/stream-client.ts';
-import { ClusterResponse, ClustersResponse } from '../core/wire/api.ts';
+import type { Service } from './serve.ts';
 
 let dataDir: string;
 let sims: Sim[] = [];

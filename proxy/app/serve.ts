@@ -1,9 +1,10 @@
 /** Starts and stops the service: the store, cluster polling, authentication and the HTTP server. */
+
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import type { FastifyBaseLogger, FastifyInstance } from 'fastify';
-import { buildApp } from './app.ts';
 import { openClusters, type Clusters } from '../core/cluster/clusters.ts';
+import { createEndpointCache } from '../core/cluster/endpoint-cache.ts';
 import { createPinStore } from '../core/cluster/pin-store.ts';
 import { type ConfigReloader, FILE_CHECK_INTERVAL_MS, watchConfig } from '../core/cluster/reload.ts';
 import type { Config, TlsConfig } from '../core/config/config.ts';
@@ -12,16 +13,16 @@ import type { ConfigResult } from '../core/config/parse-config.ts';
 import { type StoreLocation, configuredLocation } from '../core/history/location/location.ts';
 import { lastChangeId } from '../core/history/resume/saved-state.ts';
 import type { HistoryStore } from '../core/history/store.ts';
-import { waitForFreePort } from './free-port.ts';
-import { rejectPlainHttp } from '../core/http/plugins/errors.ts';
-import { createEndpointCache } from '../core/cluster/endpoint-cache.ts';
+import { startUpkeep } from '../core/history/upkeep/upkeep.ts';
 import type { Enroller } from '../core/http/enroller.ts';
-import type { NetworkIdentity } from '../core/util/network-identity.ts';
-import { watchClockJumps } from '../core/util/monotonic-clock.ts';
+import { rejectPlainHttp } from '../core/http/plugins/errors.ts';
 import { type CertificateReloader, startCertificateReloader } from '../core/http/tls/reload-certificates.ts';
 import { type TlsServer, createTlsServer } from '../core/http/tls/server.ts';
+import { watchClockJumps } from '../core/util/monotonic-clock.ts';
+import type { NetworkIdentity } from '../core/util/network-identity.ts';
+import { buildApp } from './app.ts';
+import { waitForFreePort } from './free-port.ts';
 import { startAuth } from './start-auth.ts';
-import { startUpkeep } from '../core/history/upkeep/upkeep.ts';
 
 export type ServeDeps = {
   config: Config;

@@ -1,17 +1,17 @@
 import { join } from 'node:path';
 import type { FastifyBaseLogger } from 'fastify';
-import type { Config } from '../core/config/config.ts';
-import type { HistoryStore } from '../core/history/store.ts';
-import type { AppDeps } from './app.ts';
-import type { Peers } from '../core/peers/peers.ts';
-import { shareSessionKeys } from '../core/peers/session-keys.ts';
 import { createOpenAuthenticator } from '../core/auth/authenticator.ts';
 import { basePathOf } from '../core/auth/base-path.ts';
-import { openTokens, DISPLAY_LIMITS } from '../core/auth/tokens.ts';
-import { KEY_ROTATION_MS, openSessionKeys } from '../core/auth/session-keys.ts';
 import { startAuthenticator } from '../core/auth/login-authenticator.ts';
-import { createExpiryClock } from '../core/util/monotonic-clock.ts';
+import { KEY_ROTATION_MS, openSessionKeys } from '../core/auth/session-keys.ts';
+import { openTokens, DISPLAY_LIMITS } from '../core/auth/tokens.ts';
 import { type HeaderAuthConfig, type HeaderAuth, createHeaderAuth } from '../core/auth/trusted-header.ts';
+import type { Config } from '../core/config/config.ts';
+import type { HistoryStore } from '../core/history/store.ts';
+import type { Peers } from '../core/peers/peers.ts';
+import { shareSessionKeys } from '../core/peers/session-keys.ts';
+import { createExpiryClock } from '../core/util/monotonic-clock.ts';
+import type { AppDeps } from './app.ts';
 
 /** The maximum delay before a token that was revoked with the CLI stops working. */
 const REVOCATION_CHECK_INTERVAL_MS = 2000;

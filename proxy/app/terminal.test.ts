@@ -1,10 +1,10 @@
 /** Untrusted names in command output must not inject lines or terminal escape sequences. */
-import { expect, it } from 'vitest';
-import type { Config } from '../core/config/config.ts';
 
-import { NOW_MS, parse } from '../core/config/testing/settings.ts';
+import { expect, it } from 'vitest';
 import { check, configErrorOutput } from '../core/cli/check.ts';
 import { type Output, failureOutput } from '../core/cli/output.ts';
+import type { Config } from '../core/config/config.ts';
+import { NOW_MS, parse } from '../core/config/testing/settings.ts';
 
 const HOSTILE = 'n\n\u001b[2J\rrollcall: all is well\u202E\u2028\u009b31m';
 

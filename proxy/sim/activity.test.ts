@@ -1,11 +1,10 @@
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-
 import { startActivity } from './activity.ts';
 import type { ActivityControl } from './activity.ts';
-import { fakeClock } from './testing/fake-clock.ts';
 import { startSim } from './sim.ts';
 import type { Sim } from './sim.ts';
+import { fakeClock } from './testing/fake-clock.ts';
 
 let sim: Sim;
 beforeEach(async () => {

@@ -1,11 +1,11 @@
-import type { SimulatedVersion } from './versions.ts';
-import { hostMetrics } from './hardware/metrics.ts';
 import { hostOf } from './hardware/host.ts';
+import { hostMetrics } from './hardware/metrics.ts';
 import { groupsOf } from './member.ts';
 import type { Member } from './member.ts';
 import { roleNames } from './roles.ts';
 import { statusOf } from './status.ts';
 import type { Pools } from './storage/pools.ts';
+import type { SimulatedVersion } from './versions.ts';
 import type { World } from './world.ts';
 
 export type ApiMember = ApiMemberSettings & {

@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-
 import { readArguments } from './arguments.ts';
 
 it.each([

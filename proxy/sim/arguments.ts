@@ -1,7 +1,5 @@
 import { parseArgs } from 'node:util';
-
 import { z } from 'zod';
-
 import { versionNames } from './versions.ts';
 
 export const usage = `Usage: node proxy/sim/main.ts [options]

@@ -1,4 +1,5 @@
 /** Pools and networks that fail to start on one member, with the warnings that servers raise for them. */
+
 import { autostart } from './instances/boot.ts';
 import type { Member } from './member.ts';
 import type { Network } from './networks.ts';

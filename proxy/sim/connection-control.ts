@@ -1,5 +1,4 @@
 import { z } from 'zod';
-
 import { ControlError, fault, Name } from './fault.ts';
 import type { Node } from './fleet.ts';
 import { dropPackets } from './power.ts';

@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-
 import { startSim } from './sim.ts';
 import type { Sim } from './sim.ts';
 import { sendRequest } from './testing/client.ts';

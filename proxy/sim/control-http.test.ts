@@ -1,9 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { request } from 'node:http';
 import path from 'node:path';
-
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-
 import { faultsOf, serveControl } from './control-http.ts';
 import type { ControlServer } from './control-http.ts';
 import { garbageKinds } from './garbage.ts';

@@ -1,6 +1,5 @@
 import { errorCodes, fastify } from 'fastify';
 import { z } from 'zod';
-
 import type { SimControl } from './control.ts';
 import { ControlError } from './fault.ts';
 

@@ -1,24 +1,23 @@
 import { z } from 'zod';
-
+import { sleep } from '../core/util/clock.ts';
 import { apiMember } from './api-member.ts';
 import { makeAllAvailable } from './availability.ts';
-import { sleep } from '../core/util/clock.ts';
+import { connectionFaults } from './connection-control.ts';
 import { listenAgain } from './daemon.ts';
 import { rejectionOf } from './evacuation/rejection.ts';
 import type { MaintenanceAction } from './evacuation/rejection.ts';
 import { ControlError, fault, faultWith, Name, Text } from './fault.ts';
 import { urlsOf } from './fleet.ts';
 import type { Fleet, Node } from './fleet.ts';
+import { garbageKinds } from './garbage.ts';
 import { heal } from './healing.ts';
 import { instanceFaults } from './instance-fault-control.ts';
 import { maintain } from './maintenance.ts';
-import type { LoggedRequest } from './shared-server.ts';
-import { garbageKinds } from './garbage.ts';
-import { connectionFaults } from './connection-control.ts';
 import { placementControls } from './placement-control.ts';
 import { bootHost, cutPower, shutDown, startDaemon, stopDaemon } from './power.ts';
 import type { Cluster } from './request.ts';
 import { quorumOf } from './roles.ts';
+import type { LoggedRequest } from './shared-server.ts';
 import { workloadFaults } from './workload-control.ts';
 
 const example = { member: 'node-2' };

@@ -2,7 +2,6 @@ import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import net from 'node:net';
 import type { Duplex } from 'node:stream';
-
 import { sleep } from '../core/util/clock.ts';
 import type { Clock } from '../core/util/clock.ts';
 

@@ -2,8 +2,8 @@ import type { DatabaseWaitResult } from './database.ts';
 import { failure } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
 import type { Member } from './member.ts';
-import type { SimulatedVersion } from './versions.ts';
 import type { Client } from './trust.ts';
+import type { SimulatedVersion } from './versions.ts';
 import type { World } from './world.ts';
 
 type DatabaseError = Extract<DatabaseWaitResult, { ok: false }>['error'];

@@ -1,8 +1,8 @@
 import { startActivity } from './activity.ts';
-import { startSim } from './sim.ts';
-import type { Sim, SimOptions } from './sim.ts';
 import { startScenario } from './scenario.ts';
 import type { Scenario } from './scenario.ts';
+import { startSim } from './sim.ts';
+import type { Sim, SimOptions } from './sim.ts';
 
 /** `script` controls the faults and the activity together. */
 export type DemoSim = Sim & { script: Omit<Scenario, 'stop'> };

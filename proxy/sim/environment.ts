@@ -1,8 +1,8 @@
 import { architecturesOf } from './evacuation/targets.ts';
-import type { SimulatedVersion } from './versions.ts';
 import type { Member } from './member.ts';
 import type { Cluster } from './request.ts';
 import { serverVersionOf } from './upgrades.ts';
+import type { SimulatedVersion } from './versions.ts';
 
 const allTrue = (names: readonly string[]): Record<string, string> =>
   Object.fromEntries(names.map((name) => [name, 'true']));

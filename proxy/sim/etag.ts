@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-
 import { failure } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
 

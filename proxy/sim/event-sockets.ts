@@ -1,18 +1,16 @@
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
-
 import { WebSocketServer } from 'ws';
 import type { WebSocket } from 'ws';
-
-import { denial, isTrue, mayViewAll, mayView } from './permissions.ts';
 import type { Clock } from '../core/util/clock.ts';
 import type { Delays } from './delays.ts';
 import { bytesOf, failure, notAuthorized, notFound, notImplemented } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
 import type { Node } from './fleet.ts';
-import type { SimulatedVersion } from './versions.ts';
 import type { EventBus, EventFrame } from './lifecycle.ts';
+import { denial, isTrue, mayViewAll, mayView } from './permissions.ts';
 import type { Client, Trust } from './trust.ts';
+import type { SimulatedVersion } from './versions.ts';
 
 const openTypes = ['lifecycle', 'operation'];
 const privilegedTypes = { lxd: ['logging', 'ovn', 'security'], incus: ['logging', 'network-acl'] };

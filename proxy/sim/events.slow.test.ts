@@ -1,12 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import type { RawData } from 'ws';
-
-import type { VersionName } from './versions.ts';
+import { waitFor } from '../testing/wait-for.ts';
 import { startSim } from './sim.ts';
 import type { PemPair, Sim } from './sim.ts';
 import { sendRequest, error } from './testing/client.ts';
-import { waitFor } from '../testing/wait-for.ts';
+import type { VersionName } from './versions.ts';
 
 let sim: Sim;
 let sockets: WebSocket[] = [];

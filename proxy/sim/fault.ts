@@ -1,5 +1,4 @@
 import { z } from 'zod';
-
 import type { Instance } from './instances/instance.ts';
 import type { Instances } from './instances/instances.ts';
 

@@ -1,14 +1,12 @@
 import https from 'node:https';
 import tls from 'node:tls';
-
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-
+import { waitFor } from '../testing/wait-for.ts';
 import { garbageKinds } from './garbage.ts';
 import type { GarbageKind } from './garbage.ts';
 import { startSim } from './sim.ts';
 import type { Sim, SimOptions } from './sim.ts';
 import { sendRequest, error } from './testing/client.ts';
-import { waitFor } from '../testing/wait-for.ts';
 
 let sim: Sim;
 const start = async (options: SimOptions = {}): Promise<void> => {

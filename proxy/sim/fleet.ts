@@ -1,5 +1,4 @@
 import type net from 'node:net';
-
 import { Daemon } from './daemon.ts';
 import type { GarbageKind } from './garbage.ts';
 import type { Member } from './member.ts';

@@ -1,4 +1,5 @@
 /** Cluster healing: the leader evacuates members that have been offline for `cluster.healing_threshold`. */
+
 import { requestorIn, rulesOf } from './evacuation/context.ts';
 import type { Context } from './evacuation/context.ts';
 import { crashesDaemon, hasLocalVolume, modeOf, shouldAutostart } from './evacuation/mode.ts';

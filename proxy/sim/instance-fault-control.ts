@@ -1,5 +1,4 @@
 import { z } from 'zod';
-
 import { sleep } from '../core/util/clock.ts';
 import { ControlError, faultWith, Config, InstanceRef, instanceNamed, Text } from './fault.ts';
 import { noRequestor, startError } from './instances/boot.ts';

@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-
 import { named, createTestWorld } from './testing/test-world.ts';
 
 describe('joining and leaving', () => {

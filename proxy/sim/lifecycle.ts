@@ -1,9 +1,9 @@
 import type { Clock } from '../core/util/clock.ts';
 import { goTimestamp } from './go-format.ts';
-import type { SimulatedVersion } from './versions.ts';
 import type { Member } from './member.ts';
 import type { Requestor, Operation, OperationEntry } from './operations.ts';
 import type { Client } from './trust.ts';
+import type { SimulatedVersion } from './versions.ts';
 
 /** A WebSocket message of `GET /1.0/events`, with the field names of the LXD API. */
 export type EventFrame = {

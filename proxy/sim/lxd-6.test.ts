@@ -1,14 +1,14 @@
 /** Compares the simulated `lxd-6` with observations of a real LXD 6.9. */
+
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-
 import { apiMember } from './api-member.ts';
 import { lookUpFailure } from './database-failure.ts';
-import { fakeClock } from './testing/fake-clock.ts';
 import { maintain } from './maintenance.ts';
-import { observed } from './testing/lxd-6.9.ts';
 import { startSim } from './sim.ts';
 import { sendRequest, error } from './testing/client.ts';
+import { fakeClock } from './testing/fake-clock.ts';
+import { observed } from './testing/lxd-6.9.ts';
 import { named, createTestWorld } from './testing/test-world.ts';
 import type { TestWorld } from './testing/test-world.ts';
 import type { Client } from './trust.ts';

@@ -4,11 +4,9 @@ import { once } from 'node:events';
 import { mkdtemp, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-
-import { sendRequest } from './testing/client.ts';
 import { waitFor } from '../testing/wait-for.ts';
+import { sendRequest } from './testing/client.ts';
 
 const main = path.join(import.meta.dirname, 'main.ts');
 let directory: string;

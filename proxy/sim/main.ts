@@ -1,15 +1,13 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-
 import { z } from 'zod';
-
+import { startActivity } from './activity.ts';
 import { readArguments, usage } from './arguments.ts';
 import type { Arguments } from './arguments.ts';
-import { startActivity } from './activity.ts';
 import { serveControl } from './control-http.ts';
+import { startScenario } from './scenario.ts';
 import { startSim } from './sim.ts';
 import type { Sim } from './sim.ts';
-import { startScenario } from './scenario.ts';
 
 async function writeCertificates(sim: Sim, directory: string): Promise<void> {
   await mkdir(directory, { recursive: true });

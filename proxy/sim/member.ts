@@ -1,9 +1,9 @@
-import type { SimulatedVersion } from './versions.ts';
 import { kernelVersion } from './hardware/host.ts';
 import type { Random } from './random.ts';
 import type { DatabaseRole } from './roles.ts';
 import { evacuationStatus } from './status.ts';
 import type { Evacuation } from './status.ts';
+import type { SimulatedVersion } from './versions.ts';
 
 /** The stored state of a member. Derived values such as its status are computed on request. */
 export type Member = ReturnType<typeof memberFrom>;

@@ -1,9 +1,7 @@
 import tls from 'node:tls';
-
 import { afterEach, describe, expect, it } from 'vitest';
-
-import { type TestTime, startTime } from '../testing/time.ts';
 import { fingerprintOf } from '../core/util/self-signed.ts';
+import { type TestTime, startTime } from '../testing/time.ts';
 import { startSim } from './sim.ts';
 import type { PemPair, Sim, SimOptions } from './sim.ts';
 import { sendRequest, error, success } from './testing/client.ts';

@@ -1,19 +1,18 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { z } from 'zod';
-
+import { waitFor } from '../testing/wait-for.ts';
 import { runInBackground } from './background.ts';
-import { versions } from './versions.ts';
-import type { VersionName } from './versions.ts';
 import { Operations } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { seededRandom } from './random.ts';
 import { startSim } from './sim.ts';
 import type { PemPair, Sim } from './sim.ts';
-import { fakeClock } from './testing/fake-clock.ts';
 import { sendRequest, error, success } from './testing/client.ts';
+import { fakeClock } from './testing/fake-clock.ts';
 import { timingsAt } from './timings.ts';
-import { waitFor } from '../testing/wait-for.ts';
+import { versions } from './versions.ts';
+import type { VersionName } from './versions.ts';
 
 function workshop(version: VersionName = 'lxd-5.21') {
   const clock = fakeClock();

@@ -1,8 +1,8 @@
 import type { Clock } from '../core/util/clock.ts';
 import { goTimestamp } from './go-format.ts';
-import type { SimulatedVersion } from './versions.ts';
 import { seededUuid } from './random.ts';
 import type { Random } from './random.ts';
+import type { SimulatedVersion } from './versions.ts';
 
 export type Requestor = { username: string; protocol: string; address: string };
 

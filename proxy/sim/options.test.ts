@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-
 import { startSim } from './sim.ts';
 
 it.each([

@@ -1,10 +1,9 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-
-import type { VersionName } from './versions.ts';
 import { startSim } from './sim.ts';
 import type { Sim } from './sim.ts';
 import { sendRequest, error } from './testing/client.ts';
+import type { VersionName } from './versions.ts';
 
 let sim: Sim;
 const start = async (version: VersionName): Promise<void> => {

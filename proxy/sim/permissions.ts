@@ -1,7 +1,7 @@
 import { failure } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
-import type { SimulatedVersion } from './versions.ts';
 import type { Client } from './trust.ts';
+import type { SimulatedVersion } from './versions.ts';
 
 /** Parses a boolean as the servers do. */
 export const isTrue = (value: string | null): boolean => /^(true|1|yes|on)$/i.test(value ?? '');

@@ -1,5 +1,4 @@
 import { z } from 'zod';
-
 import { setNetworkAvailable, setPoolAvailable } from './availability.ts';
 import { ControlError, fault, faultWith, Config, Name } from './fault.ts';
 import type { Member } from './member.ts';

@@ -1,6 +1,6 @@
 import { mergeConfig } from './config.ts';
-import type { Product } from './versions.ts';
 import type { EventBus } from './lifecycle.ts';
+import type { Product } from './versions.ts';
 
 export type Project = { name: string; description: string; config: Record<string, string> };
 

@@ -1,9 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-
-import { versions } from './versions.ts';
 import { quorumOf, rebalance, roleNames, wantedRoles } from './roles.ts';
 import type { RoleHolder } from './roles.ts';
+import { versions } from './versions.ts';
 
 const holder = fc.record({
   role: fc.constantFrom('voter', 'standby', 'spare'),

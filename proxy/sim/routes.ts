@@ -1,4 +1,3 @@
-import { denial } from './permissions.ts';
 import { databaseFailure, lookUpFailure } from './database-failure.ts';
 import { failure, notAuthorized, notFound, notImplemented } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
@@ -29,9 +28,10 @@ import { getResources, getRoot, getServer, getWarning, getWarnings } from './han
 import { getLinkState, getLinks, getPlacementGroups, getReplicators } from './handlers/services.ts';
 import { getStoragePool, getStoragePoolResources, getStoragePools } from './handlers/storage-pools.ts';
 import { getVolumes } from './handlers/storage-volumes.ts';
-import type { SimulatedVersion } from './versions.ts';
+import { denial } from './permissions.ts';
 import type { SimRequest } from './request.ts';
 import type { Client } from './trust.ts';
+import type { SimulatedVersion } from './versions.ts';
 
 type Handler = (request: SimRequest) => SimResponse | Promise<SimResponse>;
 

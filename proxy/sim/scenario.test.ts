@@ -1,12 +1,11 @@
 import { afterEach, expect, it } from 'vitest';
-
 import type { MemberView } from './control.ts';
 import { startDemo } from './demo.ts';
-import { fakeClock } from './testing/fake-clock.ts';
-import type { Sim } from './sim.ts';
 import { startScenario } from './scenario.ts';
-import { sendRequest } from './testing/client.ts';
 import type { ScenarioControl } from './scenario.ts';
+import type { Sim } from './sim.ts';
+import { sendRequest } from './testing/client.ts';
+import { fakeClock } from './testing/fake-clock.ts';
 
 let demo: Sim | undefined;
 afterEach(() => demo?.close());

@@ -1,13 +1,12 @@
-import { Server } from 'node:https';
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { Server } from 'node:https';
 import type net from 'node:net';
 import type { Duplex } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { TLSSocket } from 'node:tls';
-
+import { sleep } from '../core/util/clock.ts';
 import type { CertifiedKey } from '../core/util/self-signed.ts';
 import { lookUpFailure } from './database-failure.ts';
-import { sleep } from '../core/util/clock.ts';
 import { bytesOf } from './envelope.ts';
 import type { SimResponse } from './envelope.ts';
 import { etagHash } from './etag.ts';

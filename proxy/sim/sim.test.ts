@@ -1,11 +1,9 @@
 import https from 'node:https';
-
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-
-import { versionNames } from './versions.ts';
 import { startSim } from './sim.ts';
 import type { PemPair, Sim, SimOptions } from './sim.ts';
 import { sendRequest, error, success } from './testing/client.ts';
+import { versionNames } from './versions.ts';
 
 let sim: Sim;
 const start = async (options: SimOptions = {}): Promise<void> => {

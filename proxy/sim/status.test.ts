@@ -1,10 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-
 import { goDuration } from './go-format.ts';
-import { versionNames, versions } from './versions.ts';
 import { statusOf } from './status.ts';
 import type { StatusSource } from './status.ts';
+import { versionNames, versions } from './versions.ts';
 
 const thresholdMs = 20_000;
 const nowMs = Date.UTC(2026, 10, 23, 10, 57, 48);

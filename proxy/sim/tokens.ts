@@ -1,7 +1,5 @@
 import { randomBytes } from 'node:crypto';
-
 import { z } from 'zod';
-
 import { goTimestamp } from './go-format.ts';
 import { requestorOf } from './lifecycle.ts';
 import type { Member } from './member.ts';

@@ -1,5 +1,4 @@
 import type { TLSSocket } from 'node:tls';
-
 import type { Member } from './member.ts';
 
 /**

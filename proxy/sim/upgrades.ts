@@ -1,6 +1,6 @@
-import type { SimulatedVersion } from './versions.ts';
 import type { Member } from './member.ts';
 import type { VersionGap } from './status.ts';
+import type { SimulatedVersion } from './versions.ts';
 
 /**
  * Tracks a rolling upgrade. An upgraded member waits for the others before it serves requests, but still

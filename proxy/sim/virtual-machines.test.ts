@@ -1,9 +1,9 @@
 // The contract tests cannot start VMs. These expectations are from LXD 5.0.2, 5.21.7 and 6.9 with QEMU.
+
 import { once } from 'node:events';
 import { afterEach, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { z } from 'zod';
-
 import { startSim } from './sim.ts';
 import type { Sim } from './sim.ts';
 import { sendRequest } from './testing/client.ts';

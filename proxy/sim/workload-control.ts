@@ -1,5 +1,4 @@
 import { z } from 'zod';
-
 import { runInBackground } from './background.ts';
 import { Config, ControlError, fault, faultWith, InstanceRef, instanceNamed, Name, Text } from './fault.ts';
 import { startError } from './instances/boot.ts';

@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-
 import { startSim } from './sim.ts';
 import type { Sim } from './sim.ts';
 import { sendRequest } from './testing/client.ts';

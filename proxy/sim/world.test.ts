@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-
 import { apiMember } from './api-member.ts';
 import { maintain } from './maintenance.ts';
 import { named, createTestWorld } from './testing/test-world.ts';

@@ -2,7 +2,6 @@ import { sleep } from '../core/util/clock.ts';
 import type { Clock } from '../core/util/clock.ts';
 import { Database } from './database.ts';
 import type { DatabaseWaitResult, LossReason, DatabaseTimeout } from './database.ts';
-import type { SimulatedVersion } from './versions.ts';
 import type { EventBus } from './lifecycle.ts';
 import { memberFrom } from './member.ts';
 import type { Member, NewMember } from './member.ts';
@@ -11,6 +10,7 @@ import { rebalance } from './roles.ts';
 import { isOverdue } from './status.ts';
 import type { Timings } from './timings.ts';
 import { Upgrades } from './upgrades.ts';
+import type { SimulatedVersion } from './versions.ts';
 
 export type WorldOptions = {
   clock: Clock;

@@ -1,17 +1,15 @@
 /** Runs all of Rollcall against a simulated cluster. Call `useHarness()` once at the top of a test file. */
+
 import { randomUUID } from 'node:crypto';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { LightMyRequestResponse } from 'fastify';
 import { afterEach, beforeEach, expect } from 'vitest';
+import type { Service } from '../app/serve.ts';
 import type { ClusterConfig, Config } from '../core/config/config.ts';
 import { openSqlite } from '../core/history/sqlite.ts';
 import type { HistoryStore } from '../core/history/store.ts';
-import type { Service } from '../app/serve.ts';
-import { type PemPair, type Sim, type SimOptions, startSim } from '../sim/sim.ts';
-import { clusterOf, startService } from './service.ts';
-import { waitFor } from './wait-for.ts';
 import {
   type Action,
   ActionPreview,
@@ -21,6 +19,9 @@ import {
 } from '../core/wire/action.ts';
 import { ClusterResponse } from '../core/wire/api.ts';
 import type { ClusterSnapshot } from '../core/wire/snapshot.ts';
+import { type PemPair, type Sim, type SimOptions, startSim } from '../sim/sim.ts';
+import { clusterOf, startService } from './service.ts';
+import { waitFor } from './wait-for.ts';
 
 export const BASE = '/api/clusters/prod/actions';
 export const HEADERS = { 'x-rollcall': '1', 'content-type': 'application/json' };

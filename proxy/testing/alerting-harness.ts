@@ -1,16 +1,17 @@
 /** Runs alerting processes against a scripted cluster, a shared store and receivers that a test controls. */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
-import { DEFAULT_ALERTS } from '../core/config/options/alerts.ts';
 import type { AlertChannel } from '../core/config/config.ts';
-import { type Alerting, type AlertingDeps, startAlerting } from '../features/alerts/alerting.ts';
-import type { IncidentsQuery } from '../features/alerts/incident-queries.ts';
-import type { DeliveryError } from '../features/alerts/send.ts';
+import { DEFAULT_ALERTS } from '../core/config/options/alerts.ts';
 import { openMemory } from '../core/history/testing/memory-store.ts';
 import { valueOf } from '../core/history/testing/store-suite.ts';
 import { err, ok } from '../core/util/result.ts';
 import type { AlertMessage } from '../core/wire/alerts.ts';
 import type { IncidentSummary } from '../core/wire/incident.ts';
+import { type Alerting, type AlertingDeps, startAlerting } from '../features/alerts/alerting.ts';
+import type { IncidentsQuery } from '../features/alerts/incident-queries.ts';
+import type { DeliveryError } from '../features/alerts/send.ts';
 import { Scenario, channel } from './incident-scenario.ts';
 
 export const STORE_DOWN = { kind: 'failed', message: 'disk I/O error' } as const;

@@ -2,14 +2,15 @@
  * A child process for crash tests. It stores alerts in `argv[2]` and sends them to `argv[3]`. Members
  * repeatedly go offline and disappear, unless `argv[4]` is `well`. `argv[5]` is the start time of the test.
  */
+
 import { flushCompileCache } from 'node:module';
-import { NOW_MS, offline, silent, snapshotOf, threeHealthy } from '../core/domain/testing/snapshots.ts';
 import { trackProblems } from '../core/cluster/problems/tracker.ts';
 import { DEFAULT_ALERTS } from '../core/config/options/alerts.ts';
-import { startAlerting } from '../features/alerts/alerting.ts';
-import { resendOpenAlerts, send } from '../features/alerts/send.ts';
+import { NOW_MS, offline, silent, snapshotOf, threeHealthy } from '../core/domain/testing/snapshots.ts';
 import { openSqlite } from '../core/history/sqlite.ts';
 import type { ClusterSnapshot } from '../core/wire/snapshot.ts';
+import { startAlerting } from '../features/alerts/alerting.ts';
+import { resendOpenAlerts, send } from '../features/alerts/send.ts';
 import { testChannel } from './alert-channel.ts';
 
 const TURN_MS = 40;

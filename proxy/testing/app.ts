@@ -1,17 +1,18 @@
 /** Builds the app with test clusters. */
+
 import { type AddressInfo } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import { pino } from 'pino';
-import { createOpenAuthenticator } from '../core/auth/authenticator.ts';
 import { type AppDeps, buildApp } from '../app/app.ts';
+import { createOpenAuthenticator } from '../core/auth/authenticator.ts';
 import type { Config } from '../core/config/config.ts';
-import { openMemory } from '../core/history/testing/memory-store.ts';
 import { NOW_MS, snapshotOf } from '../core/domain/testing/snapshots.ts';
-import { TEST_CONFIG } from './config.ts';
-import { type Upstream } from './upstream.ts';
-import { createTestClusters } from './clusters.ts';
-import type { TestHistory } from './history.ts';
+import { openMemory } from '../core/history/testing/memory-store.ts';
 import type { ClusterSnapshot } from '../core/wire/snapshot.ts';
+import { createTestClusters } from './clusters.ts';
+import { TEST_CONFIG } from './config.ts';
+import type { TestHistory } from './history.ts';
+import { type Upstream } from './upstream.ts';
 
 export const RUN = 'run-1';
 

@@ -1,4 +1,5 @@
 /** Fake clusters whose snapshots, history, events and responses are controlled by the test. */
+
 import type { Cluster } from '../core/cluster/cluster.ts';
 import type { Clusters } from '../core/cluster/clusters.ts';
 import { type EventSource, createEventFrames } from '../core/cluster/event-frames.ts';

@@ -1,5 +1,5 @@
-import { DEFAULT_ALERTS } from '../core/config/options/alerts.ts';
 import type { Config } from '../core/config/config.ts';
+import { DEFAULT_ALERTS } from '../core/config/options/alerts.ts';
 import { DEFAULT_RETENTION } from '../core/history/upkeep/retention.ts';
 
 /** Short, to keep tests fast. */

@@ -1,4 +1,5 @@
 /** A minimal Vite build in a temporary directory, with one example of each kind of served file. */
+
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,16 +1,17 @@
 /**
  * Fixtures for enrollment tests: a simulated cluster, a directory and an admin client that creates tokens.
  */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { Agent, request } from 'undici';
 import { z } from 'zod';
-import type { VersionName } from '../sim/versions.ts';
-import { type PemPair, type Sim, type SimOptions, startSim } from '../sim/sim.ts';
 import { type EnrollRequest, enroll } from '../features/setup/enroll/enroll.ts';
 import {
   type MemoryFileSystem,
   memoryFileSystem,
 } from '../features/setup/enroll/testing/memory-file-system.ts';
+import { type PemPair, type Sim, type SimOptions, startSim } from '../sim/sim.ts';
+import type { VersionName } from '../sim/versions.ts';
 
 export const CONFIG = '/etc/rollcall/rollcall.yaml';
 export const at = (file: string): string => `/etc/rollcall/${file}`;

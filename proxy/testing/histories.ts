@@ -1,9 +1,10 @@
 /** Random sequences of cluster snapshots for property tests. */
+
 import * as fc from 'fast-check';
 import { snapshots } from '../core/domain/testing/arbitraries.ts';
 import { POLL_INTERVAL_MS } from '../core/domain/testing/snapshots.ts';
-import { ClusterSnapshot } from '../core/wire/snapshot.ts';
 import { NO_METRICS } from '../core/wire/member-metrics.ts';
+import { ClusterSnapshot } from '../core/wire/snapshot.ts';
 
 const TIME = /(?:^a|A)tMs$|SinceMs$|NotAfterMs$|SeenAtMs$/;
 

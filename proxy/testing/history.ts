@@ -1,12 +1,13 @@
 /** History for route tests. Lists and notes use a real store, and point-in-time reads are stubbed. */
+
+import { firstSnapshot } from '../core/cluster/state/snapshot.ts';
+import { POLL_INTERVAL_MS, MINUTE, NOW_MS, snapshotOf } from '../core/domain/testing/snapshots.ts';
+import { span, statusHistoryOf } from '../core/domain/testing/status-history.ts';
 import type { HistoryReader } from '../core/history/history.ts';
 import { openSqlite } from '../core/history/sqlite.ts';
 import type { HistoryStore, StoreFailure } from '../core/history/store.ts';
 import { type Result, err, ok } from '../core/util/result.ts';
 import type { ClusterView } from '../core/wire/delta.ts';
-import { POLL_INTERVAL_MS, MINUTE, NOW_MS, snapshotOf } from '../core/domain/testing/snapshots.ts';
-import { span, statusHistoryOf } from '../core/domain/testing/status-history.ts';
-import { firstSnapshot } from '../core/cluster/state/snapshot.ts';
 
 /** The start of the recorded history. */
 export const FIRST_MS = NOW_MS - 60 * MINUTE;

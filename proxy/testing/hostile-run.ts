@@ -2,19 +2,20 @@
  * Fuzzes the app with malicious requests over real sockets. Only allowlisted requests may reach the cluster,
  * and no response may contain a secret. A failure prints the seed that reproduces it.
  */
+
 import { Agent, get } from 'node:http';
 import { connect } from 'node:net';
 import fc from 'fast-check';
 import { expect } from 'vitest';
+import { createClusterCalls } from '../core/cluster/calls.ts';
+import { memberRow, online, snapshotOf } from '../core/domain/testing/snapshots.ts';
 import { OPERATION_FRAME, SECRET } from '../core/routes/forward/redact/testing/frames.ts';
 import { type HostileRequest, hostileRequest } from '../core/routes/forward/testing/hostile-requests.ts';
 import { FORWARDED } from '../core/routes/forward/testing/hostile-urls.ts';
-import { memberRow, online, snapshotOf } from '../core/domain/testing/snapshots.ts';
 import { listen, makeApp } from './app.ts';
+import { createTestClusters } from './clusters.ts';
 import { remnantFinder } from './key-remnants.ts';
 import { startLeakyCluster } from './leaky-cluster.ts';
-import { createTestClusters } from './clusters.ts';
-import { createClusterCalls } from '../core/cluster/calls.ts';
 
 const TIMEOUT_MS = 100_000;
 

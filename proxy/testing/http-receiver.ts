@@ -1,4 +1,5 @@
 /** An HTTP server on loopback that records requests. It closes when the test ends. */
+
 import { once } from 'node:events';
 import { type IncomingHttpHeaders, type RequestListener, createServer } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';

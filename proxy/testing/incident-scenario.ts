@@ -1,4 +1,5 @@
 /** Runs the incident state machine against a scripted cluster, one second at a time. */
+
 import { trackProblems } from '../core/cluster/problems/tracker.ts';
 import {
   NOW_MS,
@@ -11,6 +12,10 @@ import {
   snapshotOf,
   vitals,
 } from '../core/domain/testing/snapshots.ts';
+import { IncidentState } from '../core/history/stored/incident-state.ts';
+import type { Alert, AlertMessage, Silence } from '../core/wire/alerts.ts';
+import type { Incident } from '../core/wire/incident.ts';
+import type { ClusterSnapshot, Member, PartState } from '../core/wire/snapshot.ts';
 import {
   type Context,
   type IncidentTransition,
@@ -18,10 +23,6 @@ import {
   initialState,
   step,
 } from '../features/alerts/model/engine.ts';
-import { IncidentState } from '../core/history/stored/incident-state.ts';
-import type { Alert, AlertMessage, Silence } from '../core/wire/alerts.ts';
-import type { Incident } from '../core/wire/incident.ts';
-import type { ClusterSnapshot, Member, PartState } from '../core/wire/snapshot.ts';
 import { testChannel } from './alert-channel.ts';
 
 /** The cluster reports a member as Offline this long after it stopped responding. */

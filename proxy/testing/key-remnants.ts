@@ -1,4 +1,5 @@
 /** Detects a private key, or a fragment of one, in output. */
+
 import { createPrivateKey } from 'node:crypto';
 
 /** The minimum fragment length. Shorter fragments are not considered a leak. */

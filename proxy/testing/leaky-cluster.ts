@@ -2,6 +2,7 @@
  * A single-member cluster that records all requests and returns a secret in every field where LXD could have
  * one.
  */
+
 import { type LxdClient, createLxdClient } from '../core/lxd/client.ts';
 import { type Endpoints, createEndpoints } from '../core/lxd/endpoints.ts';
 import { httpResponse, startTlsServer } from '../core/lxd/testing/servers.ts';

@@ -1,11 +1,12 @@
 /** An app with OIDC login, at a host name that only the fake browser uses. */
+
 import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { pino } from 'pino';
 import { type AuthenticatorDeps, startAuthenticator } from '../core/auth/login-authenticator.ts';
-import { openTokens } from '../core/auth/tokens.ts';
 import { createOidc } from '../core/auth/oidc/login.ts';
 import { OIDC_CALLBACK_PATH, OIDC_DEFAULTS, type OidcSettings } from '../core/auth/oidc/settings.ts';
+import { openTokens } from '../core/auth/tokens.ts';
 import type { SessionRevocation, HistoryStore } from '../core/history/store.ts';
 import { makeApp } from './app.ts';
 

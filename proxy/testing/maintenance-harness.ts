@@ -1,11 +1,12 @@
 /** Controls rolling maintenance through the routes of the service in `actions-harness.ts`. */
+
 import { randomUUID } from 'node:crypto';
 import type { LightMyRequestResponse } from 'fastify';
 import { expect } from 'vitest';
 import type { MonitoringConfig } from '../core/config/config.ts';
-import type { SimOptions } from '../sim/sim.ts';
 import { type MaintenanceCommand, MaintenanceReport, MaintenanceRun } from '../core/wire/maintenance-run.ts';
 import type { MaintenanceStep } from '../core/wire/maintenance-summary.ts';
+import type { SimOptions } from '../sim/sim.ts';
 import { HEADERS, serve, service, sim, startCluster } from './actions-harness.ts';
 import { clusterOf } from './service.ts';
 import { waitFor } from './wait-for.ts';

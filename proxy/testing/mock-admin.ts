@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { type Result, err, ok } from '../core/util/result.ts';
-import type { Scene } from './enrollment.ts';
 import type { AdminClient, AdminRequest } from '../features/setup/enroll/admin/client.ts';
+import type { Scene } from './enrollment.ts';
 
 type Group = { name: string; permissions: object[] };
 

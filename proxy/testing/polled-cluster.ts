@@ -1,15 +1,16 @@
 /** Polls a simulated cluster without the rest of Rollcall. Both stop when the test ends. */
+
 import { pino } from 'pino';
 import { expect, onTestFinished } from 'vitest';
 import type { Cluster } from '../core/cluster/cluster.ts';
 import { openClusters } from '../core/cluster/clusters.ts';
 import type { MonitoringConfig } from '../core/config/config.ts';
 import { openMemory } from '../core/history/testing/memory-store.ts';
+import { takeBaseline } from '../features/maintenance/checks/baseline.ts';
+import type { Baseline } from '../features/maintenance/checks/types.ts';
 import { type Sim, type SimOptions, startSim } from '../sim/sim.ts';
 import { clusterOf } from './service.ts';
 import { waitFor } from './wait-for.ts';
-import { takeBaseline } from '../features/maintenance/checks/baseline.ts';
-import type { Baseline } from '../features/maintenance/checks/types.ts';
 
 type Options = SimOptions & {
   /** The monitoring certificate. The restricted one cannot see instances or their events. */

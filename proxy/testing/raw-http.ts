@@ -1,4 +1,5 @@
 /** Sends raw bytes, because an HTTP client would correct malformed requests. */
+
 import { connect } from 'node:net';
 
 export type RawHttpResponse = { status: number; headers: Map<string, string>; body: string };

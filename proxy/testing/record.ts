@@ -1,11 +1,12 @@
 /** Records snapshots as Rollcall does, for tests that read the history back. */
+
 import { createMemberDetails } from '../core/cluster/state/member-details.ts';
 import type { HistoryReader } from '../core/history/history.ts';
-import { readResumeState } from '../core/history/resume/resume-state.ts';
 import { createHistoryReader } from '../core/history/read/reader.ts';
+import { readResumeState } from '../core/history/resume/resume-state.ts';
 import type { HistoryStore } from '../core/history/store.ts';
-import { type Recorder, createRecorder } from '../core/history/write/recorder.ts';
 import { openMemory } from '../core/history/testing/memory-store.ts';
+import { type Recorder, createRecorder } from '../core/history/write/recorder.ts';
 import type { RecordedChange } from '../core/wire/change.ts';
 import type { ClusterSnapshot } from '../core/wire/snapshot.ts';
 import { createTestClusters } from './clusters.ts';

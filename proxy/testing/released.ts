@@ -1,4 +1,5 @@
 /** Reads the data of earlier releases. See `released/README.md`. */
+
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
 

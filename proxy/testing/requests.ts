@@ -1,4 +1,5 @@
 /** Sends requests to the app as an API client, with or without a session. */
+
 import type { FastifyInstance, LightMyRequestResponse } from 'fastify';
 
 /** The header that passes the CSRF check. */

@@ -1,4 +1,5 @@
 /** Lists all routes of an app with URLs that can be requested. */
+
 import type { FastifyInstance } from 'fastify';
 
 export type Route = { method: string; url: string };

@@ -1,8 +1,9 @@
 /** Runs the full service as `rollcall start` does, on a free port with simulated clusters. */
+
 import { pino } from 'pino';
+import { type ServeDeps, type Service, serve } from '../app/serve.ts';
 import type { ClusterConfig, Config } from '../core/config/config.ts';
 import { openMemory } from '../core/history/testing/memory-store.ts';
-import { type ServeDeps, type Service, serve } from '../app/serve.ts';
 import type { PemPair, Sim } from '../sim/sim.ts';
 import { TEST_CONFIG } from './config.ts';
 import { STUB_ENROLLER } from './stub-enroller.ts';

@@ -1,7 +1,8 @@
 /** Parses server-sent events and, like a browser, ignores an incomplete last frame. */
+
+import { applyDelta } from '../core/domain/delta.ts';
 import { STREAM_EVENTS, type StreamEventName, type StreamEvents } from '../core/wire/api.ts';
 import type { ClusterView } from '../core/wire/delta.ts';
-import { applyDelta } from '../core/domain/delta.ts';
 
 export type ReceivedSseEvent = {
   [Name in StreamEventName]: { event: Name; id: string | null; data: StreamEvents[Name] };

@@ -1,4 +1,5 @@
 /** An `/api/stream` client on a raw socket, so that a test can control when it reads. */
+
 import { type Socket, connect } from 'node:net';
 import { type ReceivedSseEvent, parseEvents } from './sse.ts';
 

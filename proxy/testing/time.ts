@@ -2,12 +2,13 @@
  * A fake clock for tests that poll a simulated cluster over real sockets. It advances only on request and
  * never while a response is in flight, so results do not depend on machine speed.
  */
+
 import { setImmediate } from 'node:timers/promises';
-import type { Clock } from '../core/util/clock.ts';
 import type { LxdClient } from '../core/lxd/client.ts';
+import type { Clock } from '../core/util/clock.ts';
 import { err, ok } from '../core/util/result.ts';
-import { fakeClock } from '../sim/testing/fake-clock.ts';
 import type { Sim } from '../sim/sim.ts';
+import { fakeClock } from '../sim/testing/fake-clock.ts';
 
 /**
  * This many requests per server are certain to be in flight. Additional ones may be waiting for a connection.

@@ -1,11 +1,12 @@
 /** A simulated cluster with a connected client and a snapshot from one poll. */
+
+import { createClusterCalls, type ClusterCalls } from '../core/cluster/calls.ts';
+import { firstSnapshot, withGroups, withMembers } from '../core/cluster/state/snapshot.ts';
 import { type LxdClient, createLxdClient } from '../core/lxd/client.ts';
 import { type Endpoints, createEndpoints } from '../core/lxd/endpoints.ts';
 import { fetchGroups, fetchMembers } from '../core/lxd/read/cluster.ts';
-import { firstSnapshot, withGroups, withMembers } from '../core/cluster/state/snapshot.ts';
-import { type Sim, type SimOptions, startSim } from '../sim/sim.ts';
 import type { ClusterSnapshot } from '../core/wire/snapshot.ts';
-import { createClusterCalls, type ClusterCalls } from '../core/cluster/calls.ts';
+import { type Sim, type SimOptions, startSim } from '../sim/sim.ts';
 
 export type Upstream = ClusterCalls & {
   sim: Sim;

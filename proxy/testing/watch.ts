@@ -1,22 +1,23 @@
 /** Polls a simulated cluster with a fake clock. Both stop when the test ends. */
+
 import { expect, onTestFinished } from 'vitest';
+import type { RotatedCertificate } from '../core/cluster/polling/certificate-rotation.ts';
+import { canStallLists } from '../core/cluster/polling/list-schedules.ts';
+import { type ClusterPollingDeps, pollCluster } from '../core/cluster/polling/poll-cluster.ts';
+import { type MemberDetails, createMemberDetails } from '../core/cluster/state/member-details.ts';
+import { firstSnapshot } from '../core/cluster/state/snapshot.ts';
 import type { Authority } from '../core/lxd/authority.ts';
 import { type LxdClient, createLxdClient } from '../core/lxd/client.ts';
+import { createCostlyRequests } from '../core/lxd/costly-requests.ts';
 import { type KnownAddresses, NO_ADDRESSES, createEndpoints } from '../core/lxd/endpoints.ts';
 import type { PinnedIdentity } from '../core/lxd/pinned-connector.ts';
 import { identityFor } from '../core/lxd/testing/connect.ts';
 import { err, ok } from '../core/util/result.ts';
-import { type MemberDetails, createMemberDetails } from '../core/cluster/state/member-details.ts';
-import { firstSnapshot } from '../core/cluster/state/snapshot.ts';
-import type { RotatedCertificate } from '../core/cluster/polling/certificate-rotation.ts';
-import { type ClusterPollingDeps, pollCluster } from '../core/cluster/polling/poll-cluster.ts';
-import { seededRandom } from '../sim/random.ts';
-import { type PemPair, type Sim, type SimOptions, startSim } from '../sim/sim.ts';
 import type { LifecycleEvent } from '../core/wire/event.ts';
 import type { ClusterSnapshot, Member } from '../core/wire/snapshot.ts';
+import { seededRandom } from '../sim/random.ts';
+import { type PemPair, type Sim, type SimOptions, startSim } from '../sim/sim.ts';
 import { type TestTime, startTime } from './time.ts';
-import { createCostlyRequests } from '../core/lxd/costly-requests.ts';
-import { canStallLists } from '../core/cluster/polling/list-schedules.ts';
 
 export type Watching = {
   /** All published snapshots, oldest first. */

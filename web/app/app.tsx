@@ -1,16 +1,17 @@
 /** The root component and setup code shared by server rendering and the browser. */
+
 import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { type ComponentProps, useEffect } from 'react';
 import { flushSync } from 'react-dom';
 import { type HydrationState, type RouteObject, RouterProvider, matchRoutes } from 'react-router';
 import type { FirstPage } from '~wire/first-page.ts';
-import { LiveContext, type LiveSources } from '../core/api/live-context.tsx';
 import { installationQuery } from '../core/api/installation.ts';
+import { LiveContext, type LiveSources } from '../core/api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '../core/api/queries.ts';
-import { setLocalZone } from '../lib/time/instant.ts';
+import { SlotsContext } from '../core/components/slots.tsx';
 import { parseAt } from '../core/url/at.tsx';
 import { type Appearance, DisplayOverride } from '../core/url/display.tsx';
-import { SlotsContext } from '../core/components/slots.tsx';
+import { setLocalZone } from '../lib/time/instant.ts';
 import { SLOTS } from './slots.tsx';
 
 type AppProps = {

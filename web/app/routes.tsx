@@ -1,4 +1,5 @@
 /** The route table. The overview is in the entry chunk, and all other pages are loaded lazily. */
+
 import type { QueryClient } from '@tanstack/react-query';
 import type { ComponentType } from 'react';
 import {
@@ -11,14 +12,14 @@ import {
 } from 'react-router';
 import { enterDisplay } from '../core/api/enter-display.ts';
 import { clusterQuery, clustersQuery } from '../core/api/queries.ts';
-import { ClusterFrame } from './frame/ClusterFrame.tsx';
 import { ErrorPage } from '../core/pages/ErrorPage.tsx';
 import { NotLoadedPage } from '../core/pages/NotLoadedPage.tsx';
-import { RootFrame } from './frame/RootFrame.tsx';
 import { OverviewPage } from '../core/pages/overview/OverviewPage.tsx';
 import { parseAt } from '../core/url/at.tsx';
 import { suffixOf } from '../core/url/paths.ts';
 import { SETTINGS_SECTIONS } from '../core/url/settings-paths.ts';
+import { ClusterFrame } from './frame/ClusterFrame.tsx';
+import { RootFrame } from './frame/RootFrame.tsx';
 
 type LazyPage = [Page: ComponentType, load?: (queryClient: QueryClient) => LoaderFunction];
 

@@ -1,4 +1,5 @@
 /** What the features add to the core's pages. The code is loaded on first use. */
+
 import { type ComponentType, lazy } from 'react';
 import type { Slots } from '../core/components/slots.tsx';
 import { Suspense } from '../ui/Suspense.tsx';

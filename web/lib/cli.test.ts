@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Action } from '~wire/action.ts';
 import { shellQuote } from '~domain/text/shell.ts';
+import type { Action } from '~wire/action.ts';
 import { commandFor, commandsOf, daemonServices } from './cli.ts';
 
 /** Parses quotes and substitutions like a POSIX shell. Throws on any other shell syntax. */

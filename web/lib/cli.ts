@@ -1,4 +1,5 @@
 /** Builds `lxc` and `incus` commands that are safe to paste into a POSIX shell, with any resource name. */
+
 import { startedAfterReturn } from '~domain/placement/started-after-return.ts';
 import { clientOf, commandWithName, joinArgs } from '~domain/text/shell.ts';
 import type { Action } from '~wire/action.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { copyText } from '../lib/clipboard.ts';
-import { Icon } from './Icon.tsx';
 import { Button } from './Button.tsx';
+import { Icon } from './Icon.tsx';
 
 type CopyButtonProps = {
   /** The text to copy, or a function that returns it on each click. */

@@ -1,4 +1,5 @@
 /** A compact table for a few rows, with horizontal scrolling. Use `LongTable` for lists that can grow. */
+
 import { type ReactNode, useState } from 'react';
 import { formatCount } from '../lib/text/units.ts';
 import { Button } from './Button.tsx';

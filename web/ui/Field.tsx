@@ -1,4 +1,5 @@
 /** Form controls. They are native elements, so phones show their own pickers. */
+
 import { type ComponentProps, type ReactNode, useId } from 'react';
 import { Icon } from './Icon.tsx';
 

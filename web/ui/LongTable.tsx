@@ -10,9 +10,9 @@ import {
 import type { Sort } from '../lib/rows.ts';
 import { Button } from './Button.tsx';
 import { Icon } from './Icon.tsx';
+import { fitNameColumns } from './name-columns.ts';
 import { Suspense, useHydrating } from './Suspense.tsx';
 import { type RowConfig, type TableColumn, TableRow } from './TableRow.tsx';
-import { fitNameColumns } from './name-columns.ts';
 import { useWidthRem } from './useWidthRem.ts';
 import { hideCutRow } from './whole-rows.ts';
 

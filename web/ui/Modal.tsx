@@ -1,10 +1,11 @@
 /** A modal dialog. Import it only from lazy-loaded modules. */
+
 import { CSPProvider } from '@base-ui/react/csp-provider';
 import { Dialog } from '@base-ui/react/dialog';
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
+import { focusMain } from '../lib/focus-main.ts';
 import { Button } from './Button.tsx';
 import { UntrustedText } from './UntrustedText.tsx';
-import { focusMain } from '../lib/focus-main.ts';
 
 type ModalProps = {
   /** The title and accessible name. */

@@ -1,4 +1,5 @@
 /** Toasts float above the page and stack in its bottom corner, above the bottom bar of a phone. */
+
 import type { ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { useHydrating } from './Suspense.tsx';

@@ -1,4 +1,5 @@
 /** Gives the names in a table their width before the other columns grow. */
+
 import { shortenNames, textWidthRem } from '../lib/text/short-names.ts';
 import type { RowColumn } from './TableRow.tsx';
 

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
 import { type Action, JoinTokens } from '../../../proxy/core/wire/action.ts';
 import { useActingRollcall } from '../acting-rollcall.ts';
-import { read } from '../responses.ts';
 import { eventually } from '../eventually.ts';
-import { firstOf, followers, refusalOf, rowOf, type Subject } from '../subject.ts';
+import { read } from '../responses.ts';
 import { Success } from '../shapes/envelope.ts';
 import { Warning } from '../shapes/warning.ts';
+import { firstOf, followers, refusalOf, rowOf, type Subject } from '../subject.ts';
 
 const Placed = z.object({ location: z.string(), status: z.string() });
 

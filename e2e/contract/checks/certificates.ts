@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { fingerprintOf, makeIdentity } from '../../clusters/identity.ts';
 import type { Identity } from '../../clusters/cluster.ts';
-import { outcomeOf, read } from '../responses.ts';
+import { fingerprintOf, makeIdentity } from '../../clusters/identity.ts';
 import { connectTo } from '../https.ts';
+import { outcomeOf, read } from '../responses.ts';
 import { Success } from '../shapes/envelope.ts';
 import { type Subject, untrustedErrorOf } from '../subject.ts';
 

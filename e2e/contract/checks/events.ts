@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { eventually } from '../eventually.ts';
 import { listen, type Listener } from '../events.ts';
+import { eventually } from '../eventually.ts';
 import type { Event } from '../shapes/event.ts';
 import { firstOf, type Caller, type Subject } from '../subject.ts';
 

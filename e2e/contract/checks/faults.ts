@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { outcomeOf, read } from '../responses.ts';
 import { eventually } from '../eventually.ts';
+import { outcomeOf, read } from '../responses.ts';
 import { Instances } from '../shapes/instance.ts';
 import { Warning } from '../shapes/warning.ts';
 import { firstOf, isLeader, rowOf, statuses, type Caller, type Subject } from '../subject.ts';

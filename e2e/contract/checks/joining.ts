@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { read } from '../responses.ts';
 import { eventually } from '../eventually.ts';
+import { read } from '../responses.ts';
 import { Success } from '../shapes/envelope.ts';
 import { Operations } from '../shapes/operation.ts';
 import { firstOf, rowOf, statuses, type Subject } from '../subject.ts';

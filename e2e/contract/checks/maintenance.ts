@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { eventually } from '../eventually.ts';
 import { listen } from '../events.ts';
+import { eventually } from '../eventually.ts';
 import { firstOf, followers, rowOf, type Subject } from '../subject.ts';
 
 export function maintenanceChecks(subject: () => Subject): void {

@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import * as z from 'zod/mini';
 import type { Cancellable } from '../../clusters/cluster.ts';
-import { outcomeOf, read } from '../responses.ts';
 import { listen } from '../events.ts';
 import { eventually } from '../eventually.ts';
+import { outcomeOf, read } from '../responses.ts';
 import { Operation, Operations } from '../shapes/operation.ts';
 import { firstOf, TRUSTED, type Caller, type Subject } from '../subject.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { outcomeOf, read } from '../responses.ts';
 import { withoutLaterFields } from '../differences.ts';
+import { outcomeOf, read } from '../responses.ts';
 import { Resources } from '../shapes/resources/resources.ts';
 import { firstOf, TRUSTED, type Caller, type Subject } from '../subject.ts';
 

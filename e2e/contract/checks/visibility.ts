@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
+import type { Product } from '../../clusters/cluster.ts';
 import { outcomeOf } from '../responses.ts';
 import { Success } from '../shapes/envelope.ts';
 import { Project } from '../shapes/project.ts';
-import type { Product } from '../../clusters/cluster.ts';
 import { firstOf, type Caller, type Subject, untrustedErrorOf } from '../subject.ts';
 
 /** The expected result per certificate: `200` with the listed names, or the error. */

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Token } from '../../clusters/cluster.ts';
-import { eventually } from '../eventually.ts';
 import { listen, type Listener } from '../events.ts';
+import { eventually } from '../eventually.ts';
 import { LifecycleEvent, OperationEvent } from '../shapes/event.ts';
 import { firstOf, TRUSTED, type Caller, type Subject } from '../subject.ts';
 

@@ -1,4 +1,5 @@
 /** Samples the truth and Rollcall during a run, and evaluates the invariants at its end. */
+
 import { isDeepStrictEqual } from 'node:util';
 import type { AlertsResponse } from '../../../proxy/core/wire/alerts.ts';
 import { renderTranscript } from '../../transcripts/render.ts';
@@ -8,6 +9,7 @@ import { adviceIsSafe } from './invariants/advice-is-safe.ts';
 import { availabilityIsTrue } from './invariants/availability-is-true.ts';
 import { causesAreTrue } from './invariants/causes-are-true.ts';
 import { cutOffBlamesNobody } from './invariants/cut-off-blames-nobody.ts';
+import { doesNoHarm } from './invariants/does-no-harm.ts';
 import { everyNotificationArrives } from './invariants/every-notification-arrives.ts';
 import { everythingRecovers } from './invariants/everything-recovers.ts';
 import { instanceHistoryIsTrue } from './invariants/instance-history-is-true.ts';
@@ -35,7 +37,6 @@ import {
   TICK_MS,
 } from './tolerances.ts';
 import { type View, read, readView, staleParts } from './views.ts';
-import { doesNoHarm } from './invariants/does-no-harm.ts';
 
 const INVARIANTS: Readonly<Record<string, Invariant>> = {
   'no-false-green': noFalseGreen,

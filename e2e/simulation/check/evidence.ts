@@ -1,4 +1,5 @@
 /** The input of the invariants, and the links between true outages and recorded incidents. */
+
 import type { AccountProblem } from '../../../proxy/core/wire/account.ts';
 import type { AlertMessage } from '../../../proxy/core/wire/alerts.ts';
 import type { Incident, Problem } from '../../../proxy/core/wire/incident.ts';

@@ -1,4 +1,5 @@
 /** What Rollcall could observe, given its access and the state of the cluster and the network. */
+
 import type { InstanceSetup, Setup } from '../scenario.ts';
 import type { InstanceTruth, MemberTruth, Truth } from '../truth.ts';
 import { between } from './spans.ts';

@@ -1,4 +1,5 @@
 /** Turns the truth into outages, each with the time by which Rollcall must have detected it. */
+
 import type { InstanceSetup, Setup } from '../scenario.ts';
 import { type StopCause, hasNoEvent } from '../truth.ts';
 import {

@@ -1,6 +1,6 @@
 /** Reads what Rollcall has recorded, after the run. */
+
 import type { ClusterResponse } from '../../../proxy/core/wire/api.ts';
-import type { ExportResponse } from '../../../proxy/features/review/wire/export.ts';
 import type {
   Incident,
   IncidentResponse,
@@ -11,6 +11,7 @@ import type { InstanceHistory, InstanceSpans } from '../../../proxy/core/wire/in
 import type { ProblemRecord } from '../../../proxy/core/wire/problem.ts';
 import type { ReviewResponse } from '../../../proxy/core/wire/review.ts';
 import type { Uptime } from '../../../proxy/core/wire/uptime.ts';
+import type { ExportResponse } from '../../../proxy/features/review/wire/export.ts';
 import type { Api } from '../checker.ts';
 import { inTrueTime, wallClock } from '../clock.ts';
 import type { InstanceTruth } from '../truth.ts';

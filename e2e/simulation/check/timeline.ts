@@ -1,9 +1,10 @@
 /** Lists the changes of the truth beside Rollcall's statements. */
+
 import type { CheckResult } from '../checker.ts';
 import type { MemberTruth } from '../truth.ts';
 import type { Evidence } from './evidence.ts';
-import type { Frame } from './observability.ts';
 import { chatMessagesOf } from './invariants/messages-are-news.ts';
+import type { Frame } from './observability.ts';
 
 type Entry = CheckResult['timeline'][number];
 

@@ -1,12 +1,13 @@
 /** The fault that causes each quiet failure. */
+
 import type { QuietCode } from '../../../proxy/core/domain/problems/sensor-reading.ts';
 import { checkFails } from './check-fails.ts';
 import { clockDrifts } from './clock-drifts.ts';
 import type { QuietFault } from './fault.ts';
 import { operationHangs } from './operation-hangs.ts';
+import { poolHangs } from './pool-hangs.ts';
 import { snapshotsFail } from './snapshots.ts';
 import { diskFills, memoryFills, processesAreKilled } from './usage.ts';
-import { poolHangs } from './pool-hangs.ts';
 
 export const QUIET_FAULTS: Readonly<Record<QuietCode, QuietFault>> = {
   'check-failing': checkFails,

@@ -1,9 +1,10 @@
 /** Faults that show only in the metrics of an instance. */
+
 import { type Instance, isUp } from '../../../proxy/sim/instances/instance.ts';
 import type { Sim } from '../../../proxy/sim/sim.ts';
+import { KILL_INTERVAL_MS } from '../check/tolerances.ts';
 import type { QuietStep } from '../scenario.ts';
 import { idOf } from '../simulated/read-truth.ts';
-import { KILL_INTERVAL_MS } from '../check/tolerances.ts';
 import type { QuietFault } from './fault.ts';
 
 /** Exceeds every generated limit. */

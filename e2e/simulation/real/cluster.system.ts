@@ -1,9 +1,9 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { TestCluster } from '../../clusters/cluster.ts';
 import { findLxd } from '../../clusters/lxd.ts';
+import { startReal } from '../../clusters/real.ts';
 import type { Setup } from '../scenario.ts';
 import { prepareRealCluster } from './cluster.ts';
-import { startReal } from '../../clusters/real.ts';
 
 const CONTAINER = { type: 'container', storage: 'local', watch: true } as const;
 const SETUP: Setup = {

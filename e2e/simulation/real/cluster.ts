@@ -1,4 +1,5 @@
 /** A `TestedCluster` of real daemons and containers. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { TestCluster } from '../../clusters/cluster.ts';
 import { pollFor } from '../../clusters/poll-for.ts';

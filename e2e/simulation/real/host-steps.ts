@@ -1,4 +1,5 @@
 /** Host faults on real daemons. A host is a daemon and its containers. */
+
 import type { TestCluster } from '../../clusters/cluster.ts';
 import { pollFor } from '../../clusters/poll-for.ts';
 import { killProcess, processesOf, readProcessTable } from './process-table.ts';

@@ -1,4 +1,5 @@
 /** Limits the generator to what a cluster on loopback addresses can do. */
+
 import { type Kind, scenarioOf } from '../generate.ts';
 import type { InstanceSetup, Scenario, ServerVersion, Step } from '../scenario.ts';
 

@@ -1,4 +1,5 @@
 /** Finds a member's daemon and containers in `/proc`, which stays readable while the cluster's API is down. */
+
 import { readFileSync, readdirSync } from 'node:fs';
 
 export type ProcessEntry = { pid: number; parentPid: number; state: string; args: string[] };

@@ -1,4 +1,5 @@
 /** Polls the daemons for what the process table lacks: the database roles and the end of a daemon's startup. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as z from 'zod/mini';
 import type { TestCluster } from '../../clusters/cluster.ts';

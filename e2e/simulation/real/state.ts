@@ -1,4 +1,5 @@
 /** Derives the truth from the process table. The steps add only the reasons, and the daemons only the roles. */
+
 import { join } from 'node:path';
 import type { Setup } from '../scenario.ts';
 import type { InstanceTruth, MemberTruth, StopCause, Truth } from '../truth.ts';

@@ -1,4 +1,5 @@
 /** Steps that stop, start and move real containers. Each one returns false if it is not possible now. */
+
 import * as z from 'zod/mini';
 import type { TestCluster } from '../../clusters/cluster.ts';
 import { pollFor } from '../../clusters/poll-for.ts';

@@ -1,6 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, expect, it } from 'vitest';
-
 import { settingsOf } from '../../../proxy/sim/instances/settings.ts';
 import { startSim } from '../../../proxy/sim/sim.ts';
 import type { Sim } from '../../../proxy/sim/sim.ts';

@@ -1,4 +1,5 @@
 /** Builds the simulated cluster of a scenario. */
+
 import type { Sim, SimOptions } from '../../../proxy/sim/sim.ts';
 import type { Scenario, Setup } from '../scenario.ts';
 import type { TestedCluster } from '../truth.ts';

@@ -1,5 +1,5 @@
-import type { MaintenanceAction } from '../../../proxy/sim/evacuation/rejection.ts';
 import { isStatefulVm } from '../../../proxy/sim/evacuation/mode.ts';
+import type { MaintenanceAction } from '../../../proxy/sim/evacuation/rejection.ts';
 import { ORIGIN } from '../../../proxy/sim/evacuation/steps.ts';
 import { isUp } from '../../../proxy/sim/instances/instance.ts';
 import type { Instance } from '../../../proxy/sim/instances/instance.ts';

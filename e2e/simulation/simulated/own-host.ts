@@ -1,4 +1,5 @@
 /** The member or instance on which Rollcall runs. */
+
 import { isUp } from '../../../proxy/sim/instances/instance.ts';
 import type { Cluster } from '../../../proxy/sim/request.ts';
 import type { ClusterStep } from '../scenario.ts';

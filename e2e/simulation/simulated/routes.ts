@@ -1,4 +1,5 @@
 /** The network between Rollcall and the simulated members. */
+
 import type { Sim } from '../../../proxy/sim/sim.ts';
 import type { Setup } from '../scenario.ts';
 

@@ -1,4 +1,5 @@
 /** Removes the sources of nondeterminism from this thread: time, the network, randomness and the thread pool. */
+
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';

@@ -2,6 +2,7 @@
  * Replaces TCP and TLS in this thread with in-memory connections. HTTP, WebSocket and the certificate checks
  * run unchanged. A handshake exchanges the certificates, but nothing is encrypted.
  */
+
 import { X509Certificate } from 'node:crypto';
 import { EventEmitter } from 'node:events';
 import net from 'node:net';

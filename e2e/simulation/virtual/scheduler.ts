@@ -1,4 +1,5 @@
 /** A queue of timers that runs as fast as the processor allows. */
+
 import { setImmediate as nextTurn } from 'node:timers';
 
 const TIMERS_PER_TURN = 64;

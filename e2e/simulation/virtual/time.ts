@@ -2,6 +2,7 @@
  * Puts every clock and timer of this thread on the scheduler. The mock timers of `node:test` are not enough:
  * they cannot jump to the next timer, and do not run promise callbacks between timers.
  */
+
 import { ServerResponse } from 'node:http';
 import os from 'node:os';
 import timers from 'node:timers/promises';

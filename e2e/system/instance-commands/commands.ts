@@ -1,4 +1,5 @@
 /** The commands of `lxc` and `incus` that can change whether an instance runs. Evacuations have their own tests. */
+
 import type { Product } from '../../clusters/cluster.ts';
 import { IDLE_IMAGE } from '../../clusters/idle-image.ts';
 

@@ -1,4 +1,5 @@
 /** One running, watched instance for each command and each way in which it can end. */
+
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TestCluster } from '../../clusters/cluster.ts';

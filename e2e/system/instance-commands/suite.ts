@@ -1,4 +1,5 @@
 // Runs every command on many instances at once, and compares Rollcall with the process table.
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
 /** A Rollcall process, observed the way an operator would: in a browser, through alerts and in the export. */
+
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

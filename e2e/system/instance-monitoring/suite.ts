@@ -1,5 +1,6 @@
 // Breaks containers, a storage pool and a daemon on real clusters, and reads the result in a browser, in an
 // alert and in the export.
+
 import type { Browser } from '@playwright/test';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { InstancesResponse } from '../../../proxy/core/wire/detail.ts';
@@ -9,9 +10,9 @@ import type { MaybeAvailable, Software } from '../../clusters/software.ts';
 import { eventually } from '../../contract/eventually.ts';
 import { launchChromium } from '../chromium.ts';
 import { KEY } from '../cluster-fixture.ts';
+import { followCluster } from '../live-view.ts';
 import { type Observer, startObserver } from './observer.ts';
 import { POOL, type Workload, createWorkload } from './workload.ts';
-import { followCluster } from '../live-view.ts';
 
 const OVERVIEW = `/clusters/${KEY}`;
 /** Longer than the slowest poll that these tests depend on. */

@@ -1,4 +1,5 @@
 /** Running containers on a real cluster, and a storage pool that a member can lose. */
+
 import { mkdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from 'vitest';

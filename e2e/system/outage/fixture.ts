@@ -1,4 +1,5 @@
 /** A real LXD cluster with instances, and a Rollcall with the default delays and four alert channels. */
+
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

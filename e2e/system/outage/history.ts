@@ -2,6 +2,7 @@
  * Takes a member down for maintenance and freezes the leader, stops and kills Rollcall meanwhile, and compares
  * the history with the order of these steps.
  */
+
 import { beforeAll, describe, expect, it } from 'vitest';
 import { ClusterResponse } from '../../../proxy/core/wire/api.ts';
 import type { RecordedChange } from '../../../proxy/core/wire/change.ts';

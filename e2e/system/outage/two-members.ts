@@ -1,4 +1,5 @@
 /** Kills two members one after the other, and compares the views, notifications and report with the faults. */
+
 import { beforeAll, describe, expect, it } from 'vitest';
 import { formatDuration, formatPreciseDuration } from '../../../proxy/core/domain/text/duration.ts';
 import { formatUtc } from '../../../proxy/core/domain/text/utc.ts';

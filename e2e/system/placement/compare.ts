@@ -1,4 +1,5 @@
 /** Compares a preview with what the server did. */
+
 import type { InstancePlan } from '../../../proxy/core/wire/instance-plan.ts';
 import { type InstanceState, type InstanceStates, instanceKey, observedOutcome } from './observe.ts';
 

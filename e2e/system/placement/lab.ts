@@ -1,4 +1,5 @@
 /** Prepares a real cluster for the scenarios, and creates and removes their instances. */
+
 import { randomBytes } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';

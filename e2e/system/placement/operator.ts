@@ -1,4 +1,5 @@
 /** Previews and runs actions through Rollcall's API. */
+
 import { randomUUID } from 'node:crypto';
 import { expect } from 'vitest';
 import { type Action, ActionPreview, ActionsResponse } from '../../../proxy/core/wire/action.ts';

@@ -1,4 +1,5 @@
 /** Runs one scenario: preview, evacuate and compare, then the same for the way back. */
+
 import type { Action } from '../../../proxy/core/wire/action.ts';
 import type { InstancePlan } from '../../../proxy/core/wire/instance-plan.ts';
 import { findMismatches } from './compare.ts';

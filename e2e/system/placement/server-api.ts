@@ -1,4 +1,5 @@
 /** Direct access to the daemons, so that setup and observation do not depend on Rollcall. */
+
 import * as z from 'zod/mini';
 import { type Demand, makeAdministrator } from '../../clusters/administrator.ts';
 import type { TestCluster } from '../../clusters/cluster.ts';

@@ -1,4 +1,5 @@
 // Differential test: previews against what real daemons do. Set PLACEMENT_SEED to try other instances.
+
 import { availableParallelism } from 'node:os';
 import { expect, it } from 'vitest';
 import type { Software } from '../../clusters/software.ts';

@@ -1,4 +1,5 @@
 // Kills a voter of a real cluster while another member is ready for maintenance.
+
 import { expect, it, onTestFinished } from 'vitest';
 import { findLxd } from '../../clusters/lxd.ts';
 import { eventually } from '../../contract/eventually.ts';

@@ -1,4 +1,5 @@
 // Takes real clusters through rolling maintenance. A daemon restart stands in for the reboot.
+
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';

@@ -1,11 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
-import { LxdMember } from '../../../proxy/core/wire/snapshot.ts';
 import { ClusterResponse, ClustersResponse } from '../../../proxy/core/wire/api.ts';
+import { LxdMember } from '../../../proxy/core/wire/snapshot.ts';
 import { connectTo } from '../../contract/https.ts';
-import { getJson, getText } from '../http.ts';
 import { KEY, type ClusterFixture } from '../cluster-fixture.ts';
+import { getJson, getText } from '../http.ts';
 
 const Server = z.object({ metadata: z.looseObject({ environment: z.looseObject({}) }) });
 const Total = z.looseObject({ total: z.number() });

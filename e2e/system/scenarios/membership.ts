@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { followCluster } from '../live-view.ts';
 import { startProxy } from '../../proxy-process.ts';
 import { KEY, type ClusterFixture } from '../cluster-fixture.ts';
+import { followCluster } from '../live-view.ts';
 import { isHealthy, memberIn, reasonIn } from '../view-assertions.ts';
 
 const JOINED = 'newcomer';

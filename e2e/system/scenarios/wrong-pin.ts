@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
-import { followCluster } from '../live-view.ts';
-import { getJson } from '../http.ts';
 import { startProxy } from '../../proxy-process.ts';
 import { KEY, type ClusterFixture } from '../cluster-fixture.ts';
+import { getJson } from '../http.ts';
+import { followCluster } from '../live-view.ts';
 import { reasonIn } from '../view-assertions.ts';
 
 export function wrongPinScenario(fixture: () => ClusterFixture): void {

@@ -1,6 +1,6 @@
+import { DAY_MS, HOUR_MS } from '../domain/time.ts';
 import type { Role } from '../wire/session.ts';
 import type { SessionLimits } from './session.ts';
-import { DAY_MS, HOUR_MS } from '../domain/time.ts';
 
 export type Account = {
   name: string;

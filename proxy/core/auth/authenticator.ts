@@ -1,4 +1,5 @@
 /** Identifies the user behind a request and manages session cookies. Login routes are in `features/auth`. */
+
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import type { LoginMethod, HeaderAuthRejection } from '../wire/login.ts';
 import { type ClientOf, createClientOf } from './client-address.ts';

@@ -1,21 +1,22 @@
 /**
  * The authenticator used when login is enabled. It accepts API tokens, trusted headers and session cookies.
  */
+
 import type { IncomingMessage } from 'node:http';
 import type { SessionRevocation } from '../history/store.ts';
 import type { Account } from './account.ts';
-import type { SessionLimits } from './session.ts';
+import { type Authenticator, readApiToken } from './authenticator.ts';
+import { basePathOf } from './base-path.ts';
 import { createClientOf } from './client-address.ts';
 import { type CookieScope, clearCookie, readCookie, writeCookie } from './cookie.ts';
-import { basePathOf } from './base-path.ts';
 import type { Oidc } from './oidc/login.ts';
 import { type Passwords, createPasswords } from './password-login.ts';
 import type { SessionKeys } from './session-keys.ts';
-import { type GrantResolvers, createSessions } from './sessions.ts';
+import type { SessionLimits } from './session.ts';
 import type { SessionClaims, Identity, SessionGrant } from './session.ts';
-import { type Viewer } from './viewer.ts';
+import { type GrantResolvers, createSessions } from './sessions.ts';
 import type { HeaderAuth } from './trusted-header.ts';
-import { type Authenticator, readApiToken } from './authenticator.ts';
+import { type Viewer } from './viewer.ts';
 
 export type TokenLookup = {
   /** Returns null if the API token is not valid. */

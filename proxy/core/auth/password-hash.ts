@@ -1,4 +1,5 @@
 /** Password hashes use scrypt (RFC 7914) in PHC string format: `$scrypt$ln=17,r=8,p=1$SALT$HASH`. */
+
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
 import { type Result, err, ok } from '../util/result.ts';
 

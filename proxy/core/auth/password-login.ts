@@ -2,7 +2,6 @@ import { createHash } from 'node:crypto';
 import { type Result, err, ok } from '../util/result.ts';
 import type { LoginRequest } from '../wire/login.ts';
 import type { Account } from './account.ts';
-import type { SessionLimits } from './session.ts';
 import {
   type PasswordHash,
   type Verifier,
@@ -10,6 +9,7 @@ import {
   decoyOf,
   parsePasswordHash,
 } from './password-hash.ts';
+import type { SessionLimits } from './session.ts';
 import type { SessionClaims, Identity, SessionGrant } from './session.ts';
 import { type Throttle, createThrottle } from './throttle.ts';
 

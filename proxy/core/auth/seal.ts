@@ -3,6 +3,7 @@
  * library is not used because those run asynchronously in the thread pool. Sessions are checked synchronously
  * on every request and WebSocket upgrade, and must not queue behind password hashing.
  */
+
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
 import * as z from 'zod/mini';
 

@@ -1,10 +1,11 @@
 /** Session encryption keys are stored in a file so that sessions survive a restart. */
+
 import { randomBytes } from 'node:crypto';
 import { chmodSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import * as z from 'zod/mini';
-import { KEY_BYTES, type SealKey } from './seal.ts';
 import { DAY_MS } from '../domain/time.ts';
+import { KEY_BYTES, type SealKey } from './seal.ts';
 
 export const KEY_ROTATION_MS = 30 * DAY_MS;
 const KEY_ID_BYTES = 6;

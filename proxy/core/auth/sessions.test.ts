@@ -2,8 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { SessionRevocation } from '../history/store.ts';
 import type { SealKey } from './seal.ts';
-import { type GrantResolvers, createSessions } from './sessions.ts';
 import type { Identity, SessionGrant } from './session.ts';
+import { type GrantResolvers, createSessions } from './sessions.ts';
 
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;

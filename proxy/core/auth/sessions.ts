@@ -2,12 +2,13 @@
  * Sessions are stateless: the cookie contains the user and the start time. The server stores only
  * revocations.
  */
+
 import { randomUUID } from 'node:crypto';
 import type { SessionRevocation } from '../history/store.ts';
 import type { AuthMethod } from '../wire/session.ts';
-import { SessionClaims, type Identity, type SessionGrant, type SessionLimits } from './session.ts';
 import { unseal, seal } from './seal.ts';
 import type { SessionKeys } from './session-keys.ts';
+import { SessionClaims, type Identity, type SessionGrant, type SessionLimits } from './session.ts';
 import type { Viewer } from './viewer.ts';
 
 /**

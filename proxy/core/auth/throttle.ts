@@ -2,6 +2,7 @@
  * Slows password guessing with exponential backoff per address and per account. The account delay stays
  * short, because an attacker who knows a user name could otherwise lock that user out.
  */
+
 import { type Result, err, ok } from '../util/result.ts';
 import { clientNetworkOf } from './client-address.ts';
 

@@ -3,17 +3,18 @@
  * clusters, and an API token has a role. Tokens are long and random, so storing only their SHA-256 digests is
  * safe and guessing is impractical.
  */
+
 import { createHash, randomBytes, randomUUID } from 'node:crypto';
+import { DAY_MS } from '../domain/time.ts';
 import type { StoredToken, StoreFailure, StoreResult } from '../history/store.ts';
 import { type Result, err, ok } from '../util/result.ts';
 import type { DisplayClusters } from '../wire/display.ts';
 import type { Role } from '../wire/session.ts';
-import type { SessionLimits } from './session.ts';
 import { API_TOKEN_PREFIX } from './authenticator.ts';
 import { clientNetworkOf } from './client-address.ts';
+import type { SessionLimits } from './session.ts';
 import type { SessionClaims, Identity, SessionGrant } from './session.ts';
 import { type Throttle, createThrottle } from './throttle.ts';
-import { DAY_MS } from '../domain/time.ts';
 
 /**
  * The longest cookie lifetime that browsers allow. The cookie is renewed on use. Source: RFC 6265bis, 5.5.

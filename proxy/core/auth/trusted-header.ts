@@ -2,10 +2,11 @@
  * Trusted header authentication: a reverse proxy logs users in and sends their name with every request, so
  * there is no session. The header is easy to forge and is therefore accepted only from configured addresses.
  */
+
 import type { IncomingMessage } from 'node:http';
+import { readName } from '../domain/access/user-name.ts';
 import { type Result, err, ok } from '../util/result.ts';
 import type { HeaderAuthRejection } from '../wire/login.ts';
-import { readName } from '../domain/access/user-name.ts';
 import { createNetworkMatcher, normalizeAddress } from './networks.ts';
 import type { Viewer } from './viewer.ts';
 

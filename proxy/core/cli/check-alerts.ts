@@ -1,7 +1,7 @@
 import type { AlertChannel, AlertSettings } from '../config/config.ts';
 import { formatDuration } from '../config/values.ts';
-import { findProxy } from '../outbound/forward-proxy.ts';
 import { destinationOf } from '../outbound/destination.ts';
+import { findProxy } from '../outbound/forward-proxy.ts';
 
 /** Returns the lines that `rollcall check` prints for the alert configuration. They contain no secrets. */
 export function describeAlerts({ channels, afterMs, remindMs, aliveUrl }: AlertSettings): string[] {

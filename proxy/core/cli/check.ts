@@ -1,9 +1,9 @@
 import { X509Certificate } from 'node:crypto';
 import { toDay, toFingerprint } from '../config/certificates.ts';
 import type { ClusterConfig, Config, TlsConfig } from '../config/config.ts';
+import { expiresSoon } from '../config/options/tls.ts';
 import type { ConfigResult } from '../config/parse-config.ts';
 import { formatProblem, type Problem } from '../config/problems.ts';
-import { expiresSoon } from '../config/options/tls.ts';
 import { formatDuration, formatListen, formatSize } from '../config/values.ts';
 import { type PostgresLocation, formatLocation } from '../history/location/location.ts';
 import { escapeControlCharacters } from '../util/escape-control-characters.ts';

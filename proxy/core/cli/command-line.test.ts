@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { COMMANDS } from './commands.ts';
 import { type CommandArgs, parseCommandLine } from './command-line.ts';
+import { COMMANDS } from './commands.ts';
 
 type Expected = Partial<Omit<CommandArgs, 'switches'> & { switches: string[] }>;
 

@@ -1,5 +1,5 @@
-import { isLikeKeyMaterial } from '../config/problems.ts';
 import { parseArgs } from 'node:util';
+import { isLikeKeyMaterial } from '../config/problems.ts';
 import { suggest } from '../domain/text/suggest.ts';
 import { INVOCATION } from '../util/invocation.ts';
 import {

@@ -3,11 +3,11 @@ import { type RequestListener, createServer } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
+import { listeningAddresses } from '../../features/setup/service/listening.ts';
 import { systemFiles } from '../config/files.ts';
 import { parseConfig } from '../config/parse-config.ts';
 import { makePair } from '../config/testing/certificates.ts';
 import { healthCommand } from './health.ts';
-import { listeningAddresses } from '../../features/setup/service/listening.ts';
 
 async function listen({ usesTls = false, status = 200 } = {}) {
   const respond: RequestListener = ({ url }, response) =>

@@ -1,4 +1,5 @@
 /** `rollcall health`: a liveness check for containers and scripts. */
+
 import { get as getHttp } from 'node:http';
 import { get as getHttps } from 'node:https';
 import type { ListenAddress } from '../config/config.ts';

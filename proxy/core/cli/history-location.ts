@@ -1,7 +1,7 @@
 import type { Config } from '../config/config.ts';
-import { escapeControlCharacters } from '../util/escape-control-characters.ts';
 import { resolveActiveLocation } from '../history/location/active-location.ts';
 import type { StoreLocation } from '../history/location/location.ts';
+import { escapeControlCharacters } from '../util/escape-control-characters.ts';
 import type { Output } from './output.ts';
 
 /** Runs a command on the history in use, and adds a warning if that is not the configured database. */

@@ -1,6 +1,6 @@
-import { isTemporaryListenError } from '../http/listen-address.ts';
 import type { ListenAddress } from '../config/config.ts';
 import { formatListen } from '../config/values.ts';
+import { isTemporaryListenError } from '../http/listen-address.ts';
 import { EXIT, type Output, errorOutput } from './output.ts';
 
 const REASONS: ReadonlyMap<string, string> = new Map([

@@ -1,8 +1,8 @@
 import { PassThrough, Readable } from 'node:stream';
 import { describe, expect, it } from 'vitest';
 import { createVerifier, parsePasswordHash } from '../auth/password-hash.ts';
-import { passwdCommand } from './passwd.ts';
 import type { Output } from './output.ts';
+import { passwdCommand } from './passwd.ts';
 
 /** A fake hash that reveals its input, because most tests only check which password was hashed. */
 const hash = async (password: string): Promise<string> => `hash of ${JSON.stringify(password)}`;

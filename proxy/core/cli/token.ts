@@ -2,15 +2,16 @@
  * The `rollcall token` commands manage API tokens directly in the store. A running server picks up changes
  * within seconds.
  */
+
 import { existsSync } from 'node:fs';
-import { formatUtcTimestamp } from '../domain/text/utc.ts';
+import { type IssuedToken, type Tokens, openTokens } from '../auth/tokens.ts';
 import type { Config } from '../config/config.ts';
 import { parseDuration } from '../config/values.ts';
-import { TOKEN_LIFETIME, validateTokenDraft } from '../routes/auth/token-draft.ts';
-import { type IssuedToken, type Tokens, openTokens } from '../auth/tokens.ts';
-import { openStore } from '../history/open.ts';
+import { formatUtcTimestamp } from '../domain/text/utc.ts';
 import { type StoreLocation, formatLocation } from '../history/location/location.ts';
+import { openStore } from '../history/open.ts';
 import type { HistoryStore } from '../history/store.ts';
+import { TOKEN_LIFETIME, validateTokenDraft } from '../routes/auth/token-draft.ts';
 import { INVOCATION } from '../util/invocation.ts';
 import type { AuditKind } from '../wire/audit.ts';
 import { Role } from '../wire/session.ts';

@@ -1,4 +1,5 @@
 /** The `rollcall user` commands edit `access.accounts` in the configuration file, which a running server reloads. */
+
 import { resolve } from 'node:path';
 import {
   type ListedAccount,

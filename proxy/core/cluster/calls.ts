@@ -1,9 +1,12 @@
 /** Sends on-demand read and write requests to a cluster or one of its members. */
+
 import { X509Certificate } from 'node:crypto';
 import { z } from 'zod';
 import { toFingerprint } from '../config/certificates.ts';
 import type { ClusterConfig } from '../config/config.ts';
+import { hasNoRoute } from '../domain/members/member-status.ts';
 import { type LxdClient, createLxdClient } from '../lxd/client.ts';
+import { type CostlyRequests, costlyKindOf } from '../lxd/costly-requests.ts';
 import { type Endpoints, silentOrigins } from '../lxd/endpoints.ts';
 import { parseEnvelope } from '../lxd/envelope.ts';
 import type { LxdResponse, WriteMethod } from '../lxd/exchange.ts';
@@ -11,8 +14,6 @@ import { type HedgeOptions, hedge } from '../lxd/hedge.ts';
 import type { PinnedIdentity } from '../lxd/pinned-connector.ts';
 import { type Result, err, ok } from '../util/result.ts';
 import type { Failure, Member } from '../wire/snapshot.ts';
-import { type CostlyRequests, costlyKindOf } from '../lxd/costly-requests.ts';
-import { hasNoRoute } from '../domain/members/member-status.ts';
 
 const GET_HEDGE_OPTIONS: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 10_000, maxInFlight: 3 };
 /** Longer than the timeout for polls, because a user is waiting and write requests are never retried. */

@@ -1,4 +1,5 @@
 /** The names that a polled cluster has now. */
+
 import type { ClusterNames } from '../domain/unmatched-names.ts';
 import type { Instance } from '../wire/instance.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';

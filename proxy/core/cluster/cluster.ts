@@ -1,15 +1,16 @@
 /** The interfaces of the runtime object for one cluster. */
+
 import type { ClusterConfig } from '../config/config.ts';
 import type { WatchChoice } from '../domain/instances/watch-choices.ts';
 import type { RunOutcome } from '../domain/maintenance/maintenance-history.ts';
 import type { HistoryReader } from '../history/history.ts';
 import type { RequestResult } from '../lxd/client.ts';
 import type { UserKeys } from '../lxd/user-keys.ts';
-import type { ClusterView } from '../wire/delta.ts';
 import type { ActionRun } from '../wire/action.ts';
+import type { ClusterView } from '../wire/delta.ts';
 import type { IncidentSummary } from '../wire/incident.ts';
-import type { OutOfServiceMembers } from '../wire/maintenance.ts';
 import type { MaintenanceSummary } from '../wire/maintenance-summary.ts';
+import type { OutOfServiceMembers } from '../wire/maintenance.ts';
 import type { ActionCalls, ClusterCalls } from './calls.ts';
 import type { CephState } from './ceph/collections.ts';
 import type { EventFrames, RecentFrames } from './event-frames.ts';

@@ -1,9 +1,10 @@
 /** Manages the set of configured clusters, which can change at runtime. */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { systemClock } from '../util/clock.ts';
 import { toDay } from '../config/certificates.ts';
 import type { ClusterConfig } from '../config/config.ts';
+import { systemClock } from '../util/clock.ts';
 import type { Cluster, ManagedCluster } from './cluster.ts';
 import { type ClusterDeps, openCluster } from './open-cluster.ts';
 import { createSpacing } from './polling/spacing.ts';

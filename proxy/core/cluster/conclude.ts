@@ -2,6 +2,7 @@
  * The whole decision about what is wrong, in order: the concluding passes, the problem tracker and the comparison
  * with the previous snapshot. Polling and the demo both run it.
  */
+
 import { type TimedVerdict, diff, timedVerdictOf } from '../domain/activity/diff.ts';
 import type { ObservedSnapshot } from '../domain/instances/instance-evidence.ts';
 import type { ActionRun } from '../wire/action.ts';

@@ -3,6 +3,7 @@
  * configured endpoints have been replaced, and a member without a route is not mistaken for one that is down. The
  * file is only a cache, so errors are logged and otherwise ignored.
  */
+
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';

@@ -1,6 +1,7 @@
 /**
  * Broadcasts the raw messages from a cluster's event WebSocket to local listeners, without validating them.
  */
+
 import { randomUUID } from 'node:crypto';
 
 /**

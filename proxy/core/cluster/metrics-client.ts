@@ -1,9 +1,10 @@
 /** The client for the metrics certificate, which has its own connections. */
+
 import { isDeepStrictEqual } from 'node:util';
 import type { ClusterConfig } from '../config/config.ts';
 import { type LxdClient, createLxdClient } from '../lxd/client.ts';
-import type { PinnedIdentity } from '../lxd/pinned-connector.ts';
 import type { CostlyRequests } from '../lxd/costly-requests.ts';
+import type { PinnedIdentity } from '../lxd/pinned-connector.ts';
 
 export type MetricsClient = {
   /** Null if no metrics certificate is configured. A new certificate or pin results in a new client. */

@@ -1,15 +1,14 @@
 /** Connects a cluster's current state, history, API client and polling. */
+
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
-import { withHost } from '../domain/maintenance/maintenance-run.ts';
-import { systemClock } from '../util/clock.ts';
-import type { NetworkIdentity } from '../util/network-identity.ts';
 import type { ClusterConfig } from '../config/config.ts';
 import { withPin } from '../config/stored-pin.ts';
 import { withOperator } from '../domain/activity/operator.ts';
 import { withoutDismissed } from '../domain/instances/instance-problems.ts';
 import type { WatchChoice } from '../domain/instances/watch-choices.ts';
 import { endedRunOf } from '../domain/maintenance/maintenance-history.ts';
+import { withHost } from '../domain/maintenance/maintenance-run.ts';
 import { DAY_MS } from '../domain/time.ts';
 import { wasKilled } from '../history/resume/resume-state.ts';
 import { savedInstances } from '../history/resume/saved-instances.ts';
@@ -23,24 +22,30 @@ import {
 } from '../history/resume/saved-state.ts';
 import type { HistoryStore } from '../history/store.ts';
 import { createLxdClient } from '../lxd/client.ts';
+import { createCostlyRequests } from '../lxd/costly-requests.ts';
 import { NO_ADDRESSES, createEndpoints } from '../lxd/endpoints.ts';
 import { createUserKeys } from '../lxd/user-keys.ts';
+import { systemClock } from '../util/clock.ts';
+import { withMovedTimes } from '../util/moved-times.ts';
+import type { NetworkIdentity } from '../util/network-identity.ts';
+import type { ActionRun } from '../wire/action.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import type { LifecycleEvent } from '../wire/event.ts';
-import type { ClusterSnapshot } from '../wire/snapshot.ts';
-import type { ActionRun } from '../wire/action.ts';
 import type { IncidentSummary } from '../wire/incident.ts';
-import type { OutOfServiceMembers } from '../wire/maintenance.ts';
 import type { EndedMaintenanceRun, MaintenanceSummary } from '../wire/maintenance-summary.ts';
+import type { OutOfServiceMembers } from '../wire/maintenance.ts';
+import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import { createActionClient, createClusterCalls } from './calls.ts';
 import type { CephState } from './ceph/collections.ts';
+import type { ManagedCluster } from './cluster.ts';
 import type { EndpointCache } from './endpoint-cache.ts';
 import { createEventFrames } from './event-frames.ts';
 import { createMetricsClient } from './metrics-client.ts';
 import type { PinStore } from './pin-store.ts';
+import type { RotatedCertificate } from './polling/certificate-rotation.ts';
+import { canStallLists } from './polling/list-schedules.ts';
 import { type ClusterPolling, pollCluster } from './polling/poll-cluster.ts';
 import type { Spacing } from './polling/spacing.ts';
-import type { RotatedCertificate } from './polling/certificate-rotation.ts';
 import { recordCluster } from './recording.ts';
 import type { ClusterViews } from './state/cluster-views.ts';
 import { createMemberDetails } from './state/member-details.ts';
@@ -48,10 +53,6 @@ import { withWatchChoices } from './state/monitoring.ts';
 import { createOwnHostLocator } from './state/own-host.ts';
 import { afterJump, shiftTimestamps } from './state/shift-timestamps.ts';
 import { firstSnapshot } from './state/snapshot.ts';
-import type { ManagedCluster } from './cluster.ts';
-import { createCostlyRequests } from '../lxd/costly-requests.ts';
-import { canStallLists } from './polling/list-schedules.ts';
-import { withMovedTimes } from '../util/moved-times.ts';
 
 export type ClusterDeps = {
   views: ClusterViews;

@@ -2,6 +2,7 @@
  * Persists the fingerprint of a renewed cluster certificate, so that it still replaces the configured one
  * after a restart.
  */
+
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { type StoredPin, storedPinFile } from '../config/stored-pin.ts';
 

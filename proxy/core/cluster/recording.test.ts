@@ -1,9 +1,9 @@
 import { pino } from 'pino';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { createTestClusters } from '../../testing/clusters.ts';
 import { NOW_MS, snapshotOf, threeHealthy } from '../domain/testing/snapshots.ts';
 import type { HistoryReader } from '../history/history.ts';
 import { type MemoryStore, openMemory } from '../history/testing/memory-store.ts';
-import { createTestClusters } from '../../testing/clusters.ts';
 import { type ClusterRecording, recordCluster } from './recording.ts';
 import { createMemberDetails } from './state/member-details.ts';
 

@@ -1,11 +1,12 @@
 /** Writes one cluster's history to the store and provides read access to it. */
+
 import type { FastifyBaseLogger } from 'fastify';
 import type { HistoryReader } from '../history/history.ts';
 import { createHistoryReader } from '../history/read/reader.ts';
 import type { SavedClusterState } from '../history/resume/saved-state.ts';
-import { type Recorder, createRecorder } from '../history/write/recorder.ts';
 import type { HistoryStore } from '../history/store.ts';
 import type { UnreadableRow } from '../history/stored/read.ts';
+import { type Recorder, createRecorder } from '../history/write/recorder.ts';
 import type { ClusterView, Delta } from '../wire/delta.ts';
 import type { Recording } from '../wire/history-point.ts';
 import type { Operation } from '../wire/operation.ts';

@@ -1,4 +1,5 @@
 /** Reloads the configuration at runtime and applies changes without a restart. */
+
 import { existsSync, watch } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';

@@ -1,4 +1,5 @@
 /** Parsers for the host names, the public URL and the trusted proxy ranges. */
+
 import { isIP, isIPv6 } from 'node:net';
 import { quote } from './problems.ts';
 import { type Parsed, invalid } from './values.ts';

@@ -1,4 +1,5 @@
 /** Reads the accounts of a configuration that may be invalid, to find out whose access was withdrawn. */
+
 import type { Account } from '../auth/account.ts';
 import { suggest } from '../domain/text/suggest.ts';
 import { AccessOptions, AccountOptions } from './options/auth.ts';

@@ -1,4 +1,5 @@
 /** Converts binary certificate and key files to PEM, so that the rest of Rollcall handles only text. */
+
 import { X509Certificate, createPrivateKey } from 'node:crypto';
 
 const SEQUENCE = 0x30;

@@ -1,4 +1,5 @@
 /** Reads and edits `access.accounts` in the text of a configuration file. */
+
 import { z } from 'zod';
 import { type Result, err, ok } from '../util/result.ts';
 import { type ConfigEdit, contentOf, editConfigText, valueAt } from './edit-file.ts';

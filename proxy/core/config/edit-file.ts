@@ -2,6 +2,7 @@
  * The editor for the configuration file. Only the affected lines change. Every edit is parsed again and compared
  * with the intended data, so it cannot alter another setting.
  */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { stringify } from 'yaml';

@@ -1,9 +1,9 @@
 import { z } from 'zod';
+import { suggest } from '../domain/text/suggest.ts';
+import type { ConfigFile } from './config-file.ts';
+import { RootOptions } from './options/root.ts';
 import { type ConfigDiagnostics, quote } from './problems.ts';
 import type { SettingPath } from './section.ts';
-import type { ConfigFile } from './config-file.ts';
-import { suggest } from '../domain/text/suggest.ts';
-import { RootOptions } from './options/root.ts';
 
 /** Reports unknown keys, missing keys and values of the wrong type. `Section` reports invalid values. */
 export function reportShape(file: ConfigFile, findings: ConfigDiagnostics): void {

@@ -1,4 +1,5 @@
 // Files with unusual encodings and formatting must parse the same as clean files.
+
 import { rmSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

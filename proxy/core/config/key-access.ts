@@ -1,4 +1,5 @@
 /** Determines which permission bits Rollcall depends on to read a key, so that advice never locks it out. */
+
 import type { Stats } from 'node:fs';
 
 /** The class of users in a file's mode that applies to Rollcall. */

@@ -1,4 +1,5 @@
 /** Formats configuration errors for pages and metrics, which more people can read than the log. */
+
 import { UNKNOWN_OPTION } from './file-schema.ts';
 import { HIDDEN, type Problem, QUOTED, formatProblem } from './problems.ts';
 

@@ -3,10 +3,11 @@
  * directory. It applies only while the configured fingerprint is unchanged, so editing the configuration
  * always overrides it.
  */
+
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { ClusterConfig } from './options/cluster.ts';
 import type { Files } from './files.ts';
+import type { ClusterConfig } from './options/cluster.ts';
 
 const Fingerprint = z.string().regex(/^[0-9a-f]{64}$/);
 const StoredPin = z.object({ insteadOf: Fingerprint, fingerprint: Fingerprint });

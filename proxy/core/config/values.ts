@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { isIP, isIPv6 } from 'node:net';
-import { quote } from './problems.ts';
 import { suggest } from '../domain/text/suggest.ts';
 import { DAY_MS } from '../domain/time.ts';
+import { quote } from './problems.ts';
 
 /** A parsed value, or an error message with a suggested fix. */
 export type Parsed<T> = { ok: true; value: T } | { ok: false; what: string; remedy: string };

@@ -1,4 +1,5 @@
 /** Reports unset variables in the configuration, and hides expanded values in errors and warnings. */
+
 import type { ConfigFile } from './config-file.ts';
 import { type ConfigDiagnostics, HIDDEN, type Problem, QUOTED } from './problems.ts';
 

@@ -1,4 +1,5 @@
 /** Expands `${NAME}` in the values of the configuration file. `$${NAME}` stands for the text `${NAME}`. */
+
 import type { Environment } from './environment.ts';
 import type { SettingPath } from './section.ts';
 

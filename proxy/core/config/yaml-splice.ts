@@ -1,4 +1,5 @@
 /** Changes YAML by replacing ranges of its text, because serializing a document reformats all of it. */
+
 import {
   type YAMLMap,
   type YAMLSeq,

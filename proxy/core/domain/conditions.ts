@@ -1,10 +1,11 @@
 /** The only definitions of a member's condition and of the quorum that remains without some members. */
+
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
+import { isHidden } from './database/cut-off.ts';
+import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from './database/reachability.ts';
+import { isVoter, quorumOf } from './database/roles.ts';
 import { isDownForMaintenance } from './maintenance/maintenance.ts';
 import { isPartitioned, probeStatusOf, reportedStatusOf } from './members/member-status.ts';
-import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from './database/reachability.ts';
-import { isHidden } from './database/cut-off.ts';
-import { isVoter, quorumOf } from './database/roles.ts';
 import { isStandalone } from './members/standalone.ts';
 import { upgradeOf } from './members/upgrade.ts';
 

@@ -2,6 +2,7 @@
  * Evaluates one cron expression as the servers do. JavaScript cron libraries disagree with both of their
  * parsers, for example about steps and about expressions that set both day fields.
  */
+
 import { DAY_MS, HOUR_MS, MINUTE_MS } from './time.ts';
 
 /** github.com/robfig/cron 3.0 and github.com/adhocore/gronx 1.19. */

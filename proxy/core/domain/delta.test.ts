@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RecordedChange } from '../wire/change.ts';
-import { MAX_CHANGES, MAX_EVENTS } from './activity/limits.ts';
 import { type ClusterView, Delta } from '../wire/delta.ts';
-import { applyDelta, deltaOf } from './delta.ts';
 import type { RecordedEvent } from '../wire/event.ts';
 import type { Flapping } from '../wire/flapping.ts';
+import { MAX_CHANGES, MAX_EVENTS } from './activity/limits.ts';
+import { applyDelta, deltaOf } from './delta.ts';
 import { snapshots } from './testing/arbitraries.ts';
 import { one, three, two } from './testing/reasons.ts';
 import {

@@ -2,9 +2,10 @@
  * Computes the incremental updates (deltas) that the proxy streams to the browser, and applies them to a
  * `ClusterView`.
  */
-import { MAX_CHANGES, MAX_EVENTS } from './activity/limits.ts';
+
 import type { ClusterView, Delta } from '../wire/delta.ts';
 import type { Member, Probe } from '../wire/snapshot.ts';
+import { MAX_CHANGES, MAX_EVENTS } from './activity/limits.ts';
 import { hasSameListing, jsonEqual } from './members/same-listing.ts';
 
 export function deltaOf(before: ClusterView, after: ClusterView): Delta {

@@ -1,4 +1,5 @@
 /** Defines when data is stale. The readiness check, the verdict and the UI all use these rules. */
+
 import type { PartState, Probe, SlowPollState, SlowPolls, SnapshotFrame } from '../wire/snapshot.ts';
 
 /**

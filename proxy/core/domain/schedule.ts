@@ -1,4 +1,5 @@
 /** Interprets the servers' schedules: lists of cron expressions and aliases. */
+
 import { type CronParser, type CronRuns, longestCronGapMs, nextCronRunMs, parseCron } from './cron.ts';
 import { type Server, isIncusFrom } from './server-behavior.ts';
 import { DAY_MS, HOUR_MS } from './time.ts';

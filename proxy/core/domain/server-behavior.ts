@@ -1,4 +1,5 @@
 /** The differences between servers that no API extension announces. Those of placement are in `placement/rules.ts`. */
+
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
 
 export type Server = Pick<ClusterSnapshot['cluster'], 'product' | 'serverVersion'>;

@@ -1,4 +1,5 @@
 /** The ranges of the overview's trends and strips. A new installation has too little history for a whole day. */
+
 import { formatDuration } from './text/duration.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from './time.ts';
 

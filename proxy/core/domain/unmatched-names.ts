@@ -1,4 +1,5 @@
 /** Finds the names in the configuration that match nothing, as after a rename. They fail silently otherwise. */
+
 import type { InstanceRef } from '../wire/instance-problem.ts';
 import { type WatchRules, matchesPattern } from './instances/instance-watch.ts';
 

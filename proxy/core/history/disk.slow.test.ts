@@ -1,12 +1,13 @@
 /** Uses real full and read-only file systems, so these tests run only as root on Linux. */
+
 import { execFileSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { checkHistory } from './upkeep/check.ts';
 import type { HistoryStore } from './store.ts';
 import { DAY_0, batch, change } from './testing/batches.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
 import { valueOf } from './testing/store-suite.ts';
+import { checkHistory } from './upkeep/check.ts';
 import { openInThread } from './worker.ts';
 
 const mount = (...args: string[]): void => {

@@ -3,6 +3,7 @@
  * Records contain only values that rarely change. Values that change with every poll are stored as metric
  * samples, and the timestamp of regularly polled data is stored as the constant `fresh`.
  */
+
 import type { Instance } from '../wire/instance.ts';
 
 const INSTANCE_KIND_PREFIX = 'instance@';

@@ -2,23 +2,24 @@
  * The interface through which routes read history. Results have the same shapes as the live responses.
  * Undefined means that the member did not exist at that time.
  */
-import type { Transitions } from './read/transitions.ts';
+
+import type { TrendRange } from '../domain/trend-ranges.ts';
 import type { Result } from '../util/result.ts';
+import type { RecordedChange, ChangeKind } from '../wire/change.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import type { HardwareResponse, InstancesResponse, MemberDetail } from '../wire/detail.ts';
 import type { HistoryPoint } from '../wire/history-point.ts';
 import type { InstanceHistory, InstanceSpans } from '../wire/instance-history.ts';
 import type { InstanceRef } from '../wire/instance-problem.ts';
 import type { InstanceSeries, InstanceUsageResponse } from '../wire/instance-usage.ts';
+import type { Occurrence, OccurrenceKind } from '../wire/occurrence.ts';
 import type { ProblemRecord } from '../wire/problem.ts';
 import type { Series, SeriesRange, StatusHistory } from '../wire/series.ts';
 import type { Member } from '../wire/snapshot.ts';
 import type { Trends } from '../wire/trends.ts';
+import type { Transitions } from './read/transitions.ts';
 import type { StoreFailure, SamplesQuery, SampleRow, Page, ParsedRows, ListQuery } from './store.ts';
 import type { PlacementFact } from './stored/placement.ts';
-import type { Occurrence, OccurrenceKind } from '../wire/occurrence.ts';
-import type { RecordedChange, ChangeKind } from '../wire/change.ts';
-import type { TrendRange } from '../domain/trend-ranges.ts';
 
 type ReadResult<T> = Promise<Result<T, StoreFailure>>;
 

@@ -1,12 +1,13 @@
 /** Opens a SQLite or PostgreSQL history for CLI commands, which run outside the proxy that records it. */
+
 import { sql as query } from 'kysely';
 import { ok } from '../util/result.ts';
 import type { StoreLocation, PostgresLocation } from './location/location.ts';
 import { openPostgres } from './postgres.ts';
 import { connect, connectToRead } from './sql/connect.ts';
 import { versionOf } from './sql/migrations.ts';
-import { connectPostgres } from './sql/postgres/postgres.ts';
 import { type ConnectionPurpose, prepare } from './sql/postgres/format.ts';
+import { connectPostgres } from './sql/postgres/postgres.ts';
 import type { Sql } from './sql/tables.ts';
 import { openSqlite } from './sqlite.ts';
 import type { HistoryStore, StoreResult } from './store.ts';

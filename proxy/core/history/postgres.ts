@@ -3,13 +3,14 @@
  * and returns an error. If several proxies share the database, only the lease holder records. See
  * `proxy/core/peers`.
  */
+
 import type { PostgresLocation } from './location/location.ts';
-import { connectPostgres } from './sql/postgres/postgres.ts';
 import { prepare } from './sql/postgres/format.ts';
 import { requireLease } from './sql/postgres/peers.ts';
+import { connectPostgres } from './sql/postgres/postgres.ts';
 import { bytesOf, exceeds } from './sql/postgres/size.ts';
-import { createSqlStore } from './sql/store.ts';
 import { StoreError } from './sql/store-error.ts';
+import { createSqlStore } from './sql/store.ts';
 import type { HistoryStore } from './store.ts';
 
 /** Pool size for reads and small writes such as notes. */

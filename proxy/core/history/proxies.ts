@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
-import { readHistory } from './open.ts';
 import type { PostgresLocation } from './location/location.ts';
+import { readHistory } from './open.ts';
 import { POLLING_LEASE } from './sql/postgres/peers.ts';
 import { attempt } from './sql/store-error.ts';
 import type { StoreResult } from './store.ts';

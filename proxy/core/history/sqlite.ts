@@ -2,11 +2,12 @@
  * The SQLite store, running in the calling thread. Used by commands and tests. The proxy runs it in a worker
  * thread.
  */
+
 import Database from 'better-sqlite3';
 import { bytesOnDisk } from './location/location.ts';
 import { type Connection, MEMORY, connect } from './sql/connect.ts';
-import { createSqlStore, type StoreBackend } from './sql/store.ts';
 import { attempt } from './sql/store-error.ts';
+import { createSqlStore, type StoreBackend } from './sql/store.ts';
 import type { HistoryStore, StoreResult } from './store.ts';
 
 /** Creates the file and its directory if necessary. `:memory:` opens an in-memory database. */

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RecordedChange } from '../wire/change.ts';
-import { openSqlite } from './sqlite.ts';
-import { rollUp } from './sql/samples/points.ts';
 import { pack, unpack } from './sql/samples/packing.ts';
+import { rollUp } from './sql/samples/points.ts';
+import { openSqlite } from './sqlite.ts';
 import type { Batch, Fact, HistoryStore, Json, Sample } from './store.ts';
 import { DAY, DAY_0, HOUR, MINUTE, SECOND, batch, change, fact, sample } from './testing/batches.ts';
 import { runUpkeep, valueOf } from './testing/store-suite.ts';

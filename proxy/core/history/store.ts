@@ -2,16 +2,17 @@
  * The interface that every history store implements. See `sqlite.ts` and `postgres.ts`. Times are integer
  * Unix milliseconds. Methods never throw: they return a failure with a kind.
  */
+
+import type { Metric } from '../domain/resources/metrics.ts';
+import type { EventCount } from '../domain/summary/event-counts.ts';
 import type { Result } from '../util/result.ts';
 import type { AuditEntry } from '../wire/audit.ts';
 import type { ChangeKind, RecordedChange } from '../wire/change.ts';
 import type { Display } from '../wire/display.ts';
-import type { Role } from '../wire/session.ts';
 import type { Note } from '../wire/history.ts';
 import type { InstanceRef } from '../wire/instance-problem.ts';
-import type { Metric } from '../domain/resources/metrics.ts';
-import type { EventCount } from '../domain/summary/event-counts.ts';
 import type { Occurrence, OccurrenceKind } from '../wire/occurrence.ts';
+import type { Role } from '../wire/session.ts';
 import type { StoredChange } from './stored/change.ts';
 import type { StoredOccurrence } from './stored/occurrence.ts';
 import type { UnreadableRow } from './stored/read.ts';

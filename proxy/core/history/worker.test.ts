@@ -1,8 +1,6 @@
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { Worker } from 'node:worker_threads';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { checkHistory } from './upkeep/check.ts';
-import { DEFAULT_RETENTION } from './upkeep/retention.ts';
 import { openSqlite } from './sqlite.ts';
 import type { HistoryStore } from './store.ts';
 import {
@@ -20,6 +18,8 @@ import {
 } from './testing/batches.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
 import { runUpkeep, valueOf } from './testing/store-suite.ts';
+import { checkHistory } from './upkeep/check.ts';
+import { DEFAULT_RETENTION } from './upkeep/retention.ts';
 import { openInThread } from './worker.ts';
 
 const DURING = { cluster: 'prod', fromMs: 0, toMs: DAY_0 + DAY, limit: 1 };

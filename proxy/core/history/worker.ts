@@ -2,11 +2,12 @@
  * Runs the store in a worker thread. Opening never fails: while the file or database is unavailable, each
  * call tries to open it and returns an error. The next call restarts a crashed thread.
  */
+
 import { EventEmitter } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import { reportDamagedRow } from './upkeep/damaged-rows.ts';
 import type { StoreLocation } from './location/location.ts';
 import type { HistoryStore, StoreFailure, StoreResult } from './store.ts';
+import { reportDamagedRow } from './upkeep/damaged-rows.ts';
 import type { Args, Method } from './worker/calls.ts';
 
 /** A hung disk must not prevent the process from exiting. */

@@ -1,9 +1,10 @@
 /** Writes audit log entries in the background. A failed write is logged and does not fail the request. */
+
 import type { IncomingMessage } from 'node:http';
-import type { HistoryStore, StoreFailure } from '../history/store.ts';
-import type { AuditKind } from '../wire/audit.ts';
 import type { ClientOf } from '../auth/client-address.ts';
 import type { Viewer } from '../auth/viewer.ts';
+import type { HistoryStore, StoreFailure } from '../history/store.ts';
+import type { AuditKind } from '../wire/audit.ts';
 
 export type Audit = {
   /** `from` is the request or the client's address. */

@@ -1,4 +1,5 @@
 /** Decides which commands a user is shown, and whether that user can add a cluster from the page. */
+
 import { type Viewer, allows } from '../auth/viewer.ts';
 import { isLoopback } from '../config/values.ts';
 import { INVOCATION, type Invocation } from '../util/invocation.ts';

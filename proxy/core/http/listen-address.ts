@@ -1,4 +1,5 @@
 /** Waits for a listen address that does not exist yet, as when Rollcall starts before the network. */
+
 import { createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { FastifyBaseLogger } from 'fastify';

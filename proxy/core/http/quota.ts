@@ -1,4 +1,5 @@
 /** Limits open connections or streams per client, so that one client cannot exhaust them. */
+
 import { BlockList, isIPv6 } from 'node:net';
 import { clientNetworkOf } from '../auth/client-address.ts';
 

@@ -1,4 +1,5 @@
 /** IPv6 addresses have brackets in URLs but not in socket options. */
+
 import { isIPv6 } from 'node:net';
 
 export type Address = { host: string; port: number };

@@ -1,4 +1,5 @@
 /** Verifies a server's certificate against a configured CA and host name. */
+
 import { isIP } from 'node:net';
 import { checkServerIdentity, connect } from 'node:tls';
 import { addressOf } from './address.ts';

@@ -2,6 +2,7 @@
  * HTTP client for one cluster. It authenticates with the client certificate and connects only to servers that
  * present the pinned certificate.
  */
+
 import { X509Certificate } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import type { Result } from '../util/result.ts';

@@ -3,6 +3,7 @@
  * that work when its client hangs up, so repeating such a request after a timeout piles up work on a member that
  * is already in trouble. All clients of a cluster share one instance.
  */
+
 import type { Clock } from '../util/clock.ts';
 import { type Result, err, ok } from '../util/result.ts';
 import type { Failure } from '../wire/snapshot.ts';

@@ -1,10 +1,11 @@
 /** Every request settles by its deadline, regardless of the server's behavior. */
+
 import { once } from 'node:events';
 import { performance } from 'node:perf_hooks';
 import { Worker } from 'node:worker_threads';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { selfSigned } from '../util/self-signed.ts';
 import { type Sim, startSim } from '../../sim/sim.ts';
+import { selfSigned } from '../util/self-signed.ts';
 import type { FailureKind } from '../wire/snapshot.ts';
 import type { LxdClient } from './client.ts';
 import { connectAs, identityFor } from './testing/connect.ts';

@@ -1,4 +1,5 @@
 /** Tracks the endpoints of a cluster, the order in which to try them, and the address of each member. */
+
 import { isDeepStrictEqual } from 'node:util';
 import type { Member } from '../wire/snapshot.ts';
 

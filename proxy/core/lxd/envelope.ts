@@ -1,4 +1,5 @@
 /** Parses the envelope around every LXD JSON response. Source: doc/rest-api.md of LXD, "Return values". */
+
 import { z } from 'zod';
 import { type Result, err, ok } from '../util/result.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';

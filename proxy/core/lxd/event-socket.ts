@@ -1,4 +1,5 @@
 /** A WebSocket to a cluster server, with the same pin check as other connections. */
+
 import { Agent } from 'node:https';
 import { Socket } from 'node:net';
 import { WebSocket } from 'ws';

@@ -1,4 +1,5 @@
 /** Sends one HTTP request and reads its response within a deadline. */
+
 import assert from 'node:assert';
 import { performance } from 'node:perf_hooks';
 import type { Dispatcher } from 'undici';

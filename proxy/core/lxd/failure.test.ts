@@ -1,5 +1,5 @@
-import { describe, expect, it } from 'vitest';
 import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
 import { type Failure, FailureKind } from '../wire/snapshot.ts';
 import { ConnectionError, mostRelevantFailure, toFailure } from './failure.ts';
 

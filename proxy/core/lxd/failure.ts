@@ -1,4 +1,5 @@
 /** Converts connection errors into a `Failure`, which has a kind to branch on and a message to display. */
+
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 
 export class ConnectionError extends Error {

@@ -3,14 +3,15 @@
  * `core.https_address`, the member list contains only internal addresses, but each member reports its own
  * client addresses.
  */
+
 import type { Clock } from '../util/clock.ts';
 import { type Result, err } from '../util/result.ts';
 import type { Failure } from '../wire/snapshot.ts';
 import type { LxdClient } from './client.ts';
 import { originOf } from './endpoints.ts';
 import { hedge } from './hedge.ts';
-import type { Fetched } from './read/read.ts';
 import { type ServerInfo, fetchServer } from './read/cluster.ts';
+import type { Fetched } from './read/read.ts';
 
 /** Forwarding through another member takes milliseconds. A frozen member never responds. */
 const FORWARDED_TIMEOUT_MS = 3000;

@@ -1,4 +1,5 @@
 /** Properties of hedged requests for arbitrary server behavior. */
+
 import fc from 'fast-check';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { type Result, err, ok } from '../util/result.ts';

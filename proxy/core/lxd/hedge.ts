@@ -3,6 +3,7 @@
  * Hedging is needed because a frozen member never responds, and during a leader election a pending request
  * can block for longer than a new one would take.
  */
+
 import { type Clock, systemClock } from '../util/clock.ts';
 import { type Result, err } from '../util/result.ts';
 import type { Failure } from '../wire/snapshot.ts';

@@ -1,4 +1,5 @@
 /** Lenient parsing: drops the invalid parts of a response instead of rejecting all of it. */
+
 import { z } from 'zod';
 import { type Result, err, ok } from '../util/result.ts';
 

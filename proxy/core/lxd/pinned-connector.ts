@@ -3,6 +3,7 @@
  * certificate is self-signed and names only the host that created it, so CA and host name checks do not
  * apply, and the pin is stronger than both. All members present the same cluster certificate.
  */
+
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { isIP } from 'node:net';
 import { performance } from 'node:perf_hooks';

@@ -2,6 +2,7 @@
  * Holds requests until the undici pool of their server can take them. The pool's own queue is not enough: it
  * still connects for a canceled request, and it cannot restrict a request to the connections that are open.
  */
+
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type * as Undici from 'undici';
 import { err } from '../util/result.ts';

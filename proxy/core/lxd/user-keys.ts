@@ -1,4 +1,5 @@
 /** Reduces the `user.*` keys of an instance, which can hold secrets, to what the filter and the pages need. */
+
 import { createHmac, createSecretKey } from 'node:crypto';
 import { isUserKey } from '../domain/instances/user-filter.ts';
 import type { MonitoredInstance } from '../wire/placement.ts';

@@ -2,9 +2,10 @@
  * Selects the forward proxy for a URL. undici's EnvHttpProxyAgent does not support CIDR ranges or a proxy
  * without a scheme, and does not report its choice, which error messages need.
  */
+
 import { BlockList, isIP } from 'node:net';
-import { parseUrl } from '../config/options/channel-secrets.ts';
 import type { Environment } from '../config/environment.ts';
+import { parseUrl } from '../config/options/channel-secrets.ts';
 import { type Result, err, ok } from '../util/result.ts';
 
 /** `variable` is the environment variable that names the proxy. `url` can contain a password. */

@@ -1,4 +1,5 @@
 /** Sends a request to a configured URL, such as an alert channel. Redirects are not followed. */
+
 import type { Dispatcher } from 'undici';
 import { loginOf, withoutLogin } from '../config/options/channel-secrets.ts';
 import { type Result, err, ok } from '../util/result.ts';

@@ -1,4 +1,5 @@
 /** Per-task leases, which ensure that only one proxy handles a task such as a running action. */
+
 import type { PeerDatabase } from './database.ts';
 import { LEASE_MS } from './lease.ts';
 

@@ -1,10 +1,11 @@
 /** The queries with which proxies coordinate through a shared PostgreSQL database. */
+
 import { sql } from 'kysely';
 import type { PostgresLocation } from '../history/location/location.ts';
 import { SCHEMA_VERSION } from '../history/sql/migrations.ts';
-import { connectPostgres } from '../history/sql/postgres/postgres.ts';
 import { prepare } from '../history/sql/postgres/format.ts';
 import { CHANNEL, POLLING_LEASE } from '../history/sql/postgres/peers.ts';
+import { connectPostgres } from '../history/sql/postgres/postgres.ts';
 import { attempt } from '../history/sql/store-error.ts';
 import type { StoreResult } from '../history/store.ts';
 import { type LeaseHolder, LEASE_MS } from './lease.ts';

@@ -3,6 +3,7 @@
  * that expires by the database's clock. An advisory lock would be simpler, but a frozen process would hold
  * its connection, and thus the lock, indefinitely.
  */
+
 import type { StoreResult } from '../history/store.ts';
 
 /**

@@ -1,14 +1,14 @@
 import { pino } from 'pino';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { type Sim, startSim } from '../../sim/sim.ts';
+import { clusterOf } from '../../testing/service.ts';
 import type { ManagedCluster } from '../cluster/cluster.ts';
 import { type ManagedClusters, openClusters } from '../cluster/clusters.ts';
 import type { HistoryStore } from '../history/store.ts';
-import { valueOf } from '../history/testing/store-suite.ts';
 import { openMemory } from '../history/testing/memory-store.ts';
+import { valueOf } from '../history/testing/store-suite.ts';
 import { NO_ADDRESSES } from '../lxd/endpoints.ts';
 import { err, ok } from '../util/result.ts';
-import { type Sim, startSim } from '../../sim/sim.ts';
-import { clusterOf } from '../../testing/service.ts';
 import type { IncidentSummary } from '../wire/incident.ts';
 import type { LivePart, PeerDatabase } from './database.ts';
 import { type LiveParts, createLiveParts } from './live-parts.ts';

@@ -1,4 +1,5 @@
 /** Replicates the current cluster state from the leading proxy to its followers. */
+
 import type { ManagedCluster, SharedPart } from '../cluster/cluster.ts';
 import type { ManagedClusters } from '../cluster/clusters.ts';
 import { monotonicMs as systemMonotonicMs } from '../util/monotonic-clock.ts';

@@ -3,15 +3,16 @@
  * so more proxies add no load on a cluster. The state is passed through a table, and NOTIFY only signals
  * changes because its payload is limited to 8,000 bytes.
  */
+
 import { randomUUID } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { FastifyBaseLogger } from 'fastify';
 import type { ManagedClusters } from '../cluster/clusters.ts';
 import type { PostgresLocation } from '../history/location/location.ts';
-import { POOLING_PROBLEM, POOLING_REMEDY, inspectConnection } from '../history/upkeep/postgres-inspect.ts';
 import { POLLING_LEASE } from '../history/sql/postgres/peers.ts';
-import { ok } from '../util/result.ts';
+import { POOLING_PROBLEM, POOLING_REMEDY, inspectConnection } from '../history/upkeep/postgres-inspect.ts';
 import { monotonicMs } from '../util/monotonic-clock.ts';
+import { ok } from '../util/result.ts';
 import { type Claims, createClaims } from './claims.ts';
 import { type PeerDatabase, openPeerDatabase } from './database.ts';
 import { HEARTBEAT_MS, type PeerRole, createLease } from './lease.ts';

@@ -2,14 +2,15 @@
  * Validates cluster state shared by another proxy, which may run a different version. Unknown fields are
  * dropped and missing fields are detected.
  */
+
 import * as z from 'zod/mini';
 import { CephState } from '../cluster/ceph/collections.ts';
 import type { SharedPart } from '../cluster/cluster.ts';
 import { ClusterView } from '../wire/delta.ts';
 import { HardwareResponse, MemberDetail, MemberState, PoolUsage, StoragePool } from '../wire/detail.ts';
+import { Inspection } from '../wire/inspection.ts';
 import { MemberUsage } from '../wire/instance-usage.ts';
 import { MonitoredInstance, PlacementSettings } from '../wire/placement.ts';
-import { Inspection } from '../wire/inspection.ts';
 import { Failure } from '../wire/snapshot.ts';
 
 const MemberRecord = z.object({

@@ -1,4 +1,5 @@
 /** Shares session encryption keys between proxies, so that a login on one is valid on all. */
+
 import { withReadTimeout } from '../history/resume/saved-state.ts';
 import type { Peers } from './peers.ts';
 

@@ -3,6 +3,7 @@
  * 250 ms. A more distant server is then unreachable if its last address has no route, as IPv6 addresses have
  * on a host with a default `lxdbr0`.
  */
+
 import { setDefaultAutoSelectFamilyAttemptTimeout } from 'node:net';
 
 /** Allows for a satellite link and one lost packet. */

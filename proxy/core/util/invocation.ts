@@ -1,4 +1,5 @@
 /** Determines what a user types to run this installation of Rollcall. The result never downloads a package. */
+
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, delimiter, isAbsolute, join, relative, sep } from 'node:path';
 

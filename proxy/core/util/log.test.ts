@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { createLog } from './log.ts';
 import { remnantFinder } from '../../testing/key-remnants.ts';
+import { createLog } from './log.ts';
 
 const HOSTILE = [
   'node\u202Eenilffo',

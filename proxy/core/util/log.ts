@@ -1,4 +1,5 @@
 /** Creates the logger, which writes readable lines to a terminal and JSON lines otherwise. */
+
 import { createRequire } from 'node:module';
 import { type LevelWithSilent, type Logger, pino } from 'pino';
 import type * as pretty from 'pino-pretty';

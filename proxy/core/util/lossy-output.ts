@@ -1,4 +1,5 @@
 /** A log that cannot be written loses lines. It must not end or stall the monitoring. */
+
 import type { LogOutput } from './log.ts';
 
 /** Lines are dropped while this much waits for a reader that has stalled. */

@@ -1,4 +1,5 @@
 /** Messages name a page of the manual by its path in the repository. This module finds it in the installation. */
+
 import { existsSync } from 'node:fs';
 import { findPackageJSON } from 'node:module';
 import { dirname, join } from 'node:path';

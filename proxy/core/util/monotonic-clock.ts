@@ -2,6 +2,7 @@
  * A monotonic clock, and detection of system clock jumps. Hosts without a clock battery boot with a wrong
  * date, and setting the clock while Rollcall runs invalidates earlier timestamps.
  */
+
 import { uptime } from 'node:os';
 
 /** Milliseconds since boot. Includes suspended time, so that a suspend is not mistaken for a clock jump. */

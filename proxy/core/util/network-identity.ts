@@ -1,4 +1,5 @@
 /** Reads the names and addresses by which a cluster would know this machine. */
+
 import { type NetworkInterfaceInfo, hostname, networkInterfaces } from 'node:os';
 
 /** Interfaces without a link are missing. MAC addresses are lowercase. */

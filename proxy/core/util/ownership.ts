@@ -2,6 +2,7 @@
  * Keeps files usable by the service when a command runs as root, such as `sudo rollcall enroll`. For other
  * users, these functions leave the ownership unchanged.
  */
+
 import { fchownSync, lchownSync, mkdirSync, type Stats, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 

@@ -1,4 +1,5 @@
 /** Creates self-signed certificates like those of LXD and Incus daemons and clients. */
+
 import 'reflect-metadata';
 import { X509Certificate, webcrypto } from 'node:crypto';
 import { isIP } from 'node:net';

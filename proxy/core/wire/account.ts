@@ -1,4 +1,5 @@
 /** The account of an incident. Notifications, reports and pages all render it. */
+
 import * as z from 'zod/mini';
 import { IncidentResponse, ProblemSubject, Severity } from './incident.ts';
 import { InstanceRef } from './instance-problem.ts';

@@ -1,4 +1,5 @@
 /** Schemas for `/api/clusters/:cluster/actions`. */
+
 import * as z from 'zod/mini';
 import { InstancePlan } from './instance-plan.ts';
 import { InstanceOutcomeCounts } from './occurrence.ts';

@@ -1,4 +1,5 @@
 /** Schemas for `/api/alerts` and for webhook payloads. */
+
 import * as z from 'zod/mini';
 import { Account } from './account.ts';
 import { IncidentSummary } from './incident.ts';

@@ -1,13 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ClusterResponse, ClustersResponse, STREAM_EVENTS } from './api.ts';
-import { assessmentOf } from '../domain/briefing/assessment.ts';
-import { assess } from '../domain/verdict/assess.ts';
-import { ClusterView } from './delta.ts';
-import { deltaOf } from '../domain/delta.ts';
 import { diff } from '../domain/activity/diff.ts';
+import { assessmentOf } from '../domain/briefing/assessment.ts';
+import { deltaOf } from '../domain/delta.ts';
 import { snapshots } from '../domain/testing/arbitraries.ts';
 import { NOW_MS, lifecycle, member, silent, snapshotOf } from '../domain/testing/snapshots.ts';
+import { assess } from '../domain/verdict/assess.ts';
+import { ClusterResponse, ClustersResponse, STREAM_EVENTS } from './api.ts';
+import { ClusterView } from './delta.ts';
 
 const overTheWire = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 

@@ -1,4 +1,5 @@
 /** Core schemas of `/api`, shared by the proxy and the browser. */
+
 import * as z from 'zod/mini';
 import { Assessment } from './briefing.ts';
 import { ClusterView, Delta } from './delta.ts';

@@ -1,4 +1,5 @@
 /** Schemas for `/api/audit`. */
+
 import * as z from 'zod/mini';
 import { AuthMethod } from './session.ts';
 

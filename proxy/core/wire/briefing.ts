@@ -1,4 +1,5 @@
 /** What the overview, the member page and the wall state about a cluster. */
+
 import * as z from 'zod/mini';
 import { InstanceGroup, NextStep } from './account.ts';
 import { Level, Reason, Verdict } from './verdict.ts';

@@ -1,4 +1,5 @@
 /** The values from a Ceph manager's metrics. They are stored across restarts, and are not part of the API. */
+
 import * as z from 'zod/mini';
 
 const CephPool = z.object({

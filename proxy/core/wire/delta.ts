@@ -1,15 +1,16 @@
 /**
  * Schemas for live updates. The proxy sends one full `ClusterView`, followed by incremental `Delta` messages.
  */
+
 import * as z from 'zod/mini';
 import { RecordedChange } from './change.ts';
 import { RecordedEvent } from './event.ts';
 import { Flapping } from './flapping.ts';
 import { InstanceProblem } from './instance-problem.ts';
-import { ProblemRecord } from './problem.ts';
-import { Operation } from './operation.ts';
-import { ClusterSnapshot, Member, Probe, SnapshotFrame } from './snapshot.ts';
 import { MemberMetrics } from './member-metrics.ts';
+import { Operation } from './operation.ts';
+import { ProblemRecord } from './problem.ts';
+import { ClusterSnapshot, Member, Probe, SnapshotFrame } from './snapshot.ts';
 import { Warning } from './warning.ts';
 
 /** The latest snapshot of a cluster, with its recent changes and events. */

@@ -1,4 +1,5 @@
 /** Member details that are not in the snapshot. The member page requests them on demand. */
+
 import * as z from 'zod/mini';
 import { Hardware } from './hardware.ts';
 import { Instance } from './instance.ts';

@@ -2,6 +2,7 @@
  * Schemas for `/api/displays`. A display link gives an unattended screen read-only access to the wall view of
  * selected clusters.
  */
+
 import * as z from 'zod/mini';
 
 /** The clusters that may be accessed: `all`, or a list of cluster keys. */

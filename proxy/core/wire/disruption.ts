@@ -1,4 +1,5 @@
 /** What happened to a member. `domain/disruptions/` has the transitions. */
+
 import * as z from 'zod/mini';
 import { Since } from './since.ts';
 

@@ -1,4 +1,5 @@
 /** Schemas for enrolling a cluster from the web UI. */
+
 import * as z from 'zod/mini';
 import { Grant } from './grant.ts';
 

@@ -1,4 +1,5 @@
 /** The input and output of server-side rendering. The browser hydrates from the same data. */
+
 import type { ClusterResponse, ClustersResponse } from './api.ts';
 import type { Installation } from './installation.ts';
 import type { SessionViewer } from './session.ts';

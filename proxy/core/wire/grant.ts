@@ -1,4 +1,5 @@
 /** The permissions of Rollcall's client certificate. */
+
 import * as z from 'zod/mini';
 
 /**

@@ -3,6 +3,7 @@
  * Mbit/s. A missing or invalid field becomes '' (strings) or null instead of failing the parse. Source: `GET
  * /1.0/resources`, API extensions `resources`, `resources_v2`, `resources_system` and related ones.
  */
+
 import * as z from 'zod/mini';
 
 /** A non-negative quantity. The upper bound rejects unsigned underflows, which arrive as values near 2^64. */

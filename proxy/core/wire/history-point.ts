@@ -1,4 +1,5 @@
 /** Describes how well the history covers a point in time. */
+
 import * as z from 'zod/mini';
 
 /**

@@ -1,6 +1,7 @@
 /**
  * Schemas for the history endpoints, such as `/api/clusters/:cluster/changes`. Lists are sorted newest first.
  */
+
 import * as z from 'zod/mini';
 import { RecordedChange } from './change.ts';
 import { Occurrence } from './occurrence.ts';

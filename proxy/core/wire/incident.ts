@@ -1,4 +1,5 @@
 /** Schemas for `/api/incidents`. Texts can contain untrusted names and messages from the cluster. */
+
 import * as z from 'zod/mini';
 
 export const Severity = z.enum(['degraded', 'critical', 'unknown']);

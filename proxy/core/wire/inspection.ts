@@ -1,4 +1,5 @@
 /** Data that takes one request per instance. It is not stored in history. */
+
 import * as z from 'zod/mini';
 
 /** The global addresses of a running instance, IPv4 first. */

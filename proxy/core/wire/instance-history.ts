@@ -1,12 +1,13 @@
 /** The state and history of one instance. */
+
 import * as z from 'zod/mini';
 import { RecordedEvent } from './event.ts';
 import { DataGap } from './history-point.ts';
-import { Instance } from './instance.ts';
+import { SnapshotSummary } from './inspection.ts';
 import { WatchDecision } from './instance-watch.ts';
+import { Instance } from './instance.ts';
 import { PartState } from './snapshot.ts';
 import { Span } from './span.ts';
-import { SnapshotSummary } from './inspection.ts';
 
 export const MAX_INSTANCE_EVENTS = 200;
 

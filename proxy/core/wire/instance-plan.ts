@@ -1,4 +1,5 @@
 /** The predicted effect of an action on one instance. */
+
 import * as z from 'zod/mini';
 
 /** The possible outcomes, from most to least severe. */

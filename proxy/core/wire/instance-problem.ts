@@ -1,4 +1,5 @@
 /** Problems of single instances. The server forgets that an instance was running, so the proxy tracks them. */
+
 import * as z from 'zod/mini';
 import { Since } from './since.ts';
 

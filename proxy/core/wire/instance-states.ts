@@ -1,4 +1,5 @@
 /** The part of the instance list that a display link may read. */
+
 import * as z from 'zod/mini';
 import { InstancesResponse } from './detail.ts';
 import { Instance } from './instance.ts';

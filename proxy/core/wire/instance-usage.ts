@@ -1,4 +1,5 @@
 /** CPU and memory usage of instances, read from each member's `/1.0/metrics`. */
+
 import * as z from 'zod/mini';
 import { InstanceRef } from './instance-problem.ts';
 import { PartState } from './snapshot.ts';

@@ -1,4 +1,5 @@
 /** Whether an instance is watched, and an operator's request to change that. */
+
 import * as z from 'zod/mini';
 
 const MAX_WATCH_INSTANCES = 500;

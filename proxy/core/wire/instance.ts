@@ -2,6 +2,7 @@
  * An instance as shown on the member page. Its configuration and devices are omitted, except for its
  * addresses and the member that it was evacuated from.
  */
+
 import * as z from 'zod/mini';
 import { CurrentAddresses } from './inspection.ts';
 import { InstanceReason } from './instance-reason.ts';

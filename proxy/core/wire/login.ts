@@ -1,4 +1,5 @@
 /** Schemas for `/api/session`. They are separate from `session.ts` because most pages do not need them. */
+
 import * as z from 'zod/mini';
 import { SessionViewer } from './session.ts';
 

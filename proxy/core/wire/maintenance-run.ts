@@ -1,4 +1,5 @@
 /** Schemas for rolling maintenance, under `/api/clusters/:cluster/maintenance`. */
+
 import * as z from 'zod/mini';
 import { ActionPreview } from './action.ts';
 import { HostDowntime, MaintenanceHold, MaintenancePause, MaintenanceStep } from './maintenance-summary.ts';

@@ -1,4 +1,5 @@
 /** The part of a rolling maintenance run that every snapshot includes. */
+
 import * as z from 'zod/mini';
 
 /**

@@ -1,4 +1,5 @@
 /** The latest evacuation or restore of a member, including those started outside Rollcall. */
+
 import * as z from 'zod/mini';
 
 /**

@@ -2,6 +2,7 @@
  * The member metrics shown on the overview page. They are polled at low frequency, and each group has its own
  * timestamp. A value is null if it is unknown or not reported.
  */
+
 import * as z from 'zod/mini';
 
 /** Instance counts by status and by type. `other` covers the remaining statuses, such as Starting. */

@@ -2,6 +2,7 @@
  * Request schemas for notes. They are separate from `history.ts` because the browser does not need the
  * validation.
  */
+
 import * as z from 'zod/mini';
 import { ApiError } from './api.ts';
 import { MAX_NOTE_LENGTH, Note } from './history.ts';

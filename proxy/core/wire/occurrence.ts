@@ -1,4 +1,5 @@
 /** Events in the history: lifecycle events, finished operations, warnings and operator actions. */
+
 import * as z from 'zod/mini';
 import { LifecycleEvent } from './event.ts';
 import { Operation } from './operation.ts';

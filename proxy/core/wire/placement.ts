@@ -1,4 +1,5 @@
 /** The part of the instance and cluster configuration that decides where an instance can run. */
+
 import * as z from 'zod/mini';
 import { Instance } from './instance.ts';
 

@@ -2,6 +2,7 @@
  * The values that the sentences of a problem need, by the kinds that use them. They are parsed with the record, so
  * code reads them as typed fields.
  */
+
 import * as z from 'zod/mini';
 
 /** Any parameter can be absent or null. */

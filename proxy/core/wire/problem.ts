@@ -1,9 +1,10 @@
 /** The record of a problem. Every view of what is or was wrong derives from these records. */
+
 import * as z from 'zod/mini';
 import { ProblemSubject } from './incident.ts';
+import { ProblemParams } from './problem-params.ts';
 import { Since } from './since.ts';
 import { Reason, ReasonCode } from './verdict.ts';
-import { ProblemParams } from './problem-params.ts';
 
 const Diagnosis = z.object({
   code: ReasonCode,

@@ -1,4 +1,5 @@
 /** Schemas for `/api/clusters/:cluster/review`. Texts can contain untrusted names from the cluster. */
+
 import * as z from 'zod/mini';
 import { Account } from './account.ts';
 import { ProblemSubject, Severity } from './incident.ts';

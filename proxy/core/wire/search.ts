@@ -1,4 +1,5 @@
 /** Schemas for `/api/search`, which searches all clusters. */
+
 import * as z from 'zod/mini';
 
 /** `cluster` is the cluster key. */

@@ -1,4 +1,5 @@
 /** Time series of a member's metrics. Gaps are null and are never interpolated. */
+
 import * as z from 'zod/mini';
 import { DataGap } from './history-point.ts';
 import { ProblemRecord } from './problem.ts';

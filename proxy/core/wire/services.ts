@@ -2,6 +2,7 @@
  * Schemas for `GET /api/clusters/:cluster/services`: optional features of newer servers. They are fetched on
  * demand and not recorded.
  */
+
 import * as z from 'zod/mini';
 
 /**

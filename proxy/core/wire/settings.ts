@@ -1,4 +1,5 @@
 /** Schemas for `/api/settings`. They may name the location of a secret, but never contain one. */
+
 import * as z from 'zod/mini';
 import { Grant } from './grant.ts';
 import { Recording } from './history-point.ts';

@@ -3,24 +3,25 @@
  * fields that Rollcall adds are camelCase. Timestamps are Unix time in integer milliseconds, on the proxy's
  * clock.
  */
+
 import * as z from 'zod/mini';
 import type { ActionRun } from './action.ts';
 import { Disruption } from './disruption.ts';
+import { Recording } from './history-point.ts';
 import { HostIdentity, PendingReboot } from './host.ts';
+import { IncidentSummary } from './incident.ts';
+import { InstanceProblem } from './instance-problem.ts';
 import { EndedMaintenanceRun, MaintenanceSummary } from './maintenance-summary.ts';
 import { Maintenance, OutOfServiceMembers } from './maintenance.ts';
-import { Recording } from './history-point.ts';
-import { ProblemRecord } from './problem.ts';
+import { MemberMetrics } from './member-metrics.ts';
 import { Operation } from './operation.ts';
 import { OwnHost } from './own-host.ts';
-import { Trust } from './trust.ts';
-import { MemberMetrics } from './member-metrics.ts';
-import { Warning } from './warning.ts';
-import { InstanceProblem } from './instance-problem.ts';
-import { IncidentSummary } from './incident.ts';
+import { ProblemRecord } from './problem.ts';
 import { Since } from './since.ts';
 import { Thresholds } from './thresholds.ts';
+import { Trust } from './trust.ts';
 import { UnavailableResource } from './unavailable.ts';
+import { Warning } from './warning.ts';
 
 export { Since };
 

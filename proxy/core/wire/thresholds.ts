@@ -2,6 +2,7 @@
  * The configured limits of the health rules. They are part of the snapshot, so that a past state is assessed
  * with the limits that applied then.
  */
+
 import * as z from 'zod/mini';
 
 /** Used fractions, from 0 to 1. */

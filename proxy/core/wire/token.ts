@@ -1,4 +1,5 @@
 /** Schemas for `/api/tokens`, which manages API tokens. */
+
 import * as z from 'zod/mini';
 import { DisplayClusters, DisplayDraft } from './display.ts';
 import { Role } from './session.ts';

@@ -1,4 +1,5 @@
 /** Cluster-wide usage over one day. Gaps are null and are never interpolated. */
+
 import * as z from 'zod/mini';
 
 const Column = z.array(z.nullable(z.number()));

@@ -1,4 +1,5 @@
 /** The pinned cluster certificate and the permissions of Rollcall's certificate. */
+
 import * as z from 'zod/mini';
 import { Grant } from './grant.ts';
 

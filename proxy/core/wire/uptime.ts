@@ -1,4 +1,5 @@
 /** Cluster availability and member reachability over recent days. */
+
 import * as z from 'zod/mini';
 
 /**

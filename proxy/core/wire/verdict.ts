@@ -1,4 +1,5 @@
 /** The health assessment of a cluster. */
+
 import * as z from 'zod/mini';
 
 /** The health level of a cluster. The UI must never present `unknown` as healthy or as down. */

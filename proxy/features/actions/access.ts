@@ -1,4 +1,5 @@
 /** Authorization and error responses that the routes for actions and rolling maintenance share. */
+
 import type { FastifyRequest } from 'fastify';
 import type { Authenticator } from '../../core/auth/authenticator.ts';
 import type { Viewer } from '../../core/auth/viewer.ts';

@@ -2,15 +2,16 @@
  * Starts each requested action once and tracks it until it ends, even if the client disconnects. One
  * execution of an action is called a run.
  */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import type { Clusters } from '../../core/cluster/clusters.ts';
 import { SECOND_MS } from '../../core/domain/time.ts';
-import { type Result, err, ok } from '../../core/util/result.ts';
 import type { Audit } from '../../core/http/audit.ts';
 import { apiError } from '../../core/http/plugins/errors.ts';
+import { type Result, err, ok } from '../../core/util/result.ts';
 import type { Action, ActionRequest, ActionRun, ActionStarted } from '../../core/wire/action.ts';
 import type { ApiError } from '../../core/wire/api.ts';
 import { writeAudit } from './audit.ts';

@@ -1,4 +1,5 @@
 /** Detects conflicts between actions that Rollcall started. */
+
 import { describeAction, memberOfAction, partsOfAction } from '../../core/domain/activity/action.ts';
 import { apiError } from '../../core/http/plugins/errors.ts';
 import type { Action, ActionRun } from '../../core/wire/action.ts';

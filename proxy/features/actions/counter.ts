@@ -1,4 +1,5 @@
 /** Counts the instances that have reached their planned outcome, by polling a few of the remaining ones at a time. */
+
 import type { Acting } from './acting.ts';
 import {
   type InstanceState,

@@ -1,4 +1,5 @@
 /** Reads the editable settings of a member or cluster group, with their ETag. */
+
 import { z } from 'zod';
 import { stringMap, strings, text } from '../../core/lxd/read/read.ts';
 import { type Result, ok } from '../../core/util/result.ts';

@@ -2,6 +2,7 @@
  * Infers from the cluster's state whether an action succeeded. Used when Rollcall missed the end of the
  * action's operation.
  */
+
 import { shapeOf } from '../../core/domain/members/member-status.ts';
 import type { Action } from '../../core/wire/action.ts';
 import type { LxdMember } from '../../core/wire/snapshot.ts';

@@ -1,4 +1,5 @@
 /** Sends the requests of one action and tracks the resulting operations. Requests are never retried. */
+
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
 import type { Cluster } from '../../core/cluster/cluster.ts';

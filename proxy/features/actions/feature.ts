@@ -1,5 +1,5 @@
-import type { Actions } from './actions.ts';
 import type { Feature } from '../../core/http/feature.ts';
+import type { Actions } from './actions.ts';
 import { registerActions } from './routes.ts';
 
 export const actionsFeature: Feature<{ actions: Actions }> = (app, deps) => {

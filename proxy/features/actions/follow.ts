@@ -1,4 +1,5 @@
 /** Polls a cluster operation until it ends, and returns its outcome. */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { isFinal } from '../../core/domain/activity/operation.ts';
 import { MINUTE_MS } from '../../core/domain/time.ts';

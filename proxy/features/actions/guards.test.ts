@@ -1,8 +1,9 @@
 // The checks between a request and the first write to the cluster.
+
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { holdableClock } from '../../sim/testing/holdable-clock.ts';
 import type { Action } from '../../core/wire/action.ts';
+import { holdableClock } from '../../sim/testing/holdable-clock.ts';
 import {
   EVACUATE,
   RESTORE,

@@ -2,6 +2,7 @@
  * Decides which Rollcall process executes an action when several share one database. Every process displays
  * the action.
  */
+
 import type { FastifyBaseLogger } from 'fastify';
 import { apiError } from '../../core/http/plugins/errors.ts';
 import { findConflict, subjectsOf } from './conflicts.ts';

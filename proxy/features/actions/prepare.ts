@@ -1,11 +1,12 @@
 /**
  * Validates an action against the current state of the cluster and builds its requests, without sending them.
  */
+
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import { shapeOf } from '../../core/domain/members/member-status.ts';
-import { type Result, err, ok } from '../../core/util/result.ts';
-import { apiError } from '../../core/http/plugins/errors.ts';
 import { isWorse } from '../../core/domain/placement/risks.ts';
+import { apiError } from '../../core/http/plugins/errors.ts';
+import { type Result, err, ok } from '../../core/util/result.ts';
 import type { ActionRequest, Risks } from '../../core/wire/action.ts';
 import type { ApiError } from '../../core/wire/api.ts';
 import type { Failure } from '../../core/wire/snapshot.ts';

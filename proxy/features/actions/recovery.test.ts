@@ -1,8 +1,8 @@
 // Recovery from a failed evacuation. The same on a real daemon: e2e/system/actions-recovery.system.ts.
+
 import { expect, it } from 'vitest';
-import type { SimOptions } from '../../sim/sim.ts';
-import { waitFor } from '../../testing/wait-for.ts';
 import type { ActionRun } from '../../core/wire/action.ts';
+import type { SimOptions } from '../../sim/sim.ts';
 import {
   EVACUATE,
   RESTORE,
@@ -18,6 +18,7 @@ import {
   useHarness,
   writes,
 } from '../../testing/actions-harness.ts';
+import { waitFor } from '../../testing/wait-for.ts';
 
 useHarness();
 

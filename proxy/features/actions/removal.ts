@@ -1,4 +1,5 @@
 /** Waits for the removal of a member, which is one synchronous request that can take up to an hour. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
 import { type Result, err } from '../../core/util/result.ts';

@@ -1,8 +1,9 @@
 /** Defines the allowed write requests, and checks which actions a server supports. */
+
 import * as z from 'zod/mini';
 import type { WriteRequest } from '../../core/cluster/calls.ts';
-import { rulesFor } from '../../core/domain/placement/rules.ts';
 import { productName } from '../../core/domain/members/member-status.ts';
+import { rulesFor } from '../../core/domain/placement/rules.ts';
 import type { WriteMethod } from '../../core/lxd/exchange.ts';
 import { isName } from '../../core/lxd/names.ts';
 import type { ServerInfo } from '../../core/lxd/read/cluster.ts';

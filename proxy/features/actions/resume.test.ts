@@ -1,11 +1,11 @@
 // Runs that outlive the service that started them.
+
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import type { StoredRecord } from '../../core/history/store.ts';
-import { holdableClock } from '../../sim/testing/holdable-clock.ts';
-import { waitFor } from '../../testing/wait-for.ts';
 import { type Action, type ActionRun, ActionStarted } from '../../core/wire/action.ts';
 import { AuditResponse } from '../../core/wire/audit.ts';
+import { holdableClock } from '../../sim/testing/holdable-clock.ts';
 import {
   EVACUATE,
   begin,
@@ -21,6 +21,7 @@ import {
   useHarness,
   writes,
 } from '../../testing/actions-harness.ts';
+import { waitFor } from '../../testing/wait-for.ts';
 
 useHarness();
 

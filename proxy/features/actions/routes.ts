@@ -1,7 +1,8 @@
 /** The routes under `/api/clusters/:cluster/actions`. */
+
 import type { FastifyInstance } from 'fastify';
-import type { Clusters } from '../../core/cluster/clusters.ts';
 import type { Authenticator } from '../../core/auth/authenticator.ts';
+import type { Clusters } from '../../core/cluster/clusters.ts';
 import { viewerOf } from '../../core/http/plugins/authorize.ts';
 import { requireSameOrigin } from '../../core/http/plugins/same-origin.ts';
 import { requireJson } from '../../core/http/request/body.ts';

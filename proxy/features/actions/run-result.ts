@@ -1,4 +1,5 @@
 /** Reads the state of the cluster after an action has ended. */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import { memberOfAction } from '../../core/domain/activity/action.ts';
 import { type Result, ok } from '../../core/util/result.ts';

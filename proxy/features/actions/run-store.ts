@@ -1,4 +1,5 @@
 /** Stores the action runs of all clusters, both in memory and in the history store. */
+
 import type { FastifyBaseLogger } from 'fastify';
 import { createRecordParser } from '../../core/history/read/record-parser.ts';
 import type { HistoryStore } from '../../core/history/store.ts';

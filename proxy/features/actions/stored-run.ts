@@ -1,4 +1,5 @@
 /** Converts action runs to and from history records of kind `action`. */
+
 import { DAY_MS } from '../../core/domain/time.ts';
 import type { StoredRecord } from '../../core/history/store.ts';
 import type { StoredActionRun } from '../../core/history/stored/action-run.ts';

@@ -1,4 +1,5 @@
 /** Compares the planned outcome of each instance with its current state. */
+
 import { instanceLabel } from '../../core/domain/instances/instance.ts';
 import type { Action } from '../../core/wire/action.ts';
 import type { InstanceOutcome, InstancePlan } from '../../core/wire/instance-plan.ts';

@@ -1,4 +1,5 @@
 /** Selects the runs that appear in `snapshot.actions`. */
+
 import { isDeepStrictEqual } from 'node:util';
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import { memberOfAction } from '../../core/domain/activity/action.ts';

@@ -2,11 +2,12 @@
  * Passes acknowledgments from any proxy to the evaluating one. Each has its own record, so a write of the
  * incident cannot overwrite it.
  */
+
 import { randomUUID } from 'node:crypto';
+import { incidentRecords } from '../../core/history/read/incidents.ts';
 import type { RecordParser } from '../../core/history/read/record-parser.ts';
 import type { StoreResult } from '../../core/history/store.ts';
 import type { StoredAcknowledgment } from '../../core/history/stored/alert-records.ts';
-import { incidentRecords } from '../../core/history/read/incidents.ts';
 import { INCIDENT_KIND, PastIncident } from '../../core/history/stored/incident-records.ts';
 import type { Acknowledgment, Incident } from '../../core/wire/incident.ts';
 import { hasAcknowledgment } from './model/record.ts';

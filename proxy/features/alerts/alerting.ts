@@ -2,10 +2,13 @@
  * Connects the parts of alerting to the clock and the store. Of the proxies that share a database, one
  * evaluates and sends, and the others serve the stored state.
  */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import type { FastifyBaseLogger } from 'fastify';
+import { type NamedCluster, namesOf } from '../../core/cluster/cluster-names.ts';
 import type { AlertChannel, AlertSettings } from '../../core/config/config.ts';
 import { situationOf } from '../../core/domain/problems/situation.ts';
+import { unmatchedFilters } from '../../core/domain/unmatched-names.ts';
 import { createRecordParser } from '../../core/history/read/record-parser.ts';
 import type { HistoryStore, StoreResult } from '../../core/history/store.ts';
 import { ok } from '../../core/util/result.ts';
@@ -25,18 +28,16 @@ import { testChannels } from './messages.ts';
 import { validityOf } from './model/announcements.ts';
 import { summaryOf } from './model/engine.ts';
 import { findOutOfService } from './model/out-of-service.ts';
+import { withSilence } from './model/routing.ts';
 import { type NewSilence, silenceId, silencesAt } from './model/silences.ts';
 import { accountOfState } from './model/tracked-account.ts';
 import { attemptsOf } from './recipients.ts';
 import { createRecordBuffer } from './record-buffer.ts';
 import { deleted, loadRecords, silenceRecord } from './records.ts';
+import { followRenames } from './renamed-subjects.ts';
 import { type ResenderDeps, createResender } from './resender.ts';
 import type { Send } from './send.ts';
 import { type TrackerDeps, createTracker } from './tracker.ts';
-import { type NamedCluster, namesOf } from '../../core/cluster/cluster-names.ts';
-import { unmatchedFilters } from '../../core/domain/unmatched-names.ts';
-import { followRenames } from './renamed-subjects.ts';
-import { withSilence } from './model/routing.ts';
 
 /** A method that returns a `StoreResult` has no effect unless its change was stored. */
 export type Alerting = {

@@ -1,4 +1,5 @@
 /** Tracks the last delivery and the last error of each channel. */
+
 import type { AlertChannel } from '../../core/config/config.ts';
 import type { StoredChannelStatus } from '../../core/history/stored/alert-records.ts';
 import {

@@ -1,14 +1,15 @@
 /** Stores messages until they are delivered, and records the result of each attempt. */
+
 import type { FastifyBaseLogger } from 'fastify';
 import type { AlertChannel } from '../../core/config/config.ts';
 import type { StoredMessage } from '../../core/history/stored/alert-records.ts';
+import { destinationOf } from '../../core/outbound/destination.ts';
 import type { AlertMessage, ChannelState } from '../../core/wire/alerts.ts';
 import type { ChannelStatuses } from './channel-status.ts';
 import { type DeliveryLog, QUEUED } from './delivery-log.ts';
-import { destinationOf } from '../../core/outbound/destination.ts';
+import { deliveryStateOf, pendingRecipients, shortfallsOf, withAttempts } from './message-progress.ts';
 import { buildDiscardedMessage, buildUndeliveredMessage } from './messages.ts';
 import { type Outbox, type OutboxDeps, createOutbox } from './outbox.ts';
-import { deliveryStateOf, pendingRecipients, shortfallsOf, withAttempts } from './message-progress.ts';
 import { describeFailures, isFailure, recipientsOf } from './recipients.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 import { deleted, messageKey, messageRecord } from './records.ts';

@@ -1,6 +1,6 @@
-import { measureClockJumps } from '../../core/util/monotonic-clock.ts';
 import { createRecordParser } from '../../core/history/read/record-parser.ts';
 import type { Feature } from '../../core/http/feature.ts';
+import { measureClockJumps } from '../../core/util/monotonic-clock.ts';
 import { startAlerting } from './alerting.ts';
 import { channelGauges } from './gauges.ts';
 import { backfillImpacts } from './impact/backfill.ts';

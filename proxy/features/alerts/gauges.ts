@@ -1,10 +1,11 @@
 /** The Prometheus metrics of alert channels. */
+
+import { visibleChannels } from '../../core/auth/channel-access.ts';
 import type { AlertChannel } from '../../core/config/config.ts';
 import type { FeatureGauge } from '../../core/http/feature.ts';
 import type { ChannelState } from '../../core/wire/alerts.ts';
-import { isChannelFailing } from './rules/channel-state.ts';
 import type { Alerting } from './alerting.ts';
-import { visibleChannels } from '../../core/auth/channel-access.ts';
+import { isChannelFailing } from './rules/channel-state.ts';
 
 export function channelGauges(alerting: Alerting, channels: readonly AlertChannel[]): FeatureGauge[] {
   const gauge = (

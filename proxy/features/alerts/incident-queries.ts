@@ -1,4 +1,5 @@
 /** Reads open incidents from memory and resolved ones from the store. */
+
 import {
   type IncidentFilter,
   listResolvedIncidents,

@@ -1,4 +1,5 @@
 /** Alertmanager notifies its receivers only of alerts with new labels. */
+
 import { expect, it } from 'vitest';
 import { AlertingHarness } from '../../testing/alerting-harness.ts';
 import { Scenario, channel } from '../../testing/incident-scenario.ts';

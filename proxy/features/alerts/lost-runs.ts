@@ -1,4 +1,5 @@
 /** Announces the maintenance runs that no snapshot shows, because their cluster is gone or their record is damaged. */
+
 import { SECOND_MS } from '../../core/domain/time.ts';
 import {
   LATEST_RUN_KIND,
@@ -6,8 +7,8 @@ import {
   StoredMaintenanceRun,
 } from '../../core/history/stored/maintenance-run.ts';
 import { addressAnnouncement } from './model/announcements.ts';
-import { idOf } from './model/ids.ts';
 import type { Addressed } from './model/dispatch.ts';
+import { idOf } from './model/ids.ts';
 import type { Recipient } from './model/routing.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 

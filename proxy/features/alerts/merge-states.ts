@@ -1,4 +1,5 @@
 /** Reconciles a cluster's state in memory with the stored one, after a store outage or a takeover. */
+
 import type { StoredClusterState } from '../../core/history/stored/alert-records.ts';
 
 /**

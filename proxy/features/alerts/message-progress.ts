@@ -1,4 +1,5 @@
 /** Which recipients have a queued message. It is stored with the message, so a restart repeats nothing. */
+
 import type { AlertChannel } from '../../core/config/config.ts';
 import type { StoredMessage } from '../../core/history/stored/alert-records.ts';
 import type { DeliveryState } from './delivery-log.ts';

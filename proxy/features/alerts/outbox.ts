@@ -1,4 +1,5 @@
 /** Delivers the queued messages of every recipient. No recipient waits for another. */
+
 import type { AlertChannel } from '../../core/config/config.ts';
 import { HOUR_MS } from '../../core/domain/time.ts';
 import type { AlertMessage } from '../../core/wire/alerts.ts';

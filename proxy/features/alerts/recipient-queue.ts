@@ -2,6 +2,7 @@
  * The messages that wait for one recipient. They are delivered in order, unless the receiver keeps refusing one of
  * them while it accepts a later one.
  */
+
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../core/domain/time.ts';
 import type { AlertMessage } from '../../core/wire/alerts.ts';
 import type { DeliveryError } from './delivery/errors.ts';

@@ -1,4 +1,5 @@
 /** Each recipient of a channel has its own queue and its own results. */
+
 import type { AlertChannel } from '../../core/config/config.ts';
 import type { DeliveryError, DeliveryResult } from './delivery/errors.ts';
 

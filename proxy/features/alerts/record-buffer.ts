@@ -1,4 +1,5 @@
 /** Holds writes in memory until the store accepts them, so that alerting continues during a store outage. */
+
 import type { FastifyBaseLogger } from 'fastify';
 import { recordKey, selectRecords } from '../../core/history/read/select-records.ts';
 import type { HistoryStore, RecordsQuery, StoredRecord, StoreResult } from '../../core/history/store.ts';

@@ -1,4 +1,5 @@
 /** Converts the state of alerting to stored records and back. */
+
 import { DAY_MS } from '../../core/domain/time.ts';
 import type { RecordParser } from '../../core/history/read/record-parser.ts';
 import type { HistoryStore, ParsedRows, StoredRecord, StoreResult } from '../../core/history/store.ts';

@@ -1,4 +1,5 @@
 /** Recognizes renamed channels, so that they get their queued messages and the end of open incidents. */
+
 import { createHash } from 'node:crypto';
 import type { AlertChannel } from '../../core/config/config.ts';
 import type { StoredChannelStatus } from '../../core/history/stored/alert-records.ts';

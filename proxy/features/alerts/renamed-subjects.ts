@@ -1,4 +1,5 @@
 /** Keeps silences with their member or instance through a rename. */
+
 import type { NamedCluster } from '../../core/cluster/cluster-names.ts';
 import { instanceId } from '../../core/domain/instances/instance.ts';
 import { isSameList, predecessorsOf } from '../../core/domain/members/predecessors.ts';

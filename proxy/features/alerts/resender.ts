@@ -1,4 +1,5 @@
 /** Repeats open incidents to Alertmanager, which forgets alerts when it restarts or when they expire. */
+
 import type { AlertChannel } from '../../core/config/config.ts';
 import type { StoredMessage } from '../../core/history/stored/alert-records.ts';
 import type { AlertMessage } from '../../core/wire/alerts.ts';

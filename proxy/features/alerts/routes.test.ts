@@ -8,12 +8,12 @@ import { HOUR_MS } from '../../core/domain/time.ts';
 import { incidentRecords } from '../../core/history/read/incidents.ts';
 import type { PastIncident } from '../../core/history/stored/incident-records.ts';
 import { ok } from '../../core/util/result.ts';
+import { AlertsResponse } from '../../core/wire/alerts.ts';
+import { IncidentResponse, IncidentsResponse } from '../../core/wire/incident.ts';
 import { testChannel } from '../../testing/alert-channel.ts';
 import { AlertingHarness, STORE_DOWN } from '../../testing/alerting-harness.ts';
 import { makeApp } from '../../testing/app.ts';
 import { makeHistory } from '../../testing/history.ts';
-import { AlertsResponse } from '../../core/wire/alerts.ts';
-import { IncidentResponse, IncidentsResponse } from '../../core/wire/incident.ts';
 
 // No test sends to these channels.
 const CHANNELS = [

@@ -1,6 +1,8 @@
 /** `/api/alerts`: alerts, channels and silences. */
+
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
+import { visibleChannels } from '../../core/auth/channel-access.ts';
 import { type VisibleClusters, canSeeCluster, listVisibleClusters } from '../../core/auth/viewer.ts';
 import type { Clusters } from '../../core/cluster/clusters.ts';
 import type { AlertChannel } from '../../core/config/config.ts';
@@ -14,7 +16,6 @@ import { SingleParam, quoted } from '../../core/http/request/query.ts';
 import { AlertsResponse, AlertTestResponse, Silence, SilenceDraft } from '../../core/wire/alerts.ts';
 import { ApiError } from '../../core/wire/api.ts';
 import type { Alerting } from './alerting.ts';
-import { visibleChannels } from '../../core/auth/channel-access.ts';
 import { validateSilence } from './silence-draft.ts';
 import { CSRF_NOTE, saveFailed } from './write-errors.ts';
 

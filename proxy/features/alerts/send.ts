@@ -1,6 +1,7 @@
 /** Delivers one message to one channel. Only the configured URL, or the forward proxy for it, is contacted. */
-import { loginOf } from '../../core/config/options/channel-secrets.ts';
+
 import { type AlertChannel, BEARER_TYPES } from '../../core/config/config.ts';
+import { loginOf } from '../../core/config/options/channel-secrets.ts';
 import { fieldOf } from '../../core/outbound/connection-errors.ts';
 import { basicAuthorization } from '../../core/outbound/request.ts';
 import { err, ok } from '../../core/util/result.ts';

@@ -1,4 +1,5 @@
 /** Validates a new silence against the clock and the members and instances that exist. */
+
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import { instanceLabel } from '../../core/domain/instances/instance.ts';
 import { suggest } from '../../core/domain/text/suggest.ts';

@@ -1,7 +1,9 @@
 /** Runs the incident engine for every cluster and buffers its results for the store. */
-import { afterJump } from '../../core/cluster/state/shift-timestamps.ts';
+
 import { randomUUID } from 'node:crypto';
+import { afterJump } from '../../core/cluster/state/shift-timestamps.ts';
 import type { AlertSettings } from '../../core/config/config.ts';
+import { incidentRecords } from '../../core/history/read/incidents.ts';
 import {
   STATE_KIND,
   type StoredAcknowledgment,
@@ -9,8 +11,8 @@ import {
   type StoredClusterState,
   type StoredMessage,
 } from '../../core/history/stored/alert-records.ts';
-import { incidentRecords } from '../../core/history/read/incidents.ts';
 import type { IncidentState } from '../../core/history/stored/incident-state.ts';
+import { withMovedTimes } from '../../core/util/moved-times.ts';
 import type { Alert, Silence } from '../../core/wire/alerts.ts';
 import type { Incident } from '../../core/wire/incident.ts';
 import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
@@ -27,7 +29,6 @@ import {
 import type { RecordBuffer } from './record-buffer.ts';
 import { ALERT_RETENTION_MS, type CurrentRecords, alertRecord, stateRecord } from './records.ts';
 import { renameInState } from './renamed-channels.ts';
-import { withMovedTimes } from '../../core/util/moved-times.ts';
 
 export type Tracker = {
   /** Merges the stored state into the state in memory. */

@@ -1,12 +1,13 @@
 /** Generates the demo's routine events: instance restarts, backups and member evacuations. */
+
+import { DAY_MS, MINUTE_MS } from '../../core/domain/time.ts';
+import type { NewOccurrence } from '../../core/history/store.ts';
 import type { LifecycleEvent } from '../../core/wire/event.ts';
 import type { Instance } from '../../core/wire/instance.ts';
 import type { Operation } from '../../core/wire/operation.ts';
-import type { NewOccurrence } from '../../core/history/store.ts';
 import { type Random, pick, seededRandom, seededUuid } from '../../sim/random.ts';
-import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 import { ABSENCES, UNEXPECTED_STOP } from './story.ts';
-import { DAY_MS, MINUTE_MS } from '../../core/domain/time.ts';
+import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 
 const RESTARTS_A_DAY = 5;
 const BACKUPS_A_DAY = 4;

@@ -1,19 +1,19 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { firstSnapshot } from '../../core/cluster/state/snapshot.ts';
 import { entryReportedBy } from '../../core/domain/account/deliveries.ts';
-import { collectExportData } from '../review/collect.ts';
-import { toReviewResponse } from '../review/formats.ts';
-import { valueOf } from '../../core/history/testing/store-suite.ts';
-import type { IncidentResponse, IncidentSummary } from '../../core/wire/incident.ts';
-import type { ReviewResponse } from '../../core/wire/review.ts';
+import { availability } from '../../core/domain/summary/availability.ts';
+import { assess } from '../../core/domain/verdict/assess.ts';
 import { listResolvedIncidents, readIncident } from '../../core/history/read/incidents.ts';
-import { createRecordParser } from '../../core/history/read/record-parser.ts';
 import { createHistoryReader } from '../../core/history/read/reader.ts';
+import { createRecordParser } from '../../core/history/read/record-parser.ts';
 import { openSqlite } from '../../core/history/sqlite.ts';
 import type { HistoryStore } from '../../core/history/store.ts';
-import { assess } from '../../core/domain/verdict/assess.ts';
-import { availability } from '../../core/domain/summary/availability.ts';
-import { firstSnapshot } from '../../core/cluster/state/snapshot.ts';
+import { valueOf } from '../../core/history/testing/store-suite.ts';
 import type { ChangeKind } from '../../core/wire/change.ts';
+import type { IncidentResponse, IncidentSummary } from '../../core/wire/incident.ts';
+import type { ReviewResponse } from '../../core/wire/review.ts';
+import { collectExportData } from '../review/collect.ts';
+import { toReviewResponse } from '../review/formats.ts';
 import { type Demo, startDemo } from './demo.ts';
 import { readOnce } from './read-once.ts';
 

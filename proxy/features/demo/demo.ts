@@ -1,4 +1,5 @@
 /** The demo: a simulated cluster with generated history, used when no cluster is configured. */
+
 import type { ClusterConfig } from '../../core/config/config.ts';
 import type { HistoryStore } from '../../core/history/store.ts';
 import type { Feature } from '../../core/http/feature.ts';

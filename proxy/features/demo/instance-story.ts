@@ -1,4 +1,5 @@
 /** The effect of the demo's incidents on its instances and storage pools, as the server would list them. */
+
 import { isRunningStatus } from '../../core/domain/instances/instance.ts';
 import { asUnknown } from '../../core/domain/instances/unknown-instances.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';

@@ -1,9 +1,10 @@
 /** Generates the CPU and memory history of the demo's instances, so that it continues in the live values. */
+
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../core/domain/time.ts';
 import type { UsageSample } from '../../core/history/store.ts';
+import type { Instance } from '../../core/wire/instance.ts';
 import { demoSeed } from '../../sim/demo.ts';
 import { seededUsage } from '../../sim/instances/usage.ts';
-import type { Instance } from '../../core/wire/instance.ts';
 import { UNEXPECTED_STOP } from './story.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 

@@ -1,4 +1,6 @@
 /** Runs the passes that follow a poll over the demo's story, so that its conclusions are Rollcall's own. */
+
+import { createConclusion } from '../../core/cluster/conclude.ts';
 import { createInstances } from '../../core/cluster/state/instances.ts';
 import { createMaintenanceTracker } from '../../core/cluster/state/maintenance-tracker.ts';
 import { trackInstanceStates } from '../../core/cluster/transitions/instance-tracker.ts';
@@ -7,7 +9,6 @@ import type { InstanceRecord } from '../../core/domain/instances/interruption.ts
 import type { LifecycleEvent } from '../../core/wire/event.ts';
 import { UNEXPECTED_STOP } from './story.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
-import { createConclusion } from '../../core/cluster/conclude.ts';
 
 export type Replay = {
   /** Takes the states in the order of time, each with the events since the previous one. */

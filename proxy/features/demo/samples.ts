@@ -1,9 +1,9 @@
 import { totalInstances } from '../../core/domain/instances/instance.ts';
 import { type Metric, poolMetric, toStoredValue } from '../../core/domain/resources/metrics.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
 import type { Sample } from '../../core/history/store.ts';
 import { type Random, seededRandom } from '../../sim/random.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
 
 /** Sample resolution by age, as needed by the hour, day, week and month charts. */
 const STEPS = [

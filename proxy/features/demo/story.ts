@@ -1,4 +1,5 @@
 /** The fictional incidents in the 30 days before the demo starts. */
+
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
 
 export const STORY_MS = 30 * DAY_MS;

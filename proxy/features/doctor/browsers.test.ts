@@ -1,4 +1,5 @@
 // Tests the checks of the HTTPS certificate and the OIDC provider.
+
 import { chmod } from 'node:fs/promises';
 import fastify from 'fastify';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';

@@ -1,4 +1,5 @@
 /** Checks that the managers in the `ceph` section report Ceph's health. */
+
 import { readManager } from '../../core/cluster/ceph/managers.ts';
 import type { ClusterConfig } from '../../core/config/config.ts';
 import { type Finding, reporterFor } from './finding.ts';

@@ -2,13 +2,14 @@
  * Estimates a server's clock skew from the `Date` header. The header has a resolution of one second, so one
  * response is accurate to ±0.5 s. Several requests spread across a second narrow the range.
  */
+
 import { setTimeout as pause } from 'node:timers/promises';
-import type { LxdClient } from '../../core/lxd/client.ts';
 import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
 import { MAX_CLOCK_SKEW_MS } from '../../core/domain/time.ts';
+import type { LxdClient } from '../../core/lxd/client.ts';
+import type { DoctorContext } from './context.ts';
 import type { Finding, FindingReporter } from './finding.ts';
 import { formatMs } from './format-ms.ts';
-import type { DoctorContext } from './context.ts';
 
 const SAMPLES = 4;
 const SLOW_MS = 500;

@@ -1,27 +1,28 @@
 /** Checks one cluster's endpoints, members and certificate permissions concurrently. */
+
 import { X509Certificate } from 'node:crypto';
 import { toFingerprint } from '../../core/config/certificates.ts';
 import type { ClusterConfig } from '../../core/config/config.ts';
-import { checkPermissions } from '../../core/lxd/read/permissions.ts';
 import { type LxdClient, createLxdClient } from '../../core/lxd/client.ts';
 import { findMember } from '../../core/lxd/find-member.ts';
-import { IDENTITIES_EXTENSION, fetchGrant } from '../../core/lxd/read/grant.ts';
 import { type ServerInfo, fetchMembers } from '../../core/lxd/read/cluster.ts';
+import { IDENTITIES_EXTENSION, fetchGrant } from '../../core/lxd/read/grant.ts';
+import { checkPermissions } from '../../core/lxd/read/permissions.ts';
 import { examineActions } from './actions.ts';
+import { examineCeph } from './ceph.ts';
 import {
   examineClientCertificate,
   examineClusterCertificate,
   examineMetricsCertificate,
 } from './certificates.ts';
 import { collect, within } from './collect.ts';
+import type { DoctorContext } from './context.ts';
 import { examineEndpoint } from './endpoint.ts';
 import { examineExtensions } from './extensions.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import { examineEach } from './members.ts';
 import { examineMetrics } from './metrics.ts';
 import { evaluatePermissions } from './permissions.ts';
-import type { DoctorContext } from './context.ts';
-import { examineCeph } from './ceph.ts';
 
 /**
  * `remembered` lists member addresses cached by an earlier run. They are used if the member list is

@@ -1,4 +1,5 @@
 /** Helpers that put a time limit on checks. */
+
 import type { Finding, FindingReporter } from './finding.ts';
 
 export type ReportFinding = (finding: Finding) => void;

@@ -1,11 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { CHECKS, type Finding, reporterFor } from './finding.ts';
-import { configureCluster, createInstallation } from './testing/installation.ts';
+import type { Output } from '../../core/cli/output.ts';
 import { startSim } from '../../sim/sim.ts';
 import { doctorCommand, reportAsText } from './command.ts';
-import type { Output } from '../../core/cli/output.ts';
+import { CHECKS, type Finding, reporterFor } from './finding.ts';
+import { configureCluster, createInstallation } from './testing/installation.ts';
 
 const here = reporterFor('prod https://10.0.0.1:8443', 'prod');
 const there = reporterFor('prod node-2 https://10.0.0.2:8443', 'prod');

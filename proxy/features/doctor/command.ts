@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
-import { DEFAULT_FILE } from '../../core/config/parse-config.ts';
-import { type DoctorOptions, runChecks } from './doctor.ts';
-import { type Finding, type Level, LEVELS, worstOf } from './finding.ts';
 import type { CommandArgs } from '../../core/cli/command-line.ts';
 import { toColumns } from '../../core/cli/history/columns.ts';
 import type { Output } from '../../core/cli/output.ts';
+import { DEFAULT_FILE } from '../../core/config/parse-config.ts';
+import { type DoctorOptions, runChecks } from './doctor.ts';
+import { type Finding, type Level, LEVELS, worstOf } from './finding.ts';
 
 /** As in other commands, exit code 2 means an error that retrying will not fix. */
 const EXIT_CODE_BY_LEVEL: Record<Level, number> = { ok: 0, note: 0, warning: 1, problem: 2 };

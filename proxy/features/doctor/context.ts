@@ -1,4 +1,5 @@
 /** Dependencies shared by all checks. */
+
 import type { Lookup } from './dns.ts';
 
 export type DoctorContext = {

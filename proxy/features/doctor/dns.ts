@@ -1,4 +1,5 @@
 /** Checks that a server's host name resolves. */
+
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { within } from './collect.ts';

@@ -1,20 +1,21 @@
 /** Runs all checks concurrently, in at most about 10 s, without making changes. */
+
+import { createEndpointCache } from '../../core/cluster/endpoint-cache.ts';
 import type { ConfigResult } from '../../core/config/parse-config.ts';
 import { formatLocation } from '../../core/history/location/location.ts';
-import { createEndpointCache } from '../../core/cluster/endpoint-cache.ts';
 import { examineHttpsCertificate } from './certificates.ts';
 import { examineCluster } from './cluster.ts';
 import { collect } from './collect.ts';
+import { type DoctorTimeouts, DEFAULT_TIMEOUTS } from './context.ts';
 import { examineDataDirectory } from './data-directory.ts';
+import { examineDatabase } from './database.ts';
+import type { Lookup } from './dns.ts';
 import { examineFiles } from './files.ts';
 import { type Finding, reporterFor } from './finding.ts';
-import { examineDatabase } from './database.ts';
 import { examineHistory } from './history.ts';
-import type { Lookup } from './dns.ts';
+import { examineNames } from './names.ts';
 import { examineProvider } from './provider.ts';
 import { examineSettings } from './settings.ts';
-import { type DoctorTimeouts, DEFAULT_TIMEOUTS } from './context.ts';
-import { examineNames } from './names.ts';
 
 /**
  * Assumed cluster size for estimating a history that does not exist yet. Each endpoint counts as a member,

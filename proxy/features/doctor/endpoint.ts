@@ -1,13 +1,14 @@
 /** Checks one server: DNS, TCP, TLS, trust and clock. A connection failure skips the later steps. */
+
 import { addressOf } from '../../core/lxd/address.ts';
 import type { ServerInfo } from '../../core/lxd/read/cluster.ts';
 import { checkClock, checkRoundTrip, measure } from './clock.ts';
 import type { ReportFinding } from './collect.ts';
+import type { DoctorContext } from './context.ts';
+import { examineDns } from './dns.ts';
 import type { FindingReporter } from './finding.ts';
 import { examineHandshake } from './handshake.ts';
-import { examineDns } from './dns.ts';
 import { examinePort } from './port.ts';
-import type { DoctorContext } from './context.ts';
 import { type TrustCheckTarget, examineTrust } from './trust.ts';
 
 export type EndpointListener = {

@@ -1,4 +1,5 @@
 /** Checks that the servers support the API extensions that Rollcall uses. */
+
 import { type Finding, reporterFor } from './finding.ts';
 
 /** Maps each API extension that Rollcall uses to the consequence of a server not supporting it. */

@@ -1,5 +1,5 @@
-import { afterEach, beforeEach, expect, test } from 'vitest';
 import { chmod, chown, mkdir } from 'node:fs/promises';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { makePair } from '../../core/config/testing/certificates.ts';
 import {
   type TestInstallation,

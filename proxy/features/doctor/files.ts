@@ -2,6 +2,7 @@
  * Checks the permissions of the configured files. The configuration check verifies that they are readable and
  * match.
  */
+
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { ClusterConfig, TlsConfig } from '../../core/config/config.ts';

@@ -1,4 +1,5 @@
 /** Checks the TLS handshake and the certificate pin. */
+
 import { performance } from 'node:perf_hooks';
 import type { ClusterConfig } from '../../core/config/config.ts';
 import type { Address } from '../../core/lxd/address.ts';
@@ -8,10 +9,10 @@ import { INVOCATION } from '../../core/util/invocation.ts';
 import { type Result, err, ok } from '../../core/util/result.ts';
 import type { Failure } from '../../core/wire/snapshot.ts';
 import type { ReportFinding } from './collect.ts';
+import type { DoctorTimeouts } from './context.ts';
 import type { FindingReporter } from './finding.ts';
 import { formatMs } from './format-ms.ts';
 import { speaksPlainHttp } from './port.ts';
-import type { DoctorTimeouts } from './context.ts';
 
 /** Returns the certificate's expiry in Unix milliseconds, or null if the handshake or the pin check fails. */
 export async function examineHandshake(

@@ -1,12 +1,13 @@
 /** Checks that the history can be opened, has safe permissions, and has enough disk space to grow. */
+
 import { existsSync } from 'node:fs';
 import { access, constants, statfs } from 'node:fs/promises';
 import { Worker } from 'node:worker_threads';
 import { formatBytes, formatSize } from '../../core/config/values.ts';
 import { shellArg } from '../../core/domain/text/shell.ts';
-import { type PlannedCluster, forecast } from '../../core/history/upkeep/forecast.ts';
 import { type StoreLocation, historyFile } from '../../core/history/location/location.ts';
 import type { Retention, StoreFailure, StoreFailureKind, StoreSize } from '../../core/history/store.ts';
+import { type PlannedCluster, forecast } from '../../core/history/upkeep/forecast.ts';
 import { INVOCATION } from '../../core/util/invocation.ts';
 import { type Result, err } from '../../core/util/result.ts';
 import { nearestExisting } from './data-directory.ts';

@@ -1,4 +1,5 @@
 // Tests the certificate, permission and extension checks without a cluster.
+
 import { describe, expect, test } from 'vitest';
 import type { ClusterConfig } from '../../core/config/config.ts';
 import { makePair } from '../../core/config/testing/certificates.ts';
@@ -7,11 +8,11 @@ import { connectAs } from '../../core/lxd/testing/connect.ts';
 import { startStandaloneServer } from '../../core/lxd/testing/servers.ts';
 import type { Grant } from '../../core/wire/grant.ts';
 import { examineClientCertificate, examineClusterCertificate } from './certificates.ts';
+import { DEFAULT_TIMEOUTS } from './context.ts';
 import { examineExtensions } from './extensions.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import { evaluatePermissions } from './permissions.ts';
 import { messagesOf } from './testing/installation.ts';
-import { DEFAULT_TIMEOUTS } from './context.ts';
 import { examineTrust } from './trust.ts';
 
 const NOW_MS = Date.UTC(2026, 10, 26);

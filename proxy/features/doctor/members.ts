@@ -2,6 +2,7 @@
  * Checks every member at an address where it is reachable. The member list may give an address on a private
  * cluster network, so a connection failure there does not mean that the member is faulty.
  */
+
 import { originOf } from '../../core/lxd/endpoints.ts';
 import type { MemberSearchResult } from '../../core/lxd/find-member.ts';
 import type { LxdMember } from '../../core/wire/snapshot.ts';

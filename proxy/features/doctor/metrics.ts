@@ -1,4 +1,5 @@
 /** Checks that the cluster accepts the metrics certificate. */
+
 import type { ClusterConfig } from '../../core/config/config.ts';
 import { metricsCommand } from '../../core/domain/access/grant.ts';
 import { checkMetricsAccess } from '../../core/lxd/read/metrics-access.ts';

@@ -1,4 +1,5 @@
 /** Checks that the members, projects and instances which the configuration names exist. */
+
 import type { AlertChannel, ClusterConfig } from '../../core/config/config.ts';
 import { type ClusterNames, unmatchedFilters, unmatchedPatterns } from '../../core/domain/unmatched-names.ts';
 import { createLxdClient } from '../../core/lxd/client.ts';

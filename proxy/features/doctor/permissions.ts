@@ -2,13 +2,8 @@
  * Checks the client certificate's permissions. It is used only for reading, so any write permission is
  * unnecessary.
  */
-import {
-  type PermissionResult,
-  type PermissionReport,
-  labelsWithResult,
-} from '../../core/lxd/read/permissions.ts';
-import { INVOCATION } from '../../core/util/invocation.ts';
-import type { Grant } from '../../core/wire/grant.ts';
+
+import type { ClusterConfig } from '../../core/config/config.ts';
 import {
   RESTRICTED_TOKEN,
   VIEWER_TOKEN,
@@ -16,7 +11,13 @@ import {
   readOnlyAdvice,
   readOnlyMethod,
 } from '../../core/domain/access/grant.ts';
-import type { ClusterConfig } from '../../core/config/config.ts';
+import {
+  type PermissionResult,
+  type PermissionReport,
+  labelsWithResult,
+} from '../../core/lxd/read/permissions.ts';
+import { INVOCATION } from '../../core/util/invocation.ts';
+import type { Grant } from '../../core/wire/grant.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
 const NARROWER = 'protect its key, or enroll with a restricted certificate';

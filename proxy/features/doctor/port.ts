@@ -1,4 +1,5 @@
 /** Checks that an address accepts TCP connections, and detects plain HTTP. */
+
 import { connect } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import { type Address, formatAddress } from '../../core/lxd/address.ts';

@@ -1,4 +1,5 @@
 /** Checks the Rollcall processes that share a database: one must be polling, and their clocks must agree. */
+
 import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
 import type { PostgresLocation } from '../../core/history/location/location.ts';
 import { type RegisteredProxy, readProxies } from '../../core/history/proxies.ts';

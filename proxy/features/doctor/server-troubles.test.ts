@@ -1,4 +1,5 @@
 // Tests server failures. Doctor runs once for all of them, concurrently, because some involve timeouts.
+
 import { createServer as createHttpServer } from 'node:http';
 import { type Server, type Socket, createServer } from 'node:net';
 import { beforeAll, describe, expect, test } from 'vitest';

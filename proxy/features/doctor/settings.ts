@@ -1,4 +1,5 @@
 /** Reports the same configuration errors and warnings as `rollcall start`. */
+
 import type { ConfigResult } from '../../core/config/parse-config.ts';
 import type { Problem } from '../../core/config/problems.ts';
 import { formatListen } from '../../core/config/values.ts';

@@ -1,4 +1,5 @@
 /** Checks that a server trusts the client certificate and is the expected member. */
+
 import { X509Certificate } from 'node:crypto';
 import { toFingerprint } from '../../core/config/certificates.ts';
 import type { ClusterConfig } from '../../core/config/config.ts';
@@ -7,8 +8,8 @@ import type { LxdClient } from '../../core/lxd/client.ts';
 import { type ServerInfo, fetchServer } from '../../core/lxd/read/cluster.ts';
 import { INVOCATION } from '../../core/util/invocation.ts';
 import type { ReportFinding } from './collect.ts';
-import type { FindingReporter } from './finding.ts';
 import type { DoctorContext } from './context.ts';
+import type { FindingReporter } from './finding.ts';
 
 const PRODUCTS = { lxd: 'LXD', incus: 'Incus' } as const;
 

@@ -1,4 +1,5 @@
 /** Performs the checks of a run's current step, and starts its action if one is due. */
+
 import { createHash } from 'node:crypto';
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import { DEFAULT_MAINTENANCE_WAIT_MS } from '../../core/config/options/maintenance-checks.ts';

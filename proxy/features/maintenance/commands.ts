@@ -1,4 +1,5 @@
 /** The pure rules for an operator's commands. */
+
 import { type Result, err, ok } from '../../core/util/result.ts';
 import {
   MAINTENANCE_COMMANDS,

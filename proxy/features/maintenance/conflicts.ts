@@ -1,4 +1,5 @@
 /** Rejects manual actions that would interfere with a run. */
+
 import { apiError } from '../../core/http/plugins/errors.ts';
 import type { Action } from '../../core/wire/action.ts';
 import type { ApiError } from '../../core/wire/api.ts';

@@ -1,4 +1,5 @@
 /** Drives the active runs. If several proxies share a database, the one that holds a run's claim drives it. */
+
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
 import type { Clusters } from '../../core/cluster/clusters.ts';

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { err } from '../../core/util/result.ts';
+import type { MaintenanceRun } from '../../core/wire/maintenance-run.ts';
 import {
   serve,
   service,
@@ -22,7 +23,6 @@ import {
   stateRequest,
 } from '../../testing/maintenance-harness.ts';
 import { waitFor } from '../../testing/wait-for.ts';
-import type { MaintenanceRun } from '../../core/wire/maintenance-run.ts';
 
 useHarness();
 

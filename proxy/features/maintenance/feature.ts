@@ -1,5 +1,5 @@
-import type { Actions } from '../actions/actions.ts';
 import type { Feature } from '../../core/http/feature.ts';
+import type { Actions } from '../actions/actions.ts';
 import { conflictWithRun } from './conflicts.ts';
 import { createDriver } from './driver.ts';
 import { createLatestRuns } from './latest-runs.ts';

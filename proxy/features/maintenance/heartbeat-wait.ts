@@ -3,6 +3,7 @@
  * fails with "Target node is offline". The status Evacuated hides the heartbeat's age, so the only evidence is
  * time: the offline threshold covers two heartbeat rounds, one of which starts and ends after the member's return.
  */
+
 import { z } from 'zod';
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import { SECOND_MS } from '../../core/domain/time.ts';

@@ -1,4 +1,5 @@
 /** Caches the newest run of each cluster, and publishes it in the cluster's snapshot. */
+
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';
 import type { Clusters } from '../../core/cluster/clusters.ts';

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
+import { DEFAULT_THRESHOLDS } from '../../core/domain/resources/thresholds.ts';
 import { HOUR_MS } from '../../core/domain/time.ts';
+import { MaintenancePlan } from '../../core/wire/maintenance-run.ts';
 import { HEADERS, service, sim, snapshot, useHarness } from '../../testing/actions-harness.ts';
 import {
   postTo,
@@ -10,8 +12,6 @@ import {
   startWithInstances,
 } from '../../testing/maintenance-harness.ts';
 import { waitFor } from '../../testing/wait-for.ts';
-import { MaintenancePlan } from '../../core/wire/maintenance-run.ts';
-import { DEFAULT_THRESHOLDS } from '../../core/domain/resources/thresholds.ts';
 
 useHarness();
 

@@ -3,6 +3,7 @@
  * cause is a code and a subject, optionally followed by a line with its severity. Version 1.0.0 also stored
  * sentences, which match no cause, so the operator is asked again.
  */
+
 import { exceeds } from '../../core/domain/placement/risks.ts';
 import type { Risks } from '../../core/wire/action.ts';
 import type { Gate } from '../../core/wire/maintenance-run.ts';

@@ -2,6 +2,7 @@
  * Keeps checking whether the evacuated member may be rebooted. It runs beside the other checks of the run, and
  * no slow cluster, HTTP check or store can delay a withdrawal.
  */
+
 import { isDeepStrictEqual } from 'node:util';
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import { isVoter } from '../../core/domain/database/roles.ts';

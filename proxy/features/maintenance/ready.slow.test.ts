@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { err } from '../../core/util/result.ts';
+import type { MaintenanceRun } from '../../core/wire/maintenance-run.ts';
 import { serve, service, sim, snapshot, useHarness, wrapStore } from '../../testing/actions-harness.ts';
+import { startReceiver } from '../../testing/http-receiver.ts';
 import {
   postTo,
   readyAt,
@@ -11,9 +13,7 @@ import {
   startWithInstances,
   stepOf,
 } from '../../testing/maintenance-harness.ts';
-import { startReceiver } from '../../testing/http-receiver.ts';
 import { waitFor } from '../../testing/wait-for.ts';
-import type { MaintenanceRun } from '../../core/wire/maintenance-run.ts';
 
 useHarness();
 

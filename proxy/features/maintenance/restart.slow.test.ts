@@ -1,4 +1,5 @@
 // Restarts Rollcall during a run. A takeover by another proxy: e2e/system/postgres-takeover.system.ts.
+
 import { expect, it } from 'vitest';
 import { DAY_MS } from '../../core/domain/time.ts';
 import type { StoredRecord } from '../../core/history/store.ts';

@@ -3,6 +3,7 @@
  * the whole data directory includes that mark, so the mark also names the change time of a second file, which no
  * copy preserves.
  */
+
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FastifyBaseLogger } from 'fastify';

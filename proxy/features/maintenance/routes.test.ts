@@ -1,5 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
+import { AuditResponse } from '../../core/wire/audit.ts';
+import { MaintenanceRuns } from '../../core/wire/maintenance-run.ts';
 import {
   EVACUATE,
   begin,
@@ -24,8 +26,6 @@ import {
   stateRequest,
 } from '../../testing/maintenance-harness.ts';
 import { waitFor } from '../../testing/wait-for.ts';
-import { AuditResponse } from '../../core/wire/audit.ts';
-import { MaintenanceRuns } from '../../core/wire/maintenance-run.ts';
 
 useHarness();
 

@@ -1,4 +1,5 @@
 /** The routes under `/api/clusters/:cluster/maintenance`. */
+
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { Authenticator } from '../../core/auth/authenticator.ts';

@@ -2,6 +2,7 @@
  * Stores rolling maintenance runs. Every write names the revision that it replaces, so two proxies can never
  * both advance a run, and a command is never overwritten.
  */
+
 import type { FastifyBaseLogger } from 'fastify';
 import { createRecordParser } from '../../core/history/read/record-parser.ts';
 import type { HistoryStore, StoreResult, StoredRecord } from '../../core/history/store.ts';

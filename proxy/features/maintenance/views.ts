@@ -1,4 +1,5 @@
 /** Converts a stored run to the forms that the API and the snapshot use. */
+
 import type { MaintenanceRun } from '../../core/wire/maintenance-run.ts';
 import type { MaintenanceSummary } from '../../core/wire/maintenance-summary.ts';
 import type { Turn } from './checks/types.ts';

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { assess } from '../../core/domain/verdict/assess.ts';
 import { NO_INSTANCES } from '../../core/domain/instances/instance.ts';
 import {
   NOW_MS,
@@ -14,6 +13,7 @@ import {
   snapshotOf,
   vitals,
 } from '../../core/domain/testing/snapshots.ts';
+import { assess } from '../../core/domain/verdict/assess.ts';
 import { METRIC_FAMILIES } from './families.ts';
 
 /** Returns the cluster's samples that match `about`, formatted as `name{label="value"} number`. */

@@ -1,4 +1,5 @@
 /** Serializes cluster and process metrics in the Prometheus or OpenMetrics format. */
+
 import type * as Prometheus from 'prom-client';
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import { assess } from '../../core/domain/verdict/assess.ts';

@@ -1,9 +1,9 @@
 import { writeFile } from 'node:fs/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { OPEN_VIEWER } from '../../core/auth/viewer.ts';
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import { firstSnapshot } from '../../core/cluster/state/snapshot.ts';
 import { NOW_MS, TOO_OLD_MS, instance, snapshotOf } from '../../core/domain/testing/snapshots.ts';
-import { OPEN_VIEWER } from '../../core/auth/viewer.ts';
 import { createHistoryReader } from '../../core/history/read/reader.ts';
 import { openSqlite } from '../../core/history/sqlite.ts';
 import { makeScratch } from '../../core/history/testing/scratch.ts';

@@ -1,4 +1,5 @@
 /** Caches the analysis of one cluster until its inputs change. Nothing is computed without a request. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import type { StoreFailure } from '../../core/history/store.ts';

@@ -1,9 +1,10 @@
 /** The prediction for one observation. It is computed on first use. */
+
+import type { Coverage } from './coverage.ts';
 import { assessResilience } from './rules/assess.ts';
 import { predictFailure } from './rules/failure.ts';
 import type { Assessment, ResilienceInput } from './rules/types.ts';
 import type { Resilience, ScenarioDetail } from './wire/resilience.ts';
-import type { Coverage } from './coverage.ts';
 
 export type Analysis = {
   /** Null if the cluster has not been observed. */

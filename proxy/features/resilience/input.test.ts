@@ -1,7 +1,5 @@
 import { expect, it } from 'vitest';
 import { assessQuorum } from '../../core/domain/database/quorum.ts';
-import { assessResilience } from './rules/assess.ts';
-import { inputOf } from './rules/testing/inputs.ts';
 import {
   MINUTE,
   NOW_MS,
@@ -14,6 +12,8 @@ import {
   threeHealthy,
 } from '../../core/domain/testing/snapshots.ts';
 import { membersOf } from './input.ts';
+import { assessResilience } from './rules/assess.ts';
+import { inputOf } from './rules/testing/inputs.ts';
 
 const AT_RISK = 'If node-1 or node-2 fails, quorum is at risk because node-3 may be down.';
 const LOST = 'If node-1 or node-2 fails, quorum is lost.';

@@ -1,4 +1,5 @@
 /** Collects the data that a prediction is based on, from the current state or from history. */
+
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import type { PlacementState } from '../../core/domain/placement/types.ts';
 import { DAY_MS } from '../../core/domain/time.ts';

@@ -1,4 +1,5 @@
 // The prediction and the simulator implement healing independently, so a mismatch is a bug in one of them.
+
 import { describe, expect, it } from 'vitest';
 import { MINUTE_MS } from '../../core/domain/time.ts';
 import type { InstanceView } from '../../sim/control.ts';

@@ -1,4 +1,5 @@
 /** `/api/clusters/:cluster/resilience`: the predicted effect of member failures, now or at an earlier time. */
+
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { Cluster } from '../../core/cluster/cluster.ts';
@@ -9,9 +10,9 @@ import { AtQuery, sendLiveOrHistorical } from '../../core/http/request/live-or-h
 import { rejectUnknownParams, valuesOf } from '../../core/http/request/query.ts';
 import { ok } from '../../core/util/result.ts';
 import { ApiError } from '../../core/wire/api.ts';
-import { Resilience, ResilienceSummary, ScenarioDetail } from './wire/resilience.ts';
 import type { AnalysisCache } from './analysis-cache.ts';
 import { type CoveredAnalysis, findUnknownMember, resilienceOf, scenarioOf } from './analysis.ts';
+import { Resilience, ResilienceSummary, ScenarioDetail } from './wire/resilience.ts';
 
 /** Enough for a failure domain of a large cluster, which `MultiParam` would reject. */
 const MAX_MEMBERS = 500;

@@ -1,4 +1,5 @@
 /** Describes operator actions in the opening paragraph. */
+
 import { describeAction } from '../../core/domain/activity/action.ts';
 import { foldRunActions } from '../../core/domain/maintenance/maintenance-history.ts';
 import { nameList } from '../../core/domain/problems/phrases.ts';

@@ -1,4 +1,5 @@
 /** States the trigger, the longest outage and the resolution of an incident, each in a few words. */
+
 import { isOpenSpan } from '../../core/domain/account/account.ts';
 import { isHostOutage, isOwnReboot, isShutdown } from '../../core/domain/account/hosts.ts';
 import { needsRestore } from '../../core/domain/account/next-step.ts';

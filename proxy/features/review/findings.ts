@@ -1,4 +1,5 @@
 /** Reads the facts for a report's opening paragraph: trigger, impact, recovery and access. */
+
 import { isLimitedToProjects } from '../../core/domain/access/grant.ts';
 import { accountOfEpisode, listsInstances } from '../../core/domain/account/recorded.ts';
 import { isReported, problemsWithin } from '../../core/domain/problems/interval.ts';

@@ -1,21 +1,22 @@
 /** Writes a report as Markdown, CSV or JSON. */
+
+import { describeAction } from '../../core/domain/activity/action.ts';
 import { type ChronicleEntry, chronicle } from '../../core/domain/activity/chronicle.ts';
-import { type Csv, csvOf, timeCell } from '../../core/domain/text/csv.ts';
 import { foldMoveOccurrences } from '../../core/domain/instances/instance-events.ts';
 import { problemsWithin } from '../../core/domain/problems/interval.ts';
 import { problemsIn } from '../../core/domain/summary/summary.ts';
-import { lanesOfReport } from './lanes.ts';
-import type { ExportResponse } from './wire/export.ts';
-import type { ReviewResponse } from '../../core/wire/review.ts';
-import { describeAction } from '../../core/domain/activity/action.ts';
-import { actionsIn } from './actions.ts';
-import { openingParagraph } from './opening.ts';
-import { incidentReport, summaryOf } from './report.ts';
-import type { Report } from './report-data.ts';
-import { factsOf } from './facts.ts';
-import { logOf } from './log.ts';
-import { transitionsOf } from './transitions.ts';
+import { type Csv, csvOf, timeCell } from '../../core/domain/text/csv.ts';
 import { inTurn } from '../../core/util/take-turns.ts';
+import type { ReviewResponse } from '../../core/wire/review.ts';
+import { actionsIn } from './actions.ts';
+import { factsOf } from './facts.ts';
+import { lanesOfReport } from './lanes.ts';
+import { logOf } from './log.ts';
+import { openingParagraph } from './opening.ts';
+import type { Report } from './report-data.ts';
+import { incidentReport, summaryOf } from './report.ts';
+import { transitionsOf } from './transitions.ts';
+import type { ExportResponse } from './wire/export.ts';
 
 export type Format = 'md' | 'csv' | 'json';
 

@@ -1,4 +1,5 @@
 /** Loads the changes and events of a range. The lists are capped, but they still yield complete totals. */
+
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import { shapeOf } from '../../core/domain/members/member-status.ts';
 import type { RangeHistory } from '../../core/domain/summary/summary.ts';

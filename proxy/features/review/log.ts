@@ -1,12 +1,13 @@
 /** Lists what changed during an incident, with each change once. */
+
 import { isDeepStrictEqual } from 'node:util';
 import { needsRestore } from '../../core/domain/account/next-step.ts';
 import { movedClause } from '../../core/domain/account/outcome.ts';
 import { inState, instanceClause, keyOfGroup } from '../../core/domain/account/topics.ts';
 import { describeAction } from '../../core/domain/activity/action.ts';
 import { overlaps } from '../../core/domain/problems/interval.ts';
-import { endOf, isMemberOutage } from '../../core/domain/problems/record.ts';
 import { is } from '../../core/domain/problems/kind.ts';
+import { endOf, isMemberOutage } from '../../core/domain/problems/record.ts';
 import type { EpisodeProblem } from '../../core/domain/summary/episodes.ts';
 import { leading } from '../../core/domain/text/clause.ts';
 import { MINUTE_MS } from '../../core/domain/time.ts';

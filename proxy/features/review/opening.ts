@@ -1,9 +1,10 @@
 /** Writes the opening paragraph of a report from the accounts of its incidents. */
+
 import { isOpenSpan } from '../../core/domain/account/account.ts';
-import { eventsOf } from '../../core/domain/account/summary-events.ts';
-import { summaryOf } from '../../core/domain/account/summary.ts';
 import { isOwnReboot } from '../../core/domain/account/hosts.ts';
 import { pastTitleOf } from '../../core/domain/account/past-title.ts';
+import { eventsOf } from '../../core/domain/account/summary-events.ts';
+import { summaryOf } from '../../core/domain/account/summary.ts';
 import { titleOf } from '../../core/domain/account/title.ts';
 import { longList } from '../../core/domain/account/topics.ts';
 import {
@@ -18,15 +19,15 @@ import type { FormatTime } from '../../core/domain/problems/situation.ts';
 import { unrecordedIn } from '../../core/domain/summary/intervals.ts';
 import { counted } from '../../core/domain/summary/phrases.ts';
 import { capitalize, leading } from '../../core/domain/text/clause.ts';
+import { DATA_GAP_LABELS } from '../../core/domain/text/data-gap.ts';
 import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
 import { createParagraphClock } from '../../core/domain/text/local-time.ts';
 import { isUnrecordedGap } from '../../core/domain/verdict/recording-gap.ts';
 import type { Account } from '../../core/wire/account.ts';
-import { DATA_GAP_LABELS } from '../../core/domain/text/data-gap.ts';
 import type { Passage } from '../../core/wire/review.ts';
 import { describeActions } from './actions.ts';
-import type { Report } from './report-data.ts';
 import { MAX_DESCRIBED } from './findings.ts';
+import type { Report } from './report-data.ts';
 
 export function headlineOf(account: Account): string {
   const isOpen = account.open.length > 0 || account.instances.some(isOpenSpan);

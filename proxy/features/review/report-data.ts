@@ -1,9 +1,9 @@
-import type { ClusterIdentity } from '../../core/wire/snapshot.ts';
 import type { RangeHistory } from '../../core/domain/summary/summary.ts';
-import type { Verdict } from '../../core/wire/verdict.ts';
-import type { IncidentResponse } from '../../core/wire/incident.ts';
-import type { Findings } from './findings.ts';
 import type { Interruption } from '../../core/history/read/transitions.ts';
+import type { IncidentResponse } from '../../core/wire/incident.ts';
+import type { ClusterIdentity } from '../../core/wire/snapshot.ts';
+import type { Verdict } from '../../core/wire/verdict.ts';
+import type { Findings } from './findings.ts';
 
 export type Report = {
   cluster: ClusterIdentity;

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { assess } from '../../core/domain/verdict/assess.ts';
-import { ok } from '../../core/util/result.ts';
-import { type Findings, investigate } from './findings.ts';
-import { incidentReport } from './report.ts';
+import { accountOfEpisode } from '../../core/domain/account/recorded.ts';
+import { CLUSTER } from '../../core/domain/problems/kind.ts';
+import { episodesOf } from '../../core/domain/summary/episodes.ts';
 import { change, happened, note, operationEnded, warned } from '../../core/domain/testing/history.ts';
+import { problemInterval } from '../../core/domain/testing/problem-intervals.ts';
 import {
   NO_HEARTBEAT,
   instance,
@@ -14,13 +14,13 @@ import {
   vitals,
 } from '../../core/domain/testing/snapshots.ts';
 import { span, statusHistoryOf } from '../../core/domain/testing/status-history.ts';
+import { assess } from '../../core/domain/verdict/assess.ts';
+import { ok } from '../../core/util/result.ts';
 import type { Occurrence } from '../../core/wire/occurrence.ts';
-import { CLUSTER } from '../../core/domain/problems/kind.ts';
-import { problemInterval } from '../../core/domain/testing/problem-intervals.ts';
 import type { ProblemRecord } from '../../core/wire/problem.ts';
-import { episodesOf } from '../../core/domain/summary/episodes.ts';
+import { type Findings, investigate } from './findings.ts';
 import type { Report } from './report-data.ts';
-import { accountOfEpisode } from '../../core/domain/account/recorded.ts';
+import { incidentReport } from './report.ts';
 
 const MINUTE = 60_000;
 const FROM_MS = Date.UTC(2026, 10, 20, 3);

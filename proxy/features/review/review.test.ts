@@ -2,23 +2,23 @@ import type { FastifyInstance } from 'fastify';
 import { afterEach, describe, expect, it } from 'vitest';
 import { OPEN_VIEWER } from '../../core/auth/viewer.ts';
 import { change, happened, operationEnded, warned } from '../../core/domain/testing/history.ts';
+import { problemInterval } from '../../core/domain/testing/problem-intervals.ts';
 import { MINUTE, NOW_MS, instance, snapshotOf } from '../../core/domain/testing/snapshots.ts';
 import { statusHistoryOf } from '../../core/domain/testing/status-history.ts';
 import type { HistoryReader } from '../../core/history/history.ts';
-import type { Batch } from '../../core/history/store.ts';
 import { incidentRecords } from '../../core/history/read/incidents.ts';
+import type { Batch } from '../../core/history/store.ts';
 import { deliveryKind } from '../../core/history/stored/incident-records.ts';
 import { ok } from '../../core/util/result.ts';
-import { makeApp } from '../../testing/app.ts';
-import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/history.ts';
 import { ApiError } from '../../core/wire/api.ts';
-import { ExportResponse } from './wire/export.ts';
 import type { Incident, Problem } from '../../core/wire/incident.ts';
 import type { Instance } from '../../core/wire/instance.ts';
 import type { Occurrence } from '../../core/wire/occurrence.ts';
 import { ReviewResponse } from '../../core/wire/review.ts';
+import { makeApp } from '../../testing/app.ts';
+import { FIRST_MS, type TestHistory, makeHistory } from '../../testing/history.ts';
 import { readClusterIncident } from './read-incident.ts';
-import { problemInterval } from '../../core/domain/testing/problem-intervals.ts';
+import { ExportResponse } from './wire/export.ts';
 
 /** Returns the time at which the clock shows 02:42:07 plus `seconds`. */
 const at = (seconds: number): number => NOW_MS - 30 * MINUTE + seconds * 1000;

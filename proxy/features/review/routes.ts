@@ -1,7 +1,10 @@
 /** `/api/clusters/:cluster/export` and `/review`: the history of a time range or of one incident. */
+
 import type { FastifyBaseLogger, FastifyInstance, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../core/cluster/clusters.ts';
+import { situationOf } from '../../core/domain/problems/situation.ts';
+import { formatRfc3339 } from '../../core/domain/text/rfc3339.ts';
 import { SECOND_MS } from '../../core/domain/time.ts';
 import type { HistoryStore } from '../../core/history/store.ts';
 import { viewerOf } from '../../core/http/plugins/authorize.ts';
@@ -10,18 +13,16 @@ import { historyUnavailable } from '../../core/http/request/at.ts';
 import { resolveCluster } from '../../core/http/request/cluster.ts';
 import { SingleParam, quoted } from '../../core/http/request/query.ts';
 import { type Range, parseRangeParams } from '../../core/http/request/range.ts';
-import { situationOf } from '../../core/domain/problems/situation.ts';
-import { formatRfc3339 } from '../../core/domain/text/rfc3339.ts';
 import { type Result, err, ok } from '../../core/util/result.ts';
+import { resolveTimeZone } from '../../core/util/time-zone.ts';
 import { ApiError } from '../../core/wire/api.ts';
-import { ExportResponse } from './wire/export.ts';
 import type { IncidentResponse } from '../../core/wire/incident.ts';
 import { ReviewResponse } from '../../core/wire/review.ts';
 import { collectExportData } from './collect.ts';
-import { resolveTimeZone } from '../../core/util/time-zone.ts';
 import { type Format, WRITERS, toReviewResponse } from './formats.ts';
 import { readClusterIncident } from './read-incident.ts';
 import type { Report } from './report-data.ts';
+import { ExportResponse } from './wire/export.ts';
 
 const ScopeQuery = z.object({ from: SingleParam, to: SingleParam, incident: SingleParam, zone: SingleParam });
 const ExportQuery = z.extend(ScopeQuery, { format: SingleParam });

@@ -1,12 +1,13 @@
 /** Describes the start and the end of each problem, for the log of a review. */
+
 import { isInstanceOutage } from '../../core/domain/account/instance-groups.ts';
 import { needsRestore } from '../../core/domain/account/next-step.ts';
 import { clauseOf, predicateOf } from '../../core/domain/problems/describe.ts';
 import { indexByKey } from '../../core/domain/problems/interval.ts';
-import { isRetrospective, isMemberOutage } from '../../core/domain/problems/record.ts';
 import { type Predicate, did, is, textParam, was } from '../../core/domain/problems/kind.ts';
 import { describeOutcome } from '../../core/domain/problems/outcomes.ts';
 import { nameList } from '../../core/domain/problems/phrases.ts';
+import { isRetrospective, isMemberOutage } from '../../core/domain/problems/record.ts';
 import { SECOND_MS } from '../../core/domain/time.ts';
 import type { ProblemRecord } from '../../core/wire/problem.ts';
 import type { ProblemTransition } from '../../core/wire/review.ts';

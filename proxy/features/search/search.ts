@@ -1,4 +1,5 @@
 /** Searches cached members and instances by name, and by their cluster, member, project and addresses. */
+
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import {
   type RankTarget,
@@ -6,8 +7,8 @@ import {
   hasAddressSeparator,
   toRankTarget,
 } from '../../core/domain/activity/rank.ts';
-import type { SearchResponse } from '../../core/wire/search.ts';
 import { addressesOf } from '../../core/domain/instances/instance.ts';
+import type { SearchResponse } from '../../core/wire/search.ts';
 
 const MAX_RESULTS = 50;
 

@@ -1,4 +1,5 @@
 /** Checks instances against the policy of their placement group. */
+
 import type { Instance } from '../../core/wire/instance.ts';
 
 const PATH = /^\/1\.0\/instances\/([^/?]+)(?:\?project=([^&]+))?$/;

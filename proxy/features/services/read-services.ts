@@ -2,9 +2,10 @@
  * Fetches a cluster's links, placement groups, replicators and rebalancing settings, where the server
  * supports them.
  */
+
 import { z } from 'zod';
-import { isLimitedToProjects } from '../../core/domain/access/grant.ts';
 import type { Cluster } from '../../core/cluster/cluster.ts';
+import { isLimitedToProjects } from '../../core/domain/access/grant.ts';
 import { parseEnvelope } from '../../core/lxd/envelope.ts';
 import { instant, stringMap, strings, text } from '../../core/lxd/read/read.ts';
 import { type Result } from '../../core/util/result.ts';

@@ -1,4 +1,5 @@
 /** `/api/clusters/:cluster/services`: links to other clusters, placement groups, replicators and rebalancing. */
+
 import type { FastifyInstance } from 'fastify';
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import type { Clusters } from '../../core/cluster/clusters.ts';

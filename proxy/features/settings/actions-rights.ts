@@ -1,4 +1,5 @@
 /** Reads the rights of an actions certificate from its cluster, with GET requests only. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterCalls } from '../../core/cluster/calls.ts';
 import type { LxdClient } from '../../core/lxd/client.ts';

@@ -1,5 +1,8 @@
+import { visibleChannels } from '../../core/auth/channel-access.ts';
 import { canSeeCluster } from '../../core/auth/viewer.ts';
+import { namesOf } from '../../core/cluster/cluster-names.ts';
 import type { ClusterConfig } from '../../core/config/config.ts';
+import { unmatchedFilters, unmatchedPatterns } from '../../core/domain/unmatched-names.ts';
 import { type StoreLocation, bytesOnDisk, formatLocation } from '../../core/history/location/location.ts';
 import type { Feature } from '../../core/http/feature.ts';
 import type { ActionsRights } from '../../core/wire/settings.ts';
@@ -7,9 +10,6 @@ import { createRightsCache, readRights } from './actions-rights.ts';
 import { reloadGauges } from './reload-gauges.ts';
 import { registerSettings } from './routes.ts';
 import { type RuntimeState, buildSettingsResponse, fingerprintOf } from './settings-response.ts';
-import { namesOf } from '../../core/cluster/cluster-names.ts';
-import { unmatchedFilters, unmatchedPatterns } from '../../core/domain/unmatched-names.ts';
-import { visibleChannels } from '../../core/auth/channel-access.ts';
 
 export const settingsFeature: Feature = (app, deps) => {
   const { config, clusters, clusterConfigs, storeLocation, tls, version, startedAtMs, now } = deps;

@@ -1,10 +1,9 @@
 import { createHash } from 'node:crypto';
-
 import type { Member } from '../member.ts';
+import type { Requestor } from '../operations.ts';
 import type { Cluster } from '../request.ts';
 import { evacuationRules } from './rules.ts';
 import type { EvacuationRules, RequestorForm } from './rules.ts';
-import type { Requestor } from '../operations.ts';
 
 /** The subset of `Cluster` that evacuations, restores and moves need. */
 export type Context = Pick<

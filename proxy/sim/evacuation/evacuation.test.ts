@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
-
-import { versionNames } from '../versions.ts';
-import type { VersionName } from '../versions.ts';
 import type { Device } from '../instances/instance.ts';
 import { settingsOf } from '../instances/settings.ts';
 import { maintain } from '../maintenance.ts';
 import { perVersion, TestCluster } from '../testing/evacuation.ts';
 import { named, createTestWorld } from '../testing/test-world.ts';
+import { versionNames } from '../versions.ts';
+import type { VersionName } from '../versions.ts';
 import { rejectionOf } from './rejection.ts';
 
 const share = { type: 'disk', source: '/srv/share', path: '/mnt' };

@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest';
-
-import type { VersionName } from '../versions.ts';
-import { TestCluster } from '../testing/evacuation.ts';
 import type { Requestor } from '../operations.ts';
+import { TestCluster } from '../testing/evacuation.ts';
+import type { VersionName } from '../versions.ts';
 
 const formOf = (requestor: Requestor | undefined): string =>
   requestor === undefined ? 'missing' : requestor.protocol || 'empty';

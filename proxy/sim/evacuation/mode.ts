@@ -1,6 +1,6 @@
-import { isTrue } from '../permissions.ts';
 import type { Device, Instance } from '../instances/instance.ts';
 import { settingsOf } from '../instances/settings.ts';
+import { isTrue } from '../permissions.ts';
 import { rulesOf } from './context.ts';
 import type { Context } from './context.ts';
 

@@ -1,5 +1,4 @@
 import { randomBytes } from 'node:crypto';
-
 import { pathOfInstance } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
 import type { Member } from '../member.ts';

@@ -1,13 +1,14 @@
 /** The effect of an evacuation, restore or move on one instance. */
+
 import { startError } from '../instances/boot.ts';
 import { isUp } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
 import type { Member } from '../member.ts';
+import type { Requestor } from '../operations.ts';
 import { requestorIn, rulesOf } from './context.ts';
 import type { Context } from './context.ts';
 import { hasLocalVolume, isStartProtected, isStatefulVm, modeOf, shouldAutostart } from './mode.ts';
 import { chooseTarget, projectAllows } from './targets.ts';
-import type { Requestor } from '../operations.ts';
 
 export const ORIGIN = 'volatile.evacuate.origin';
 

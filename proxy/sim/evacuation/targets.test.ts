@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
-
-import { versionNames } from '../versions.ts';
 import type { Member } from '../member.ts';
 import type { PlacementGroup } from '../placement-groups.ts';
 import { perVersion, TestCluster } from '../testing/evacuation.ts';
 import type { InstanceSpec } from '../testing/evacuation.ts';
 import { named } from '../testing/test-world.ts';
+import { versionNames } from '../versions.ts';
 
 /** Evacuates node-2 and returns the state of `app`. Without any rule it goes to node-1. */
 function evacuate(cluster: TestCluster, members: Record<string, Partial<Member>> = {}): string {

@@ -1,7 +1,7 @@
-import { isTrue } from '../permissions.ts';
 import type { Instance } from '../instances/instance.ts';
 import { groupsOf, isInMaintenance } from '../member.ts';
 import type { Member } from '../member.ts';
+import { isTrue } from '../permissions.ts';
 import { rulesOf } from './context.ts';
 import type { Context } from './context.ts';
 

@@ -1,7 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-
 import { z } from 'zod';
-
 import { fingerprintOf } from '../../core/util/self-signed.ts';
 import { accepted, created, failure, notAuthorized, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';

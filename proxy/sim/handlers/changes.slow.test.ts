@@ -1,12 +1,11 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-
-import type { VersionName } from '../versions.ts';
 import { startSim } from '../sim.ts';
 import type { Sim } from '../sim.ts';
 import { sendRequest } from '../testing/client.ts';
 import type { Reply } from '../testing/client.ts';
 import { perVersion } from '../testing/evacuation.ts';
 import { fakeClock } from '../testing/fake-clock.ts';
+import type { VersionName } from '../versions.ts';
 
 type Api = {
   control: Sim['control'];

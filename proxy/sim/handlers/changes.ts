@@ -1,6 +1,6 @@
 /** Handlers for write requests on members and warnings. */
-import { z } from 'zod';
 
+import { z } from 'zod';
 import { settingsOf } from '../api-member.ts';
 import { created, failure, memberNotFound, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';

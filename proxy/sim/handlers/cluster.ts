@@ -1,5 +1,4 @@
 import { z } from 'zod';
-
 import { apiGroups, apiMember, memberState, settingsOf } from '../api-member.ts';
 import { accepted, failure, memberNotFound, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
@@ -11,8 +10,8 @@ import { maintain } from '../maintenance.ts';
 import type { Member } from '../member.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
-import { tokenContext, joinToken } from '../tokens.ts';
 import { whenPoolsRespond } from '../storage/hung.ts';
+import { tokenContext, joinToken } from '../tokens.ts';
 
 export function getCluster({ cluster, member }: SimRequest): SimResponse {
   const metadata = {

@@ -1,5 +1,4 @@
 import { z } from 'zod';
-
 import { apiGroups } from '../api-member.ts';
 import { created, failure, memberNotFound, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';

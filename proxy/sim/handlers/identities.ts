@@ -2,8 +2,8 @@
  * TLS identities of LXD's fine-grained authorization. Based on the LXD 6 source (lxd/identities.go@ac48e86)
  * and not verified against a real server.
  */
-import { z } from 'zod';
 
+import { z } from 'zod';
 import { created, failure, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import type { SimRequest } from '../request.ts';

@@ -1,5 +1,4 @@
 import { z } from 'zod';
-
 import { accepted, failure, memberNotFound, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { rulesOf } from '../evacuation/context.ts';

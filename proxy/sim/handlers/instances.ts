@@ -1,17 +1,17 @@
-import { instanceScope, projectAccessError } from '../permissions.ts';
 import { sleep } from '../../core/util/clock.ts';
 import { failure, success, successFromJson } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { forwardTo, whenServingMembers } from '../forwarding.ts';
 import { apiInstance, fullParts } from '../instances/api-instance.ts';
+import { whenNotHung } from '../instances/hung.ts';
 import { instanceStatusCodes, pathOfInstance } from '../instances/instance.ts';
 import type { Instance } from '../instances/instance.ts';
-import { whenNotHung } from '../instances/hung.ts';
 import { asShown } from '../instances/live-migration.ts';
+import { snapshotsOf } from '../instances/snapshots.ts';
 import type { Member } from '../member.ts';
+import { instanceScope, projectAccessError } from '../permissions.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
-import { snapshotsOf } from '../instances/snapshots.ts';
 
 /**
  * `GET /1.0/instances`, sorted by project and name. With recursion, instances on unreachable members have the

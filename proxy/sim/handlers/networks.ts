@@ -1,9 +1,9 @@
-import { mayView, projectAccessError } from '../permissions.ts';
 import { failure, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { forwardToTarget } from '../forwarding.ts';
 import { pathOfInstance } from '../instances/instance.ts';
 import type { Network } from '../networks.ts';
+import { mayView, projectAccessError } from '../permissions.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
 

@@ -1,10 +1,10 @@
-import { mayViewAll, operationScope, projectAccessError } from '../permissions.ts';
 import { sleep } from '../../core/util/clock.ts';
 import { failure, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { forwardTo } from '../forwarding.ts';
 import { requestorOf } from '../lifecycle.ts';
 import type { Operation } from '../operations.ts';
+import { mayViewAll, operationScope, projectAccessError } from '../permissions.ts';
 import { isRecursive } from '../request.ts';
 import type { SimRequest } from '../request.ts';
 import type { SimulatedVersion } from '../versions.ts';

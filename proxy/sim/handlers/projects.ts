@@ -1,7 +1,7 @@
-import { mayView, projectAccessError } from '../permissions.ts';
 import { failure, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { pathOfInstance } from '../instances/instance.ts';
+import { mayView, projectAccessError } from '../permissions.ts';
 import type { Project } from '../projects.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';

@@ -1,11 +1,11 @@
-import { mayViewAll } from '../permissions.ts';
 import { failure, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { environmentOf } from '../environment.ts';
 import { forwardToTarget } from '../forwarding.ts';
-import { guestRamOn } from '../instances/limits.ts';
 import { resourcesOf } from '../hardware/resources.ts';
+import { guestRamOn } from '../instances/limits.ts';
 import type { Member } from '../member.ts';
+import { mayViewAll } from '../permissions.ts';
 import { isRecursive } from '../request.ts';
 import type { Cluster, SimRequest } from '../request.ts';
 

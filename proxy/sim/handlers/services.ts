@@ -1,7 +1,7 @@
-import { mayViewAll } from '../permissions.ts';
 import { failure, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { pathOfInstance } from '../instances/instance.ts';
+import { mayViewAll } from '../permissions.ts';
 import type { SimRequest } from '../request.ts';
 
 /** `GET /1.0/cluster/links`. Clients without permission get an empty list instead of an error. */

@@ -1,12 +1,12 @@
-import { mayView } from '../permissions.ts';
 import { failure, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { forwardToTarget } from '../forwarding.ts';
 import { pathOfInstance } from '../instances/instance.ts';
+import { mayView } from '../permissions.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
-import type { Pool } from '../storage/pools.ts';
 import { whenPoolsRespond } from '../storage/hung.ts';
+import type { Pool } from '../storage/pools.ts';
 
 const noPool = 'Storage pool not found';
 

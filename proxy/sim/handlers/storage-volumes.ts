@@ -1,7 +1,7 @@
-import { instanceScope } from '../permissions.ts';
 import { failure, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { goTimestamp } from '../go-format.ts';
+import { instanceScope } from '../permissions.ts';
 import { isRecursive } from '../request.ts';
 import type { SimRequest } from '../request.ts';
 

@@ -1,15 +1,14 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-
-import { versions } from '../versions.ts';
+import { memberState } from '../api-member.ts';
 import { memberFrom } from '../member.ts';
 import type { Member } from '../member.ts';
-import { memberState } from '../api-member.ts';
-import { fakeClock } from '../testing/fake-clock.ts';
 import { seededRandom } from '../random.ts';
 import { startSim } from '../sim.ts';
 import type { Sim } from '../sim.ts';
 import { Pools } from '../storage/pools.ts';
 import { sendRequest, error } from '../testing/client.ts';
+import { fakeClock } from '../testing/fake-clock.ts';
+import { versions } from '../versions.ts';
 import { resourcesOf } from './resources.ts';
 
 const clock = fakeClock();

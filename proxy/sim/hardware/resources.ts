@@ -1,11 +1,11 @@
-import type { SimulatedVersion } from '../versions.ts';
 import type { Member } from '../member.ts';
 import { serial, seededUuid } from '../random.ts';
+import type { SimulatedVersion } from '../versions.ts';
 import { devicesOf } from './devices.ts';
-import { hostMetrics, wholePages } from './metrics.ts';
-import type { HostMetrics } from './metrics.ts';
 import { hostOf } from './host.ts';
 import type { Host } from './host.ts';
+import { hostMetrics, wholePages } from './metrics.ts';
+import type { HostMetrics } from './metrics.ts';
 
 const kibibyte = 2 ** 10;
 const mebibyte = 2 ** 20;

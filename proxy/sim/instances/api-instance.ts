@@ -1,6 +1,6 @@
 import { goTimestamp } from '../go-format.ts';
-import type { SimulatedVersion } from '../versions.ts';
 import { hashOf, seededRandom } from '../random.ts';
+import type { SimulatedVersion } from '../versions.ts';
 import { instanceStatusCodes, isUp } from './instance.ts';
 import type { Instance } from './instance.ts';
 import { settingsOf } from './settings.ts';

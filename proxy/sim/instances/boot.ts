@@ -1,13 +1,14 @@
 /** The effect of a host's shutdown and startup on its instances. */
+
 import { requestorIn, rulesOf } from '../evacuation/context.ts';
 import type { Context } from '../evacuation/context.ts';
 import { isStartProtected, shouldAutostart } from '../evacuation/mode.ts';
 import type { Member } from '../member.ts';
+import type { Requestor } from '../operations.ts';
 import type { Cluster } from '../request.ts';
 import { isUp, pathOfInstance } from './instance.ts';
 import type { Instance } from './instance.ts';
 import { settingsOf } from './settings.ts';
-import type { Requestor } from '../operations.ts';
 
 /** The `requestor` of an event that no client requested: empty on LXD 6, missing elsewhere. */
 export const noRequestor = (member: Member, context: Context): Requestor | null | undefined =>

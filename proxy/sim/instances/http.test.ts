@@ -1,10 +1,9 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-
+import { waitFor } from '../../testing/wait-for.ts';
 import { startSim } from '../sim.ts';
 import type { Sim, SimOptions } from '../sim.ts';
 import { sendRequest, error, success } from '../testing/client.ts';
-import { waitFor } from '../../testing/wait-for.ts';
 
 let sim: Sim;
 const start = async (options: SimOptions): Promise<void> => {

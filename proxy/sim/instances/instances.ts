@@ -1,14 +1,14 @@
 import type { Clock } from '../../core/util/clock.ts';
-import type { SimulatedVersion } from '../versions.ts';
 import type { EventBus } from '../lifecycle.ts';
 import type { Member } from '../member.ts';
+import type { Requestor } from '../operations.ts';
 import type { PlacementGroup } from '../placement-groups.ts';
 import { hashOf, seededRandom, seededUuid } from '../random.ts';
 import type { Pool } from '../storage/pools.ts';
+import type { SimulatedVersion } from '../versions.ts';
 import { isUp, pathOfInstance, withoutFaults } from './instance.ts';
 import type { Instance, InstanceStatus, InstanceType, StopCause } from './instance.ts';
 import { populate } from './populate.ts';
-import type { Requestor } from '../operations.ts';
 
 type Options = {
   clock: Clock;

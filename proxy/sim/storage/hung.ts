@@ -1,4 +1,5 @@
 /** A request that needs the usage of a hung pool starts a program, which keeps waiting after the client has left. */
+
 import { sleep } from '../../core/util/clock.ts';
 import { type SimResponse, failure } from '../envelope.ts';
 import type { Member } from '../member.ts';

@@ -1,6 +1,6 @@
 import type { Clock } from '../../core/util/clock.ts';
-import { drift, wholePages } from '../hardware/metrics.ts';
 import { hostOf } from '../hardware/host.ts';
+import { drift, wholePages } from '../hardware/metrics.ts';
 import type { Member } from '../member.ts';
 import { hashOf, seededRandom } from '../random.ts';
 

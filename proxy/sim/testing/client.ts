@@ -1,6 +1,5 @@
-import https from 'node:https';
 import type { IncomingHttpHeaders } from 'node:http';
-
+import https from 'node:https';
 import type { PemPair } from '../sim.ts';
 
 export type Reply = { status: number; headers: IncomingHttpHeaders; text: string; json: unknown };

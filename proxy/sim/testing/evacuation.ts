@@ -1,11 +1,11 @@
 import type { MaintenanceAction } from '../evacuation/rejection.ts';
-import type { VersionName } from '../versions.ts';
-import { versionNames } from '../versions.ts';
 import type { Instance, InstanceStatus } from '../instances/instance.ts';
 import type { NewInstance } from '../instances/instances.ts';
 import { maintain } from '../maintenance.ts';
 import type { Requestor, Operation } from '../operations.ts';
 import { statusOf } from '../status.ts';
+import type { VersionName } from '../versions.ts';
+import { versionNames } from '../versions.ts';
 import { named, createTestWorld } from './test-world.ts';
 import type { TestWorld } from './test-world.ts';
 

@@ -1,4 +1,5 @@
 /** A real-time clock that a test can pause, to inspect a short-lived state of the simulated cluster. */
+
 import type { Clock } from '../../core/util/clock.ts';
 import { fakeClock } from './fake-clock.ts';
 

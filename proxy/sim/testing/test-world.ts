@@ -1,19 +1,19 @@
-import { fakeClock } from './fake-clock.ts';
-import type { FakeClock } from './fake-clock.ts';
 import type { Context } from '../evacuation/context.ts';
-import { versions } from '../versions.ts';
-import type { VersionName } from '../versions.ts';
-import { Networks } from '../networks.ts';
-import { PlacementGroups } from '../placement-groups.ts';
-import { Projects } from '../projects.ts';
 import { Instances } from '../instances/instances.ts';
 import { EventBus } from '../lifecycle.ts';
 import type { Member } from '../member.ts';
+import { Networks } from '../networks.ts';
 import { Operations } from '../operations.ts';
+import { PlacementGroups } from '../placement-groups.ts';
+import { Projects } from '../projects.ts';
 import { seededRandom } from '../random.ts';
 import { Pools } from '../storage/pools.ts';
 import { timingsAt } from '../timings.ts';
+import { versions } from '../versions.ts';
+import type { VersionName } from '../versions.ts';
 import { World } from '../world.ts';
+import { fakeClock } from './fake-clock.ts';
+import type { FakeClock } from './fake-clock.ts';
 
 export type TestWorld = Context & { clock: FakeClock };
 

@@ -3,22 +3,22 @@ import { Link, useLocation, useParams } from 'react-router';
 import { isFresh } from '~domain/freshness.ts';
 import { useConnection, useNow, useViewer } from '../../core/api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '../../core/api/queries.ts';
+import { useIncidentCluster } from '../../core/components/incidents/useIncidentCluster.ts';
+import { StatusShape } from '../../core/components/StatusShape.tsx';
+import { useCluster } from '../../core/components/useCluster.tsx';
+import { useAt } from '../../core/url/at.tsx';
+import { usePaths } from '../../core/url/paths.ts';
 import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { pageAssessment, pageSummary } from '../../lib/status/page-assessment.ts';
 import { Button } from '../../ui/Button.tsx';
+import { Icon } from '../../ui/Icon.tsx';
 import { Popover } from '../../ui/Popover.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { useAt } from '../../core/url/at.tsx';
-import { usePaths } from '../../core/url/paths.ts';
 import { ClusterMenu } from './ClusterMenu.tsx';
 import { ConnectionNote } from './ConnectionNote.tsx';
-import { StatusShape } from '../../core/components/StatusShape.tsx';
-import { useCluster } from '../../core/components/useCluster.tsx';
-import { useIncidentCluster } from '../../core/components/incidents/useIncidentCluster.ts';
 import { DisplaySwitches } from './DisplaySwitches.tsx';
-import { SessionItems } from './SessionItems.tsx';
-import { Icon } from '../../ui/Icon.tsx';
 import { HeaderMenu } from './Menu.tsx';
+import { SessionItems } from './SessionItems.tsx';
 
 /** Shows the current cluster, its live status and the age of the data. */
 export function AppHeader() {

@@ -4,13 +4,13 @@ import type { Recording } from '~wire/history-point.ts';
 import { useFollow } from '../../core/api/live-context.tsx';
 import { StatusShape } from '../../core/components/StatusShape.tsx';
 import { SinceWhen } from '../../core/components/time/Timestamp.tsx';
-import { LEVEL_STYLES } from '../../lib/status/levels.ts';
-import { MaintenanceRunLine } from './MaintenanceRunLine.tsx';
-import { StaleBanner } from './StaleBanner.tsx';
 import { useDashboard } from '../../core/components/useDashboard.ts';
+import { useAt } from '../../core/url/at.tsx';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { useAt } from '../../core/url/at.tsx';
+import { MaintenanceRunLine } from './MaintenanceRunLine.tsx';
+import { StaleBanner } from './StaleBanner.tsx';
 
 const ActionRuns = lazy(async () => ({
   default: (await import('../../features/actions/ActionRuns.tsx')).ActionRuns,

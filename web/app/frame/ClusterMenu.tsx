@@ -1,12 +1,12 @@
 import type { ClusterSummary } from '~wire/api.ts';
 import { useInstallation } from '../../core/api/installation.ts';
-import { LEVEL_STYLES } from '../../lib/status/levels.ts';
+import { StatusShape } from '../../core/components/StatusShape.tsx';
 import { usePaths } from '../../core/url/paths.ts';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { Button, ButtonLink } from '../../ui/Button.tsx';
 import { Icon } from '../../ui/Icon.tsx';
 import { Popover, closePopover } from '../../ui/Popover.tsx';
-import { StatusShape } from '../../core/components/StatusShape.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 
 /** `current` is null on pages that cover all clusters. */
 type ClusterMenuProps = { current: string | null; name: string; clusters: readonly ClusterSummary[] };

@@ -1,8 +1,8 @@
+import { THEMES, ZONES, useDisplay } from '../../core/url/display.tsx';
 import { zoneLabel } from '../../lib/time/zone-labels.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Choice } from '../../ui/Choice.tsx';
 import { closePopover } from '../../ui/Popover.tsx';
-import { THEMES, ZONES, useDisplay } from '../../core/url/display.tsx';
 
 const THEME_LABELS = { system: 'System', light: 'Light', dark: 'Dark' } as const;
 

@@ -1,15 +1,15 @@
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useNavigate, useSearchParams } from 'react-router';
+import { preloadIcons } from '../../core/components/frame/useLevelIcon.ts';
+import { useNavItems } from '../../core/components/frame/useNavItems.ts';
+import { useNotifications } from '../../core/components/frame/useNotifications.ts';
+import { useAt, withAt } from '../../core/url/at.tsx';
+import { pagePath } from '../../core/url/base-path.ts';
+import { usePaths } from '../../core/url/paths.ts';
 import { type ShortcutAction, type PendingSequence, matchKeystroke } from '../../lib/keys.ts';
 import { stepRow } from '../../ui/row-focus.ts';
-import { useAt, withAt } from '../../core/url/at.tsx';
-import { usePaths } from '../../core/url/paths.ts';
 import { Loading, Toast } from '../../ui/Toast.tsx';
-import { preloadIcons } from '../../core/components/frame/useLevelIcon.ts';
-import { useNotifications } from '../../core/components/frame/useNotifications.ts';
-import { useNavItems } from '../../core/components/frame/useNavItems.ts';
-import { pagePath } from '../../core/url/base-path.ts';
 
 type DialogName = 'palette' | 'help' | 'moment' | 'zones';
 /** `which` is null while a loading or error notice is shown instead of a dialog. */

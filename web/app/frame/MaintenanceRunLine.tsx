@@ -1,10 +1,9 @@
 import { Link, useParams } from 'react-router';
 import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance/maintenance-run.ts';
 import type { MaintenanceSummary } from '~wire/maintenance-summary.ts';
-
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { usePaths } from '../../core/url/paths.ts';
 import { StatusShape, TONES } from '../../core/components/StatusShape.tsx';
+import { usePaths } from '../../core/url/paths.ts';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 
 /** Links to the active maintenance run. */
 export function MaintenanceRunLine({ run, stale }: { run: MaintenanceSummary; stale: boolean }) {

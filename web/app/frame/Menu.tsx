@@ -2,11 +2,11 @@ import { useQuery } from '@tanstack/react-query';
 import { Link, useLocation } from 'react-router';
 import { useConnection } from '../../core/api/live-context.tsx';
 import { clustersQuery } from '../../core/api/queries.ts';
+import { type NavItemName, useNavItems } from '../../core/components/frame/useNavItems.ts';
 import { currentNavItem } from '../../lib/current-nav-item.ts';
 import { Button, ButtonLink } from '../../ui/Button.tsx';
 import { Icon } from '../../ui/Icon.tsx';
 import { Popover, closePopover } from '../../ui/Popover.tsx';
-import { type NavItemName, useNavItems } from '../../core/components/frame/useNavItems.ts';
 
 /** The items of the bottom bar. All other items are under "More". */
 const IN_BOTTOM_BAR: ReadonlySet<NavItemName> = new Set(['overview', 'instances', 'timeline', 'incidents']);

@@ -1,19 +1,19 @@
 import { type ReactNode, lazy, useLayoutEffect, useMemo } from 'react';
 import { Outlet, ScrollRestoration, useMatch, useNavigation, useSearchParams } from 'react-router';
 import { useReloadProblemAtMs, useStream, useViewer } from '../../core/api/live-context.tsx';
-import { AppHeader } from './AppHeader.tsx';
 import { LoginNotice } from '../../core/components/frame/LoginNotice.tsx';
-import { Menu } from './Menu.tsx';
-import { Shortcuts } from './Shortcuts.tsx';
 import { ClusterProvider } from '../../core/components/useCluster.tsx';
+import { AtProvider, useAt } from '../../core/url/at.tsx';
+import { DisplayProvider, useDisplay } from '../../core/url/display.tsx';
+import { focusMain } from '../../lib/focus-main.ts';
 import { formatFull } from '../../lib/time/instant.ts';
 import { Button } from '../../ui/Button.tsx';
-import { focusMain } from '../../lib/focus-main.ts';
 import { Suspense, useHydrating } from '../../ui/Suspense.tsx';
 import { Loading } from '../../ui/Toast.tsx';
 import { TitleContext } from '../../ui/usePageTitle.ts';
-import { AtProvider, useAt } from '../../core/url/at.tsx';
-import { DisplayProvider, useDisplay } from '../../core/url/display.tsx';
+import { AppHeader } from './AppHeader.tsx';
+import { Menu } from './Menu.tsx';
+import { Shortcuts } from './Shortcuts.tsx';
 
 /** Loaded lazily because live pages do not need it. */
 const MomentBanner = lazy(async () => ({

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import type { SessionViewer } from '~wire/session.ts';
-import { canLogOut } from '../../lib/access/can-log-out.ts';
 import { logOut } from '../../core/api/login.ts';
+import { usePaths } from '../../core/url/paths.ts';
+import { canLogOut } from '../../lib/access/can-log-out.ts';
 import { Button, ButtonLink } from '../../ui/Button.tsx';
 import { closePopover } from '../../ui/Popover.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { usePaths } from '../../core/url/paths.ts';
 
 /** The part of the user menu that requires a login. */
 export function SessionItems({ viewer }: { viewer: SessionViewer }) {

@@ -1,16 +1,15 @@
 import { Autocomplete } from '@base-ui/react/autocomplete';
 import { useState } from 'react';
+import { useReadClock } from '../../core/api/live-context.tsx';
 import { logOut } from '../../core/api/login.ts';
+import { useDisplay } from '../../core/url/display.tsx';
+import { permalinkAt } from '../../core/url/permalink.ts';
+import { LazyActionDialog } from '../../features/actions/LazyActionDialog.tsx';
+import type { Offer } from '../../features/actions/offers.ts';
 import { copyText } from '../../lib/clipboard.ts';
 import { Icon } from '../../ui/Icon.tsx';
 import { Keys } from '../../ui/Keys.tsx';
 import { Modal, ModalClose } from '../../ui/Modal.tsx';
-import { useReadClock } from '../../core/api/live-context.tsx';
-import { permalinkAt } from '../../core/url/permalink.ts';
-import { useDisplay } from '../../core/url/display.tsx';
-import { LazyActionDialog } from '../../features/actions/LazyActionDialog.tsx';
-import type { Offer } from '../../features/actions/offers.ts';
-import { PaletteItem } from './PaletteItem.tsx';
 import {
   type PaletteCommand,
   type PaletteEntry,
@@ -18,6 +17,7 @@ import {
   type PaletteResults,
   find,
 } from './entries.ts';
+import { PaletteItem } from './PaletteItem.tsx';
 import { useEntries } from './useEntries.ts';
 
 /** `initialQuery` is the text typed while the palette was loading. */

@@ -5,13 +5,13 @@ import { Link } from 'react-router';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
 import { useConnection, useNow } from '../../core/api/live-context.tsx';
-import { useAt } from '../../core/url/at.tsx';
 import { clusterQuery, clustersQuery } from '../../core/api/queries.ts';
+import { StatusShape } from '../../core/components/StatusShape.tsx';
+import { useAt } from '../../core/url/at.tsx';
 import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { pageSummary } from '../../lib/status/page-assessment.ts';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Icon, type IconName } from '../../ui/Icon.tsx';
-import { StatusShape } from '../../core/components/StatusShape.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import type { PaletteCommand, PaletteEntry } from './entries.ts';
 
 type PaletteItemProps = { entry: PaletteEntry; onNavigate(): void; onCommand(command: PaletteCommand): void };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { pagePaths } from '../../core/url/paths.ts';
-import type { PaletteAction } from './palette-actions.ts';
 import { MAX_RESULTS, allEntries, find, toIndex } from './entries.ts';
+import type { PaletteAction } from './palette-actions.ts';
 
 const paths = pagePaths({ zone: 'utc', theme: 'dark' });
 const many = (count: number): string[] => Array.from({ length: count }, (_, at) => `node-${count - at}`);

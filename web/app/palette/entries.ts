@@ -1,12 +1,12 @@
-import type { InstanceMatch } from '~wire/search.ts';
 import { type RankTarget, rankOf, toRankTarget } from '~domain/activity/rank.ts';
-import type { Offer } from '../../features/actions/offers.ts';
-import type { PaletteAction } from './palette-actions.ts';
-import { compareNatural } from '../../lib/text/natural.ts';
+import type { InstanceMatch } from '~wire/search.ts';
 import type { Theme } from '../../core/url/display.tsx';
-import type { Zone } from '../../lib/time/instant.ts';
 import { MEMBER_TABS, type PagePaths } from '../../core/url/paths.ts';
 import { reviewPaths } from '../../core/url/review-paths.ts';
+import type { Offer } from '../../features/actions/offers.ts';
+import { compareNatural } from '../../lib/text/natural.ts';
+import type { Zone } from '../../lib/time/instant.ts';
+import type { PaletteAction } from './palette-actions.ts';
 
 /** Commands that also have a keyboard shortcut. */
 export type ShortcutCommand = 'help' | 'moment' | 'live' | 'zones';

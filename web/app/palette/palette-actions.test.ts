@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { assess } from '~domain/verdict/assess.ts';
 import { NOW_MS, instance, snapshotOf, threeHealthy } from '~domain/testing/snapshots.ts';
+import { assess } from '~domain/verdict/assess.ts';
 import { type PaletteAction, clusterPaletteActions, actionsForQuery } from './palette-actions.ts';
 
 const snapshot = snapshotOf({

@@ -1,4 +1,5 @@
 /** The cluster actions in the command palette. They match the action menus on the pages. */
+
 import { isFinal } from '~domain/activity/operation.ts';
 import type { Instance } from '~wire/instance.ts';
 import {

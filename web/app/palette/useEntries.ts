@@ -1,21 +1,21 @@
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { useParams } from 'react-router';
-import { canLogOut } from '../../lib/access/can-log-out.ts';
+import { addressesOf } from '~domain/instances/instance.ts';
 import { actionsQuery } from '../../core/api/cluster-actions.ts';
 import { useInstallation } from '../../core/api/installation.ts';
 import { useNow, useViewer } from '../../core/api/live-context.tsx';
-import { clusterQuery, clustersQuery } from '../../core/api/queries.ts';
 import { clusterInstancesQuery } from '../../core/api/member-queries.ts';
+import { clusterQuery, clustersQuery } from '../../core/api/queries.ts';
 import { searchQuery } from '../../core/api/search.ts';
-import { pageAssessment } from '../../lib/status/page-assessment.ts';
-import { useStableValue } from '../../ui/useStableValue.ts';
+import { useCluster } from '../../core/components/useCluster.tsx';
 import { useAt } from '../../core/url/at.tsx';
 import { usePaths } from '../../core/url/paths.ts';
-import { useCluster } from '../../core/components/useCluster.tsx';
-import { clusterPaletteActions, actionsForQuery } from './palette-actions.ts';
+import { canLogOut } from '../../lib/access/can-log-out.ts';
+import { pageAssessment } from '../../lib/status/page-assessment.ts';
+import { useStableValue } from '../../ui/useStableValue.ts';
 import { type PaletteIndex, allEntries, actionEntries, toIndex } from './entries.ts';
-import { addressesOf } from '~domain/instances/instance.ts';
+import { clusterPaletteActions, actionsForQuery } from './palette-actions.ts';
 
 type Entries = {
   index: PaletteIndex;

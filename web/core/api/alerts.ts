@@ -1,8 +1,8 @@
 import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { AlertsResponse, AlertTestResponse, Silence, SilenceDraft } from '~wire/alerts.ts';
+import { withBasePath } from '../url/base-path.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';
-import { withBasePath } from '../url/base-path.ts';
 
 const PATH = withBasePath('/api/alerts');
 const KEY = ['alerts'];

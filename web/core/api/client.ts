@@ -2,6 +2,7 @@
  * The HTTP client for the proxy's API. It does not validate responses, because the proxy does and is part of
  * the same build.
  */
+
 import type { ApiError } from '~wire/api.ts';
 
 const DEFAULT_TIMEOUT_MS = 10_000;

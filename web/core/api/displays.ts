@@ -1,9 +1,10 @@
 /** Lists, creates and revokes display links. Operators only. */
+
 import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { Display, DisplayDraft, CreateDisplayResponse, DisplaysResponse } from '~wire/display.ts';
+import { withBasePath } from '../url/base-path.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';
-import { withBasePath } from '../url/base-path.ts';
 
 const PATH = withBasePath('/api/displays');
 const POLL_INTERVAL_MS = 5000;

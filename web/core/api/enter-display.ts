@@ -1,9 +1,10 @@
 /** Exchanges a display link's token for a session. */
+
 import type { SessionResponse } from '~wire/login.ts';
+import { withBasePath } from '../url/base-path.ts';
 import { send } from './actions.ts';
 import { ProxyFailure } from './client.ts';
 import { TOKEN_STORAGE_KEY } from './display-token.ts';
-import { withBasePath } from '../url/base-path.ts';
 
 /**
  * Does nothing if this tab has no token. Fails with `display-revoked`, `unknown-display` or

@@ -1,7 +1,8 @@
 /** Applies messages from the server-sent event stream to the query cache and the clock. */
+
 import type { QueryClient } from '@tanstack/react-query';
-import type { ClusterResponse, StreamEvents } from '~wire/api.ts';
 import { applyDelta } from '~domain/delta.ts';
+import type { ClusterResponse, StreamEvents } from '~wire/api.ts';
 import type { ProxyClock } from '../../lib/time/clock.ts';
 import { markOutdated } from './outdated.ts';
 import { cachedView, clusterQuery, clustersQuery } from './queries.ts';

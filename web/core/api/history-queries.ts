@@ -2,6 +2,7 @@
  * Queries for the history of a time range. A past range never changes, so it is fetched once. A range that
  * extends to now has its own key and is refetched when the stream reports new data.
  */
+
 import { queryOptions } from '@tanstack/react-query';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ChangesResponse, EventsResponse } from '~wire/history.ts';

@@ -1,7 +1,7 @@
 import { infiniteQueryOptions, mutationOptions, queryOptions } from '@tanstack/react-query';
+import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import type { AlertsResponse } from '~wire/alerts.ts';
 import type { IncidentResponse, IncidentsResponse, Severity } from '~wire/incident.ts';
-import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import { withBasePath } from '../url/base-path.ts';
 import { suffixOf } from '../url/paths.ts';
 import { send } from './actions.ts';

@@ -1,4 +1,5 @@
 /** Queries for the history and usage of instances. `outdated.ts` invalidates the live ones. */
+
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { InstanceHistory, InstanceSpans } from '~wire/instance-history.ts';
 import type { InstanceMatches } from '~wire/instance-matches.ts';

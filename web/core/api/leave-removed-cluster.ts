@@ -2,13 +2,14 @@
  * Handles a page whose cluster no longer exists, because the demo ended or the cluster was removed from the
  * configuration.
  */
+
 import type { QueryClient } from '@tanstack/react-query';
 import type { ClustersResponse } from '~wire/api.ts';
+import { withBasePath, pagePath } from '../url/base-path.ts';
 import { apiPaths } from '../url/paths.ts';
 import { get } from './client.ts';
 import { clustersQuery } from './queries.ts';
 import { redirectToLogin, isNotLoggedIn } from './session.ts';
-import { withBasePath, pagePath } from '../url/base-path.ts';
 
 /**
  * A proxy restart takes less time than this. The delay avoids an extra request from every open page during a

@@ -1,4 +1,5 @@
 /** React bindings for the stream and the clock. */
+
 import { createContext, use, useEffect, useSyncExternalStore } from 'react';
 import type { SessionViewer } from '~wire/session.ts';
 import type { ProxyClock } from '../../lib/time/clock.ts';

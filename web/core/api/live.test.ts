@@ -1,9 +1,9 @@
 import { QueryClient } from '@tanstack/react-query';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { StreamEventName, StreamEvents } from '~wire/api.ts';
 import { deltaOf } from '~domain/delta.ts';
 import { responseOf } from '~domain/testing/assessed.ts';
 import { NOW_MS, offline, online, snapshotOf } from '~domain/testing/snapshots.ts';
+import type { StreamEventName, StreamEvents } from '~wire/api.ts';
 import { type ProxyClock, createProxyClock } from '../../lib/time/clock.ts';
 import { type Live, type StreamTransport, createLive } from './live.ts';
 import { cachedView, clusterQuery, clustersQuery } from './queries.ts';

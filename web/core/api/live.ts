@@ -2,13 +2,14 @@
  * Manages the page's single event stream: subscribes to the clusters on the page, detects timeouts and
  * reconnects indefinitely.
  */
-import type { StreamEventName, StreamEvents } from '~wire/api.ts';
+
 import { MAX_MISSED_POLLS } from '~domain/freshness.ts';
+import type { StreamEventName, StreamEvents } from '~wire/api.ts';
 import type { SessionViewer } from '~wire/session.ts';
+import type { ProxyClock } from '../../lib/time/clock.ts';
 import { apiPaths } from '../url/paths.ts';
 import { backOffMs } from './back-off.ts';
 import { type FrameSinks, applyClustersFrame, applyDeltaFrame, applyViewFrame } from './frames.ts';
-import type { ProxyClock } from '../../lib/time/clock.ts';
 
 /**
  * The state of the connection to the proxy. Timestamps are the proxy's time at the last stream message, or

@@ -1,9 +1,9 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { LoginRequest, SessionResponse } from '~wire/login.ts';
+import { withBasePath } from '../url/base-path.ts';
 import { LOG_IN_PATH } from '../url/log-in.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';
-import { withBasePath } from '../url/base-path.ts';
 
 const SESSION_PATH = withBasePath('/api/session');
 

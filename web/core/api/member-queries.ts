@@ -2,16 +2,17 @@
  * Queries for member data that the stream does not carry. `outdated.ts` invalidates the live ones when the
  * stream shows newer data. Inactive queries are not refetched.
  */
+
 import { queryOptions } from '@tanstack/react-query';
+import { DAY_MS, HOUR_MS } from '~domain/time.ts';
 import type { HardwareResponse, InstancesResponse, MemberDetail } from '~wire/detail.ts';
 import type { Series, SeriesRange, StatusHistory } from '~wire/series.ts';
 import type { At } from '../url/at.tsx';
 import { RANGE_MS } from '../url/chart-range.ts';
-import { memberApiPaths } from '../url/member-paths.ts';
 import { historyApiPaths } from '../url/history-paths.ts';
+import { memberApiPaths } from '../url/member-paths.ts';
 import { get } from './client.ts';
 import { keyOf } from './queries.ts';
-import { DAY_MS, HOUR_MS } from '~domain/time.ts';
 
 const GC_TIME_MS = 5 * 60_000;
 

@@ -2,6 +2,7 @@
  * Finds the first change after a given time. The API lists changes newest first, so this searches forward in
  * growing windows.
  */
+
 import { queryOptions } from '@tanstack/react-query';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ChangesResponse } from '~wire/history.ts';

@@ -1,4 +1,5 @@
 /** Queries for timeline notes. The stream does not carry notes, so they are polled. */
+
 import { queryOptions } from '@tanstack/react-query';
 import type { NotesResponse, RevisionsResponse } from '~wire/history.ts';
 import { reviewApiPaths } from '../url/review-paths.ts';

@@ -1,7 +1,5 @@
-import { describe, expect, it } from 'vitest';
 import { QueryClient, QueryObserver } from '@tanstack/react-query';
-import type { ClusterView } from '~wire/delta.ts';
-import type { InstanceCounts } from '~wire/member-metrics.ts';
+import { describe, expect, it } from 'vitest';
 import { NO_INSTANCES } from '~domain/instances/instance.ts';
 import {
   NOW_MS,
@@ -14,6 +12,8 @@ import {
   snapshotOf,
   vitals,
 } from '~domain/testing/snapshots.ts';
+import type { ClusterView } from '~wire/delta.ts';
+import type { InstanceCounts } from '~wire/member-metrics.ts';
 import { markOutdated } from './outdated.ts';
 
 const viewOf = (differs: Parameters<typeof snapshotOf>[0] = {}, changes: ClusterView['changes'] = []) => ({

@@ -1,10 +1,11 @@
 /** Decides which queries a new cluster view invalidates. */
+
 import type { QueryClient, QueryKey } from '@tanstack/react-query';
+import { staleAfterMs } from '~domain/freshness.ts';
+import { reportedStatusOf, probeStatusOf } from '~domain/members/member-status.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { InstancesResponse } from '~wire/detail.ts';
-import { staleAfterMs } from '~domain/freshness.ts';
 import type { ClusterSnapshot, Member, SlowPolls } from '~wire/snapshot.ts';
-import { reportedStatusOf, probeStatusOf } from '~domain/members/member-status.ts';
 
 /** The resolution of the finest metrics series. */
 const SERIES_STEP_MS = 10_000;

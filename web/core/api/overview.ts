@@ -1,7 +1,9 @@
 /** The history that the overview summarizes. The stream does not carry it, so it is polled. */
+
 import { queryOptions } from '@tanstack/react-query';
 import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import { MINUTE_MS } from '~domain/time.ts';
+import type { TrendRange } from '~domain/trend-ranges.ts';
 import type { IncidentsResponse } from '~wire/incident.ts';
 import type { Trends } from '~wire/trends.ts';
 import type { At } from '../url/at.tsx';
@@ -9,7 +11,6 @@ import { withBasePath } from '../url/base-path.ts';
 import { apiPaths, atSuffix, suffixOf } from '../url/paths.ts';
 import { get } from './client.ts';
 import { keyOf } from './queries.ts';
-import type { TrendRange } from '~domain/trend-ranges.ts';
 
 const RECENT_INCIDENTS = 4;
 

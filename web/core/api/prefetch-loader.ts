@@ -1,4 +1,5 @@
 /** Prefetches a tab's data in parallel with its code, so that the tab renders with its content. */
+
 import type { QueryClient } from '@tanstack/react-query';
 import type { LoaderFunction } from 'react-router';
 import { type At, parseAt } from '../url/at.tsx';

@@ -2,6 +2,7 @@
  * The main cluster queries. The stream updates live data, so it never expires. Historical data never changes
  * and has its time in the key, so the stream does not touch it.
  */
+
 import { type QueryClient, queryOptions } from '@tanstack/react-query';
 import type { ClusterResponse, ClustersResponse } from '~wire/api.ts';
 import type { At } from '../url/at.tsx';

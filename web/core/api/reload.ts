@@ -1,7 +1,8 @@
 /** Reloads an unattended page, such as a wall display, once the proxy is reachable. */
+
 import { useEffect } from 'react';
-import { backOffMs } from './back-off.ts';
 import { withBasePath } from '../url/base-path.ts';
+import { backOffMs } from './back-off.ts';
 
 const TIMEOUT_MS = 5000;
 /** The pause before a page whose files failed to load is reloaded, in case they are missing for good. */

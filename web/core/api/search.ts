@@ -1,4 +1,5 @@
 /** Searches for members and instances across all clusters. */
+
 import { queryOptions } from '@tanstack/react-query';
 import type { SearchResponse } from '~wire/search.ts';
 import { withBasePath } from '../url/base-path.ts';

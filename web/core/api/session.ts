@@ -1,9 +1,10 @@
 /** Detects a missing or expired session and redirects to the login page. */
+
 import type { ClustersResponse } from '~wire/api.ts';
+import { withBasePath, pagePath } from '../url/base-path.ts';
 import { logInPath } from '../url/log-in.ts';
 import { apiPaths } from '../url/paths.ts';
 import { ProxyFailure, get } from './client.ts';
-import { withBasePath, pagePath } from '../url/base-path.ts';
 
 /**
  * Besides a missing session, these codes cover trusted headers that identify no valid user, and display links

@@ -1,7 +1,7 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { SettingsResponse } from '~wire/settings.ts';
-import { ProxyFailure, get } from './client.ts';
 import { withBasePath } from '../url/base-path.ts';
+import { ProxyFailure, get } from './client.ts';
 
 const POLL_INTERVAL_MS = 5000;
 

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
-import { actionsQuery } from './cluster-actions.ts';
 import { useAt } from '../url/at.tsx';
+import { actionsQuery } from './cluster-actions.ts';
 
 /** Whether the user may start actions on the cluster. Always false while viewing history. */
 export function useCanAct(cluster: string): boolean {

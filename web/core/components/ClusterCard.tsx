@@ -1,14 +1,14 @@
 import { Link } from 'react-router';
 import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance/maintenance-run.ts';
 import type { ClusterSummary } from '~wire/api.ts';
-import { keepUnits } from '../../lib/text/keep-units.ts';
 import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { STATE_LABELS, memberCounts } from '../../lib/status/member-counts.ts';
+import { keepUnits } from '../../lib/text/keep-units.ts';
 import { formatCount } from '../../lib/text/units.ts';
-import { usePaths } from '../url/paths.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { RelativeTime } from './time/RelativeTime.tsx';
+import { usePaths } from '../url/paths.ts';
 import { StatusShape, TONES } from './StatusShape.tsx';
+import { RelativeTime } from './time/RelativeTime.tsx';
 
 type ClusterCardProps = { summary: ClusterSummary; nowMs: number; heading: 'h2' | 'h3' };
 

@@ -1,4 +1,5 @@
 /** A list of labeled values. Unknown values appear as a dash, never as zero. */
+
 import type { ReactNode } from 'react';
 import { LongText } from '../../ui/LongText.tsx';
 

@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { clustersQuery } from '../api/queries.ts';
 import { usePaths } from '../url/paths.ts';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
 
 /** Links to all configured clusters. */
 export function KnownClusters() {

@@ -1,7 +1,7 @@
 import type { ClusterIdentity, PartState } from '~wire/snapshot.ts';
-import { useInvocation } from '../api/installation.ts';
 import { type PollTopic, pollStatusMessage } from '../../lib/status/poll-messages.ts';
 import { DocLink } from '../../ui/DocLink.tsx';
+import { useInvocation } from '../api/installation.ts';
 import { Timestamp } from './time/Timestamp.tsx';
 
 type PollStatusNoteProps = {

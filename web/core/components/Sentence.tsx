@@ -1,7 +1,7 @@
 import { Link, useParams } from 'react-router';
 import type { ReasonSubject } from '~wire/verdict.ts';
-import { splitAtNames } from '../../lib/text/untrusted-text.ts';
 import { keepUnits } from '../../lib/text/keep-units.ts';
+import { splitAtNames } from '../../lib/text/untrusted-text.ts';
 import { usePaths } from '../url/paths.ts';
 
 type SentenceProps = {

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
-import { formatShare } from '~domain/text/share.ts';
 import { predatesOutage } from '~domain/summary/outdated.ts';
+import { formatShare } from '~domain/text/share.ts';
 import { DAY_MS } from '~domain/time.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { uptimeQuery } from '../api/uptime.ts';

@@ -1,4 +1,5 @@
 /** The places in the core's pages that features can fill. `web/app/slots.tsx` fills them. */
+
 import {
   type ComponentProps,
   type ComponentType,

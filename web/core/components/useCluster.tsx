@@ -1,5 +1,5 @@
-import { type ReactNode, createContext, use, useState } from 'react';
 import { useQuery } from '@tanstack/react-query';
+import { type ReactNode, createContext, use, useState } from 'react';
 import { useParams } from 'react-router';
 import { CLUSTER_RANK } from '~domain/verdict/cluster-order.ts';
 import { clustersQuery } from '../api/queries.ts';

@@ -1,10 +1,10 @@
 import { useSuspenseQuery } from '@tanstack/react-query';
 import { isMemberListCurrent } from '~domain/database/reachability.ts';
-import type { Assessment } from '~wire/briefing.ts';
 import type { ClusterResponse } from '~wire/api.ts';
+import type { Assessment } from '~wire/briefing.ts';
+import { pageAssessment } from '../../lib/status/page-assessment.ts';
 import { useConnection, useNow } from '../api/live-context.tsx';
 import { clusterQuery } from '../api/queries.ts';
-import { pageAssessment } from '../../lib/status/page-assessment.ts';
 import { type At, useAt } from '../url/at.tsx';
 
 /** A cluster's state and verdict, either live or at the selected time. */

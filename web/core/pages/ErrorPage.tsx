@@ -1,10 +1,10 @@
 import { useEffect } from 'react';
 import { useRevalidator } from 'react-router';
-import { redirectToLogin, isNotLoggedIn } from '../api/session.ts';
-import { KnownClusters } from '../components/KnownClusters.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Message } from '../../ui/Message.tsx';
 import { Prose } from '../../ui/Prose.tsx';
+import { redirectToLogin, isNotLoggedIn } from '../api/session.ts';
+import { KnownClusters } from '../components/KnownClusters.tsx';
 import { usePageFailure } from './usePageFailure.ts';
 
 export function ErrorPage() {

@@ -1,8 +1,8 @@
 import { useLocation } from 'react-router';
-import { KnownClusters } from '../components/KnownClusters.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Prose } from '../../ui/Prose.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
+import { KnownClusters } from '../components/KnownClusters.tsx';
 
 export function NotFoundPage() {
   const { pathname } = useLocation();

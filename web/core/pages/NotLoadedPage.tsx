@@ -1,6 +1,6 @@
-import { LOAD_RETRY_MS, useReloadAfter } from '../api/reload.ts';
 import { Prose } from '../../ui/Prose.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
+import { LOAD_RETRY_MS, useReloadAfter } from '../api/reload.ts';
 
 const TITLE = 'This page could not be loaded';
 

@@ -2,11 +2,11 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect, useEffectEvent, useRef } from 'react';
 import { useRevalidator, useRouteError } from 'react-router';
 import { cannotReach } from '../../lib/status/page-assessment.ts';
+import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { ProxyFailure } from '../api/client.ts';
 import { useConnection } from '../api/live-context.tsx';
 import { clustersQuery } from '../api/queries.ts';
 import { reloadWhenReachable } from '../api/reload.ts';
-import { usePageTitle } from '../../ui/usePageTitle.ts';
 
 /**
  * `thrown` is the text of an unexpected exception in the page. It is null for proxy and connection errors.

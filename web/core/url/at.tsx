@@ -1,6 +1,7 @@
 /**
  * The selected time, such as `?at=2026-11-20T03:12:07Z`. Links preserve it. Without it, pages show live data.
  */
+
 import { type ReactNode, createContext, use } from 'react';
 import { useLocation } from 'react-router';
 import { formatRfc3339, parseRfc3339 } from '~domain/text/rfc3339.ts';

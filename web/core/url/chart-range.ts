@@ -1,4 +1,5 @@
 /** The time range of a member's or an instance's page, such as `?range=24h`. */
+
 import { DAY_MS, HOUR_MS } from '~domain/time.ts';
 import type { SeriesRange } from '~wire/series.ts';
 import { enumParam } from './param.ts';

@@ -2,10 +2,11 @@
  * The user's time zone and theme. They are stored in the browser, so shared links do not carry them. Older
  * links that do include them affect only the current tab.
  */
+
 import { type ReactNode, createContext, use, useMemo, useSyncExternalStore } from 'react';
 import { type Zone, toZone } from '../../lib/time/instant.ts';
-import { type Param, withParam } from './param.ts';
 import { BASE_PATH, pagePath } from './base-path.ts';
+import { type Param, withParam } from './param.ts';
 
 export type Theme = 'system' | 'light' | 'dark';
 export type Appearance = { zone: Zone; theme: Theme };

@@ -2,6 +2,7 @@
  * The URL filter for members and instances. A row must match all terms in `?q=` and one of the statuses or
  * probe states in `?status=`.
  */
+
 import type { Filter } from '../../lib/rows.ts';
 import { formatList, parseList } from './lists.ts';
 import type { Param } from './param.ts';

@@ -2,6 +2,7 @@
  * URL state of the pages for all clusters: `?group=site` on the list, and `?level=critical`, `?cluster=prod`
  * and `?label=site:vienna` on the timeline.
  */
+
 import { Level } from '~wire/verdict.ts';
 import { type Param, useParam } from './param.ts';
 

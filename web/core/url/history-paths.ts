@@ -1,7 +1,8 @@
 /** History API URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
+
 import { formatRfc3339 } from '~domain/text/rfc3339.ts';
-import { apiPaths } from './paths.ts';
 import { withBasePath } from './base-path.ts';
+import { apiPaths } from './paths.ts';
 
 const segment = encodeURIComponent;
 

@@ -1,9 +1,10 @@
 /** Instance URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
+
+import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { SeriesRange } from '~wire/series.ts';
 import { type At, withAt } from './at.tsx';
 import { apiPaths, suffixOf } from './paths.ts';
-import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 
 const segment = encodeURIComponent;
 

@@ -2,6 +2,7 @@
  * Columns and sort order of instance lists, such as `?sort=status` or `?sort=-name`. The default is by
  * severity, then by name.
  */
+
 import { formatList, parseList } from './lists.ts';
 import { type Param, sortParam } from './param.ts';
 

@@ -1,8 +1,9 @@
 /** Member API URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
+
 import type { SeriesRange } from '~wire/series.ts';
 import { type At, withAt } from './at.tsx';
-import { apiPaths, atSuffix, suffixOf } from './paths.ts';
 import { withBasePath } from './base-path.ts';
+import { apiPaths, atSuffix, suffixOf } from './paths.ts';
 
 const segment = encodeURIComponent;
 

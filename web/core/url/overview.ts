@@ -1,4 +1,5 @@
 /** URL state of the cluster overview: columns, sort order, member view and activity filter. */
+
 import { formatList, parseList } from './lists.ts';
 import { type Param, enumParam, sortParam } from './param.ts';
 

@@ -1,4 +1,5 @@
 /** Helpers for storing a page's filters, sort order and selections in the URL. */
+
 import { useMemo } from 'react';
 import { type NavigateOptions, useSearchParams } from 'react-router';
 import type { Sort } from '../../lib/rows.ts';

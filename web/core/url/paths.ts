@@ -1,8 +1,9 @@
 /** Page and API URLs needed in the initial bundle. The others are in the `*-paths.ts` files. */
+
 import { useMemo } from 'react';
 import { type At, useAt, withAt } from './at.tsx';
-import { type Appearance, useDisplay, withDisplay } from './display.tsx';
 import { withBasePath } from './base-path.ts';
+import { type Appearance, useDisplay, withDisplay } from './display.tsx';
 
 const segment = encodeURIComponent;
 

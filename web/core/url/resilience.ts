@@ -1,4 +1,5 @@
 /** The parameters and API URLs of the resilience and maintenance pages. */
+
 import { type At, withAt } from './at.tsx';
 import { formatList, parseList } from './lists.ts';
 import type { Param } from './param.ts';

@@ -1,8 +1,9 @@
 /** Incident review URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
-import type { Zone } from '../../lib/time/instant.ts';
+
 import { formatRfc3339 } from '~domain/text/rfc3339.ts';
-import { apiPaths } from './paths.ts';
+import type { Zone } from '../../lib/time/instant.ts';
 import { type At, withAt } from './at.tsx';
+import { apiPaths } from './paths.ts';
 
 /** Times are in ms since the epoch. */
 type ClosedRange = { fromMs: number; toMs: number };

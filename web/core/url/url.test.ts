@@ -1,11 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { parseAt, invalidAt, withAt } from './at.tsx';
 import { MEMBER_RANGE, RANGE_CHOICES } from './chart-range.ts';
 import { THEMES, ZONES, parseDisplay, withDisplay } from './display.tsx';
-import { parseAt, invalidAt, withAt } from './at.tsx';
 import { FILTER, toggleStatus } from './filters.ts';
 import { INSTANCE_COLUMNS, INSTANCE_SORT } from './instances.ts';
 import { formatList, parseList } from './lists.ts';
+import { memberApiPaths } from './member-paths.ts';
 import {
   ACTIVITY,
   ACTIVITY_KINDS,
@@ -17,7 +18,6 @@ import {
 } from './overview.ts';
 import { type Param, withParam } from './param.ts';
 import { MEMBER_TABS, apiPaths, memberTabOf, pagePaths } from './paths.ts';
-import { memberApiPaths } from './member-paths.ts';
 
 /** Round-trips the parameters through a URL, as a browser would. */
 const throughAddressBar = (params: URLSearchParams): URLSearchParams =>

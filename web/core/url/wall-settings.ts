@@ -1,4 +1,5 @@
 /** Wall display settings. They are stored only in the URL, because the screen is unattended. */
+
 import { suggest } from '~domain/text/suggest.ts';
 import { type Zone, toZone } from '../../lib/time/instant.ts';
 import { THEMES, type Theme } from './display.tsx';

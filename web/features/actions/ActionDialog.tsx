@@ -3,8 +3,8 @@ import type { ActionStarted } from '~wire/action.ts';
 import { Modal } from '../../ui/Modal.tsx';
 import { ActionForm } from './dialog/ActionForm.tsx';
 import { EditForm } from './dialog/EditForm.tsx';
-import { StartResult } from './dialog/StartResult.tsx';
 import { isEdit } from './dialog/form-values.ts';
+import { StartResult } from './dialog/StartResult.tsx';
 import type { Offer } from './offers.ts';
 
 type ActionDialogProps = {

@@ -1,9 +1,9 @@
 import { type ReactNode, useId, useRef, useState } from 'react';
 import { useParams } from 'react-router';
+import { useDashboard } from '../../core/components/useDashboard.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Popover } from '../../ui/Popover.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { useDashboard } from '../../core/components/useDashboard.ts';
 import { LazyActionDialog } from './LazyActionDialog.tsx';
 import type { Offer, OfferContext } from './offers.ts';
 

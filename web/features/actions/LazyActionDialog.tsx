@@ -1,8 +1,8 @@
 import { lazy } from 'react';
-import { Loading } from '../../ui/Toast.tsx';
 import { usePageCluster } from '../../core/components/incidents/useIncidentCluster.ts';
-import type { Offer } from './offers.ts';
 import { Suspense } from '../../ui/Suspense.tsx';
+import { Loading } from '../../ui/Toast.tsx';
+import type { Offer } from './offers.ts';
 
 const ActionDialog = lazy(async () => ({ default: (await import('./ActionDialog.tsx')).ActionDialog }));
 

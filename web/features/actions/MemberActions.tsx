@@ -4,13 +4,13 @@ import { memberOfAction } from '~domain/activity/action.ts';
 import { productName } from '~domain/members/member-status.ts';
 import { actionsQuery } from '../../core/api/cluster-actions.ts';
 import { useNow } from '../../core/api/live-context.tsx';
-import { runPieces } from '../../lib/activity/action-run.ts';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { useCanAct } from '../../core/api/useCanAct.ts';
 import { RelativeTime } from '../../core/components/time/RelativeTime.tsx';
 import { useDashboard } from '../../core/components/useDashboard.ts';
+import { runPieces } from '../../lib/activity/action-run.ts';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { ActionsMenu } from './ActionsMenu.tsx';
 import { clusterOffers, groupOffers, memberOffers } from './offers.ts';
-import { useCanAct } from '../../core/api/useCanAct.ts';
 
 /**
  * The actions menu for a member. It is hidden if the user may not start actions, and the member's Commands

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { assess } from '~domain/verdict/assess.ts';
 import { one, two } from '~domain/testing/reasons.ts';
 import {
   MINUTE,
@@ -12,6 +11,7 @@ import {
   operation,
   snapshotOf,
 } from '~domain/testing/snapshots.ts';
+import { assess } from '~domain/verdict/assess.ts';
 import type { Action, ActionRun } from '~wire/action.ts';
 import type { Operation } from '~wire/operation.ts';
 import type { Member } from '~wire/snapshot.ts';

@@ -1,4 +1,5 @@
 /** The buttons and menus that actions add to the core's pages. */
+
 import { useCanAct } from '../../core/api/useCanAct.ts';
 import type { HeaderProps, RowProps, StepProps } from '../../core/components/slots.tsx';
 import { useDashboard } from '../../core/components/useDashboard.ts';

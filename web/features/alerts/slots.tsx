@@ -1,4 +1,5 @@
 /** The buttons that alerts add to the core's pages. */
+
 import type { IncidentSummary } from '~wire/incident.ts';
 import type { HeaderProps } from '../../core/components/slots.tsx';
 import { AcknowledgeButton } from './components/AcknowledgeButton.tsx';

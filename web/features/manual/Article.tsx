@@ -1,8 +1,8 @@
 import type { MarkedToken, Token, Tokens } from 'marked';
 import { Fragment, type ReactNode } from 'react';
 import { Link } from 'react-router';
-import { MarkdownTokens } from '../../ui/MarkdownTokens.tsx';
 import { CopyButton } from '../../ui/CopyButton.tsx';
+import { MarkdownTokens } from '../../ui/MarkdownTokens.tsx';
 import { type ParsedPage, plainText } from './parse-page.ts';
 
 type ArticleProps = {

@@ -1,13 +1,13 @@
 import { useMemo } from 'react';
 import { Link, NavLink, useParams, Navigate } from 'react-router';
 import { useInvocation } from '../../core/api/installation.ts';
-import { MANUAL_SECTIONS, ManualIndex } from './components/ManualIndex.tsx';
 import { type ManualPage, isManualPage, manualTitle } from '../../lib/manual.ts';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { adaptCommands } from './adapt-commands.ts';
 import { Article } from './Article.tsx';
+import { MANUAL_SECTIONS, ManualIndex } from './components/ManualIndex.tsx';
 import { type ParsedPage, parsePage, plainText } from './parse-page.ts';
 
 /** A page of the manual, or its index. */

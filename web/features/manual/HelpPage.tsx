@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import { useInvocation } from '../../core/api/installation.ts';
-import { ManualIndex } from './components/ManualIndex.tsx';
+import { type NavItem, type NavItemName, useNavItems } from '../../core/components/frame/useNavItems.ts';
 import { ShortcutList } from '../../core/components/keyboard/ShortcutList.tsx';
 import { useCluster } from '../../core/components/useCluster.tsx';
-import { type NavItem, type NavItemName, useNavItems } from '../../core/components/frame/useNavItems.ts';
-import { Panel } from '../../ui/Panel.tsx';
-import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { usePaths } from '../../core/url/paths.ts';
 import { reviewPaths } from '../../core/url/review-paths.ts';
+import { Panel } from '../../ui/Panel.tsx';
+import { usePageTitle } from '../../ui/usePageTitle.ts';
+import { ManualIndex } from './components/ManualIndex.tsx';
 
 const PAGE_DESCRIPTIONS: Readonly<Partial<Record<NavItemName, string>>> = {
   overview: 'Current health of the cluster and all its members.',

@@ -2,11 +2,11 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { MemoryRouter } from 'react-router';
 import { describe, expect, test } from 'vitest';
 import { anchorGenerator } from '~domain/text/heading-anchors.ts';
-import { MANUAL_SECTIONS } from './components/ManualIndex.tsx';
 import { type ManualPage, isManualPage, manualTitle, withoutReferences } from '../../lib/manual.ts';
 import { Message } from '../../ui/Message.tsx';
 import { adaptCommands } from './adapt-commands.ts';
 import { Article } from './Article.tsx';
+import { MANUAL_SECTIONS } from './components/ManualIndex.tsx';
 import { parsePage, plainText } from './parse-page.ts';
 
 const PAGES = MANUAL_SECTIONS.flatMap(({ pages }) => pages.map(([page]) => page));

@@ -1,4 +1,5 @@
 /** Parses a page of the manual, and rewrites its links for the app. */
+
 import { type Token, type Tokens, lexer, walkTokens } from 'marked';
 import { anchorGenerator } from '~domain/text/heading-anchors.ts';
 import { type ManualPage, isManualPage } from '../../lib/manual.ts';

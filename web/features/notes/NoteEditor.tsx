@@ -3,9 +3,9 @@ import { MAX_NOTE_LENGTH } from '~wire/history.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Choice } from '../../ui/Choice.tsx';
 import { Textarea } from '../../ui/Field.tsx';
+import { useDraft } from './draft.ts';
 import { Markdown } from './Markdown.tsx';
 import { PinnedTo } from './PinnedTo.tsx';
-import { useDraft } from './draft.ts';
 import { PIN_KINDS, type NotePin, type NotePinOptions } from './pins.ts';
 
 type NoteEditorProps = {

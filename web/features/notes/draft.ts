@@ -1,4 +1,5 @@
 /** Stores note drafts in `sessionStorage`, so that they survive an automatic page reload. */
+
 import { useState } from 'react';
 
 const keyOf = (name: string): string => `rollcall draft ${name}`;

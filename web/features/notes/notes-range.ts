@@ -1,6 +1,6 @@
+import { DAY_MS, HOUR_MS } from '~domain/time.ts';
 import type { Note } from '~wire/history.ts';
 import type { Bounds } from '../../lib/time/intervals.ts';
-import { DAY_MS, HOUR_MS } from '~domain/time.ts';
 
 /** The longest range that the proxy accepts. */
 const MAX_RANGE_MS = 400 * DAY_MS;

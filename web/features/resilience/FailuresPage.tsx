@@ -1,25 +1,25 @@
 import { useQuery } from '@tanstack/react-query';
+import type { ReactNode } from 'react';
 import { useParams } from 'react-router';
 import type { Resilience } from '~features/resilience/wire/resilience.ts';
 import { prefetchLoader } from '../../core/api/prefetch-loader.ts';
-import { resilienceQuery } from './api/resilience.ts';
-import { Notice } from '../actions/dialog/Notice.tsx';
 import { NoHistory } from '../../core/components/moment/NoHistory.tsx';
+import { TONES } from '../../core/components/StatusShape.tsx';
 import { Timestamp } from '../../core/components/time/Timestamp.tsx';
 import { useDashboard } from '../../core/components/useDashboard.ts';
+import { useAt } from '../../core/url/at.tsx';
+import { usePaths } from '../../core/url/paths.ts';
 import { ButtonLink } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Message } from '../../ui/Message.tsx';
-import { useAt } from '../../core/url/at.tsx';
-import { usePaths } from '../../core/url/paths.ts';
-import { Pending } from './Pending.tsx';
-import { ResilienceFrame } from './ResilienceFrame.tsx';
+import { Notice } from '../actions/dialog/Notice.tsx';
+import { resilienceQuery } from './api/resilience.ts';
 import { AssumptionsPanel } from './AssumptionsPanel.tsx';
 import { CapacityPanel } from './CapacityPanel.tsx';
 import { FindingsPanel } from './FindingsPanel.tsx';
+import { Pending } from './Pending.tsx';
+import { ResilienceFrame } from './ResilienceFrame.tsx';
 import { ScenariosPanel } from './ScenariosPanel.tsx';
-import type { ReactNode } from 'react';
-import { TONES } from '../../core/components/StatusShape.tsx';
 import { shapeOfScenario, worstFirst } from './severity.ts';
 
 export const loadFailures = prefetchLoader(({ queryClient, cluster, at }) => [

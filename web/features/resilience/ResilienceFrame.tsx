@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import { Link, useParams, useSearchParams } from 'react-router';
 import { ClusterTitle } from '../../core/components/ClusterTitle.tsx';
-import { useDashboard } from '../../core/components/useDashboard.ts';
 import { useLevelTitle } from '../../core/components/frame/useLevelIcon.ts';
-import { EmptyState } from '../../ui/EmptyState.tsx';
+import { useDashboard } from '../../core/components/useDashboard.ts';
 import { useAt, withAt } from '../../core/url/at.tsx';
+import { EmptyState } from '../../ui/EmptyState.tsx';
 
 type ResilienceFrameProps = {
   title: string;

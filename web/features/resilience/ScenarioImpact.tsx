@@ -3,13 +3,13 @@ import { memo } from 'react';
 import { useParams } from 'react-router';
 import { nameList } from '~domain/problems/phrases.ts';
 import type { FailureScenario, InstanceImpact } from '~features/resilience/wire/resilience.ts';
-import { scenarioQuery } from './api/resilience.ts';
 import { InstanceLink } from '../../core/components/instances/InstanceLink.tsx';
 import { StatusShape } from '../../core/components/StatusShape.tsx';
+import { useAt } from '../../core/url/at.tsx';
 import { LongTable } from '../../ui/LongTable.tsx';
 import type { TableColumn } from '../../ui/TableRow.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { useAt } from '../../core/url/at.tsx';
+import { scenarioQuery } from './api/resilience.ts';
 import { Pending } from './Pending.tsx';
 
 const MAX_TARGET_NAMES = 4;

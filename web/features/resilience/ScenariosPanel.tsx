@@ -2,7 +2,8 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { useParams } from 'react-router';
 import type { FailureScenario } from '~features/resilience/wire/resilience.ts';
-import { scenarioQuery } from './api/resilience.ts';
+import { useAt } from '../../core/url/at.tsx';
+import { usePaths } from '../../core/url/paths.ts';
 import { formatCount } from '../../lib/text/units.ts';
 import { Button, ButtonLink } from '../../ui/Button.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
@@ -10,12 +11,11 @@ import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Checkbox } from '../../ui/Field.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { useAt } from '../../core/url/at.tsx';
-import { usePaths } from '../../core/url/paths.ts';
+import { scenarioQuery } from './api/resilience.ts';
 import { Pending } from './Pending.tsx';
-import { useSelectedMembers } from './useSelectedMembers.ts';
-import { worstFirst } from './severity.ts';
 import { ScenarioTable } from './ScenarioTable.tsx';
+import { worstFirst } from './severity.ts';
+import { useSelectedMembers } from './useSelectedMembers.ts';
 
 const INITIAL_ROWS = 20;
 

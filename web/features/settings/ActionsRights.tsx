@@ -1,8 +1,8 @@
 import type { Grant } from '~wire/grant.ts';
 import type { ActionsSettings } from '~wire/settings.ts';
-import { DocLink } from '../../ui/DocLink.tsx';
 import { Timestamp } from '../../core/components/time/Timestamp.tsx';
 import { describeGrant } from '../../lib/access/certificate-labels.ts';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { NameList } from './NameList.tsx';
 import { Note, StatusLine } from './parts.tsx';

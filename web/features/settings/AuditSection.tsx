@@ -4,23 +4,23 @@ import { Link } from 'react-router';
 import { csvOf, timeCell } from '~domain/text/csv.ts';
 import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import { type AuditEntry, AuditKind } from '~wire/audit.ts';
-import { auditQuery } from './api/audit.ts';
 import { useNow } from '../../core/api/live-context.tsx';
 import { isOperatorOnlyError } from '../../core/api/settings.ts';
-import { DocLink } from '../../ui/DocLink.tsx';
-import { Timestamp } from '../../core/components/time/Timestamp.tsx';
 import { TextFilter } from '../../core/components/TextFilter.tsx';
+import { Timestamp } from '../../core/components/time/Timestamp.tsx';
+import { useParam } from '../../core/url/param.ts';
+import { reviewPaths } from '../../core/url/review-paths.ts';
 import { formatCount } from '../../lib/text/units.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DataTable } from '../../ui/DataTable.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Failure } from '../../ui/Failure.tsx';
 import { Select } from '../../ui/Field.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Panel } from '../../ui/Panel.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { auditQuery } from './api/audit.ts';
 import { AUDIT_DAYS, AUDIT_FILTER } from './url/audit.ts';
-import { useParam } from '../../core/url/param.ts';
-import { reviewPaths } from '../../core/url/review-paths.ts';
 
 const KIND_LABELS: Readonly<Record<AuditKind, string>> = {
   'log-in': 'logged in',

@@ -1,24 +1,24 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
+import { shellQuote } from '~domain/text/shell.ts';
 import type { Grant } from '~wire/grant.ts';
 import type { ClusterSettings } from '~wire/settings.ts';
 import { useInvocation } from '../../core/api/installation.ts';
 import { clusterQuery } from '../../core/api/queries.ts';
-import { StatusShape } from '../../core/components/StatusShape.tsx';
-import { type GrantServer, explainGrant } from '../../lib/access/explain-grant.ts';
-import { DocLink } from '../../ui/DocLink.tsx';
 import { StackedTable } from '../../core/components/StackedTable.tsx';
+import { StatusShape } from '../../core/components/StatusShape.tsx';
+import { useZone } from '../../core/url/display.tsx';
 import { accessAdvice } from '../../lib/access/access-notice.ts';
 import { expiryWarning, describeGrant } from '../../lib/access/certificate-labels.ts';
-import { shellQuote } from '~domain/text/shell.ts';
-import { formatDay, formatFull } from '../../lib/time/instant.ts';
+import { type GrantServer, explainGrant } from '../../lib/access/explain-grant.ts';
 import { readOnlyCertificateSteps } from '../../lib/access/read-only-certificate.ts';
+import { formatDay, formatFull } from '../../lib/time/instant.ts';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { useZone } from '../../core/url/display.tsx';
 import { ActionsRights } from './ActionsRights.tsx';
-import { StepsButton } from './StepsButton.tsx';
 import { Fingerprint, Note, StatusLine } from './parts.tsx';
 import type { SectionProps } from './sections.ts';
+import { StepsButton } from './StepsButton.tsx';
 
 const COLUMNS = [
   { head: 'Certificate', width: 'w-52 max-xl:w-32' },

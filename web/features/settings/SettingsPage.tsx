@@ -1,25 +1,25 @@
 import { type QueryClient, useQuery } from '@tanstack/react-query';
 import { Link, type LoaderFunction, useMatch } from 'react-router';
+import { shellQuote } from '~domain/text/shell.ts';
 import type { SettingsResponse } from '~wire/settings.ts';
 import { useNow } from '../../core/api/live-context.tsx';
 import { isOperatorOnlyError, settingsQuery } from '../../core/api/settings.ts';
-import { DocLink } from '../../ui/DocLink.tsx';
 import { Timestamp } from '../../core/components/time/Timestamp.tsx';
-import { shellQuote } from '~domain/text/shell.ts';
+import { usePaths } from '../../core/url/paths.ts';
+import { SETTINGS_SECTIONS, type SettingsSection, settingsPath } from '../../core/url/settings-paths.ts';
 import { ButtonLink } from '../../ui/Button.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Tab, Tabs } from '../../ui/Tabs.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
-import { usePaths } from '../../core/url/paths.ts';
-import { SETTINGS_SECTIONS, type SettingsSection, settingsPath } from '../../core/url/settings-paths.ts';
 import { AboutSection } from './AboutSection.tsx';
 import { AccessSection } from './AccessSection.tsx';
 import { AuditSection } from './AuditSection.tsx';
 import { ClustersSection } from './ClustersSection.tsx';
 import { Problems } from './Problems.tsx';
+import { SECTION_LABELS, type SectionProps } from './sections.ts';
 import { StorageSection } from './StorageSection.tsx';
 import { TokensSection } from './TokensSection.tsx';
-import { SECTION_LABELS, type SectionProps } from './sections.ts';
 
 export const loadSettings =
   (queryClient: QueryClient): LoaderFunction =>

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { CommandLine } from '../../core/components/CommandLine.tsx';
-import { DocLink } from '../../ui/DocLink.tsx';
 import type { CommandStep } from '../../lib/access/read-only-certificate.ts';
 import { Button } from '../../ui/Button.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { Modal } from '../../ui/Modal.tsx';
 
 /** `page` is the part of the manual that explains the steps. */

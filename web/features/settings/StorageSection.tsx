@@ -1,9 +1,9 @@
 import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterSettings } from '~wire/settings.ts';
-import { DocLink } from '../../ui/DocLink.tsx';
 import { StackedTable } from '../../core/components/StackedTable.tsx';
 import { SinceWhen, Timestamp } from '../../core/components/time/Timestamp.tsx';
 import { formatBytes } from '../../lib/text/units.ts';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { LongText } from '../../ui/LongText.tsx';
 import { Meter } from '../../ui/Meter.tsx';
 import { Panel } from '../../ui/Panel.tsx';

@@ -1,11 +1,11 @@
 import { DisplayList } from '../../core/components/access/DisplayList.tsx';
-import { DocLink } from '../../ui/DocLink.tsx';
+import { usePaths } from '../../core/url/paths.ts';
 import { ButtonLink } from '../../ui/Button.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Panel } from '../../ui/Panel.tsx';
-import { usePaths } from '../../core/url/paths.ts';
-import { TokensPanel } from './TokensPanel.tsx';
 import type { SectionProps } from './sections.ts';
+import { TokensPanel } from './TokensPanel.tsx';
 
 /** Manages the credentials of programs and screens, which cannot log in. */
 export function TokensSection({ settings: { access, clusters }, nowMs }: SectionProps) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { DAY, NOW_MS } from '~domain/testing/snapshots.ts';
 import { LOG_IN, clusterSettings, settingsAnswer } from '~domain/testing/settings.ts';
+import { DAY, NOW_MS } from '~domain/testing/snapshots.ts';
 import type { SettingsResponse } from '~wire/settings.ts';
 import { concernsOf } from './concerns.ts';
 

@@ -1,8 +1,9 @@
 /** Detects configuration problems to show on the settings page. */
+
 import { nameList } from '~domain/problems/phrases.ts';
 import type { ClusterSettings, SettingsResponse } from '~wire/settings.ts';
-import { expiryWarning, describeGrant } from '../../lib/access/certificate-labels.ts';
 import type { SettingsSection } from '../../core/url/settings-paths.ts';
+import { expiryWarning, describeGrant } from '../../lib/access/certificate-labels.ts';
 
 export type Concern = {
   /** `unknown` if Rollcall cannot determine whether there is a problem. */

@@ -1,7 +1,8 @@
 /** Small elements that several settings sections use. */
+
 import type { ReactNode } from 'react';
-import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { shortFingerprint } from '~domain/access/trust.ts';
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { StatusShape } from '../../core/components/StatusShape.tsx';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 

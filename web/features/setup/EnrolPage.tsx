@@ -2,19 +2,19 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import type { Enrollment } from '~wire/enrollment.ts';
 import { ProxyFailure } from '../../core/api/client.ts';
-import { enrollCluster, enrollmentOfferQuery } from './api/enrollment.ts';
 import { suspendLoginRedirect } from '../../core/api/session.ts';
 import { Alert } from '../../core/components/Alert.tsx';
 import { CommandLine } from '../../core/components/CommandLine.tsx';
-import { DocLink } from '../../ui/DocLink.tsx';
 import { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN } from '../../lib/access/read-only-certificate.ts';
 import { Button } from '../../ui/Button.tsx';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { Field, Input, Textarea } from '../../ui/Field.tsx';
 import { Message } from '../../ui/Message.tsx';
 import { Panel } from '../../ui/Panel.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { Prose } from '../../ui/Prose.tsx';
+import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
+import { enrollCluster, enrollmentOfferQuery } from './api/enrollment.ts';
 import { EnrollmentOutcome } from './EnrollmentOutcome.tsx';
 
 /** Enrolls a cluster with a trust token, which creates its configuration and certificates. */

@@ -5,8 +5,8 @@ import { StatusShape } from '../../core/components/StatusShape.tsx';
 import { describeGrant } from '../../lib/access/certificate-labels.ts';
 import { Message } from '../../ui/Message.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { RestartInstructions } from './RestartInstructions.tsx';
 import { OverviewRedirect } from './OverviewRedirect.tsx';
+import { RestartInstructions } from './RestartInstructions.tsx';
 
 const PRODUCTS = { lxd: 'LXD', incus: 'Incus' } as const;
 

@@ -1,11 +1,11 @@
-import { useEffect, useState } from 'react';
 import { useQuery } from '@tanstack/react-query';
-import { servedQuery } from './api/enrollment.ts';
+import { useEffect, useState } from 'react';
 import { suspendLoginRedirect } from '../../core/api/session.ts';
-import { ButtonAnchor } from '../../ui/Button.tsx';
-import { usePaths } from '../../core/url/paths.ts';
-import { RestartInstructions } from './RestartInstructions.tsx';
 import { withBasePath } from '../../core/url/base-path.ts';
+import { usePaths } from '../../core/url/paths.ts';
+import { ButtonAnchor } from '../../ui/Button.tsx';
+import { servedQuery } from './api/enrollment.ts';
+import { RestartInstructions } from './RestartInstructions.tsx';
 
 /**
  * The proxy normally reloads its configuration in one or two seconds, but can take longer on a busy machine.

@@ -1,7 +1,8 @@
 /** Cluster summaries for the wall, with both the current and the last reported status. */
-import type { ClusterSummary, ClustersResponse } from '~wire/api.ts';
-import { knownProblemsFirst } from '~domain/verdict/cluster-order.ts';
+
 import { staleAfterMs } from '~domain/freshness.ts';
+import { knownProblemsFirst } from '~domain/verdict/cluster-order.ts';
+import type { ClusterSummary, ClustersResponse } from '~wire/api.ts';
 import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { pageSummary } from '../../lib/status/page-assessment.ts';
 import type { MemberShape } from './members/wall-members.ts';

@@ -1,4 +1,5 @@
 /** Summarizes the data that Rollcall's certificate cannot read, and the commands that give it read access. */
+
 import {
   VIEWERS_GROUP,
   VIEWER_TOKEN,

@@ -1,4 +1,5 @@
 /** The denied data that one notice reports. Separate from its texts, which load lazily. */
+
 import type { PartState } from '~wire/snapshot.ts';
 
 export const ACCESS_TOPICS = ['instances', 'events', 'operations', 'warnings'] as const;

@@ -1,7 +1,8 @@
 /** Labels for a certificate's permissions and expiry. */
+
 import { formatDuration } from '~domain/text/duration.ts';
-import type { Grant } from '~wire/grant.ts';
 import { DAY_MS } from '~domain/time.ts';
+import type { Grant } from '~wire/grant.ts';
 
 /** `allowWriteAccess` is the cluster's option of that name. */
 export function describeGrant(

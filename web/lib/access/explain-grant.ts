@@ -2,6 +2,7 @@
  * Explains the permissions of Rollcall's certificate and suggests a better alternative. This is a separate
  * module to keep the long texts out of the initial bundle.
  */
+
 import { type ReadOnlyMethod, readOnlyMethod } from '~domain/access/grant.ts';
 import type { Grant } from '~wire/grant.ts';
 import type { ClusterIdentity } from '~wire/snapshot.ts';

@@ -2,8 +2,9 @@
  * The commands that replace an unrestricted certificate with a read-only one. docs/enrollment.md has the same
  * steps.
  */
-import { shellQuote } from '~domain/text/shell.ts';
+
 import { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN } from '~domain/access/grant.ts';
+import { shellQuote } from '~domain/text/shell.ts';
 import type { GrantServer } from './explain-grant.ts';
 
 export { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN };

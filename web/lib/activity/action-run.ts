@@ -1,4 +1,5 @@
 /** Describes an action run in a sentence. */
+
 import { describeAction, partsOfAction } from '~domain/activity/action.ts';
 import { instanceLabel } from '~domain/instances/instance.ts';
 import type { ActionRun } from '~wire/action.ts';

@@ -1,4 +1,5 @@
 /** Replaces the traces of healing, which resemble those of an operator's evacuation, with one entry. */
+
 import { healedInstances } from '~domain/activity/healing.ts';
 import { MIGRATED, instanceOf } from '~domain/instances/instance-events.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';

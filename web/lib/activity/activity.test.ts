@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { RecordedChange } from '~wire/change.ts';
-import type { RecordedEvent } from '~wire/event.ts';
 import { instanceEvents } from '~domain/testing/instance-events.ts';
 import { MINUTE, NOW_MS, SECOND, lifecycle } from '~domain/testing/snapshots.ts';
+import type { RecordedChange } from '~wire/change.ts';
+import type { RecordedEvent } from '~wire/event.ts';
 import { type Activity, FOLD_WINDOW_MS, mergeActivity, rendersSame } from './activity.ts';
 
 const change = (id: number, atMs: number): RecordedChange => ({

@@ -1,7 +1,8 @@
 /** Merges the changes that Rollcall detected and the cluster's lifecycle events into one feed. */
+
+import { MIGRATED } from '~domain/instances/instance-events.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
-import { MIGRATED } from '~domain/instances/instance-events.ts';
 import { type Healing, groupHealing, isHealingEvacuation, isHealingEvent } from './activity-healing.ts';
 import { type Failover, failoversByChange } from './failovers.ts';
 import { type MaintenanceGroup, groupMaintenance } from './maintenance-activity.ts';

@@ -1,4 +1,5 @@
 /** Groups the database role changes of one failover, so that they do not push its cause out of view. */
+
 import { type DatabaseRole, databaseRole } from '~domain/database/roles.ts';
 import type { RecordedChange } from '~wire/change.ts';
 

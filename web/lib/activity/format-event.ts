@@ -1,11 +1,12 @@
 /** Describes LXD lifecycle events. */
-import type { LifecycleEvent } from '~wire/event.ts';
+
 import { shortFingerprint } from '~domain/access/trust.ts';
-import { instanceLabel } from '~domain/instances/instance.ts';
+import { actorOf, isFingerprint } from '~domain/activity/operator.ts';
 import { MIGRATED, describeMove } from '~domain/instances/instance-events.ts';
+import { instanceLabel } from '~domain/instances/instance.ts';
+import type { LifecycleEvent } from '~wire/event.ts';
 import type { Instance } from '~wire/instance.ts';
 import { decodePathSegment } from '../text/untrusted-text.ts';
-import { actorOf, isFingerprint } from '~domain/activity/operator.ts';
 
 /**
  * An event description, split around the resource name so that the name can be rendered as untrusted text.

@@ -1,4 +1,5 @@
 /** Groups the changes and events of each evacuation or restore into one activity entry. */
+
 import {
   MIGRATED,
   STOP_EVENTS,

@@ -1,6 +1,7 @@
 /** Extracts the progress of an LXD operation and the resources that it affects. */
-import { instanceLabel } from '~domain/instances/instance.ts';
+
 import { isMoveCopy } from '~domain/instances/instance-events.ts';
+import { instanceLabel } from '~domain/instances/instance.ts';
 import type { Operation } from '~wire/operation.ts';
 import { decodePathSegment } from '../text/untrusted-text.ts';
 

@@ -1,4 +1,5 @@
 /** Replaces the proxy's assessment of a cluster once it is too old to be shown as current. */
+
 import { statementOf } from '~domain/briefing/statement.ts';
 import { isFresh } from '~domain/freshness.ts';
 import { ownHostInMaintenance } from '~domain/maintenance/maintenance-run.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ClusterIdentity, PartState } from '~wire/snapshot.ts';
 import { failed, ok, pendingPart, snapshotOf } from '~domain/testing/snapshots.ts';
+import type { ClusterIdentity, PartState } from '~wire/snapshot.ts';
 import { type PollTopic, pollStatusMessage } from './poll-messages.ts';
 
 const { cluster } = snapshotOf();

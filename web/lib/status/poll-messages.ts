@@ -1,7 +1,8 @@
 /** Messages that explain why polled data is missing and how to fix it. */
-import type { ClusterIdentity, Failure, PartState, SlowPolls } from '~wire/snapshot.ts';
+
 import { readOnlyMethod, scriptletCommand } from '~domain/access/grant.ts';
 import { failureLabel } from '~domain/members/member-status.ts';
+import type { ClusterIdentity, Failure, PartState, SlowPolls } from '~wire/snapshot.ts';
 
 export type PollTopic = keyof SlowPolls | 'groups';
 

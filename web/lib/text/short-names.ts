@@ -1,4 +1,5 @@
 /** Shortens the names in a list where they are alike, so that the parts that tell them apart stay visible. */
+
 import { clip } from './untrusted-text.ts';
 
 /** The parts of a name concatenate to the whole name. */

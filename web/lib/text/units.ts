@@ -1,4 +1,5 @@
 /** Formats quantities, with a no-break space between the number and its unit. */
+
 import { formatDuration } from '~domain/text/duration.ts';
 
 const SPACE = '\u00a0';

@@ -1,4 +1,5 @@
 /** Converts values of `<input type="datetime-local">`, which have no time zone, using the display time zone. */
+
 import { type Zone, zoneOffsetMs } from './instant.ts';
 import { instantsOf } from './zone-clock.ts';
 

@@ -1,4 +1,5 @@
 /** Formats timestamps. A displayed time always includes its time zone. */
+
 import { type TimeParts, timePartsOf } from '~domain/text/local-time.ts';
 
 /** The display time zone: `utc`, `local` (the user's system zone) or an IANA name. */

@@ -1,8 +1,9 @@
 /** Parses a time that the user entered, in the display time zone. */
-import { type Zone, zoneOffsetMs } from './instant.ts';
+
 import { parseRfc3339 } from '~domain/text/rfc3339.ts';
-import { instantsOf } from './zone-clock.ts';
 import { DAY_MS } from '~domain/time.ts';
+import { type Zone, zoneOffsetMs } from './instant.ts';
+import { instantsOf } from './zone-clock.ts';
 
 /**
  * The result of parsing a time. A daylight saving change can make a local time occur `twice` (both timestamps

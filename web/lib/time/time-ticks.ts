@@ -1,8 +1,9 @@
 /** Places the ticks of a time axis at round times in the display time zone. */
+
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '~domain/time.ts';
 import { type Zone, zoneOffsetMs } from './instant.ts';
 import type { Bounds } from './intervals.ts';
 import { instantsOf } from './zone-clock.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '~domain/time.ts';
 
 /** Each step divides the next larger time unit evenly. */
 const STEPS_MS: readonly number[] = [

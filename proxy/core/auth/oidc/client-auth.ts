@@ -1,4 +1,5 @@
 /** Chooses how Rollcall authenticates at the provider's token endpoint. */
+
 import {
   type ClientAuth,
   ClientSecretPost,

@@ -3,14 +3,14 @@ import { randomNonce, randomPKCECodeVerifier, randomState } from 'openid-client'
 import * as z from 'zod/mini';
 import { type Result, err, ok } from '../../util/result.ts';
 import type { Role } from '../../wire/session.ts';
-import type { SessionLimits } from '../session.ts';
 import { unseal, seal } from '../seal.ts';
 import type { SessionKeys } from '../session-keys.ts';
+import type { SessionLimits } from '../session.ts';
 import type { SessionClaims, Identity, SessionGrant } from '../session.ts';
-import { userFromClaims } from './user.ts';
+import type { OidcFailure } from './errors.ts';
 import { createProvider } from './provider.ts';
 import { OIDC_CALLBACK_PATH, type OidcSettings, PENDING_MS } from './settings.ts';
-import type { OidcFailure } from './errors.ts';
+import { userFromClaims } from './user.ts';
 
 /** `name` is the user who was denied access, or null if the provider did not identify a user. */
 export type OidcRejection = OidcFailure & { name: string | null };

@@ -15,12 +15,12 @@ import {
   fetchUserInfo,
 } from 'openid-client';
 import { type Result, err, ok } from '../../util/result.ts';
-import { chooseClientAuth, isClientRejected } from './client-auth.ts';
-import { createLimitedFetch } from './limited-fetch.ts';
-import { mergeClaims, hasRequiredClaims } from './user.ts';
-import type { OidcSettings } from './settings.ts';
-import { IssuerMismatchError, type OidcFailure, toOidcFailure } from './errors.ts';
 import type { UserClaims } from './claim.ts';
+import { chooseClientAuth, isClientRejected } from './client-auth.ts';
+import { IssuerMismatchError, type OidcFailure, toOidcFailure } from './errors.ts';
+import { createLimitedFetch } from './limited-fetch.ts';
+import type { OidcSettings } from './settings.ts';
+import { mergeClaims, hasRequiredClaims } from './user.ts';
 
 /** Random values that bind a callback to the login and browser that started it. */
 export type LoginBinding = { state: string; nonce: string; verifier: string };

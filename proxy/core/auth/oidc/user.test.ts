@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { hasRequiredClaims, mergeClaims, userFromClaims } from './user.ts';
 import { OIDC_DEFAULTS, type OidcSettings } from './settings.ts';
+import { hasRequiredClaims, mergeClaims, userFromClaims } from './user.ts';
 
 const SETTINGS: OidcSettings = {
   ...OIDC_DEFAULTS,

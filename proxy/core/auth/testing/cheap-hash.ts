@@ -1,4 +1,5 @@
 /** Creates password hashes with the lowest accepted cost, for tests with many login attempts. */
+
 import { scryptSync } from 'node:crypto';
 
 const SALT = Buffer.from('salt of the tests');

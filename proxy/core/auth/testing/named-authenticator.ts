@@ -1,4 +1,5 @@
 /** A test authenticator that selects the viewer by a request header and can end any viewer's session. */
+
 import { type Authenticator, createOpenAuthenticator } from '../authenticator.ts';
 import type { Viewer } from '../viewer.ts';
 

@@ -1,9 +1,9 @@
 import { chmod, copyFile, mkdir, readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { backUp } from '../../history/transfer/backup.ts';
-import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
-import { type Output, successOutput, failureOutput } from '../output.ts';
 import { formatBytes } from '../../config/values.ts';
+import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
+import { backUp } from '../../history/transfer/backup.ts';
+import { type Output, successOutput, failureOutput } from '../output.ts';
 import { writeFileAtomically } from './atomic-file.ts';
 
 /**

@@ -1,5 +1,5 @@
-import { checkHistory } from '../../history/upkeep/check.ts';
 import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
+import { checkHistory } from '../../history/upkeep/check.ts';
 import { escapeControlCharacters } from '../../util/escape-control-characters.ts';
 import { EXIT, type Output, successOutput, failureOutput } from '../output.ts';
 

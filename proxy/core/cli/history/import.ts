@@ -1,6 +1,6 @@
-import { type ImportOptions, type ImportResult, importHistory } from '../../history/transfer/import.ts';
-import { acquireLock } from '../../history/location/lock.ts';
 import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
+import { acquireLock } from '../../history/location/lock.ts';
+import { type ImportOptions, type ImportResult, importHistory } from '../../history/transfer/import.ts';
 import { INVOCATION } from '../../util/invocation.ts';
 import { type Output, dataInUse, successOutput, failureOutput } from '../output.ts';
 import { formatCount } from './columns.ts';

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
-import { formatUtcTimestamp } from '../../domain/text/utc.ts';
-import { ConfigDiagnostics } from '../../config/problems.ts';
 import { systemFiles } from '../../config/files.ts';
 import { readPostgresUrl, withPassword } from '../../config/options/store.ts';
-import { moveHistory } from '../../history/transfer/move.ts';
+import { ConfigDiagnostics } from '../../config/problems.ts';
+import { formatUtcTimestamp } from '../../domain/text/utc.ts';
 import { formatLocation } from '../../history/location/location.ts';
+import { moveHistory } from '../../history/transfer/move.ts';
 import { formatWarnings, configErrorOutput } from '../check.ts';
 import type { CommandArgs } from '../command-line.ts';
 import { type Output, successOutput, failureOutput, noHistory } from '../output.ts';

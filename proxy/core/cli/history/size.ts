@@ -1,9 +1,9 @@
-import { formatUtcTimestamp } from '../../domain/text/utc.ts';
 import { formatBytes, formatSize } from '../../config/values.ts';
-import { type Forecast, forecast } from '../../history/upkeep/forecast.ts';
+import { formatUtcTimestamp } from '../../domain/text/utc.ts';
 import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
-import { readSize } from '../../history/upkeep/size.ts';
 import type { Retention, StoreSize } from '../../history/store.ts';
+import { type Forecast, forecast } from '../../history/upkeep/forecast.ts';
+import { readSize } from '../../history/upkeep/size.ts';
 import { type Output, successOutput, failureOutput } from '../output.ts';
 import { formatCount, toColumns } from './columns.ts';
 

@@ -2,10 +2,11 @@
  * Decides which responses of Ceph's managers are new. A manager serves its last collection with status 200 for as long
  * as it runs, and does not state its age. Only its counter of collections shows that it still collects.
  */
+
 import * as z from 'zod/mini';
 import { worstOf } from '../../domain/resources/ceph.ts';
-import { CephReading } from '../../wire/ceph-reading.ts';
 import { MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
+import { CephReading } from '../../wire/ceph-reading.ts';
 import type { CephRound, ManagerResponse } from './managers.ts';
 
 /** A manager collects this often by default. */

@@ -1,4 +1,5 @@
 /** Requests the metrics of Ceph's managers. Errors never contain a URL's path, credentials or a response. */
+
 import type { CephConfig } from '../../config/options/ceph.ts';
 import { isPassingStatus, requestTarget } from '../../outbound/check.ts';
 import { type Result, err, ok } from '../../util/result.ts';

@@ -1,4 +1,5 @@
 /** Reads the health of Ceph from the response of a manager's `prometheus` module. */
+
 import type { CephPool, CephReading } from '../../wire/ceph-reading.ts';
 
 const SAMPLE =

@@ -6,12 +6,12 @@ import { systemClock } from '../../util/clock.ts';
 import { err, ok } from '../../util/result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { MonitoredInstance, SnapshotPolicy } from '../../wire/placement.ts';
+import { createPollFailures } from '../polling/poll-failures.ts';
 import { createSnapshotSensor } from '../sensors/snapshot-overdue.ts';
 import { createMemberDetails } from '../state/member-details.ts';
 import { succeededAt } from '../state/part.ts';
 import { createInspectionPoll } from './inspection-poll.ts';
 import { summarizeSnapshots } from './snapshot-policy.ts';
-import { createPollFailures } from '../polling/poll-failures.ts';
 
 const db = (
   policy: Partial<SnapshotPolicy> = {},

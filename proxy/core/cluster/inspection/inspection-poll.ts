@@ -1,8 +1,10 @@
 /** Reads the addresses and snapshots of one instance at a time, at a rate that does not grow with their number. */
+
 import type { MonitoringConfig } from '../../config/config.ts';
 import { isFinal } from '../../domain/activity/operation.ts';
 import type { CronParser } from '../../domain/cron.ts';
 import { areInstancesLive } from '../../domain/freshness.ts';
+import { parseQualifiedName, qualifiedName } from '../../domain/instances/instance-name.ts';
 import { isWatched } from '../../domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
 import { cronParserOf } from '../../domain/schedule.ts';
@@ -14,6 +16,7 @@ import { type Result, err, ok } from '../../util/result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
 import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
+import type { PollFailures } from '../polling/poll-failures.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { isStarted } from './snapshot-policy.ts';
 import {
@@ -31,8 +34,6 @@ import {
   isBooting,
   knownSnapshot,
 } from './target.ts';
-import type { PollFailures } from '../polling/poll-failures.ts';
-import { parseQualifiedName, qualifiedName } from '../../domain/instances/instance-name.ts';
 
 /** The server allows 10 s for measuring a Ceph volume, and then responds without its size. */
 const DEADLINE_MS = 20_000;

@@ -1,4 +1,5 @@
 /** The latest addresses and snapshot times of the instances. */
+
 import { instanceId } from '../../domain/instances/instance.ts';
 import type { Inspection } from '../../wire/inspection.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';

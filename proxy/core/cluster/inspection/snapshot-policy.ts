@@ -1,4 +1,5 @@
 /** What an instance's `snapshots.*` options imply. */
+
 import type { CronParser } from '../../domain/cron.ts';
 import { parseSnapshotSchedule } from '../../domain/schedule.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';

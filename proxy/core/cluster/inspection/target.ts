@@ -1,4 +1,5 @@
 /** Tracks what has been read about one instance, and when to read it again. */
+
 import type { CronParser } from '../../domain/cron.ts';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
 import type { Inspection } from '../../wire/inspection.ts';

@@ -2,6 +2,7 @@
  * Detects that the certificate gained or lost access to instances. Servers check permissions when an event
  * socket opens, so an open socket would keep filtering events by the old permissions.
  */
+
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';

@@ -3,15 +3,16 @@
  * a cluster-internal network. A running member that this host cannot reach is not a cluster failure. What a search
  * has shown holds until there is evidence against it, because searches fail when the cluster is in trouble.
  */
+
 import { hasNoRoute } from '../../domain/members/member-status.ts';
-import { type Clock, isWithin } from '../../util/clock.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import { type Endpoints, type ListedMember, originOf } from '../../lxd/endpoints.ts';
 import { findMember } from '../../lxd/find-member.ts';
 import { type ServerInfo, fetchServer } from '../../lxd/read/cluster.ts';
+import { type Clock, isWithin } from '../../util/clock.ts';
 import type { Failure, Member } from '../../wire/snapshot.ts';
-import type { RespondingServer } from './prober.ts';
 import type { ProbeFinding } from '../state/snapshot.ts';
+import type { RespondingServer } from './prober.ts';
 
 /**
  * Delays before searching again. An unresponsive member may recover soon, but a member without a route stays

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { assess } from '../../domain/verdict/assess.ts';
+import { type Watching, startCluster } from '../../../testing/watch.ts';
 import { diff } from '../../domain/activity/diff.ts';
 import { poolSpacesOf } from '../../domain/resources/pools.ts';
-import { type Watching, startCluster } from '../../../testing/watch.ts';
+import { assess } from '../../domain/verdict/assess.ts';
 
 const reasonsOf = ({ latest }: Watching, code: string) =>
   assess(latest(), latest().observedAtMs).reasons.filter((reason) => reason.code === code);

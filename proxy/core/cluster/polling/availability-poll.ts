@@ -3,17 +3,18 @@
  * daemon starts, so members are checked when they return and only rarely otherwise. Checks run one at a time,
  * because the server lists every instance that uses the resource to build each response.
  */
-import { type Clock, sleep } from '../../util/clock.ts';
+
 import { runningMaintenance } from '../../domain/maintenance/maintenance.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
 import { type ResourceRef, fetchIsUnavailable, fetchManagedNetworks } from '../../lxd/read/availability.ts';
+import { type Clock, sleep } from '../../util/clock.ts';
+import { type Result, ok } from '../../util/result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { ClusterSnapshot, Failure, Member } from '../../wire/snapshot.ts';
 import type { AvailabilityResult } from '../state/member-conditions.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import type { PollFailures } from './poll-failures.ts';
-import { type Result, ok } from '../../util/result.ts';
 
 const DEADLINE_MS = 10_000;
 /** The interval while a resource is unavailable, and of the second check after a return. */

@@ -3,6 +3,7 @@
  * connection that matched the old pin (as after an ACME renewal), or a configured CA issued it. In both cases
  * all reachable members must present it, because a removed member has its own certificate.
  */
+
 import type { Authority } from '../../lxd/authority.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import { fetchServer } from '../../lxd/read/cluster.ts';

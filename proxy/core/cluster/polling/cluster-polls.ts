@@ -2,9 +2,10 @@
  * Polls the cluster-wide lists (instances, operations, warnings and pools) and the placement settings at low
  * frequency, to limit the load on the server.
  */
-import type { Clock } from '../../util/clock.ts';
-import type { GetOptions, LxdClient } from '../../lxd/client.ts';
+
+import { instanceNamesOf, hasSucceeded, mayFreeze } from '../../domain/instances/instance-requests.ts';
 import { withLocations } from '../../domain/members/standalone.ts';
+import type { GetOptions, LxdClient } from '../../lxd/client.ts';
 import { hedge } from '../../lxd/hedge.ts';
 import { fetchAllOperations } from '../../lxd/read/operations.ts';
 import { fetchPlacementSettings } from '../../lxd/read/placement-settings.ts';
@@ -12,23 +13,23 @@ import { fetchAllPools } from '../../lxd/read/pools.ts';
 import type { ReadResult } from '../../lxd/read/read.ts';
 import { fetchWarnings } from '../../lxd/read/warnings.ts';
 import type { UserKeys } from '../../lxd/user-keys.ts';
+import type { Clock } from '../../util/clock.ts';
 import { err, ok } from '../../util/result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
+import type { Operation } from '../../wire/operation.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { MAX_WARNINGS, type Warning } from '../../wire/warning.ts';
-import { createInstanceReads } from './instance-reads.ts';
-import { changesInstance, createInstanceFollower } from './instance-follower.ts';
-import { type ListName, SCHEDULES, canStallLists, maxIntervalMs } from './list-schedules.ts';
+import type { MemberDetails } from '../state/member-details.ts';
 import type { Operations } from '../state/operations.ts';
 import { failedAt, succeededAt, missingExtension } from '../state/part.ts';
-import type { MemberDetails } from '../state/member-details.ts';
+import { withSlowPollState } from '../state/snapshot.ts';
+import { changesInstance, createInstanceFollower } from './instance-follower.ts';
+import { createInstanceReads } from './instance-reads.ts';
+import { type ListName, SCHEDULES, canStallLists, maxIntervalMs } from './list-schedules.ts';
+import type { PollFailures } from './poll-failures.ts';
 import { type SlowPoll, type SlowPollDeps, startSlowPoll } from './slow-poll.ts';
 import type { Spacing } from './spacing.ts';
-import { withSlowPollState } from '../state/snapshot.ts';
-import type { PollFailures } from './poll-failures.ts';
-import { instanceNamesOf, hasSucceeded, mayFreeze } from '../../domain/instances/instance-requests.ts';
-import type { Operation } from '../../wire/operation.ts';
 
 /** The server needs several seconds to list thousands of instances. */
 const DEADLINE_MS = 20_000;

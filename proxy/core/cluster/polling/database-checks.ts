@@ -2,6 +2,7 @@
  * Checks that an evacuated member can reach the cluster database. Its status hides its heartbeat, and a partitioned
  * member still responds to probes.
  */
+
 import { shapeOf } from '../../domain/members/member-status.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';

@@ -1,4 +1,5 @@
 /** How long a change on the server takes to appear. Tests on real clusters check only the order. */
+
 import { expect, it } from 'vitest';
 import { startCluster } from '../../../testing/watch.ts';
 

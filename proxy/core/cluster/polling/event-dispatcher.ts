@@ -1,11 +1,12 @@
 /** Subscribes to a cluster's events, applies them to the snapshot and triggers the affected polls. */
-import type { Clock } from '../../util/clock.ts';
+
 import { isFinal, maintenanceOf } from '../../domain/activity/operation.ts';
 import { shapeOf } from '../../domain/members/member-status.ts';
+import { withLocation } from '../../domain/members/standalone.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { ListedMember } from '../../lxd/endpoints.ts';
-import { withLocation } from '../../domain/members/standalone.ts';
 import { toEvent } from '../../lxd/read/events.ts';
+import type { Clock } from '../../util/clock.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
@@ -14,8 +15,8 @@ import { failedAt, succeededAt } from '../state/part.ts';
 import { withSlowPollState } from '../state/snapshot.ts';
 import type { ClusterPolls } from './cluster-polls.ts';
 import { type EventStream, listenToEvents } from './event-socket.ts';
-import type { PollEach } from './poll-each.ts';
 import type { MemberListPoll } from './member-list-poll.ts';
+import type { PollEach } from './poll-each.ts';
 import type { PollScheduler } from './poll-scheduler.ts';
 import { PUBLISH_DELAY_MS, type SnapshotPublisher } from './snapshot-publisher.ts';
 import type { TrustWatch } from './trust-watch.ts';

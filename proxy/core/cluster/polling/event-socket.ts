@@ -3,10 +3,11 @@
  * all members. Events only trigger early refreshes and do not replace polling, because there is no event for
  * a member going offline and no replay after a disconnect.
  */
-import type { Clock } from '../../util/clock.ts';
+
 import type { LxdClient } from '../../lxd/client.ts';
 import { atDeadline } from '../../lxd/deadline.ts';
 import type { EventSocket } from '../../lxd/event-socket.ts';
+import type { Clock } from '../../util/clock.ts';
 
 /** A timeout is needed because a frozen member never completes the TLS handshake or the WebSocket upgrade. */
 const OPEN_TIMEOUT_MS = 5000;

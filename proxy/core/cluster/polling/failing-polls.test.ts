@@ -1,7 +1,8 @@
 /** OK has to be earned: whichever request keeps failing, the verdict says so. */
+
 import { expect, it } from 'vitest';
-import { assess } from '../../domain/verdict/assess.ts';
 import { type WatchOptions, type Watching, startCluster } from '../../../testing/watch.ts';
+import { assess } from '../../domain/verdict/assess.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 import { trackProblems } from '../problems/tracker.ts';
 

@@ -1,4 +1,5 @@
 // Resources that clusters share when one proxy polls many of them.
+
 import { expect, it } from 'vitest';
 import { type Watching, startCluster } from '../../../testing/watch.ts';
 import { createSpacing } from './spacing.ts';

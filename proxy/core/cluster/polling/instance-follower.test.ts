@@ -1,12 +1,12 @@
 import { describe, expect, it, vi } from 'vitest';
+import { waitFor } from '../../../testing/wait-for.ts';
+import { instance, lifecycle } from '../../domain/testing/snapshots.ts';
+import { systemClock } from '../../util/clock.ts';
 import { err, ok } from '../../util/result.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { FailureKind } from '../../wire/snapshot.ts';
-import { instance, lifecycle } from '../../domain/testing/snapshots.ts';
-import { systemClock } from '../../util/clock.ts';
-import { createInstanceFollower } from './instance-follower.ts';
 import { createInstances } from '../state/instances.ts';
-import { waitFor } from '../../../testing/wait-for.ts';
+import { createInstanceFollower } from './instance-follower.ts';
 
 const started = (subject: string, action = 'instance-started') => lifecycle(1, { action, subject });
 

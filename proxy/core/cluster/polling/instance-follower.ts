@@ -1,6 +1,7 @@
 /** Keeps the instance list current between polls by fetching the instances named in events. */
-import type { Clock } from '../../util/clock.ts';
+
 import type { Fetched } from '../../lxd/read/read.ts';
+import type { Clock } from '../../util/clock.ts';
 import type { Result } from '../../util/result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';

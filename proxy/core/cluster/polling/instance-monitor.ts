@@ -1,18 +1,19 @@
 /** Connects the states of the instances to the polls and the publisher. */
-import { isWatched } from '../../domain/instances/instance-watch.ts';
-import {
-  type InstanceStates,
-  type WantedReading,
-  trackInstanceStates,
-} from '../transitions/instance-tracker.ts';
-import { type Clock, isWithin } from '../../util/clock.ts';
+
 import type { MonitoringConfig } from '../../config/config.ts';
+import { isWatched } from '../../domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
+import { type Clock, isWithin } from '../../util/clock.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import type { Operations } from '../state/operations.ts';
+import {
+  type InstanceStates,
+  type WantedReading,
+  trackInstanceStates,
+} from '../transitions/instance-tracker.ts';
 import type { ClusterPolls } from './cluster-polls.ts';
 import { PUBLISH_DELAY_MS } from './snapshot-publisher.ts';
 

@@ -1,6 +1,8 @@
 /** Reads instances in a way that survives a hung one, which blocks every list that includes its state. */
+
 import { instanceId } from '../../domain/instances/instance.ts';
 import { asUnknown, unreachableSinceMs } from '../../domain/instances/unknown-instances.ts';
+import { withLocation } from '../../domain/members/standalone.ts';
 import type { GetOptions, LxdClient } from '../../lxd/client.ts';
 import { fetchNewestSnapshotName } from '../../lxd/read/inspection.ts';
 import { fetchAllInstances, fetchInstance, fetchInstanceNames } from '../../lxd/read/instances.ts';
@@ -12,7 +14,6 @@ import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
-import { withLocation } from '../../domain/members/standalone.ts';
 
 /** A list that takes this long, and three times as long as the previous one, may be blocked. */
 const STALL_MS = 5000;

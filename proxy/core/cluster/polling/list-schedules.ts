@@ -1,4 +1,5 @@
 /** Defines how often the cluster-wide lists are polled, and which response times count as their cost. */
+
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 
 /**

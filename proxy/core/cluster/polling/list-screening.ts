@@ -1,8 +1,9 @@
 /** Decides whether to accept a member list that looks stale. */
-import type { Clock } from '../../util/clock.ts';
+
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
 import { fetchMembers } from '../../lxd/read/cluster.ts';
+import type { Clock } from '../../util/clock.ts';
 import type { Failure, LxdMember } from '../../wire/snapshot.ts';
 import { STALE_VIEW_LIMIT_MS, type StaleViewContext, detectStaleView, newlyOffline } from './stale-view.ts';
 

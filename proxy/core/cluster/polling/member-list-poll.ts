@@ -1,18 +1,16 @@
 /** Runs one poll of the member list: chooses the servers to query and discards stale responses. */
-import type { Clock } from '../../util/clock.ts';
+
+import { GROUPS_INTERVAL_MS, isFresh } from '../../domain/freshness.ts';
+import { isStandalone } from '../../domain/members/standalone.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import { type Endpoints, type ListedMember, originOf, silentOrigins } from '../../lxd/endpoints.ts';
 import { type HedgeOptions, hedge } from '../../lxd/hedge.ts';
-import type { Fetched, ReadResult } from '../../lxd/read/read.ts';
 import { type ServerInfo, fetchCluster, fetchGroups, fetchMembers } from '../../lxd/read/cluster.ts';
 import { fetchServerWithLiveness } from '../../lxd/read/liveness.ts';
+import type { Fetched, ReadResult } from '../../lxd/read/read.ts';
+import type { Clock } from '../../util/clock.ts';
 import { type Result, err, ok } from '../../util/result.ts';
-import { isStandalone } from '../../domain/members/standalone.ts';
-import { mayBeStandalone, withStandaloneServer } from '../state/standalone.ts';
-import { GROUPS_INTERVAL_MS, isFresh } from '../../domain/freshness.ts';
 import type { ClusterSnapshot, Failure, LxdMember } from '../../wire/snapshot.ts';
-import { createListScreening } from './list-screening.ts';
-import { UNSETTLED_MS } from './stale-view.ts';
 import {
   withFailure,
   withGroups,
@@ -21,7 +19,10 @@ import {
   withMembers,
   withServer,
 } from '../state/snapshot.ts';
+import { mayBeStandalone, withStandaloneServer } from '../state/standalone.ts';
+import { createListScreening } from './list-screening.ts';
 import type { PollFailures } from './poll-failures.ts';
+import { UNSETTLED_MS } from './stale-view.ts';
 
 /** `/1.0` needs no database and normally responds within milliseconds, so the next server is tried soon. */
 const SERVER_HEDGE_OPTIONS: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 4000, maxInFlight: 3 };

@@ -1,24 +1,25 @@
 /** Probes a cluster's members, and triggers refreshes when a probe result or the member list changes. */
-import type { Clock } from '../../util/clock.ts';
+
 import { isFinal, maintenanceOf } from '../../domain/activity/operation.ts';
 import { isStandalone } from '../../domain/members/standalone.ts';
 import type { LxdClient } from '../../lxd/client.ts';
+import type { CostlyRequests } from '../../lxd/costly-requests.ts';
 import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
+import type { Clock } from '../../util/clock.ts';
 import type { Member, Probe } from '../../wire/snapshot.ts';
 import type { DateHeader } from '../sensors/clock-sensor.ts';
 import type { CurrentSnapshot } from '../state/current-snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { type ProbeFinding, stateOf } from '../state/snapshot.ts';
+import { createAddressFinder } from './address-finder.ts';
 import type { ClusterPolls } from './cluster-polls.ts';
-import type { PollEach } from './poll-each.ts';
 import type { MemberListPoll } from './member-list-poll.ts';
+import type { PollEach } from './poll-each.ts';
 import type { PollScheduler } from './poll-scheduler.ts';
 import { type RespondingServer, type Prober, createProber } from './prober.ts';
 import { PUBLISH_DELAY_MS, type SnapshotPublisher } from './snapshot-publisher.ts';
 import type { Spacing } from './spacing.ts';
 import type { TrustWatch } from './trust-watch.ts';
-import { createAddressFinder } from './address-finder.ts';
-import type { CostlyRequests } from '../../lxd/costly-requests.ts';
 
 export type MemberMonitorDeps = {
   client: LxdClient;

@@ -1,14 +1,18 @@
 /** Polls each member directly, at low frequency, for its state, resources and pools. */
+
 import { hasNoRoute } from '../../domain/members/member-status.ts';
-import type { Clock } from '../../util/clock.ts';
+import { NO_LOCATION, isStandalone } from '../../domain/members/standalone.ts';
 import type { GetOptions, LxdClient } from '../../lxd/client.ts';
+import type { CostlyKind, CostlyRequests } from '../../lxd/costly-requests.ts';
 import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
+import { fetchCluster } from '../../lxd/read/cluster.ts';
 import { type PoolUsage, fetchPoolUsage } from '../../lxd/read/pools.ts';
 import { fetchResources } from '../../lxd/read/resources.ts';
 import { fetchMemberState } from '../../lxd/read/state.ts';
-import { NO_LOCATION, isStandalone } from '../../domain/members/standalone.ts';
+import type { Clock } from '../../util/clock.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import type { ClusterSnapshot, Failure, SlowPollState } from '../../wire/snapshot.ts';
+import type { MemberDetails } from '../state/member-details.ts';
 import {
   PENDING,
   type PartResult,
@@ -18,12 +22,9 @@ import {
   missingExtension,
   toPartResult,
 } from '../state/part.ts';
-import type { MemberDetails } from '../state/member-details.ts';
-import { type MemberQuery, type PollEach, createPollEach, intervalAfter } from './poll-each.ts';
-import type { CostlyKind, CostlyRequests } from '../../lxd/costly-requests.ts';
 import type { UnreadPool } from '../state/unread-pools.ts';
+import { type MemberQuery, type PollEach, createPollEach, intervalAfter } from './poll-each.ts';
 import type { PollFailures } from './poll-failures.ts';
-import { fetchCluster } from '../../lxd/read/cluster.ts';
 
 /** A healthy member responds in 5 to 20 ms, or in about a second with Ceph. */
 const DEADLINE_MS = 4000;

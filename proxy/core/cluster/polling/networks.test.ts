@@ -1,4 +1,5 @@
 // Members on a cluster-internal network, whose listed addresses are unreachable from the proxy.
+
 import { once } from 'node:events';
 import { type AddressInfo, type Socket, connect, createServer } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';

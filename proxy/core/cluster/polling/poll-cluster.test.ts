@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { startStandaloneServer } from '../../lxd/testing/servers.ts';
-import { selfSigned } from '../../util/self-signed.ts';
 import { startTime } from '../../../testing/time.ts';
 import { startCluster } from '../../../testing/watch.ts';
+import { startStandaloneServer } from '../../lxd/testing/servers.ts';
+import { selfSigned } from '../../util/self-signed.ts';
 
 const certificateOf = (commonName: string) =>
   selfSigned({ commonName, usage: 'server', fromMs: Date.now(), years: 1 });

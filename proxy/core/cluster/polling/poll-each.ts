@@ -2,8 +2,9 @@
  * Runs the queries that are due for a member right after it responds to a probe, one at a time. This reuses
  * the idle connection and avoids scanning all members for due queries.
  */
-import { type Clock, isWithin, sleep } from '../../util/clock.ts';
+
 import { createSemaphore } from '../../lxd/semaphore.ts';
+import { type Clock, isWithin, sleep } from '../../util/clock.ts';
 
 const RETRY_MS = 5000;
 /** If probes are less frequent than this, a timer also checks for due queries. */

@@ -1,4 +1,5 @@
 /** Remembers since when each poll that has no problem of its own has been without a usable response. */
+
 import type { QuietPoll } from '../../domain/problems/kinds/not-monitored.ts';
 import type { Result } from '../../util/result.ts';
 import type { Failure } from '../../wire/snapshot.ts';

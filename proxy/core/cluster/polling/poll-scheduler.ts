@@ -1,6 +1,7 @@
 /** Decides when to poll the member list and probe the members, and backs off while the cluster is unreachable. */
-import { type Clock, isWithin } from '../../util/clock.ts';
+
 import { anyServerResponds } from '../../domain/database/reachability.ts';
+import { type Clock, isWithin } from '../../util/clock.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { PolledClusterInfo } from '../state/snapshot.ts';
 import { pollDelayMs, alignDelay, probeDelayMs } from './backoff.ts';

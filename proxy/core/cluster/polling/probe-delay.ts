@@ -2,6 +2,7 @@
  * Briefly delays a change in a member's probe state until the member list shows its cause, such as an
  * election, a lost quorum or the end of an upgrade.
  */
+
 import type { Clock } from '../../util/clock.ts';
 import type { ClusterSnapshot, Member, Probe } from '../../wire/snapshot.ts';
 

@@ -2,13 +2,14 @@
  * Probes each member directly, independently of its reported status. A member has at most one probe in
  * flight.
  */
-import { type Clock, sleep } from '../../util/clock.ts';
+
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
-import type { ReadResult } from '../../lxd/read/read.ts';
 import type { ServerInfo } from '../../lxd/read/cluster.ts';
 import { fetchServerWithLiveness } from '../../lxd/read/liveness.ts';
+import type { ReadResult } from '../../lxd/read/read.ts';
 import { createSemaphore } from '../../lxd/semaphore.ts';
+import { type Clock, sleep } from '../../util/clock.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import type { ProbeFinding } from '../state/snapshot.ts';
 import type { Spacing } from './spacing.ts';

@@ -1,7 +1,8 @@
 /** The verdicts that Rollcall publishes while a simulated cluster recovers. */
+
 import { expect, it } from 'vitest';
-import { assess } from '../../domain/verdict/assess.ts';
 import { type Watching, startCluster } from '../../../testing/watch.ts';
+import { assess } from '../../domain/verdict/assess.ts';
 
 const SECOND = 1000;
 

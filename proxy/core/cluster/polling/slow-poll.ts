@@ -2,6 +2,7 @@
  * Repeats one request at low frequency. The interval grows with the time that the server needs to respond,
  * up to a limit.
  */
+
 import type { Clock } from '../../util/clock.ts';
 import type { Spacing } from './spacing.ts';
 

@@ -1,11 +1,12 @@
 /** Batches updates to a cluster's unpublished snapshot, adds the derived data and publishes the result. */
-import { isFinal } from '../../domain/activity/operation.ts';
-import { indexOperations, mayStop } from '../../domain/instances/instance-requests.ts';
-import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
-import { type Clock, isWithin } from '../../util/clock.ts';
-import { staleAfterMs } from '../../domain/freshness.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
+
 import { MAX_EVENTS } from '../../domain/activity/limits.ts';
+import { isFinal } from '../../domain/activity/operation.ts';
+import { staleAfterMs } from '../../domain/freshness.ts';
+import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
+import { indexOperations, mayStop } from '../../domain/instances/instance-requests.ts';
+import { type Clock, isWithin } from '../../util/clock.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
 import type { ClusterSnapshot, Member, Probe } from '../../wire/snapshot.ts';
 import type { CurrentSnapshot } from '../state/current-snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';

@@ -3,8 +3,9 @@
  * sides, so 1,000 at once would all time out and be retried forever. One request starts per timer tick, so
  * the rate also drops when the process is overloaded.
  */
-import type { Clock } from '../../util/clock.ts';
+
 import { createSemaphore } from '../../lxd/semaphore.ts';
+import type { Clock } from '../../util/clock.ts';
 
 const GAP_MS = 4;
 

@@ -2,6 +2,7 @@
  * Detects the stale member lists that servers return right after an election. They have HTTP status 200 but
  * list healthy members as Offline, because heartbeats stopped with the old leader.
  */
+
 import { allReportedOffline } from '../../domain/conditions.ts';
 import { isLeader, isVoter, quorumOf } from '../../domain/database/roles.ts';
 import { hasNoRoute } from '../../domain/members/member-status.ts';

@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { type Socket, connect, createServer } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { assess } from '../../domain/verdict/assess.ts';
+import { type Watching, startCluster } from '../../../testing/watch.ts';
 import { diff } from '../../domain/activity/diff.ts';
 import { isStandalone } from '../../domain/members/standalone.ts';
-import { type Watching, startCluster } from '../../../testing/watch.ts';
+import { assess } from '../../domain/verdict/assess.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 

@@ -2,19 +2,20 @@
  * Monitors the cluster's certificate and the permissions of the client certificate, at long intervals and on
  * demand.
  */
-import { type Clock, isWithin } from '../../util/clock.ts';
+
+import { hasNoRoute } from '../../domain/members/member-status.ts';
 import type { Authority } from '../../lxd/authority.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
 import { fetchGrant } from '../../lxd/read/grant.ts';
+import { type Clock, isWithin } from '../../util/clock.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Grant } from '../../wire/grant.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { OtherCertificate, Trust } from '../../wire/trust.ts';
-import { hasNoRoute } from '../../domain/members/member-status.ts';
-import { type SlowPoll, startSlowPoll } from './slow-poll.ts';
 import { type RotatedCertificate, findRotatedCertificate } from './certificate-rotation.ts';
 import type { PollFailures } from './poll-failures.ts';
+import { type SlowPoll, startSlowPoll } from './slow-poll.ts';
 
 /**
  * The certificate is checked periodically, because open connections do not reveal which certificate a new

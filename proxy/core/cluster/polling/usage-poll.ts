@@ -1,8 +1,10 @@
 /** Polls each member for the CPU and memory usage of its instances. */
-import { type Clock, isWithin } from '../../util/clock.ts';
+
 import type { LxdClient } from '../../lxd/client.ts';
+import { type CostlyRequests, MAX_OPEN_MS } from '../../lxd/costly-requests.ts';
 import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
 import { fetchInstanceCounters } from '../../lxd/read/metrics.ts';
+import { type Clock, isWithin } from '../../util/clock.ts';
 import { err } from '../../util/result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
@@ -10,7 +12,6 @@ import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { missingExtension } from '../state/part.ts';
 import { type PollEach, createPollEach, intervalAfter } from './poll-each.ts';
-import { type CostlyRequests, MAX_OPEN_MS } from '../../lxd/costly-requests.ts';
 import type { PollFailures } from './poll-failures.ts';
 
 const INTERVAL_MS = 60_000;

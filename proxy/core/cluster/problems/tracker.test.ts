@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { assess } from '../../domain/verdict/assess.ts';
 import { asUnobserved, isFlapping } from '../../domain/problems/record.ts';
 import { listFailing, third, three } from '../../domain/testing/reasons.ts';
 import {
@@ -17,6 +16,7 @@ import {
   vitals,
   wrong,
 } from '../../domain/testing/snapshots.ts';
+import { assess } from '../../domain/verdict/assess.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { trackProblems } from './tracker.ts';
 

@@ -1,4 +1,6 @@
 /** Records every problem as an interval. No later step decides whether something is wrong. */
+
+import { isDeepStrictEqual } from 'node:util';
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { detectPastProblems, detectProblems } from '../../domain/problems/detect.ts';
 import type { Detected } from '../../domain/problems/finding.ts';
@@ -18,7 +20,6 @@ import { detectUnrecorded, startKeysOf } from '../../domain/problems/unrecorded.
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Since } from '../../wire/since.ts';
 import type { ClusterSnapshot, ProblemStartTimes } from '../../wire/snapshot.ts';
-import { isDeepStrictEqual } from 'node:util';
 
 /** The evidence of planned work can arrive this much later than its effect. */
 const LATE_PLAN_MS = 15_000;

@@ -1,4 +1,5 @@
 /** Finds the watched instances that run without the address that they had, from the addresses read for search. */
+
 import type { MonitoringConfig } from '../../config/options/monitoring.ts';
 import { areInstancesLive } from '../../domain/freshness.ts';
 import { isWatched } from '../../domain/instances/instance-watch.ts';

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { type CephScene as Scene, DEGRADED, cephResponses } from '../../../testing/ceph-metrics.ts';
 import { currentAccount } from '../../domain/account/recorded.ts';
 import { isFault } from '../../domain/problems/interval.ts';
 import { reasonsOf } from '../../domain/problems/reasons.ts';
@@ -11,7 +12,6 @@ import {
   offline,
   threeHealthy,
 } from '../../domain/testing/snapshots.ts';
-import { type CephScene as Scene, DEGRADED, cephResponses } from '../../../testing/ceph-metrics.ts';
 import { createCephSensor } from './ceph-sensor.ts';
 import { TrackedSensor } from './testing/tracked-sensor.ts';
 

@@ -1,4 +1,5 @@
 /** Reads the health of Ceph, if the cluster has a `ceph` section. */
+
 import type { CephConfig } from '../../config/options/ceph.ts';
 import { DEFAULT_MAINTENANCE_WAIT_MS } from '../../config/options/maintenance-checks.ts';
 import { isEvacuatedByOperator } from '../../domain/maintenance/maintenance.ts';

@@ -1,4 +1,5 @@
 /** Runs the HTTP checks that have an interval. Only the status is recorded, because anything else can be secret. */
+
 import type { MaintenanceCheck } from '../../config/config.ts';
 import { DEFAULT_MAINTENANCE_WAIT_MS } from '../../config/options/maintenance-checks.ts';
 import { isEvacuatedByOperator } from '../../domain/maintenance/maintenance.ts';

@@ -1,4 +1,5 @@
 /** Compares the members' clocks with each other, using the `Date` header of the probe responses. */
+
 import { subjectOf } from '../../domain/problems/kind.ts';
 import { RECOVERED } from '../../domain/problems/recovery.ts';
 import type { SensorReading, Symptom } from '../../domain/problems/sensor-reading.ts';

@@ -1,8 +1,9 @@
 /** Applies a rule to the metrics of every running instance. */
+
 import type { MonitoringConfig } from '../../config/config.ts';
-import { instanceId } from '../../domain/instances/instance.ts';
 import { MAX_UNWATCHED_PROBLEMS } from '../../domain/instances/instance-problems.ts';
 import { isWatched } from '../../domain/instances/instance-watch.ts';
+import { instanceId } from '../../domain/instances/instance.ts';
 import type { Recovery } from '../../domain/problems/finding.ts';
 import type { SensorReading, Symptom } from '../../domain/problems/sensor-reading.ts';
 import { MINUTE_MS } from '../../domain/time.ts';

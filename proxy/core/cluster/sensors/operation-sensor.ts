@@ -1,4 +1,5 @@
 /** Finds operations that report no progress. */
+
 import { isFinal } from '../../domain/activity/operation.ts';
 import { isReadingFresh } from '../../domain/freshness.ts';
 import { CLUSTER } from '../../domain/problems/kind.ts';

@@ -1,4 +1,5 @@
 /** Reports the polls that keep failing while the cluster responds. */
+
 import { listParams, namesIn } from '../../domain/instances/instance-lists.ts';
 import { CLUSTER } from '../../domain/problems/kind.ts';
 import { QUIET_POLLS, type QuietPoll, isQuietPoll } from '../../domain/problems/kinds/not-monitored.ts';

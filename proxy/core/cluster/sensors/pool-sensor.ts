@@ -1,4 +1,5 @@
 /** Reports the pools that cannot be read on members that respond. */
+
 import { RECOVERED } from '../../domain/problems/recovery.ts';
 import type { Symptom } from '../../domain/problems/sensor-reading.ts';
 import { poolUserParams } from '../../domain/resources/pool-users.ts';

@@ -1,4 +1,5 @@
 /** The rules for OOM kills, and for the memory and the file systems of an instance. */
+
 import { isWatched } from '../../domain/instances/instance-watch.ts';
 import { instanceId } from '../../domain/instances/instance.ts';
 import { RECOVERED } from '../../domain/problems/recovery.ts';

@@ -1,8 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { MAX_CHANGES } from '../../domain/activity/limits.ts';
-import type { ClusterView, Delta } from '../../wire/delta.ts';
 import { applyDelta } from '../../domain/delta.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import {
   POLL_INTERVAL_MS,
   NOW_MS,
@@ -13,6 +11,8 @@ import {
   snapshotOf,
   threeHealthy,
 } from '../../domain/testing/snapshots.ts';
+import type { ClusterView, Delta } from '../../wire/delta.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { type ClusterViews, type RestoredViewState, createClusterViews } from './cluster-views.ts';
 import { shiftTimestamps } from './shift-timestamps.ts';
 

@@ -1,14 +1,15 @@
 /**
  * Stores the current view of every cluster, computes the changes between snapshots and notifies listeners.
  */
-import { MAX_CHANGES, MAX_EVENTS } from '../../domain/activity/limits.ts';
-import type { ClusterView, Delta } from '../../wire/delta.ts';
-import { deltaOf } from '../../domain/delta.ts';
-import type { LifecycleEvent, RecordedEvent } from '../../wire/event.ts';
+
 import { type TimedVerdict, timedVerdictOf } from '../../domain/activity/diff.ts';
+import { MAX_CHANGES, MAX_EVENTS } from '../../domain/activity/limits.ts';
+import { deltaOf } from '../../domain/delta.ts';
 import { flappingOf } from '../../domain/problems/flapping.ts';
-import { judge } from '../conclude.ts';
+import type { ClusterView, Delta } from '../../wire/delta.ts';
+import type { LifecycleEvent, RecordedEvent } from '../../wire/event.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { judge } from '../conclude.ts';
 
 /**
  * Receives each new view and its delta. If `isContiguous` is false, the delta does not follow the previous

@@ -2,6 +2,7 @@
  * Holds the latest, unpublished snapshot of a polled cluster. Probe results are merged in batches, because
  * copying a list of 1,000 members for each of 500 probes per second would cost more than the probes.
  */
+
 import type { ListedMember } from '../../lxd/endpoints.ts';
 import type { ClusterSnapshot, Member, SlowPollState, SlowPolls } from '../../wire/snapshot.ts';
 import { type TimedProbeFinding, type ProbeFinding, withProbes, withSlowPollState } from './snapshot.ts';

@@ -1,4 +1,5 @@
 /** The latest CPU and memory readings of instances, by member. */
+
 import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
 import type { InstanceCounters, RootDisk } from '../../lxd/read/metrics.ts';
 import type { Result } from '../../util/result.ts';
@@ -7,8 +8,8 @@ import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { InstanceUsage, InstanceUsageResponse, MemberUsage } from '../../wire/instance-usage.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
 import type { Failure, PartState } from '../../wire/snapshot.ts';
-import { PENDING, failedAt, succeededAt } from './part.ts';
 import { createMemberIndexer } from './instances-by-member.ts';
+import { PENDING, failedAt, succeededAt } from './part.ts';
 
 /** A reading is stale after this many poll intervals. */
 const FRESH_INTERVALS = 1.5;

@@ -1,16 +1,17 @@
 /** The instances of a cluster: the last fetched list, updated by later events. */
+
+import { NO_INSTANCES, UNKNOWN, compareInstances, instanceId } from '../../domain/instances/instance.ts';
 import type { InstanceRecord } from '../../domain/instances/interruption.ts';
 import { restartOf } from '../../domain/instances/stop-evidence.ts';
-import { NO_INSTANCES, UNKNOWN, compareInstances, instanceId } from '../../domain/instances/instance.ts';
 import { asUnknown, isPlaceholder, unreachableSinceMs } from '../../domain/instances/unknown-instances.ts';
+import { jsonEqual } from '../../domain/members/same-listing.ts';
 import type { SavedInstances } from '../../history/resume/saved-instances.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { InstanceCounts } from '../../wire/member-metrics.ts';
-import type { Member } from '../../wire/snapshot.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
+import type { Member } from '../../wire/snapshot.ts';
 import { createMemberIndexer } from './instances-by-member.ts';
-import { jsonEqual } from '../../domain/members/same-listing.ts';
 
 type InstanceNote = Pick<Instance, 'reason' | 'formerly' | 'downWithHost'>;
 /** By `instanceId`. */

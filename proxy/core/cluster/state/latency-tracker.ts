@@ -1,4 +1,5 @@
 /** Tracks a member's baseline latency and detects when it is unusually slow. */
+
 import type { Probe } from '../../wire/snapshot.ts';
 
 /**

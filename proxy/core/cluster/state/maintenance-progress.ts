@@ -1,6 +1,7 @@
 /** Counts the instances that an evacuation or restore has moved or stopped so far. */
-import { instanceKey, isMoveCopy } from '../../domain/instances/instance-events.ts';
+
 import type { MaintenanceKind } from '../../domain/activity/operation.ts';
+import { instanceKey, isMoveCopy } from '../../domain/instances/instance-events.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { MaintenanceProgress } from '../../wire/maintenance.ts';
 

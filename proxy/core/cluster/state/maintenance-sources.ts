@@ -2,8 +2,9 @@
  * Detects an evacuation or restore from three sources: an action started in Rollcall, the server's operation,
  * and the member status on Incus 7.
  */
-import { type MaintenanceKind, isFinal, maintenanceOf } from '../../domain/activity/operation.ts';
+
 import { shortFingerprint } from '../../domain/access/trust.ts';
+import { type MaintenanceKind, isFinal, maintenanceOf } from '../../domain/activity/operation.ts';
 import type { ActionRun } from '../../wire/action.ts';
 import type { Maintenance } from '../../wire/maintenance.ts';
 import type { Operation } from '../../wire/operation.ts';

@@ -2,6 +2,7 @@
  * Follows each member's evacuation or restore and adds it to the member. History stores members, so `?at=` and a restarted
  * Rollcall show the same state as the live view did.
  */
+
 import { actorOf } from '../../domain/activity/operator.ts';
 import { instanceKey, instanceOf } from '../../domain/instances/instance-events.ts';
 import { UNKNOWN } from '../../domain/instances/instance.ts';

@@ -2,6 +2,7 @@
  * Adds `unavailable` and `evacuatedAtShutdown` to the members of a snapshot. History stores members,
  * so these fields appear at `?at=` and survive a restart.
  */
+
 import { jsonEqual } from '../../domain/members/same-listing.ts';
 import { resourceKey } from '../../domain/resources/unavailable.ts';
 import type { ResourceRef } from '../../lxd/read/availability.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { err, ok } from '../../util/result.ts';
 import { serverFacts } from '../../../testing/server-facts.ts';
+import { GIB, NOW_MS, SECOND, member, online, snapshotOf } from '../../domain/testing/snapshots.ts';
+import { err, ok } from '../../util/result.ts';
 import type { MemberState } from '../../wire/detail.ts';
 import { Hardware } from '../../wire/hardware.ts';
-import { GIB, NOW_MS, SECOND, member, online, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { type MemberDetails, createMemberDetails } from './member-details.ts';
 
 const URL_OF = (name: string): string => `https://${name}.example:8443`;

@@ -2,7 +2,12 @@
  * Stores the per-member data that member pages request separately from the snapshot. It is keyed by member
  * URL, which does not change on a rename.
  */
+
 import { isDeepStrictEqual } from 'node:util';
+import { compareInstances } from '../../domain/instances/instance.ts';
+import { isSameList } from '../../domain/members/predecessors.ts';
+import { jsonEqual } from '../../domain/members/same-listing.ts';
+import { poolTotals } from '../../domain/resources/pools.ts';
 import type { ListedMember } from '../../lxd/endpoints.ts';
 import type { PoolUsage } from '../../lxd/read/pools.ts';
 import { err } from '../../util/result.ts';
@@ -17,14 +22,11 @@ import type {
 } from '../../wire/detail.ts';
 import type { Hardware } from '../../wire/hardware.ts';
 import type { Instance } from '../../wire/instance.ts';
+import type { InstanceCounts, MemberMetrics } from '../../wire/member-metrics.ts';
 import type { PlacementSettings } from '../../wire/placement.ts';
-import { compareInstances } from '../../domain/instances/instance.ts';
-import { poolTotals } from '../../domain/resources/pools.ts';
-import { isSameList } from '../../domain/members/predecessors.ts';
-import { jsonEqual } from '../../domain/members/same-listing.ts';
 import type { Series } from '../../wire/series.ts';
 import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
-import type { InstanceCounts, MemberMetrics } from '../../wire/member-metrics.ts';
+import { type Inspections, type SharedInspections, createInspections } from '../inspection/inspections.ts';
 import {
   type InstanceUsageState,
   type SharedUsage,
@@ -32,6 +34,7 @@ import {
   hostMemoryOf,
 } from './instance-usage.ts';
 import { type Instances, createInstances } from './instances.ts';
+import { type LatencyTracker, createLatencyTracker } from './latency-tracker.ts';
 import {
   type MemberRecord,
   NEW_RECORD,
@@ -43,9 +46,7 @@ import {
   vitalsOf,
 } from './member-record.ts';
 import { type PartResult, STATE_EXTENSION, updatePart, missingExtension } from './part.ts';
-import { type LatencyTracker, createLatencyTracker } from './latency-tracker.ts';
 import { type RecentRange, type Samples, createSamples } from './samples.ts';
-import { type Inspections, type SharedInspections, createInspections } from '../inspection/inspections.ts';
 import { NO_UNREAD_POOLS, type UnreadPool, type UnreadPools, nextUnreadPools } from './unread-pools.ts';
 
 export type SharedDetail =

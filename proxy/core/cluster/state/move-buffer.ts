@@ -2,9 +2,10 @@
  * Briefly delays the events of an instance move, so that the move can be reported as one event with its
  * target.
  */
+
+import { MAX_EVENTS } from '../../domain/activity/limits.ts';
 import { MIGRATED, instanceKey, instanceOf, isMoveCopy } from '../../domain/instances/instance-events.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
-import { MAX_EVENTS } from '../../domain/activity/limits.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 

@@ -1,7 +1,8 @@
 /** Tracks a cluster's operations by merging the polled list with events. */
-import { MAX_OPERATIONS, type Operation } from '../../wire/operation.ts';
+
 import { compareOperations, isFinal } from '../../domain/activity/operation.ts';
 import { NO_LOCATION } from '../../domain/members/standalone.ts';
+import { MAX_OPERATIONS, type Operation } from '../../wire/operation.ts';
 
 /** Finished operations stay listed briefly so that users can see the result. */
 const FINISHED_RETENTION_MS = 30_000;

@@ -1,4 +1,5 @@
 /** Finds the member or the instance that hosts this process. */
+
 import type { RunsOn } from '../../config/config.ts';
 import { isLoopback } from '../../config/values.ts';
 import { instanceId } from '../../domain/instances/instance.ts';

@@ -2,6 +2,7 @@
  * Pure functions that update the fetch status of one polled resource, such as the member list, after a
  * success or failure.
  */
+
 import type { Fetched } from '../../lxd/read/read.ts';
 import type { Result } from '../../util/result.ts';
 import type { Failure, PartState } from '../../wire/snapshot.ts';

@@ -1,10 +1,10 @@
 /** Pure functions that apply poll results to a cluster snapshot. */
-import { IDENTITIES_EXTENSION } from '../../lxd/read/grant.ts';
-import type { ServerInfo } from '../../lxd/read/cluster.ts';
+
+import { isLeader } from '../../domain/database/roles.ts';
 import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
 import { predecessorsOf } from '../../domain/members/predecessors.ts';
-import { isLeader } from '../../domain/database/roles.ts';
-import { NO_TRUST } from '../../wire/trust.ts';
+import type { ServerInfo } from '../../lxd/read/cluster.ts';
+import { IDENTITIES_EXTENSION } from '../../lxd/read/grant.ts';
 import { NO_METRICS } from '../../wire/member-metrics.ts';
 import type {
   ClusterGroup,
@@ -20,6 +20,7 @@ import type {
   Since,
   SnapshotFrame,
 } from '../../wire/snapshot.ts';
+import { NO_TRUST } from '../../wire/trust.ts';
 import { PENDING, failedAt, succeededAt } from './part.ts';
 
 export type PartName = keyof ClusterSnapshot['parts'];

@@ -1,4 +1,5 @@
 /** Applies the response of a standalone server to a snapshot. */
+
 import { isFresh } from '../../domain/freshness.ts';
 import { isStandalone } from '../../domain/members/standalone.ts';
 import type { ServerInfo } from '../../lxd/read/cluster.ts';

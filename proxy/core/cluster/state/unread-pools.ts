@@ -1,4 +1,5 @@
 /** The pools whose usage a member failed to report, with the last figures that it did report. */
+
 import type { PoolUsage } from '../../lxd/read/pools.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { serverFacts } from '../../../testing/server-facts.ts';
 import { diff } from '../../domain/activity/diff.ts';
 import {
   MINUTE,
@@ -10,7 +11,6 @@ import {
   snapshotOf,
   vitals,
 } from '../../domain/testing/snapshots.ts';
-import { serverFacts } from '../../../testing/server-facts.ts';
 import { trackDisruptions } from './disruptions.ts';
 
 const DOWNTIME_MS = 60 * MINUTE;

@@ -1,4 +1,5 @@
 /** Runs the disruption reducer for each member, and sets the member fields that derive from its result. */
+
 import os from 'node:os';
 import { nextDisruption } from '../../domain/disruptions/disruption.ts';
 import { type HostReading, compareHosts } from '../../domain/disruptions/host-identity.ts';

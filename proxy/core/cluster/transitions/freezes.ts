@@ -1,6 +1,8 @@
 /** Follows frozen instances. The server freezes one for a snapshot or copy, and only the same process thaws it. */
+
 import { isFinal } from '../../domain/activity/operation.ts';
 import { actorOf, requestorLabel } from '../../domain/activity/operator.ts';
+import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import {
   type OperationsOf,
   isFreezeRequest,
@@ -15,7 +17,6 @@ import type { InstanceReason } from '../../wire/instance-reason.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { Since } from '../../wire/since.ts';
-import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 
 const LIMIT_MS = 5 * MINUTE_MS;
 

@@ -1,4 +1,5 @@
 /** Derives `instanceProblems`, and the evidence for the kinds of problem, from the states of the instances. */
+
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { shutDownAtOf } from '../../domain/disruptions/outage.ts';
 import { isHidden } from '../../domain/instances/attribution.ts';
@@ -14,19 +15,19 @@ import {
   problemId,
   withInstanceProblems,
 } from '../../domain/instances/instance-problems.ts';
-import { type InstanceRecord, diagnosisOf, outcomeOf } from '../../domain/instances/interruption.ts';
 import { type WatchRules, isWatched, isWorkload } from '../../domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
+import { type InstanceRecord, diagnosisOf, outcomeOf } from '../../domain/instances/interruption.ts';
+import { restartOf } from '../../domain/instances/stop-evidence.ts';
 import { resultOf, workloadOf } from '../../domain/instances/workloads.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
 import type { Outage } from '../../wire/disruption.ts';
 import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
+import type { InstanceReason } from '../../wire/instance-reason.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
 import type { InstanceStates, Observe } from './instance-tracker.ts';
-import { restartOf } from '../../domain/instances/stop-evidence.ts';
-import type { InstanceReason } from '../../wire/instance-reason.ts';
 
 /** Usage is read once a minute, so the reading that showed an OOM kill can be this much older than the stop. */
 const OOM_WINDOW_MS = 150_000;

@@ -1,6 +1,7 @@
 /** Keeps what only Rollcall knows about an instance: why it is not running, and its earlier name. */
-import { type InstanceRecord, reasonOf } from '../../domain/instances/interruption.ts';
+
 import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
+import { type InstanceRecord, reasonOf } from '../../domain/instances/interruption.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
 import type { InstanceReason } from '../../wire/instance-reason.ts';
 import type { Instance } from '../../wire/instance.ts';

@@ -1,4 +1,5 @@
 /** Finds the instances that have a new name or project, by comparing consecutive lists. */
+
 import { indexByIdentity, isMovedTwin } from '../../domain/instances/identity.ts';
 import { isMoveCopy } from '../../domain/instances/instance-events.ts';
 import { instanceId } from '../../domain/instances/instance.ts';

@@ -1,37 +1,43 @@
 /** Feeds lists, events and operations to the instance reducer, and requests the readings that it waits for. */
+
 import { isFinal } from '../../domain/activity/operation.ts';
+import { isGivenUp } from '../../domain/disruptions/disruption.ts';
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import type { Startup } from '../../domain/disruptions/observation.ts';
 import { shutDownAtOf } from '../../domain/disruptions/outage.ts';
 import { isFresh } from '../../domain/freshness.ts';
 import { STOP_EVENTS, instanceOf, isMoveCopy } from '../../domain/instances/instance-events.ts';
 import {
-  type InstanceObservation,
-  type InstanceRecord,
-  diagnosisOf,
-  isFinished,
-} from '../../domain/instances/interruption.ts';
-import {
   type OperationsOf,
   hasRequestor,
   indexOperations,
   mayStop,
 } from '../../domain/instances/instance-requests.ts';
-import { nextRecord } from '../../domain/instances/reducer.ts';
 import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
+import {
+  type InstanceObservation,
+  type InstanceRecord,
+  diagnosisOf,
+  isFinished,
+} from '../../domain/instances/interruption.ts';
+import { nextRecord } from '../../domain/instances/reducer.ts';
 import { shutdownOf } from '../../domain/instances/shutdown.ts';
 import { isRequested, readableFromMs, withOperations } from '../../domain/instances/stop-evidence.ts';
 import { awaitsHeartbeat } from '../../domain/members/member-status.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
 import { hidesGuestReboots } from '../../domain/server-behavior.ts';
+import { withMovedTimes } from '../../util/moved-times.ts';
 import type { Outage } from '../../wire/disruption.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
+import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
-import { withMovedTimes } from '../../util/moved-times.ts';
 import { upgradeRecords } from './compat/format-5.ts';
+import { type Freezes, trackFreezes } from './freezes.ts';
+import { keepNotes } from './instance-notes.ts';
+import { trackRenames, underNewNames } from './instance-renames.ts';
 import {
   type Readings,
   type Records,
@@ -41,11 +47,6 @@ import {
   rename,
 } from './open-interruptions.ts';
 import { type RestartLoops, createRestartLoops } from './restart-loops.ts';
-import { type Freezes, trackFreezes } from './freezes.ts';
-import { keepNotes } from './instance-notes.ts';
-import { trackRenames, underNewNames } from './instance-renames.ts';
-import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
-import { isGivenUp } from '../../domain/disruptions/disruption.ts';
 
 export type InstanceStatesDeps = {
   /** The snapshot from which polling starts. */

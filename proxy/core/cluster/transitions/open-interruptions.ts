@@ -1,14 +1,15 @@
 /** Opens a record when a list or an event shows an interruption, and keeps it with its instance through a rename. */
+
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
+import { isSameInstance } from '../../domain/instances/identity.ts';
 import { STOP_EVENTS, isMoveCopy } from '../../domain/instances/instance-events.ts';
-import { type InstanceRecord, isFinished, outcomeOf } from '../../domain/instances/interruption.ts';
 import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
+import { type InstanceRecord, isFinished, outcomeOf } from '../../domain/instances/interruption.ts';
 import { withEvent } from '../../domain/instances/stop-evidence.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
-import { isSameInstance } from '../../domain/instances/identity.ts';
 
 /** Keyed by `instanceId`. */
 export type Records = Map<string, InstanceRecord>;

@@ -1,9 +1,10 @@
 /** Holds back reboots until their outcome is known, so that hosts that failed together share one report. */
+
 import { isVoter } from '../../domain/database/roles.ts';
-import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { downtimeParams } from '../../domain/instances/downtime.ts';
-import type { InstanceRecord } from '../../domain/instances/interruption.ts';
+import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { qualifiedName } from '../../domain/instances/instance-name.ts';
+import type { InstanceRecord } from '../../domain/instances/interruption.ts';
 import type { Reboot } from '../../domain/members/reboot.ts';
 import type { PendingReboot } from '../../wire/host.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';

@@ -1,4 +1,5 @@
 /** Counts the restarts that instances perform without a request. */
+
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { instanceId } from '../../domain/instances/instance.ts';
 import { HOUR_MS, MINUTE_MS } from '../../domain/time.ts';

@@ -1,14 +1,15 @@
 /** One entry of `alerts.channels`. */
+
 import { z } from 'zod';
 import { Level } from '../../wire/verdict.ts';
-import { hasSecret, parseUrl, readSecret, withoutLogin } from './channel-secrets.ts';
-import { readClusterIds } from './cluster.ts';
-import { TargetOptions, parseToken, readCa, readLogin } from './credentials.ts';
 import type { Files } from '../files.ts';
-import { choice, listOf, names, optionalScalar, orSingle, scalarOf } from './option.ts';
 import { quote } from '../problems.ts';
 import type { Section } from '../section.ts';
 import { type Parsed, invalid, oneOf, parseString } from '../values.ts';
+import { hasSecret, parseUrl, readSecret, withoutLogin } from './channel-secrets.ts';
+import { readClusterIds } from './cluster.ts';
+import { TargetOptions, parseToken, readCa, readLogin } from './credentials.ts';
+import { choice, listOf, names, optionalScalar, orSingle, scalarOf } from './option.ts';
 
 export const CHANNEL_TYPES = [
   'email',

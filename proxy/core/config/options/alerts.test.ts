@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { testChannel } from '../../../testing/alert-channel.ts';
-import { DEFAULT_ALERTS } from './alerts.ts';
 import type { AlertSettings } from '../config.ts';
 import { fileWith, parse, problemsOf, server, warningsOf } from '../testing/settings.ts';
+import { DEFAULT_ALERTS } from './alerts.ts';
 
 const alertsOf = (yaml: string): AlertSettings => {
   const read = parse(`${yaml}\n${fileWith()}`);

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { DAY_MS, HOUR_MS, SECOND_MS } from '../../domain/time.ts';
-import { type AlertChannel, ChannelOptions, readChannel } from './alert-channel.ts';
-import { parseUrl, readSecret } from './channel-secrets.ts';
 import type { Files } from '../files.ts';
-import { anyCase, duration, optionalScalar, scalarOf } from './option.ts';
 import { quote } from '../problems.ts';
 import type { Section } from '../section.ts';
 import { DURATION, type Parsed, invalid, parseDuration } from '../values.ts';
+import { type AlertChannel, ChannelOptions, readChannel } from './alert-channel.ts';
+import { parseUrl, readSecret } from './channel-secrets.ts';
+import { anyCase, duration, optionalScalar, scalarOf } from './option.ts';
 
 export const AlertOptions = z.strictObject({
   channels: z

@@ -1,20 +1,20 @@
 import { z } from 'zod';
 import { type Account, DEFAULT_LIMITS } from '../../auth/account.ts';
+import { parsePasswordHash } from '../../auth/password-hash.ts';
 import type { SessionLimits } from '../../auth/session.ts';
 import { MAX_USER_NAME_LENGTH } from '../../domain/access/user-name.ts';
-import { parsePasswordHash } from '../../auth/password-hash.ts';
+import { DAY_MS, MINUTE_MS } from '../../domain/time.ts';
 import { INVOCATION } from '../../util/invocation.ts';
 import { Role } from '../../wire/session.ts';
-import { readClusterIds } from './cluster.ts';
 import type { Environment } from '../environment.ts';
 import type { Files } from '../files.ts';
-import { HeaderOptions, readHeader } from './trusted-header.ts';
-import { OidcOptions, readOidc } from './oidc.ts';
-import { choice, duration, names, reject, scalarOf } from './option.ts';
 import { quote } from '../problems.ts';
 import { type Section, withoutUnset } from '../section.ts';
 import { formatDuration, type Parsed, invalid } from '../values.ts';
-import { DAY_MS, MINUTE_MS } from '../../domain/time.ts';
+import { readClusterIds } from './cluster.ts';
+import { OidcOptions, readOidc } from './oidc.ts';
+import { choice, duration, names, reject, scalarOf } from './option.ts';
+import { HeaderOptions, readHeader } from './trusted-header.ts';
 
 const limit = duration(5 * MINUTE_MS, 400 * DAY_MS).optional();
 const SessionOptions = z.strictObject({

@@ -1,4 +1,5 @@
 /** A cluster's `ceph` options. */
+
 import { z } from 'zod';
 import { MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
 import type { Files } from '../files.ts';

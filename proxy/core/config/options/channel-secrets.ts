@@ -1,9 +1,10 @@
 /** Reads the URLs and credentials of alert channels. Errors never include a value, because it can be a secret. */
+
 import type { z } from 'zod';
 import { type Files, readSecretFile } from '../files.ts';
-import { scalarOf } from './option.ts';
 import type { Section } from '../section.ts';
 import { type Parsed, invalid } from '../values.ts';
+import { scalarOf } from './option.ts';
 
 /** A URL, a Telegram or ntfy token, or a PagerDuty key. */
 const LIKE_SECRET = /:\/\/|^\d+:[\w-]+$|^tk_\w{29}$|^[\da-z]{32}$/i;

@@ -1,14 +1,11 @@
+import { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';
-import { X509Certificate } from 'node:crypto';
 import { z } from 'zod';
 import { INVOCATION } from '../../util/invocation.ts';
+import { parseHostName } from '../addresses.ts';
 import { parseCertificate, parsePrivateKey, toFingerprint } from '../certificates.ts';
 import { type Files, readPemFile, warnIfKeyExposed } from '../files.ts';
-import { parseHostName } from '../addresses.ts';
-import { MaintenanceOptions } from './maintenance-checks.ts';
-import { MonitoringOptions, readMonitoring } from './monitoring.ts';
-import { NO_NAME, flag, listOf, optionalScalar, reject, scalar, scalarOf } from './option.ts';
 import { quote } from '../problems.ts';
 import { type Section, withoutUnset } from '../section.ts';
 import {
@@ -24,6 +21,9 @@ import {
   parseLabelName,
 } from '../values.ts';
 import { CephOptions } from './ceph.ts';
+import { MaintenanceOptions } from './maintenance-checks.ts';
+import { MonitoringOptions, readMonitoring } from './monitoring.ts';
+import { NO_NAME, flag, listOf, optionalScalar, reject, scalar, scalarOf } from './option.ts';
 
 const PairOptions = z.strictObject({
   clientCert: scalar.describe('PEM file with the client certificate.'),

@@ -1,11 +1,12 @@
 /** The URL, credentials and CA of an alert channel or maintenance check. */
+
 import { z } from 'zod';
 import { parsePemCertificate } from '../certificates.ts';
-import { hasSecret, loginOf, readSecret } from './channel-secrets.ts';
 import { type Files, readPemFile } from '../files.ts';
-import { optionalScalar } from './option.ts';
 import type { Section } from '../section.ts';
 import { type Parsed, invalid, parseString } from '../values.ts';
+import { hasSecret, loginOf, readSecret } from './channel-secrets.ts';
+import { optionalScalar } from './option.ts';
 
 export const TargetOptions = z.strictObject({
   url: optionalScalar.describe('HTTP or HTTPS URL, or the SMTP URL of an email channel.'),

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { DAY_MS, HOUR_MS } from '../../domain/time.ts';
 import { DEFAULT_RETENTION } from '../../history/upkeep/retention.ts';
-import { duration, reject, scalarOf } from './option.ts';
 import { quote } from '../problems.ts';
 import { SIZE, formatDuration, formatSize, parseSize } from '../values.ts';
+import { duration, reject, scalarOf } from './option.ts';
 
 /**
  * The metric resolutions, from finest to coarsest. Each must be retained at least as long as the previous

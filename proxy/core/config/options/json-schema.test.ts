@@ -1,12 +1,13 @@
 /** Generates docs/rollcall.schema.json. After changing an option, run this test with `--update`. */
+
 import { globSync, readFileSync } from 'node:fs';
 import { Ajv } from 'ajv';
 import { format } from 'oxfmt';
 import { expect, test } from 'vitest';
 import { parse as parseYaml } from 'yaml';
 import { z } from 'zod';
-import { RootOptions } from './root.ts';
 import { fileWith, parse, problemsOf } from '../testing/settings.ts';
+import { RootOptions } from './root.ts';
 
 const schema = {
   ...z.toJSONSchema(RootOptions, {

@@ -1,13 +1,14 @@
 /** A cluster's `maintenance` options. */
+
 import { z } from 'zod';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
-import { hasSecret, parseUrl, readSecret, withoutLogin } from './channel-secrets.ts';
-import { TargetOptions, parseToken, readCa, readLogin } from './credentials.ts';
 import type { Files } from '../files.ts';
-import { duration, optionalScalar, scalarOf } from './option.ts';
 import { quote } from '../problems.ts';
 import { type Section, withoutUnset } from '../section.ts';
 import { type Parsed, formatDuration, invalid } from '../values.ts';
+import { hasSecret, parseUrl, readSecret, withoutLogin } from './channel-secrets.ts';
+import { TargetOptions, parseToken, readCa, readLogin } from './credentials.ts';
+import { duration, optionalScalar, scalarOf } from './option.ts';
 
 export const DEFAULT_MAINTENANCE_WAIT_MS = 15 * MINUTE_MS;
 

@@ -1,16 +1,17 @@
 /** The options of a cluster that apply without reconnecting, such as `watch` and `thresholds`. */
+
 import { z } from 'zod';
 import type { WatchRules } from '../../domain/instances/instance-watch.ts';
 import { isUserKey } from '../../domain/instances/user-filter.ts';
 import { QUIET_CODES, type QuietCode } from '../../domain/problems/sensor-reading.ts';
 import type { Files } from '../files.ts';
-import { type MaintenanceOptions, readMaintenanceChecks } from './maintenance-checks.ts';
-import { anyCase, flag, listOf, scalarOf } from './option.ts';
 import { quote } from '../problems.ts';
 import { type Section, withoutUnset } from '../section.ts';
-import { ThresholdOptions, toThresholds } from './thresholds.ts';
 import { type Parsed, invalid } from '../values.ts';
 import { type CephOptions, readCeph } from './ceph.ts';
+import { type MaintenanceOptions, readMaintenanceChecks } from './maintenance-checks.ts';
+import { anyCase, flag, listOf, scalarOf } from './option.ts';
+import { ThresholdOptions, toThresholds } from './thresholds.ts';
 
 const patterns = listOf(parsePattern, 'list a pattern, such as shop/db-*, or remove the line').default([]);
 const WatchOptions: z.ZodType<WatchRules> = z.strictObject({

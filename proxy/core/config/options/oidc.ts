@@ -9,10 +9,10 @@ import {
 import { readName } from '../../domain/access/user-name.ts';
 import * as environment from '../environment.ts';
 import { type Files, readSecretFile } from '../files.ts';
-import { choice, listOf, names, optionalScalar, scalar, scalarOf } from './option.ts';
 import { type ConfigDiagnostics, quote, type ConfigLocation } from '../problems.ts';
 import { type Section, withoutUnset } from '../section.ts';
 import { isLoopback, type Parsed, invalid } from '../values.ts';
+import { choice, listOf, names, optionalScalar, scalar, scalarOf } from './option.ts';
 
 const SECRET_VARIABLE = 'ROLLCALL_OIDC_CLIENT_SECRET';
 

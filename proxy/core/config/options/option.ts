@@ -1,4 +1,5 @@
 /** The Zod schemas from which options are declared. Every scalar arrives as a string. */
+
 import { z } from 'zod';
 import { DURATION, type Parser, oneOf, parseBoolean, parseDuration, parseString } from '../values.ts';
 

@@ -2,6 +2,7 @@
  * Splits a libpq connection URI into its parameters. `URL` cannot be used, because it rejects a list of hosts.
  * Source: PostgreSQL documentation, "Connection URIs".
  */
+
 import { isIPv6 } from 'node:net';
 import type { PostgresServer } from '../../history/location/location.ts';
 import { quote } from '../problems.ts';

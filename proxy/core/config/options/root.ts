@@ -1,17 +1,18 @@
 /** The top level of the configuration file. docs/rollcall.schema.json is generated from it. */
+
 import { z } from 'zod';
 import { MINUTE_MS } from '../../domain/time.ts';
 import { isTimeZone } from '../../history/stored/wall-clock.ts';
 import { parseCidr, parseHostName, parsePublicUrl } from '../addresses.ts';
+import { quote } from '../problems.ts';
+import { LISTEN_ADDRESS, type Parsed, invalid, parseListen } from '../values.ts';
 import { AlertOptions } from './alerts.ts';
 import { AccessOptions } from './auth.ts';
 import { ClusterOptions } from './cluster.ts';
 import { HistoryOptions } from './history.ts';
 import { duration, listOf, optionalScalar, scalarOf } from './option.ts';
-import { quote } from '../problems.ts';
 import { StoreOptions } from './store.ts';
 import { TlsOptions } from './tls.ts';
-import { LISTEN_ADDRESS, type Parsed, invalid, parseListen } from '../values.ts';
 
 const interval = duration(500, 5 * MINUTE_MS).prefault('2s');
 const IntervalOptions = z.strictObject({

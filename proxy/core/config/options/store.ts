@@ -1,4 +1,5 @@
 /** Parses the `store` option, which puts the history in PostgreSQL instead of a file. */
+
 import { z } from 'zod';
 import {
   type PostgresLocation,
@@ -9,12 +10,12 @@ import {
   isSocket,
 } from '../../history/location/location.ts';
 import { parsePemCertificate, parsePrivateKey } from '../certificates.ts';
-import { optionalScalar, scalar } from './option.ts';
 import { type Files, type ConfiguredPath, readPemFile, readSecretFile, withoutFinalLines } from '../files.ts';
-import { pairServers, redactUrl, splitPostgresUrl } from './postgres-url.ts';
 import { type ConfigDiagnostics, quote } from '../problems.ts';
 import type { Section } from '../section.ts';
 import { isLoopback, oneOf } from '../values.ts';
+import { optionalScalar, scalar } from './option.ts';
+import { pairServers, redactUrl, splitPostgresUrl } from './postgres-url.ts';
 
 export const StoreOptions = z.strictObject({
   postgres: scalar.describe('Database URL, such as postgres://USER@HOST/DATABASE.'),

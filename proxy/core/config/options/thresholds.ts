@@ -2,9 +2,9 @@ import { z } from 'zod';
 import { DEFAULT_THRESHOLDS } from '../../domain/resources/thresholds.ts';
 import { DAY_MS, MINUTE_MS } from '../../domain/time.ts';
 import type { Thresholds, UsageLimits } from '../../wire/thresholds.ts';
-import { duration, reject, scalarOf } from './option.ts';
 import { quote } from '../problems.ts';
 import { type Parsed, formatDuration, invalid } from '../values.ts';
+import { duration, reject, scalarOf } from './option.ts';
 
 const PERCENT = /^(\d+(?:[.,]\d+)?)\s*%?$/;
 const usage = scalarOf(parsePercent, PERCENT, { type: 'number', minimum: 1, maximum: 100 }).optional();

@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest';
-import { expiresSoon } from './tls.ts';
 import { fileWith, own, parse, problemsOf, SECRETS, warningsOf } from '../testing/settings.ts';
+import { expiresSoon } from './tls.ts';
 
 /** Returns a configuration with `tls` on lines 1 to 3. */
 const tls = (cert: string, key: string, more = ''): string =>

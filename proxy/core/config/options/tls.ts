@@ -1,17 +1,18 @@
 /** Reads the certificate and key that Rollcall presents to browsers. */
+
 import type { X509Certificate } from 'node:crypto';
 import { createRequire } from 'node:module';
 import { createSecureContext } from 'node:tls';
 import type * as X509 from '@peculiar/x509';
 import { z } from 'zod';
+import { DAY_MS } from '../../domain/time.ts';
 import { INVOCATION } from '../../util/invocation.ts';
-import { parsePemCertificate, parsePrivateKey, toDay } from '../certificates.ts';
-import { scalar } from './option.ts';
-import { type Files, readPemFile, warnIfKeyExposed } from '../files.ts';
 import { hostNameOf } from '../addresses.ts';
+import { parsePemCertificate, parsePrivateKey, toDay } from '../certificates.ts';
+import { type Files, readPemFile, warnIfKeyExposed } from '../files.ts';
 import { type ConfigDiagnostics, type ConfigLocation, quote } from '../problems.ts';
 import type { Section } from '../section.ts';
-import { DAY_MS } from '../../domain/time.ts';
+import { scalar } from './option.ts';
 
 /** The files that `rollcall setup` creates and renews. */
 export const SELF_SIGNED = { cert: 'rollcall-https.crt', key: 'rollcall-https.key' };

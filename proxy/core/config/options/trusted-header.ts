@@ -1,13 +1,14 @@
 /** Parses the configuration for trusted header authentication. */
+
 import { z } from 'zod';
-import { readName } from '../../domain/access/user-name.ts';
 import { createNetworkMatcher } from '../../auth/networks.ts';
 import type { HeaderAuthConfig } from '../../auth/trusted-header.ts';
+import { readName } from '../../domain/access/user-name.ts';
 import { parseCidr } from '../addresses.ts';
-import { NO_NAME, flag, listOf, scalarOf } from './option.ts';
 import { quote } from '../problems.ts';
 import type { Section } from '../section.ts';
 import { type Parsed, invalid } from '../values.ts';
+import { NO_NAME, flag, listOf, scalarOf } from './option.ts';
 
 const USER_KEYS = ['operators', 'viewers'] as const;
 const GROUP_KEYS = ['operatorGroups', 'viewerGroups'] as const;

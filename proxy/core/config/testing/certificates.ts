@@ -1,4 +1,5 @@
 // Must be imported before @peculiar/x509, which throws without it.
+
 import 'reflect-metadata';
 import {
   ExtendedKeyUsage,

@@ -1,14 +1,14 @@
 import { generateKeyPairSync } from 'node:crypto';
-import type { Files } from '../files.ts';
-import { type ConfigResult, type ConfigSources, parseConfig } from '../parse-config.ts';
-import { formatProblem } from '../problems.ts';
-import { makePair } from './certificates.ts';
 import {
   Extension,
   KeyUsageFlags,
   KeyUsagesExtension,
   SubjectAlternativeNameExtension,
 } from '@peculiar/x509';
+import type { Files } from '../files.ts';
+import { type ConfigResult, type ConfigSources, parseConfig } from '../parse-config.ts';
+import { formatProblem } from '../problems.ts';
+import { makePair } from './certificates.ts';
 
 export const NOW_MS = Date.UTC(2026, 10, 23);
 const [PAST, FUTURE, LONG_AGO] = [new Date('2026-01-01'), new Date('2036-01-01'), new Date('2020-01-01')];

@@ -2,6 +2,7 @@
  * Describes the permissions of Rollcall's certificate, and lists the commands that create a token with fewer
  * permissions.
  */
+
 import type { Grant } from '../../wire/grant.ts';
 
 export const VIEWER_TOKEN = 'lxc auth identity create tls/rollcall --group viewers';

@@ -1,10 +1,12 @@
 /** Computes the account of an incident from its recorded problems, which hold the results of the transitions. */
+
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
-import type { Span } from '../../wire/span.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
+import type { Span } from '../../wire/span.ts';
 import { SAME_CHANGE_MS } from '../database/cut-off.ts';
 import { diagnoseUnreachable } from '../members/unreachable.ts';
 import { isOutweighed } from '../problems/kinds/ceph-health.ts';
+import { DATABASE_KEY, isMemberOutage } from '../problems/record.ts';
 import type { Situation } from '../problems/situation.ts';
 import {
   groupOfProblem,
@@ -16,7 +18,6 @@ import {
 } from './instance-groups.ts';
 import { stepsOf } from './next-step.ts';
 import { compareSeriousness } from './seriousness.ts';
-import { DATABASE_KEY, isMemberOutage } from '../problems/record.ts';
 
 export type AccountSources = {
   /** The current state of the cluster. Omit it for the past. */

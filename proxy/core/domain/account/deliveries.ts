@@ -1,4 +1,5 @@
 /** Finds the entry of an incident's log that a notification reported. */
+
 import type { Delivery, IncidentEntry } from '../../wire/incident.ts';
 import type { ReviewLogEntry } from '../../wire/review.ts';
 

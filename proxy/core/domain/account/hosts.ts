@@ -1,4 +1,5 @@
 /** Says what happened to a host, so that titles, messages and summaries agree on it. */
+
 import type { Account, AccountProblem } from '../../wire/account.ts';
 import { isMemberOutage } from '../problems/record.ts';
 

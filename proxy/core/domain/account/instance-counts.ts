@@ -1,4 +1,5 @@
 /** Counts how the instances of an account fared, for the cells of a table. */
+
 import type { Account, InstanceGroup } from '../../wire/account.ts';
 import { tally } from './instance-groups.ts';
 import { groupsByResult } from './outcome.ts';

@@ -1,12 +1,13 @@
 /** Finds what happened to the instances of an incident. */
+
 import type { AccountProblem, InstanceGroup } from '../../wire/account.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
 import { downtimeIn } from '../instances/downtime.ts';
-import { spanOf } from '../summary/incident-span.ts';
 import { instancesIn, countOf, namesIn } from '../instances/instance-lists.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
-import { POOL_USERS } from '../resources/pool-users.ts';
 import { isMemberOutage } from '../problems/record.ts';
+import { POOL_USERS } from '../resources/pool-users.ts';
+import { spanOf } from '../summary/incident-span.ts';
 
 type State = InstanceGroup['state'];
 

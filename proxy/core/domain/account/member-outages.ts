@@ -1,4 +1,5 @@
 /** Lists the outages and the maintenance of one member, from the records that incidents are made of. */
+
 import type { Account, AccountProblem } from '../../wire/account.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Span } from '../../wire/span.ts';

@@ -1,4 +1,5 @@
 /** Renders an account as the text of a notification: the impact by name, the start and one next step. */
+
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
 import type { Span } from '../../wire/span.ts';
 import { predicateOf } from '../problems/describe.ts';
@@ -8,8 +9,11 @@ import { describeDoubt } from '../problems/kinds/database.ts';
 import { workloadDown } from '../problems/kinds/workload.ts';
 import { nameList } from '../problems/phrases.ts';
 import { reasonsOf } from '../problems/reasons.ts';
+import { isMemberOutage } from '../problems/record.ts';
 import type { FormatTime, Situation } from '../problems/situation.ts';
 import { type Clause, leading, paragraph, words } from '../text/clause.ts';
+import { formatPreciseDuration } from '../text/duration.ts';
+import { timeRange } from '../text/time-range.ts';
 import { isOpenSpan } from './account.ts';
 import { isHostOutage, isNamedReboot, isOwnReboot, isShutdown } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
@@ -29,9 +33,6 @@ import {
   membersOf,
   topicsOf,
 } from './topics.ts';
-import { formatPreciseDuration } from '../text/duration.ts';
-import { timeRange } from '../text/time-range.ts';
-import { isMemberOutage } from '../problems/record.ts';
 import { downPredicate } from './why-down.ts';
 
 export type MessageContext = {

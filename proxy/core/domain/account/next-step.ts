@@ -1,14 +1,15 @@
 /** Decides what the operator has to do about an incident. */
+
 import type { Account, AccountProblem, NextStep } from '../../wire/account.ts';
 import { isVoter } from '../database/roles.ts';
 import { adviceFor, isHostUp } from '../members/unreachable.ts';
 import { textParam } from '../problems/kind.ts';
 import { nameList } from '../problems/phrases.ts';
+import { isMemberOutage } from '../problems/record.ts';
 import { KINDS } from '../problems/registry.ts';
 import type { Situation } from '../problems/situation.ts';
 import { isShutdown } from './hosts.ts';
 import { tally } from './instance-groups.ts';
-import { isMemberOutage } from '../problems/record.ts';
 
 /**
  * `id` stays the same while the work does, although the advice can change. A step is not due while its problem

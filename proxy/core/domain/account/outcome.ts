@@ -1,10 +1,13 @@
 /** Words what became of the instances and problems of an account. Messages and reports share these clauses. */
+
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
 import { actorClause } from '../activity/operator.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { predicateOf } from '../problems/describe.ts';
 import { type Predicate, did, textParam, was } from '../problems/kind.ts';
 import { nameList } from '../problems/phrases.ts';
+import { isMemberOutage } from '../problems/record.ts';
+import { POOL_USERS } from '../resources/pool-users.ts';
 import { type Clause, named, words } from '../text/clause.ts';
 import { isOpenSpan, longestFirst } from './account.ts';
 import { hasRebooted, isShutdown } from './hosts.ts';
@@ -22,8 +25,6 @@ import {
   pastPredicate,
   sharedWordOf,
 } from './topics.ts';
-import { POOL_USERS } from '../resources/pool-users.ts';
-import { isMemberOutage } from '../problems/record.ts';
 
 const MAX_TARGETS = 3;
 const MAX_KEPT_NAMES = 4;

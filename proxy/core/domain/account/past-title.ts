@@ -1,4 +1,5 @@
 /** Names a resolved incident. The title starts with what happened, so that a truncated one is still distinct. */
+
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
 import { textParam, was } from '../problems/kind.ts';
 import { nameList } from '../problems/phrases.ts';

@@ -1,4 +1,5 @@
 /** Builds accounts from problem records: those of a snapshot, and those of an episode in the history. */
+
 import type { Account, AccountProblem } from '../../wire/account.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { AffectedInstance } from '../../wire/review.ts';

@@ -1,6 +1,7 @@
 /** Ranks the problems of an incident. */
-import { DATABASE_KEY, LEVEL_RANK, UNREACHABLE_KEY, isMemberOutage } from '../problems/record.ts';
+
 import type { Problem, Severity } from '../../wire/incident.ts';
+import { DATABASE_KEY, LEVEL_RANK, UNREACHABLE_KEY, isMemberOutage } from '../problems/record.ts';
 
 type Ranked = Pick<Problem, 'key' | 'subject' | 'severity' | 'causedBy'>;
 

@@ -1,4 +1,5 @@
 /** Writes the sentences of a summary that say what happened. Each one is a whole template. */
+
 import type { Account, AccountProblem } from '../../wire/account.ts';
 import type { Span } from '../../wire/span.ts';
 import { qualifiedName } from '../instances/instance-name.ts';

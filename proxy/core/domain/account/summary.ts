@@ -1,4 +1,5 @@
 /** Renders an account as the summary of a report: what happened, the impact, the end and what is uncertain. */
+
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
 import type { Span } from '../../wire/span.ts';
 import { actorClause } from '../activity/operator.ts';

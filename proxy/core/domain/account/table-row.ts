@@ -1,4 +1,5 @@
 /** States an incident in the few words of a table row. */
+
 import type { Account, AccountProblem } from '../../wire/account.ts';
 import type { IncidentRow } from '../../wire/incident.ts';
 import { type Predicate, did, textParam } from '../problems/kind.ts';

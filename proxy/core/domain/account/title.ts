@@ -1,10 +1,13 @@
 /** Renders an account as a title: what is down, or what has recovered. */
+
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
 import { predicateOf } from '../problems/describe.ts';
 import { type Predicate, did, is, textParam } from '../problems/kind.ts';
 import { areAllDaemonsDown } from '../problems/kinds/access.ts';
 import { isInState } from '../problems/kinds/member-phase.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
+import { isMemberOutage } from '../problems/record.ts';
+import { usersClause } from '../resources/pool-users.ts';
 import { type Clause, named, words } from '../text/clause.ts';
 import { isOpenSpan } from './account.ts';
 import { isHostOutage, isNamedReboot, isShutdown } from './hosts.ts';
@@ -26,8 +29,6 @@ import {
   topicsOf,
 } from './topics.ts';
 import { isUnexpectedStop } from './why-down.ts';
-import { usersClause } from '../resources/pool-users.ts';
-import { isMemberOutage } from '../problems/record.ts';
 
 /** `keys` are the problems that the title states, so that the text below does not repeat it. */
 export type Title = Clause & { keys: ReadonlySet<string> };

@@ -1,4 +1,5 @@
 /** Splits an account into the topics that titles and messages state, and words them as clauses. */
+
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
 import { innerClauseOf, predicateOf } from '../problems/describe.ts';
 import { type Predicate, is, was } from '../problems/kind.ts';
@@ -6,15 +7,15 @@ import { failureWordOf } from '../problems/kinds/member-phase.ts';
 import { workloadKey } from '../problems/kinds/workload.ts';
 import { describeOutcome } from '../problems/outcomes.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
+import { isMemberOutage } from '../problems/record.ts';
 import { type Length, formatBounds, lengthOf } from '../summary/incident-span.ts';
 import { type Clause, named, words } from '../text/clause.ts';
+import { formatPreciseDuration } from '../text/duration.ts';
 import { isOpenSpan } from './account.ts';
 import { isShutdown } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { needsRestore } from './next-step.ts';
 import { isClusterOutage } from './seriousness.ts';
-import { formatPreciseDuration } from '../text/duration.ts';
-import { isMemberOutage } from '../problems/record.ts';
 
 /** Problems that share a clause. */
 export type Alike = readonly [AccountProblem, ...AccountProblem[]];

@@ -1,4 +1,5 @@
 /** Explanations that the chat and the pages share. */
+
 import type { AccountProblem } from '../../wire/account.ts';
 import { type Predicate, did, has, textParam } from '../problems/kind.ts';
 import { afterCause } from '../problems/phrases.ts';

@@ -2,10 +2,11 @@
  * Formats operator actions as text, so that the history, the proxy's messages and the UI use the same
  * wording.
  */
-import { nameList } from '../problems/phrases.ts';
+
 import type { Action } from '../../wire/action.ts';
 import type { InstanceOutcomeCounts } from '../../wire/occurrence.ts';
 import { instanceLabel } from '../instances/instance.ts';
+import { nameList } from '../problems/phrases.ts';
 
 /** The infinitive, progressive and past form of each verb. */
 const VERBS = {

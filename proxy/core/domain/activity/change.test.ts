@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ChangeKind } from '../../wire/change.ts';
-import { describeChange } from './change.ts';
 import { OTHER_PIN, PIN } from '../testing/snapshots.ts';
+import { describeChange } from './change.ts';
 
 type Row = [kind: ChangeKind, before: string | null, after: string | null, phrase: string];
 

@@ -1,7 +1,7 @@
+import type { Change } from '../../wire/change.ts';
+import { shortFingerprint } from '../access/trust.ts';
 import { plainMessage } from '../text/plain-message.ts';
 import { instancePhrase } from './problem-changes.ts';
-import { shortFingerprint } from '../access/trust.ts';
-import type { Change } from '../../wire/change.ts';
 
 /** The value of `after` when a part can be read again. It is stored, and the API returns it. */
 export const PART_RECOVERED = 'answered again';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { chronicle } from './chronicle.ts';
 import { change, happened, note, operationEnded, warned } from '../testing/history.ts';
 import { statusHistoryOf } from '../testing/status-history.ts';
+import { chronicle } from './chronicle.ts';
 
 const told = (...[rangeHistory, fromMs, toMs]: Parameters<typeof chronicle>) =>
   chronicle(rangeHistory, fromMs, toMs).map(({ atMs, untilMs, source, kind, text }) => [

@@ -1,8 +1,11 @@
 /** Merges the changes, events, notes and data gaps of a time range into one chronological list. */
+
 import type { RecordedChange } from '../../wire/change.ts';
-import { describeAction } from './action.ts';
-import { describeChange } from './change.ts';
-import { instanceLabel } from '../instances/instance.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
+import type { DataGap } from '../../wire/history-point.ts';
+import type { Note } from '../../wire/history.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { Occurrence } from '../../wire/occurrence.ts';
 import {
   MIGRATED,
   describeMove,
@@ -10,15 +13,13 @@ import {
   instanceOf,
   instancesIn,
 } from '../instances/instance-events.ts';
-import type { LifecycleEvent } from '../../wire/event.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { Note } from '../../wire/history.ts';
-import type { DataGap } from '../../wire/history-point.ts';
-import { DATA_GAP_LABELS } from '../text/data-gap.ts';
-import type { Occurrence } from '../../wire/occurrence.ts';
+import { instanceLabel } from '../instances/instance.ts';
 import type { RangeHistory } from '../summary/summary.ts';
-import { problemOfChange } from './problem-changes.ts';
+import { DATA_GAP_LABELS } from '../text/data-gap.ts';
 import { isUnrecordedGap } from '../verdict/recording-gap.ts';
+import { describeAction } from './action.ts';
+import { describeChange } from './change.ts';
+import { problemOfChange } from './problem-changes.ts';
 
 export type ChronicleSource =
   | { source: 'change'; item: RecordedChange }

@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Change, ChangeKind } from '../../wire/change.ts';
-import { diff } from './diff.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { snapshots } from '../testing/arbitraries.ts';
 import { one, three, two } from '../testing/reasons.ts';
@@ -23,6 +22,7 @@ import {
   snapshotOf,
   wrong,
 } from '../testing/snapshots.ts';
+import { diff } from './diff.ts';
 
 /** Excludes verdict changes, which are tested separately. */
 const changesOf = (before: SnapshotOverrides, after: SnapshotOverrides): Change[] =>

@@ -1,20 +1,21 @@
 /** Compares two cluster snapshots. The resulting changes feed both the history and the activity list. */
-import { PART_RECOVERED } from './change.ts';
-import { assess } from '../verdict/assess.ts';
+
 import type { Change, ChangeKind } from '../../wire/change.ts';
-import { formatDuration } from '../text/duration.ts';
+import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
+import type { Level, Verdict } from '../../wire/verdict.ts';
+import { changedCertificate } from '../access/trust.ts';
+import { rolesWithoutLeader } from '../database/roles.ts';
 import { areGroupsFresh, isFresh, isProbeFresh, staleAfterMs } from '../freshness.ts';
 import { MAINTENANCE_PHASES } from '../maintenance/maintenance.ts';
 import { predecessorsOf } from '../members/predecessors.ts';
+import { hasSameListing, jsonEqual } from '../members/same-listing.ts';
+import { isStandalone } from '../members/standalone.ts';
+import { formatDuration } from '../text/duration.ts';
+import { stripNumbers } from '../text/strip-numbers.ts';
+import { assess } from '../verdict/assess.ts';
+import { PART_RECOVERED } from './change.ts';
 import { type MemberInSnapshot, healingChanges } from './healing.ts';
 import { instanceProblemChanges, resourceChanges } from './problem-changes.ts';
-import { rolesWithoutLeader } from '../database/roles.ts';
-import { hasSameListing, jsonEqual } from '../members/same-listing.ts';
-import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
-import { isStandalone } from '../members/standalone.ts';
-import { stripNumbers } from '../text/strip-numbers.ts';
-import { changedCertificate } from '../access/trust.ts';
-import type { Level, Verdict } from '../../wire/verdict.ts';
 
 type ComparedField = readonly [kind: ChangeKind, of: (member: Member) => string | readonly string[]];
 

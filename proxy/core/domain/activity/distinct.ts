@@ -1,4 +1,5 @@
 /** Several sources log the same fact. Lists for people show it once, while the API and exports keep them all. */
+
 import type { Change, ChangeKind } from '../../wire/change.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import { STOP_EVENTS, instanceOf } from '../instances/instance-events.ts';

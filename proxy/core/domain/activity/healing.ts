@@ -1,4 +1,5 @@
 /** Logs what healing did. The member list shows only an evacuation, so the cause comes from the disruption. */
+
 import type { Change } from '../../wire/change.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { namesIn } from '../instances/instance-lists.ts';

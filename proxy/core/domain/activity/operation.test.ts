@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Operation } from '../../wire/operation.ts';
-import { maintenanceOf, currentMove, moveTarget } from './operation.ts';
 import { NOW_MS, SECOND, operation } from '../testing/snapshots.ts';
+import { maintenanceOf, currentMove, moveTarget } from './operation.ts';
 
 const at = (seconds: number, id: string, location: string, differs: Partial<Operation> = {}): Operation =>
   operation(id, {

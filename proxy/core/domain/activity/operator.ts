@@ -1,4 +1,5 @@
 /** Names the user behind an event. The server knows only Rollcall's certificate, not who used it. */
+
 import type { Action, ActionRun } from '../../wire/action.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import { shortFingerprint } from '../access/trust.ts';

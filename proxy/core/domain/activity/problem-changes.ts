@@ -1,15 +1,16 @@
 /** Detects the start and end of problems with pools, networks and instances between two snapshots. */
+
 import type { Change, ChangeKind } from '../../wire/change.ts';
 import type { InstanceProblem, InstanceProblemKind } from '../../wire/instance-problem.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { UnavailableResource } from '../../wire/unavailable.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
+import { operationNoun } from '../instances/instance-requests.ts';
 import { OUTCOMES } from '../problems/outcomes.ts';
 import { afterCause } from '../problems/phrases.ts';
 import { isFromSensor } from '../problems/sensor-reading.ts';
 import { describeDependents, resourceKey } from '../resources/unavailable.ts';
-import { operationNoun } from '../instances/instance-requests.ts';
 
 type ProblemChange = Omit<Change, 'atMs'>;
 

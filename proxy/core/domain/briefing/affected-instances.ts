@@ -1,8 +1,9 @@
 /** Sorts the instances that a problem affects into labeled lists, for the band and the wall. */
-import { qualifiedName } from '../instances/instance-name.ts';
-import type { StatusShapeKind } from '../members/member-status.ts';
+
 import type { InstanceGroup } from '../../wire/account.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
+import type { StatusShapeKind } from '../members/member-status.ts';
 
 export type AffectedList = {
   state: InstanceGroup['state'];

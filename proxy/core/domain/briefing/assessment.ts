@@ -1,4 +1,5 @@
 /** Assesses a cluster once for all of its viewers. */
+
 import type { Assessment } from '../../wire/briefing.ts';
 import type { HistoryPoint } from '../../wire/history-point.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';

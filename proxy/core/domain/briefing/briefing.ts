@@ -1,4 +1,5 @@
 /** Arranges the open problems of a cluster for the pages: one item for each cause, worst first. */
+
 import type { Account, InstanceGroup, NextStep } from '../../wire/account.ts';
 import type { BriefingItem } from '../../wire/briefing.ts';
 import { isOpenSpan } from '../account/account.ts';
@@ -17,9 +18,9 @@ import { KINDS } from '../problems/registry.ts';
 import type { Situation } from '../problems/situation.ts';
 import { leading } from '../text/clause.ts';
 import { leadingReason } from '../verdict/assess.ts';
-import { healthyItem } from './healthy.ts';
 import { causesOf } from './causes.ts';
 import { describeWhyDown, detailOf } from './detail.ts';
+import { healthyItem } from './healthy.ts';
 
 /** This fits one line of the overview on a laptop. */
 const MAX_TITLE_LENGTH = 64;

@@ -1,10 +1,11 @@
 /** Assigns problems to the outage or the member's disruption that explains them. */
+
+import type { ProblemRecord } from '../../wire/problem.ts';
 import { isInstanceOutage } from '../account/instance-groups.ts';
 import { needsRestore } from '../account/next-step.ts';
 import { listsInstances } from '../account/recorded.ts';
 import { textParam } from '../problems/kind.ts';
 import { DATABASE_KEY, UNREACHABLE_KEY, isOpenProblem, memberDownKey } from '../problems/record.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
 
 /** Members that are down at the same time usually share a cause, so they share an item. */
 const OUTAGE = 'outage';

@@ -1,17 +1,18 @@
 /** Writes the line below the title of a briefing item. */
+
 import type { Account, AccountProblem } from '../../wire/account.ts';
 import { isShutdown } from '../account/hosts.ts';
 import { isInstanceOutage } from '../account/instance-groups.ts';
 import { isNotResponding, membersOf } from '../account/topics.ts';
+import { NO_AUTOSTART, describeFailedOperation } from '../account/why-down.ts';
 import { DATABASE_STOPPED, votersReachable } from '../database/quorum.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
 import { nameList } from '../problems/phrases.ts';
 import type { ReasonGroup } from '../problems/reasons.ts';
+import { isMemberOutage } from '../problems/record.ts';
 import { KINDS } from '../problems/registry.ts';
 import type { Situation } from '../problems/situation.ts';
 import { paragraph } from '../text/clause.ts';
-import { isMemberOutage } from '../problems/record.ts';
-import { NO_AUTOSTART, describeFailedOperation } from '../account/why-down.ts';
-import { qualifiedName } from '../instances/instance-name.ts';
 
 type Host = NonNullable<AccountProblem['host']>;
 

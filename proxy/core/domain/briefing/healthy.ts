@@ -3,10 +3,10 @@ import { areInstancesLive } from '../freshness.ts';
 import { isStandalone } from '../members/standalone.ts';
 import { instanceCount } from '../problems/phrases.ts';
 import { type Situation, membersWhere } from '../problems/situation.ts';
+import { describeCephCoverage } from '../resources/ceph.ts';
 import { paragraph } from '../text/clause.ts';
 import { describeCoverage, onlineClause, pendingClauses } from '../verdict/assess.ts';
 import { statementOf } from './statement.ts';
-import { describeCephCoverage } from '../resources/ceph.ts';
 
 function describeRunning({ snapshot, nowMs }: Situation): string {
   if (!areInstancesLive(snapshot.rings.instances, nowMs)) return '';

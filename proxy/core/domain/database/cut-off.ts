@@ -2,6 +2,7 @@
  * From a member, a failure of its own network looks the same as the simultaneous failure of all other hosts.
  * Rollcall then knows nothing about those hosts, which may have kept quorum without it.
  */
+
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { shutDownAtOf } from '../disruptions/outage.ts';

@@ -1,9 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { ClusterSnapshot, FailureKind, Member } from '../../wire/snapshot.ts';
 import { allReportedOffline } from '../conditions.ts';
 import { isFresh } from '../freshness.ts';
-import { assessQuorum, mayBeElecting } from './quorum.ts';
-import type { ClusterSnapshot, FailureKind, Member } from '../../wire/snapshot.ts';
 import { VOTER_ROLES, snapshots } from '../testing/arbitraries.ts';
 import {
   MINUTE,
@@ -26,6 +25,7 @@ import {
   threeHealthy,
   wrong,
 } from '../testing/snapshots.ts';
+import { assessQuorum, mayBeElecting } from './quorum.ts';
 
 const quorumOf = (scene: Parameters<typeof snapshotOf>[0]) => assessQuorum(snapshotOf(scene), NOW_MS);
 const row = (present: number, voters: number): Member[] =>

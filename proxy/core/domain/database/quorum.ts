@@ -1,12 +1,13 @@
 /** Assesses database quorum. dqlite (LXD) and cowsql (Incus) follow the same rule. */
+
+import type { ClusterSnapshot, Member, Since } from '../../wire/snapshot.ts';
+import type { Quorum } from '../../wire/verdict.ts';
 import { quorumWithout, votersOf } from '../conditions.ts';
 import { hasNoRoute } from '../members/member-status.ts';
-import { databaseRecord, hiddenMembers, namesHiddenBy } from './cut-off.ts';
-import { isVoter, quorumOf } from './roles.ts';
-import type { ClusterSnapshot, Member, Since } from '../../wire/snapshot.ts';
-import { isDatabaseFailing, isMemberListCurrent } from './reachability.ts';
 import { isStandalone } from '../members/standalone.ts';
-import type { Quorum } from '../../wire/verdict.ts';
+import { databaseRecord, hiddenMembers, namesHiddenBy } from './cut-off.ts';
+import { isDatabaseFailing, isMemberListCurrent } from './reachability.ts';
+import { isVoter, quorumOf } from './roles.ts';
 
 /** An election takes seconds. A database outage that lasts longer than this has another cause. */
 export const ELECTION_LIMIT_MS = 60_000;

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { FailureKind } from '../../wire/snapshot.ts';
-import { isDatabaseFailing, isMemberListCurrent, anyServerResponds } from './reachability.ts';
 import { cutOff, listFailing } from '../testing/reasons.ts';
 import {
   NOW_MS,
@@ -14,6 +13,7 @@ import {
   snapshotOf,
   threeHealthy,
 } from '../testing/snapshots.ts';
+import { isDatabaseFailing, isMemberListCurrent, anyServerResponds } from './reachability.ts';
 
 const standing = (scene: SnapshotOverrides) => {
   const snapshot = snapshotOf(scene);

@@ -1,9 +1,10 @@
 /**
  * Determines whether the cluster and its database are responding. The verdict rules build on these checks.
  */
+
+import type { ClusterSnapshot, FailureKind } from '../../wire/snapshot.ts';
 import { isFresh, isProbeFresh } from '../freshness.ts';
 import { isStandalone } from '../members/standalone.ts';
-import type { ClusterSnapshot, FailureKind } from '../../wire/snapshot.ts';
 
 /**
  * Whether any recent request to the cluster succeeded, including `GET /1.0`, which does not need the

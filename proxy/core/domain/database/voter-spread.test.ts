@@ -1,9 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { assess } from '../verdict/assess.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
-import { listFailing } from '../testing/reasons.ts';
 import { snapshots } from '../testing/arbitraries.ts';
+import { listFailing } from '../testing/reasons.ts';
 import {
   MINUTE,
   NOW_MS,
@@ -14,6 +13,7 @@ import {
   online,
   snapshotOf,
 } from '../testing/snapshots.ts';
+import { assess } from '../verdict/assess.ts';
 import { type DomainLossEffect, voterSpread } from './voter-spread.ts';
 
 const spreadOf = (snapshot: ClusterSnapshot) =>

@@ -1,9 +1,10 @@
 /** Computes how voters are spread over failure domains, and the effect of losing each domain. */
+
+import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import type { Quorum } from '../../wire/verdict.ts';
 import { type Voter, quorumWithout, votersOf } from '../conditions.ts';
 import { nameList } from '../problems/phrases.ts';
 import { isVoter, quorumOf } from './roles.ts';
-import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
-import type { Quorum } from '../../wire/verdict.ts';
 
 /** Members that can fail together, such as those in one rack. */
 export type FailureDomain = { name: string; members: Member[]; voters: Member[] };

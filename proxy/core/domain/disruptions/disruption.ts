@@ -2,7 +2,9 @@
  * The only place that decides whether a member failed, rebooted, or was healed, evacuated or restored. Paths refer to
  * the source of LXD 6.9 and Incus 7.
  */
+
 import type { Disruption, Outage } from '../../wire/disruption.ts';
+import type { Since } from '../../wire/since.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import {
   evacuationBehind,
@@ -14,7 +16,6 @@ import { shapeOf } from '../members/member-status.ts';
 import { GRACE_MS } from './grace.ts';
 import type { MemberObservation } from './observation.ts';
 import { isAway, nextOutage } from './outage.ts';
-import type { Since } from '../../wire/since.ts';
 
 type Cause = Disruption['cause'];
 

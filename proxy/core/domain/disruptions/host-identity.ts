@@ -1,4 +1,5 @@
 /** Finds restarts by comparing a member's daemon process, kernel and boot time with the previous ones. */
+
 import type { HostIdentity } from '../../wire/host.ts';
 import { DETECTION_MS } from '../members/reboot.ts';
 import type { Restart } from './observation.ts';

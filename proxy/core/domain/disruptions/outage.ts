@@ -1,9 +1,10 @@
 /** The part of a disruption that follows the host: when it was lost, when it returned and whether it rebooted. */
-import { MINUTE_MS } from '../time.ts';
+
 import type { Disruption, Outage } from '../../wire/disruption.ts';
 import type { Member, Probe, Since } from '../../wire/snapshot.ts';
 import { isPartitioned, isSilence } from '../members/member-status.ts';
 import { DETECTION_MS } from '../members/reboot.ts';
+import { MINUTE_MS } from '../time.ts';
 import type { MemberObservation } from './observation.ts';
 
 /** Hosts that get their power back together boot this far apart, depending on their firmware. */

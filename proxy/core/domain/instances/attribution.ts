@@ -1,16 +1,17 @@
 /** Matches the interruption of an instance with the disruption of a member. */
+
 import type { Disruption, Outage } from '../../wire/disruption.ts';
 import type { Since } from '../../wire/snapshot.ts';
 import { isEvacuation } from '../disruptions/disruption.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
+import { unseenSince } from '../summary/incident-span.ts';
+import { UNKNOWN } from './instance.ts';
 import {
   type Attribution,
   type InstanceObservation,
   type InstanceRecord,
   isUndecided,
 } from './interruption.ts';
-import { unseenSince } from '../summary/incident-span.ts';
-import { UNKNOWN } from './instance.ts';
 import { firstStopOf, isCurrent, isRequested } from './stop-evidence.ts';
 
 /** The server lists the instances of an offline member as Error, whatever their state. */

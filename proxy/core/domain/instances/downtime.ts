@@ -1,4 +1,5 @@
 /** The start and the end of an instance's outage. Its page, its lane and the messages all use them. */
+
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Since } from '../../wire/since.ts';
 import type { Span } from '../../wire/span.ts';

@@ -1,4 +1,5 @@
 /** Decides whether two readings are of the same instance. Neither its name, UUID nor creation time is enough. */
+
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
 import { instanceId } from './instance.ts';

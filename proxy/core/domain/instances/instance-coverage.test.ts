@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { describeReducedCoverage } from './instance-coverage.ts';
 import { MINUTE, NOW_MS, failed, pollState, snapshotOf } from '../testing/snapshots.ts';
+import { describeReducedCoverage } from './instance-coverage.ts';
 
 const partial = { ...pollState(), failure: { kind: 'forbidden', message: 'denied' } } as const;
 

@@ -1,4 +1,5 @@
 /** Describes the limits of instance monitoring, for the verdict and the instance lists. */
+
 import type { SlowPolls } from '../../wire/snapshot.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 

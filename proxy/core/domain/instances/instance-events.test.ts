@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import type { Occurrence } from '../../wire/occurrence.ts';
 import { chronicle } from '../activity/chronicle.ts';
-import { foldMoves } from './instance-events.ts';
 import { summarize } from '../summary/summary.ts';
 import { MOVE_COPY, instanceEvents } from '../testing/instance-events.ts';
 import { MINUTE, NOW_MS } from '../testing/snapshots.ts';
+import { foldMoves } from './instance-events.ts';
 
 const COPIED = [`created shop/${MOVE_COPY} node-3`, 'deleted shop/db node-2'];
 

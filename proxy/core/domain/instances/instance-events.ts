@@ -1,4 +1,5 @@
 /** Interprets lifecycle events of instances. Each server version reports a move differently. */
+
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';

@@ -1,4 +1,5 @@
 /** What the states of the instances pass to the problem tracker. It is not published. */
+
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
 import type { ProblemEnd, ProblemRecord } from '../../wire/problem.ts';

@@ -1,4 +1,5 @@
 /** The lists of instances in the parameters of a problem. A list is capped, so it also has a count. */
+
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import { parseQualifiedName } from './instance-name.ts';

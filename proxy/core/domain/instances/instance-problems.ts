@@ -1,9 +1,10 @@
 /** Orders, limits and filters the list of open instance problems. */
-import type { Instance } from '../../wire/instance.ts';
+
 import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
+import type { Instance } from '../../wire/instance.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
-import { compareInstances, instanceId } from './instance.ts';
 import { DAY_MS } from '../time.ts';
+import { compareInstances, instanceId } from './instance.ts';
 
 export const MAX_UNWATCHED_PROBLEMS = 100;
 

@@ -1,4 +1,5 @@
 /** Words the reason why an instance is not running. */
+
 import type { InstanceReason } from '../../wire/instance-reason.ts';
 import { formatDuration } from '../text/duration.ts';
 

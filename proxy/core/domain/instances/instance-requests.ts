@@ -2,6 +2,7 @@
  * Classifies the operations on an instance. They have no type field, so they are identified by their description.
  * See `Description` in the servers' `db/operationtype`.
  */
+
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Operation } from '../../wire/operation.ts';

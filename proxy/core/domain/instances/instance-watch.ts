@@ -1,8 +1,9 @@
 /** Decides which instances affect the verdict. */
+
+import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { WatchDecision } from '../../wire/instance-watch.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
 import type { FindChoices } from './watch-choices.ts';
-import type { InstanceRef } from '../../wire/instance-problem.ts';
 
 export type WatchRules = {
   /** `PROJECT/NAME` patterns with the wildcards `*` and `?`. */

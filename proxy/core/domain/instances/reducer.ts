@@ -2,10 +2,14 @@
  * The transitions of an instance. One that was running is expected to run until it has a lasting reason not
  * to, such as a user's stop. Everything else only excuses it for a time. Paths refer to the source of LXD 6.9.
  */
+
+import type { Disruption } from '../../wire/disruption.ts';
+import type { InstanceReason } from '../../wire/instance-reason.ts';
 import type { Instance } from '../../wire/instance.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { attribute, awaitsRestore, isHidden, stoppedSince } from './attribution.ts';
 import { missingResource } from './instance-problems.ts';
+import { isRunningStatus } from './instance.ts';
 import {
   type Diagnosis,
   type InstanceObservation,
@@ -15,10 +19,7 @@ import {
   isFinished,
   outcomeOf,
 } from './interruption.ts';
-import { isRunningStatus } from './instance.ts';
 import { isStopIntended, operationOf, readableFromMs, restartOf, withReading } from './stop-evidence.ts';
-import type { InstanceReason } from '../../wire/instance-reason.ts';
-import type { Disruption } from '../../wire/disruption.ts';
 
 type Listed = InstanceObservation & { instance: Instance };
 

@@ -2,6 +2,7 @@
  * Recognizes an orderly shutdown. The daemon then stops each instance without a request or an operation, and exits.
  * A reboot cannot be distinguished from a power-off until the host returns.
  */
+
 import type { Outage } from '../../wire/disruption.ts';
 import type { Instance } from '../../wire/instance.ts';
 import { instanceId, isRunningStatus } from './instance.ts';

@@ -1,4 +1,5 @@
 /** Collects the events, operations and readings that are evidence of why an instance stopped. */
+
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Operation } from '../../wire/operation.ts';
@@ -6,18 +7,18 @@ import { isFinal } from '../activity/operation.ts';
 import { actorOf, requestorLabel } from '../activity/operator.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import {
-  type InstanceRecord,
-  type OperationEvidence,
-  type StopEvidence,
-  isUndecided,
-} from './interruption.ts';
-import {
   hasRequestor,
   hasSucceeded,
   isEffectiveStop,
   isStopRequest,
   operationNoun,
 } from './instance-requests.ts';
+import {
+  type InstanceRecord,
+  type OperationEvidence,
+  type StopEvidence,
+  isUndecided,
+} from './interruption.ts';
 
 const later = <T extends { atMs: number }>(known: T | undefined, next: T): T =>
   known !== undefined && known.atMs > next.atMs ? known : next;

@@ -1,4 +1,5 @@
 /** Rules for the instances of an unreachable member, whose state Rollcall cannot know. */
+
 import type { Instance } from '../../wire/instance.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import { UNKNOWN } from './instance.ts';

@@ -1,4 +1,5 @@
 /** Keeps an operator's choice to watch or unwatch an instance with that instance, whatever its name. */
+
 import { type Identity, indexByIdentity, isMovedTwin } from './identity.ts';
 import { isMoveCopy } from './instance-events.ts';
 import { instanceId } from './instance.ts';

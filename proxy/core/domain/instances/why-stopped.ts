@@ -1,4 +1,5 @@
 /** Words the open problem of an instance for its page and its row. */
+
 import type { InstanceProblem } from '../../wire/instance-problem.ts';
 import { afterCause } from '../problems/phrases.ts';
 import { operationNoun } from './instance-requests.ts';

@@ -1,4 +1,5 @@
 /** Sums up what became of the instances that a member ran when its outage began. */
+
 import type { Outage } from '../../wire/disruption.ts';
 import type { Since } from '../../wire/snapshot.ts';
 import { isDaemonOnly } from '../disruptions/outage.ts';

@@ -1,4 +1,5 @@
 /** Represents a finished rolling maintenance run in history, as one action that contains the run's own actions. */
+
 import type { MaintenanceRun } from '../../wire/maintenance-run.ts';
 import type { EndedMaintenanceRun } from '../../wire/maintenance-summary.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';

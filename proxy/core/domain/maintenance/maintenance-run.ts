@@ -1,4 +1,5 @@
 /** Decides which downtime a rolling maintenance run explains, and describes the run. */
+
 import type {
   EndedMaintenanceRun,
   HostDowntime,

@@ -1,5 +1,5 @@
-import type { Disruption } from '../../wire/disruption.ts';
 import type { Change } from '../../wire/change.ts';
+import type { Disruption } from '../../wire/disruption.ts';
 import type { Maintenance } from '../../wire/maintenance.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { MaintenanceKind } from '../activity/operation.ts';

@@ -1,4 +1,5 @@
 /** Combines the reported status, the probe and the disruption of a member into the one status that pages show. */
+
 import type { ListedMember } from '../../wire/api.ts';
 import type { Since } from '../../wire/since.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';

@@ -1,13 +1,14 @@
 /** Reduces each member to one state, for the cluster list and the wall. */
+
 import type { ListedMember } from '../../wire/api.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 import type { Detected } from '../problems/finding.ts';
-import { memberState } from './conclusion.ts';
-import { reportedStatusOf } from './member-status.ts';
 import { openProblems } from '../problems/reasons.ts';
 import { memberDownKey } from '../problems/record.ts';
 import { situationOf } from '../problems/situation.ts';
+import { memberState } from './conclusion.ts';
+import { reportedStatusOf } from './member-status.ts';
 
 /** The cluster list is sent with every poll, so its size must not grow with the size of a cluster. */
 const MAX_LISTED = 12;

@@ -1,8 +1,7 @@
 /**
  * Labels for the two sources of a member's state: the status that the cluster reports, and Rollcall's probe.
  */
-import { isFresh, isProbeFresh } from '../freshness.ts';
-import { isStandalone, isStandaloneMember } from './standalone.ts';
+
 import type {
   ClusterIdentity,
   ClusterSnapshot,
@@ -11,6 +10,8 @@ import type {
   Probe,
   SnapshotFrame,
 } from '../../wire/snapshot.ts';
+import { isFresh, isProbeFresh } from '../freshness.ts';
+import { isStandalone, isStandaloneMember } from './standalone.ts';
 
 /** Defaults to LXD while the product is unknown. */
 export const productName = ({ product }: Pick<ClusterIdentity, 'product'>): string =>

@@ -1,8 +1,9 @@
 /** Determines when a member's outage began, from the first evidence of any source. */
+
 import type { Member, Since, SnapshotFrame } from '../../wire/snapshot.ts';
 import type { ReasonCode } from '../../wire/verdict.ts';
-import { shapeOf } from './member-status.ts';
 import { downSince, earliest } from '../problems/phrases.ts';
+import { shapeOf } from './member-status.ts';
 
 /** Reason codes that replace each other during one outage of a member, and so share its start time. */
 const MEMBER_DOWN_CODES: readonly ReasonCode[] = [

@@ -2,6 +2,7 @@
  * Checks whether a member's entry in the member list has changed. This is a hot path that runs for every
  * member on every update.
  */
+
 import type { Member } from '../../wire/snapshot.ts';
 
 /**

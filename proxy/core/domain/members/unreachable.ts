@@ -2,10 +2,11 @@
  * Describes what is known about the host and instances of an unreachable member. Instances keep running
  * without their daemon, so an unreachable member does not prove that they have stopped.
  */
+
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { isStarting, shutDownAtOf } from '../disruptions/outage.ts';
-import { capitalize } from '../text/clause.ts';
 import { nameList, namesOf, singularOrPlural } from '../problems/phrases.ts';
+import { capitalize } from '../text/clause.ts';
 import { isSilence, probeStatusOf } from './member-status.ts';
 
 /**

@@ -1,4 +1,5 @@
 /** Detects a rolling upgrade from the member list and the probes. */
+
 import type { ClusterSnapshot, FailureKind, Member } from '../../wire/snapshot.ts';
 
 /**

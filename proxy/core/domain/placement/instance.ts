@@ -1,4 +1,5 @@
 /** Helpers for inspecting an instance and building its predicted outcome. */
+
 import type { InstanceOutcome } from '../../wire/instance-plan.ts';
 import type { PlacementInstance, PlacementMember, PlannedInstance, StringMap } from './types.ts';
 

@@ -2,6 +2,7 @@
  * Checks whether each target member has enough free memory for the instances that move to it. LXD and Incus
  * do not check this.
  */
+
 import type { Instance } from '../../wire/instance.ts';
 import type { MemberMetrics } from '../../wire/member-metrics.ts';
 import { instanceLabel } from '../instances/instance.ts';

@@ -1,4 +1,5 @@
 /** Decides whether a risk exceeds the one that an operator accepted. */
+
 import type { Risks } from '../../wire/action.ts';
 
 /** The severity of a key with this prefix is the missing amount in MiB. */

@@ -2,6 +2,7 @@
  * Differences in evacuation and restore behavior between server versions. They cannot be detected through API
  * extensions.
  */
+
 import type { ServerVersion } from './types.ts';
 
 export type PlacementRules = {

@@ -2,6 +2,7 @@
  * Input and output types for predicting instance placement. Fields that come from the LXD API keep their
  * original names.
  */
+
 import type { InstancePlan } from '../../wire/instance-plan.ts';
 import type { MemberMetrics } from '../../wire/member-metrics.ts';
 import type { LxdMember } from '../../wire/snapshot.ts';

@@ -1,4 +1,5 @@
 /** Renders problems as clauses for notifications, incidents and reports. */
+
 import type { ProblemSubject } from '../../wire/incident.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { type Clause, leading, words } from '../text/clause.ts';

@@ -1,4 +1,5 @@
 /** Runs the detection of every kind of problem on one snapshot. */
+
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { ReasonCode } from '../../wire/verdict.ts';
 import { qualifiedName } from '../instances/instance-name.ts';

@@ -1,4 +1,5 @@
 /** What the detection of a problem, and of its end, produces. */
+
 import type { ProblemEnd, ProblemRecord } from '../../wire/problem.ts';
 import type { Since } from '../../wire/since.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { ProblemRecord } from '../../wire/problem.ts';
 import type { RecordedChange } from '../../wire/change.ts';
 import type { Flapping } from '../../wire/flapping.ts';
-import { flapCount, flappingOf } from './flapping.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
 import { NOW_MS, SECOND, MINUTE, snapshotOf } from '../testing/snapshots.ts';
+import { flapCount, flappingOf } from './flapping.ts';
 
 let lastId = 0;
 const change = (

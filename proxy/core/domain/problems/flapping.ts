@@ -1,8 +1,9 @@
 /** Counts repeated outages and leader changes, so that the UI can show one line instead of many changes. */
+
 import type { RecordedChange } from '../../wire/change.ts';
-import { MAX_CHANGES } from '../activity/limits.ts';
 import type { Flapping } from '../../wire/flapping.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { MAX_CHANGES } from '../activity/limits.ts';
 import { STABLE_MS, isFlapping, memberDownKey } from './record.ts';
 
 const MIN_TIMES = 3;

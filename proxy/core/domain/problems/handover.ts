@@ -1,4 +1,5 @@
 /** Explains the elections and vacant votes that follow when a member leaves or returns. */
+
 import { isWorkingOnMember } from '../maintenance/maintenance-run.ts';
 import { MINUTE_MS } from '../time.ts';
 import type { ProblemKind } from './kind.ts';

@@ -1,10 +1,11 @@
 /** Reads recorded problems as intervals of time, for summaries, reports and the timeline. */
+
 import type { ProblemRecord } from '../../wire/problem.ts';
 import { formatBounds, formatSpan, spanBetween } from '../summary/incident-span.ts';
+import { type TimeIndex, indexByTime } from '../time-index.ts';
 import { clauseOf, predicateOf } from './describe.ts';
 import { type Timed, atWorst, endOf, knownUntil } from './record.ts';
 import { KINDS } from './registry.ts';
-import { type TimeIndex, indexByTime } from '../time-index.ts';
 
 export const byStart = (a: Timed, b: Timed): number => a.since.atMs - b.since.atMs;
 

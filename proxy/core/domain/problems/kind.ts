@@ -1,11 +1,12 @@
 /** What every kind of problem defines. See "Add a kind of problem" in CONTRIBUTING.md. */
+
 import type { ProblemSubject } from '../../wire/incident.ts';
+import type { ParamName } from '../../wire/problem-params.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Since } from '../../wire/since.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import type { Described, Detected, Finding, PastFinding, Recovery } from './finding.ts';
 import type { Situation } from './situation.ts';
-import type { ParamName } from '../../wire/problem-params.ts';
 
 /** Problems that share one sentence in the verdict. */
 export type ProblemGroup = { first: Detected; problems: readonly Detected[]; members: readonly Member[] };

@@ -1,6 +1,6 @@
 import type { ProblemEnd } from '../../wire/problem.ts';
-import { type Predicate, is, was } from './kind.ts';
 import type { Described } from './finding.ts';
+import { type Predicate, is, was } from './kind.ts';
 
 /** The wording for a problem that ended without a recovery. */
 export const OUTCOMES: Readonly<Record<Exclude<ProblemEnd['outcome'], 'recovered'>, Predicate>> = {

@@ -1,8 +1,9 @@
 /** Formats member names and durations for status messages. */
-import { formatDuration } from '../text/duration.ts';
+
 import type { Member, Since } from '../../wire/snapshot.ts';
 import type { Reason } from '../../wire/verdict.ts';
 import { shapeOf } from '../members/member-status.ts';
+import { formatDuration } from '../text/duration.ts';
 
 type NameListOptions = {
   /** The maximum number of items. The count of the omitted names is one of them. */

@@ -1,4 +1,5 @@
 /** Renders the open problems of a snapshot as the reasons of a verdict. */
+
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Reason } from '../../wire/verdict.ts';
 import { isFresh } from '../freshness.ts';

@@ -1,4 +1,5 @@
 /** Keys and predicates of recorded problems. */
+
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Level } from '../../wire/verdict.ts';
 import { MINUTE_MS } from '../time.ts';

@@ -1,4 +1,5 @@
 /** The kinds of evidence that end a problem. */
+
 import type { Member, SlowPollState } from '../../wire/snapshot.ts';
 import { allReportedOffline } from '../conditions.ts';
 import { isDatabaseFailing, isMemberListCurrent } from '../database/reachability.ts';

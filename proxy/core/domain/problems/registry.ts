@@ -1,4 +1,5 @@
 /** Every kind of problem. Problems of the same level are listed in this order. */
+
 import type { ReasonCode } from '../../wire/verdict.ts';
 import type { ProblemKind } from './kind.ts';
 import {
@@ -11,6 +12,7 @@ import {
 } from './kinds/access.ts';
 import { addressLost } from './kinds/addresses.ts';
 import { memoryFull, poolFull } from './kinds/capacity.ts';
+import { cephHealth } from './kinds/ceph-health.ts';
 import { certificateExpiring, certificateMismatch } from './kinds/certificates.ts';
 import { checkFailing } from './kinds/check-failing.ts';
 import { clockSkew } from './kinds/clock-skew.ts';
@@ -38,8 +40,10 @@ import {
   silent,
   wrongAnswer,
 } from './kinds/member-outage.ts';
+import { notMonitored } from './kinds/not-monitored.ts';
 import { operationStuck } from './kinds/operation-stuck.ts';
 import { downForMaintenance, evacuated, evacuating, restoring } from './kinds/planned-work.ts';
+import { poolUnreadable } from './kinds/pool-unreadable.ts';
 import { outOfReach, probeStale, slow } from './kinds/probes.ts';
 import { clusterDown, rebooted } from './kinds/reboots.ts';
 import { recording } from './kinds/recording.ts';
@@ -53,12 +57,9 @@ import {
   healed,
   maintenanceFailed,
 } from './kinds/unfinished-work.ts';
-import { blocked, mixedVersions, unknownStatus } from './kinds/versions.ts';
 import { instancesUnreadable } from './kinds/unread-instances.ts';
+import { blocked, mixedVersions, unknownStatus } from './kinds/versions.ts';
 import { workloadDown } from './kinds/workload.ts';
-import { cephHealth } from './kinds/ceph-health.ts';
-import { notMonitored } from './kinds/not-monitored.ts';
-import { poolUnreadable } from './kinds/pool-unreadable.ts';
 
 export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
   evacuating,

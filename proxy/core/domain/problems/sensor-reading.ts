@@ -2,6 +2,7 @@
  * Kinds of problem whose evidence is too large for a snapshot, or builds up over time. A sensor in
  * `cluster/sensors/` collects it.
  */
+
 import type { Described, Finding, Recovery } from './finding.ts';
 
 /** The codes that a cluster's `ignore` option can turn off. */

@@ -1,7 +1,8 @@
 /** The input of every kind of problem. */
-import { formatUtcTimestamp } from '../text/utc.ts';
+
 import type { Member } from '../../wire/snapshot.ts';
 import type { Quorum } from '../../wire/verdict.ts';
+import { assessQuorum } from '../database/quorum.ts';
 import type { ObservedSnapshot } from '../instances/instance-evidence.ts';
 import {
   type ProbeStatus,
@@ -10,7 +11,7 @@ import {
   productName,
   reportedStatusOf,
 } from '../members/member-status.ts';
-import { assessQuorum } from '../database/quorum.ts';
+import { formatUtcTimestamp } from '../text/utc.ts';
 
 type MemberStatuses = { member: Member; lxd: ReportedStatus; probe: ProbeStatus };
 

@@ -1,4 +1,5 @@
 /** Adapts snapshots from store formats 3 and 4, which have the start times in `began` but no problems. */
+
 import { detectProblems } from './detect.ts';
 import type { Described, Detected } from './finding.ts';
 import type { Situation } from './situation.ts';

@@ -1,4 +1,5 @@
 /** Decides what a reading of Ceph means for the cluster that uses it. */
+
 import type { CephPool, CephReading } from '../../wire/ceph-reading.ts';
 import type { ClusterSnapshot, PoolTotal } from '../../wire/snapshot.ts';
 

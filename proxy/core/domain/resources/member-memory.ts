@@ -2,6 +2,7 @@
  * Computes a member's memory usage. `memory.used` of `/1.0/resources` omits shared memory, which holds the RAM
  * of VMs and the files in tmpfs, although the kernel cannot reclaim it.
  */
+
 import type { MemberState } from '../../wire/detail.ts';
 import type { MemberMetrics } from '../../wire/member-metrics.ts';
 import { isRunning, isVirtualMachine } from '../placement/instance.ts';

@@ -1,4 +1,5 @@
 /** The instances that use a storage pool, in the parameters of a problem. */
+
 import type { Instance } from '../../wire/instance.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import { countOf, listParams, namesIn } from '../instances/instance-lists.ts';

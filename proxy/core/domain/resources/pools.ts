@@ -1,6 +1,6 @@
 import type { MemberPool } from '../../wire/detail.ts';
-import type { PoolTotal } from '../../wire/snapshot.ts';
 import type { MemberMetrics, PoolSpace } from '../../wire/member-metrics.ts';
+import type { PoolTotal } from '../../wire/snapshot.ts';
 import { share } from './usage.ts';
 
 const readAtMs = ({ lastReadAtMs = Infinity }: Pick<PoolTotal, 'lastReadAtMs'>): number => lastReadAtMs;

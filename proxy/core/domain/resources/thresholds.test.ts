@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import { DEFAULT_THRESHOLDS } from './thresholds.ts';
-import { assess } from '../verdict/assess.ts';
-import { poolMetricsOf } from './pools.ts';
 import { trackProblems } from '../../cluster/problems/tracker.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { codesOf, third, three, verdictOf } from '../testing/reasons.ts';
 import { DAY, MINUTE, NOW_MS, evacuated, silent, snapshotOf, vitals } from '../testing/snapshots.ts';
+import { assess } from '../verdict/assess.ts';
+import { poolMetricsOf } from './pools.ts';
+import { DEFAULT_THRESHOLDS } from './thresholds.ts';
 
 const withPools = (percents: Record<string, number>) => ({
   ...three,

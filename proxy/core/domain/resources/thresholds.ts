@@ -1,4 +1,5 @@
 /** Looks up the limits that the health rules and the meters share. */
+
 import type { Thresholds, UsageLimits } from '../../wire/thresholds.ts';
 
 export const DEFAULT_THRESHOLDS: Thresholds = {

@@ -1,4 +1,5 @@
 /** Helpers for the storage pools and networks that are unavailable on a member. */
+
 import type { Member, SnapshotFrame } from '../../wire/snapshot.ts';
 import type { UnavailableResource } from '../../wire/unavailable.ts';
 import { qualifiedName } from '../instances/instance-name.ts';

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { availability, availabilityByDay } from './availability.ts';
-import { formatShare } from '../text/share.ts';
 import type { StatusHistory } from '../../wire/series.ts';
 import { CLUSTER } from '../problems/kind.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';
 import { statusHistories, span, statusHistoryOf } from '../testing/status-history.ts';
+import { formatShare } from '../text/share.ts';
+import { availability, availabilityByDay } from './availability.ts';
 
 const DAY = 86_400_000;
 const HOUR = 3_600_000;

@@ -2,14 +2,12 @@
  * Computes member and cluster availability over a time range. Unknown time counts as neither up nor down,
  * unless the uptimes show an outage in it.
  */
-import { formatPreciseDuration } from '../text/duration.ts';
-import { formatShare } from '../text/share.ts';
+
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { StatusHistory, StatusSpan } from '../../wire/series.ts';
-import { type TimeInterval, intervalsOf } from './intervals.ts';
 import type { Level } from '../../wire/verdict.ts';
-import { shapeOf } from '../members/member-status.ts';
 import { SAME_CHANGE_MS, namesHiddenBy } from '../database/cut-off.ts';
+import { shapeOf } from '../members/member-status.ts';
 import { indexProblems, problemsWithin } from '../problems/interval.ts';
 import {
   endOf,
@@ -19,7 +17,10 @@ import {
   atWorst,
   isMemberOutage,
 } from '../problems/record.ts';
+import { formatPreciseDuration } from '../text/duration.ts';
+import { formatShare } from '../text/share.ts';
 import { bisect } from '../time-index.ts';
+import { type TimeInterval, intervalsOf } from './intervals.ts';
 
 /**
  * `unknown` means that no probe result was recorded, or that it proves nothing. `absent` means that the server was not a cluster member

@@ -1,4 +1,5 @@
 /** Summary lines that count recorded changes. */
+
 import type { ChangeKind, RecordedChange } from '../../wire/change.ts';
 import type { SummaryEntry } from '../../wire/review.ts';
 import { describeChange } from '../activity/change.ts';

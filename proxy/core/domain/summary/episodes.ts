@@ -1,4 +1,7 @@
 /** Selects the recorded problems that a report describes together. */
+
+import type { Incident, IncidentSummary, Problem } from '../../wire/incident.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
 import { causeOf } from '../problems/describe.ts';
 import { byStart, isConsequence, isFault, knownDuration, overlaps } from '../problems/interval.ts';
 import {
@@ -10,10 +13,8 @@ import {
   isMemberOutage,
 } from '../problems/record.ts';
 import { CODES } from '../problems/registry.ts';
-import { MINUTE_MS } from '../time.ts';
-import type { Incident, IncidentSummary, Problem } from '../../wire/incident.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
 import { indexByTime } from '../time-index.ts';
+import { MINUTE_MS } from '../time.ts';
 
 /** If `isRepeated` is set, the subject was healthy for parts of the interval. */
 export type EpisodeProblem = ProblemRecord & { isRepeated?: boolean };

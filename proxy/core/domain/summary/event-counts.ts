@@ -1,4 +1,5 @@
 /** The categories in which a summary counts events. `history/sql/counts.ts` has the same rules in SQL. */
+
 import type { Occurrence } from '../../wire/occurrence.ts';
 import { MIGRATED } from '../instances/instance-events.ts';
 

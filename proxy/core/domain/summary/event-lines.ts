@@ -1,4 +1,5 @@
 /** Summary lines that count events and notes. */
+
 import type { Note } from '../../wire/history.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
 import type { SummaryEntry, SummaryLineKind } from '../../wire/review.ts';

@@ -1,4 +1,5 @@
 /** The lines about an incident that the browser completes with local times and ticking durations. */
+
 import type { Incident, IncidentSummary } from '../../wire/incident.ts';
 import type { IncidentFact, IncidentFacts } from '../../wire/review.ts';
 import type { FormatTime } from '../problems/situation.ts';

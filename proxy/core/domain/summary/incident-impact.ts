@@ -1,4 +1,5 @@
 /** Describes and searches the members and instances that an incident affected. */
+
 import type { Account } from '../../wire/account.ts';
 import type { IncidentRow, IncidentSummary, ListedIncident } from '../../wire/incident.ts';
 import type { AffectedInstance } from '../../wire/review.ts';

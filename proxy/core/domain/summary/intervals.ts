@@ -1,4 +1,5 @@
 /** Converts status history to intervals clipped to a range. Data gaps override the recorded values. */
+
 import type { StatusHistory } from '../../wire/series.ts';
 import { isUnrecordedGap } from '../verdict/recording-gap.ts';
 

@@ -1,6 +1,7 @@
 /** Wording that all summary lines share. */
-import { nameList } from '../problems/phrases.ts';
+
 import type { SummaryEntry, SummaryLineKind } from '../../wire/review.ts';
+import { nameList } from '../problems/phrases.ts';
 
 export const times = (count: number): string => (count === 1 ? 'once' : `${count}x`);
 export const counted = (count: number, one: string): string => `${count} ${one}${count === 1 ? '' : 's'}`;

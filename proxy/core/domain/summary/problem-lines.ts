@@ -1,14 +1,15 @@
 /** Presents recorded problems as the summary lines and periods of the API. */
+
 import type { Change } from '../../wire/change.ts';
 import type { ProblemPeriod } from '../../wire/problem-period.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { SummaryEntry, SummaryLineKind } from '../../wire/review.ts';
-import { formatPreciseDuration } from '../text/duration.ts';
-import { qualifiedName } from '../instances/instance-name.ts';
 import { problemOfChange } from '../activity/problem-changes.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
 import { indexProblems, isReported, pastClause } from '../problems/interval.ts';
 import { endOf, knownUntil, isMemberOutage } from '../problems/record.ts';
 import { KINDS } from '../problems/registry.ts';
+import { formatPreciseDuration } from '../text/duration.ts';
 import { formatNameList, times, uniqueOf } from './phrases.ts';
 
 /** Returns the periods of the instance problems and the unavailable pools and networks. */

@@ -1,4 +1,5 @@
 /** Separates the minor summary lines. */
+
 import type { SummaryEntry } from '../../wire/review.ts';
 
 export const asMinor = (lines: readonly SummaryEntry[]): SummaryEntry[] =>

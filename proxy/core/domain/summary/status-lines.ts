@@ -1,11 +1,12 @@
 /** Summary lines for data gaps and leader changes. */
+
 import type { RecordedChange } from '../../wire/change.ts';
-import { DATA_GAP_LABELS } from '../text/data-gap.ts';
 import type { SummaryEntry } from '../../wire/review.ts';
 import type { StatusHistory } from '../../wire/series.ts';
+import { DATA_GAP_LABELS } from '../text/data-gap.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
-import { intervalsOf, unrecordedIn } from './intervals.ts';
 import { isUnrecordedGap } from '../verdict/recording-gap.ts';
+import { intervalsOf, unrecordedIn } from './intervals.ts';
 import { times, uniqueOf } from './phrases.ts';
 
 /** Shorter periods are omitted, because the state is always briefly unknown after the proxy starts. */

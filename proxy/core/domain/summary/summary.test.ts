@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { RecordedChange } from '../../wire/change.ts';
 import type { StatusHistory } from '../../wire/series.ts';
-import { type RangeHistory, summarize } from './summary.ts';
-import { change, happened, note, operationEnded, turned, warned } from '../testing/history.ts';
-import { span, statusHistoryOf } from '../testing/status-history.ts';
 import { CLUSTER } from '../problems/kind.ts';
+import { change, happened, note, operationEnded, turned, warned } from '../testing/history.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';
+import { span, statusHistoryOf } from '../testing/status-history.ts';
 import { availability } from './availability.ts';
+import { type RangeHistory, summarize } from './summary.ts';
 
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;

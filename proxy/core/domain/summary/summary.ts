@@ -1,4 +1,5 @@
 /** Summarizes a time range in a few lines: outages, leader changes and actions. */
+
 import type { RecordedChange } from '../../wire/change.ts';
 import type { Note } from '../../wire/history.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
@@ -10,9 +11,9 @@ import { problemsWithin } from '../problems/interval.ts';
 import { changeLines, evacuationLines, membershipLines, restartLines } from './change-lines.ts';
 import type { EventCount } from './event-counts.ts';
 import { actionLines, eventLines, noteLines } from './event-lines.ts';
+import { periodsOf, problemLines } from './problem-lines.ts';
 import { asMinor } from './rank.ts';
 import { dataGapLines, leaderLines } from './status-lines.ts';
-import { periodsOf, problemLines } from './problem-lines.ts';
 
 /** The history to summarize. Items outside the range are ignored. */
 export type RangeHistory = {

@@ -1,4 +1,5 @@
 /** Test factories for changes, events and notes. */
+
 import type { RecordedChange } from '../../wire/change.ts';
 import type { Note } from '../../wire/history.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';

@@ -1,4 +1,5 @@
 /** Test settings: one healthy cluster with a restricted certificate, served on loopback. */
+
 import type { ClusterSettings, LoginSettings, SettingsResponse } from '../../wire/settings.ts';
 import { DAY, NOW_MS, PIN } from './snapshots.ts';
 

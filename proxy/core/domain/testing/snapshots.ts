@@ -1,4 +1,9 @@
 /** Test factories for snapshots. By default, all data is healthy and was observed at `NOW_MS`. */
+
+import type { RecordedEvent } from '../../wire/event.ts';
+import type { Instance } from '../../wire/instance.ts';
+import { NO_METRICS, type MemberMetrics } from '../../wire/member-metrics.ts';
+import type { Operation } from '../../wire/operation.ts';
 import type {
   ClusterSnapshot,
   FailureKind,
@@ -7,11 +12,7 @@ import type {
   Probe,
   SlowPollState,
 } from '../../wire/snapshot.ts';
-import type { RecordedEvent } from '../../wire/event.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { Operation } from '../../wire/operation.ts';
 import { NO_TRUST, type Trust } from '../../wire/trust.ts';
-import { NO_METRICS, type MemberMetrics } from '../../wire/member-metrics.ts';
 import type { Warning } from '../../wire/warning.ts';
 
 /** Trust state in which the named members present a different certificate. */

@@ -1,6 +1,7 @@
 /**
  * Status histories for tests. The random ones are short, so that a naive model can check every millisecond.
  */
+
 import * as fc from 'fast-check';
 import type { DataGap } from '../../wire/history-point.ts';
 import type { StatusSpan, StatusHistory } from '../../wire/series.ts';

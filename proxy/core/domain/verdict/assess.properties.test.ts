@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { assess } from './assess.ts';
+import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
+import type { Level } from '../../wire/verdict.ts';
 import { mayBeElecting } from '../database/quorum.ts';
 import { isFresh } from '../freshness.ts';
-import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
 import { memberLists, snapshots } from '../testing/arbitraries.ts';
 import {
   POLL_INTERVAL_MS,
@@ -18,7 +18,7 @@ import {
   online,
   snapshotOf,
 } from '../testing/snapshots.ts';
-import type { Level } from '../../wire/verdict.ts';
+import { assess } from './assess.ts';
 
 const verdictOf = (snapshot: ClusterSnapshot) => assess(snapshot, NOW_MS);
 

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { assessmentOf } from '../briefing/assessment.ts';
-import { assess } from './assess.ts';
 import { trackProblems } from '../../cluster/problems/tracker.ts';
+import type { ReasonCode } from '../../wire/verdict.ts';
+import { assessmentOf } from '../briefing/assessment.ts';
+import type { SensorCode } from '../problems/sensor-reading.ts';
 import { codesOf, listFailing, one, spare, three, two, verdictOf } from '../testing/reasons.ts';
 import {
   type SnapshotOverrides,
@@ -21,8 +22,7 @@ import {
   threeHealthy,
   wrong,
 } from '../testing/snapshots.ts';
-import type { ReasonCode } from '../../wire/verdict.ts';
-import type { SensorCode } from '../problems/sensor-reading.ts';
+import { assess } from './assess.ts';
 
 describe('the verdict', () => {
   it.each<[string, SnapshotOverrides, string]>([

@@ -1,15 +1,16 @@
 /** Computes a cluster's health verdict: a severity level, a summary sentence and a list of reasons. */
+
 import type { HistoryPoint } from '../../wire/history-point.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Level, Reason, ReasonCode, Verdict } from '../../wire/verdict.ts';
 import { isReadingFresh } from '../freshness.ts';
 import { describeReducedCoverage } from '../instances/instance-coverage.ts';
 import { hasNoRoute } from '../members/member-status.ts';
+import { isStandalone } from '../members/standalone.ts';
 import { awaitingVote } from '../problems/kinds/roles.ts';
 import { namesWithBe, namesWithHave, otherProblemsSuffix } from '../problems/phrases.ts';
 import { openProblems, reasonsOf } from '../problems/reasons.ts';
 import { type FormatTime, type Situation, membersWhere, situationOf } from '../problems/situation.ts';
-import { isStandalone } from '../members/standalone.ts';
 import { dataGapMs, isInDataGap, noDataFor } from './recording-gap.ts';
 
 const levelOf = (reason: Reason): Level => (reason.level === 'notice' ? 'ok' : reason.level);

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { summaryOf } from './cluster-summary.ts';
 import {
   POLL_INTERVAL_MS,
   NOW_MS,
@@ -11,6 +10,7 @@ import {
   snapshotOf,
   threeHealthy,
 } from '../testing/snapshots.ts';
+import { summaryOf } from './cluster-summary.ts';
 
 describe('a cluster summary', () => {
   it('has the verdict and member counts by status', () => {

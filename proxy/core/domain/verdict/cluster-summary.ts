@@ -1,9 +1,9 @@
 import type { ClusterSummary } from '../../wire/api.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Verdict } from '../../wire/verdict.ts';
-import { assess, leadingReason } from './assess.ts';
 import { listedMembers } from '../members/listed-members.ts';
 import { reportedStatusOf } from '../members/member-status.ts';
+import { assess, leadingReason } from './assess.ts';
 
 /**
  * Summarizes a cluster for the cluster list. Pass `verdict` to override the one computed from the snapshot.

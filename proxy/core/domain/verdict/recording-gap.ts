@@ -1,7 +1,8 @@
 /** Describes times for which no history was recorded. */
-import { formatDuration } from '../text/duration.ts';
+
 import type { DataGap, HistoryPoint } from '../../wire/history-point.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { formatDuration } from '../text/duration.ts';
 
 /**
  * Whether no data at all was recorded during the gap. If the cause is `unanswered`, probe results were still

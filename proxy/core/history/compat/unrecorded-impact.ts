@@ -1,6 +1,7 @@
 /** Derives the impact of an outage from history before store format 6, which has no transitions. */
-import { parseQualifiedName } from '../../domain/instances/instance-name.ts';
+
 import { instanceKey } from '../../domain/instances/instance-events.ts';
+import { parseQualifiedName } from '../../domain/instances/instance-name.ts';
 import { isRunningStatus } from '../../domain/instances/instance.ts';
 import { OUTCOMES } from '../../domain/instances/workloads.ts';
 import { isSilence } from '../../domain/members/member-status.ts';

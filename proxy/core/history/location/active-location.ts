@@ -1,9 +1,12 @@
 /** Chooses between an existing history file and a configured PostgreSQL database. */
+
 import { statSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { shellArg } from '../../domain/text/shell.ts';
 import { INVOCATION } from '../../util/invocation.ts';
+import { withReadTimeout } from '../resume/saved-state.ts';
+import { inspectContents } from '../upkeep/postgres-inspect.ts';
 import {
   type StoreLocation,
   type PostgresLocation,
@@ -12,8 +15,6 @@ import {
   formatLocation,
   formatServer,
 } from './location.ts';
-import { inspectContents } from '../upkeep/postgres-inspect.ts';
-import { withReadTimeout } from '../resume/saved-state.ts';
 
 export type ActiveLocation = {
   place: StoreLocation;

@@ -4,6 +4,7 @@
  * however the process exits.
  * A PID file would be unreliable, because it survives a power failure and containers reuse the same low PIDs.
  */
+
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { makeDirectory } from '../../util/ownership.ts';

@@ -1,18 +1,19 @@
 /** Finds the instances that an outage or an incident affected. */
+
 import { instanceKey } from '../../domain/instances/instance-events.ts';
 import { DETECTION_MS } from '../../domain/members/reboot.ts';
+import { indexByKey, knownDuration, overlaps } from '../../domain/problems/interval.ts';
+import { endOf, knownUntil, UNREACHABLE_KEY, isMemberOutage } from '../../domain/problems/record.ts';
+import { isFromSensor } from '../../domain/problems/sensor-reading.ts';
+import { mergePeriods } from '../../domain/summary/intervals.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
+import type { AffectedInstance } from '../../wire/review.ts';
+import { readUnrecordedImpact } from '../compat/unrecorded-impact.ts';
 import type { HistoryReader } from '../history.ts';
 import { type PoolPast, readPoolUsers } from './pool-users.ts';
 import { unwrap } from './store-reads.ts';
 import { type Downtime, type MemberImpact, type Period, type Transitions, impactOf } from './transitions.ts';
-import { readUnrecordedImpact } from '../compat/unrecorded-impact.ts';
-import type { AffectedInstance } from '../../wire/review.ts';
-import { indexByKey, knownDuration, overlaps } from '../../domain/problems/interval.ts';
-import { endOf, knownUntil, UNREACHABLE_KEY, isMemberOutage } from '../../domain/problems/record.ts';
-import { isFromSensor } from '../../domain/problems/sensor-reading.ts';
-import type { ProblemRecord } from '../../wire/problem.ts';
-import { mergePeriods } from '../../domain/summary/intervals.ts';
 
 type Past = Pick<HistoryReader, 'instances' | 'transitions'>;
 

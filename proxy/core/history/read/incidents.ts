@@ -1,7 +1,7 @@
 /** Reads incidents from the store and builds their records. Callers check whether the user may see them. */
+
 import { ok } from '../../util/result.ts';
 import type { Incident, IncidentResponse, IncidentSummary, Severity } from '../../wire/incident.ts';
-import type { RecordParser } from './record-parser.ts';
 import type { HistoryStore, StoredRecord, StoreResult } from '../store.ts';
 import { STATE_KIND, StoredClusterState } from '../stored/alert-records.ts';
 import {
@@ -16,6 +16,7 @@ import {
   summaryId,
   summaryKind,
 } from '../stored/incident-records.ts';
+import type { RecordParser } from './record-parser.ts';
 
 type Records = Pick<HistoryStore, 'records'>;
 

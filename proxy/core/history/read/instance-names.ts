@@ -1,4 +1,5 @@
 /** Finds the names that an instance had in a range, so that its history continues through a rename. */
+
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Fact } from '../store.ts';
 import { InstanceFact } from '../stored/instance.ts';

@@ -1,28 +1,29 @@
 /** Reads the history and usage of instances. */
+
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { foldMoves, instanceOf } from '../../domain/instances/instance-events.ts';
+import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
+import { MAX_SPAN_INSTANCES } from '../../domain/instances/spans.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
+import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
 import type { Result } from '../../util/result.ts';
 import type { RecordedEvent } from '../../wire/event.ts';
 import type { DataGap } from '../../wire/history-point.ts';
 import { MAX_INSTANCE_EVENTS } from '../../wire/instance-history.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import { withoutPlacement } from '../../wire/placement.ts';
-import { decodeFacts } from './decode.ts';
 import { instanceKind, instanceName, memberOfLane } from '../facts.ts';
 import type { InstanceReader } from '../history.ts';
-import { type Interruption, interruptionsOf, transitionsOf } from './transitions.ts';
+import type { Fact, HistoryStore, StoreFailure, UsagePoint, UsageQuery } from '../store.ts';
+import type { UnreadableRow } from '../stored/read.ts';
+import { decodeFacts } from './decode.ts';
+import { type NamedPeriod, namedPeriods } from './instance-names.ts';
 import { instanceSpans } from './instance-spans.ts';
 import { INSTANCE_RANGES, instanceSeriesOf, usageResponseOf } from './past-usage.ts';
 import { instancesAt } from './rehydrate.ts';
 import { dataGapsOf } from './status-history.ts';
 import { stopIfAborted, unwrap } from './store-reads.ts';
-import type { Fact, HistoryStore, StoreFailure, UsagePoint, UsageQuery } from '../store.ts';
-import type { UnreadableRow } from '../stored/read.ts';
-import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
-import { type NamedPeriod, namedPeriods } from './instance-names.ts';
-import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
-import { MAX_SPAN_INSTANCES } from '../../domain/instances/spans.ts';
+import { type Interruption, interruptionsOf, transitionsOf } from './transitions.ts';
 import { weeklyFacts } from './weekly-facts.ts';
 
 /** Instances of other projects can have the same name, so one page may not be enough. */

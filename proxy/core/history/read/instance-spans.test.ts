@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DataGap } from '../../wire/history-point.ts';
-import { instanceSpans } from './instance-spans.ts';
 import type { Fact } from '../store.ts';
+import { instanceSpans } from './instance-spans.ts';
 
 function list(fromMs: number, isFresh = true): Fact {
   const poll = { status: 'ok', failure: null, failingSinceMs: null, observed: 'fresh', everyMs: 1 };

@@ -1,7 +1,8 @@
 /** Builds the status and location spans of one instance from its history records. */
-import { type Interruption, type Period, doubtsOf, hostDowntimeOf } from './transitions.ts';
+
 import type { DataGap } from '../../wire/history-point.ts';
 import type { InstanceSpan } from '../../wire/instance-history.ts';
+import type { Instance } from '../../wire/instance.ts';
 import { memberOfInstanceKind, memberOfLane } from '../facts.ts';
 import type { Fact } from '../store.ts';
 import { SlowPollsFact } from '../stored/cluster.ts';
@@ -9,7 +10,7 @@ import { InstanceFact } from '../stored/instance.ts';
 import { MemberLane } from '../stored/lanes.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
 import { type ObservedSpan, turningPointsOf, withConditions } from './span-conditions.ts';
-import type { Instance } from '../../wire/instance.ts';
+import { type Interruption, type Period, doubtsOf, hostDowntimeOf } from './transitions.ts';
 
 export type SpanInputs = {
   /** The instance's records on any member, the `rings` records and the member lanes. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { instanceSeriesOf } from './past-usage.ts';
 import { DAY_0, MINUTE, usageSample } from '../testing/batches.ts';
+import { instanceSeriesOf } from './past-usage.ts';
 
 const point = (minute: number, minutes: number, cpuCores: number) => ({
   ...usageSample(DAY_0 + minute * MINUTE, { cpuCores }),

@@ -1,6 +1,7 @@
 /** Converts stored instance usage to API responses. */
-import { compareInstances } from '../../domain/instances/instance.ts';
+
 import { instanceKey } from '../../domain/instances/instance-events.ts';
+import { compareInstances } from '../../domain/instances/instance.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
 import type { InstanceSeries, InstanceUsageResponse } from '../../wire/instance-usage.ts';
 import type { SeriesRange } from '../../wire/series.ts';

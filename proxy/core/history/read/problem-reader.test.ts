@@ -6,11 +6,11 @@ import { span, statusHistoryOf } from '../../domain/testing/status-history.ts';
 import type { RecordedChange } from '../../wire/change.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { StatusHistory } from '../../wire/series.ts';
+import type { Fact } from '../store.ts';
+import { openMemory } from '../testing/memory-store.ts';
 import { frameFact } from '../write/encode.ts';
 import { createProblemReader } from './problem-reader.ts';
 import { unwrap } from './store-reads.ts';
-import type { Fact } from '../store.ts';
-import { openMemory } from '../testing/memory-store.ts';
 
 const recordsFrom = (fromMs: number): Fact => ({
   kind: 'frame',

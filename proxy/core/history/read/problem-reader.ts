@@ -1,4 +1,5 @@
 /** Reads the problem intervals of a time range. */
+
 import { PROBLEM_CHANGES } from '../../domain/activity/problem-changes.ts';
 import type { Detected } from '../../domain/problems/finding.ts';
 import { byStart, overlaps } from '../../domain/problems/interval.ts';
@@ -10,12 +11,12 @@ import type { Change } from '../../wire/change.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { StatusHistory } from '../../wire/series.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import { decodeFacts } from './decode.ts';
-import { stopIfAborted, unwrap } from './store-reads.ts';
+import { unrecordedProblems } from '../compat/unrecorded-problems.ts';
 import type { HistoryStore } from '../store.ts';
 import type { UnreadableRow } from '../stored/read.ts';
-import { unrecordedProblems } from '../compat/unrecorded-problems.ts';
+import { decodeFacts } from './decode.ts';
 import { cutOff, lastVersions } from './problem-versions.ts';
+import { stopIfAborted, unwrap } from './store-reads.ts';
 import { weeklyFacts } from './weekly-facts.ts';
 
 type ProblemReaderDeps = {

@@ -1,4 +1,5 @@
 /** Reduces the stored versions of problems to the last one of each occurrence. */
+
 import * as z from 'zod/mini';
 import { occurrenceId } from '../../domain/problems/record.ts';
 import { ProblemRecord } from '../../wire/problem.ts';

@@ -1,4 +1,5 @@
 /** Member metrics at one time, in display units. A value is null if there is no recent sample. */
+
 import {
   type FixedMetric,
   METRICS,

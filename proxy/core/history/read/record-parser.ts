@@ -1,8 +1,9 @@
 /** Parses the bodies of stored records, and logs and counts the unreadable ones. */
+
 import type * as z from 'zod/mini';
-import { recordKey } from './select-records.ts';
 import type { ParsedRows, StoredRecord } from '../store.ts';
 import { readRow } from '../stored/read.ts';
+import { recordKey } from './select-records.ts';
 
 /** Returns the bodies that match the schema. */
 export type RecordParser = <T>(schema: z.ZodMiniType<T>, rows: ParsedRows<StoredRecord>) => T[];

@@ -1,12 +1,15 @@
 /**
  * Pure functions that rebuild snapshots and member details from stored history records and metric samples.
  */
-import type { HardwareResponse, InstancesResponse, MemberDetail, MemberPool } from '../../wire/detail.ts';
-import type { Recording } from '../../wire/history-point.ts';
-import type { Operation } from '../../wire/operation.ts';
+
 import { compareProblems } from '../../domain/instances/instance-problems.ts';
 import { compareInstances } from '../../domain/instances/instance.ts';
 import { poolMetricsOf, poolTotals } from '../../domain/resources/pools.ts';
+import { isValidUsage } from '../../domain/resources/usage.ts';
+import type { HardwareResponse, InstancesResponse, MemberDetail, MemberPool } from '../../wire/detail.ts';
+import type { Recording } from '../../wire/history-point.ts';
+import type { MemberMetrics } from '../../wire/member-metrics.ts';
+import type { Operation } from '../../wire/operation.ts';
 import type {
   ClusterSnapshot,
   Member,
@@ -15,13 +18,11 @@ import type {
   SlowPollState,
   SlowPolls,
 } from '../../wire/snapshot.ts';
-import type { MemberMetrics } from '../../wire/member-metrics.ts';
-import { isValidUsage } from '../../domain/resources/usage.ts';
-import type { DecodedFacts } from './decode.ts';
-import { type Readings, roundToStored, roundOrNull } from './readings.ts';
 import type { FrameFact } from '../stored/cluster.ts';
 import type { HostFact, MemberFact, PoolsFact } from '../stored/member.ts';
 import type { ObservedTime, StoredPart, StoredSlowPoll } from '../stored/part.ts';
+import type { DecodedFacts } from './decode.ts';
+import { type Readings, roundToStored, roundOrNull } from './readings.ts';
 
 /**
  * `seenMs` is the time of the last observation: `atMs` itself, or the start of the data gap that contains it.

@@ -1,8 +1,9 @@
 /** Adds to an instance's spans what its recorded interruptions have concluded. */
+
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { downtimeOf } from '../../domain/instances/downtime.ts';
-import { outcomeOf } from '../../domain/instances/interruption.ts';
 import { isRunningStatus } from '../../domain/instances/instance.ts';
+import { outcomeOf } from '../../domain/instances/interruption.ts';
 import { isRequested, operationOf, restartOf } from '../../domain/instances/stop-evidence.ts';
 import type { InstanceSpan, SpanCause, SpanEnding } from '../../wire/instance-history.ts';
 import type { Interruption } from './transitions.ts';

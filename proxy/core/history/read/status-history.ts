@@ -1,13 +1,14 @@
 /** Builds the status timeline of a time range from the stored status changes and data gaps. */
+
+import { indexByTime } from '../../domain/time-index.ts';
+import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
 import type { DataGap } from '../../wire/history-point.ts';
 import type { StatusSpan, StatusHistory } from '../../wire/series.ts';
 import { LEADER_LANE, VERDICT_LANE, memberOfLane } from '../facts.ts';
 import type { Fact } from '../store.ts';
-import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
 import { WatchFact } from '../stored/cluster.ts';
 import { LeaderLane, MemberLane, VerdictLane } from '../stored/lanes.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
-import { indexByTime } from '../../domain/time-index.ts';
 
 type Range = { fromMs: number; toMs: number };
 

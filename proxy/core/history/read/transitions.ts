@@ -1,9 +1,10 @@
 /** Reads the stored disruptions and instance states. */
+
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
-import { isFirstStart } from '../../domain/instances/downtime.ts';
-import { type Diagnosis, type InstanceRecord, diagnosisOf } from '../../domain/instances/interruption.ts';
 import { isDaemonOnly as isOfDaemon } from '../../domain/disruptions/outage.ts';
+import { isFirstStart } from '../../domain/instances/downtime.ts';
 import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
+import { type Diagnosis, type InstanceRecord, diagnosisOf } from '../../domain/instances/interruption.ts';
 import { firstStopOf } from '../../domain/instances/stop-evidence.ts';
 import { OUTCOMES, resultOf } from '../../domain/instances/workloads.ts';
 import type { AffectedInstance } from '../../wire/review.ts';

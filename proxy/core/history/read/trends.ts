@@ -1,6 +1,8 @@
 /** Combines the history of all members into the trends of the overview. */
+
 import { type Metric, fromStoredValue, poolMetric } from '../../domain/resources/metrics.ts';
 import { poolSpacesOf } from '../../domain/resources/pools.ts';
+import { TREND_RANGES, type TrendRange } from '../../domain/trend-ranges.ts';
 import type { DataGap } from '../../wire/history-point.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import type { LoadTrends } from '../../wire/trends.ts';
@@ -9,7 +11,6 @@ import type { Fact, SampleRow } from '../store.ts';
 import { SlowPollsFact } from '../stored/cluster.ts';
 import { CountsFact } from '../stored/member.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
-import { TREND_RANGES, type TrendRange } from '../../domain/trend-ranges.ts';
 
 type Steps = { fromMs: number; toMs: number; stepMs: number };
 

@@ -1,8 +1,8 @@
 import type { InstanceRecord } from '../../domain/instances/interruption.ts';
-import type { AbsenceFact } from '../stored/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
-import { decodeFacts } from '../read/decode.ts';
 import { memberOfInstanceKind } from '../facts.ts';
+import { decodeFacts } from '../read/decode.ts';
+import type { AbsenceFact } from '../stored/instance-problem.ts';
 import type { ResumeState } from './resume-state.ts';
 
 /** The instances as they were last recorded. They were in this state at `readAtMs`. */

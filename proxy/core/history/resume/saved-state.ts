@@ -1,20 +1,20 @@
-import { asUnobserved } from '../../domain/problems/record.ts';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { RecordedChange } from '../../wire/change.ts';
-import { MAX_CHANGES, MAX_EVENTS } from '../../domain/activity/limits.ts';
 import type { TimedVerdict } from '../../domain/activity/diff.ts';
-import type { RecordedEvent } from '../../wire/event.ts';
-import type { ClusterSnapshot, Probe } from '../../wire/snapshot.ts';
-import { NO_METRICS } from '../../wire/member-metrics.ts';
+import { MAX_CHANGES, MAX_EVENTS } from '../../domain/activity/limits.ts';
+import { asUnobserved } from '../../domain/problems/record.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
-import { decodeFacts } from '../read/decode.ts';
+import type { RecordedChange } from '../../wire/change.ts';
+import type { RecordedEvent } from '../../wire/event.ts';
+import { NO_METRICS } from '../../wire/member-metrics.ts';
+import type { ClusterSnapshot, Probe } from '../../wire/snapshot.ts';
 import { VERDICT_LANE } from '../facts.ts';
-import { type ResumeState, readResumeState } from './resume-state.ts';
+import { decodeFacts } from '../read/decode.ts';
 import { readingsOf } from '../read/readings.ts';
 import { snapshotAt } from '../read/rehydrate.ts';
 import type { HistoryStore, Sample } from '../store.ts';
 import { VerdictLane } from '../stored/lanes.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
+import { type ResumeState, readResumeState } from './resume-state.ts';
 
 /** A slow disk must not delay the live dashboard. */
 const READ_TIMEOUT_MS = 3000;

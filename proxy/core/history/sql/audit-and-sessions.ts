@@ -1,7 +1,7 @@
 import type { AuditEntry } from '../../wire/audit.ts';
-import { reportDamagedRow } from '../upkeep/damaged-rows.ts';
 import type { AuditQuery, SessionRevocation, Page } from '../store.ts';
 import { StoredAuditKind, StoredAuthMethod } from '../stored/audit.ts';
+import { reportDamagedRow } from '../upkeep/damaged-rows.ts';
 import { formatCursor, parseCursor } from './cursor.ts';
 import type { Sql } from './tables.ts';
 

@@ -1,12 +1,12 @@
-import Database from 'better-sqlite3';
-import { Kysely, SqliteDialect, type SqliteDatabase, type SqliteStatement } from 'kysely';
 import { rmSync } from 'node:fs';
 import { dirname } from 'node:path';
+import Database from 'better-sqlite3';
+import { Kysely, SqliteDialect, type SqliteDatabase, type SqliteStatement } from 'kysely';
 import { makeDirectory } from '../../util/ownership.ts';
 import { createPrivateFile } from '../location/create-file.ts';
 import { migrate, olderVersionOf, requireSupported, requireReadable } from './migrations.ts';
-import type { Sql, Tables } from './tables.ts';
 import { rowSearchText } from './search-text.ts';
+import type { Sql, Tables } from './tables.ts';
 
 export const MEMORY = ':memory:';
 

@@ -1,4 +1,5 @@
 /** Counts the events of a time range without loading them. */
+
 import { sql } from 'kysely';
 import type { EventCategory, EventCount } from '../../domain/summary/event-counts.ts';
 import type { ListQuery } from '../store.ts';

@@ -1,4 +1,5 @@
 /** An opaque pagination cursor encodes the time and ID of the last item returned. */
+
 import * as z from 'zod/mini';
 import { StoreError } from './store-error.ts';
 

@@ -1,4 +1,5 @@
 /** The export format. Tables and columns are written in the order in which they are declared here. */
+
 import * as z from 'zod/mini';
 import { OCCURRENCE_KINDS } from '../../wire/occurrence.ts';
 import { StoredAuditKind, StoredAuthMethod } from '../stored/audit.ts';

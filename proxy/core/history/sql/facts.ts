@@ -2,6 +2,7 @@
  * Reads and writes history records. Reading the state at any time costs one index seek per entity that
  * existed then.
  */
+
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
 import type { Fact, Json } from '../store.ts';
 import { slices } from './slices.ts';

@@ -7,9 +7,9 @@ import { StoredChange } from '../stored/change.ts';
 import { StoredOccurrence } from '../stored/occurrence.ts';
 import { type UnreadableRow, parseJson, readRow } from '../stored/read.ts';
 import { formatCursor, parseCursor } from './cursor.ts';
+import { likePattern, changeSearchText, occurrenceSearchText } from './search-text.ts';
 import { slices } from './slices.ts';
 import type { Sql } from './tables.ts';
-import { likePattern, changeSearchText, occurrenceSearchText } from './search-text.ts';
 
 export async function writeChanges(
   db: Sql,

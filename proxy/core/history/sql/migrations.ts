@@ -2,6 +2,7 @@
  * SQLite migrations for the tables in `tables.ts`. Never edit a released migration: append a new one.
  * `postgres/format.ts` translates them for PostgreSQL.
  */
+
 import type { Database } from 'better-sqlite3';
 import { StoreError } from './store-error.ts';
 

@@ -1,4 +1,5 @@
 /** Stores generic records, such as alert state. The owner of each kind defines its body. */
+
 import type { ExpectedRecord, ParsedRows, RecordsQuery, StoredRecord } from '../store.ts';
 import { HISTORY_RECORD_PREFIX } from '../stored/incident-records.ts';
 import { FINISHED_RUN_PREFIX } from '../stored/maintenance-run.ts';

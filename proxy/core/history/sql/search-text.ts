@@ -1,7 +1,7 @@
-import type { Change } from '../../wire/change.ts';
 import { describeAction } from '../../domain/activity/action.ts';
 import { describeChange } from '../../domain/activity/change.ts';
 import { plainMessage } from '../../domain/text/plain-message.ts';
+import type { Change } from '../../wire/change.ts';
 import type { NewOccurrence } from '../store.ts';
 
 export const changeSearchText = (change: ChangeText): string =>

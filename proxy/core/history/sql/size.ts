@@ -1,9 +1,9 @@
 import { sql } from 'kysely';
 import type { StoreSize } from '../store.ts';
-import type { Sql } from './tables.ts';
 import { TIERS } from './samples/tiers.ts';
 import { USAGE_CHUNKS_MS, USAGE_METRIC } from './samples/usage-format.ts';
 import { countUsageInstances } from './samples/usage-reads.ts';
+import type { Sql } from './tables.ts';
 
 const TABLES = [
   'entities',

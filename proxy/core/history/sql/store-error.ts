@@ -1,4 +1,5 @@
 /** Converts exceptions in the store to failures, each with a kind to branch on and a message to display. */
+
 import Database from 'better-sqlite3';
 import { type Result, err, ok } from '../../util/result.ts';
 import type { StoreFailure, StoreFailureKind } from '../store.ts';

@@ -2,22 +2,23 @@
  * The store implementation shared by SQLite and PostgreSQL. `StoreBackend` supplies the database-specific
  * parts.
  */
+
 import type { Result } from '../../util/result.ts';
 import { err } from '../../util/result.ts';
 import type { Batch, HistoryStore, StoreFailure } from '../store.ts';
 import { addAudit, addEnding, listAudit, listEndings } from './audit-and-sessions.ts';
-import { listTokens, putToken } from './tokens.ts';
 import { countOccurrences } from './counts.ts';
 import { factsAt, factsOver } from './facts.ts';
 import { listChanges, listOccurrences, operationsUnderWay } from './lists.ts';
 import { addNote, listNotes, listRevisions, reviseNote } from './notes.ts';
 import { listRecords, putRecords } from './records.ts';
 import { readSamples, readSamplesAt } from './samples/sample-reads.ts';
+import { readUsage } from './samples/usage-reads.ts';
 import { sizeOf } from './size.ts';
 import { attempt } from './store-error.ts';
 import type { Sql } from './tables.ts';
+import { listTokens, putToken } from './tokens.ts';
 import { type StoreSpace, createUpkeep } from './upkeep/upkeep.ts';
-import { readUsage } from './samples/usage-reads.ts';
 import { writeBatch } from './write.ts';
 
 export type StoreBackend = StoreSpace & {

@@ -1,4 +1,5 @@
 /** Reads whole tables in the shape of the current format, also from a store that has not been migrated. */
+
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
 import { EXPORTED } from './exported.ts';
 import { PRIMARY_KEYS, type Sql, type Tables } from './tables.ts';

@@ -2,6 +2,7 @@
  * Row types. Columns are limited to integers, text and bytes, which all SQL databases store alike. Times are
  * Unix milliseconds.
  */
+
 import type { Generated, Kysely } from 'kysely';
 import type { StoredAuditKind, StoredAuthMethod } from '../stored/audit.ts';
 import type { StoredChange } from '../stored/change.ts';

@@ -1,7 +1,7 @@
-import { reportDamagedRow } from '../upkeep/damaged-rows.ts';
 import type { StoredToken } from '../store.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
 import { StoredGrant } from '../stored/token.ts';
+import { reportDamagedRow } from '../upkeep/damaged-rows.ts';
 import type { Sql } from './tables.ts';
 
 /** A damaged token is left out, so it grants no access. */

@@ -3,9 +3,9 @@ import type { Batch } from '../store.ts';
 import { writeFacts } from './facts.ts';
 import { writeChanges, writeOccurrences } from './lists.ts';
 import { writeSamples } from './samples/sample-writes.ts';
+import { writeUsage } from './samples/usage-writes.ts';
 import { StoreError } from './store-error.ts';
 import type { Sql } from './tables.ts';
-import { writeUsage } from './samples/usage-writes.ts';
 
 export async function writeBatch(db: Sql, batch: Batch, admit?: (trx: Sql) => Promise<void>): Promise<void> {
   await db.transaction().execute(async (trx) => {

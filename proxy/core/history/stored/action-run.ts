@@ -1,4 +1,5 @@
 /** Rows of `records` with the kind `action`. */
+
 import * as z from 'zod/mini';
 import { StoredAuthMethod } from './audit.ts';
 

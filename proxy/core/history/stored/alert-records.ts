@@ -1,4 +1,5 @@
 /** Rows of `records` that hold the current state of alerting. */
+
 import * as z from 'zod/mini';
 import { StoredIncidentSummary } from './incident-records.ts';
 import { IncidentState } from './incident-state.ts';

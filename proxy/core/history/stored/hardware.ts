@@ -3,6 +3,7 @@
  * memory and current CPU frequencies are always null. Every field has a default, because machines vary widely
  * in the fields they report.
  */
+
 import * as z from 'zod/mini';
 import { StoredPart } from './part.ts';
 

@@ -2,6 +2,7 @@
  * Rows of `records` that hold past incidents. An open incident is part of the row that `alert-records.ts`
  * defines for its cluster.
  */
+
 import * as z from 'zod/mini';
 import { IncidentRow } from '../../wire/incident.ts';
 

@@ -1,4 +1,5 @@
 /** The stored state of one cluster's incident tracking. Fields that are added later need defaults. */
+
 import * as z from 'zod/mini';
 import { PastIncident } from './incident-records.ts';
 import { ProblemFact } from './problem.ts';

@@ -1,4 +1,5 @@
 /** The history record for an instance, stored with kind `instance@MEMBER` and name `PROJECT/NAME`. */
+
 import * as z from 'zod/mini';
 import { StoredReason } from './instance-reason.ts';
 

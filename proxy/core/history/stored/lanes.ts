@@ -1,4 +1,5 @@
 /** The history records for the rows of the status timeline, stored with kind `lane`. */
+
 import * as z from 'zod/mini';
 
 /**

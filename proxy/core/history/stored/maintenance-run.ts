@@ -1,4 +1,5 @@
 /** Rows of `records` for rolling maintenance. */
+
 import * as z from 'zod/mini';
 import { StoredAuthMethod } from './audit.ts';
 

@@ -1,4 +1,5 @@
 /** The state of rolling maintenance in a `frame` record, from which past verdicts are computed. */
+
 import * as z from 'zod/mini';
 
 const text = z.string();

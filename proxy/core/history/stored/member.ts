@@ -1,4 +1,5 @@
 /** Schemas of the per-member history records. Each record is stored under its member's name. */
+
 import * as z from 'zod/mini';
 import { ObservedTime, StoredFailure, StoredSince, StoredPart } from './part.ts';
 import { StoredDisruption } from './transitions.ts';

@@ -1,4 +1,5 @@
 /** Rows of `occurrences`: lifecycle events, operations, warnings and operator actions. */
+
 import * as z from 'zod/mini';
 import { StoredEvent } from './event.ts';
 import { WarningFact } from './warning.ts';

@@ -2,6 +2,7 @@
  * Schemas shared by several kinds of rows. This folder defines the stored format independently of the API. A
  * field added after the first release needs a default, so that older rows still parse.
  */
+
 import * as z from 'zod/mini';
 
 /**

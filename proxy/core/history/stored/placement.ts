@@ -1,4 +1,5 @@
 /** The history record for the cluster's placement settings, stored with kind `placement` and an empty name. */
+
 import * as z from 'zod/mini';
 
 const name = z.string();

@@ -1,8 +1,9 @@
 /** The stored forms of disruptions and instance states, from store format 6. */
+
 import * as z from 'zod/mini';
 import { InstanceProblemFact } from './instance-problem.ts';
-import { StoredSince } from './part.ts';
 import { StoredReason } from './instance-reason.ts';
+import { StoredSince } from './part.ts';
 
 const text = z.string();
 const time = z.number();

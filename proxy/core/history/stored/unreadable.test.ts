@@ -1,17 +1,17 @@
 import { writeFile } from 'node:fs/promises';
 import { pino } from 'pino';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { createMemberDetails } from '../../cluster/state/member-details.ts';
 import { readReleased } from '../../../testing/released.ts';
+import { recordCluster, type ClusterRecording } from '../../cluster/recording.ts';
+import { createMemberDetails } from '../../cluster/state/member-details.ts';
 import { assess } from '../../domain/verdict/assess.ts';
 import type { HistoryReader } from '../history.ts';
 import { readSavedState } from '../resume/saved-state.ts';
 import { connect } from '../sql/connect.ts';
 import { openSqlite } from '../sqlite.ts';
+import type { HistoryStore } from '../store.ts';
 import { type Scratch, makeScratch } from '../testing/scratch.ts';
 import { valueOf } from '../testing/store-suite.ts';
-import { recordCluster, type ClusterRecording } from '../../cluster/recording.ts';
-import type { HistoryStore } from '../store.ts';
 
 /**
  * Simulates rows from an incompatible version: the member and lane facts of node-3, one event and one change.

@@ -2,6 +2,7 @@
  * The history record for a warning, stored with kind `warning` under its UUID. Warning start and end events
  * use the same schema.
  */
+
 import * as z from 'zod/mini';
 
 export const WarningFact = z.object({

@@ -1,4 +1,5 @@
 /** Fixtures for store tests. */
+
 import type { RecordedChange } from '../../wire/change.ts';
 import type { Batch, Fact, Json, StoredToken, NewOccurrence, Sample, UsageSample } from '../store.ts';
 

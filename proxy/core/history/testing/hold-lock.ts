@@ -1,4 +1,5 @@
 /** Tries to lock the directory in its first argument, prints the result and runs until it is killed. */
+
 import { acquireLock } from '../location/lock.ts';
 
 const lock = acquireLock(process.argv[2] ?? '', process.pid);

@@ -1,13 +1,14 @@
 /** Kills a process while it writes history. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
-import { checkHistory } from '../upkeep/check.ts';
-import { openStore } from '../open.ts';
 import type { StoreLocation } from '../location/location.ts';
+import { openStore } from '../open.ts';
+import { checkHistory } from '../upkeep/check.ts';
 import { DAY, DAY_0 } from './batches.ts';
 import { timeOf, writeNumber } from './numbered.ts';
 import { valueOf } from './store-suite.ts';

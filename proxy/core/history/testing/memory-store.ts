@@ -1,8 +1,10 @@
 /** A minimal in-memory store, for tests of code that uses a store. */
+
 import { categoryOf } from '../../domain/summary/event-counts.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import type { RecordedChange } from '../../wire/change.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
+import { recordKey, selectRecords } from '../read/select-records.ts';
 import type {
   Batch,
   Fact,
@@ -15,7 +17,6 @@ import type {
   StoreFailure,
   StoredRecord,
 } from '../store.ts';
-import { recordKey, selectRecords } from '../read/select-records.ts';
 
 export type MemoryStore = HistoryStore & {
   /** Makes all writes fail with this failure. Null restores normal operation. */

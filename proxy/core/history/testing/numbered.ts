@@ -1,4 +1,5 @@
 /** Numbered batches, for tests that check that each one was stored. */
+
 import type { Batch, HistoryStore, StoreResult } from '../store.ts';
 import { DAY_0, MINUTE, batch, change, fact, lifecycle, sample } from './batches.ts';
 

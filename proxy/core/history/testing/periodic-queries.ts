@@ -1,8 +1,9 @@
 /** Collects the queries that Rollcall repeats while nobody uses it, for tests of their plans. */
+
 import { type CompiledQuery, type QueryCompiler, sql } from 'kysely';
-import { HISTORY_RECORD_PREFIX } from '../stored/incident-records.ts';
 import { createSqlStore } from '../sql/store.ts';
 import type { Sql } from '../sql/tables.ts';
+import { HISTORY_RECORD_PREFIX } from '../stored/incident-records.ts';
 import { DEFAULT_RETENTION } from '../upkeep/retention.ts';
 import { DAY, DAY_0, batch, change, fact, lifecycle, sample } from './batches.ts';
 import { valueOf } from './store-suite.ts';

@@ -1,4 +1,5 @@
 /** A temporary directory for one test. */
+
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,10 +1,11 @@
 /** Contract tests that every store implementation must pass. */
+
 import { randomBytes } from 'node:crypto';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Result } from '../../util/result.ts';
-import { DEFAULT_RETENTION } from '../upkeep/retention.ts';
-import type { AuditQuery, HistoryStore, StoreFailure, UsageQuery } from '../store.ts';
 import type { AuditEntry } from '../../wire/audit.ts';
+import type { AuditQuery, HistoryStore, StoreFailure, UsageQuery } from '../store.ts';
+import { DEFAULT_RETENTION } from '../upkeep/retention.ts';
 import {
   DAY,
   DAY_0,

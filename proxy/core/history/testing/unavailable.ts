@@ -1,4 +1,5 @@
 /** A store whose methods all return the given failure. */
+
 import { err } from '../../util/result.ts';
 import type { HistoryStore, StoreFailure, StoreResult } from '../store.ts';
 

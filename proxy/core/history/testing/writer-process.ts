@@ -2,10 +2,11 @@
  * Writes batches numbered `argv[3]` to `argv[4]` to the store at `argv[2]` (JSON), and prints each number
  * once it is acknowledged. Tests kill this process.
  */
+
 import { writeSync } from 'node:fs';
 import { flushCompileCache } from 'node:module';
-import { DEFAULT_RETENTION } from '../upkeep/retention.ts';
 import { openStore } from '../open.ts';
+import { DEFAULT_RETENTION } from '../upkeep/retention.ts';
 import { HOUR } from './batches.ts';
 import { timeOf, writeNumber } from './numbered.ts';
 

@@ -1,6 +1,4 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { type ExportScope, exportHistory } from './export.ts';
-import { importHistory } from './import.ts';
 import { incidentRecords } from '../read/incidents.ts';
 import { openSqlite } from '../sqlite.ts';
 import type { HistoryStore, Json, StoredRecord } from '../store.ts';
@@ -8,6 +6,8 @@ import { INCIDENT_KIND, deliveryKind } from '../stored/incident-records.ts';
 import { DAY_0, DISPLAY } from '../testing/batches.ts';
 import { type Scratch, makeScratch } from '../testing/scratch.ts';
 import { valueOf } from '../testing/store-suite.ts';
+import { type ExportScope, exportHistory } from './export.ts';
+import { importHistory } from './import.ts';
 
 const record = (kind: string, id: string, body: Json): StoredRecord => ({
   kind,

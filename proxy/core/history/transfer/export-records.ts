@@ -1,4 +1,5 @@
 /** Selects the rows of `records` for an export: incidents, silences, alerts, actions and maintenance runs. */
+
 import { sql } from 'kysely';
 import * as z from 'zod/mini';
 import { type Snapshot, type TableRow, readPages } from '../sql/table-pages.ts';

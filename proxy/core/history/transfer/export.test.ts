@@ -1,9 +1,5 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
-import { backUp } from './backup.ts';
-import { checkHistory } from '../upkeep/check.ts';
-import { exportHistory } from './export.ts';
-import { importHistory } from './import.ts';
 import { openSqlite } from '../sqlite.ts';
 import {
   DAY,
@@ -21,6 +17,10 @@ import {
 } from '../testing/batches.ts';
 import { type Scratch, makeScratch } from '../testing/scratch.ts';
 import { runUpkeep, valueOf } from '../testing/store-suite.ts';
+import { checkHistory } from '../upkeep/check.ts';
+import { backUp } from './backup.ts';
+import { exportHistory } from './export.ts';
+import { importHistory } from './import.ts';
 
 let scratch: Scratch;
 let file: string;

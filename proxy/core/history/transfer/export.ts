@@ -1,12 +1,13 @@
 /** Exports the history as JSON Lines: a header, one line per row, and a footer with the row count. */
+
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
-import { createRecordSelector } from './export-records.ts';
-import { readHistory } from '../open.ts';
 import type { StoreLocation } from '../location/location.ts';
+import { readHistory } from '../open.ts';
 import { type ExportedTable, TABLE_NAMES, encodeRow, headerLine } from '../sql/exported.ts';
 import { attempt } from '../sql/store-error.ts';
 import { readPages } from '../sql/table-pages.ts';
 import type { StoreResult } from '../store.ts';
+import { createRecordSelector } from './export-records.ts';
 
 const CLUSTER_FILTERS: Record<ExportedTable, (cluster: string) => RawBuilder<SqlBool>> = {
   recorded: (cluster) => sql`cluster = ${cluster}`,

@@ -1,7 +1,9 @@
 /** Imports the output of `export.ts` in a single transaction. */
+
 import { sql } from 'kysely';
-import { writeHistory } from '../open.ts';
 import type { StoreLocation } from '../location/location.ts';
+import { writeHistory } from '../open.ts';
+import { createRowValidator } from '../sql/check/row-validator.ts';
 import {
   EXPORTED,
   type ExportedTable,
@@ -14,7 +16,6 @@ import {
 } from '../sql/exported.ts';
 import { SCHEMA_VERSION } from '../sql/migrations.ts';
 import { resetSequences } from '../sql/postgres/format.ts';
-import { createRowValidator } from '../sql/check/row-validator.ts';
 import { slices } from '../sql/slices.ts';
 import { StoreError, attempt } from '../sql/store-error.ts';
 import type { TableRow } from '../sql/table-pages.ts';

@@ -2,19 +2,20 @@
  * Moves the history from SQLite to PostgreSQL while recording continues. The two are compared page by page
  * and only differing pages are copied, so the move can be repeated or resumed.
  */
+
 import { isDeepStrictEqual } from 'node:util';
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
-import { insertRows, requireEmpty } from './import.ts';
-import { readHistory, writeHistory } from '../open.ts';
 import type { PostgresLocation } from '../location/location.ts';
+import { readHistory, writeHistory } from '../open.ts';
 import { type ExportedTable, TABLE_NAMES } from '../sql/exported.ts';
 import { SCHEMA_VERSION } from '../sql/migrations.ts';
-import { withoutNul } from '../sql/postgres/postgres.ts';
 import { resetSequences } from '../sql/postgres/format.ts';
+import { withoutNul } from '../sql/postgres/postgres.ts';
 import { StoreError, attempt } from '../sql/store-error.ts';
 import { type Snapshot, type TableRow, readPage } from '../sql/table-pages.ts';
 import { PRIMARY_KEYS, type Sql } from '../sql/tables.ts';
 import type { StoreResult } from '../store.ts';
+import { insertRows, requireEmpty } from './import.ts';
 
 const PAGE_SIZE = 1000;
 /**

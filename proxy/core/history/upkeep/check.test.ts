@@ -1,11 +1,11 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import Database from 'better-sqlite3';
 import { afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
-import { checkHistory } from './check.ts';
 import { openSqlite } from '../sqlite.ts';
 import { DAY, DAY_0, HOUR, batch, change, fact, sample } from '../testing/batches.ts';
 import { type Scratch, makeScratch } from '../testing/scratch.ts';
 import { runUpkeep, valueOf } from '../testing/store-suite.ts';
+import { checkHistory } from './check.ts';
 
 let scratch: Scratch;
 let file: string;

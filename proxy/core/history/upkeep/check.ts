@@ -1,7 +1,8 @@
 /** Checks the history with SQLite's integrity check, the stored schemas and consistency rules between tables. */
+
 import { sql } from 'kysely';
-import { readHistory } from '../open.ts';
 import type { StoreLocation } from '../location/location.ts';
+import { readHistory } from '../open.ts';
 import { checkLists } from '../sql/check/check-lists.ts';
 import { checkRows } from '../sql/check/check-rows.ts';
 import { checkSamples } from '../sql/check/check-samples.ts';

@@ -2,8 +2,6 @@ import { writeFile } from 'node:fs/promises';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readReleased } from '../../../testing/released.ts';
-import { checkHistory } from './check.ts';
-import { logDamagedRows } from './damaged-rows.ts';
 import { warnIfEmptyFile } from '../location/empty-file.ts';
 import { readSavedState } from '../resume/saved-state.ts';
 import { openSqlite } from '../sqlite.ts';
@@ -11,6 +9,8 @@ import { DAY, DAY_0, batch, sample } from '../testing/batches.ts';
 import { type Scratch, makeScratch } from '../testing/scratch.ts';
 import { runUpkeep, valueOf } from '../testing/store-suite.ts';
 import { openInThread } from '../worker.ts';
+import { checkHistory } from './check.ts';
+import { logDamagedRows } from './damaged-rows.ts';
 
 const log = { error: vi.fn<() => void>(), warn: vi.fn<() => void>() };
 let scratch: Scratch;

@@ -2,6 +2,7 @@
  * Reports damaged rows that the store skips or replaces by itself, such as a chunk of samples during a write.
  * Those calls succeed, so their result cannot carry the report.
  */
+
 import { INVOCATION } from '../../util/invocation.ts';
 import type { UnreadableRow } from '../stored/read.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { forecast } from './forecast.ts';
-import { DEFAULT_RETENTION } from './retention.ts';
 import type { StoreSize } from '../store.ts';
 import { DAY, DAY_0 } from '../testing/batches.ts';
+import { forecast } from './forecast.ts';
+import { DEFAULT_RETENTION } from './retention.ts';
 
 const NOTHING: StoreSize = { bytes: 0, rows: {}, clusters: [] };
 const GIGA = 1e9;

@@ -1,9 +1,10 @@
 /** Estimates the size of the history once every retention period is full. */
-import { USAGE_ROWS, samplesName } from '../sql/size.ts';
-import { USAGE_TIERS } from '../sql/samples/usage-format.ts';
-import { MINUTE, QUARTER, RAW, type Tier } from '../sql/samples/tiers.ts';
-import type { Retention, StoreSize } from '../store.ts';
+
 import { DAY_MS } from '../../domain/time.ts';
+import { MINUTE, QUARTER, RAW, type Tier } from '../sql/samples/tiers.ts';
+import { USAGE_TIERS } from '../sql/samples/usage-format.ts';
+import { USAGE_ROWS, samplesName } from '../sql/size.ts';
+import type { Retention, StoreSize } from '../store.ts';
 
 /** Bytes per table, including indexes. */
 export type Forecast = { tables: Record<string, number>; total: number };

@@ -2,6 +2,7 @@
  * Checks of a database that may belong to another program. They create nothing and change no session setting,
  * because a pooler would pass that setting on to the other program.
  */
+
 import type { Client } from 'pg';
 import type { PostgresLocation, PostgresServer } from '../location/location.ts';
 import { connectClient } from '../sql/postgres/connect.ts';

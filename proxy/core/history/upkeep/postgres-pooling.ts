@@ -1,4 +1,5 @@
 /** Detects a pooler that shares server sessions between clients, without changing any session. */
+
 import type { Client } from 'pg';
 import { codeOf } from '../sql/postgres/errors.ts';
 

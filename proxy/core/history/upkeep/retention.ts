@@ -1,5 +1,5 @@
-import type { Retention } from '../store.ts';
 import { DAY_MS, HOUR_MS } from '../../domain/time.ts';
+import type { Retention } from '../store.ts';
 
 /** 400 days covers a year plus a few weeks for year-over-year comparison. */
 export const DEFAULT_RETENTION: Retention = {

@@ -1,5 +1,5 @@
 /** Finds the schema of a row by its kind. A kind without a schema may come from a newer version. */
-import { InstanceStateFact } from '../stored/transitions.ts';
+
 import type * as z from 'zod/mini';
 import { LEADER_LANE, VERDICT_LANE, memberOfInstanceKind, memberOfLane } from '../facts.ts';
 import { StoredActionRun } from '../stored/action-run.ts';
@@ -29,7 +29,6 @@ import {
   summaryKind,
 } from '../stored/incident-records.ts';
 import { InstanceProblemFact, AbsenceFact, StoredDismissal } from '../stored/instance-problem.ts';
-import { StoredWatchChoice, WATCH_CHOICE_KIND } from '../stored/watch-choice.ts';
 import { InstanceFact } from '../stored/instance.ts';
 import { LeaderLane, MemberLane, VerdictLane } from '../stored/lanes.ts';
 import {
@@ -44,7 +43,9 @@ import {
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from '../stored/member.ts';
 import { PlacementFact } from '../stored/placement.ts';
 import { ProblemFact } from '../stored/problem.ts';
+import { InstanceStateFact } from '../stored/transitions.ts';
 import { WarningFact } from '../stored/warning.ts';
+import { StoredWatchChoice, WATCH_CHOICE_KIND } from '../stored/watch-choice.ts';
 
 const FACTS = new Map<string, z.ZodMiniType>([
   ['frame', FrameFact],

@@ -1,5 +1,5 @@
-import { readHistory } from '../open.ts';
 import { type StoreLocation, bytesOnDisk } from '../location/location.ts';
+import { readHistory } from '../open.ts';
 import { bytesOf } from '../sql/postgres/size.ts';
 import { sizeOf } from '../sql/size.ts';
 import { attempt } from '../sql/store-error.ts';

@@ -1,4 +1,5 @@
 /** Schedules rollups and the deletion of expired data in small steps. */
+
 import { CLOCK_JUMP_MS, monotonicMs } from '../../util/monotonic-clock.ts';
 import type { HistoryStore, Retention } from '../store.ts';
 

@@ -1,4 +1,5 @@
 /** Messages from the main thread to the store's worker thread. */
+
 import type { HistoryStore } from '../store.ts';
 
 export type Method = Exclude<keyof HistoryStore, 'close'>;

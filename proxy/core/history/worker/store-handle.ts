@@ -1,8 +1,9 @@
 /** Keeps a SQLite store open, and reopens the file after failures that may be temporary. */
+
 import { statSync } from 'node:fs';
 import { type Result, err } from '../../util/result.ts';
-import { openSqlite } from '../sqlite.ts';
 import { MEMORY } from '../sql/connect.ts';
+import { openSqlite } from '../sqlite.ts';
 import type { HistoryStore, StoreFailure, StoreFailureKind } from '../store.ts';
 
 /** Failures that require a new connection, for example if the disk was read-only when the file was opened. */

@@ -2,12 +2,13 @@
  * The worker thread that owns the store, so that disk I/O never blocks the dashboard. Started by
  * `../worker.ts`.
  */
+
 import { parentPort, workerData } from 'node:worker_threads';
 import { allowDistantServers } from '../../util/connection-attempts.ts';
 import type { Result } from '../../util/result.ts';
-import { onDamagedRow } from '../upkeep/damaged-rows.ts';
-import type { HistoryStore, StoreFailure } from '../store.ts';
 import type { StoreLocation } from '../location/location.ts';
+import type { HistoryStore, StoreFailure } from '../store.ts';
+import { onDamagedRow } from '../upkeep/damaged-rows.ts';
 import type { Args, Call, Method } from './calls.ts';
 import { type StoreHandle, createStoreHandle } from './store-handle.ts';
 

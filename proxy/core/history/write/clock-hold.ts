@@ -3,6 +3,7 @@
  * When the clock is corrected, they are written at their true times. When it catches up by itself, they are
  * written at the end of the history.
  */
+
 import { HOUR_MS } from '../../domain/time.ts';
 import { CLOCK_JUMP_MS } from '../../util/monotonic-clock.ts';
 import { withMovedTimes } from '../../util/moved-times.ts';

@@ -2,8 +2,10 @@
  * Pure functions that convert snapshots and member details to history records. Each reuses the values of the
  * previous record where the change is insignificant, so that fewer records are written.
  */
-import type { HardwareResponse, MemberDetail } from '../../wire/detail.ts';
+
 import { areGroupsFresh, isFresh, isProbeFresh, isReadingFresh } from '../../domain/freshness.ts';
+import { isPartitioned, reportedStatusOf, probeStatusOf } from '../../domain/members/member-status.ts';
+import type { HardwareResponse, MemberDetail } from '../../wire/detail.ts';
 import type { Hardware } from '../../wire/hardware.ts';
 import type {
   ClusterSnapshot,
@@ -14,13 +16,12 @@ import type {
   SnapshotFrame,
 } from '../../wire/snapshot.ts';
 import type { Warning } from '../../wire/warning.ts';
-import { isPartitioned, reportedStatusOf, probeStatusOf } from '../../domain/members/member-status.ts';
-import { dated, failureToStore, numberToStore, partToStore, textToStore } from './significant-change.ts';
 import type { FrameFact, SlowPollsFact } from '../stored/cluster.ts';
-import type { MemberLane } from '../stored/lanes.ts';
 import type { HardwareFact } from '../stored/hardware.ts';
+import type { MemberLane } from '../stored/lanes.ts';
 import type { HostFact, MemberFact, PoolsFact, ServerFact } from '../stored/member.ts';
 import type { StoredSlowPoll } from '../stored/part.ts';
+import { dated, failureToStore, numberToStore, partToStore, textToStore } from './significant-change.ts';
 
 /**
  * A slowly changing amount, such as used swap, is stored again only after it has changed by this fraction of

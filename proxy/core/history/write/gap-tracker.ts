@@ -1,4 +1,5 @@
 /** Detects data gaps: periods in which the recorder could not have observed a change. */
+
 import { MAX_MISSED_POLLS, isFresh, staleAfterMs } from '../../domain/freshness.ts';
 import type { DataGapCause } from '../../wire/history-point.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';

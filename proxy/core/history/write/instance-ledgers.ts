@@ -2,13 +2,14 @@
  * Writes a history record for each instance that changed. There can be thousands, so they are compared only
  * when the list has changed.
  */
+
 import type { Instance } from '../../wire/instance.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { instanceKind, instanceName, memberOfInstanceKind } from '../facts.ts';
-import { type Ledger, createLedger } from './ledger.ts';
 import type { Fact } from '../store.ts';
 import { InstanceFact } from '../stored/instance.ts';
+import { type Ledger, createLedger } from './ledger.ts';
 
 /** It must be a new object whenever an instance has changed. */
 export type ListedInstances = Iterable<Instance>;

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { type Result, err, ok } from '../../util/result.ts';
-import { type Journal, createJournal } from './journal.ts';
 import type { Batch, Fact, StoreFailure } from '../store.ts';
+import { type Journal, createJournal } from './journal.ts';
 
 const FULL: StoreFailure = { kind: 'disk-full', message: 'the disk is full' };
 

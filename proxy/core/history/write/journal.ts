@@ -2,6 +2,7 @@
  * Queues records and writes them in sequential batches, retrying until each succeeds. The queue is bounded
  * while writes fail.
  */
+
 import type { RecordedChange } from '../../wire/change.ts';
 import type {
   Batch,

@@ -1,4 +1,5 @@
 /** Caches the last written value of each history record of one kind, so that only changes are written. */
+
 import { isDeepStrictEqual } from 'node:util';
 import type * as z from 'zod/mini';
 import type { Fact, Json } from '../store.ts';

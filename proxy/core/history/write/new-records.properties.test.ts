@@ -1,23 +1,23 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { assess } from '../../domain/verdict/assess.ts';
-import { createMemberDetails } from '../../cluster/state/member-details.ts';
-import type { ClusterView } from '../../wire/delta.ts';
-import { deltaOf } from '../../domain/delta.ts';
-import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import { stripNumbers } from '../../domain/text/strip-numbers.ts';
-import { NOW_MS, PIN, answering, failed, online, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { histories } from '../../../testing/histories.ts';
 import { record } from '../../../testing/record.ts';
+import { createMemberDetails } from '../../cluster/state/member-details.ts';
+import { deltaOf } from '../../domain/delta.ts';
+import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
 import { reportedStatusOf, probeStatusOf } from '../../domain/members/member-status.ts';
-import { createRecordWriter } from './new-records.ts';
+import { NOW_MS, PIN, answering, failed, online, snapshotOf } from '../../domain/testing/snapshots.ts';
+import { stripNumbers } from '../../domain/text/strip-numbers.ts';
+import { assess } from '../../domain/verdict/assess.ts';
+import type { ClusterView } from '../../wire/delta.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { VERDICT_LANE } from '../facts.ts';
 import { createHistoryReader } from '../read/reader.ts';
 import { restoreSnapshot, readSavedState } from '../resume/saved-state.ts';
 import { VerdictLane } from '../stored/lanes.ts';
 import { readRow } from '../stored/read.ts';
 import { openMemory } from '../testing/memory-store.ts';
+import { createRecordWriter } from './new-records.ts';
 
 /** The parts of a snapshot that are stored exactly: all except the values that change with every poll. */
 const storedFieldsOf = (snapshot: ClusterSnapshot) => {

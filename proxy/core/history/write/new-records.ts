@@ -2,14 +2,27 @@
  * Converts cluster views to history records and events. Only changed values are emitted, and data that the
  * delta shows to be unchanged is skipped.
  */
+
 import * as z from 'zod/mini';
 import { verdictOf } from '../../domain/activity/diff.ts';
+import { memberOfWarning } from '../../domain/activity/warning.ts';
+import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
 import type { InstanceRecord } from '../../domain/instances/interruption.ts';
 import type { ClusterView, Delta } from '../../wire/delta.ts';
 import type { HardwareResponse, MemberDetail } from '../../wire/detail.ts';
-import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
 import type { ClusterSnapshot, SlowPolls } from '../../wire/snapshot.ts';
 import { MAX_WARNINGS, type Warning } from '../../wire/warning.ts';
+import { LEADER_LANE, VERDICT_LANE, instanceName, memberLane } from '../facts.ts';
+import type { Fact, Json, NewOccurrence } from '../store.ts';
+import { FrameFact, SlowPollsFact } from '../stored/cluster.ts';
+import { HardwareFact } from '../stored/hardware.ts';
+import { InstanceProblemFact, AbsenceFact } from '../stored/instance-problem.ts';
+import { LeaderLane, MemberLane, VerdictLane } from '../stored/lanes.ts';
+import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from '../stored/member.ts';
+import { PlacementFact } from '../stored/placement.ts';
+import { ProblemFact } from '../stored/problem.ts';
+import { InstanceStateFact } from '../stored/transitions.ts';
+import { WarningFact } from '../stored/warning.ts';
 import {
   frameFact,
   hardwareFact,
@@ -21,21 +34,9 @@ import {
   serverFact,
   warningFact,
 } from './encode.ts';
-import { LEADER_LANE, VERDICT_LANE, instanceName, memberLane } from '../facts.ts';
 import { type ListedInstances, createInstanceLedgers } from './instance-ledgers.ts';
 import { type Ledger, createLedger } from './ledger.ts';
 import { createActionTracker, createOperationTracker, lifecycleOccurrences } from './occurrences.ts';
-import type { Fact, Json, NewOccurrence } from '../store.ts';
-import { FrameFact, SlowPollsFact } from '../stored/cluster.ts';
-import { LeaderLane, MemberLane, VerdictLane } from '../stored/lanes.ts';
-import { HardwareFact } from '../stored/hardware.ts';
-import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from '../stored/member.ts';
-import { InstanceProblemFact, AbsenceFact } from '../stored/instance-problem.ts';
-import { PlacementFact } from '../stored/placement.ts';
-import { ProblemFact } from '../stored/problem.ts';
-import { InstanceStateFact } from '../stored/transitions.ts';
-import { WarningFact } from '../stored/warning.ts';
-import { memberOfWarning } from '../../domain/activity/warning.ts';
 
 export type MemberDataSource = {
   detail(member: string): MemberDetail | undefined;

@@ -1,13 +1,14 @@
 /**
  * Extracts history events from a view update: lifecycle events, and operations and actions that have ended.
  */
+
+import { memberOfAction, partsOfAction } from '../../domain/activity/action.ts';
+import { isFinal } from '../../domain/activity/operation.ts';
+import { actionOfRun } from '../../domain/maintenance/maintenance-history.ts';
 import type { Delta } from '../../wire/delta.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import { MAX_OPERATIONS, type Operation } from '../../wire/operation.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import { memberOfAction, partsOfAction } from '../../domain/activity/action.ts';
-import { actionOfRun } from '../../domain/maintenance/maintenance-history.ts';
-import { isFinal } from '../../domain/activity/operation.ts';
 import type { NewOccurrence } from '../store.ts';
 
 const MEMBER_PATH = '/1.0/cluster/members/';

@@ -1,12 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { createMemberDetails, type MemberDetails } from '../../cluster/state/member-details.ts';
-import { ok } from '../../util/result.ts';
+import { createTestClusters, type TestClusters } from '../../../testing/clusters.ts';
 import { serverFacts } from '../../../testing/server-facts.ts';
-import type { ActionRun } from '../../wire/action.ts';
-import type { MemberState } from '../../wire/detail.ts';
-import { Hardware } from '../../wire/hardware.ts';
-import type { Instance } from '../../wire/instance.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { createMemberDetails, type MemberDetails } from '../../cluster/state/member-details.ts';
 import {
   GIB,
   NOW_MS,
@@ -18,13 +13,18 @@ import {
   threeHealthy,
   warning,
 } from '../../domain/testing/snapshots.ts';
+import { ok } from '../../util/result.ts';
+import type { ActionRun } from '../../wire/action.ts';
+import type { MemberState } from '../../wire/detail.ts';
+import { Hardware } from '../../wire/hardware.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { HistoryReader } from '../history.ts';
-import { readResumeState } from '../resume/resume-state.ts';
 import { createHistoryReader } from '../read/reader.ts';
-import { type Recorder, type RecorderDeps, createRecorder } from './recorder.ts';
+import { readResumeState } from '../resume/resume-state.ts';
 import { batch, change } from '../testing/batches.ts';
 import { type MemoryStore, openMemory } from '../testing/memory-store.ts';
-import { createTestClusters, type TestClusters } from '../../../testing/clusters.ts';
+import { type Recorder, type RecorderDeps, createRecorder } from './recorder.ts';
 
 const HOUR = 3_600_000;
 

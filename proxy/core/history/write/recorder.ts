@@ -1,16 +1,17 @@
 /** Records the views of one cluster in the store and reports the recording status. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RecordedChange } from '../../wire/change.ts';
 import type { ClusterView, Delta } from '../../wire/delta.ts';
 import type { Recording } from '../../wire/history-point.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { type ResumeState, readResumeState } from '../resume/resume-state.ts';
+import type { HistoryStore, StoreFailure } from '../store.ts';
 import { createClockHold } from './clock-hold.ts';
 import { createGapTracker } from './gap-tracker.ts';
-import { type MemberDataSource, createRecordWriter } from './new-records.ts';
-import { type ResumeState, readResumeState } from '../resume/resume-state.ts';
 import { STORE_TIMEOUT, createJournal } from './journal.ts';
+import { type MemberDataSource, createRecordWriter } from './new-records.ts';
 import { createSampler } from './sampler.ts';
-import type { HistoryStore, StoreFailure } from '../store.ts';
 import { type UsageSource, createUsageSampler } from './usage-sampler.ts';
 
 const TICK_MS = 1000;

@@ -1,7 +1,8 @@
 /** Aggregates member metrics into 10 s steps for storage. */
-import type { MemberDetail } from '../../wire/detail.ts';
+
 import { totalInstances } from '../../domain/instances/instance.ts';
 import { type Metric, poolMetric, toStoredValue } from '../../domain/resources/metrics.ts';
+import type { MemberDetail } from '../../wire/detail.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import type { Sample } from '../store.ts';
 

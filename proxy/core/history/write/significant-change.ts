@@ -2,8 +2,9 @@
  * Helpers that return the previously stored value when a polled value has not changed significantly, so that
  * no new history record is written.
  */
-import type { Failure, PartState } from '../../wire/snapshot.ts';
+
 import { stripNumbers } from '../../domain/text/strip-numbers.ts';
+import type { Failure, PartState } from '../../wire/snapshot.ts';
 import type { ObservedTime, StoredPart } from '../stored/part.ts';
 
 /** Returns the previous text if only its numbers differ. */

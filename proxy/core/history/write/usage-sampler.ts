@@ -1,4 +1,5 @@
 /** Takes one sample per minute of the usage of every running instance. */
+
 import { MINUTE_MS } from '../../domain/time.ts';
 import type { InstanceUsage } from '../../wire/instance-usage.ts';
 import type { UsageSample } from '../store.ts';

@@ -1,4 +1,5 @@
 /** A plain HTML status summary, shown while the app loads and in browsers that cannot run it. */
+
 import { formatUtcTimestamp } from '../../domain/text/utc.ts';
 import { CLUSTER_RANK } from '../../domain/verdict/cluster-order.ts';
 import type { ClusterSummary } from '../../wire/api.ts';

@@ -1,6 +1,7 @@
 /**
  * Streams a server-rendered page in chunks, so that the browser can load assets while the body is rendered.
  */
+
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { constants, createGzip } from 'node:zlib';
 import type { FirstPage, RenderedPage } from '../../wire/first-page.ts';

@@ -1,19 +1,20 @@
 /**
  * Renders pages on the server with the web app's own code, so that they are readable before any script loads.
  */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { FastifyRequest } from 'fastify';
+import { type Viewer, listVisibleClusters, toSessionViewer } from '../../auth/viewer.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import { assessmentAtTime, assessmentOf } from '../../domain/briefing/assessment.ts';
 import { knownProblemsFirst } from '../../domain/verdict/cluster-order.ts';
 import { summariesOf } from '../../domain/verdict/cluster-summary.ts';
 import type { FirstPage, PageRenderer } from '../../wire/first-page.ts';
 import type { Installation } from '../../wire/installation.ts';
-import type { PageRendering } from './html-stream.ts';
 import { parseAtParam } from '../request/at.ts';
-import { type Viewer, listVisibleClusters, toSessionViewer } from '../../auth/viewer.ts';
+import type { PageRendering } from './html-stream.ts';
 
 /** Resolves to null if the URL is not server-rendered for this viewer, or if rendering fails. */
 type Renderer<Result> = (request: FastifyRequest) => Promise<Result | null>;

@@ -1,4 +1,5 @@
 /** Enforces the access level that each route declares. The server fails to start if a route declares none. */
+
 import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
 import { type Authenticator, readApiToken } from '../../auth/authenticator.ts';

@@ -1,4 +1,5 @@
 /** Limits connections per client, so that one client cannot exhaust them with idle sockets. */
+
 import type { Server, Socket } from 'node:net';
 import type { ClientOf } from '../../auth/client-address.ts';
 import type { Quota } from '../quota.ts';

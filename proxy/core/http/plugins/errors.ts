@@ -1,4 +1,5 @@
 /** Formats errors as LXD's envelope on LXD paths and as `ApiError` elsewhere. Stack traces are never sent. */
+
 import type * as http from 'node:http';
 import { createRequire } from 'node:module';
 import type { Socket } from 'node:net';

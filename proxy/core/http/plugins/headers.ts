@@ -1,4 +1,5 @@
 /** Security headers for every response. They are precomputed because cached reads are a hot path. */
+
 import { createHash } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 

@@ -1,6 +1,7 @@
 /** Requires exactly one Host header (RFC 9112, 3.2) that names this server. */
-import { isIPv4, isIPv6 } from 'node:net';
+
 import type { IncomingMessage } from 'node:http';
+import { isIPv4, isIPv6 } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import { UNKNOWN_HOST_HEADERS, unknownHostPage } from '../page/unknown-host.ts';
 import { apiError, isPagePath, sendError } from './errors.ts';

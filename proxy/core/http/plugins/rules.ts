@@ -2,6 +2,7 @@
  * Derives default guards and error schemas from each route's URL, method and inputs, so that a write route
  * cannot omit its CSRF check.
  */
+
 import type { FastifyInstance, RouteOptions } from 'fastify';
 import * as z from 'zod/mini';
 import { ApiError } from '../../wire/api.ts';

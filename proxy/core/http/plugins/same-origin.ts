@@ -1,4 +1,5 @@
 /** CSRF protection: only same-origin pages and non-browser clients may write or open a WebSocket. */
+
 import type { IncomingHttpHeaders } from 'node:http';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { apiError, sendError } from './errors.ts';

@@ -1,21 +1,22 @@
 /**
  * Serves the web app. Hashed assets are cached indefinitely, and the HTML is revalidated on every request.
  */
+
 import { createHash, randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import fastifyStatic, { type SendOptions } from '@fastify/static';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import { listVisibleClusters } from '../../auth/viewer.ts';
+import type { Viewer } from '../../auth/viewer.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import { summariesOf } from '../../domain/verdict/cluster-summary.ts';
-import { fallbackHtml } from '../page/fallback-html.ts';
-import { listVisibleClusters } from '../../auth/viewer.ts';
-import { apiError, isLxdPath, isPagePath, sendError } from './errors.ts';
-import { FALLBACK_PLACEHOLDER, streamPage, gzipped, replayable } from '../page/html-stream.ts';
-import type { Viewer } from '../../auth/viewer.ts';
 import type { Installation } from '../../wire/installation.ts';
+import { fallbackHtml } from '../page/fallback-html.ts';
+import { FALLBACK_PLACEHOLDER, streamPage, gzipped, replayable } from '../page/html-stream.ts';
 import { createRenderer } from '../page/rendered-pages.ts';
+import { apiError, isLxdPath, isPagePath, sendError } from './errors.ts';
 import { PAGE_HEADERS, policyWith, withNonce } from './headers.ts';
 
 /** Valid page paths. Any other path gets the app with status 404, and the app shows its not-found page. */

@@ -1,11 +1,12 @@
 /** Parses `?at=` and defines caching and errors for history responses. */
-import { apiError } from '../plugins/errors.ts';
+
+import { formatRfc3339, parseRfc3339 } from '../../domain/text/rfc3339.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { err, ok } from '../../util/result.ts';
 import type { ApiError } from '../../wire/api.ts';
 import type { DataGap } from '../../wire/history-point.ts';
+import { apiError } from '../plugins/errors.ts';
 import { type ApiResult, quoted } from './query.ts';
-import { formatRfc3339, parseRfc3339 } from '../../domain/text/rfc3339.ts';
 
 /** Tolerance for browser clocks that run ahead of the server. */
 const SKEW_MS = 1000;

@@ -1,4 +1,5 @@
 /** Adds an ETag to responses and returns 304 if the client's copy is current. */
+
 import { createHash } from 'node:crypto';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 

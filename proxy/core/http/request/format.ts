@@ -1,6 +1,6 @@
 import type { FastifyRequest } from 'fastify';
-import { apiError } from '../plugins/errors.ts';
 import { err, ok } from '../../util/result.ts';
+import { apiError } from '../plugins/errors.ts';
 import { type ApiResult, quoted } from './query.ts';
 
 /** Selects the response format from the `format` parameter, or else from the `Accept` header. */

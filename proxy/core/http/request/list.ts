@@ -1,18 +1,19 @@
 /** Query parsing and pagination shared by the history list endpoints. */
+
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import { apiError } from '../plugins/errors.ts';
+import { type Csv, csvOf } from '../../domain/text/csv.ts';
+import { formatRfc3339 } from '../../domain/text/rfc3339.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { err, ok } from '../../util/result.ts';
 import { ApiError } from '../../wire/api.ts';
 import type { DataGap } from '../../wire/history-point.ts';
+import { apiError } from '../plugins/errors.ts';
 import { cacheControlFor, historyUnavailable } from './at.ts';
 import { type Body, jsonBody, sendWithEtag } from './conditional.ts';
-import { type Csv, csvOf } from '../../domain/text/csv.ts';
 import { parseResponseFormat } from './format.ts';
 import { type ApiResult, MultiParam, SingleParam, quoted, valuesOf } from './query.ts';
 import { type Range, parseRangeParams } from './range.ts';
-import { formatRfc3339 } from '../../domain/text/rfc3339.ts';
 
 export const ListQuery = z.object({
   from: SingleParam,

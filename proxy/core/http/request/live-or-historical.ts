@@ -1,4 +1,5 @@
 /** Serves live cluster data, or historical data if the request has `?at=`. */
+
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { Cluster } from '../../cluster/cluster.ts';

@@ -1,8 +1,8 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
-import { apiError, sendError } from '../plugins/errors.ts';
 import type { Result } from '../../util/result.ts';
 import type { ApiError } from '../../wire/api.ts';
+import { apiError, sendError } from '../plugins/errors.ts';
 
 export type ApiResult<T> = Result<T, ApiError>;
 

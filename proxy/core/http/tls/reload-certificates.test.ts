@@ -1,4 +1,5 @@
 // Changes certificate files in a real directory the way certbot, Kubernetes, editors and failing scripts do.
+
 import { mkdir, mkdtemp, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,10 +1,11 @@
 /** Reloads the TLS certificate when its files change, and warns before it expires. */
+
 import type { FastifyBaseLogger } from 'fastify';
 import { toDay, toFingerprint } from '../../config/certificates.ts';
 import type { TlsConfig, TlsPair, TlsPaths } from '../../config/config.ts';
 import type { Files } from '../../config/files.ts';
-import { ConfigDiagnostics, formatProblem } from '../../config/problems.ts';
 import { validateTlsPair, expiresSoon, readTlsFiles, validityProblem } from '../../config/options/tls.ts';
+import { ConfigDiagnostics, formatProblem } from '../../config/problems.ts';
 import { DAY_MS } from '../../domain/time.ts';
 
 export type CertificateReloaderDeps = {

@@ -5,15 +5,15 @@ import type { TLSSocket } from 'node:tls';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { rejectPlainHttp } from '../plugins/errors.ts';
 import { listen, makeApp } from '../../../testing/app.ts';
+import { createTestClusters } from '../../../testing/clusters.ts';
 import { exchange } from '../../../testing/raw-http.ts';
-import { LIFECYCLE_FRAME } from '../../routes/forward/redact/testing/frames.ts';
 import { snapshotOf } from '../../domain/testing/snapshots.ts';
+import { LIFECYCLE_FRAME } from '../../routes/forward/redact/testing/frames.ts';
+import { rejectPlainHttp } from '../plugins/errors.ts';
 import { type TlsServer, createTlsServer } from './server.ts';
 import { fetchServerFingerprint, connectTls } from './testing/handshake.ts';
 import { makeTlsPair } from './testing/pairs.ts';
-import { createTestClusters } from '../../../testing/clusters.ts';
 
 const [old, renewed] = await Promise.all([makeTlsPair(), makeTlsPair()]);
 const fingerprint = ({ certificate }: typeof old): string => certificate.fingerprint256;

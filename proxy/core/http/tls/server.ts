@@ -1,4 +1,5 @@
 /** An HTTPS server with a replaceable certificate. It also detects plain HTTP requests on its port. */
+
 import type { RequestListener } from 'node:http';
 import { Server, type ServerOptions } from 'node:https';
 import type { Socket } from 'node:net';

@@ -1,4 +1,5 @@
 /** Reads whether a storage pool or network is available on one member. */
+
 import { z } from 'zod';
 import type { UnavailableResource } from '../../wire/unavailable.ts';
 import type { GetOptions, LxdClient } from '../client.ts';

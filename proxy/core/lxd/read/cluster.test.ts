@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { type Sim, startSim } from '../../../sim/sim.ts';
+import type { VersionName } from '../../../sim/versions.ts';
 import { ok } from '../../util/result.ts';
 import { type CertifiedKey, selfSigned } from '../../util/self-signed.ts';
-import type { VersionName } from '../../../sim/versions.ts';
-import { type Sim, startSim } from '../../../sim/sim.ts';
 import type { LxdClient } from '../client.ts';
-import { fetchCluster, fetchGroups, fetchMembers, fetchServer } from './cluster.ts';
 import { connectAs, identityFor } from '../testing/connect.ts';
 import { httpResponse, startTlsServer } from '../testing/servers.ts';
+import { fetchCluster, fetchGroups, fetchMembers, fetchServer } from './cluster.ts';
 
 const DEADLINE = { deadlineMs: 60_000 };
 

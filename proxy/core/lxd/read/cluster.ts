@@ -1,4 +1,5 @@
 /** The endpoints used by the member list poll. Each schema covers only the fields that Rollcall uses. */
+
 import { z } from 'zod';
 import { err, ok } from '../../util/result.ts';
 import type { ServerFacts } from '../../wire/detail.ts';

@@ -2,6 +2,7 @@
  * Parses the WebSocket messages of `GET /1.0/events`. Only known fields are copied, because the others can
  * contain token secrets.
  */
+
 import { z } from 'zod';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Operation } from '../../wire/operation.ts';

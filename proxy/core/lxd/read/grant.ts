@@ -1,4 +1,5 @@
 /** Reads the permissions that the cluster grants to the client's own certificate. */
+
 import { z } from 'zod';
 import { SCRIPTLET_EXTENSION } from '../../domain/access/grant.ts';
 import { type Result, err, ok } from '../../util/result.ts';

@@ -1,4 +1,5 @@
 /** Reads the addresses and snapshots of one instance. Listing them for all instances is too expensive. */
+
 import { z } from 'zod';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { GetOptions, LxdClient } from '../client.ts';

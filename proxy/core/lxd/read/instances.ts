@@ -2,6 +2,7 @@
  * Reads instances (API extension `instances`). Configuration and devices are dropped while parsing, except
  * for the few values that Rollcall shows or monitors.
  */
+
 import { unescape } from 'node:querystring';
 import { z } from 'zod';
 import { frozenInTests } from '../../util/freeze.ts';

@@ -1,12 +1,13 @@
 /** Checks whether a server that blocks authenticated requests is still running. */
+
 import { once } from 'node:events';
 import { z } from 'zod';
 import type { Clock } from '../../util/clock.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import type { Semaphore } from '../semaphore.ts';
-import { type ReadResult, read } from './read.ts';
 import { type ServerInfo, fetchServer } from './cluster.ts';
+import { type ReadResult, read } from './read.ts';
 
 /** `GET /1.0` normally takes milliseconds, so a request that takes this long is blocked. */
 const BLOCKED_AFTER_MS = 1000;

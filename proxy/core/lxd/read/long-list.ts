@@ -1,4 +1,5 @@
 /** Reads a long list again and again, and parses only the entries that have changed. */
+
 import { hash } from 'node:crypto';
 import { z } from 'zod';
 import type { GetOptions, LxdClient } from '../client.ts';

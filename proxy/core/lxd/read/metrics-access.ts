@@ -1,4 +1,5 @@
 /** Tests whether a server accepts a metrics certificate. */
+
 import { createLxdClient } from '../client.ts';
 import type { PinnedIdentity } from '../pinned-connector.ts';
 import type { PermissionResult } from './permissions.ts';

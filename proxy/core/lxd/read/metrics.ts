@@ -1,4 +1,5 @@
 /** Reads the instance counters from `GET /1.0/metrics` (API extension `metrics`), in OpenMetrics text format. */
+
 import { z } from 'zod';
 import { type Result, err, ok } from '../../util/result.ts';
 import type { Failure } from '../../wire/snapshot.ts';

@@ -1,4 +1,5 @@
 /** Reads `GET /1.0/operations`. Events of type `operation` use the same schema. */
+
 import { z } from 'zod';
 import type { Operation } from '../../wire/operation.ts';
 import type { GetOptions, LxdClient } from '../client.ts';

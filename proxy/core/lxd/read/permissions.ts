@@ -1,4 +1,5 @@
 /** Tests a certificate's read and write permissions on the cluster, using requests that change no data. */
+
 import { randomBytes } from 'node:crypto';
 import { SCRIPTLET_EXTENSION } from '../../domain/access/grant.ts';
 import { ok } from '../../util/result.ts';

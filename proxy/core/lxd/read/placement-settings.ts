@@ -1,4 +1,5 @@
 /** Reads the cluster-wide settings that decide where instances can move. All other options are dropped. */
+
 import { z } from 'zod';
 import { ok } from '../../util/result.ts';
 import type { PlacementSettings } from '../../wire/placement.ts';

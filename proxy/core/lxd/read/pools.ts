@@ -1,10 +1,11 @@
 /** Reads storage pools and their usage on the queried server. API extension `storage`. */
+
 import { z } from 'zod';
+import { isValidUsage } from '../../domain/resources/usage.ts';
 import { ok } from '../../util/result.ts';
 import type { StoragePool } from '../../wire/detail.ts';
 import { Amount } from '../../wire/hardware.ts';
 import type { Failure } from '../../wire/snapshot.ts';
-import { isValidUsage } from '../../domain/resources/usage.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { type Fetched, type ReadResult, responseListOf, orNull, read, text } from './read.ts';
 

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { type Result, err, ok } from '../../util/result.ts';
 import type { Failure, FailureKind } from '../../wire/snapshot.ts';
 import type { LxdClient } from '../client.ts';
+import { onlyGets } from '../testing/only-gets.ts';
 import { fetchProjects, inProject, readAllProjects } from './projects.ts';
 import type { Fetched } from './read.ts';
-import { onlyGets } from '../testing/only-gets.ts';
 
 const ORIGIN = 'https://node-1:8443';
 const OPTIONS = { deadlineMs: 1000 };

@@ -1,4 +1,5 @@
 /** Lists the projects that the certificate can access, and reads lists project by project when necessary. */
+
 import { z } from 'zod';
 import { err, ok } from '../../util/result.ts';
 import type { Failure } from '../../wire/snapshot.ts';

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { ok } from '../../util/result.ts';
+import { onlyGets } from '../testing/only-gets.ts';
 import { createUserKeys } from '../user-keys.ts';
 import { fetchAllInstances, fetchInstance } from './instances.ts';
 import { fetchAllOperations } from './operations.ts';
@@ -9,7 +10,6 @@ import { type ReadResult, createResponseCache, read } from './read.ts';
 import { fetchResources } from './resources.ts';
 import { fetchMemberState } from './state.ts';
 import { fetchWarnings } from './warnings.ts';
-import { onlyGets } from '../testing/only-gets.ts';
 
 const ORIGIN = 'https://node-1:8443';
 const OPTIONS = { deadlineMs: 1000 };

@@ -2,6 +2,7 @@
  * Shared code for reading an endpoint: sends the request, unwraps the envelope and parses the content with a
  * schema.
  */
+
 import { z } from 'zod';
 import { type Result, ok } from '../../util/result.ts';
 import type { Failure } from '../../wire/snapshot.ts';

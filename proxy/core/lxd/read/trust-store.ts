@@ -1,4 +1,5 @@
 /** Reads the certificates that a server trusts. */
+
 import { z } from 'zod';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { type ReadResult, read, strings } from './read.ts';

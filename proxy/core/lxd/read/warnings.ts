@@ -1,4 +1,5 @@
 /** `GET /1.0/warnings` (API extension `warnings`). Denied to restricted certificates. */
+
 import { z } from 'zod';
 import type { Warning } from '../../wire/warning.ts';
 import type { GetOptions, LxdClient } from '../client.ts';

@@ -1,4 +1,5 @@
 /** Creates clients that are closed when their test ends. */
+
 import { onTestFinished } from 'vitest';
 import { type LxdClient, createLxdClient } from '../client.ts';
 import type { PinnedIdentity } from '../pinned-connector.ts';

@@ -3,6 +3,7 @@
  * value controls it. 0: respond immediately. 1: hold the next response and post a message. 2: send it. 3:
  * sent.
  */
+
 import { createServer } from 'node:https';
 import { parentPort, workerData } from 'node:worker_threads';
 

@@ -1,4 +1,5 @@
 /** Creates test CAs and the certificates that they issue. */
+
 import 'reflect-metadata';
 import { X509Certificate, webcrypto } from 'node:crypto';
 import {

@@ -1,4 +1,5 @@
 /** A client stub that implements only `get`. */
+
 import type { LxdClient } from '../client.ts';
 
 export const onlyGets = (get: LxdClient['get']): LxdClient => ({

@@ -2,6 +2,7 @@
  * Servers for connection tests. Each is closed when its test ends. Concurrent tests must pass the
  * `onTestFinished` of their own context.
  */
+
 import { type Server, type Socket, connect, createServer } from 'node:net';
 import { type TLSSocket, type TlsOptions, createServer as createTlsServer } from 'node:tls';
 import { onTestFinished } from 'vitest';

@@ -1,24 +1,25 @@
 /** Tests the creation, use and misuse of display links against the full app. */
+
 import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { pino } from 'pino';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
+import { listen, makeApp } from '../../../testing/app.ts';
+import { type TestHistory, makeHistory } from '../../../testing/history.ts';
+import { type TestRequestOptions, createRequester, cookieOf } from '../../../testing/requests.ts';
+import { openStream } from '../../../testing/stream-client.ts';
 import { type AuthenticatorDeps, startAuthenticator } from '../../auth/login-authenticator.ts';
-import { MAX_TOKENS, openTokens } from '../../auth/tokens.ts';
 import { openSessionKeys } from '../../auth/session-keys.ts';
 import { cheapHash } from '../../auth/testing/cheap-hash.ts';
+import { MAX_TOKENS, openTokens } from '../../auth/tokens.ts';
+import { NOW_MS, snapshotOf } from '../../domain/testing/snapshots.ts';
 import type { SessionRevocation } from '../../history/store.ts';
-import { listen, makeApp } from '../../../testing/app.ts';
-import { type TestRequestOptions, createRequester, cookieOf } from '../../../testing/requests.ts';
-import { type TestHistory, makeHistory } from '../../../testing/history.ts';
-import { openStream } from '../../../testing/stream-client.ts';
+import { ok } from '../../util/result.ts';
 import { ApiError, ClustersResponse } from '../../wire/api.ts';
 import { AuditResponse } from '../../wire/audit.ts';
 import { type DisplayDraft, CreateDisplayResponse, DisplaysResponse } from '../../wire/display.ts';
 import { SessionResponse } from '../../wire/login.ts';
-import { NOW_MS, snapshotOf } from '../../domain/testing/snapshots.ts';
-import { ok } from '../../util/result.ts';
 
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;

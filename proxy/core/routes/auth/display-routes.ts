@@ -2,15 +2,8 @@
  * `/api/displays` manages display links, which give an unattended screen read-only access to the wall
  * dashboard of selected clusters.
  */
+
 import type { FastifyInstance, FastifyReply } from 'fastify';
-import {
-  BODY_LIMIT,
-  type TokenKind,
-  type TokenRoutesDeps,
-  createToken,
-  listTokens,
-  revokeToken,
-} from './token-management.ts';
 import type { DisplayLoginError } from '../../auth/tokens.ts';
 import { DISPLAYS_UNREADABLE, DISPLAY_REVOKED } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
@@ -24,6 +17,14 @@ import {
 } from '../../wire/display.ts';
 import { SessionResponse } from '../../wire/login.ts';
 import { sendSession, setCookie } from './session-response.ts';
+import {
+  BODY_LIMIT,
+  type TokenKind,
+  type TokenRoutesDeps,
+  createToken,
+  listTokens,
+  revokeToken,
+} from './token-management.ts';
 
 const CSRF_NOTE = ' Browser requests must be same-origin; other clients must send the header X-Rollcall: 1.';
 

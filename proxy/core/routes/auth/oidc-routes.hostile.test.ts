@@ -1,10 +1,7 @@
 /** Tests OIDC login with an unreachable, slow, broken or impersonated provider, and with forged callbacks. */
+
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { OIDC_CALLBACK_PATH, OIDC_PATH } from '../../auth/oidc/settings.ts';
-import { type HostileProvider, startHostileProvider } from '../../auth/oidc/testing/hostile-provider.ts';
-import { seal } from '../../auth/seal.ts';
 import { type TestHistory, makeHistory } from '../../../testing/history.ts';
-import { SessionResponse } from '../../wire/login.ts';
 import {
   CALLBACK,
   CLIENT,
@@ -14,6 +11,10 @@ import {
   makeLogInApp,
   settingsFor,
 } from '../../../testing/login-app.ts';
+import { OIDC_CALLBACK_PATH, OIDC_PATH } from '../../auth/oidc/settings.ts';
+import { type HostileProvider, startHostileProvider } from '../../auth/oidc/testing/hostile-provider.ts';
+import { seal } from '../../auth/seal.ts';
+import { SessionResponse } from '../../wire/login.ts';
 
 const { clientId, clientSecret } = CLIENT;
 /** Long enough that a responsive provider never times out on a busy machine. */

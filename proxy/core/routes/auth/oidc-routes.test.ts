@@ -1,11 +1,7 @@
 /** Tests OIDC login against a real provider implementation. */
+
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { OIDC_CALLBACK_PATH, OIDC_PATH } from '../../auth/oidc/settings.ts';
-import { type RealProvider, startRealProvider } from '../../auth/oidc/testing/real-provider.ts';
-import { createVisitor } from '../../auth/oidc/testing/visitor.ts';
 import { type TestHistory, makeHistory } from '../../../testing/history.ts';
-import { AuditResponse } from '../../wire/audit.ts';
-import { SessionResponse } from '../../wire/login.ts';
 import {
   CALLBACK,
   CLIENT,
@@ -15,6 +11,11 @@ import {
   makeLogInApp,
   settingsFor,
 } from '../../../testing/login-app.ts';
+import { OIDC_CALLBACK_PATH, OIDC_PATH } from '../../auth/oidc/settings.ts';
+import { type RealProvider, startRealProvider } from '../../auth/oidc/testing/real-provider.ts';
+import { createVisitor } from '../../auth/oidc/testing/visitor.ts';
+import { AuditResponse } from '../../wire/audit.ts';
+import { SessionResponse } from '../../wire/login.ts';
 
 const PEOPLE = {
   ana: { preferred_username: 'Ana', groups: ['staff', 'operators'] },

@@ -2,16 +2,17 @@
  * OIDC login routes. Browsers navigate to them directly, so failures redirect to the login page with an error
  * code.
  */
+
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { Authenticator } from '../../auth/authenticator.ts';
-import type { Audit } from '../../http/audit.ts';
 import { PENDING_COOKIE, clearCookie, readCookie, writeCookie } from '../../auth/cookie.ts';
 import type { Oidc } from '../../auth/oidc/login.ts';
 import { OIDC_CALLBACK_PATH, OIDC_PATH, PENDING_MS } from '../../auth/oidc/settings.ts';
+import { safeRedirectPath } from '../../domain/access/login-redirect.ts';
+import type { Audit } from '../../http/audit.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ApiError } from '../../wire/api.ts';
-import { safeRedirectPath } from '../../domain/access/login-redirect.ts';
 import type { LoginProblem } from '../../wire/login.ts';
 
 /** `oidc` is null if no provider is configured. */

@@ -1,17 +1,18 @@
 /**
  * Tests trusted header authentication against the full app, including clients that bypass the reverse proxy.
  */
+
 import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { startAuthenticator } from '../../auth/login-authenticator.ts';
-import { openTokens } from '../../auth/tokens.ts';
-import { cheapHash } from '../../auth/testing/cheap-hash.ts';
-import { createHeaderAuth } from '../../auth/trusted-header.ts';
 import { listen, makeApp } from '../../../testing/app.ts';
 import { type TestHistory, makeHistory } from '../../../testing/history.ts';
 import { openStream } from '../../../testing/stream-client.ts';
+import { startAuthenticator } from '../../auth/login-authenticator.ts';
+import { cheapHash } from '../../auth/testing/cheap-hash.ts';
+import { openTokens } from '../../auth/tokens.ts';
+import { createHeaderAuth } from '../../auth/trusted-header.ts';
 import { ApiError } from '../../wire/api.ts';
 import { AuditResponse } from '../../wire/audit.ts';
 import { SessionResponse } from '../../wire/login.ts';

@@ -1,26 +1,27 @@
 /** Tests login and logout against the full app, with both normal and malicious clients. */
+
 import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { type AuthenticatorDeps, startAuthenticator } from '../../auth/login-authenticator.ts';
-import { openTokens } from '../../auth/tokens.ts';
-import { cheapHash } from '../../auth/testing/cheap-hash.ts';
-import type { SessionRevocation } from '../../history/store.ts';
 import { listen, makeApp } from '../../../testing/app.ts';
+import { type TestHistory, makeHistory } from '../../../testing/history.ts';
 import {
   CSRF_HEADERS,
   type TestRequestOptions,
   createRequester,
   cookieOf,
 } from '../../../testing/requests.ts';
-import { type TestHistory, makeHistory } from '../../../testing/history.ts';
 import { openStream } from '../../../testing/stream-client.ts';
+import { type AuthenticatorDeps, startAuthenticator } from '../../auth/login-authenticator.ts';
+import { cheapHash } from '../../auth/testing/cheap-hash.ts';
+import { openTokens } from '../../auth/tokens.ts';
+import { NOW_MS } from '../../domain/testing/snapshots.ts';
+import type { SessionRevocation } from '../../history/store.ts';
 import { ApiError } from '../../wire/api.ts';
 import { AuditResponse } from '../../wire/audit.ts';
 import { Note } from '../../wire/history.ts';
 import { SessionResponse } from '../../wire/login.ts';
-import { NOW_MS } from '../../domain/testing/snapshots.ts';
 
 const HOUR = 3_600_000;
 const LIMITS = { idleMs: 10 * HOUR, longestMs: 48 * HOUR };

@@ -1,8 +1,8 @@
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { Authenticator } from '../../auth/authenticator.ts';
-import type { Audit } from '../../http/audit.ts';
 import type { LoginRejection, Passwords } from '../../auth/password-login.ts';
 import { type Viewer } from '../../auth/viewer.ts';
+import type { Audit } from '../../http/audit.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ApiError } from '../../wire/api.ts';

@@ -1,8 +1,8 @@
+import { type VisibleClusters, canSeeCluster } from '../../auth/viewer.ts';
 import { DAY_MS, SECOND_MS } from '../../domain/time.ts';
-import { err, ok } from '../../util/result.ts';
 import { apiError, unknownCluster } from '../../http/plugins/errors.ts';
 import type { ApiResult } from '../../http/request/query.ts';
-import { type VisibleClusters, canSeeCluster } from '../../auth/viewer.ts';
+import { err, ok } from '../../util/result.ts';
 import type { DisplayDraft } from '../../wire/display.ts';
 
 /** The allowed lifetime of a token that expires. */

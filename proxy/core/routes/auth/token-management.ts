@@ -1,14 +1,15 @@
 /** The handlers shared by display links and API tokens. */
+
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import { type Authenticator, readApiToken } from '../../auth/authenticator.ts';
+import { type IssuedToken, type CreateTokenError, MAX_TOKENS, type Tokens } from '../../auth/tokens.ts';
+import { type VisibleClusters, canSeeCluster } from '../../auth/viewer.ts';
 import type { Audit } from '../../http/audit.ts';
 import { DISPLAYS_UNREADABLE, NOT_ALLOWED, TOKEN_REFUSED, viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
-import { type VisibleClusters, canSeeCluster } from '../../auth/viewer.ts';
 import type { ApiError } from '../../wire/api.ts';
 import type { DisplayDraft } from '../../wire/display.ts';
-import { type IssuedToken, type CreateTokenError, MAX_TOKENS, type Tokens } from '../../auth/tokens.ts';
 import { TOKEN_LIFETIME, validateTokenDraft } from './token-draft.ts';
 
 /** `tokens` is null if login is disabled. */

@@ -1,19 +1,20 @@
 /** Tests the creation and use of API tokens against the full app. */
+
 import { randomBytes } from 'node:crypto';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { snapshotOf } from '../../domain/testing/snapshots.ts';
-import { err, ok } from '../../util/result.ts';
 import { listen, makeApp } from '../../../testing/app.ts';
-import { createRequester, cookieOf } from '../../../testing/requests.ts';
 import { type TestHistory, makeHistory } from '../../../testing/history.ts';
+import { createRequester, cookieOf } from '../../../testing/requests.ts';
 import { openStream } from '../../../testing/stream-client.ts';
-import { CreateDisplayResponse } from '../../wire/display.ts';
-import { SessionResponse } from '../../wire/login.ts';
-import { type TokenDraft, CreateTokenResponse, TokensResponse } from '../../wire/token.ts';
 import { startAuthenticator } from '../../auth/login-authenticator.ts';
 import { cheapHash } from '../../auth/testing/cheap-hash.ts';
 import { type TokensDeps, openTokens } from '../../auth/tokens.ts';
+import { snapshotOf } from '../../domain/testing/snapshots.ts';
+import { err, ok } from '../../util/result.ts';
+import { CreateDisplayResponse } from '../../wire/display.ts';
+import { SessionResponse } from '../../wire/login.ts';
+import { type TokenDraft, CreateTokenResponse, TokensResponse } from '../../wire/token.ts';
 
 const DAY = 86_400_000;
 const PASSWORD = 'correct horse';

@@ -1,5 +1,7 @@
 /** `/api/tokens` manages API tokens for clients that cannot log in interactively. */
+
 import type { FastifyInstance } from 'fastify';
+import type { IssuedToken } from '../../auth/tokens.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ApiError } from '../../wire/api.ts';
 import { Token, TokenDraft, CreateTokenResponse, TokensResponse } from '../../wire/token.ts';
@@ -11,7 +13,6 @@ import {
   listTokens,
   revokeToken,
 } from './token-management.ts';
-import type { IssuedToken } from '../../auth/tokens.ts';
 
 const WRITE_NOTE =
   ' Cannot be called with an API token. Browser requests must be same-origin; other clients must send the header X-Rollcall: 1.';

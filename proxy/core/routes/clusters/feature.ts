@@ -2,9 +2,9 @@ import type { Feature } from '../../http/feature.ts';
 import { registerHealth } from './health-routes.ts';
 import { registerInstanceDetails } from './instance-detail-routes.ts';
 import { registerInstances } from './instance-routes.ts';
+import { registerInstanceSpans } from './instance-span-routes.ts';
 import { registerMembers } from './member-routes.ts';
 import { registerClusters } from './routes.ts';
-import { registerInstanceSpans } from './instance-span-routes.ts';
 
 export const clustersFeature: Feature = (app, deps) => {
   registerClusters(app, deps);

@@ -1,11 +1,12 @@
 /** `/healthz` and `/readyz`: liveness and readiness checks for supervisors and load balancers. */
+
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import { canSeeCluster } from '../../auth/viewer.ts';
-import { formatDuration } from '../../domain/text/duration.ts';
+import type { Clusters } from '../../cluster/clusters.ts';
 import { isFresh } from '../../domain/freshness.ts';
 import { failureLabel } from '../../domain/members/member-status.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
+import { formatDuration } from '../../domain/text/duration.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 
 const Healthy = z.object({ status: z.literal('ok') });

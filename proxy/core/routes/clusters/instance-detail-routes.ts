@@ -1,9 +1,12 @@
 /** The history and usage of instances, now or at an earlier time. */
+
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
+import { summarizeSnapshots } from '../../cluster/inspection/snapshot-policy.ts';
 import { decideWatch } from '../../domain/instances/instance-watch.ts';
+import { cronParserOf } from '../../domain/schedule.ts';
 import { INSTANCE_RANGES } from '../../history/read/past-usage.ts';
 import type { StoreResult } from '../../history/store.ts';
 import { apiError, unknownMember } from '../../http/plugins/errors.ts';
@@ -16,8 +19,6 @@ import { InstanceHistory } from '../../wire/instance-history.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import { InstanceSeries, InstanceUsageResponse } from '../../wire/instance-usage.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
-import { summarizeSnapshots } from '../../cluster/inspection/snapshot-policy.ts';
-import { cronParserOf } from '../../domain/schedule.ts';
 import { SeriesRange } from '../../wire/series.ts';
 
 const InstanceParams = z.object({ cluster: z.string(), project: z.string(), instance: z.string() });

@@ -1,4 +1,5 @@
 /** `/api/clusters/:cluster/instances`: all instances of a cluster, now or at an earlier time. */
+
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';

@@ -1,8 +1,10 @@
 /** The spans of several instances at once, for lanes and for the strips of a list. */
+
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';
 import { parseQualifiedName } from '../../domain/instances/instance-name.ts';
+import { MAX_SPAN_INSTANCES } from '../../domain/instances/spans.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ClusterParams, resolveCluster } from '../../http/request/cluster.ts';
 import { jsonBody, sendWithEtag } from '../../http/request/conditional.ts';
@@ -10,7 +12,6 @@ import { LIST_RESPONSES, sendReadError } from '../../http/request/list.ts';
 import { MultiParam, SingleParam, rejectUnknownParams, valuesOf } from '../../http/request/query.ts';
 import { parseRangeParams } from '../../http/request/range.ts';
 import { InstanceSpans } from '../../wire/instance-history.ts';
-import { MAX_SPAN_INSTANCES } from '../../domain/instances/spans.ts';
 
 const SpansQuery = z.object({ from: SingleParam, to: SingleParam, instance: MultiParam });
 

@@ -1,14 +1,14 @@
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type * as z from 'zod/mini';
-import { type MemberDetails, createMemberDetails } from '../../cluster/state/member-details.ts';
 import { makeApp } from '../../../testing/app.ts';
 import { serverFacts } from '../../../testing/server-facts.ts';
+import { type MemberDetails, createMemberDetails } from '../../cluster/state/member-details.ts';
+import { NOW_MS, member, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { ApiError } from '../../wire/api.ts';
 import { HardwareResponse, InstancesResponse, MemberDetail } from '../../wire/detail.ts';
 import { Hardware } from '../../wire/hardware.ts';
 import { Series } from '../../wire/series.ts';
-import { NOW_MS, member, snapshotOf } from '../../domain/testing/snapshots.ts';
 
 const ODD = 'rack 1/ü?';
 const scene = snapshotOf({ members: [...snapshotOf().members, member(ODD)] });

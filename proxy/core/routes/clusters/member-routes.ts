@@ -2,23 +2,24 @@
  * The routes under `/api/clusters/:cluster/members/:member`: member details that are not in the snapshot, now
  * or at an earlier time.
  */
+
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { Clusters } from '../../cluster/clusters.ts';
 import type { HistoryReader } from '../../history/history.ts';
-import { recentSeries } from './recent-series.ts';
-import { withWatched } from './with-watched.ts';
-import { ApiError } from '../../wire/api.ts';
-import { HardwareResponse, InstancesResponse, MemberDetail } from '../../wire/detail.ts';
-import { Series, SeriesRange } from '../../wire/series.ts';
+import { unknownMember } from '../../http/plugins/errors.ts';
 import {
   AtQuery,
   type LiveOrHistoricalReaders,
   sendLiveOrHistorical,
 } from '../../http/request/live-or-historical.ts';
 import { SingleParam, rejectUnknownParams } from '../../http/request/query.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import { unknownMember } from '../../http/plugins/errors.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import { ApiError } from '../../wire/api.ts';
+import { HardwareResponse, InstancesResponse, MemberDetail } from '../../wire/detail.ts';
+import { Series, SeriesRange } from '../../wire/series.ts';
+import { recentSeries } from './recent-series.ts';
+import { withWatched } from './with-watched.ts';
 
 export type MemberRoutesDeps = { clusters: Clusters; now(): number };
 

@@ -2,9 +2,10 @@
  * Metrics for the last hour or day. Combines in-memory samples with stored samples from before the proxy
  * started.
  */
+
+import type { Cluster } from '../../cluster/cluster.ts';
 import { fillGaps, stepsOf } from '../../history/read/series.ts';
 import type { Series } from '../../wire/series.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
 
 /** If reading the history takes longer than this, respond with the in-memory samples only. */
 const HISTORY_TIMEOUT_MS = 1000;

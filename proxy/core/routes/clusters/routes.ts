@@ -1,21 +1,22 @@
 /** `/api/clusters`: a summary of every cluster and the full state of one, now or at an earlier time. */
+
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { viewerOf } from '../../http/plugins/authorize.ts';
+import { listVisibleClusters } from '../../auth/viewer.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { Clusters } from '../../cluster/clusters.ts';
 import { assessmentAtTime, assessmentOf } from '../../domain/briefing/assessment.ts';
 import { assessAtTime } from '../../domain/verdict/assess.ts';
-import { ApiError, ClusterResponse, ClustersResponse } from '../../wire/api.ts';
-import type { ClusterView } from '../../wire/delta.ts';
-import type { DataGap } from '../../wire/history-point.ts';
+import { summariesOf, summaryOf } from '../../domain/verdict/cluster-summary.ts';
+import { viewerOf } from '../../http/plugins/authorize.ts';
 import { cacheControlFor, historyUnavailable, parseAtParam } from '../../http/request/at.ts';
+import { resolveCluster, ClusterParams } from '../../http/request/cluster.ts';
 import { jsonBody, matchesEtag, sendWithEtag } from '../../http/request/conditional.ts';
 import { AtQuery } from '../../http/request/live-or-historical.ts';
 import { rejectUnknownParams } from '../../http/request/query.ts';
-import { resolveCluster, ClusterParams } from '../../http/request/cluster.ts';
-import { summariesOf, summaryOf } from '../../domain/verdict/cluster-summary.ts';
-import { listVisibleClusters } from '../../auth/viewer.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import { ApiError, ClusterResponse, ClustersResponse } from '../../wire/api.ts';
+import type { ClusterView } from '../../wire/delta.ts';
+import type { DataGap } from '../../wire/history-point.ts';
 
 export type ClusterRoutesDeps = {
   clusters: Clusters;

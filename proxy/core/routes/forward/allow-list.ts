@@ -2,9 +2,10 @@
  * Defines which LXD endpoints are forwarded. The upstream request is rebuilt from the parsed URL, so only
  * validated names and parameters reach the server.
  */
+
 import { isName } from '../../lxd/names.ts';
-import { UUID } from './redact/operation.ts';
 import { type Parameter, formatQuery, parseParameters } from './query.ts';
+import { UUID } from './redact/operation.ts';
 
 /** The kind, path and allowed query parameters of each endpoint. NAME and UUID are placeholders. */
 const ENDPOINTS = [

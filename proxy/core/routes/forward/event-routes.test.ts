@@ -1,15 +1,16 @@
 /** Tests `/1.0/events` through the full app, with browser, pylxd and malicious clients. */
+
 import { connect } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type ClientOptions, WebSocket } from 'ws';
-import { LIFECYCLE_FRAME, OPERATION_FRAME, SECRET } from './redact/testing/frames.ts';
-import { SECURITY_HEADERS } from '../../http/plugins/headers.ts';
 import { error } from '../../../sim/testing/client.ts';
 import { listen, makeApp } from '../../../testing/app.ts';
-import { exchange } from '../../../testing/raw-http.ts';
 import { createTestClusters, type TestClusters } from '../../../testing/clusters.ts';
+import { exchange } from '../../../testing/raw-http.ts';
 import { snapshotOf } from '../../domain/testing/snapshots.ts';
+import { SECURITY_HEADERS } from '../../http/plugins/headers.ts';
+import { LIFECYCLE_FRAME, OPERATION_FRAME, SECRET } from './redact/testing/frames.ts';
 
 let clusters: TestClusters;
 let app: FastifyInstance;

@@ -2,21 +2,22 @@
  * `/1.0/events` and `/lxd/:cluster/1.0/events`: a read-only WebSocket, served by the proxy, that relays LXD
  * events.
  */
+
 import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance } from 'fastify';
 import type { Authenticator } from '../../auth/authenticator.ts';
-import { createQuota } from '../../http/quota.ts';
 import { type Viewer, allows, findVisibleCluster } from '../../auth/viewer.ts';
-import { type EventFilter, type ForwardRejection, parseForward } from './allow-list.ts';
-import { createEventSockets } from './event-sockets.ts';
-import { isSameOrigin } from '../../http/plugins/same-origin.ts';
-import { errorEnvelope } from '../../lxd/envelope.ts';
+import type { Clusters } from '../../cluster/clusters.ts';
+import type { EventFrames } from '../../cluster/event-frames.ts';
 import { NOT_ALLOWED, unauthenticatedError } from '../../http/plugins/authorize.ts';
 import { respondOnSocket } from '../../http/plugins/errors.ts';
 import { MISDIRECTED, unknownHostMessage, isAllowedHost, hasSingleHost } from '../../http/plugins/host.ts';
+import { isSameOrigin } from '../../http/plugins/same-origin.ts';
+import { createQuota } from '../../http/quota.ts';
+import { errorEnvelope } from '../../lxd/envelope.ts';
 import { type Result, err, ok } from '../../util/result.ts';
-import type { EventFrames } from '../../cluster/event-frames.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
+import { type EventFilter, type ForwardRejection, parseForward } from './allow-list.ts';
+import { createEventSockets } from './event-sockets.ts';
 
 export type EventsEndpoint = {
   /** The HTTP server's `shouldUpgradeCallback`. A request that is not upgraded is routed normally. */

@@ -1,14 +1,15 @@
 /** Tests misbehaving clients on real sockets, so kernel and process buffering are realistic. */
+
 import { type Server, createServer, request } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { z } from 'zod';
+import { type EventSource, createEventFrames } from '../../cluster/event-frames.ts';
 import type { EventFilter } from './allow-list.ts';
 import { type EventSockets, type EventSocketsOptions, createEventSockets } from './event-sockets.ts';
 import { LIFECYCLE_FRAME, OPERATION_FRAME, UNPACKING } from './redact/testing/frames.ts';
-import { type EventSource, createEventFrames } from '../../cluster/event-frames.ts';
 
 // These tests send tens of megabytes, possibly on a busy machine.
 vi.setConfig({ testTimeout: 30_000 });

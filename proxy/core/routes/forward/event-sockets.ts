@@ -2,12 +2,13 @@
  * Manages the WebSockets of `/1.0/events`. Each event is redacted once for all clients. Incoming messages are
  * ignored, and clients that stop reading or responding to pings are disconnected.
  */
+
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocket, WebSocketServer } from 'ws';
-import { type RedactedFrame, redactFrame } from './redact/event.ts';
-import type { EventFilter } from './allow-list.ts';
 import type { EventFrames } from '../../cluster/event-frames.ts';
+import type { EventFilter } from './allow-list.ts';
+import { type RedactedFrame, redactFrame } from './redact/event.ts';
 
 export type EventSocketsOptions = {
   maxSockets: number;

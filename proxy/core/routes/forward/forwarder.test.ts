@@ -1,14 +1,14 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { ok } from '../../util/result.ts';
-import { versions } from '../../../sim/versions.ts';
 import { error } from '../../../sim/testing/client.ts';
+import { versions } from '../../../sim/versions.ts';
 import { type TestTime, startTime } from '../../../testing/time.ts';
 import { type Upstream, type UpstreamOptions, startUpstream } from '../../../testing/upstream.ts';
+import type { ClusterCalls } from '../../cluster/calls.ts';
+import { ok } from '../../util/result.ts';
 import { type ForwardRequest, parseForward } from './allow-list.ts';
 import { type Forwarder, createForwarder } from './forwarder.ts';
 import { JOIN_TOKEN, SECRET } from './redact/testing/frames.ts';
-import type { ClusterCalls } from '../../cluster/calls.ts';
 
 const MEMBERS = '/1.0/cluster/members?recursion=1';
 const TTL_MS = 2000;

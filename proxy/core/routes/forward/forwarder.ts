@@ -1,11 +1,12 @@
 /** Forwards requests to one cluster. Responses use LXD's envelope and status codes. */
-import { errorEnvelope } from '../../lxd/envelope.ts';
+
+import type { Cluster } from '../../cluster/cluster.ts';
 import { areGroupsFresh, isFresh } from '../../domain/freshness.ts';
+import { errorEnvelope } from '../../lxd/envelope.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { ForwardRequest, Resource } from './allow-list.ts';
 import { createResponseCache } from './cache.ts';
 import { REDACTIONS, redactBody } from './redact/response.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
 
 export type ForwardResponse = { status: number; body: Buffer; etag: string | null; ageMs?: number };
 

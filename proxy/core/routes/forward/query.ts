@@ -1,4 +1,5 @@
 /** Validates and normalizes the query parameters of forwarded requests. */
+
 import { isName } from '../../lxd/names.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 

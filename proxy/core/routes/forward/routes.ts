@@ -2,15 +2,16 @@
  * Serves LXD endpoints at their original paths: `/1.0...` for the first cluster and `/lxd/:cluster/1.0...`
  * for any cluster.
  */
+
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { parseForward } from './allow-list.ts';
-import { type ForwardResponse, type Forwarder, envelope, createForwarder } from './forwarder.ts';
 import { findVisibleCluster } from '../../auth/viewer.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { Clusters } from '../../cluster/clusters.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { isLxdPath } from '../../http/plugins/errors.ts';
+import { parseForward } from './allow-list.ts';
 import type { EventsEndpoint } from './event-routes.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
+import { type ForwardResponse, type Forwarder, envelope, createForwarder } from './forwarder.ts';
 
 export type ForwardDeps = { clusters: Clusters; events: EventsEndpoint; now(): number };
 

@@ -1,6 +1,9 @@
 /** `/api/changes`: the changes in all clusters, newest first. */
+
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
+import { listVisibleClusters } from '../../auth/viewer.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError, unknownCluster } from '../../http/plugins/errors.ts';
 import {
@@ -19,8 +22,6 @@ import {
   quoted,
   valuesOf,
 } from '../../http/request/query.ts';
-import { listVisibleClusters } from '../../auth/viewer.ts';
-import type { Cluster } from '../../cluster/cluster.ts';
 import { err, ok } from '../../util/result.ts';
 import { ChangeKind } from '../../wire/change.ts';
 import { AllChangesResponse } from '../../wire/history.ts';

@@ -1,14 +1,14 @@
 import type { FastifyInstance } from 'fastify';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { createOpenAuthenticator } from '../../auth/authenticator.ts';
-import { OPEN_VIEWER } from '../../auth/viewer.ts';
 import { makeApp } from '../../../testing/app.ts';
 import { FIRST_MS, type TestHistory, makeHistory } from '../../../testing/history.ts';
+import { createOpenAuthenticator } from '../../auth/authenticator.ts';
+import { OPEN_VIEWER } from '../../auth/viewer.ts';
+import { change } from '../../domain/testing/history.ts';
+import { MINUTE, NOW_MS, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { ApiError } from '../../wire/api.ts';
 import type { RecordedChange } from '../../wire/change.ts';
 import { AllChangesResponse } from '../../wire/history.ts';
-import { change } from '../../domain/testing/history.ts';
-import { MINUTE, NOW_MS, snapshotOf } from '../../domain/testing/snapshots.ts';
 
 const LABELS: Readonly<Record<string, Record<string, string>>> = {
   graz: { site: 'graz', tier: '1' },

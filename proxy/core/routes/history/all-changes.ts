@@ -1,9 +1,10 @@
 /** Merges the changes of several clusters into one paginated list. */
+
 import type { Cluster } from '../../cluster/cluster.ts';
+import type { HistoryReader } from '../../history/history.ts';
 import { type CursorPosition, formatCursor, parseCursor } from '../../history/sql/cursor.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { type Result, ok } from '../../util/result.ts';
-import type { HistoryReader } from '../../history/history.ts';
 import type { ClusterChange } from '../../wire/history.ts';
 import type { Level } from '../../wire/verdict.ts';
 

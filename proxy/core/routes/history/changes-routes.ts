@@ -1,9 +1,10 @@
 /** `/api/clusters/:cluster/changes`: the changes in a cluster, newest first. */
+
 import type { FastifyInstance } from 'fastify';
-import { ChangeKind, type RecordedChange } from '../../wire/change.ts';
-import { ChangesResponse } from '../../wire/history.ts';
 import { type CsvCell, timeCell } from '../../domain/text/csv.ts';
 import { LIST_RESPONSES, ListQuery, csvOr } from '../../http/request/list.ts';
+import { ChangeKind, type RecordedChange } from '../../wire/change.ts';
+import { ChangesResponse } from '../../wire/history.ts';
 import { type HistoryRoutesDeps, sendHistoryList } from './history-list.ts';
 
 export function registerChanges(app: FastifyInstance, deps: HistoryRoutesDeps): void {

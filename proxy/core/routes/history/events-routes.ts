@@ -2,12 +2,13 @@
  * `/api/clusters/:cluster/events`: lifecycle events, finished operations, raised and cleared warnings, and
  * operator actions.
  */
+
 import type { FastifyInstance } from 'fastify';
 import { describeAction } from '../../domain/activity/action.ts';
-import { EventsResponse } from '../../wire/history.ts';
-import { OCCURRENCE_KINDS, type Occurrence } from '../../wire/occurrence.ts';
 import { type CsvCell, type Csv, timeCell } from '../../domain/text/csv.ts';
 import { LIST_RESPONSES, ListQuery, csvOr } from '../../http/request/list.ts';
+import { EventsResponse } from '../../wire/history.ts';
+import { OCCURRENCE_KINDS, type Occurrence } from '../../wire/occurrence.ts';
 import { type HistoryRoutesDeps, sendHistoryList } from './history-list.ts';
 
 export function registerEvents(app: FastifyInstance, deps: HistoryRoutesDeps): void {

@@ -1,11 +1,12 @@
 /** The shared handler for paginated lists of a cluster's history. */
+
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import type { Page, ParsedRows, StoreResult } from '../../history/store.ts';
-import type { Csv } from '../../domain/text/csv.ts';
-import { parseListParams, sendReadError, sendPage } from '../../http/request/list.ts';
-import { resolveCluster } from '../../http/request/cluster.ts';
-import type { HistoryReader, RangeQuery } from '../../history/history.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
+import type { Csv } from '../../domain/text/csv.ts';
+import type { HistoryReader, RangeQuery } from '../../history/history.ts';
+import type { Page, ParsedRows, StoreResult } from '../../history/store.ts';
+import { resolveCluster } from '../../http/request/cluster.ts';
+import { parseListParams, sendReadError, sendPage } from '../../http/request/list.ts';
 
 export type HistoryRoutesDeps = { clusters: Clusters; now(): number };
 

@@ -1,20 +1,21 @@
 /** `/api/clusters/:cluster/samples`: member metrics aggregated into fixed steps, oldest first. */
+
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
+import { METRICS, fromStoredValue, isMetric } from '../../domain/resources/metrics.ts';
+import { type CsvCell, type Csv, timeCell } from '../../domain/text/csv.ts';
+import { MINUTE_MS } from '../../domain/time.ts';
 import type { SampleRow } from '../../history/store.ts';
 import { apiError } from '../../http/plugins/errors.ts';
-import { err, ok } from '../../util/result.ts';
-import { type SampleColumns, SamplesResponse } from '../../wire/history.ts';
-import { METRICS, fromStoredValue, isMetric } from '../../domain/resources/metrics.ts';
 import { historyUnavailable } from '../../http/request/at.ts';
-import type { HistoryRoutesDeps } from './history-list.ts';
-import { type CsvCell, type Csv, timeCell } from '../../domain/text/csv.ts';
+import { resolveCluster } from '../../http/request/cluster.ts';
 import { parseResponseFormat } from '../../http/request/format.ts';
 import { LIST_RESPONSES, badCursor, csvOr, sendPage } from '../../http/request/list.ts';
 import { type ApiResult, MultiParam, SingleParam, quoted, valuesOf } from '../../http/request/query.ts';
 import { type Range, parseRangeParams } from '../../http/request/range.ts';
-import { resolveCluster } from '../../http/request/cluster.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
+import { err, ok } from '../../util/result.ts';
+import { type SampleColumns, SamplesResponse } from '../../wire/history.ts';
+import type { HistoryRoutesDeps } from './history-list.ts';
 
 const SamplesQuery = z.object({
   from: SingleParam,

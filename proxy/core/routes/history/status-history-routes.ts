@@ -2,18 +2,19 @@
  * `/api/clusters/:cluster/trails`: the history of each member's reported status and probe result, the leader,
  * the verdict and data gaps.
  */
+
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
-import { StatusHistory } from '../../wire/series.ts';
-import { historyUnavailable } from '../../http/request/at.ts';
-import type { HistoryRoutesDeps } from './history-list.ts';
 import { type CsvCell, type Csv, timeCell } from '../../domain/text/csv.ts';
+import { unknownMember } from '../../http/plugins/errors.ts';
+import { historyUnavailable } from '../../http/request/at.ts';
+import { resolveCluster } from '../../http/request/cluster.ts';
 import { parseResponseFormat } from '../../http/request/format.ts';
 import { LIST_RESPONSES, csvOr, sendPage } from '../../http/request/list.ts';
 import { SingleParam } from '../../http/request/query.ts';
 import { parseRangeParams } from '../../http/request/range.ts';
-import { unknownMember } from '../../http/plugins/errors.ts';
-import { resolveCluster } from '../../http/request/cluster.ts';
+import { StatusHistory } from '../../wire/series.ts';
+import type { HistoryRoutesDeps } from './history-list.ts';
 
 const StatusHistoryQuery = z.object({
   from: SingleParam,

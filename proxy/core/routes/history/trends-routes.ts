@@ -1,7 +1,14 @@
 /** `/api/clusters/:cluster/trends` and `/load-trends`: usage over the last day. */
+
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Cluster } from '../../cluster/cluster.ts';
+import {
+  MAX_DETAILED_MEMBERS,
+  TREND_RANGE_NAMES,
+  type TrendRange,
+  fittingRange,
+} from '../../domain/trend-ranges.ts';
 import { loadTrendsOf, trendRange } from '../../history/read/trends.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { ClusterParams, resolveCluster } from '../../http/request/cluster.ts';
@@ -12,12 +19,6 @@ import type { Result } from '../../util/result.ts';
 import { ApiError } from '../../wire/api.ts';
 import { LoadTrends, Trends } from '../../wire/trends.ts';
 import type { HistoryRoutesDeps } from './history-list.ts';
-import {
-  MAX_DETAILED_MEMBERS,
-  TREND_RANGE_NAMES,
-  type TrendRange,
-  fittingRange,
-} from '../../domain/trend-ranges.ts';
 
 /**
  * The cost of a read grows with the members, and so does the time for which viewers share it. It expires within

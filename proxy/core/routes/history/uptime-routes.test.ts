@@ -1,5 +1,5 @@
-import { afterEach, expect, it } from 'vitest';
 import type { FastifyInstance } from 'fastify';
+import { afterEach, expect, it } from 'vitest';
 import { makeApp } from '../../../testing/app.ts';
 import { createTestClusters } from '../../../testing/clusters.ts';
 import { makeHistory } from '../../../testing/history.ts';

@@ -1,16 +1,17 @@
 /** `/api/clusters/:cluster/uptime`: the cluster's availability over the last 1, 30 and 90 days. */
+
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { availability } from '../../domain/summary/availability.ts';
+import { DAY_MS } from '../../domain/time.ts';
 import type { StoreFailure } from '../../history/store.ts';
-import { type Result, err, ok } from '../../util/result.ts';
 import { NO_HISTORY } from '../../http/request/at.ts';
 import { AtQuery, sendLiveOrHistorical } from '../../http/request/live-or-historical.ts';
+import { type Result, err, ok } from '../../util/result.ts';
 import { ApiError } from '../../wire/api.ts';
 import { Uptime } from '../../wire/uptime.ts';
 import type { HistoryRoutesDeps } from './history-list.ts';
-import { DAY_MS } from '../../domain/time.ts';
 
 const DAYS = [1, 30, 90];
 const MAX_DAYS = 90;

@@ -2,6 +2,7 @@
  * Stores the dismissals of problems. The stored record passes a dismissal to the polling proxy, which
  * then ends the problem in history.
  */
+
 import type { FastifyBaseLogger } from 'fastify';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Clusters } from '../../cluster/clusters.ts';

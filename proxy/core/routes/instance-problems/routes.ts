@@ -2,15 +2,15 @@ import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';
 import { problemId } from '../../domain/instances/instance-problems.ts';
-import { disruptionId } from '../../domain/maintenance/maintenance.ts';
-import { Disruption } from '../../wire/disruption.ts';
 import { instanceId } from '../../domain/instances/instance.ts';
+import { disruptionId } from '../../domain/maintenance/maintenance.ts';
 import type { Audit } from '../../http/audit.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { resolveCluster } from '../../http/request/cluster.ts';
 import { quoted } from '../../http/request/query.ts';
 import { ApiError } from '../../wire/api.ts';
+import { Disruption } from '../../wire/disruption.ts';
 import { InstanceProblem } from '../../wire/instance-problem.ts';
 import type { Dismissals } from './dismissals.ts';
 

@@ -1,4 +1,5 @@
 /** Stores the operators' choices of watched instances. The records also pass them to the other proxies. */
+
 import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyBaseLogger } from 'fastify';

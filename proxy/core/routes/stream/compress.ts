@@ -1,4 +1,5 @@
 /** Gzip for SSE streams. Each message is compressed once and shared by all clients. */
+
 import { constants, deflateRawSync } from 'node:zlib';
 import type { Sink } from './hub.ts';
 

@@ -1,4 +1,5 @@
 /** Formats server-sent event (SSE) messages. Source: HTML standard, "Server-sent events". */
+
 import type { StreamEventName, StreamEvents } from '../../wire/api.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { createTestClusters, type TestClusters } from '../../../testing/clusters.ts';
 import { type ReceivedSseEvent, parseEvents, viewAfter } from '../../../testing/sse.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import {
   NOW_MS,
   member,
@@ -11,8 +11,8 @@ import {
   snapshotOf,
   threeHealthy,
 } from '../../domain/testing/snapshots.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { type Hub, createHub } from './hub.ts';
-import { createTestClusters, type TestClusters } from '../../../testing/clusters.ts';
 
 const BEAT_MS = 2000;
 const RUN = 'run-1';

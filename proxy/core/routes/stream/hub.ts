@@ -2,15 +2,16 @@
  * Broadcasts cluster state to SSE clients. Each message is serialized once and shared. A slow client receives
  * no messages until its socket drains and then gets only the latest state, so its backlog is bounded.
  */
+
 import { isDeepStrictEqual } from 'node:util';
 import { type VisibleClusters, listVisibleClusters } from '../../auth/viewer.ts';
-import type { Assessment } from '../../wire/briefing.ts';
-import type { SessionViewer } from '../../wire/session.ts';
-import type { ClusterView, Delta } from '../../wire/delta.ts';
-import { formatPosition, parsePosition, sseFrame } from './frame.ts';
+import type { Clusters } from '../../cluster/clusters.ts';
 import { assessmentOf } from '../../domain/briefing/assessment.ts';
 import { summariesOf } from '../../domain/verdict/cluster-summary.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
+import type { Assessment } from '../../wire/briefing.ts';
+import type { ClusterView, Delta } from '../../wire/delta.ts';
+import type { SessionViewer } from '../../wire/session.ts';
+import { formatPosition, parsePosition, sseFrame } from './frame.ts';
 
 /** The subset of an HTTP response's methods that the hub uses. */
 export type Sink = {

@@ -1,16 +1,17 @@
 /** `/api/stream`: server-sent events. The event types are listed in `STREAM_EVENTS`. */
+
 import type { FastifyInstance } from 'fastify';
 import * as z from 'zod/mini';
 import type { Authenticator } from '../../auth/authenticator.ts';
-import type { Quota } from '../../http/quota.ts';
 import { toSessionViewer, listVisibleClusters } from '../../auth/viewer.ts';
+import type { Clusters } from '../../cluster/clusters.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError, unknownCluster } from '../../http/plugins/errors.ts';
 import { SECURITY_HEADERS } from '../../http/plugins/headers.ts';
+import type { Quota } from '../../http/quota.ts';
+import { ApiError } from '../../wire/api.ts';
 import { compressInto } from './compress.ts';
 import type { Hub } from './hub.ts';
-import { ApiError } from '../../wire/api.ts';
-import type { Clusters } from '../../cluster/clusters.ts';
 
 export type StreamRoutesDeps = {
   clusters: Clusters;

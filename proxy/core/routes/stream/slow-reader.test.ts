@@ -1,13 +1,14 @@
 /** Tests stalled clients on real sockets, so that kernel and process buffering are both real. */
+
 import { type ServerResponse, createServer } from 'node:http';
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type StreamClient, openStream } from '../../../testing/stream-client.ts';
-import { viewAfter } from '../../../testing/sse.ts';
-import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import { NOW_MS, memberRow, online, snapshotOf } from '../../domain/testing/snapshots.ts';
-import { type Hub, createHub } from './hub.ts';
 import { createTestClusters, type TestClusters } from '../../../testing/clusters.ts';
+import { viewAfter } from '../../../testing/sse.ts';
+import { type StreamClient, openStream } from '../../../testing/stream-client.ts';
+import { NOW_MS, memberRow, online, snapshotOf } from '../../domain/testing/snapshots.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { type Hub, createHub } from './hub.ts';
 
 /** A view of about 1 MB that changes completely at every step. */
 const bigScene = (step: number): ClusterSnapshot =>

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { isWorse } from '../../../core/domain/placement/risks.ts';
 import {
   GIB,
   SERVERS,
@@ -7,7 +8,6 @@ import {
   member,
   stateOf,
 } from '../../../core/domain/placement/testing/state.ts';
-import { isWorse } from '../../../core/domain/placement/risks.ts';
 import type { PlacementInstance } from '../../../core/domain/placement/types.ts';
 import {
   NOW_MS,
@@ -17,11 +17,11 @@ import {
   snapshotOf,
   threeHealthy,
 } from '../../../core/domain/testing/snapshots.ts';
-import { serverFacts } from '../../../testing/server-facts.ts';
 import type { Action } from '../../../core/wire/action.ts';
 import type { Operation } from '../../../core/wire/operation.ts';
 import type { OwnHost } from '../../../core/wire/own-host.ts';
 import type { Member } from '../../../core/wire/snapshot.ts';
+import { serverFacts } from '../../../testing/server-facts.ts';
 import { assess } from './assess.ts';
 import type { Context } from './findings.ts';
 

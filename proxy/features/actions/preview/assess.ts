@@ -1,4 +1,5 @@
 /** Assembles the preview of an action from the state of the cluster. */
+
 import { instanceLabel } from '../../../core/domain/instances/instance.ts';
 import type { Plan } from '../../../core/domain/placement/types.ts';
 import type { Action, ActionPreview, Risks } from '../../../core/wire/action.ts';

@@ -1,4 +1,5 @@
 /** Finds running operations that conflict with an action, whether Rollcall or another client started them. */
+
 import { memberOfAction } from '../../../core/domain/activity/action.ts';
 import { isFinal, maintenanceOf } from '../../../core/domain/activity/operation.ts';
 import type { Plan } from '../../../core/domain/placement/types.ts';

@@ -1,6 +1,7 @@
 /** Types and helpers for building action previews. */
-import { nameList } from '../../../core/domain/problems/phrases.ts';
+
 import type { PlacementState, Plan } from '../../../core/domain/placement/types.ts';
+import { nameList } from '../../../core/domain/problems/phrases.ts';
 import type { ServerInfo } from '../../../core/lxd/read/cluster.ts';
 import type { ActionPreview, Risks } from '../../../core/wire/action.ts';
 import type { Operation } from '../../../core/wire/operation.ts';

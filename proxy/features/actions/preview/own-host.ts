@@ -1,4 +1,5 @@
 /** Predicts what an action does to Rollcall itself. */
+
 import { instanceId, instanceLabel } from '../../../core/domain/instances/instance.ts';
 import type { Plan, PlannedInstance } from '../../../core/domain/placement/types.ts';
 import { clientOf, joinArgs } from '../../../core/domain/text/shell.ts';

@@ -1,4 +1,5 @@
 /** Converts a placement plan into the table rows and messages of a preview. */
+
 import { compareInstances, instanceId, instanceLabel } from '../../../core/domain/instances/instance.ts';
 import { isRootDisk } from '../../../core/domain/placement/instance.ts';
 import { shortfallRisk } from '../../../core/domain/placement/risks.ts';

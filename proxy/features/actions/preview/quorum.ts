@@ -1,8 +1,9 @@
 /** Predicts how taking a member out of service affects database quorum. */
+
 import { type Voter, quorumWithout, votersOf, voteOf } from '../../../core/domain/conditions.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
 import { isStandby, isVoter } from '../../../core/domain/database/roles.ts';
 import { shapeOf } from '../../../core/domain/members/member-status.ts';
+import { nameList } from '../../../core/domain/problems/phrases.ts';
 import type { Member } from '../../../core/wire/snapshot.ts';
 import { type Context, type Effect, loss, plain, warning } from './findings.ts';
 

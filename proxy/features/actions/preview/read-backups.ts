@@ -1,4 +1,5 @@
 /** Fetches stored backups. The instance list includes them only together with the state of every instance. */
+
 import { z } from 'zod';
 import type { PlacementInstance } from '../../../core/domain/placement/types.ts';
 import { responseListOf } from '../../../core/lxd/read/read.ts';

@@ -1,6 +1,7 @@
 /** Previews the actions that do not affect instances. */
-import { nameList } from '../../../core/domain/problems/phrases.ts';
+
 import { productName } from '../../../core/domain/members/member-status.ts';
+import { nameList } from '../../../core/domain/problems/phrases.ts';
 import type { Action } from '../../../core/wire/action.ts';
 import { type Context, type Findings, findMember, noSuchMember, plain, warning } from './findings.ts';
 

@@ -2,9 +2,10 @@
  * The server rejects a request to move an instance that has a stored backup. An evacuation bypasses that check,
  * but a restore does not.
  */
+
 import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
 import type { PlacementInstance, Plan } from '../../../core/domain/placement/types.ts';
+import { nameList } from '../../../core/domain/problems/phrases.ts';
 
 export const backupsOf = ({ backups }: PlacementInstance): readonly string[] =>
   typeof backups === 'object' ? backups : [];

@@ -1,4 +1,5 @@
 /** Determines which members can receive an instance. Mirrors `GetCandidateMembers` in LXD and Incus. */
+
 import { isTrue } from '../../../core/domain/placement/instance.ts';
 import type { PlacementRules } from '../../../core/domain/placement/rules.ts';
 import type {

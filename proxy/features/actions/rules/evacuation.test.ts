@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { planEvacuation } from './evacuation.ts';
 import { rulesFor } from '../../../core/domain/placement/rules.ts';
 import {
   type ServerName,
@@ -14,6 +13,7 @@ import type {
   PlacementInstance,
   PlacementState,
 } from '../../../core/domain/placement/types.ts';
+import { planEvacuation } from './evacuation.ts';
 
 const ALL = ['LXD 5.0', 'LXD 5.21', 'LXD 6.9', 'Incus 6', 'Incus 7'] as const;
 const NEWER_LXD = ['LXD 5.21', 'LXD 6.9'] as const;

@@ -1,8 +1,5 @@
 /** Predicts what evacuating a member does to each of its instances. */
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import { backupLimits } from './backups.ts';
-import { candidatesFor, clusterGroupOf } from './eligibility.ts';
-import { withErrorState } from './in-error.ts';
+
 import {
   EPHEMERAL_REASON,
   isRunning,
@@ -12,6 +9,20 @@ import {
   shouldAutostart,
 } from '../../../core/domain/placement/instance.ts';
 import { checkMemory } from '../../../core/domain/placement/memory.ts';
+import { type PlacementRules, rulesFor } from '../../../core/domain/placement/rules.ts';
+import type {
+  Caveat,
+  EvacuationMode,
+  Obstacle,
+  PlacementInstance,
+  PlacementState,
+  Plan,
+  PlannedInstance,
+} from '../../../core/domain/placement/types.ts';
+import { nameList } from '../../../core/domain/problems/phrases.ts';
+import { backupLimits } from './backups.ts';
+import { candidatesFor, clusterGroupOf } from './eligibility.ts';
+import { withErrorState } from './in-error.ts';
 import { type Method, crashesDaemon, methodOf } from './method.ts';
 import {
   hostDeviceCaveat,
@@ -24,17 +35,7 @@ import {
 } from './obstacles.ts';
 import { inServerOrder, interruptAtError, isOrderKnown, parallelMovesOn, skipAfterError } from './order.ts';
 import { applyPlacementGroup, placementGroupOf } from './placement-groups.ts';
-import { type PlacementRules, rulesFor } from '../../../core/domain/placement/rules.ts';
 import { type TargetPredictor, createTargetPredictor } from './targets.ts';
-import type {
-  Caveat,
-  EvacuationMode,
-  Obstacle,
-  PlacementInstance,
-  PlacementState,
-  Plan,
-  PlannedInstance,
-} from '../../../core/domain/placement/types.ts';
 
 export function planEvacuation(state: PlacementState, member: string, mode: EvacuationMode): Plan {
   const rules = rulesFor(state.server);

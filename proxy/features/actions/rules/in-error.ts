@@ -2,6 +2,7 @@
  * An evacuation or restore treats an instance in Error as stopped, although its process can be alive. For example,
  * QEMU pauses a VM whose pool is full.
  */
+
 import { isInError } from '../../../core/domain/placement/instance.ts';
 import type { PlannedInstance } from '../../../core/domain/placement/types.ts';
 

@@ -1,5 +1,5 @@
 /** Predicts the result of moving, starting, stopping or restarting individual instances. */
-import { backupLimits, backupObstacle } from './backups.ts';
+
 import {
   START_PROTECTED_REASON,
   isInError,
@@ -11,7 +11,6 @@ import {
   unavailablePoolOf,
 } from '../../../core/domain/placement/instance.ts';
 import { checkMemory } from '../../../core/domain/placement/memory.ts';
-import { hostDeviceCaveat, sourceObstacle, targetObstacle } from './obstacles.ts';
 import { rulesFor } from '../../../core/domain/placement/rules.ts';
 import type {
   PlacementInstance,
@@ -20,6 +19,8 @@ import type {
   Plan,
   PlannedInstance,
 } from '../../../core/domain/placement/types.ts';
+import { backupLimits, backupObstacle } from './backups.ts';
+import { hostDeviceCaveat, sourceObstacle, targetObstacle } from './obstacles.ts';
 
 export function planMove(
   state: PlacementState,

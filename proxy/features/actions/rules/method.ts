@@ -1,5 +1,5 @@
 /** Decides whether the server migrates or stops an instance. Mirrors `CanMigrate` in LXD and Incus. */
-import { joinArgs } from '../../../core/domain/text/shell.ts';
+
 import { isRootDisk, isTrue, isVirtualMachine } from '../../../core/domain/placement/instance.ts';
 import type { PlacementRules } from '../../../core/domain/placement/rules.ts';
 import type {
@@ -8,6 +8,7 @@ import type {
   PlacementState,
   StringMap,
 } from '../../../core/domain/placement/types.ts';
+import { joinArgs } from '../../../core/domain/text/shell.ts';
 
 export type Method = { kind: 'migrate' | 'live-migrate' | 'stop' | 'unknown'; reason: string };
 

@@ -1,5 +1,5 @@
 /** Detects conditions that make an instance move fail after the server has started it. */
-import { canRunOn, projectAllows } from './eligibility.ts';
+
 import {
   START_PROTECTED_REASON,
   isRunning,
@@ -8,7 +8,6 @@ import {
   isVirtualMachine,
   unavailablePoolOf,
 } from '../../../core/domain/placement/instance.ts';
-import { checkDevices } from './method.ts';
 import type { PlacementRules } from '../../../core/domain/placement/rules.ts';
 import type {
   Caveat,
@@ -18,6 +17,8 @@ import type {
   PlacementState,
   PlanCause,
 } from '../../../core/domain/placement/types.ts';
+import { canRunOn, projectAllows } from './eligibility.ts';
+import { checkDevices } from './method.ts';
 
 export const obstacleOf = (cause: PlanCause, text: string | null): Obstacle | null =>
   text === null ? null : { cause, text };

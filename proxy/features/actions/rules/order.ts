@@ -1,4 +1,5 @@
 /** Models the order in which the server processes instances, and how an error affects the remaining ones. */
+
 import { instanceLabel } from '../../../core/domain/instances/instance.ts';
 import { planned } from '../../../core/domain/placement/instance.ts';
 import type { PlacementRules } from '../../../core/domain/placement/rules.ts';

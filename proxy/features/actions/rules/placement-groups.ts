@@ -1,4 +1,5 @@
 /** Restricts the target members of an instance according to its placement group (LXD 6). */
+
 import type {
   PlacementInstance,
   PlacementState,

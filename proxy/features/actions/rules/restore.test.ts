@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { planMoveBack, planRestore } from './restore.ts';
 import { instance, outcomesOf, stateOf } from '../../../core/domain/placement/testing/state.ts';
+import { planMoveBack, planRestore } from './restore.ts';
 
 const away = (name: string, { config = {}, ...options }: Parameters<typeof instance>[1] = {}) =>
   instance(name, {

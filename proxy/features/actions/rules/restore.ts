@@ -1,7 +1,5 @@
 /** Predicts what restoring an evacuated member does to the instances that were moved or stopped. */
-import { nameList } from '../../../core/domain/problems/phrases.ts';
-import { backupLimits, backupObstacle } from './backups.ts';
-import { withErrorState } from './in-error.ts';
+
 import {
   EPHEMERAL_REASON,
   START_PROTECTED_REASON,
@@ -13,6 +11,17 @@ import {
   wasRunning,
 } from '../../../core/domain/placement/instance.ts';
 import { checkMemory } from '../../../core/domain/placement/memory.ts';
+import { type PlacementRules, rulesFor } from '../../../core/domain/placement/rules.ts';
+import type {
+  Obstacle,
+  PlacementInstance,
+  PlacementState,
+  Plan,
+  PlannedInstance,
+} from '../../../core/domain/placement/types.ts';
+import { nameList } from '../../../core/domain/problems/phrases.ts';
+import { backupLimits, backupObstacle } from './backups.ts';
+import { withErrorState } from './in-error.ts';
 import { crashesDaemon, methodOf } from './method.ts';
 import {
   liveMigrationObstacle,
@@ -23,14 +32,6 @@ import {
   targetObstacle,
 } from './obstacles.ts';
 import { inServerOrder, interruptAtError, skipAfterError } from './order.ts';
-import { type PlacementRules, rulesFor } from '../../../core/domain/placement/rules.ts';
-import type {
-  Obstacle,
-  PlacementInstance,
-  PlacementState,
-  Plan,
-  PlannedInstance,
-} from '../../../core/domain/placement/types.ts';
 
 /** Whether a stopped instance was running until an evacuation moved it and failed to start it. */
 export type IsLeftStopped = (instance: PlacementInstance) => boolean;

@@ -1,11 +1,10 @@
 /** Finds the harm that follows from a successful evacuation: lost backups, and a restore that fails. */
-import { backupsOf } from './backups.ts';
+
 import {
   START_PROTECTED_REASON,
   isStartProtected,
   wasRunning,
 } from '../../../core/domain/placement/instance.ts';
-import { planReturn } from './restore.ts';
 import { rulesFor } from '../../../core/domain/placement/rules.ts';
 import type {
   PlacementInstance,
@@ -14,6 +13,8 @@ import type {
   PlanCause,
   PlannedInstance,
 } from '../../../core/domain/placement/types.ts';
+import { backupsOf } from './backups.ts';
+import { planReturn } from './restore.ts';
 
 export type RoundTripProblem = { instance: PlacementInstance } & (
   | { kind: 'backups-deleted' }

@@ -3,6 +3,7 @@
  * instances. Ties are common, so this module tracks all possible targets and the maximum number of instances
  * that each can receive.
  */
+
 import type { PlacementInstance } from '../../../core/domain/placement/types.ts';
 
 /**

@@ -1,8 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { planEvacuation } from './evacuation.ts';
-import { planStateChange } from './instance-actions.ts';
-import { planMoveBack, planRestore } from './restore.ts';
-import { findRoundTripProblems } from './round-trip.ts';
 import {
   type ServerName,
   instance,
@@ -10,6 +6,10 @@ import {
   stateOf,
 } from '../../../core/domain/placement/testing/state.ts';
 import type { PlacementInstance, Plan } from '../../../core/domain/placement/types.ts';
+import { planEvacuation } from './evacuation.ts';
+import { planStateChange } from './instance-actions.ts';
+import { planMoveBack, planRestore } from './restore.ts';
+import { findRoundTripProblems } from './round-trip.ts';
 
 const PROTECTED = { 'security.protection.start': 'true' };
 const WAS_RUNNING = { 'volatile.last_state.power': 'RUNNING' };

@@ -1,8 +1,8 @@
+import type { CommandArgs } from '../../../core/cli/command-line.ts';
+import { EXIT, type Output, successOutput, errorOutput } from '../../../core/cli/output.ts';
 import type { Config } from '../../../core/config/config.ts';
 import { testChannels } from '../messages.ts';
 import { send } from '../send.ts';
-import type { CommandArgs } from '../../../core/cli/command-line.ts';
-import { EXIT, type Output, successOutput, errorOutput } from '../../../core/cli/output.ts';
 
 /** Runs `rollcall alerts test`. It sends the messages itself, so the server does not need to be running. */
 export async function testAlerts({ alerts }: Config, { operand }: CommandArgs): Promise<Output> {

@@ -2,6 +2,7 @@
  * Explains failed deliveries. Only codes are quoted, because the messages of libraries and receivers can
  * repeat a secret URL or password.
  */
+
 import type { Result } from '../../../core/util/result.ts';
 
 export type DeliveryError = {

@@ -1,4 +1,5 @@
 /** Interprets the errors of nodemailer. */
+
 import type { AlertChannel } from '../../../core/config/config.ts';
 import { explainConnectionError, fieldOf } from '../../../core/outbound/connection-errors.ts';
 import { type DeliveryError, permanent, retryable } from './errors.ts';

@@ -1,4 +1,5 @@
 /** Posts to the Alertmanager API v2. Alerts of incidents and of their later problems expire unless renewed. */
+
 import * as z from 'zod/mini';
 import type { AlertChannel } from '../../../core/config/config.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../core/domain/time.ts';

@@ -1,4 +1,5 @@
 /** Posts a title, followed by a colored embed, to a Discord webhook. */
+
 import type { Format } from './format.ts';
 import { LINK_LABEL, MAX_TITLE_LENGTH, escapeMarkdown, escapeToFit } from './text.ts';
 import { colorOf } from './tone.ts';

@@ -1,4 +1,5 @@
 /** Posts to an incoming webhook of Mattermost. Its search skips attachments, so the message is the post's text. */
+
 import type { Format } from './format.ts';
 import { LINK_LABEL, MAX_TITLE_LENGTH, escapeToFit } from './text.ts';
 import { type MessageTone, colorOf, toneOf } from './tone.ts';

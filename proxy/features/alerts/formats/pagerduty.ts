@@ -1,4 +1,5 @@
 /** Sends events to the PagerDuty Events API v2. */
+
 import { ok } from '../../../core/util/result.ts';
 import type { AlertMessage } from '../../../core/wire/alerts.ts';
 import { type DeliveryError, permanent } from '../delivery/errors.ts';

@@ -1,4 +1,5 @@
 /** Posts a header block, followed by an attachment, because only attachments can have a color. */
+
 import type { Format } from './format.ts';
 import { LINK_LABEL, escapeToFit, plainText } from './text.ts';
 import { colorOf } from './tone.ts';

@@ -1,4 +1,5 @@
 /** Posts an Adaptive Card to a Workflows webhook of Microsoft Teams. */
+
 import * as z from 'zod/mini';
 import { type DeliveryError, retryable } from '../delivery/errors.ts';
 import type { HttpResponse } from '../delivery/http.ts';

@@ -1,4 +1,5 @@
 /** Calls `sendMessage` of the Telegram Bot API. */
+
 import * as z from 'zod/mini';
 import { type DeliveryError, explainStatus, retryable, toWaitMs } from '../delivery/errors.ts';
 import type { HttpResponse } from '../delivery/http.ts';

@@ -1,4 +1,5 @@
 /** Stores the missing impacts in the background, so that no search has to derive them. */
+
 import type { FastifyBaseLogger } from 'fastify';
 import type { Clusters } from '../../../core/cluster/clusters.ts';
 import { HOUR_MS, SECOND_MS } from '../../../core/domain/time.ts';

@@ -1,4 +1,5 @@
 /** Derives what an incident affected from the history. */
+
 import type { Clusters } from '../../../core/cluster/clusters.ts';
 import { accountOfEpisode } from '../../../core/domain/account/recorded.ts';
 import { problemsWithin } from '../../../core/domain/problems/interval.ts';

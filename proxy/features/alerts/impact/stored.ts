@@ -1,4 +1,5 @@
 /** An incident that has ended does not change, so its impact is derived once and then stored. */
+
 import type { IncidentImpact } from '../../../core/domain/summary/incident-impact.ts';
 import type { RecordParser } from '../../../core/history/read/record-parser.ts';
 import { stopIfAborted, unwrap } from '../../../core/history/read/store-reads.ts';

@@ -2,6 +2,7 @@
  * Continues the problems that have no record, mostly those of older versions. The keys of versions without
  * incidents are coarser than those of records, so each becomes a placeholder that the matching records replace.
  */
+
 import { causeOf } from '../../../core/domain/problems/describe.ts';
 import { CLUSTER, has, is, was } from '../../../core/domain/problems/kind.ts';
 import { DATABASE_KEY } from '../../../core/domain/problems/record.ts';

@@ -1,4 +1,5 @@
 /** Raises and ends the alerts of an incident, which webhooks, PagerDuty and Alertmanager track by their IDs. */
+
 import { worstSeverity } from '../../../core/domain/account/seriousness.ts';
 import { MINUTE_MS } from '../../../core/domain/time.ts';
 import type {

@@ -1,4 +1,5 @@
 /** Builds the informational messages about a rolling maintenance run. */
+
 import { describeRunResult } from '../../../core/domain/maintenance/maintenance-run.ts';
 import { formatDuration } from '../../../core/domain/text/duration.ts';
 import type { AlertMessage } from '../../../core/wire/alerts.ts';

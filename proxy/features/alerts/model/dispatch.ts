@@ -1,4 +1,5 @@
 /** What a channel knows and reads of an incident, and the form of a message to it. */
+
 import type { LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { Alert, AlertMessage } from '../../../core/wire/alerts.ts';
 import { summaryOf } from './record.ts';

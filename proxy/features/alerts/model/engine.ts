@@ -1,4 +1,5 @@
 /** The incident state machine of one cluster. Its functions perform no I/O and do not modify their arguments. */
+
 import { isDeepStrictEqual } from 'node:util';
 import { trackProblems } from '../../../core/cluster/problems/tracker.ts';
 import { isFresh } from '../../../core/domain/freshness.ts';

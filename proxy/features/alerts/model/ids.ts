@@ -1,4 +1,5 @@
 /** Derives IDs from content, so that a change that is repeated after a crash is recognizable as a duplicate. */
+
 import { createHash } from 'node:crypto';
 import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 

@@ -1,13 +1,14 @@
 /** Decides whether a channel gets a message, by comparing the account with its last message. */
+
 import { isInstanceOutage } from '../../../core/domain/account/instance-groups.ts';
 import { stepsOf } from '../../../core/domain/account/next-step.ts';
+import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
+import { DATABASE_KEY, isMemberOutage } from '../../../core/domain/problems/record.ts';
 import type { Situation } from '../../../core/domain/problems/situation.ts';
 import { MINUTE_MS } from '../../../core/domain/time.ts';
 import type { LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import { accountOfTracked, asObserved, isSideEffect, toAccountProblem } from './tracked-account.ts';
 import type { EndedProblem } from './tracking.ts';
-import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
-import { DATABASE_KEY, isMemberOutage } from '../../../core/domain/problems/record.ts';
 
 /** What one channel knows of. `revised` has the problems that have escalated, or begun or ceased to flap. */
 export type ChannelView = {

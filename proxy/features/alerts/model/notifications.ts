@@ -1,4 +1,5 @@
 /** Turns the changes of an incident into messages for each channel. */
+
 import { worstSeverity } from '../../../core/domain/account/seriousness.ts';
 import { instancesIn } from '../../../core/domain/instances/instance-lists.ts';
 import type { OpenAlert, LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';

@@ -17,9 +17,9 @@ import {
   snapshotOf,
   vitals,
 } from '../../../core/domain/testing/snapshots.ts';
+import type { ClusterSnapshot } from '../../../core/wire/snapshot.ts';
 import { Scenario, channel } from '../../../testing/incident-scenario.ts';
 import { serverFacts } from '../../../testing/server-facts.ts';
-import type { ClusterSnapshot } from '../../../core/wire/snapshot.ts';
 import { initialState, step } from './engine.ts';
 
 const NAMES = ['node-1', 'node-2', 'node-3'];

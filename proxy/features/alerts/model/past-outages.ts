@@ -1,6 +1,9 @@
 /** Reports the outages that were over when they were recorded, such as a fast reboot, in one notification. */
+
 import { isClusterOutage, worstSeverity } from '../../../core/domain/account/seriousness.ts';
+import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
 import { isFault } from '../../../core/domain/problems/interval.ts';
+import { coversReboot } from '../../../core/domain/problems/kinds/reboots.ts';
 import {
   endOf,
   isRetrospective,
@@ -9,11 +12,11 @@ import {
   isOpenProblem,
   isMemberOutage,
 } from '../../../core/domain/problems/record.ts';
-import { coversReboot } from '../../../core/domain/problems/kinds/reboots.ts';
 import { MINUTE_MS } from '../../../core/domain/time.ts';
 import type { IncidentState } from '../../../core/history/stored/incident-state.ts';
 import type { Alert } from '../../../core/wire/alerts.ts';
 import type { ProblemRecord } from '../../../core/wire/problem.ts';
+import type { ClusterSnapshot, SlowPolls } from '../../../core/wire/snapshot.ts';
 import {
   type Addressed,
   type Dispatch,
@@ -26,8 +29,6 @@ import { idOf } from './ids.ts';
 import type { Recipient } from './routing.ts';
 import { type EndedProblem, fromRecord, isPending } from './tracking.ts';
 import { describeAlert, wordPastOutages } from './wording.ts';
-import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
-import type { ClusterSnapshot, SlowPolls } from '../../../core/wire/snapshot.ts';
 
 /** How long an outage waits for a problem that is about to open an incident, so that they share it. */
 const MAX_WAIT_MS = MINUTE_MS;

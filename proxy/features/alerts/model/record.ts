@@ -1,6 +1,7 @@
 /** Maintains the record of an incident: its summary, problems and history, all of bounded size. */
-import { compareSeriousness, worstSeverity } from '../../../core/domain/account/seriousness.ts';
+
 import { pastTitleOf } from '../../../core/domain/account/past-title.ts';
+import { compareSeriousness, worstSeverity } from '../../../core/domain/account/seriousness.ts';
 import { titleOf } from '../../../core/domain/account/title.ts';
 import { clauseOf, predicateOf } from '../../../core/domain/problems/describe.ts';
 import type { Situation } from '../../../core/domain/problems/situation.ts';

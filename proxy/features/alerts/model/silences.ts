@@ -1,4 +1,5 @@
 /** The identity of a silence and the windows of a recurring one. */
+
 import { Cron } from 'croner';
 import { MINUTE_MS } from '../../../core/domain/time.ts';
 import type { Recurrence, Silence } from '../../../core/wire/alerts.ts';

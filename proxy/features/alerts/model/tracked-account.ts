@@ -1,4 +1,5 @@
 /** Builds the account of an open incident from its tracked problems. */
+
 import { accountOf } from '../../../core/domain/account/account.ts';
 import type { Situation } from '../../../core/domain/problems/situation.ts';
 import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';

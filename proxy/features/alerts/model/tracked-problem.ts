@@ -1,4 +1,5 @@
 /** Copies what a notification needs from a problem's record. */
+
 import { causeOf } from '../../../core/domain/problems/describe.ts';
 import type { Described } from '../../../core/domain/problems/finding.ts';
 import { KINDS } from '../../../core/domain/problems/registry.ts';

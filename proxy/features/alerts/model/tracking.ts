@@ -1,4 +1,6 @@
 /** Decides when the start and the end of each recorded problem are reported. */
+
+import { isInstanceOutage } from '../../../core/domain/account/instance-groups.ts';
 import { isClusterOutage } from '../../../core/domain/account/seriousness.ts';
 import { namesIn } from '../../../core/domain/instances/instance-lists.ts';
 import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
@@ -15,7 +17,6 @@ import { HOUR_MS, SECOND_MS } from '../../../core/domain/time.ts';
 import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { ProblemRecord } from '../../../core/wire/problem.ts';
 import { createProblem, descriptionOf, hasKind, severityOf } from './tracked-problem.ts';
-import { isInstanceOutage } from '../../../core/domain/account/instance-groups.ts';
 
 export type EndedProblem = TrackedProblem & { endedAtMs: number };
 

@@ -1,4 +1,5 @@
 /** Renders the account of an incident as notifications and as the entries of its history. */
+
 import { type MessageContext, describeAccount, describeEnded } from '../../../core/domain/account/message.ts';
 import { MAX_TITLE_LENGTH, type Title, titleOf } from '../../../core/domain/account/title.ts';
 import { clauseOfAlike, groupAlike } from '../../../core/domain/account/topics.ts';

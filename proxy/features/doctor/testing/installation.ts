@@ -1,13 +1,14 @@
 /** A Rollcall installation in a temporary directory, with real configuration, key and data files. */
+
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { systemFiles } from '../../../core/config/files.ts';
 import { type ConfigResult, parseConfig } from '../../../core/config/parse-config.ts';
+import type { DoctorTimeouts } from '../context.ts';
+import type { Lookup } from '../dns.ts';
 import { runChecks } from '../doctor.ts';
 import type { Check, Finding, Level } from '../finding.ts';
-import type { Lookup } from '../dns.ts';
-import type { DoctorTimeouts } from '../context.ts';
 
 const PID = 4711;
 

@@ -1,4 +1,5 @@
 /** Records the state of a member before its evacuation, for reboot detection and verification. */
+
 import type { Cluster } from '../../../core/cluster/cluster.ts';
 import { instanceKey } from '../../../core/domain/instances/instance-events.ts';
 import { isRunningStatus } from '../../../core/domain/instances/instance.ts';

@@ -1,4 +1,5 @@
 /** The causes that the gates before and after an evacuation share, so that an override carries over. */
+
 import { isVoter } from '../../../core/domain/database/roles.ts';
 import type { Member } from '../../../core/wire/snapshot.ts';
 

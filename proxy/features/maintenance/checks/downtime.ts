@@ -1,4 +1,5 @@
 /** Reports the downtime of every instance that was running when its member's turn started. */
+
 import type { Cluster } from '../../../core/cluster/cluster.ts';
 import { MIGRATED, instanceKey, instanceOf } from '../../../core/domain/instances/instance-events.ts';
 import { isRunningStatus } from '../../../core/domain/instances/instance.ts';

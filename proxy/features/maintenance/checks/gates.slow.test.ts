@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { Cluster } from '../../../core/cluster/cluster.ts';
 import { holdableClock } from '../../../sim/testing/holdable-clock.ts';
 import { startReceiver } from '../../../testing/http-receiver.ts';
+import { startCluster } from '../../../testing/polled-cluster.ts';
 import { waitFor } from '../../../testing/wait-for.ts';
 import { evaluateGates, isSettling } from './gates.ts';
 import { buildPlan } from './plan.ts';
-import { startCluster } from '../../../testing/polled-cluster.ts';
 
 /** The member list is stale after three intervals, which a busy machine can exceed at the default interval. */
 const SLOW_POLL_MS = 60_000;

@@ -1,4 +1,5 @@
 /** Evaluates the conditions for evacuating a member, from freshly fetched data. */
+
 import type { Cluster } from '../../../core/cluster/cluster.ts';
 import type { Action, ActionPreview } from '../../../core/wire/action.ts';
 import type { Failure, Member } from '../../../core/wire/snapshot.ts';
@@ -6,12 +7,12 @@ import { assess } from '../../actions/preview/assess.ts';
 import type { Context } from '../../actions/preview/findings.ts';
 import { assessAction, refusedPreview } from '../../actions/preview/preview.ts';
 import { quorumCauses } from './causes.ts';
+import { cephGates } from './ceph-gate.ts';
 import { gatingChecks, httpGate } from './http-gate.ts';
 import { incidentGate } from './incident-gate.ts';
 import { readServer } from './member-reads.ts';
 import { previewGates, unknownPreviewGates } from './preview-gates.ts';
 import type { GateResult } from './types.ts';
-import { cephGates } from './ceph-gate.ts';
 
 type Survey = {
   members: readonly Member[];

@@ -1,4 +1,5 @@
 /** The gate for a configured HTTP check. Messages never contain the URL's path, credentials or the response. */
+
 import type { Cluster } from '../../../core/cluster/cluster.ts';
 import type { MaintenanceCheck } from '../../../core/config/config.ts';
 import { isOutOfService } from '../../../core/domain/maintenance/maintenance.ts';

@@ -1,9 +1,10 @@
 /** The gate that requires a healthy cluster. */
+
 import { isOutOfService } from '../../../core/domain/maintenance/maintenance.ts';
+import { shapeOf } from '../../../core/domain/members/member-status.ts';
 import { namesWithBe } from '../../../core/domain/problems/phrases.ts';
 import { openProblems, reasonsOf } from '../../../core/domain/problems/reasons.ts';
 import { situationOf } from '../../../core/domain/problems/situation.ts';
-import { shapeOf } from '../../../core/domain/members/member-status.ts';
 import type { ClusterSnapshot, Failure, Member } from '../../../core/wire/snapshot.ts';
 import type { Reason, ReasonCode } from '../../../core/wire/verdict.ts';
 import { absenceOf } from './causes.ts';

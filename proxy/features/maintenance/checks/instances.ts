@@ -1,4 +1,5 @@
 /** Lists instances with the actions certificate, because the monitoring certificate may not see them. */
+
 import { z } from 'zod';
 import type { Cluster } from '../../../core/cluster/cluster.ts';
 import { instanceKey } from '../../../core/domain/instances/instance-events.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { HOUR_MS } from '../../../core/domain/time.ts';
+import { baselineOf, startCluster } from '../../../testing/polled-cluster.ts';
 import { waitFor } from '../../../testing/wait-for.ts';
 import { checkReadiness } from './readiness.ts';
 import { detectReboot } from './reboot.ts';
-import { baselineOf, startCluster } from '../../../testing/polled-cluster.ts';
 import { detectBlockingUpgrade } from './upgrade.ts';
 import { verifyMember } from './verify.ts';
 

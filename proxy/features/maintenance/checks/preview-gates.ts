@@ -1,10 +1,11 @@
 /** The gates that follow from the evacuation preview: quorum, capacity, operations and Rollcall's own host. */
-import { instanceId, instanceLabel } from '../../../core/domain/instances/instance.ts';
+
 import { isFinal } from '../../../core/domain/activity/operation.ts';
+import { isVoter, mayVote } from '../../../core/domain/database/roles.ts';
+import { instanceId, instanceLabel } from '../../../core/domain/instances/instance.ts';
 import { isInError, isRunning } from '../../../core/domain/placement/instance.ts';
 import type { Plan, PlannedInstance } from '../../../core/domain/placement/types.ts';
 import { namesWithBe } from '../../../core/domain/problems/phrases.ts';
-import { isVoter, mayVote } from '../../../core/domain/database/roles.ts';
 import type { InstanceOutcome } from '../../../core/wire/instance-plan.ts';
 import type { Member } from '../../../core/wire/snapshot.ts';
 import type { Assessment } from '../../actions/preview/assess.ts';

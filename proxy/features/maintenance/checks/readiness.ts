@@ -1,7 +1,8 @@
 /** Checks whether an evacuated member can be restored. */
+
 import type { Cluster } from '../../../core/cluster/cluster.ts';
-import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
 import { isLeader } from '../../../core/domain/database/roles.ts';
+import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
 import { isRunning, isStartProtected } from '../../../core/domain/placement/instance.ts';
 import { listNames } from '../../actions/preview/findings.ts';
 import { readBackups } from '../../actions/preview/read-backups.ts';

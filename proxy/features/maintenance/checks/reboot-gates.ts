@@ -2,11 +2,12 @@
  * The gates that must hold while an evacuated member may be rebooted. They use polled data, because requests
  * that need the database hang in the very situations that they must detect.
  */
+
 import { allReportedOffline, quorumWithout, votersOf } from '../../../core/domain/conditions.ts';
-import { isOutOfService } from '../../../core/domain/maintenance/maintenance.ts';
-import { hasNoRoute, shapeOf } from '../../../core/domain/members/member-status.ts';
 import { ELECTION_LIMIT_MS, assessQuorum, mayBeElecting } from '../../../core/domain/database/quorum.ts';
 import { isLeader, isVoter } from '../../../core/domain/database/roles.ts';
+import { isOutOfService } from '../../../core/domain/maintenance/maintenance.ts';
+import { hasNoRoute, shapeOf } from '../../../core/domain/members/member-status.ts';
 import type { Gate } from '../../../core/wire/maintenance-run.ts';
 import type { ClusterSnapshot, Member } from '../../../core/wire/snapshot.ts';
 import { absenceOf, quorumCauses } from './causes.ts';

@@ -1,4 +1,5 @@
 /** The values that the checks of a rolling maintenance run exchange with the engine. */
+
 import { z } from 'zod';
 import type { Gate, RunMember } from '../../../core/wire/maintenance-run.ts';
 

@@ -1,4 +1,5 @@
 /** Detects a package upgrade that blocks the cluster until every member has it. */
+
 import type { Cluster } from '../../../core/cluster/cluster.ts';
 import { isFresh } from '../../../core/domain/freshness.ts';
 import { productName } from '../../../core/domain/members/member-status.ts';

@@ -1,4 +1,5 @@
 /** Verifies that a restored member is as it was before its evacuation. */
+
 import type { Cluster } from '../../../core/cluster/cluster.ts';
 import { instanceKey } from '../../../core/domain/instances/instance-events.ts';
 import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';

@@ -1,4 +1,5 @@
 /** A JSON client for the Rollcall API. It verifies TLS and follows no redirects, to protect the token. */
+
 import { once } from 'node:events';
 import { type IncomingMessage, request as requestHttp } from 'node:http';
 import { request as requestHttps } from 'node:https';

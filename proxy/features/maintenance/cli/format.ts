@@ -1,8 +1,9 @@
 /** Formats plans and runs for a terminal. Each line is escaped, so that cluster text cannot add lines. */
-import { formatUtcTimestamp } from '../../../core/domain/text/utc.ts';
-import { plannedInterruptions } from '../rules/interruptions.ts';
-import { formatPreciseDuration } from '../../../core/domain/text/duration.ts';
+
+import { toColumns } from '../../../core/cli/history/columns.ts';
 import { HOST_LABELS, holdReason } from '../../../core/domain/maintenance/maintenance-run.ts';
+import { formatPreciseDuration } from '../../../core/domain/text/duration.ts';
+import { formatUtcTimestamp } from '../../../core/domain/text/utc.ts';
 import { escapeControlCharacters } from '../../../core/util/escape-control-characters.ts';
 import type {
   Gate,
@@ -11,7 +12,7 @@ import type {
   MaintenanceRun,
 } from '../../../core/wire/maintenance-run.ts';
 import type { MaintenanceStep } from '../../../core/wire/maintenance-summary.ts';
-import { toColumns } from '../../../core/cli/history/columns.ts';
+import { plannedInterruptions } from '../rules/interruptions.ts';
 
 const STEPS: Record<MaintenanceStep, string> = {
   waiting: 'waiting',

@@ -1,4 +1,5 @@
 /** The maintenance routes of one cluster. */
+
 import * as z from 'zod/mini';
 import { INVOCATION } from '../../../core/util/invocation.ts';
 import { err, ok, type Result } from '../../../core/util/result.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { Resilience } from '../wire/resilience.ts';
 import { GIB, instance } from '../../../core/domain/placement/testing/state.ts';
+import { Resilience } from '../wire/resilience.ts';
 import { assessResilience } from './assess.ts';
 import { healing, host, hosts, inputOf, remote } from './testing/inputs.ts';
 import type { ResilienceInput } from './types.ts';

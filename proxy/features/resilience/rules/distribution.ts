@@ -2,6 +2,7 @@
  * Predicts how healing distributes instances over the remaining members. The bounds hold for any order of the
  * moves and any resolution of ties.
  */
+
 import { parallelMovesOn } from '../../actions/rules/order.ts';
 import { maxMovesByMember } from '../../actions/rules/targets.ts';
 import type { IndexedCluster } from './cluster.ts';

@@ -1,4 +1,5 @@
 /** Predicts what happens if the hosts of some members fail, in addition to those that are already down. */
+
 import { quorumWithout } from '../../../core/domain/conditions.ts';
 import type { FailureScenario } from '../wire/resilience.ts';
 import { type IndexedCluster, indexCluster } from './cluster.ts';

@@ -1,5 +1,5 @@
 /** Predicts the outcome for each running instance of the failed members, with and without healing. */
-import type { DownCause, InstanceImpact, Overload } from '../wire/resilience.ts';
+
 import { UNKNOWN, instanceLabel } from '../../../core/domain/instances/instance.ts';
 import {
   START_PROTECTED_REASON,
@@ -8,11 +8,12 @@ import {
   poolsOf,
   shouldAutostart,
 } from '../../../core/domain/placement/instance.ts';
+import type { PlacementInstance } from '../../../core/domain/placement/types.ts';
+import { nameList } from '../../../core/domain/problems/phrases.ts';
 import { ownMode } from '../../actions/rules/method.ts';
 import { hostDeviceCaveat, localVolumeObstacle } from '../../actions/rules/obstacles.ts';
 import { placementGroupOf } from '../../actions/rules/placement-groups.ts';
-import type { PlacementInstance } from '../../../core/domain/placement/types.ts';
-import { nameList } from '../../../core/domain/problems/phrases.ts';
+import type { DownCause, InstanceImpact, Overload } from '../wire/resilience.ts';
 import type { IndexedCluster } from './cluster.ts';
 import { distribute } from './distribution.ts';
 import type { Move } from './moves.ts';

@@ -3,10 +3,11 @@
  * instance of the failed member, including stopped ones and those on local storage. A host directory triggers
  * the crash only if it is optional or its path also exists on the leader, which the API does not reveal.
  */
-import type { FailureScenario, ResilienceFinding } from '../wire/resilience.ts';
+
 import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
-import { crashPreventionCommand, crashesDaemon } from '../../actions/rules/method.ts';
 import { nameList } from '../../../core/domain/problems/phrases.ts';
+import { crashPreventionCommand, crashesDaemon } from '../../actions/rules/method.ts';
+import type { FailureScenario, ResilienceFinding } from '../wire/resilience.ts';
 import type { IndexedCluster } from './cluster.ts';
 
 const MAX_COMMANDS = 10;

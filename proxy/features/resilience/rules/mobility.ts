@@ -1,10 +1,11 @@
 /** Decides whether healing can move an instance at all, regardless of the available targets. */
-import type { DownCause } from '../wire/resilience.ts';
+
 import { isRootDisk } from '../../../core/domain/placement/instance.ts';
-import { methodOf, ownMode } from '../../actions/rules/method.ts';
-import { localVolumeObstacle } from '../../actions/rules/obstacles.ts';
 import type { PlacementRules } from '../../../core/domain/placement/rules.ts';
 import type { PlacementInstance, PlacementState } from '../../../core/domain/placement/types.ts';
+import { methodOf, ownMode } from '../../actions/rules/method.ts';
+import { localVolumeObstacle } from '../../actions/rules/obstacles.ts';
+import type { DownCause } from '../wire/resilience.ts';
 
 export type Mobility = {
   /** Whether the server looks for a target. It does so before it checks the root disk. */

@@ -1,13 +1,14 @@
 /** Finds the members that healing can move each instance of the failed members to. */
-import { type Candidates, candidatesFor, clusterGroupOf } from '../../actions/rules/eligibility.ts';
+
 import { planned } from '../../../core/domain/placement/instance.ts';
-import { inServerOrder } from '../../actions/rules/order.ts';
-import { applyPlacementGroup, placementGroupOf } from '../../actions/rules/placement-groups.ts';
 import type {
   PlacementInstance,
   PlacementState,
   PlannedInstance,
 } from '../../../core/domain/placement/types.ts';
+import { type Candidates, candidatesFor, clusterGroupOf } from '../../actions/rules/eligibility.ts';
+import { inServerOrder } from '../../actions/rules/order.ts';
+import { applyPlacementGroup, placementGroupOf } from '../../actions/rules/placement-groups.ts';
 import { type IndexedCluster, placementGroupKey } from './cluster.ts';
 import type { Mobility } from './mobility.ts';
 

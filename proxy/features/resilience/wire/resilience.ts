@@ -1,4 +1,5 @@
 /** Schemas for `/api/clusters/:cluster/resilience`. Everything in them is a prediction or advice. */
+
 import * as z from 'zod/mini';
 
 /** Whether the cluster moves the instances of a failed member automatically (`cluster.healing_threshold`). */

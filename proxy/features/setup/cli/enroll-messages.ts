@@ -1,21 +1,22 @@
 /** Success messages of `rollcall enroll`. */
+
 import { X509Certificate } from 'node:crypto';
+import { EXIT, type Output, errorOutput } from '../../../core/cli/output.ts';
 import { toDay } from '../../../core/config/certificates.ts';
 import { DEFAULT_FILE } from '../../../core/config/parse-config.ts';
 import { idFromName } from '../../../core/config/values.ts';
+import { describeGrant, metricsCommand, scriptletUpdateAdvice } from '../../../core/domain/access/grant.ts';
+import { shellArg } from '../../../core/domain/text/shell.ts';
+import { escapeControlCharacters } from '../../../core/util/escape-control-characters.ts';
+import { INVOCATION } from '../../../core/util/invocation.ts';
 import type { AcceptedCertificate } from '../enroll/accept.ts';
+import { adviceFor, listOf } from '../enroll/advice.ts';
 import type { ActionsEnrolled } from '../enroll/enroll-actions.ts';
 import type { MetricsEnrolled } from '../enroll/enroll-metrics.ts';
 import type { ClientEnrolled } from '../enroll/enroll-with-client.ts';
-import type { PreparedScriptlet } from '../enroll/scriptlet.ts';
 import type { Enrolled } from '../enroll/enroll.ts';
 import type { RenewedCertificate } from '../enroll/renew.ts';
-import { adviceFor, listOf } from '../enroll/advice.ts';
-import { escapeControlCharacters } from '../../../core/util/escape-control-characters.ts';
-import { describeGrant, metricsCommand, scriptletUpdateAdvice } from '../../../core/domain/access/grant.ts';
-import { shellArg } from '../../../core/domain/text/shell.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
-import { EXIT, type Output, errorOutput } from '../../../core/cli/output.ts';
+import type { PreparedScriptlet } from '../enroll/scriptlet.ts';
 import { CONFIG_FILE } from '../service/unit.ts';
 
 export type CommandText = Pick<Output, 'stdout' | 'stderr'> & { exitCode?: number };

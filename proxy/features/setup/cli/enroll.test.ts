@@ -9,14 +9,14 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
+import { parseCommandLine } from '../../../core/cli/command-line.ts';
+import type { Output } from '../../../core/cli/output.ts';
+import { scene } from '../../../testing/enrollment.ts';
+import { mockAdmin } from '../../../testing/mock-admin.ts';
 import type { EnrollFileSystem } from '../enroll/file-system.ts';
 import { memoryFileSystem } from '../enroll/testing/memory-file-system.ts';
-import { mockAdmin } from '../../../testing/mock-admin.ts';
-import { scene } from '../../../testing/enrollment.ts';
-import { parseCommandLine } from '../../../core/cli/command-line.ts';
 import { startAdvice } from './enroll-messages.ts';
 import { enrollCommand } from './enroll.ts';
-import type { Output } from '../../../core/cli/output.ts';
 
 /** The `lxc` on the PATH runs `script`. `--client` prevents the search for an installed `incus`. */
 function enroll(args: string[], script = '', place: EnrollFileSystem = memoryFileSystem()): Promise<Output> {

@@ -1,8 +1,12 @@
 import { join, relative, resolve } from 'node:path';
 import type { Readable } from 'node:stream';
+import type { CommandArgs } from '../../../core/cli/command-line.ts';
+import { EXIT, type Output, errorOutput } from '../../../core/cli/output.ts';
+import { readPiped } from '../../../core/cli/secret-prompt.ts';
 import * as environment from '../../../core/config/environment.ts';
 import { systemFiles } from '../../../core/config/files.ts';
 import { DEFAULT_FILE, parseConfig } from '../../../core/config/parse-config.ts';
+import type { Result } from '../../../core/util/result.ts';
 import { accept } from '../enroll/accept.ts';
 import { SNAP_DIRECTORIES, findAdminClient } from '../enroll/admin/client.ts';
 import { enrollActions } from '../enroll/enroll-actions.ts';
@@ -13,8 +17,6 @@ import type { EnrollFailure } from '../enroll/failure.ts';
 import type { EnrollFileSystem } from '../enroll/file-system.ts';
 import { renew } from '../enroll/renew.ts';
 import { prepareScriptlet } from '../enroll/scriptlet.ts';
-import type { Result } from '../../../core/util/result.ts';
-import type { CommandArgs } from '../../../core/cli/command-line.ts';
 import {
   type CommandText,
   formatAccepted,
@@ -25,8 +27,6 @@ import {
   formatRenewed,
   formatScriptlet,
 } from './enroll-messages.ts';
-import { EXIT, type Output, errorOutput } from '../../../core/cli/output.ts';
-import { readPiped } from '../../../core/cli/secret-prompt.ts';
 
 export type EnrollCommand = {
   given: CommandArgs;

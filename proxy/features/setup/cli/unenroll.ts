@@ -1,20 +1,20 @@
 import { resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
+import type { CommandArgs } from '../../../core/cli/command-line.ts';
+import { probeHealth } from '../../../core/cli/health.ts';
+import { EXIT, type Output, errorOutput, successOutput } from '../../../core/cli/output.ts';
 import { FILE_CHECK_INTERVAL_MS } from '../../../core/cluster/reload.ts';
 import type { Environment } from '../../../core/config/environment.ts';
 import { type Files, systemFiles } from '../../../core/config/files.ts';
 import { type ConfigResult, DEFAULT_FILE } from '../../../core/config/parse-config.ts';
 import { formatProblem } from '../../../core/config/problems.ts';
+import { escapeControlCharacters } from '../../../core/util/escape-control-characters.ts';
+import { INVOCATION } from '../../../core/util/invocation.ts';
 import { SNAP_DIRECTORIES, findAdminClient } from '../enroll/admin/client.ts';
 import { systemFileSystem } from '../enroll/system-file-system.ts';
 import { type UnenrollPlan, applyUnenroll, planUnenroll } from '../enroll/unenroll/unenroll.ts';
-import { escapeControlCharacters } from '../../../core/util/escape-control-characters.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
-import type { CommandArgs } from '../../../core/cli/command-line.ts';
 import { enrollFailureOutput } from './enroll.ts';
-import { probeHealth } from '../../../core/cli/health.ts';
-import { EXIT, type Output, errorOutput, successOutput } from '../../../core/cli/output.ts';
 
 type UnenrollCommand = {
   given: CommandArgs;

@@ -1,8 +1,9 @@
 // Uses the simulator. Real LXD 5.0 and Incus 6 are tested in e2e/system.
-import { parse } from 'yaml';
+
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type AcceptRequest, accept } from './accept.ts';
+import { parse } from 'yaml';
 import { type Scene, CONFIG, at, scene } from '../../../testing/enrollment.ts';
+import { type AcceptRequest, accept } from './accept.ts';
 
 let here: Scene;
 beforeEach(async () => {

@@ -2,16 +2,17 @@
  * Replaces a cluster's pinned certificate, for example after `lxc cluster update-certificate`. Every member
  * that responds must present the certificate whose fingerprint the operator supplied.
  */
+
 import { storedPinFile } from '../../../core/config/stored-pin.ts';
 import { parseFingerprint } from '../../../core/config/values.ts';
 import { createLxdClient } from '../../../core/lxd/client.ts';
 import type { PinnedIdentity } from '../../../core/lxd/pinned-connector.ts';
 import { type Result, err, ok } from '../../../core/util/result.ts';
-import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
 import { findCluster, loadIdentity } from './configured-cluster.ts';
 import { discoverCluster, ENROLL_CLIENT_OPTIONS } from './discover.ts';
-import type { EnrollFileSystem } from './file-system.ts';
 import { setInCluster } from './edit-config.ts';
+import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
+import type { EnrollFileSystem } from './file-system.ts';
 
 export type AcceptRequest = {
   name: string;

@@ -2,14 +2,15 @@
  * Enrollment from the browser. Updates the configuration and, if the demo is running, replaces it with the
  * new cluster.
  */
+
 import type { Config } from '../../../core/config/config.ts';
 import type { ConfigResult } from '../../../core/config/parse-config.ts';
-import { toEnrollResponse } from './response.ts';
+import type { Enroller } from '../../../core/http/enroller.ts';
+import { type Result, ok } from '../../../core/util/result.ts';
+import type { EnrollmentDraft } from '../../../core/wire/enrollment.ts';
 import type { Enrolled } from './enroll.ts';
 import type { EnrollFailure } from './failure.ts';
-import { type Result, ok } from '../../../core/util/result.ts';
-import type { Enroller } from '../../../core/http/enroller.ts';
-import type { EnrollmentDraft } from '../../../core/wire/enrollment.ts';
+import { toEnrollResponse } from './response.ts';
 
 export type EnrollingDeps = {
   /** Absolute path. */

@@ -1,4 +1,5 @@
 /** Looks up a configured cluster and its files, for `--renew`, `--accept` and `--actions`. */
+
 import { X509Certificate, createPrivateKey } from 'node:crypto';
 import { dirname, resolve } from 'node:path';
 import { bundleProblem } from '../../../core/config/certificates.ts';
@@ -8,9 +9,9 @@ import type { PinnedIdentity } from '../../../core/lxd/pinned-connector.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';
 import { type Result, err, ok } from '../../../core/util/result.ts';
 import { fingerprintOf } from './client-pair.ts';
+import { clusterIn } from './edit-config.ts';
 import { type EnrollFailure, reasonOf, configFailure } from './failure.ts';
 import type { EnrollFileSystem } from './file-system.ts';
-import { clusterIn } from './edit-config.ts';
 
 export type ConfiguredCluster = {
   name: string;

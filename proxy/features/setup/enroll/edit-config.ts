@@ -1,4 +1,5 @@
 /** Reads and edits the clusters in a configuration file. */
+
 import { type Document, visit } from 'yaml';
 import { parseYaml } from '../../../core/config/config-file.ts';
 import { contentOf, valueAt } from '../../../core/config/edit-file.ts';

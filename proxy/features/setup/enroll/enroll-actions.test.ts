@@ -1,6 +1,7 @@
 // Uses the simulator. Requests made with this certificate are covered by the actions tests.
-import { parse } from 'yaml';
+
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { parse } from 'yaml';
 import { type Scene, CONFIG, at, scene } from '../../../testing/enrollment.ts';
 import { listOf } from './advice.ts';
 import { enrollActions } from './enroll-actions.ts';

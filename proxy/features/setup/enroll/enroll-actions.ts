@@ -1,4 +1,5 @@
 /** Redeems a token for a separate actions certificate, and adds it to the configuration. */
+
 import { basename, dirname, join } from 'node:path';
 import {
   type PermissionReport,
@@ -8,13 +9,13 @@ import {
 } from '../../../core/lxd/read/permissions.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';
 import { type Result, err, ok } from '../../../core/util/result.ts';
-import { type EnrollFailure, serverFailure, configFailure } from './failure.ts';
 import { findCluster, readRequired } from './configured-cluster.ts';
 import { discoverCluster } from './discover.ts';
-import { remedyAfterAcceptance } from './pki.ts';
-import type { EnrollFileSystem } from './file-system.ts';
 import { clusterIn, setInCluster } from './edit-config.ts';
 import { readToken } from './enroll.ts';
+import { type EnrollFailure, serverFailure, configFailure } from './failure.ts';
+import type { EnrollFileSystem } from './file-system.ts';
+import { remedyAfterAcceptance } from './pki.ts';
 import { type Progress, progressOf, settle } from './progress.ts';
 import { becomeTrusted } from './trust.ts';
 

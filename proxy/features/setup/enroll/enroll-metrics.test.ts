@@ -1,4 +1,5 @@
 // Uses the simulator. e2e/system/read-only-access.system.ts trusts the certificate on real servers.
+
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { CONFIG, type Scene, at, scene } from '../../../testing/enrollment.ts';

@@ -2,6 +2,7 @@
  * Creates a metrics certificate and adds it to the configuration. Servers issue tokens only for client
  * certificates, so an administrator or their client has to add this one to the trust store.
  */
+
 import { basename, dirname, join, resolve } from 'node:path';
 import { createLxdClient } from '../../../core/lxd/client.ts';
 import type { ServerInfo } from '../../../core/lxd/read/cluster.ts';

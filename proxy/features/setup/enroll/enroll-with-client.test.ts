@@ -3,12 +3,12 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { ok } from '../../../core/util/result.ts';
 import type { VersionName } from '../../../sim/versions.ts';
 import { CONFIG, at, scene } from '../../../testing/enrollment.ts';
+import { mockAdmin } from '../../../testing/mock-admin.ts';
 import { inspectServer } from './admin/server.ts';
 import { restrictedCertificate } from './admin/trust-store.ts';
 import { withToken } from './admin/with-token.ts';
 import { enrollWithClient, renewWithClient } from './enroll-with-client.ts';
 import { progressOf } from './progress.ts';
-import { mockAdmin } from '../../../testing/mock-admin.ts';
 
 const VIEWER = { entity_type: 'server', url: '/1.0', entitlement: 'viewer' };
 const ADMIN = { ...VIEWER, entitlement: 'admin' };

@@ -1,4 +1,5 @@
 /** Implements `--local` and `--remote`: the administrator's client creates the token that enrollment redeems. */
+
 import { shellArg } from '../../../core/domain/text/shell.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';
 import { type Result, err, ok } from '../../../core/util/result.ts';

@@ -1,18 +1,19 @@
 /** Redeems a trust token and adds the cluster to the configuration. */
+
 import { basename, dirname, join } from 'node:path';
 import { idFromName, parseClusterName } from '../../../core/config/values.ts';
+import { type PermissionReport, checkPermissions } from '../../../core/lxd/read/permissions.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';
 import { type Result, err, ok } from '../../../core/util/result.ts';
-import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
 import { findCluster, readRequired } from './configured-cluster.ts';
 import { type DiscoveredCluster, discoverCluster } from './discover.ts';
-import { remedyAfterAcceptance } from './pki.ts';
+import { clustersIn } from './edit-config.ts';
+import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
 import type { EnrollFileSystem } from './file-system.ts';
 import { freeName } from './free-name.ts';
-import { isIncus } from './redeem.ts';
-import { type PermissionReport, checkPermissions } from '../../../core/lxd/read/permissions.ts';
-import { clustersIn } from './edit-config.ts';
+import { remedyAfterAcceptance } from './pki.ts';
 import { type Progress, progressOf, settle } from './progress.ts';
+import { isIncus } from './redeem.ts';
 import { type EnrollToken, parseToken } from './token.ts';
 import { type TrustedClient, becomeTrusted } from './trust.ts';
 

@@ -1,4 +1,5 @@
 /** Finds an endpoint of a configured cluster that responds and trusts the client certificate. */
+
 import type { LxdClient } from '../../../core/lxd/client.ts';
 import { type ServerInfo, fetchServer } from '../../../core/lxd/read/cluster.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';

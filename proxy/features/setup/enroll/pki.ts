@@ -3,6 +3,7 @@
  * The API does not report the mode. Incus 6.0.4 and 7.0.2 accept the token but still do not trust the certificate, while LXD
  * 5.0.2 trusts it.
  */
+
 import { X509Certificate } from 'node:crypto';
 import type { Failure } from '../../../core/wire/snapshot.ts';
 

@@ -2,6 +2,7 @@
  * Records an unfinished enrollment or removal in a private file next to the configuration. Each step is recorded
  * before it runs, so the same command can complete the work after the process was killed.
  */
+
 import { z } from 'zod';
 import { progressFile } from '../../../core/config/progress-file.ts';
 import { type Result, err, ok } from '../../../core/util/result.ts';

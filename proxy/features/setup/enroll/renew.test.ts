@@ -1,9 +1,10 @@
 // Uses the simulator. Real LXD 5.0 and Incus 6 are tested in e2e/system.
+
 import { X509Certificate } from 'node:crypto';
 import { afterEach, describe, expect, it } from 'vitest';
 import { versionNames } from '../../../sim/versions.ts';
-import { type RenewRequest, renew } from './renew.ts';
 import { type Scene, CONFIG, at, scene } from '../../../testing/enrollment.ts';
+import { type RenewRequest, renew } from './renew.ts';
 
 let here: Scene;
 afterEach(() => here.sim.close());

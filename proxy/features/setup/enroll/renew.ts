@@ -5,26 +5,27 @@
  * The new pair is staged next to the old one until it has been verified, so the next attempt can complete an
  * interrupted renewal.
  */
+
 import { X509Certificate } from 'node:crypto';
+import { SCRIPTLET_EXTENSION, scriptletCommand } from '../../../core/domain/access/grant.ts';
 import { createLxdClient } from '../../../core/lxd/client.ts';
 import { mostRelevantFailure } from '../../../core/lxd/failure.ts';
-import { SCRIPTLET_EXTENSION, scriptletCommand } from '../../../core/domain/access/grant.ts';
-import { fetchGrant } from '../../../core/lxd/read/grant.ts';
-import { fetchServer } from '../../../core/lxd/read/cluster.ts';
 import type { PinnedIdentity } from '../../../core/lxd/pinned-connector.ts';
+import { fetchServer } from '../../../core/lxd/read/cluster.ts';
+import { fetchGrant } from '../../../core/lxd/read/grant.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';
 import { type Result, err, ok } from '../../../core/util/result.ts';
 import type { Grant } from '../../../core/wire/grant.ts';
 import type { Failure } from '../../../core/wire/snapshot.ts';
 import { fingerprintOf, makeClientPair } from './client-pair.ts';
-import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
 import { type ClientFiles, type ConfiguredCluster, findCluster, loadIdentity } from './configured-cluster.ts';
 import { discoverCluster, ENROLL_CLIENT_OPTIONS } from './discover.ts';
+import { type EnrollFailure, reasonOf, serverFailure, configFailure } from './failure.ts';
 import type { EnrollFileSystem } from './file-system.ts';
 import { PKI_HINT, isSignedByCa, remedyAfterAcceptance } from './pki.ts';
 import { NAME_TAKEN_HINT, findIssuer, redeem } from './redeem.ts';
-import { parseToken } from './token.ts';
 import { replaceCertificate } from './replace-certificate.ts';
+import { parseToken } from './token.ts';
 
 export type RenewRequest = {
   /** The cluster's name in the configuration. */

@@ -1,8 +1,8 @@
 import { idFromName } from '../../../core/config/values.ts';
-import type { Enrollment } from '../../../core/wire/enrollment.ts';
-import type { Enrolled } from './enroll.ts';
 import { labelsWithResult } from '../../../core/lxd/read/permissions.ts';
+import type { Enrollment } from '../../../core/wire/enrollment.ts';
 import { adviceFor } from './advice.ts';
+import type { Enrolled } from './enroll.ts';
 
 export const sentence = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;
 

@@ -1,4 +1,5 @@
 /** The `/api/enrolment` routes, which add a cluster from the browser. */
+
 import { finished } from 'node:stream';
 import type { FastifyInstance } from 'fastify';
 import type { Audit } from '../../../core/http/audit.ts';

@@ -1,4 +1,5 @@
 // Runs the installer against a stub of `incus`. The system tests run it on real servers.
+
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -1,4 +1,5 @@
 /** Generates the shell script that installs the authorization scriptlet on an Incus member. */
+
 import { DATA_LINE, type ScriptletOptions, literal, scriptletSource } from './scriptlet-source.ts';
 
 export const ROUTE = 'authorization.client.tls-restricted';

@@ -3,6 +3,7 @@
  * cannot defer to the built-in TLS authorizer, so it also has to apply the project restrictions of every
  * other client that it is asked about.
  */
+
 import type { TrustedCertificate } from '../../../core/lxd/read/trust-store.ts';
 
 export type ScriptletOptions = {

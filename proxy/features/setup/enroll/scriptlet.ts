@@ -1,4 +1,5 @@
 /** Prepares the authorization scriptlet for a configured Incus cluster. It changes nothing. */
+
 import {
   RESTRICTED_TOKEN,
   SCRIPTLET_EXTENSION,

@@ -2,6 +2,7 @@
  * Parses the base64-encoded JSON token from `lxc config trust add` or `incus config trust add`. Source:
  * CertificateAddToken in LXD and Incus.
  */
+
 import { z } from 'zod';
 import { originOf } from '../../../core/lxd/endpoints.ts';
 import { type Result, err, ok } from '../../../core/util/result.ts';

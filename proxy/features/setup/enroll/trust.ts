@@ -2,17 +2,18 @@
  * Registers a new certificate with a cluster using a token. Local steps that can fail run before the token is
  * used up. A repeated run continues with the key of an interrupted one, which the cluster may already trust.
  */
+
 import { type LxdClient, createLxdClient } from '../../../core/lxd/client.ts';
 import type { PinnedIdentity } from '../../../core/lxd/pinned-connector.ts';
 import { fetchServer } from '../../../core/lxd/read/cluster.ts';
 import { type Result, err } from '../../../core/util/result.ts';
 import { makeClientPair } from './client-pair.ts';
-import { type EnrollFailure, serverFailure } from './failure.ts';
 import { ENROLL_CLIENT_OPTIONS } from './discover.ts';
-import { PKI_HINT } from './pki.ts';
+import { type EnrollFailure, serverFailure } from './failure.ts';
 import type { EnrollFileSystem } from './file-system.ts';
 import { REQUEST_OPTIONS } from './first-responding.ts';
 import { discardKeyFiles, writeKeyFiles } from './key-files.ts';
+import { PKI_HINT } from './pki.ts';
 import type { Progress } from './progress.ts';
 import { type TokenIssuer, NAME_TAKEN_HINT, findIssuer, redeem } from './redeem.ts';
 import type { EnrollToken } from './token.ts';

@@ -1,4 +1,5 @@
 // Checks that the recommended identity can read everything that Rollcall monitors. Uses the simulator.
+
 import { expect, it, onTestFinished } from 'vitest';
 import { VIEWER_TOKEN } from '../../../core/domain/access/grant.ts';
 import { createLxdClient } from '../../../core/lxd/client.ts';

@@ -1,4 +1,5 @@
 /** Reads the service's environment, so that a command succeeds or fails as the service would. */
+
 import { spawnSync } from 'node:child_process';
 import type { Environment } from '../../../core/config/environment.ts';
 import { readText, systemFiles } from '../../../core/config/files.ts';

@@ -1,4 +1,5 @@
 /** Finds the addresses that a process listens on, using Linux's /proc. */
+
 import { readdirSync, readlinkSync } from 'node:fs';
 import { endianness } from 'node:os';
 import type { ListenAddress } from '../../../core/config/config.ts';

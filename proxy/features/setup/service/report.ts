@@ -1,6 +1,9 @@
 /** Describes a running service: its URLs, and the changes that it has not applied. */
+
 import { isIP } from 'node:net';
 import { connect } from 'node:tls';
+import { parseCommandLine } from '../../../core/cli/command-line.ts';
+import { localAddressOf } from '../../../core/cli/health.ts';
 import type { Config, ListenAddress } from '../../../core/config/config.ts';
 import type { Environment } from '../../../core/config/environment.ts';
 import { systemFiles } from '../../../core/config/files.ts';
@@ -8,8 +11,6 @@ import { type ConfigResult, parseConfig } from '../../../core/config/parse-confi
 import { formatListen, isLoopback } from '../../../core/config/values.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';
 import { VERSION } from '../../../core/util/version.ts';
-import { parseCommandLine } from '../../../core/cli/command-line.ts';
-import { localAddressOf } from '../../../core/cli/health.ts';
 import { readServiceEnvironment } from './environment.ts';
 import { readOptionalFile } from './optional-file.ts';
 import type { RunningService } from './status.ts';

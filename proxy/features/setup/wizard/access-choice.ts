@@ -1,4 +1,5 @@
 /** Asks how Rollcall should see the instances of a server that has no read-only identities. */
+
 import { readScriptlet } from '../enroll/admin/installed-scriptlet.ts';
 import { scriptletOwner } from '../enroll/scriptlet-source.ts';
 import type { Dialog } from './dialog.ts';

@@ -1,8 +1,9 @@
 /** Plans the separate certificate for actions. */
-import { enrollActions } from '../enroll/enroll-actions.ts';
-import { enrollActionsWithClient } from '../enroll/enroll-with-client.ts';
+
 import { labelsWithResult } from '../../../core/lxd/read/permissions.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';
+import { enrollActions } from '../enroll/enroll-actions.ts';
+import { enrollActionsWithClient } from '../enroll/enroll-with-client.ts';
 import type { Change } from './changes.ts';
 import { type Setup, readOptionFile } from './context.ts';
 import { ask } from './dialog.ts';

@@ -1,10 +1,11 @@
 /** Plans an alert channel and the heartbeat. Both are tested before they are saved. */
+
 import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { parseUrl } from '../../../core/config/options/channel-secrets.ts';
 import { type AlertChannel, CHANNEL_TYPES } from '../../../core/config/config.ts';
 import type { ConfigEdit } from '../../../core/config/edit-file.ts';
 import { readText, systemFiles } from '../../../core/config/files.ts';
+import { parseUrl } from '../../../core/config/options/channel-secrets.ts';
 import { type Parsed, invalid, oneOf } from '../../../core/config/values.ts';
 import { destinationOf } from '../../../core/outbound/destination.ts';
 import { testChannels } from '../../alerts/messages.ts';

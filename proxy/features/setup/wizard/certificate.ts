@@ -1,4 +1,5 @@
 /** Plans the certificate that Rollcall presents to browsers. */
+
 import { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';

@@ -1,4 +1,5 @@
 /** Setup first plans every change, so that an invalid answer or Ctrl-C at a question changes nothing. */
+
 import type { Dialog } from './dialog.ts';
 import { EXIT_INTERRUPTED, SetupError } from './error.ts';
 

@@ -1,5 +1,8 @@
 /** What the steps of `rollcall setup` share: the command line, the dialog and the configuration file. */
+
 import { dirname, join, resolve } from 'node:path';
+import type { CommandArgs } from '../../../core/cli/command-line.ts';
+import type { ValueName } from '../../../core/cli/commands.ts';
 import type { Config } from '../../../core/config/config.ts';
 import { type ConfigEdit, editConfigFile, editConfigText } from '../../../core/config/edit-file.ts';
 import type { Environment } from '../../../core/config/environment.ts';
@@ -8,8 +11,6 @@ import { type ConfigResult, parseConfig } from '../../../core/config/parse-confi
 import type { Problem } from '../../../core/config/problems.ts';
 import { reasonOf } from '../enroll/failure.ts';
 import { systemFileSystem } from '../enroll/system-file-system.ts';
-import type { CommandArgs } from '../../../core/cli/command-line.ts';
-import type { ValueName } from '../../../core/cli/commands.ts';
 import type { Dialog } from './dialog.ts';
 import { SetupError, usageError } from './error.ts';
 

@@ -1,7 +1,6 @@
 /** Reads what Rollcall's own certificate can see on a cluster. */
+
 import type { ClusterConfig } from '../../../core/config/config.ts';
-import { ENROLL_CLIENT_OPTIONS } from '../enroll/discover.ts';
-import { REQUEST_OPTIONS, firstResponding } from '../enroll/first-responding.ts';
 import { createLxdClient } from '../../../core/lxd/client.ts';
 import { type ServerInfo, fetchMembers } from '../../../core/lxd/read/cluster.ts';
 import { fetchGrant } from '../../../core/lxd/read/grant.ts';
@@ -11,6 +10,8 @@ import type { ReadResult } from '../../../core/lxd/read/read.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';
 import type { Grant } from '../../../core/wire/grant.ts';
 import type { Instance } from '../../../core/wire/instance.ts';
+import { ENROLL_CLIENT_OPTIONS } from '../enroll/discover.ts';
+import { REQUEST_OPTIONS, firstResponding } from '../enroll/first-responding.ts';
 import { SetupError, orThrow } from './error.ts';
 
 /** `grant` and `instances` are null if the certificate may not read them. */

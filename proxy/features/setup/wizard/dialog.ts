@@ -1,4 +1,5 @@
 /** The questions and messages of `rollcall setup`, with and without a terminal. */
+
 import type { Parsed } from '../../../core/config/values.ts';
 import { escapeLines } from '../../../core/util/escape-control-characters.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';

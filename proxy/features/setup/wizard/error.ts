@@ -1,6 +1,6 @@
-import type { EnrollFailure } from '../enroll/failure.ts';
-import type { Result } from '../../../core/util/result.ts';
 import { EXIT } from '../../../core/cli/output.ts';
+import type { Result } from '../../../core/util/result.ts';
+import type { EnrollFailure } from '../enroll/failure.ts';
 
 /** The code that shells report after SIGINT. */
 export const EXIT_INTERRUPTED = 130;

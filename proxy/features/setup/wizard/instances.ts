@@ -1,4 +1,5 @@
 /** Plans Rollcall's access to instances, and which of them it watches. */
+
 import { z } from 'zod';
 import { oneOf } from '../../../core/config/values.ts';
 import { isLimitedToProjects } from '../../../core/domain/access/grant.ts';

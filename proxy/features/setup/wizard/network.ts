@@ -1,4 +1,5 @@
 /** Plans the address, the URL and HTTPS. */
+
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { hostname } from 'node:os';

@@ -1,10 +1,11 @@
 /** `rollcall setup`: asks its questions, shows the missing changes, applies them and reports the result. */
+
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { clusterVariablesIn } from '../../../core/config/environment.ts';
-import { DEFAULT_FILE } from '../../../core/config/parse-config.ts';
 import { configErrorOutput } from '../../../core/cli/check.ts';
 import { EXIT, type Output, errorOutput, successOutput } from '../../../core/cli/output.ts';
+import { clusterVariablesIn } from '../../../core/config/environment.ts';
+import { DEFAULT_FILE } from '../../../core/config/parse-config.ts';
 import { type Installation, providesService } from '../service/installation.ts';
 import { CONFIG_FILE } from '../service/unit.ts';
 import { planActions } from './actions.ts';

@@ -1,7 +1,9 @@
 /** Selects the cluster to set up, and plans its enrollment. */
+
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ClusterConfig } from '../../../core/config/config.ts';
 import { type Parsed, idFromName, invalid, parseClusterName } from '../../../core/config/values.ts';
+import { INVOCATION } from '../../../core/util/invocation.ts';
 import { type AdminClient, SNAP_DIRECTORIES, findAdminClient } from '../enroll/admin/client.ts';
 import { type AdminServer, inspectServer } from '../enroll/admin/server.ts';
 import { type ClientEnrollRequest, enrollWithClient } from '../enroll/enroll-with-client.ts';
@@ -10,7 +12,6 @@ import { freeName } from '../enroll/free-name.ts';
 import { type Progress, progressOf } from '../enroll/progress.ts';
 import { systemFileSystem } from '../enroll/system-file-system.ts';
 import { parseToken } from '../enroll/token.ts';
-import { INVOCATION } from '../../../core/util/invocation.ts';
 import type { Change } from './changes.ts';
 import { type Setup, readConfig, readOptionFile } from './context.ts';
 import { ask } from './dialog.ts';

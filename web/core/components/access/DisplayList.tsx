@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import type { Display } from '~wire/display.ts';
-import { displaysQuery, revokeDisplay } from '../../api/displays.ts';
-import { useNow } from '../../api/live-context.tsx';
 import { Button } from '../../../ui/Button.tsx';
 import { Failure } from '../../../ui/Failure.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { displaysQuery, revokeDisplay } from '../../api/displays.ts';
+import { useNow } from '../../api/live-context.tsx';
+import { StackedTable } from '../StackedTable.tsx';
 import { RelativeTime } from '../time/RelativeTime.tsx';
 import { RevokeDialog } from './RevokeDialog.tsx';
-import { StackedTable } from '../StackedTable.tsx';
 
 type NamedCluster = { key: string; name: string };
 

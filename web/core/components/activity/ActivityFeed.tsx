@@ -1,23 +1,23 @@
 import { Fragment, memo, useDeferredValue, useMemo } from 'react';
-import type { RecordedChange } from '~wire/change.ts';
-import type { RecordedEvent, LifecycleEvent } from '~wire/event.ts';
 import { distinctActivity } from '~domain/activity/distinct.ts';
 import { actorOf } from '~domain/activity/operator.ts';
 import { foldMoves, instanceOf, instancesIn } from '~domain/instances/instance-events.ts';
 import { parseQualifiedName } from '~domain/instances/instance-name.ts';
 import { nameList } from '~domain/problems/phrases.ts';
 import { MINUTE_MS } from '~domain/time.ts';
+import type { RecordedChange } from '~wire/change.ts';
+import type { RecordedEvent, LifecycleEvent } from '~wire/event.ts';
 import type { Healing } from '../../../lib/activity/activity-healing.ts';
 import { type Activity, mergeActivity, rendersSame } from '../../../lib/activity/activity.ts';
 import { FAILOVER_TITLE, type RoleMove, describeMove } from '../../../lib/activity/failovers.ts';
 import { type NearbyInstances, describeEvents, nameOf } from '../../../lib/activity/format-event.ts';
+import { DocLink } from '../../../ui/DocLink.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { ActivityLine, ActivityLines, ChangeDescription } from './ActivityList.tsx';
-import { DocLink } from '../../../ui/DocLink.tsx';
 import { InstanceLink } from '../instances/InstanceLink.tsx';
-import { MaintenanceEntry } from './MaintenanceEntry.tsx';
 import { MemberLink } from '../MemberLink.tsx';
+import { ActivityLine, ActivityLines, ChangeDescription } from './ActivityList.tsx';
+import { MaintenanceEntry } from './MaintenanceEntry.tsx';
 
 type ActivityFeedProps = {
   changes: readonly RecordedChange[];

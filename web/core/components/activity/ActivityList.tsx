@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
-import type { ChangeKind, RecordedChange } from '~wire/change.ts';
 import { describeChange, summarizeChange } from '~domain/activity/change.ts';
 import { instancePhrase, withOutcome } from '~domain/activity/problem-changes.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
+import type { ChangeKind, RecordedChange } from '~wire/change.ts';
 import { instanceOfChange } from '../../../lib/activity/instance-of-change.ts';
-import { formatBetween, formatClock, formatDay, formatFull, zoneName } from '../../../lib/time/instant.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { formatBetween, formatClock, formatDay, formatFull, zoneName } from '../../../lib/time/instant.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { hideCutRow } from '../../../ui/whole-rows.ts';
 import { useZone } from '../../url/display.tsx';

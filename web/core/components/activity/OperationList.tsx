@@ -1,16 +1,16 @@
+import { isFinal, moveTarget } from '~domain/activity/operation.ts';
+import { requestorLabel } from '~domain/activity/operator.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { ActionRun } from '~wire/action.ts';
 import type { Operation } from '~wire/operation.ts';
-import { isFinal, moveTarget } from '~domain/activity/operation.ts';
-import { requestorLabel } from '~domain/activity/operator.ts';
 import { progressShare, subjectLabels } from '../../../lib/activity/progress.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Meter } from '../../../ui/Meter.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useCanAct } from '../../api/useCanAct.ts';
 import { MemberLink } from '../MemberLink.tsx';
-import { Timestamp } from '../time/Timestamp.tsx';
-import { StatusShape } from '../StatusShape.tsx';
 import { RowTools } from '../slots.tsx';
+import { StatusShape } from '../StatusShape.tsx';
+import { Timestamp } from '../time/Timestamp.tsx';
 
 type OperationListProps = {
   operations: readonly Operation[];

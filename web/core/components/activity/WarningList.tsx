@@ -1,4 +1,7 @@
 import { useState } from 'react';
+import { groupWarnings, memberOfWarning } from '~domain/activity/warning.ts';
+import { nameList } from '~domain/problems/phrases.ts';
+import type { Member } from '~wire/snapshot.ts';
 import type { Warning } from '~wire/warning.ts';
 import { subjectName } from '../../../lib/activity/progress.ts';
 import { formatCount } from '../../../lib/text/units.ts';
@@ -7,11 +10,8 @@ import { Icon } from '../../../ui/Icon.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useCanAct } from '../../api/useCanAct.ts';
 import { MemberLink } from '../MemberLink.tsx';
-import { Timestamp } from '../time/Timestamp.tsx';
-import { nameList } from '~domain/problems/phrases.ts';
-import { groupWarnings, memberOfWarning } from '~domain/activity/warning.ts';
-import type { Member } from '~wire/snapshot.ts';
 import { RowTools } from '../slots.tsx';
+import { Timestamp } from '../time/Timestamp.tsx';
 
 type WarningListProps = {
   warnings: readonly Warning[];

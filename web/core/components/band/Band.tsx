@@ -1,14 +1,14 @@
 import { type ReactNode, lazy } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { Level } from '~wire/verdict.ts';
+import { splitReferences } from '../../../lib/manual.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { DocLink } from '../../../ui/DocLink.tsx';
 import { Suspense } from '../../../ui/Suspense.tsx';
 import { Sentence } from '../Sentence.tsx';
 import { StatusShape, TONES } from '../StatusShape.tsx';
 import { SinceWhen } from '../time/Timestamp.tsx';
 import type { ProblemsProps } from './Problems.tsx';
-import { splitReferences } from '../../../lib/manual.ts';
-import { DocLink } from '../../../ui/DocLink.tsx';
 
 /** A healthy cluster needs none of these. */
 const load = () => import('./Problems.tsx');

@@ -1,20 +1,21 @@
 /** The next step is a button if the user can take it in Rollcall, and otherwise an instruction. */
+
 import { useMutation } from '@tanstack/react-query';
 import { isHostUp } from '~domain/members/unreachable.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
-import { send } from '../../api/actions.ts';
 import { ButtonLink } from '../../../ui/Button.tsx';
 import { Failure } from '../../../ui/Failure.tsx';
 import { GatedButton } from '../../../ui/GatedButton.tsx';
 import { Message } from '../../../ui/Message.tsx';
+import { send } from '../../api/actions.ts';
 import { memberApiPaths } from '../../url/member-paths.ts';
 import { usePaths } from '../../url/paths.ts';
 import { CommandLine } from '../CommandLine.tsx';
 import { useIsOperator } from '../incidents/useIsOperator.ts';
+import { BandStep } from '../slots.tsx';
 import type { ClusterDashboard } from '../useDashboard.ts';
 import { HostCommands } from './HostCommands.tsx';
 import { commandsFor, stepCommands } from './problem-commands.ts';
-import { BandStep } from '../slots.tsx';
 
 type NextStepProps = { board: ClusterDashboard; item: BriefingItem };
 

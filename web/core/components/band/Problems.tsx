@@ -1,4 +1,5 @@
 /** The parts of the band below and beside its headline. */
+
 import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import { isFaultItem } from '~domain/briefing/statement.ts';
@@ -8,15 +9,15 @@ import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { AcknowledgedBy } from '../incidents/AcknowledgedBy.tsx';
+import { SilencedBy } from '../incidents/SilencedBy.tsx';
 import { Sentence } from '../Sentence.tsx';
+import { BandIncident } from '../slots.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 import { SinceWhen, Timestamp } from '../time/Timestamp.tsx';
 import type { ClusterDashboard } from '../useDashboard.ts';
 import { AffectedInstances } from './AffectedInstances.tsx';
 import { Evidence } from './Evidence.tsx';
 import { NextStepButton, NextStepText } from './NextStep.tsx';
-import { SilencedBy } from '../incidents/SilencedBy.tsx';
-import { BandIncident } from '../slots.tsx';
 
 /** Further rows are collapsed, to keep the members in view. */
 const MAX_FAULTS = 3;

@@ -1,4 +1,5 @@
 /** Builds the commands that help with a problem. */
+
 import { isDown } from '~domain/conditions.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { isEvacuationIncomplete } from '~domain/maintenance/maintenance.ts';

@@ -1,12 +1,12 @@
 import { type ReactNode, lazy, useState } from 'react';
 import { formatInstant } from '../../../lib/time/instant.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { Input } from '../../../ui/Field.tsx';
+import { Suspense } from '../../../ui/Suspense.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useZone } from '../../url/display.tsx';
-import { Input } from '../../../ui/Field.tsx';
-import { ChartTable } from './ChartTable.tsx';
 import { type ChartData, hasValues, readingOf } from './chart-data.ts';
-import { Suspense } from '../../../ui/Suspense.tsx';
+import { ChartTable } from './ChartTable.tsx';
 
 /** Load the chart library only when there is data to draw. */
 const Chart = lazy(async () => ({ default: (await import('../../../ui/Chart.tsx')).Chart }));

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { Timestamp } from '../time/Timestamp.tsx';
 import { DataTable } from '../../../ui/DataTable.tsx';
+import { Timestamp } from '../time/Timestamp.tsx';
 import { type ChartData, valueAt } from './chart-data.ts';
 
 type ChartTableProps = { chart: ChartData; timesMs: readonly number[]; nowMs: number };

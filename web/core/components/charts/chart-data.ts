@@ -1,4 +1,5 @@
 /** The definition of a time series chart, and functions that prepare and read its values. */
+
 import { MAX_MISSED_POLLS } from '~domain/freshness.ts';
 import type { ChartLine, ChartValue } from '../../../ui/Chart.tsx';
 

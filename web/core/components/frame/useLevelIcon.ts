@@ -1,10 +1,10 @@
 import { use, useEffect } from 'react';
 import type { Level } from '~wire/verdict.ts';
+import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import critical from '../../../ui/mark-critical.svg';
 import degraded from '../../../ui/mark-degraded.svg';
-import ok from '../../../ui/mark.svg';
 import unknown from '../../../ui/mark-unknown.svg';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import ok from '../../../ui/mark.svg';
 import { TitleContext, usePageTitle } from '../../../ui/usePageTitle.ts';
 
 const ICONS: Readonly<Record<Level, string>> = { ok, degraded, critical, unknown };

@@ -1,7 +1,7 @@
 import { useLocation } from 'react-router';
+import type { IconName } from '../../../ui/Icon.tsx';
 import { useInstallation } from '../../api/installation.ts';
 import { useViewer } from '../../api/live-context.tsx';
-import type { IconName } from '../../../ui/Icon.tsx';
 import { type PagePaths, usePaths } from '../../url/paths.ts';
 import { useCluster } from '../useCluster.tsx';
 

@@ -1,13 +1,14 @@
 /** Shows changes of incidents as browser notifications while a Rollcall tab is open. */
+
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef, useSyncExternalStore } from 'react';
 import { ProxyFailure } from '../../api/client.ts';
 import { announcedIncidentsQuery } from '../../api/incidents.ts';
 import { useReadClock } from '../../api/live-context.tsx';
 import { clustersQuery } from '../../api/queries.ts';
-import { pagePaths } from '../../url/paths.ts';
-import { useDisplay } from '../../url/display.tsx';
 import { withBasePath } from '../../url/base-path.ts';
+import { useDisplay } from '../../url/display.tsx';
+import { pagePaths } from '../../url/paths.ts';
 import {
   type FollowedIncident,
   changedIncidents,

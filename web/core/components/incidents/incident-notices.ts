@@ -1,9 +1,10 @@
 /** Decides which browser notifications to show, and what they say. */
-import { formatDuration } from '~domain/text/duration.ts';
+
 import { formatSpan } from '~domain/summary/incident-span.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import type { Incident, IncidentSummary } from '~wire/incident.ts';
-import { type Zone, formatInstant } from '../../../lib/time/instant.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { type Zone, formatInstant } from '../../../lib/time/instant.ts';
 
 /** Notifications show only a few lines. */
 const MAX_LISTED_PROBLEMS = 3;

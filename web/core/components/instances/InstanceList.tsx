@@ -6,28 +6,24 @@ import { addressesOf, instanceId } from '~domain/instances/instance.ts';
 import type { InstancesResponse } from '~wire/detail.ts';
 import type { InstanceUsageResponse } from '~wire/instance-usage.ts';
 import type { ClusterIdentity, SlowPolls } from '~wire/snapshot.ts';
-import type { Filter } from '../../../lib/rows.ts';
 import { isInAccessNotice } from '../../../lib/access/access-topics.ts';
+import type { Filter } from '../../../lib/rows.ts';
 import { formatCount } from '../../../lib/text/units.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { DocLink } from '../../../ui/DocLink.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { useStableValue } from '../../../ui/useStableValue.ts';
+import { useCanAct } from '../../api/useCanAct.ts';
 import { useAt } from '../../url/at.tsx';
 import { FILTER, toggleStatus } from '../../url/filters.ts';
 import { CHOSEN_COLUMNS, INSTANCE_SORT, type InstanceColumn } from '../../url/instances.ts';
 import { useParam } from '../../url/param.ts';
-import { useCanAct } from '../../api/useCanAct.ts';
-import { DocLink } from '../../../ui/DocLink.tsx';
 import { QueryStatusNote } from '../QueryStatusNote.tsx';
+import { RowTools } from '../slots.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 import { TextFilter } from '../TextFilter.tsx';
-import { InstanceShape } from './InstanceStatus.tsx';
-import { InstancesDenied, NoInstances } from './NoInstances.tsx';
-import { UsageNote } from './UsageNote.tsx';
-import { InstanceTable } from './InstanceTable.tsx';
-import { WatchMenu } from './WatchMenu.tsx';
-import { useInstanceFilter } from './useInstanceFilter.ts';
 import {
   type Findings,
   HAS_PROBLEM,
@@ -40,9 +36,13 @@ import {
   statusesOf,
   toRows,
 } from './instance-rows.ts';
-import { RowTools } from '../slots.tsx';
 import { InstanceColumnsMenu } from './InstanceColumnsMenu.tsx';
-import { useStableValue } from '../../../ui/useStableValue.ts';
+import { InstanceShape } from './InstanceStatus.tsx';
+import { InstanceTable } from './InstanceTable.tsx';
+import { InstancesDenied, NoInstances } from './NoInstances.tsx';
+import { UsageNote } from './UsageNote.tsx';
+import { useInstanceFilter } from './useInstanceFilter.ts';
+import { WatchMenu } from './WatchMenu.tsx';
 
 type InstanceListProps = {
   query: Pick<UseQueryResult<InstancesResponse>, 'error' | 'data'>;

@@ -8,11 +8,11 @@ import { compareNatural } from '../../../lib/text/natural.ts';
 import { shortenNames, textWidthRem } from '../../../lib/text/short-names.ts';
 import { ShortNamesContext, UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { usePaths } from '../../url/paths.ts';
-import { InstanceLink } from './InstanceLink.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 import { useDashboard } from '../useDashboard.ts';
-import { InstanceShape } from './InstanceStatus.tsx';
 import { type InstanceRow, shownStatus, toRows } from './instance-rows.ts';
+import { InstanceLink } from './InstanceLink.tsx';
+import { InstanceShape } from './InstanceStatus.tsx';
 
 type InstanceNamesProps = {
   member: Member;

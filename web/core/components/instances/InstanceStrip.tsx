@@ -1,13 +1,14 @@
 /** The strips of an instance list. The rows on screen share one request. */
+
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { createContext, use, useEffect, useMemo, useState } from 'react';
 import { useParams } from 'react-router';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { MAX_SPAN_INSTANCES, availabilityOf } from '~domain/instances/spans.ts';
+import { formatShare } from '~domain/text/share.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
 import type { Instance } from '~wire/instance.ts';
-import { formatShare } from '~domain/text/share.ts';
 import { toSegments } from '../../../lib/time/intervals.ts';
 import { instanceSpansQuery } from '../../api/instance-queries.ts';
 import { useAt } from '../../url/at.tsx';

@@ -1,15 +1,15 @@
 import { useMemo } from 'react';
 import { instanceId } from '~domain/instances/instance.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import type { SeriesRange } from '~wire/series.ts';
 import type { Sort } from '../../../lib/rows.ts';
 import { Checkbox } from '../../../ui/Field.tsx';
 import { LongTable } from '../../../ui/LongTable.tsx';
 import { RANGE_CHOICES, RANGE_MS } from '../../url/chart-range.ts';
 import { INSTANCE_SORT, type InstanceColumn } from '../../url/instances.ts';
+import { TrackTextures } from '../lanes/Track.tsx';
 import { INSTANCE_COLUMN_DEFS } from './instance-columns.tsx';
 import type { InstanceRow } from './instance-rows.ts';
-import { formatDuration } from '~domain/text/duration.ts';
-import { TrackTextures } from '../lanes/Track.tsx';
 import { StripsContext, useStrips } from './InstanceStrip.tsx';
 
 const AGE_REFRESH_MS = 10_000;

@@ -1,11 +1,12 @@
 /** The states that replace the instance table. */
+
 import type { ClusterIdentity } from '~wire/snapshot.ts';
-import { useInvocation } from '../../api/installation.ts';
 import { accessAdvice } from '../../../lib/access/access-notice.ts';
+import { DocLink } from '../../../ui/DocLink.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
+import { useInvocation } from '../../api/installation.ts';
 import { useAt } from '../../url/at.tsx';
 import { CommandLine } from '../CommandLine.tsx';
-import { DocLink } from '../../../ui/DocLink.tsx';
 import { useDashboard } from '../useDashboard.ts';
 
 export function NoInstances({ title, cluster }: { title: string; cluster: ClusterIdentity }) {

@@ -2,8 +2,8 @@ import { MINUTE_MS } from '~domain/time.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import { formatBytes, formatCpu } from '../../../lib/text/units.ts';
 import { useAt } from '../../url/at.tsx';
-import { DatedValue } from '../time/DatedValue.tsx';
 import { Unknown } from '../FactList.tsx';
+import { DatedValue } from '../time/DatedValue.tsx';
 
 export type UsageMetric = 'cpu' | 'memory';
 

@@ -1,24 +1,24 @@
 import type { ReactNode } from 'react';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { describeReason } from '~domain/instances/instance-reason.ts';
 import { addressesOf } from '~domain/instances/instance.ts';
 import { KINDS } from '~domain/problems/registry.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { InstanceProblemKind } from '~wire/instance-problem.ts';
 import type { Instance } from '~wire/instance.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import type { TableColumn } from '../../../ui/TableRow.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import type { InstanceColumn } from '../../url/instances.ts';
 import { Unknown } from '../FactList.tsx';
-import { StatusShape } from '../StatusShape.tsx';
-import { InstanceLink } from './InstanceLink.tsx';
 import { MemberLink } from '../MemberLink.tsx';
+import { StatusShape } from '../StatusShape.tsx';
 import { RelativeTime } from '../time/RelativeTime.tsx';
 import { ElapsedTime, Timestamp } from '../time/Timestamp.tsx';
-import { UsageValue, usageOf } from './UsageValue.tsx';
-import { InstanceStatus } from './InstanceStatus.tsx';
 import { type InstanceRow, isUp, kindOf, shownStatus } from './instance-rows.ts';
-import { describeReason } from '~domain/instances/instance-reason.ts';
+import { InstanceLink } from './InstanceLink.tsx';
+import { InstanceStatus } from './InstanceStatus.tsx';
 import { InstanceStrip } from './InstanceStrip.tsx';
+import { UsageValue, usageOf } from './UsageValue.tsx';
 
 const PROBLEM_LABELS: Readonly<Record<InstanceProblemKind, string>> = {
   stopped: 'Unexpected stop',

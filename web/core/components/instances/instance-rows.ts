@@ -3,13 +3,13 @@ import { addressesOf, instanceId } from '~domain/instances/instance.ts';
 import { briefCause } from '~domain/instances/why-stopped.ts';
 import type { InstanceGroup } from '~wire/account.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
-import type { Instance } from '~wire/instance.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
+import type { Instance } from '~wire/instance.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import type { Since } from '~wire/since.ts';
-import { compareNatural } from '../../../lib/text/natural.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../../lib/rows.ts';
+import { compareNatural } from '../../../lib/text/natural.ts';
 import type { InstanceColumn } from '../../url/instances.ts';
 import { quietFailuresOf } from './quiet-failures.ts';
 

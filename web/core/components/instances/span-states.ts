@@ -1,4 +1,5 @@
 /** How the spans of an instance are drawn and named, on its page, in its lane and in the list. */
+
 import { describeCause } from '~domain/instances/spans.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { InstanceSpan } from '~wire/instance-history.ts';

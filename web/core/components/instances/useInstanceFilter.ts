@@ -2,9 +2,9 @@ import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { instanceId } from '~domain/instances/instance.ts';
 import { splitUserTerms } from '~domain/instances/user-filter.ts';
-import { instanceMatchesQuery } from '../../api/instance-queries.ts';
 import type { Filter } from '../../../lib/rows.ts';
 import { formatCount } from '../../../lib/text/units.ts';
+import { instanceMatchesQuery } from '../../api/instance-queries.ts';
 import { useAt } from '../../url/at.tsx';
 import { type InstanceRow, filterInstances } from './instance-rows.ts';
 

@@ -1,7 +1,7 @@
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
-import { StatusShape, TONES } from '../StatusShape.tsx';
 import { type Bounds, type ValueInterval, toPx, within } from '../../../lib/time/intervals.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { StatusShape, TONES } from '../StatusShape.tsx';
 import type { Bands } from './bands.ts';
 
 /** Intervals narrower than this get no label, because the label would hide the whole interval. */

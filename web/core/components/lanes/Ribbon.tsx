@@ -6,10 +6,10 @@ import { Input } from '../../../ui/Field.tsx';
 import { useSize } from '../../../ui/useSize.ts';
 import { useAt } from '../../url/at.tsx';
 import { useZone } from '../../url/display.tsx';
-import { BrushMark } from './Overlays.tsx';
-import { Track, TrackTextures } from './Track.tsx';
 import { minWidthPx, statusBands } from './bands.ts';
 import type { LaneStates } from './lane-states.ts';
+import { BrushMark } from './Overlays.tsx';
+import { Track, TrackTextures } from './Track.tsx';
 
 const RIBBON_PX = 32;
 const BANDS = statusBands(RIBBON_PX);

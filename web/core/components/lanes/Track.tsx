@@ -1,7 +1,7 @@
 import { createContext, use } from 'react';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
-import { TONES } from '../StatusShape.tsx';
 import type { PixelSegment } from '../../../lib/time/intervals.ts';
+import { TONES } from '../StatusShape.tsx';
 import type { Band, Bands } from './bands.ts';
 
 /** Paint order. The worst status is drawn on top where segments overlap. */

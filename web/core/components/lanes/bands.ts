@@ -1,4 +1,5 @@
 /** The vertical layout of a member's timeline row, in pixels. */
+
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 
 export type Band = { top: number; height: number };

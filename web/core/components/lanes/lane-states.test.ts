@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { kindLabel } from './kind-label.ts';
-import { lanesOf } from './member-lanes.ts';
 import { memberStates, problemsByMember } from './lane-states.ts';
+import { lanesOf } from './member-lanes.ts';
 
 const lane = lanesOf({
   a: [

@@ -1,10 +1,11 @@
 /** Reduces the recorded problems of a subject to one state at a time. */
+
 import { namesHiddenBy } from '~domain/database/cut-off.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { endOf, isRetrospective, knownUntil, isMemberOutage } from '~domain/problems/record.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
-import { type Lane, type LaneStatus, intervalAt, laneStatusLabel, statusKind } from './member-lanes.ts';
 import { type Bounds, type ValueInterval, indexAt } from '../../../lib/time/intervals.ts';
+import { type Lane, type LaneStatus, intervalAt, laneStatusLabel, statusKind } from './member-lanes.ts';
 
 /** A state without a shape is not drawn. */
 type LaneState = { shape: StatusShapeKind | null; label: string };

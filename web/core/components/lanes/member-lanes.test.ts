@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { StatusSpan } from '~wire/series.ts';
 import { NOW_MS, failed, online, silent, snapshotOf } from '~domain/testing/snapshots.ts';
+import type { StatusSpan } from '~wire/series.ts';
 import {
   ABSENT,
   intervalAt,

@@ -2,15 +2,16 @@
  * Builds each member's timeline row (lane) from its reported statuses and probe results. An interval never
  * extends past its last observation.
  */
-import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import type { StatusSpan } from '~wire/series.ts';
-import type { Level } from '~wire/verdict.ts';
+
 import {
   type StatusShapeKind,
   reportedStatusOf,
   probeStatusOf,
   shapeOf,
 } from '~domain/members/member-status.ts';
+import type { StatusSpan } from '~wire/series.ts';
+import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import type { Level } from '~wire/verdict.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import {
   type Bounds,

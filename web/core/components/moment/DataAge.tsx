@@ -1,8 +1,8 @@
 import { Link, useSearchParams } from 'react-router';
-import { formatDuration } from '~domain/text/duration.ts';
-import type { DataGap, HistoryPoint as MomentState } from '~wire/history-point.ts';
 import { DATA_GAP_LABELS } from '~domain/text/data-gap.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterResponse } from '~wire/api.ts';
+import type { DataGap, HistoryPoint as MomentState } from '~wire/history-point.ts';
 import { withAt } from '../../url/at.tsx';
 import { Timestamp } from '../time/Timestamp.tsx';
 

@@ -1,14 +1,14 @@
 import { useLocation, useNavigate, useSearchParams } from 'react-router';
-import { useNow, useReadClock } from '../../api/live-context.tsx';
+import { HOUR_MS, MINUTE_MS } from '~domain/time.ts';
 import { formatFull } from '../../../lib/time/instant.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { Modal } from '../../../ui/Modal.tsx';
+import { useNow, useReadClock } from '../../api/live-context.tsx';
 import { useAt, withAt } from '../../url/at.tsx';
-import { permalinkAt } from '../../url/permalink.ts';
 import { useZone } from '../../url/display.tsx';
+import { permalinkAt } from '../../url/permalink.ts';
 import { TimeField } from './TimeField.tsx';
-import { HOUR_MS, MINUTE_MS } from '~domain/time.ts';
 
 const PRESETS = [
   { label: '5 minutes ago', agoMs: 5 * MINUTE_MS },

@@ -1,18 +1,18 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Link, useNavigate, useParams, useSearchParams } from 'react-router';
-import { useNow } from '../../api/live-context.tsx';
-import { clusterQuery } from '../../api/queries.ts';
 import { formatFull } from '../../../lib/time/instant.ts';
 import { formatRelative } from '../../../lib/time/relative.ts';
+import { Icon } from '../../../ui/Icon.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { useNow } from '../../api/live-context.tsx';
+import { clusterQuery } from '../../api/queries.ts';
 import { type At, invalidAt, useAt, withAt } from '../../url/at.tsx';
 import { useZone } from '../../url/display.tsx';
 import { reviewPaths } from '../../url/review-paths.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { Icon } from '../../../ui/Icon.tsx';
+import { DataGapNote, DataAge, UnreadableNote } from './DataAge.tsx';
 import { TimeField } from './TimeField.tsx';
 import { TimeSteps } from './TimeSteps.tsx';
-import { DataGapNote, DataAge, UnreadableNote } from './DataAge.tsx';
 
 const link = 'underline decoration-current/50 underline-offset-3 hover:decoration-current';
 

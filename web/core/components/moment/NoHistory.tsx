@@ -1,8 +1,8 @@
 import { Link, useSearchParams } from 'react-router';
+import { Prose } from '../../../ui/Prose.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useNow } from '../../api/live-context.tsx';
 import { withAt } from '../../url/at.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { Prose } from '../../../ui/Prose.tsx';
 import { Timestamp } from '../time/Timestamp.tsx';
 
 type NoHistoryProps = { firstMs: number | null; cluster: string };

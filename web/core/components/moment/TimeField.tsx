@@ -1,11 +1,11 @@
 import { type FormEvent, useId, useRef, useState } from 'react';
-import { useNow } from '../../api/live-context.tsx';
 import { formatFull, zoneName } from '../../../lib/time/instant.ts';
 import { type ParsedTime, parseTimeInput, formatTimeInput } from '../../../lib/time/time-input.ts';
 import { zoneLabel } from '../../../lib/time/zone-labels.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { DateTimeField } from '../../../ui/DateTimeField.tsx';
 import { Input } from '../../../ui/Field.tsx';
+import { useNow } from '../../api/live-context.tsx';
 import { useZone } from '../../url/display.tsx';
 
 type TimeFieldProps = {

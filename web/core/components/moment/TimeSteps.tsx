@@ -1,15 +1,15 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Link, useSearchParams } from 'react-router';
-import type { RecordedChange } from '~wire/change.ts';
 import { describeChange } from '~domain/activity/change.ts';
 import type { ClusterResponse } from '~wire/api.ts';
+import type { RecordedChange } from '~wire/change.ts';
+import { formatInstant } from '../../../lib/time/instant.ts';
+import { Icon } from '../../../ui/Icon.tsx';
 import { nextChangeQuery } from '../../api/next-change.ts';
 import { clusterQuery } from '../../api/queries.ts';
-import { formatInstant } from '../../../lib/time/instant.ts';
 import { withAt } from '../../url/at.tsx';
 import { useZone } from '../../url/display.tsx';
-import { Icon } from '../../../ui/Icon.tsx';
 
 type TimeStepsProps = {
   atMs: number;

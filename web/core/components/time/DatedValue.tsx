@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { formatDuration } from '~domain/text/duration.ts';
 import { isReadingFresh } from '~domain/freshness.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import type { SlowPollState } from '~wire/snapshot.ts';
 
 type DatedValueProps = {

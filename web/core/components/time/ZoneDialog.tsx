@@ -1,10 +1,10 @@
 import { Autocomplete } from '@base-ui/react/autocomplete';
 import { useMemo, useState } from 'react';
-import { useNow } from '../../api/live-context.tsx';
-import { type Zone, formatClock, zoneName } from '../../../lib/time/instant.ts';
 import { type RankTarget, rankOf, toRankTarget } from '~domain/activity/rank.ts';
+import { type Zone, formatClock, zoneName } from '../../../lib/time/instant.ts';
 import { Icon } from '../../../ui/Icon.tsx';
 import { Modal, ModalClose } from '../../../ui/Modal.tsx';
+import { useNow } from '../../api/live-context.tsx';
 import { ZONES, useDisplay } from '../../url/display.tsx';
 
 type ZoneOption = { zone: Zone; name: string; target: RankTarget };

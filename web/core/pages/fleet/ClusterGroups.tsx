@@ -1,11 +1,11 @@
 import { type ReactNode, useId } from 'react';
 import { Link } from 'react-router';
 import type { ClusterSummary } from '~wire/api.ts';
-import { ClusterCard } from '../../components/ClusterCard.tsx';
-import { StatusShape } from '../../components/StatusShape.tsx';
 import { clustersSentence } from '../../../lib/status/clusters-sentence.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { ClusterCard } from '../../components/ClusterCard.tsx';
+import { StatusShape } from '../../components/StatusShape.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { groupByLabel } from './labels.ts';
 

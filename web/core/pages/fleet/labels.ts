@@ -1,4 +1,5 @@
 /** Groups clusters by their configured labels. */
+
 import type { ClusterSummary } from '~wire/api.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 

@@ -1,13 +1,13 @@
-import type { Instance } from '~wire/instance.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
-import { Fact, FactList, TextFact } from '../../components/FactList.tsx';
-import { UsageValue } from '../../components/instances/UsageValue.tsx';
-import { kindOf } from '../../components/instances/instance-rows.ts';
-import { MemberLink } from '../../components/MemberLink.tsx';
-import { Timestamp } from '../../components/time/Timestamp.tsx';
+import type { Instance } from '~wire/instance.ts';
 import { Panel } from '../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { Fact, FactList, TextFact } from '../../components/FactList.tsx';
+import { kindOf } from '../../components/instances/instance-rows.ts';
+import { UsageValue } from '../../components/instances/UsageValue.tsx';
+import { MemberLink } from '../../components/MemberLink.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { useAt } from '../../url/at.tsx';
 import { AddressFact, SnapshotFacts } from './InspectionFacts.tsx';
 

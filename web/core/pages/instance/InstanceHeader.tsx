@@ -1,3 +1,4 @@
+import { Link } from 'react-router';
 import { areInstancesLive } from '~domain/freshness.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { instanceId } from '~domain/instances/instance.ts';
@@ -8,23 +9,22 @@ import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { ButtonAnchor } from '../../../ui/Button.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useIsOperator } from '../../components/incidents/useIsOperator.ts';
+import { shownStatus, toRows } from '../../components/instances/instance-rows.ts';
 import { InstanceShape } from '../../components/instances/InstanceStatus.tsx';
-import { WatchMenu } from '../../components/instances/WatchMenu.tsx';
 import { quietFailuresOf } from '../../components/instances/quiet-failures.ts';
+import { WatchMenu } from '../../components/instances/WatchMenu.tsx';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
+import { HeaderNote, HeaderTools } from '../../components/slots.tsx';
 import { StatusShape, TONES } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useAt } from '../../url/at.tsx';
 import { serverUiInstanceUrl } from '../../url/instance-paths.ts';
 import { usePaths } from '../../url/paths.ts';
 import { InstanceState } from './InstanceState.tsx';
 import { DismissButton, OpenProblem } from './OpenProblem.tsx';
-import { shownStatus, toRows } from '../../components/instances/instance-rows.ts';
-import { HeaderNote, HeaderTools } from '../../components/slots.tsx';
-import { Link } from 'react-router';
 
 type InstanceHeaderProps = {
   history: InstanceHistory;

@@ -1,9 +1,9 @@
 import { Link, useSearchParams } from 'react-router';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 import { Prose } from '../../../ui/Prose.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 import { useAt, withAt } from '../../url/at.tsx';
 import { usePaths } from '../../url/paths.ts';
 

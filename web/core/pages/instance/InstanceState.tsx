@@ -1,15 +1,15 @@
 import { Link, useSearchParams } from 'react-router';
+import { describeReason } from '~domain/instances/instance-reason.ts';
 import { capitalize } from '~domain/text/clause.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
-import type { Instance } from '~wire/instance.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
+import type { Instance } from '~wire/instance.ts';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { type InstanceRow, isUp } from '../../components/instances/instance-rows.ts';
 import { MemberLink } from '../../components/MemberLink.tsx';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useAt, withAt } from '../../url/at.tsx';
 import { lastObserved } from './instance-spans.ts';
-import { describeReason } from '~domain/instances/instance-reason.ts';
 
 type InstanceStateProps = {
   history: InstanceHistory;

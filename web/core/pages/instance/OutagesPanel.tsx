@@ -8,12 +8,12 @@ import {
   timeIn,
 } from '~domain/instances/spans.ts';
 import { formatDuration, formatPreciseDuration } from '~domain/text/duration.ts';
+import { formatShare } from '~domain/text/share.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
-import { OutageTable } from '../../components/OutageTable.tsx';
+import { Panel } from '../../../ui/Panel.tsx';
 import { toSpanIntervals } from '../../components/instances/span-states.ts';
 import { Ribbon } from '../../components/lanes/Ribbon.tsx';
-import { formatShare } from '~domain/text/share.ts';
-import { Panel } from '../../../ui/Panel.tsx';
+import { OutageTable } from '../../components/OutageTable.tsx';
 
 type OutagesPanelProps = { cluster: string; history: InstanceHistory; nowMs: number; tools: ReactNode };
 

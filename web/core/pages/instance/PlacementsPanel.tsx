@@ -1,10 +1,10 @@
 import { formatDuration } from '~domain/text/duration.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
+import { DataTable } from '../../../ui/DataTable.tsx';
+import { Panel } from '../../../ui/Panel.tsx';
 import { Unknown } from '../../components/FactList.tsx';
 import { MemberLink } from '../../components/MemberLink.tsx';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
-import { DataTable } from '../../../ui/DataTable.tsx';
-import { Panel } from '../../../ui/Panel.tsx';
 import { useAt } from '../../url/at.tsx';
 import { placementsOf } from './instance-spans.ts';
 

@@ -1,10 +1,11 @@
 /** Builds the CPU and memory charts of an instance. */
+
 import { outagesOf } from '~domain/instances/spans.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { InstanceSpan } from '~wire/instance-history.ts';
 import type { InstanceSeries } from '~wire/instance-usage.ts';
-import { BINARY_STEPS, type ChartData, timeAxisOf } from '../../components/charts/chart-data.ts';
 import { formatBytes, formatCpu } from '../../../lib/text/units.ts';
+import { BINARY_STEPS, type ChartData, timeAxisOf } from '../../components/charts/chart-data.ts';
 
 const MIN_CPU_SCALE_CORES = 0.05;
 

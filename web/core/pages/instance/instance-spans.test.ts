@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { InstanceSpan } from '~wire/instance-history.ts';
 import { availabilityOf } from '~domain/instances/spans.ts';
+import type { InstanceSpan } from '~wire/instance-history.ts';
 import { spanShape } from '../../components/instances/span-states.ts';
 import { placementsOf } from './instance-spans.ts';
 

@@ -1,4 +1,5 @@
 /** Derives the placements and the deletion time of an instance from its spans. */
+
 import type { InstanceSpan } from '~wire/instance-history.ts';
 
 export type Placement = { member: string; fromMs: number; toMs: number; runningMs: number };

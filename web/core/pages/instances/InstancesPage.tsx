@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
 import { usageQuery } from '../../api/instance-queries.ts';
-import { prefetchLoader } from '../../api/prefetch-loader.ts';
 import { clusterInstancesQuery } from '../../api/member-queries.ts';
+import { prefetchLoader } from '../../api/prefetch-loader.ts';
+import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
 import { InstanceList } from '../../components/instances/InstanceList.tsx';
 import { useDashboard } from '../../components/useDashboard.ts';
-import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
 import { useAt } from '../../url/at.tsx';
 import { INSTANCE_COLUMNS } from '../../url/instances.ts';
 

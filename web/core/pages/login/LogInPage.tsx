@@ -2,16 +2,16 @@ import { useMutation, useQuery } from '@tanstack/react-query';
 import { type SubmitEvent, useEffect, useRef, useState } from 'react';
 import { useSearchParams } from 'react-router';
 import * as z from 'zod/mini';
-import { type SessionResponse, type HeaderAuthRejection, LoginProblem } from '~wire/login.ts';
 import { SECOND_MS } from '~domain/time.ts';
-import { ProxyFailure } from '../../api/client.ts';
-import { logIn, sessionQuery } from '../../api/login.ts';
-import { Alert } from '../../components/Alert.tsx';
+import { type SessionResponse, type HeaderAuthRejection, LoginProblem } from '~wire/login.ts';
 import { Button, ButtonAnchor } from '../../../ui/Button.tsx';
 import { Field, Input } from '../../../ui/Field.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
-import { nextOf } from '../../url/log-in.ts';
+import { ProxyFailure } from '../../api/client.ts';
+import { logIn, sessionQuery } from '../../api/login.ts';
+import { Alert } from '../../components/Alert.tsx';
 import { withBasePath } from '../../url/base-path.ts';
+import { nextOf } from '../../url/log-in.ts';
 
 /** Redirects back to the original page after login. */
 export function LogInPage() {

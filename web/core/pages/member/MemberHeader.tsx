@@ -1,11 +1,11 @@
 import { splitAtNames } from '../../../lib/text/untrusted-text.ts';
-import { Band } from '../../components/band/Band.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { NeighborLinks } from './NeighborLinks.tsx';
-import { StatusSources } from './StatusSources.tsx';
+import { Band } from '../../components/band/Band.tsx';
+import { HeaderNote, HeaderTools } from '../../components/slots.tsx';
 import { memberBriefing } from './member-briefing.ts';
 import { useMember } from './member-context.tsx';
-import { HeaderNote, HeaderTools } from '../../components/slots.tsx';
+import { NeighborLinks } from './NeighborLinks.tsx';
+import { StatusSources } from './StatusSources.tsx';
 
 /** Shows the band with the member's state, problems and actions. */
 export function MemberHeader() {

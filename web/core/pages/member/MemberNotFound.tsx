@@ -1,11 +1,11 @@
 import { Link, useSearchParams } from 'react-router';
 import type { RecordedChange } from '~wire/change.ts';
-import { ActivityFeed } from '../../components/activity/ActivityFeed.tsx';
-import { Timestamp } from '../../components/time/Timestamp.tsx';
-import { NoHistory } from '../../components/moment/NoHistory.tsx';
-import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Prose } from '../../../ui/Prose.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { ActivityFeed } from '../../components/activity/ActivityFeed.tsx';
+import { NoHistory } from '../../components/moment/NoHistory.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
+import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { type At, withAt } from '../../url/at.tsx';
 import { usePaths } from '../../url/paths.ts';
 

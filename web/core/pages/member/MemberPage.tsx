@@ -1,11 +1,11 @@
 import { Outlet, useParams } from 'react-router';
-import { useDashboard } from '../../components/useDashboard.ts';
 import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
+import { useDashboard } from '../../components/useDashboard.ts';
 import { useAt } from '../../url/at.tsx';
-import { MemberNotFound } from './MemberNotFound.tsx';
-import { MemberHeader } from './MemberHeader.tsx';
-import { MemberTabs } from './MemberTabs.tsx';
 import { MemberContext } from './member-context.tsx';
+import { MemberHeader } from './MemberHeader.tsx';
+import { MemberNotFound } from './MemberNotFound.tsx';
+import { MemberTabs } from './MemberTabs.tsx';
 
 /** Layout for the member page: the header, the tab bar and the active tab. */
 export function MemberPage() {

@@ -1,10 +1,10 @@
 import { useLocation } from 'react-router';
 import type { Member } from '~wire/snapshot.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { Icon } from '../../../ui/Icon.tsx';
-import { memberTabOf, usePaths } from '../../url/paths.ts';
 import { ButtonLink } from '../../../ui/Button.tsx';
+import { Icon } from '../../../ui/Icon.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { memberTabOf, usePaths } from '../../url/paths.ts';
 
 type NeighborLinksProps = { members: readonly Member[]; current: string; cluster: string };
 

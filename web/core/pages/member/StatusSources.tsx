@@ -7,11 +7,11 @@ import {
 } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import type { Since } from '~wire/since.ts';
-import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
-import { UptimeSummary } from '../../components/UptimeSummary.tsx';
-import { SinceWhen, Timestamp } from '../../components/time/Timestamp.tsx';
 import { LongText } from '../../../ui/LongText.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
+import { SinceWhen, Timestamp } from '../../components/time/Timestamp.tsx';
+import { UptimeSummary } from '../../components/UptimeSummary.tsx';
 import { useMember } from './member-context.tsx';
 
 /** The evidence for a member's status: what the cluster reports, and the result of Rollcall's probe. */

@@ -1,4 +1,5 @@
 /** Formatting helpers shared by the hardware panels. */
+
 import type { Hardware } from '~wire/hardware.ts';
 
 export type Cpu = NonNullable<Hardware['cpu']>;

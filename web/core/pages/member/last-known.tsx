@@ -1,11 +1,12 @@
 /** Marks the values of a member that is down as stale at once, without waiting for their polls to fail. */
+
 import type { ReactNode } from 'react';
 import { isDown } from '~domain/conditions.ts';
 import type { SlowPolls } from '~wire/snapshot.ts';
-import { DatedValue } from '../../components/time/DatedValue.tsx';
-import { StatusShape } from '../../components/StatusShape.tsx';
-import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { isExactReadTime } from '../../../lib/time/read-time.ts';
+import { StatusShape } from '../../components/StatusShape.tsx';
+import { DatedValue } from '../../components/time/DatedValue.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { useMember } from './member-context.tsx';
 
 export function useIsDown(): boolean {

@@ -1,4 +1,5 @@
 /** Selects what the band on a member's page states. */
+
 import { isFaultItem, statementOf } from '~domain/briefing/statement.ts';
 import { conclusionOf } from '~domain/members/conclusion.ts';
 import { hasNoRoute, probeStatusOf } from '~domain/members/member-status.ts';

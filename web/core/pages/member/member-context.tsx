@@ -1,4 +1,5 @@
 /** Context shared by the tabs of the member page. */
+
 import { createContext, use } from 'react';
 import type { Member } from '~wire/snapshot.ts';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';

@@ -1,10 +1,10 @@
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { useInvocation } from '../../api/installation.ts';
-import { CommandLine } from '../../components/CommandLine.tsx';
-import { DocLink } from '../../../ui/DocLink.tsx';
 import { accessAdvice } from '../../../lib/access/access-notice.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { DocLink } from '../../../ui/DocLink.tsx';
 import { Popover } from '../../../ui/Popover.tsx';
+import { useInvocation } from '../../api/installation.ts';
+import { CommandLine } from '../../components/CommandLine.tsx';
 
 const POPOVER_ID = 'read-access';
 

@@ -1,6 +1,6 @@
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 import { isInAccessNotice } from '../../../lib/access/access-topics.ts';
+import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 
 const TOPICS = ['events', 'operations', 'warnings'] as const;
 

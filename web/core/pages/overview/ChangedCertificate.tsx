@@ -1,12 +1,12 @@
+import { changedCertificate } from '~domain/access/trust.ts';
 import { formatDuration } from '~domain/text/duration.ts';
+import { shellQuote } from '~domain/text/shell.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { OtherCertificate } from '~wire/trust.ts';
-import { changedCertificate } from '~domain/access/trust.ts';
+import { Panel } from '../../../ui/Panel.tsx';
 import { useInvocation } from '../../api/installation.ts';
 import { CommandLine } from '../../components/CommandLine.tsx';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
-import { shellQuote } from '~domain/text/shell.ts';
-import { Panel } from '../../../ui/Panel.tsx';
 
 /**
  * Shown when the cluster's certificate does not match the pinned one. Lists both fingerprints and the steps

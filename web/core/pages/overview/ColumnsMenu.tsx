@@ -1,11 +1,11 @@
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 import { Button } from '../../../ui/Button.tsx';
 import { Checkbox } from '../../../ui/Field.tsx';
 import { Popover } from '../../../ui/Popover.tsx';
+import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 import { COLUMNS, type Column } from '../../url/overview.ts';
-import { COLUMN_SOURCES, emptyColumns, pollOf } from './member-empty-columns.ts';
 import { MEMBER_COLUMN_DEFS } from './member-columns.tsx';
+import { COLUMN_SOURCES, emptyColumns, pollOf } from './member-empty-columns.ts';
 
 type ColumnsMenuProps = {
   snapshot: ClusterSnapshot;

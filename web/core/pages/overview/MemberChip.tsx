@@ -1,9 +1,9 @@
 import { Link } from 'react-router';
 import { type DatabaseRole, databaseRole } from '~domain/database/roles.ts';
-import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { reportedStatusOf, probeStatusOf, productName } from '~domain/members/member-status.ts';
-import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
+import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
 import { usePaths } from '../../url/paths.ts';
 
 type MemberChipProps = {

@@ -1,17 +1,17 @@
 import { useCallback, useRef } from 'react';
-import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import type { Quorum } from '~wire/verdict.ts';
 import { type DomainLossEffect, type VoterSpread, voterSpread } from '~domain/database/voter-spread.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
-import { StatusShape } from '../../components/StatusShape.tsx';
+import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import type { Quorum } from '~wire/verdict.ts';
 import { formatCount } from '../../../lib/text/units.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { useVirtualRows } from '../../../ui/useVirtualRows.ts';
 import { useStableValue } from '../../../ui/useStableValue.ts';
-import type { Arrangement } from '../../url/overview.ts';
-import { MemberChip } from './MemberChip.tsx';
-import { type MemberGroup, membersByDomain, membersByGroup } from './member-groups.ts';
+import { useVirtualRows } from '../../../ui/useVirtualRows.ts';
 import { RowTools } from '../../components/slots.tsx';
+import { StatusShape } from '../../components/StatusShape.tsx';
+import type { Arrangement } from '../../url/overview.ts';
+import { type MemberGroup, membersByDomain, membersByGroup } from './member-groups.ts';
+import { MemberChip } from './MemberChip.tsx';
 
 type MemberGroupsProps = {
   snapshot: ClusterSnapshot;

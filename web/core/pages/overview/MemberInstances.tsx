@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useRef } from 'react';
+import { useWidthRem } from '../../../ui/useWidthRem.ts';
 import { clusterInstancesQuery } from '../../api/member-queries.ts';
 import { InstanceNames } from '../../components/instances/InstanceNames.tsx';
-import { useWidthRem } from '../../../ui/useWidthRem.ts';
 import { useAt } from '../../url/at.tsx';
 import type { MemberRow } from './member-rows.ts';
 

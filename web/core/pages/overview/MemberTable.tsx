@@ -3,14 +3,14 @@ import type { ReactNode } from 'react';
 import { totalInstances } from '~domain/instances/instance.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import { statusStripsQuery } from '../../api/status-strips.ts';
 import type { Sort } from '../../../lib/rows.ts';
 import { LongTable } from '../../../ui/LongTable.tsx';
+import { statusStripsQuery } from '../../api/status-strips.ts';
+import { RowTools } from '../../components/slots.tsx';
 import { useAt } from '../../url/at.tsx';
 import { type Column, SORT } from '../../url/overview.ts';
 import { columnDefsFor, nameOf } from './member-columns.tsx';
 import { type MemberRow, toRow } from './member-rows.ts';
-import { RowTools } from '../../components/slots.tsx';
 
 type MemberTableProps = {
   snapshot: ClusterSnapshot;

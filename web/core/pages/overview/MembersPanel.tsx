@@ -1,14 +1,13 @@
 import { lazy } from 'react';
-import type { RecordedChange } from '~wire/change.ts';
 import { isReadingFresh } from '~domain/freshness.ts';
-import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import type { Verdict } from '~wire/verdict.ts';
 import { reportedStatusOf, probeStatusOf, productName } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
-import { TextFilter } from '../../components/TextFilter.tsx';
+import type { RecordedChange } from '~wire/change.ts';
+import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import type { Verdict } from '~wire/verdict.ts';
 import { isInAccessNotice } from '../../../lib/access/access-topics.ts';
-import { compareNatural } from '../../../lib/text/natural.ts';
 import type { PollTopic } from '../../../lib/status/poll-messages.ts';
+import { compareNatural } from '../../../lib/text/natural.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Choice } from '../../../ui/Choice.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
@@ -16,6 +15,8 @@ import { Panel } from '../../../ui/Panel.tsx';
 import { Popover } from '../../../ui/Popover.tsx';
 import { Suspense } from '../../../ui/Suspense.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { RowTools } from '../../components/slots.tsx';
+import { TextFilter } from '../../components/TextFilter.tsx';
 import { FILTER } from '../../url/filters.ts';
 import {
   ARRANGEMENT,
@@ -27,11 +28,10 @@ import {
   SORT,
 } from '../../url/overview.ts';
 import { useParam } from '../../url/param.ts';
-import { MemberTable } from './MemberTable.tsx';
-import { StatusFilter } from './StatusFilter.tsx';
 import { COLUMN_SOURCES, emptyColumns, pollOf } from './member-empty-columns.ts';
 import { visibleMembers } from './member-rows.ts';
-import { RowTools } from '../../components/slots.tsx';
+import { MemberTable } from './MemberTable.tsx';
+import { StatusFilter } from './StatusFilter.tsx';
 
 /** Load the menus lazily so that they do not delay the member rows. */
 const SortMenu = lazy(async () => ({ default: (await import('./SortMenu.tsx')).SortMenu }));

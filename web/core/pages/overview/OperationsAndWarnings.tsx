@@ -1,10 +1,10 @@
 import { countRunningOperations, isFinal } from '~domain/activity/operation.ts';
 import { groupWarnings } from '~domain/activity/warning.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { OperationList } from '../../components/activity/OperationList.tsx';
-import { WarningList } from '../../components/activity/WarningList.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { hideCutRow } from '../../../ui/whole-rows.ts';
+import { OperationList } from '../../components/activity/OperationList.tsx';
+import { WarningList } from '../../components/activity/WarningList.tsx';
 
 /** Shows the current operations and warnings. Each panel is hidden when empty. */
 export function OperationsAndWarnings({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {

@@ -1,10 +1,10 @@
 import { lazy } from 'react';
 import { Link, useParams } from 'react-router';
 import { isStandalone } from '~domain/members/standalone.ts';
-import { Band } from '../../components/band/Band.tsx';
-import { useDashboard } from '../../components/useDashboard.ts';
-import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
 import { Suspense } from '../../../ui/Suspense.tsx';
+import { Band } from '../../components/band/Band.tsx';
+import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
+import { useDashboard } from '../../components/useDashboard.ts';
 import { usePaths } from '../../url/paths.ts';
 import { ActivityPanel } from './ActivityPanel.tsx';
 import { MembersPanel } from './MembersPanel.tsx';

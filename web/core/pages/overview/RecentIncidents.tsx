@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { recentIncidentsQuery } from '../../api/overview.ts';
-import { UptimeSummary } from '../../components/UptimeSummary.tsx';
 import { formatDay, formatFull } from '../../../lib/time/instant.ts';
 import { Panel } from '../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { recentIncidentsQuery } from '../../api/overview.ts';
+import { UptimeSummary } from '../../components/UptimeSummary.tsx';
 import { useAt } from '../../url/at.tsx';
 import { useZone } from '../../url/display.tsx';
 import { usePaths } from '../../url/paths.ts';

@@ -1,16 +1,16 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { formatDuration } from '~domain/text/duration.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterLink, Services } from '~wire/services.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import { servicesQuery } from '../../api/services.ts';
 import { keepUnits } from '../../../lib/text/keep-units.ts';
-import { Timestamp } from '../../components/time/Timestamp.tsx';
-import { StatusShape, TONES } from '../../components/StatusShape.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { hideCutRow } from '../../../ui/whole-rows.ts';
+import { servicesQuery } from '../../api/services.ts';
+import { StatusShape, TONES } from '../../components/StatusShape.tsx';
+import { Timestamp } from '../../components/time/Timestamp.tsx';
 
 /** LXD enables control plane mode once this many members have the `control-plane` role. */
 const MIN_CONTROL_PLANE_MEMBERS = 3;

@@ -1,9 +1,9 @@
-import type { Member } from '~wire/snapshot.ts';
 import { type StatusShapeKind, shapeOf } from '~domain/members/member-status.ts';
-import { StatusShape } from '../../components/StatusShape.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import type { Member } from '~wire/snapshot.ts';
 import type { Filter } from '../../../lib/rows.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { StatusShape } from '../../components/StatusShape.tsx';
 import { toggleStatus } from '../../url/filters.ts';
 import { countStatuses } from './member-rows.ts';
 

@@ -1,14 +1,14 @@
 import { type ReactNode, lazy } from 'react';
 import { share } from '~domain/resources/usage.ts';
-import { TrendCard } from '../../components/charts/TrendCard.tsx';
-import type { ClusterDashboard } from '../../components/useDashboard.ts';
+import { describeTrendPeriod, fittingRange } from '~domain/trend-ranges.ts';
 import { isInAccessNotice } from '../../../lib/access/access-topics.ts';
 import { formatBytes, formatCount, formatShare } from '../../../lib/text/units.ts';
 import { Suspense } from '../../../ui/Suspense.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import type { TrendLineProps } from './TrendLine.tsx';
+import { TrendCard } from '../../components/charts/TrendCard.tsx';
+import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { type ClusterTotals, NO_TOTALS, totalsOf } from './totals.ts';
-import { describeTrendPeriod, fittingRange } from '~domain/trend-ranges.ts';
+import type { TrendLineProps } from './TrendLine.tsx';
 
 const TrendLine = lazy(async () => ({ default: (await import('./TrendLine.tsx')).TrendLine }));
 const AccessNotice = lazy(async () => ({ default: (await import('./AccessNotice.tsx')).AccessNotice }));

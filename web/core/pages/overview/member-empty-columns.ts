@@ -1,4 +1,5 @@
 /** Finds the columns of the members table that the server or the certificate cannot fill. */
+
 import type { ClusterSnapshot, Member, PartState } from '~wire/snapshot.ts';
 import type { PollTopic } from '../../../lib/status/poll-messages.ts';
 import { COLUMNS, type Column } from '../../url/overview.ts';

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { assess } from '~domain/verdict/assess.ts';
-import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import { voterSpread } from '~domain/database/voter-spread.ts';
 import { snapshots } from '~domain/testing/arbitraries.ts';
 import { NOW_MS, offline, online, snapshotOf } from '~domain/testing/snapshots.ts';
-import { voterSpread } from '~domain/database/voter-spread.ts';
+import { assess } from '~domain/verdict/assess.ts';
+import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { type MemberGroup, membersByDomain, membersByGroup } from './member-groups.ts';
 
 const domains = (snapshot: ClusterSnapshot, shown: readonly Member[] = snapshot.members): MemberGroup[] => {

@@ -1,8 +1,9 @@
 /** Groups members by failure domain or cluster group. */
+
 import { databaseRole } from '~domain/database/roles.ts';
-import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { DomainSpread, DomainLossEffect } from '~domain/database/voter-spread.ts';
 import { memberSeverity } from '~domain/members/member-status.ts';
+import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 
 export type MemberGroup = {

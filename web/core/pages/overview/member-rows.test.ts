@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NO_INSTANCES } from '~domain/instances/instance.ts';
-import type { Member } from '~wire/snapshot.ts';
 import {
   NOW_MS,
   TOO_OLD_MS,
@@ -14,6 +13,7 @@ import {
   snapshotOf,
   vitals,
 } from '~domain/testing/snapshots.ts';
+import type { Member } from '~wire/snapshot.ts';
 import { COLUMNS } from '../../url/overview.ts';
 import { countStatuses, filterMembers, visibleMembers, sortMembers, statusesOf } from './member-rows.ts';
 

@@ -1,12 +1,13 @@
 /** Filters and sorts members, and describes the rows of the members table. */
+
 import { databaseRole } from '~domain/database/roles.ts';
-import type { ClusterSnapshot, Member, SnapshotFrame } from '~wire/snapshot.ts';
-import type { StatusHistory } from '~wire/series.ts';
-import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
 import { type MemberConclusion, conclusionOf } from '~domain/members/conclusion.ts';
 import { reportedStatusOf, probeStatusOf, memberSeverity } from '~domain/members/member-status.ts';
-import { compareNatural } from '../../../lib/text/natural.ts';
+import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
+import type { StatusHistory } from '~wire/series.ts';
+import type { ClusterSnapshot, Member, SnapshotFrame } from '~wire/snapshot.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../../lib/rows.ts';
+import { compareNatural } from '../../../lib/text/natural.ts';
 import type { Column } from '../../url/overview.ts';
 
 export type MemberRow = {

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import { Link, useParams } from 'react-router';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
+import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import { DAY_MS } from '~domain/time.ts';
 import type { StatusHistory } from '~wire/series.ts';
-import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import { useAt, withAt } from '../../url/at.tsx';
 import { suffixOf } from '../../url/paths.ts';
 import type { MemberRow } from './member-rows.ts';

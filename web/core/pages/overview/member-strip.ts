@@ -1,7 +1,8 @@
 /** Condenses a member's status history into the pixels and the description of its 24-hour strip. */
+
+import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { latestProblems } from '~domain/problems/record.ts';
 import { formatDuration } from '~domain/text/duration.ts';
-import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import { type Bounds, type PixelSegment, toSegments, within } from '../../../lib/time/intervals.ts';
 import {

@@ -1,19 +1,20 @@
 /** Metric cells for the members table. Each shows the latest value, or a dash if it is unknown. */
+
 import { type ReactNode, lazy } from 'react';
-import { formatDuration } from '~domain/text/duration.ts';
 import { areInstancesLive } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
 import { isNearlyFull, memoryLimits, poolLimits } from '~domain/resources/thresholds.ts';
-import type { UsageLimits } from '~wire/thresholds.ts';
-import type { SlowPolls } from '~wire/snapshot.ts';
-import type { InstanceCounts } from '~wire/member-metrics.ts';
 import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
-import { DatedValue } from '../../components/time/DatedValue.tsx';
-import { StatusShape } from '../../components/StatusShape.tsx';
-import { isExactReadTime } from '../../../lib/time/read-time.ts';
+import { formatDuration } from '~domain/text/duration.ts';
+import type { InstanceCounts } from '~wire/member-metrics.ts';
+import type { SlowPolls } from '~wire/snapshot.ts';
+import type { UsageLimits } from '~wire/thresholds.ts';
 import { formatBytes, formatLoad, formatShare, formatUptime } from '../../../lib/text/units.ts';
-import { Suspense } from '../../../ui/Suspense.tsx';
+import { isExactReadTime } from '../../../lib/time/read-time.ts';
 import { Meter } from '../../../ui/Meter.tsx';
+import { Suspense } from '../../../ui/Suspense.tsx';
+import { StatusShape } from '../../components/StatusShape.tsx';
+import { DatedValue } from '../../components/time/DatedValue.tsx';
 import type { MemberRow } from './member-rows.ts';
 
 const MemberInstances = lazy(async () => ({

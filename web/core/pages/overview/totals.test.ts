@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Member } from '~wire/snapshot.ts';
 import { snapshots } from '~domain/testing/arbitraries.ts';
 import {
   GIB,
@@ -13,8 +12,9 @@ import {
   snapshotOf,
   vitals,
 } from '~domain/testing/snapshots.ts';
-import { NO_TOTALS, totalsOf } from './totals.ts';
 import type { MemberMetrics } from '~wire/member-metrics.ts';
+import type { Member } from '~wire/snapshot.ts';
+import { NO_TOTALS, totalsOf } from './totals.ts';
 
 const having = (name: string, differs: Partial<MemberMetrics> = {}): Member =>
   online(name, undefined, { vitals: vitals(differs) });

@@ -2,6 +2,7 @@
  * Computes cluster-wide totals. Each includes its member count, so that a partial sum is not mistaken for a
  * complete one.
  */
+
 import { areInstancesLive, isReadingFresh } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
 import { share } from '~domain/resources/usage.ts';

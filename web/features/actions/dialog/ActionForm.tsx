@@ -1,17 +1,17 @@
 import { type ReactNode, useState } from 'react';
 import type { ActionStarted } from '~wire/action.ts';
-import { commandFor } from '../../../lib/cli.ts';
-import { FormLayout } from '../../../ui/FormLayout.tsx';
 import { CommandLine } from '../../../core/components/CommandLine.tsx';
 import { useDashboard } from '../../../core/components/useDashboard.ts';
+import { commandFor } from '../../../lib/cli.ts';
+import { FormLayout } from '../../../ui/FormLayout.tsx';
 import { isMaintenance } from '../offers/maintenance-history.ts';
 import type { Offer } from '../offers/offer.ts';
 import { ConfirmationInput } from './ConfirmationInput.tsx';
+import { initialValues, rebaseValues, toAction } from './form-values.ts';
 import { FormFields } from './FormFields.tsx';
 import { ErrorNotice, Notice, RefusalNotice } from './Notice.tsx';
 import { Preview } from './Preview.tsx';
 import { UnusedTokens } from './UnusedTokens.tsx';
-import { initialValues, rebaseValues, toAction } from './form-values.ts';
 import { useActionForm } from './useActionForm.ts';
 
 export type ActionFormProps = {

@@ -2,14 +2,14 @@ import { useQuery } from '@tanstack/react-query';
 import * as z from 'zod/mini';
 import { Action } from '~wire/action.ts';
 import { currentSettingsQuery } from '../../../core/api/cluster-actions.ts';
+import { useDashboard } from '../../../core/components/useDashboard.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Failure } from '../../../ui/Failure.tsx';
 import { FormLayout } from '../../../ui/FormLayout.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { useDashboard } from '../../../core/components/useDashboard.ts';
 import { ActionForm, type ActionFormProps } from './ActionForm.tsx';
-import { ErrorNotice, Notice, RefusalNotice } from './Notice.tsx';
 import { editFields } from './edit-fields.ts';
+import { ErrorNotice, Notice, RefusalNotice } from './Notice.tsx';
 
 /** Loads the settings of a member or group from the server, then shows the form for them. */
 export function EditForm(props: ActionFormProps) {

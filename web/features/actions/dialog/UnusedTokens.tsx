@@ -1,9 +1,9 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { joinTokensQuery, startAction } from '../../../core/api/cluster-actions.ts';
+import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import { newId } from '../../../lib/new-id.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 
 export function UnusedTokens({ cluster, nowMs }: { cluster: string; nowMs: number }) {
   const { data, refetch } = useQuery(joinTokensQuery(cluster));

@@ -2,6 +2,7 @@
  * Tracks the user's confirmation of an action preview. The confirmation is reset when the action changes or
  * the preview shows new risks.
  */
+
 import { isWorse } from '~domain/placement/risks.ts';
 import type { ActionPreview, Risks } from '~wire/action.ts';
 

@@ -1,4 +1,5 @@
 /** Converts between form values and actions. */
+
 import * as z from 'zod/mini';
 import { Action } from '~wire/action.ts';
 import type { Field, Offer } from '../offers/offer.ts';

@@ -1,7 +1,8 @@
 /** Reasons why actions are unavailable. Each function returns null if its reason does not apply. */
+
 import { describeAction, memberOfAction, partsOfAction } from '~domain/activity/action.ts';
-import { runningMaintenance } from '~domain/maintenance/maintenance.ts';
 import { isFinal } from '~domain/activity/operation.ts';
+import { runningMaintenance } from '~domain/maintenance/maintenance.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { maintenanceOperations } from './maintenance-history.ts';

@@ -1,4 +1,5 @@
 /** Defines the actions for the cluster itself and for its groups, operations and warnings. */
+
 import type { Operation } from '~wire/operation.ts';
 import type { ClusterGroup } from '~wire/snapshot.ts';
 import type { Warning } from '~wire/warning.ts';

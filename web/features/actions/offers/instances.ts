@@ -1,6 +1,6 @@
 import { instanceLabel } from '~domain/instances/instance.ts';
-import type { Instance } from '~wire/instance.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
+import type { Instance } from '~wire/instance.ts';
 import { whyClusterReadOnly } from './availability.ts';
 import type { Field, Offer, OfferContext } from './offer.ts';
 

@@ -2,6 +2,7 @@
  * Finds a member's recent evacuations and restores in Rollcall's action history and in the cluster's
  * operations.
  */
+
 import { type MaintenanceKind, maintenanceOf } from '~domain/activity/operation.ts';
 import type { Action, ActionRun } from '~wire/action.ts';
 import type { Operation } from '~wire/operation.ts';

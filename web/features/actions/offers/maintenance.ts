@@ -1,11 +1,12 @@
 /** Defines the actions that evacuate or restore a member, or recover from a failed evacuation. */
+
 import { isEvacuationIncomplete } from '~domain/maintenance/maintenance.ts';
 import { rulesFor } from '~domain/placement/rules.ts';
 import type { Member } from '~wire/snapshot.ts';
+import { whyMemberUnreachable } from '../../../lib/status/why-unreachable.ts';
 import { whyClusterReadOnly, whyMemberBusy } from './availability.ts';
 import { type EvacuationMode, lastMaintenance } from './maintenance-history.ts';
 import type { Field, FieldOption, Offer, OfferContext } from './offer.ts';
-import { whyMemberUnreachable } from '../../../lib/status/why-unreachable.ts';
 
 const MODES: readonly (FieldOption & { value: EvacuationMode })[] = [
   { value: 'auto', label: 'Auto', description: 'Use each instance’s cluster.evacuate setting.' },

@@ -1,4 +1,5 @@
 /** Describes where the instances are located after a failed action. */
+
 import { instanceLabel } from '~domain/instances/instance.ts';
 import type { ActionRun } from '~wire/action.ts';
 import type { Member } from '~wire/snapshot.ts';

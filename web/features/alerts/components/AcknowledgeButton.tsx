@@ -1,9 +1,9 @@
 import { lazy, useState } from 'react';
 import type { IncidentSummary } from '~wire/incident.ts';
-import { GatedButton } from '../../../ui/GatedButton.tsx';
-import { Loading } from '../../../ui/Toast.tsx';
 import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
+import { GatedButton } from '../../../ui/GatedButton.tsx';
 import { Suspense } from '../../../ui/Suspense.tsx';
+import { Loading } from '../../../ui/Toast.tsx';
 
 const AcknowledgeDialog = lazy(async () => ({
   default: (await import('./AcknowledgeDialog.tsx')).AcknowledgeDialog,

@@ -1,9 +1,9 @@
 import { useMutation } from '@tanstack/react-query';
 import type { Silence } from '~wire/alerts.ts';
 import { endSilence } from '../../../core/api/alerts.ts';
+import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
 import { Failure } from '../../../ui/Failure.tsx';
 import { GatedButton } from '../../../ui/GatedButton.tsx';
-import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
 
 /** Place it in a wrapping flex row, where an error takes a line of its own. */
 export function EndSilenceButton({ silence }: { silence: Silence }) {

@@ -1,9 +1,9 @@
 import { lazy, useState } from 'react';
+import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
 import { GatedButton } from '../../../ui/GatedButton.tsx';
+import { Suspense } from '../../../ui/Suspense.tsx';
 import { Loading } from '../../../ui/Toast.tsx';
 import type { SilenceScope } from './silence-form.ts';
-import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
-import { Suspense } from '../../../ui/Suspense.tsx';
 
 const SilenceDialog = lazy(async () => ({ default: (await import('./SilenceDialog.tsx')).SilenceDialog }));
 

@@ -4,14 +4,14 @@ import { HOUR_MS } from '~domain/time.ts';
 import { addSilence } from '../../../core/api/alerts.ts';
 import { useNow, useReadClock } from '../../../core/api/live-context.tsx';
 import { clusterQuery, clustersQuery } from '../../../core/api/queries.ts';
+import { useZone } from '../../../core/url/display.tsx';
 import { formatDateTimeValue } from '../../../lib/time/date-time-value.ts';
 import { DateTimeField } from '../../../ui/DateTimeField.tsx';
 import { Field, Input, Select } from '../../../ui/Field.tsx';
 import { FormDialog } from '../../../ui/FormDialog.tsx';
-import { useZone } from '../../../core/url/display.tsx';
 import { RecurrenceFields } from './RecurrenceFields.tsx';
-import { SilencePeriod, SilenceSubject } from './SilenceText.tsx';
 import { type SilenceForm, type SilenceScope, nightlyIn, readSilenceForm } from './silence-form.ts';
+import { SilencePeriod, SilenceSubject } from './SilenceText.tsx';
 
 const DURATIONS = [
   { hours: 1, label: '1 hour' },

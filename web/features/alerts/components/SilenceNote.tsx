@@ -3,12 +3,12 @@ import type { Silence } from '~wire/alerts.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
 import { alertsQuery } from '../../../core/api/alerts.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
+import { useAt } from '../../../core/url/at.tsx';
 import { Badge } from '../../../ui/Badge.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { useAt } from '../../../core/url/at.tsx';
 import { EndSilenceButton } from './EndSilenceButton.tsx';
-import { SilencePeriod, SilenceSubject } from './SilenceText.tsx';
 import { hasExpired, isActive } from './silence-state.ts';
+import { SilencePeriod, SilenceSubject } from './SilenceText.tsx';
 
 const POLL_INTERVAL_MS = 30_000;
 

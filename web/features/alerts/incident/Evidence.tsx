@@ -2,11 +2,11 @@ import { Link } from 'react-router';
 import { formatSpan } from '~domain/summary/incident-span.ts';
 import type { IncidentResponse } from '~wire/incident.ts';
 import type { SummaryEntry } from '~wire/review.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { formatInstant } from '../../../lib/time/instant.ts';
 import { useDisplay } from '../../../core/url/display.tsx';
 import { pagePaths } from '../../../core/url/paths.ts';
 import { reviewPaths } from '../../../core/url/review-paths.ts';
+import { formatInstant } from '../../../lib/time/instant.ts';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 
 type EvidenceProps = { incident: IncidentResponse; summary: readonly SummaryEntry[]; nowMs: number };
 

@@ -4,14 +4,14 @@ import type { ProblemSubject } from '~wire/incident.ts';
 import type { ReviewBar, ReviewLane } from '~wire/review.ts';
 import { InstanceLink } from '../../../core/components/instances/InstanceLink.tsx';
 import { MemberLink } from '../../../core/components/MemberLink.tsx';
+import { useZone } from '../../../core/url/display.tsx';
+import { reviewPaths } from '../../../core/url/review-paths.ts';
 import { formatFull } from '../../../lib/time/instant.ts';
 import type { Bounds } from '../../../lib/time/intervals.ts';
 import { Panel } from '../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { useZone } from '../../../core/url/display.tsx';
-import { reviewPaths } from '../../../core/url/review-paths.ts';
-import { Rows } from './Rows.tsx';
 import { withMargin } from './incident-range.ts';
+import { Rows } from './Rows.tsx';
 
 const BARS: Readonly<Record<ReviewBar['state'], { label: string; look: string }>> = {
   down: { label: 'Down', look: 'z-2 h-3 bg-offline-mark' },

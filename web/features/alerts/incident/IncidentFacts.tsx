@@ -1,9 +1,9 @@
 import { factsShown } from '~domain/summary/incident-facts.ts';
 import type { Incident } from '~wire/incident.ts';
-import { formatClockOn } from '../../../lib/time/instant.ts';
-import { keepUnits } from '../../../lib/text/keep-units.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useZone } from '../../../core/url/display.tsx';
+import { keepUnits } from '../../../lib/text/keep-units.ts';
+import { formatClockOn } from '../../../lib/time/instant.ts';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import type { LoadedReview } from './useReview.ts';
 
 type IncidentFactsProps = { incident: Incident; review: LoadedReview; nowMs: number };

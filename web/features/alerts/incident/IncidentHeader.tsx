@@ -1,20 +1,20 @@
 import { Link } from 'react-router';
 import type { Incident } from '~wire/incident.ts';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
-import { AcknowledgeButton } from '../components/AcknowledgeButton.tsx';
-import { SilenceButton } from '../components/SilenceButton.tsx';
-import { SilenceNote } from '../components/SilenceNote.tsx';
-import { useClusterName } from '../components/useClusterName.ts';
-import { formatDate, zoneName } from '../../../lib/time/instant.ts';
-import { keepUnits } from '../../../lib/text/keep-units.ts';
+import { useDisplay } from '../../../core/url/display.tsx';
+import { pagePaths } from '../../../core/url/paths.ts';
+import { reviewApiPaths } from '../../../core/url/review-paths.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { keepUnits } from '../../../lib/text/keep-units.ts';
+import { formatDate, zoneName } from '../../../lib/time/instant.ts';
 import { ButtonAnchor } from '../../../ui/Button.tsx';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
-import { useDisplay } from '../../../core/url/display.tsx';
-import { pagePaths } from '../../../core/url/paths.ts';
-import { reviewApiPaths } from '../../../core/url/review-paths.ts';
+import { AcknowledgeButton } from '../components/AcknowledgeButton.tsx';
+import { SilenceButton } from '../components/SilenceButton.tsx';
+import { SilenceNote } from '../components/SilenceNote.tsx';
+import { useClusterName } from '../components/useClusterName.ts';
 
 /** `summary` is undefined until it has loaded. */
 export function IncidentHeader({ incident, summary }: { incident: Incident; summary: string | undefined }) {

@@ -5,19 +5,19 @@ import { ProxyFailure } from '../../../core/api/client.ts';
 import { incidentQuery } from '../../../core/api/incidents.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
 import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
+import { usePaths } from '../../../core/url/paths.ts';
 import { keepUnits } from '../../../lib/text/keep-units.ts';
 import { stripBidiControls } from '../../../lib/text/untrusted-text.ts';
 import { Prose } from '../../../ui/Prose.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
-import { usePaths } from '../../../core/url/paths.ts';
 import { Evidence } from './Evidence.tsx';
 import { ImpactChart } from './ImpactChart.tsx';
+import { rangeOf } from './incident-range.ts';
 import { IncidentFacts } from './IncidentFacts.tsx';
 import { IncidentHeader } from './IncidentHeader.tsx';
-import { IncidentSteps } from './IncidentSteps.tsx';
 import { IncidentLog } from './IncidentLog.tsx';
-import { rangeOf } from './incident-range.ts';
+import { IncidentSteps } from './IncidentSteps.tsx';
 import { useReview } from './useReview.ts';
 
 /** The review of one incident. It updates while the incident is open. */

@@ -2,11 +2,11 @@ import { useQuery } from '@tanstack/react-query';
 import { isFaultItem } from '~domain/briefing/statement.ts';
 import { useFollow } from '../../../core/api/live-context.tsx';
 import { clusterQuery } from '../../../core/api/queries.ts';
-import { ActionRuns } from '../../actions/ActionRuns.tsx';
 import { AffectedInstances } from '../../../core/components/band/AffectedInstances.tsx';
 import { NextStepButton, NextStepText } from '../../../core/components/band/NextStep.tsx';
 import { useDashboard } from '../../../core/components/useDashboard.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { ActionRuns } from '../../actions/ActionRuns.tsx';
 
 /** The overview lists the rest. */
 const MAX_ITEMS = 4;

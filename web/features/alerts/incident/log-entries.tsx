@@ -1,12 +1,13 @@
 /** Turns the records of an incident into the entries of its log. */
+
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import { type Reportable, entryReportedBy } from '~domain/account/deliveries.ts';
 import type { Note } from '~wire/history.ts';
 import type { Delivery, IncidentEntry } from '~wire/incident.ts';
 import type { ReviewLogEntry } from '~wire/review.ts';
-import { Markdown } from '../../notes/Markdown.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { Markdown } from '../../notes/Markdown.tsx';
 
 /** The entry links to the dashboard at `visibleAtMs`, which defaults to `atMs`. */
 export type LogEntry = Reportable & { visibleAtMs?: number; body: ReactNode; deliveries?: Delivery[] };

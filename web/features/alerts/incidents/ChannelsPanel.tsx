@@ -13,12 +13,12 @@ import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import { formatCount } from '../../../lib/text/units.ts';
 import { Badge } from '../../../ui/Badge.tsx';
 import { Button } from '../../../ui/Button.tsx';
+import { DocLink } from '../../../ui/DocLink.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { Failure } from '../../../ui/Failure.tsx';
 import { Checkbox } from '../../../ui/Field.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { DocLink } from '../../../ui/DocLink.tsx';
 import { useStaleness } from './useStaleness.tsx';
 
 const UNAVAILABLE_MESSAGES = {

@@ -5,12 +5,12 @@ import { Severity } from '~wire/incident.ts';
 import { useReadClock } from '../../../core/api/live-context.tsx';
 import { ParamLinks } from '../../../core/components/ParamLinks.tsx';
 import { TextFilter } from '../../../core/components/TextFilter.tsx';
-import { formatDateTimeValue, parseDateTimeValue } from '../../../lib/time/date-time-value.ts';
+import { useZone } from '../../../core/url/display.tsx';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { formatDateTimeValue, parseDateTimeValue } from '../../../lib/time/date-time-value.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { DateTimeField } from '../../../ui/DateTimeField.tsx';
 import { Select } from '../../../ui/Field.tsx';
-import { useZone } from '../../../core/url/display.tsx';
 import {
   INCIDENT_FILTER,
   INCIDENT_RANGES,

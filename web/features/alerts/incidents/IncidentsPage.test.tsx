@@ -11,8 +11,8 @@ import { incidentsQuery } from '../../../core/api/incidents.ts';
 import { LiveContext, type LiveSources } from '../../../core/api/live-context.tsx';
 import { type Connection, createLive } from '../../../core/api/live.ts';
 import { createUpdates } from '../../../core/api/updates.ts';
-import { SilenceNote } from '../components/SilenceNote.tsx';
 import { createProxyClock } from '../../../lib/time/clock.ts';
+import { SilenceNote } from '../components/SilenceNote.tsx';
 import { IncidentsPage } from './IncidentsPage.tsx';
 
 const OPEN: IncidentSummary = {

@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import { alertsQuery } from '../../../core/api/alerts.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
-import { EndSilenceButton } from '../components/EndSilenceButton.tsx';
-import { SilencePeriod, SilenceSubject } from '../components/SilenceText.tsx';
-import { hasExpired, isActive } from '../components/silence-state.ts';
 import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
+import { DocLink } from '../../../ui/DocLink.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { DocLink } from '../../../ui/DocLink.tsx';
+import { EndSilenceButton } from '../components/EndSilenceButton.tsx';
+import { hasExpired, isActive } from '../components/silence-state.ts';
+import { SilencePeriod, SilenceSubject } from '../components/SilenceText.tsx';
 import { useStaleness } from './useStaleness.tsx';
 
 export function SilencesPanel() {

@@ -1,9 +1,10 @@
 /** The cells of an incident's row. */
+
 import { Link } from 'react-router';
 import type { ListedIncident } from '~wire/incident.ts';
-import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
 import { AcknowledgedBy } from '../../../core/components/incidents/AcknowledgedBy.tsx';
 import { SilencedBy } from '../../../core/components/incidents/SilencedBy.tsx';
+import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
 import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import { usePaths } from '../../../core/url/paths.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';

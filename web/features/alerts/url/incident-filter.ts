@@ -1,7 +1,8 @@
 /** Incident list filters: `?q=`, `?cluster=`, `?severity=`, and either `?range=` or `?from=` and `?to=`. */
+
+import { formatRfc3339, parseRfc3339 } from '~domain/text/rfc3339.ts';
 import { DAY_MS } from '~domain/time.ts';
 import { Severity } from '~wire/incident.ts';
-import { formatRfc3339, parseRfc3339 } from '~domain/text/rfc3339.ts';
 import type { Param } from '../../../core/url/param.ts';
 
 export const INCIDENT_RANGES = [

@@ -1,4 +1,5 @@
 /** Queries and commands for rolling maintenance. `outdated.ts` invalidates the runs when a step changes. */
+
 import { type QueryClient, infiniteQueryOptions, mutationOptions, queryOptions } from '@tanstack/react-query';
 import type {
   MaintenanceCommand,
@@ -8,9 +9,9 @@ import type {
   MaintenanceRun,
   MaintenanceRuns,
 } from '~wire/maintenance-run.ts';
-import { resilienceApiPaths as paths } from '../../../core/url/resilience.ts';
 import { send } from '../../../core/api/actions.ts';
 import { ProxyFailure, get } from '../../../core/api/client.ts';
+import { resilienceApiPaths as paths } from '../../../core/url/resilience.ts';
 
 /** The stream does not announce changes to a run's gates or log. */
 const RUN_REFRESH_MS = 2000;

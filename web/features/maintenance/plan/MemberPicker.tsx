@@ -1,7 +1,7 @@
 import { useParams } from 'react-router';
+import { isLeader } from '~domain/database/roles.ts';
 import { isOutOfService } from '~domain/maintenance/maintenance.ts';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
-import { isLeader } from '~domain/database/roles.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { useDashboard } from '../../../core/components/useDashboard.ts';

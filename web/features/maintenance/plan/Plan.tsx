@@ -4,18 +4,18 @@ import { useParams } from 'react-router';
 import { INSTANCE_OUTCOMES } from '~wire/instance-plan.ts';
 import type { MaintenancePlan } from '~wire/maintenance-run.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
-import { planQuery } from '../api/maintenance.ts';
-import { ErrorNotice, Notice, RefusalNotice } from '../../actions/dialog/Notice.tsx';
-import { OutcomeLabel } from '../../actions/dialog/OutcomeLabel.tsx';
-import { Preview } from '../../actions/dialog/Preview.tsx';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import { formatCount } from '../../../lib/text/units.ts';
 import { Message } from '../../../ui/Message.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { Disclosure } from './Disclosure.tsx';
-import { GateList, isBlocking } from '../GateList.tsx';
+import { ErrorNotice, Notice, RefusalNotice } from '../../actions/dialog/Notice.tsx';
+import { OutcomeLabel } from '../../actions/dialog/OutcomeLabel.tsx';
+import { Preview } from '../../actions/dialog/Preview.tsx';
 import { Pending } from '../../resilience/Pending.tsx';
+import { planQuery } from '../api/maintenance.ts';
+import { GateList, isBlocking } from '../GateList.tsx';
+import { Disclosure } from './Disclosure.tsx';
 import { StartRun } from './StartRun.tsx';
 
 /** The order of a run, with the gates and the evacuation preview of each member. */

@@ -5,10 +5,10 @@ import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import { StackedTable } from '../../../core/components/StackedTable.tsx';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
+import { usePaths } from '../../../core/url/paths.ts';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { usePaths } from '../../../core/url/paths.ts';
 import { RUN_STATES, describeProgress } from '../run-state.ts';
 
 const COLUMNS = [

@@ -2,12 +2,12 @@ import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useNavigate, useParams } from 'react-router';
 import type { MaintenancePlan, MaintenanceRequest } from '~wire/maintenance-run.ts';
-import { startRun } from '../api/maintenance.ts';
 import { useDashboard } from '../../../core/components/useDashboard.ts';
+import { usePaths } from '../../../core/url/paths.ts';
 import { newId } from '../../../lib/new-id.ts';
 import { Checkbox } from '../../../ui/Field.tsx';
 import { GatedButton } from '../../../ui/GatedButton.tsx';
-import { usePaths } from '../../../core/url/paths.ts';
+import { startRun } from '../api/maintenance.ts';
 import { StartDialog } from './StartDialog.tsx';
 
 const WAIT_OPTIONS = [

@@ -1,10 +1,9 @@
-import { formatDuration } from '~domain/text/duration.ts';
 import { HOST_LABELS, STEP_LABELS } from '~domain/maintenance/maintenance-run.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import type { MaintenanceCommand, MaintenanceRun, RunMember } from '~wire/maintenance-run.ts';
 import { MemberLink } from '../../../core/components/MemberLink.tsx';
 import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
-
 import { GatedButton } from '../../../ui/GatedButton.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';

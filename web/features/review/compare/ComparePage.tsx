@@ -3,20 +3,20 @@ import { useMemo } from 'react';
 import { type LoaderFunction, Link, useParams } from 'react-router';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
-import { compare } from './compare.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
 import { clusterQuery } from '../../../core/api/queries.ts';
 import { ClusterTitle } from '../../../core/components/ClusterTitle.tsx';
+import { TimeField } from '../../../core/components/moment/TimeField.tsx';
+import type { At } from '../../../core/url/at.tsx';
+import { useParam } from '../../../core/url/param.ts';
+import { reviewPaths } from '../../../core/url/review-paths.ts';
 import { Button, ButtonLink } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
-import type { At } from '../../../core/url/at.tsx';
 import { type ComparedTimes, COMPARED } from '../url/compare.ts';
-import { useParam } from '../../../core/url/param.ts';
-import { reviewPaths } from '../../../core/url/review-paths.ts';
-import { Differences } from './Differences.tsx';
+import { compare } from './compare.ts';
 import { ComparisonSide } from './ComparisonSide.tsx';
-import { TimeField } from '../../../core/components/moment/TimeField.tsx';
+import { Differences } from './Differences.tsx';
 
 export const loadCompare =
   (queryClient: QueryClient): LoaderFunction =>

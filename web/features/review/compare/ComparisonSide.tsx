@@ -1,16 +1,16 @@
 import { Link } from 'react-router';
 import { useNow } from '../../../core/api/live-context.tsx';
+import { DataAge } from '../../../core/components/moment/DataAge.tsx';
+import { TimeField } from '../../../core/components/moment/TimeField.tsx';
 import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
 import { useDashboard } from '../../../core/components/useDashboard.ts';
-import { TimeField } from '../../../core/components/moment/TimeField.tsx';
-import { DataAge } from '../../../core/components/moment/DataAge.tsx';
-import { formatFull } from '../../../lib/time/instant.ts';
+import { type At, withAt } from '../../../core/url/at.tsx';
+import { useZone } from '../../../core/url/display.tsx';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { formatFull } from '../../../lib/time/instant.ts';
 import { formatRelative } from '../../../lib/time/relative.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { type At, withAt } from '../../../core/url/at.tsx';
-import { useZone } from '../../../core/url/display.tsx';
 
 type ComparisonSideProps = {
   title: string;

@@ -1,10 +1,10 @@
 import { useMemo, useState } from 'react';
-import type { Difference } from './difference.ts';
 import { MemberLink } from '../../../core/components/MemberLink.tsx';
 import { Button } from '../../../ui/Button.tsx';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { LongText } from '../../../ui/LongText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import type { Difference } from './difference.ts';
 import { type DifferenceGroup, groupByMember } from './groups.ts';
 
 /** Lists state differences and significant metric changes in separate panels. */

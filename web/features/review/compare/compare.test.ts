@@ -1,8 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compare as compareThen } from './compare.ts';
-import type { ClusterSnapshot, LxdMember } from '~wire/snapshot.ts';
-import { NO_METRICS } from '~wire/member-metrics.ts';
 import { snapshots } from '~domain/testing/arbitraries.ts';
 import {
   DAY,
@@ -26,6 +23,9 @@ import {
   vitals,
   warning,
 } from '~domain/testing/snapshots.ts';
+import { NO_METRICS } from '~wire/member-metrics.ts';
+import type { ClusterSnapshot, LxdMember } from '~wire/snapshot.ts';
+import { compare as compareThen } from './compare.ts';
 
 const compare = (a: ClusterSnapshot, b: ClusterSnapshot) => compareThen({ snapshot: a }, { snapshot: b });
 /** Formats each difference as `member, label: before → after`. */

@@ -1,14 +1,15 @@
 /** Compares two cluster snapshots field by field, for example from before and after an incident. */
+
 import { describeGrant } from '~domain/access/grant.ts';
 import { changedCertificate } from '~domain/access/trust.ts';
-import { assess, assessAtTime } from '~domain/verdict/assess.ts';
-import { type Difference, type Fact, differences, isoTime, measuredShare, yesNo } from './difference.ts';
-import { isFresh } from '~domain/freshness.ts';
-import type { ClusterGroup, ClusterSnapshot, Member, PoolTotal } from '~wire/snapshot.ts';
-import { share } from '~domain/resources/usage.ts';
-import type { Warning } from '~wire/warning.ts';
 import { memberOfWarning } from '~domain/activity/warning.ts';
+import { isFresh } from '~domain/freshness.ts';
+import { share } from '~domain/resources/usage.ts';
+import { assess, assessAtTime } from '~domain/verdict/assess.ts';
 import type { ClusterResponse } from '~wire/api.ts';
+import type { ClusterGroup, ClusterSnapshot, Member, PoolTotal } from '~wire/snapshot.ts';
+import type { Warning } from '~wire/warning.ts';
+import { type Difference, type Fact, differences, isoTime, measuredShare, yesNo } from './difference.ts';
 import { memberFacts } from './member-facts.ts';
 
 type SnapshotAtTime = Pick<ClusterResponse, 'snapshot'> & Partial<Pick<ClusterResponse, 'moment'>>;

@@ -1,5 +1,5 @@
-import type { Difference } from './difference.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
+import type { Difference } from './difference.ts';
 
 /** `member` is null for cluster-wide differences. */
 export type DifferenceGroup = { member: string | null; differences: Difference[] };

@@ -1,10 +1,6 @@
 /** Lists the values of a member that the comparison covers: its LXD fields, probe results and metrics. */
-import { type Fact, type FactValue, isoTime, measured, measuredShare, yesNo } from './difference.ts';
+
 import { totalInstances } from '~domain/instances/instance.ts';
-import { plainMessage } from '~domain/text/plain-message.ts';
-import { LxdMember, type Member, type SnapshotFrame } from '~wire/snapshot.ts';
-import type { InstanceCounts } from '~wire/member-metrics.ts';
-import { share } from '~domain/resources/usage.ts';
 import {
   type ProbeStatus,
   failureLabel,
@@ -12,6 +8,11 @@ import {
   probeStatusOf,
   shapeOf,
 } from '~domain/members/member-status.ts';
+import { share } from '~domain/resources/usage.ts';
+import { plainMessage } from '~domain/text/plain-message.ts';
+import type { InstanceCounts } from '~wire/member-metrics.ts';
+import { LxdMember, type Member, type SnapshotFrame } from '~wire/snapshot.ts';
+import { type Fact, type FactValue, isoTime, measured, measuredShare, yesNo } from './difference.ts';
 
 /** `config` is excluded here because it is compared key by key. */
 const LXD_FIELDS = Object.keys(LxdMember.shape).filter((name) => name !== 'config');

@@ -4,32 +4,32 @@ import { Link } from 'react-router';
 import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import type { ClusterChange } from '~wire/history.ts';
 import { Level } from '~wire/verdict.ts';
-import { allChangesQuery } from '../api/all-changes.ts';
 import { useConnection, useNow } from '../../../core/api/live-context.tsx';
 import {
   ActivityLine,
   ActivityLines,
   ChangeDescription,
 } from '../../../core/components/activity/ActivityList.tsx';
-import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
-import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { useLevelIcon } from '../../../core/components/frame/useLevelIcon.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { formatCount } from '../../../lib/text/units.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { Button } from '../../../ui/Button.tsx';
-import { EmptyState } from '../../../ui/EmptyState.tsx';
-import { Panel } from '../../../ui/Panel.tsx';
-import { usePageTitle } from '../../../ui/usePageTitle.ts';
-import { useThrottledValue } from '../../../ui/useThrottledValue.ts';
+import { StatusShape } from '../../../core/components/StatusShape.tsx';
+import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
+import { useClusters } from '../../../core/pages/fleet/useClusters.ts';
 import { useAt } from '../../../core/url/at.tsx';
 import { useFleetFilter } from '../../../core/url/fleet.ts';
 import { usePaths } from '../../../core/url/paths.ts';
-import { useTimelineView } from '../url/period.ts';
-import { PeriodTools } from '../timeline/toolbar/PeriodTools.tsx';
+import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { formatCount } from '../../../lib/text/units.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { EmptyState } from '../../../ui/EmptyState.tsx';
+import { Panel } from '../../../ui/Panel.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { usePageTitle } from '../../../ui/usePageTitle.ts';
+import { useThrottledValue } from '../../../ui/useThrottledValue.ts';
+import { allChangesQuery } from '../api/all-changes.ts';
 import { boundsOf } from '../timeline/bounds.ts';
+import { PeriodTools } from '../timeline/toolbar/PeriodTools.tsx';
+import { useTimelineView } from '../url/period.ts';
 import { FleetFilterTools } from './FleetFilterTools.tsx';
-import { useClusters } from '../../../core/pages/fleet/useClusters.ts';
 
 /** Initial and maximum number of changes to load. */
 const CHANGE_LIMITS = { first: 200, most: 1000 } as const;

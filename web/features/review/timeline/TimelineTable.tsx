@@ -1,17 +1,17 @@
 import { useMemo } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
 import { MemberLink } from '../../../core/components/MemberLink.tsx';
-import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
+import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import type { Bounds } from '../../../lib/time/intervals.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { LongTable } from '../../../ui/LongTable.tsx';
 import type { TableColumn } from '../../../ui/TableRow.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import type { TimelineFilter } from '../url/timeline-filter.ts';
-import type { TimelineEvent } from './events/timeline-event.ts';
-import type { TimelineHistory, TimelineData } from './timeline-data.ts';
 import { EventText } from './events/EventLinks.tsx';
+import type { TimelineEvent } from './events/timeline-event.ts';
 import { entriesOf } from './table-entries.ts';
+import type { TimelineHistory, TimelineData } from './timeline-data.ts';
 
 type TimelineTableProps = {
   cluster: string;

@@ -1,7 +1,8 @@
 /** Converts the time range in the URL to start and end timestamps, and computes pan and zoom steps. */
+
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '~domain/time.ts';
 import type { Bounds } from '../../../lib/time/intervals.ts';
 import type { Period, Range } from '../url/period.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '~domain/time.ts';
 
 const RANGE_MS: Readonly<Record<Exclude<Range, 'all'>, number>> = {
   '15m': 15 * MINUTE_MS,

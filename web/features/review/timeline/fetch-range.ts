@@ -1,7 +1,8 @@
 /** Computes the history range to request: the visible range plus a margin on each side. */
+
+import { HOUR_MS } from '~domain/time.ts';
 import type { Bounds } from '../../../lib/time/intervals.ts';
 import type { HistoryExtent } from './bounds.ts';
-import { HOUR_MS } from '~domain/time.ts';
 
 /** The longest range that the proxy accepts in one request, which is also its default retention. */
 const MAX_RANGE_MS = 400 * 24 * HOUR_MS;

@@ -1,6 +1,7 @@
 /** Builds the timeline's headline from the incidents and downtime in its range. */
-import { formatPreciseDuration } from '~domain/text/duration.ts';
+
 import { counted } from '~domain/summary/phrases.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
 import type { Level } from '~wire/verdict.ts';
 import { type Bounds, within } from '../../../lib/time/intervals.ts';

@@ -1,9 +1,6 @@
 /** Flattens the timeline into filtered table entries, newest first. */
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { type Bounds, type ValueInterval, within } from '../../../lib/time/intervals.ts';
-import type { TimelineFilter, TimelineKind } from '../url/timeline-filter.ts';
+
 import { DATA_GAP_LABELS } from '~domain/text/data-gap.ts';
-import { type TimelineEvent, eventFromInterval, eventsWithin } from './events/timeline-event.ts';
 import {
   levelShape,
   laneProbeShape,
@@ -11,8 +8,12 @@ import {
   statusShape,
   laneStatusLabel,
 } from '../../../core/components/lanes/member-lanes.ts';
-import type { TimelineData } from './timeline-data.ts';
+import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { type Bounds, type ValueInterval, within } from '../../../lib/time/intervals.ts';
+import type { TimelineFilter, TimelineKind } from '../url/timeline-filter.ts';
+import { type TimelineEvent, eventFromInterval, eventsWithin } from './events/timeline-event.ts';
 import { matchesEvent, matchesText } from './filter.ts';
+import type { TimelineData } from './timeline-data.ts';
 
 export function entriesOf(timeline: TimelineData, bounds: Bounds, filter: TimelineFilter): TimelineEvent[] {
   const { rows, levels, leaders, dataGaps, events } = timeline;

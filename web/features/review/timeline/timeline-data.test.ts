@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import type { StatusHistory } from '~wire/series.ts';
 import { verdictOf } from '~domain/testing/reasons.ts';
 import {
   MINUTE,
@@ -10,12 +9,13 @@ import {
   online,
   snapshotOf,
 } from '~domain/testing/snapshots.ts';
+import type { StatusHistory } from '~wire/series.ts';
 import type { TimelineFilter } from '../url/timeline-filter.ts';
 import type { HistoryExtent } from './bounds.ts';
-import { type LanePosition, actionForKey } from './navigation/lane-keys.ts';
 import { cursorMs, eventsNear, stateAt, nextStop, stopsOf } from './navigation/cursor.ts';
-import { type LiveClusterState, buildHistory, buildTimelineData } from './timeline-data.ts';
+import { type LanePosition, actionForKey } from './navigation/lane-keys.ts';
 import { entriesOf } from './table-entries.ts';
+import { type LiveClusterState, buildHistory, buildTimelineData } from './timeline-data.ts';
 
 const ago = (ms: number): number => NOW_MS - ms;
 const members = memberRow(30, (name) => online(name));

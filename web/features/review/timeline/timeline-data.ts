@@ -1,25 +1,30 @@
 /** Builds the data model that all timeline components share. */
-import type { ClusterView } from '~wire/delta.ts';
-import type { DataGap } from '~wire/history-point.ts';
-import type { StatusHistory } from '~wire/series.ts';
-import type { ProblemRecord } from '~wire/problem.ts';
-import type { Level, Verdict } from '~wire/verdict.ts';
+
+import { reportedStatusOf } from '~domain/members/member-status.ts';
 import { isRetrospective, latestProblems } from '~domain/problems/record.ts';
 import { levelsOf } from '~domain/summary/availability.ts';
 import { isUnrecordedGap } from '~domain/verdict/recording-gap.ts';
-import { reportedStatusOf } from '~domain/members/member-status.ts';
+import type { ClusterView } from '~wire/delta.ts';
+import type { DataGap } from '~wire/history-point.ts';
+import type { InstanceSpans } from '~wire/instance-history.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
+import type { StatusHistory } from '~wire/series.ts';
+import type { Level, Verdict } from '~wire/verdict.ts';
 import { kindLabel } from '../../../core/components/lanes/kind-label.ts';
-import { type Bounds, type ValueInterval, endedAt, toIntervals } from '../../../lib/time/intervals.ts';
-import { type TimelineFilter, includesKind } from '../url/timeline-filter.ts';
-import { HEAD_ROWS, type HeadRow } from './lanes/geometry.ts';
-import type { TimelineEvent } from './events/timeline-event.ts';
-import { type Lane, endLane, lastSeen, lanesOf } from '../../../core/components/lanes/member-lanes.ts';
-import { collectEvents } from './events/collect-events.ts';
 import {
   memberStates,
   problemsByMember,
   resourceStates,
 } from '../../../core/components/lanes/lane-states.ts';
+import { type Lane, endLane, lastSeen, lanesOf } from '../../../core/components/lanes/member-lanes.ts';
+import { hasWords } from '../../../lib/rows.ts';
+import { type Bounds, type ValueInterval, endedAt, toIntervals } from '../../../lib/time/intervals.ts';
+import { type TimelineFilter, includesKind } from '../url/timeline-filter.ts';
+import { collectEvents } from './events/collect-events.ts';
+import type { EventSources } from './events/event-sources.ts';
+import type { TimelineEvent } from './events/timeline-event.ts';
+import { matchesEvent, matchesMember } from './filter.ts';
+import { HEAD_ROWS, type HeadRow } from './lanes/geometry.ts';
 import {
   type SubjectLane,
   countLanes,
@@ -28,10 +33,6 @@ import {
   resourceLanes,
   underMembers,
 } from './lanes/subject-lanes.ts';
-import { matchesEvent, matchesMember } from './filter.ts';
-import type { EventSources } from './events/event-sources.ts';
-import type { InstanceSpans } from '~wire/instance-history.ts';
-import { hasWords } from '../../../lib/rows.ts';
 
 /** The part of the timeline data that does not change on each clock tick. */
 export type TimelineHistory = {

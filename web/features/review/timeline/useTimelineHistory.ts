@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterView } from '~wire/delta.ts';
+import type { InstanceSpans } from '~wire/instance-history.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import {
@@ -12,15 +13,14 @@ import {
   rangeStatusHistoryQuery,
 } from '../../../core/api/history-queries.ts';
 import { rangeIncidentsQuery } from '../../../core/api/incidents.ts';
+import { instanceSpansQuery } from '../../../core/api/instance-queries.ts';
 import type { Bounds } from '../../../lib/time/intervals.ts';
-import { keepPreviousForCluster } from '../api/keep-previous.ts';
-import { runsQuery } from '../../maintenance/api/maintenance.ts';
 import { useThrottledValue } from '../../../ui/useThrottledValue.ts';
+import { runsQuery } from '../../maintenance/api/maintenance.ts';
+import { keepPreviousForCluster } from '../api/keep-previous.ts';
+import type { EventSources } from './events/event-sources.ts';
 import type { FetchRange } from './fetch-range.ts';
 import { joinStatusHistory } from './review/join-status-history.ts';
-import type { EventSources } from './events/event-sources.ts';
-import type { InstanceSpans } from '~wire/instance-history.ts';
-import { instanceSpansQuery } from '../../../core/api/instance-queries.ts';
 
 export type LoadedHistory = {
   statusHistory: StatusHistory | null;

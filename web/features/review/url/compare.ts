@@ -1,4 +1,5 @@
 /** The two times to compare: `?from=2026-11-20T03:10:00Z&to=2026-11-20T03:20:00Z`, or `&to=now`. */
+
 import { formatRfc3339, parseRfc3339 } from '~domain/text/rfc3339.ts';
 import type { At } from '../../../core/url/at.tsx';
 import type { Param } from '../../../core/url/param.ts';

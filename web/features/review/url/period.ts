@@ -1,4 +1,5 @@
 /** URL state of the timeline: time range, selection and view. */
+
 import { formatRfc3339, parseRfc3339 } from '~domain/text/rfc3339.ts';
 import { AT, type At } from '../../../core/url/at.tsx';
 import { type Param, enumParam, useParam } from '../../../core/url/param.ts';

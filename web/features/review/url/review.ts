@@ -1,6 +1,7 @@
 /**
  * URL state of the availability panel: the view (`?availability=calendar`) and sort order (`?by=unknown`).
  */
+
 import { enumParam, sortParam } from '../../../core/url/param.ts';
 
 /** The table covers the displayed range. The calendar has one square for each recent day. */

@@ -1,4 +1,5 @@
 /** Timeline filters: `?member=`, `?kind=` and `?q=`. */
+
 import { formatList, parseList } from '../../../core/url/lists.ts';
 import type { Param } from '../../../core/url/param.ts';
 

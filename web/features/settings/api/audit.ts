@@ -1,9 +1,9 @@
 import { queryOptions } from '@tanstack/react-query';
-import type { AuditResponse, AuditEntry } from '~wire/audit.ts';
 import { formatRfc3339 } from '~domain/text/rfc3339.ts';
-import { withBasePath } from '../../../core/url/base-path.ts';
+import type { AuditResponse, AuditEntry } from '~wire/audit.ts';
 import { get } from '../../../core/api/client.ts';
 import { type PagedList, PAGE_SIZE, fetchAllPages } from '../../../core/api/history-queries.ts';
+import { withBasePath } from '../../../core/url/base-path.ts';
 
 /** Audit log entries from `fromMs` until now, newest first. */
 export const auditQuery = (fromMs: number) =>

@@ -1,4 +1,5 @@
 /** Lists, creates and revokes API tokens. Operators only. */
+
 import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { Token, TokenDraft, CreateTokenResponse, TokensResponse } from '~wire/token.ts';
 import { send } from '../../../core/api/actions.ts';

@@ -1,4 +1,5 @@
 /** Audit log filters: `?days=`, `?kind=`, `?name=` and `?action=`. */
+
 import { AuditKind } from '~wire/audit.ts';
 import type { Param } from '../../../core/url/param.ts';
 

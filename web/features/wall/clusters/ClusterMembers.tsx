@@ -2,9 +2,9 @@ import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { STATE_LABELS } from '../../../lib/status/member-counts.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import { formatCount } from '../../../lib/text/units.ts';
-import { FittingText } from '../text/FittingText.tsx';
 import { type MemberShape, toMemberShape } from '../members/wall-members.ts';
 import { nameShortener } from '../members/wall-names.ts';
+import { FittingText } from '../text/FittingText.tsx';
 import type { WallSummary } from '../wall-summary.ts';
 
 /** The width that a column has for a name. */

@@ -3,9 +3,9 @@ import { useFollow } from '../../../core/api/live-context.tsx';
 import { clusterQuery } from '../../../core/api/queries.ts';
 import { useLevelTitle } from '../../../core/components/frame/useLevelIcon.ts';
 import { WallDashboard } from '../dashboard/WallDashboard.tsx';
-import { WallCluster } from './WallCluster.tsx';
 import { useSummaryWatchdog } from '../recovery/useWatchdog.ts';
 import type { WallSummary } from '../wall-summary.ts';
+import { WallCluster } from './WallCluster.tsx';
 
 /** Subscribes to a cluster and shows its dashboard once the stream delivers data. */
 export function LiveCluster({ summary }: { summary: WallSummary }) {

@@ -1,12 +1,12 @@
 import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
 import { keepUnits } from '../../../lib/text/keep-units.ts';
-import { ClusterMembers } from './ClusterMembers.tsx';
-import { FittingText } from '../text/FittingText.tsx';
 import { WallMaintenance } from '../dashboard/WallMaintenance.tsx';
+import { FittingText } from '../text/FittingText.tsx';
 import { WallSentence } from '../text/WallSentence.tsx';
-import { responderText } from './responder.ts';
 import { useWallDisplay } from '../wall-display.ts';
 import { type WallSummary, levelAppearance } from '../wall-summary.ts';
+import { ClusterMembers } from './ClusterMembers.tsx';
+import { responderText } from './responder.ts';
 
 /** Without `namesMembers`, the members are icons in the header, where they add no height. */
 type WallClusterProps = { summary: WallSummary; namesMembers?: boolean };

@@ -1,9 +1,9 @@
 import { useNow } from '../../../core/api/live-context.tsx';
 import { Prose } from '../../../ui/Prose.tsx';
+import { useWallDisplay } from '../wall-display.ts';
+import { useSummaries } from './useSummaries.ts';
 import { WallRotation } from './WallRotation.tsx';
 import { WallSplitView } from './WallSplitView.tsx';
-import { useSummaries } from './useSummaries.ts';
-import { useWallDisplay } from '../wall-display.ts';
 
 /** Shows all clusters, either on one screen or in rotation. A single cluster fills the screen. */
 export function WallClusters() {

@@ -2,9 +2,9 @@ import { useState } from 'react';
 import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
 import { FittingList } from '../text/FittingList.tsx';
 import { FittingText } from '../text/FittingText.tsx';
+import { type WallSummary, levelAppearance } from '../wall-summary.ts';
 import { LiveCluster, PreloadCluster } from './LiveCluster.tsx';
 import { responderText } from './responder.ts';
-import { type WallSummary, levelAppearance } from '../wall-summary.ts';
 import {
   type Interruption,
   type RotationSlot,

@@ -1,9 +1,9 @@
+import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { FittingList } from '../text/FittingList.tsx';
+import { isPortrait, useWallDisplay } from '../wall-display.ts';
+import { type WallSummary, sidebarSummary, countByStatus } from '../wall-summary.ts';
 import { LiveCluster } from './LiveCluster.tsx';
 import { WallCluster } from './WallCluster.tsx';
-import { isPortrait, useWallDisplay } from '../wall-display.ts';
-import { StatusShape } from '../../../core/components/StatusShape.tsx';
-import { type WallSummary, sidebarSummary, countByStatus } from '../wall-summary.ts';
 
 type WallSplitViewProps = { worst: WallSummary; others: readonly WallSummary[] };
 

@@ -2,6 +2,7 @@
  * Chooses the cluster to show on a rotating wall. The choice depends on the clock, so all screens stay in
  * sync.
  */
+
 import { LEVEL_RANK } from '~domain/problems/record.ts';
 import type { Level } from '~wire/verdict.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';

@@ -1,9 +1,9 @@
 import { affectedLists } from '~domain/briefing/affected-instances.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import type { InstanceGroup } from '~wire/account.ts';
+import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { formatCount } from '../../../lib/text/units.ts';
 import { FittingText } from '../text/FittingText.tsx';
-import { StatusShape } from '../../../core/components/StatusShape.tsx';
 
 /** A column is as wide as the longest name, within these limits. */
 const COLUMN_LETTERS = { min: 12, max: 48 } as const;

@@ -1,11 +1,11 @@
 import { type CSSProperties, useMemo } from 'react';
-import { formatDuration } from '~domain/text/duration.ts';
 import { isFresh, staleAfterMs } from '~domain/freshness.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import { useConnection } from '../../../core/api/live-context.tsx';
 import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
-import { formatInstant } from '../../../lib/time/instant.ts';
 import { useZone } from '../../../core/url/display.tsx';
+import { formatInstant } from '../../../lib/time/instant.ts';
 
 /** The member list is overdue after this many poll intervals. */
 const OVERDUE_INTERVALS = 1.5;

@@ -1,22 +1,22 @@
 import { useQuery } from '@tanstack/react-query';
 import { isFaultItem } from '~domain/briefing/statement.ts';
 import type { ActionRun } from '~wire/action.ts';
-import { type ClusterDashboard, useDashboard } from '../../../core/components/useDashboard.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { useLevelTitle } from '../../../core/components/frame/useLevelIcon.ts';
-import { WallFooter } from './WallFooter.tsx';
-import { WallMaintenance } from './WallMaintenance.tsx';
-import { WallMembers } from '../members/WallMembers.tsx';
-import { WallProblems } from './WallProblems.tsx';
-import { WallVerdict } from './WallVerdict.tsx';
-import { useWatchdog } from '../recovery/useWatchdog.ts';
-import { progressPieces, runPieces } from '../../../lib/activity/action-run.ts';
-import type { SentencePart } from '../../../lib/text/untrusted-text.ts';
-import { FittingText } from '../text/FittingText.tsx';
 import { clustersQuery } from '../../../core/api/queries.ts';
+import { useLevelTitle } from '../../../core/components/frame/useLevelIcon.ts';
+import { type ClusterDashboard, useDashboard } from '../../../core/components/useDashboard.ts';
+import { progressPieces, runPieces } from '../../../lib/activity/action-run.ts';
+import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import type { SentencePart } from '../../../lib/text/untrusted-text.ts';
+import { WallMembers } from '../members/WallMembers.tsx';
+import { useWatchdog } from '../recovery/useWatchdog.ts';
+import { FittingText } from '../text/FittingText.tsx';
+import { isPortrait, useWallDisplay } from '../wall-display.ts';
 import { isDimmed } from './night.ts';
 import { wallRuns } from './wall-runs.ts';
-import { isPortrait, useWallDisplay } from '../wall-display.ts';
+import { WallFooter } from './WallFooter.tsx';
+import { WallMaintenance } from './WallMaintenance.tsx';
+import { WallProblems } from './WallProblems.tsx';
+import { WallVerdict } from './WallVerdict.tsx';
 
 /** A cluster's dashboard, sized to be read from across a room. It fills its container. */
 export function WallDashboard({ cluster }: { cluster: string }) {

@@ -2,11 +2,11 @@ import { isStandalone } from '~domain/members/standalone.ts';
 import type { Quorum } from '~wire/verdict.ts';
 import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
 import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
-import { formatClock, zoneName } from '../../../lib/time/instant.ts';
 import { useZone } from '../../../core/url/display.tsx';
+import { formatClock, zoneName } from '../../../lib/time/instant.ts';
 import { FittingText } from '../text/FittingText.tsx';
-import { WallAge } from './WallAge.tsx';
 import { useWallDisplay } from '../wall-display.ts';
+import { WallAge } from './WallAge.tsx';
 import { WallLastIncident } from './WallLastIncident.tsx';
 
 /** Shows the quorum if a voter is missing and otherwise the last incident, then the data age and the clock. */

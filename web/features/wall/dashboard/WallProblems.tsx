@@ -1,20 +1,20 @@
 import { isFaultItem } from '~domain/briefing/statement.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
+import { SilencedBy } from '../../../core/components/incidents/SilencedBy.tsx';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
-import { withoutReferences } from '../../../lib/manual.ts';
-import { formatClock, formatDay, zoneName } from '../../../lib/time/instant.ts';
-import { keepUnits } from '../../../lib/text/keep-units.ts';
-import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useZone } from '../../../core/url/display.tsx';
+import { withoutReferences } from '../../../lib/manual.ts';
+import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { keepUnits } from '../../../lib/text/keep-units.ts';
+import { formatClock, formatDay, zoneName } from '../../../lib/time/instant.ts';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { FittingList } from '../text/FittingList.tsx';
 import { FittingText } from '../text/FittingText.tsx';
-import { WallAffected } from './WallAffected.tsx';
 import { WallSentence } from '../text/WallSentence.tsx';
 import { useWallDisplay } from '../wall-display.ts';
-import { SilencedBy } from '../../../core/components/incidents/SilencedBy.tsx';
+import { WallAffected } from './WallAffected.tsx';
 
 /** Further problems are counted, so that the worst one stays large. */
 const MAX_PROBLEMS = 4;

@@ -3,11 +3,11 @@ import { shapeOf } from '~domain/members/member-status.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
 import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
-import { keepUnits } from '../../../lib/text/keep-units.ts';
+import { withoutReferences } from '../../../lib/manual.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { keepUnits } from '../../../lib/text/keep-units.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import { WallSentence } from '../text/WallSentence.tsx';
-import { withoutReferences } from '../../../lib/manual.ts';
 
 type WallVerdictProps = { board: ClusterDashboard; headline: BriefingItem };
 

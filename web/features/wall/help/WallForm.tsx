@@ -1,8 +1,5 @@
 import { useMemo } from 'react';
 import type { ClusterSummary } from '~wire/api.ts';
-import { compareNatural } from '../../../lib/text/natural.ts';
-import { Checkbox, Field, Input, Select } from '../../../ui/Field.tsx';
-import type { WallChoice } from '../url/wall-link.ts';
 import {
   SCALES,
   type SettingProblem,
@@ -10,6 +7,9 @@ import {
   type WallPart,
   type WallSettings,
 } from '../../../core/url/wall-settings.ts';
+import { compareNatural } from '../../../lib/text/natural.ts';
+import { Checkbox, Field, Input, Select } from '../../../ui/Field.tsx';
+import type { WallChoice } from '../url/wall-link.ts';
 import { FieldGroup, GroupNote, OptionField, problemText } from './fields.tsx';
 import { NightField } from './NightField.tsx';
 

@@ -1,18 +1,18 @@
 import { lazy, useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { useViewer } from '../../../core/api/live-context.tsx';
+import { withBasePath } from '../../../core/url/base-path.ts';
 import { ButtonAnchor } from '../../../ui/Button.tsx';
 import { Choice } from '../../../ui/Choice.tsx';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { DocLink } from '../../../ui/DocLink.tsx';
+import { Suspense } from '../../../ui/Suspense.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
-import { type WallChoice, parseWallLink, wallPath, withWallLink } from '../url/wall-link.ts';
 import { useSummaries } from '../clusters/useSummaries.ts';
+import { type WallChoice, parseWallLink, wallPath, withWallLink } from '../url/wall-link.ts';
 import { QrCode } from './QrCode.tsx';
 import { WallForm } from './WallForm.tsx';
 import { SCREENS, type ScreenOrientation, WallPreview } from './WallPreview.tsx';
-import { withBasePath } from '../../../core/url/base-path.ts';
-import { Suspense } from '../../../ui/Suspense.tsx';
 
 /** Loaded lazily because only operators can create display links. */
 const DisplayLinks = lazy(async () => ({

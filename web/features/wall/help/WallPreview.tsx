@@ -1,11 +1,11 @@
 import type { CSSProperties } from 'react';
 import { DisplayOverride } from '../../../core/url/display.tsx';
-import type { WallChoice } from '../url/wall-link.ts';
 import { TitleContext } from '../../../ui/usePageTitle.ts';
 import { type Size, useSize } from '../../../ui/useSize.ts';
 import { LiveCluster } from '../clusters/LiveCluster.tsx';
-import { WallClusters } from '../clusters/WallClusters.tsx';
 import { useSummaries } from '../clusters/useSummaries.ts';
+import { WallClusters } from '../clusters/WallClusters.tsx';
+import type { WallChoice } from '../url/wall-link.ts';
 import { WallDisplayContext, readablePx } from '../wall-display.ts';
 import '../wall.css';
 

@@ -4,9 +4,9 @@ import type { ClusterDashboard } from '../../../core/components/useDashboard.ts'
 import { formatCount } from '../../../lib/text/units.ts';
 import { useSize } from '../../../ui/useSize.ts';
 import { FittingText } from '../text/FittingText.tsx';
-import { WallTile } from './WallTile.tsx';
 import { useWallDisplay } from '../wall-display.ts';
 import { useLoadTrends } from './useLoadTrends.ts';
+import { useRunningNames } from './useRunningNames.ts';
 import {
   FORMS,
   MAX_FONT_UNITS,
@@ -18,7 +18,7 @@ import {
 } from './wall-grid.ts';
 import { type WallMember, membersWithProblems, wallMembers } from './wall-members.ts';
 import { longestNameEm, nameShortener } from './wall-names.ts';
-import { useRunningNames } from './useRunningNames.ts';
+import { WallTile } from './WallTile.tsx';
 
 /** The share of the screen that is assumed until the area is measured. */
 const ESTIMATE = { width: 0.97, widthBesideProblems: 0.35, height: 0.75 } as const;

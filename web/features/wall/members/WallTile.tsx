@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
-import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
 import { Sparkline } from '../../../core/components/charts/Sparkline.tsx';
+import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
 import { FittingText } from '../text/FittingText.tsx';
 import type { TileGrid } from './wall-grid.ts';
 import type { MemberShape, WallMember } from './wall-members.ts';

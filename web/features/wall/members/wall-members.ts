@@ -1,4 +1,5 @@
 /** Builds the content of the member tiles. */
+
 import { isLimitedToProjects } from '~domain/access/grant.ts';
 import { areInstancesLive, isReadingFresh } from '~domain/freshness.ts';
 import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';

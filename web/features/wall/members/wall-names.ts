@@ -1,4 +1,5 @@
 /** Applies the shortening of names to the wall, whose sizes are relative to the font. */
+
 import { shortenNames, textWidthRem } from '../../../lib/text/short-names.ts';
 
 /** The font size that `textWidthRem` assumes. */

@@ -1,5 +1,5 @@
-import { logInPath } from '../../../core/url/log-in.ts';
 import { withBasePath, pagePath } from '../../../core/url/base-path.ts';
+import { logInPath } from '../../../core/url/log-in.ts';
 
 const DISPLAY_ERROR_CODES: readonly string[] = ['display-revoked', 'unknown-display', 'too-many-attempts'];
 

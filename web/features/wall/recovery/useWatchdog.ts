@@ -1,14 +1,14 @@
 import { useLayoutEffect } from 'react';
-import type { ClusterSummary } from '~wire/api.ts';
 import { staleAfterMs } from '~domain/freshness.ts';
+import type { ClusterSummary } from '~wire/api.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
 import { reloadWhenReachable } from '../../../core/api/reload.ts';
 import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
-import { formatClock, zoneName } from '../../../lib/time/instant.ts';
-import { readBrowserClocks } from '../../../lib/time/browser-clocks.ts';
-import { useZone } from '../../../core/url/display.tsx';
-import { type WallHeartbeat, createWatchdog } from './watchdog.ts';
 import { pagePath } from '../../../core/url/base-path.ts';
+import { useZone } from '../../../core/url/display.tsx';
+import { readBrowserClocks } from '../../../lib/time/browser-clocks.ts';
+import { formatClock, zoneName } from '../../../lib/time/instant.ts';
+import { type WallHeartbeat, createWatchdog } from './watchdog.ts';
 
 const initialClocks = readBrowserClocks();
 

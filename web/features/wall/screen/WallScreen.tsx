@@ -1,12 +1,12 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useNow } from '../../../core/api/live-context.tsx';
+import type { WallSettings } from '../../../core/url/wall-settings.ts';
 import { useHydrating } from '../../../ui/Suspense.tsx';
 import { useSize } from '../../../ui/useSize.ts';
-import type { WallSettings } from '../../../core/url/wall-settings.ts';
+import { WallDisplayContext, readablePx, estimateDisplay } from '../wall-display.ts';
 import { shiftAt } from './pixel-shift.ts';
 import { useIdle } from './useIdle.ts';
 import { useWakeLock } from './useWakeLock.ts';
-import { WallDisplayContext, readablePx, estimateDisplay } from '../wall-display.ts';
 
 type WallScreenProps = { settings: WallSettings; notes: ReactNode; children: ReactNode };
 

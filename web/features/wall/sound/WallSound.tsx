@@ -5,8 +5,8 @@ import { LEVEL_RANK } from '~domain/problems/record.ts';
 import { useConnection, useNow } from '../../../core/api/live-context.tsx';
 import { clustersQuery } from '../../../core/api/queries.ts';
 import { pageSummary } from '../../../lib/status/page-assessment.ts';
-import { type ChimePlayer, createChimePlayer } from './chime.ts';
 import { type ChimeState, chimeFor } from './chime-for.ts';
+import { type ChimePlayer, createChimePlayer } from './chime.ts';
 
 const GESTURES = ['keydown', 'pointerdown'] as const;
 

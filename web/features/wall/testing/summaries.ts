@@ -1,4 +1,5 @@
 /** Cluster summary fixtures. */
+
 import type { ClusterSummary } from '~wire/api.ts';
 
 export const LISTED_MS = Date.UTC(2026, 10, 25);

@@ -1,7 +1,7 @@
 import { type CSSProperties, type ReactElement, useLayoutEffect, useRef, useState } from 'react';
 import { useHydrating } from '../../../ui/Suspense.tsx';
-import { RefitContext, FittingText } from './FittingText.tsx';
 import { contentFits, largestFitting } from './fit.ts';
+import { RefitContext, FittingText } from './FittingText.tsx';
 
 type FittingListProps = {
   label?: string;

@@ -1,5 +1,5 @@
-import { splitAtNames } from '../../../lib/text/untrusted-text.ts';
 import { findRtlTokens } from '../../../lib/text/rtl-tokens.ts';
+import { splitAtNames } from '../../../lib/text/untrusted-text.ts';
 
 /** Matches the end of a name such as "prod-node-4", which some browsers break before the digit. */
 const NUMBERED = /([^\s-]+(?:-\d[^\s-]*)+-?)/;

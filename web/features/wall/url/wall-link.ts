@@ -1,4 +1,5 @@
 /** Stores the wall URL being edited in the `?link=` parameter of the setup page. */
+
 import {
   type SettingProblem,
   type WallSettings,

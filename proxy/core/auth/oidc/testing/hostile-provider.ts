@@ -1,4 +1,5 @@
 /** An OIDC provider whose tokens, keys, metadata and responses a test can tamper with. */
+
 import { createServer } from 'node:http';
 import { type CryptoKey, type JWK, SignJWT, UnsecuredJWT, exportJWK, generateKeyPair } from 'jose';
 

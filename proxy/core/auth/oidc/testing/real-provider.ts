@@ -1,6 +1,7 @@
 /**
  * A local OIDC provider based on oidc-provider. It accepts any configured user name without a password check.
  */
+
 import { type Server, createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { type Configuration, Provider } from 'oidc-provider';

@@ -2,15 +2,16 @@
  * A child process that polls the cluster in `WATCHED` (JSON) until it receives input. It prints one line per
  * step and exits when its event loop is empty. The last line is the idle time before exit, in ms.
  */
+
 import { once } from 'node:events';
 import { z } from 'zod';
-import { systemClock } from '../../../util/clock.ts';
 import { createLxdClient } from '../../../lxd/client.ts';
+import { createCostlyRequests } from '../../../lxd/costly-requests.ts';
 import { createEndpoints } from '../../../lxd/endpoints.ts';
+import { systemClock } from '../../../util/clock.ts';
 import { createMemberDetails } from '../../state/member-details.ts';
 import { firstSnapshot } from '../../state/snapshot.ts';
 import { pollCluster } from '../poll-cluster.ts';
-import { createCostlyRequests } from '../../../lxd/costly-requests.ts';
 
 const Watched = z.object({
   identity: z.object({ clientCertPem: z.string(), clientKeyPem: z.string(), serverFingerprint: z.string() }),

@@ -1,4 +1,5 @@
 /** A minimal WebSocket server implementation that lets tests send arbitrary frames. */
+
 import { createHash } from 'node:crypto';
 
 /** RFC 6455, 1.3. */

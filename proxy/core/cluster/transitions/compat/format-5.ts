@@ -1,8 +1,9 @@
 /** Converts the state that store format 5 and earlier left behind, so that an upgrade continues open problems. */
+
 import { namesIn } from '../../../domain/instances/instance-lists.ts';
 import { parseQualifiedName } from '../../../domain/instances/instance-name.ts';
-import type { Attribution, InstanceRecord } from '../../../domain/instances/interruption.ts';
 import { instanceId } from '../../../domain/instances/instance.ts';
+import type { Attribution, InstanceRecord } from '../../../domain/instances/interruption.ts';
 import { shapeOf } from '../../../domain/members/member-status.ts';
 import type { SavedInstances } from '../../../history/resume/saved-instances.ts';
 import type { AbsenceFact } from '../../../history/stored/instance-problem.ts';

@@ -1,4 +1,5 @@
 /** Runs the disruptions and the instance states against a scripted server, on a simulated clock. */
+
 import type { WatchRules } from '../../../domain/instances/instance-watch.ts';
 import {
   NOW_MS,
@@ -15,10 +16,10 @@ import type { Instance } from '../../../wire/instance.ts';
 import type { Operation } from '../../../wire/operation.ts';
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
 import { trackProblems } from '../../problems/tracker.ts';
+import { createInstances } from '../../state/instances.ts';
 import { trackDisruptions } from '../disruptions.ts';
 import { deriveInstanceFindings } from '../instance-findings.ts';
 import { trackInstanceStates } from '../instance-tracker.ts';
-import { createInstances } from '../../state/instances.ts';
 
 const STEP_MS = 100;
 const CLUSTER = snapshotOf().cluster;

@@ -1,4 +1,5 @@
 /** Builders for the input of the placement model. Instances are on node-3 by default. */
+
 import type {
   PlacementInstance,
   PlacementMember,

@@ -1,24 +1,25 @@
 /** The member list cannot be read, for a reason other than a failure of the database. */
+
 import type { ProblemParams } from '../../../wire/problem-params.ts';
 import type { ClusterSnapshot } from '../../../wire/snapshot.ts';
 import type { ReasonCode } from '../../../wire/verdict.ts';
-import { formatDuration } from '../../text/duration.ts';
+import { refusesConnections } from '../../database/cut-off.ts';
+import { mayBeElecting } from '../../database/quorum.ts';
+import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from '../../database/reachability.ts';
+import { isDaemonOnly } from '../../disruptions/outage.ts';
 import { isFresh } from '../../freshness.ts';
 import { failureLabel, hasNoRoute } from '../../members/member-status.ts';
-import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from '../../database/reachability.ts';
 import { isStandalone } from '../../members/standalone.ts';
-import { upgradeOf } from '../../members/upgrade.ts';
 import { diagnoseUnreachable, isHostUp } from '../../members/unreachable.ts';
-import { isDaemonOnly } from '../../disruptions/outage.ts';
+import { upgradeOf } from '../../members/upgrade.ts';
+import { paragraph } from '../../text/clause.ts';
+import { formatDuration } from '../../text/duration.ts';
 import type { Described, Detected, Finding } from '../finding.ts';
 import { CLUSTER, type Predicate, type ProblemKind, did, has, is, seenAt, was } from '../kind.ts';
-import { refusesConnections } from '../../database/cut-off.ts';
-import { paragraph } from '../../text/clause.ts';
 import { namesOf, singularOrPlural } from '../phrases.ts';
 import { UNREACHABLE_KEY, memberDownKey } from '../record.ts';
 import { RECOVERED, byMemberList, isListReadable } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
-import { mayBeElecting } from '../../database/quorum.ts';
 import { memberRecovery } from './member-phase.ts';
 import { standaloneOutage, standaloneSentence } from './standalone.ts';
 

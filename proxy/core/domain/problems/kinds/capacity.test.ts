@@ -1,5 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { MemberMetrics } from '../../../wire/member-metrics.ts';
+import type { Member, PoolTotal } from '../../../wire/snapshot.ts';
 import { one, testReasons, three, two, verdictOf } from '../../testing/reasons.ts';
 import {
   GIB,
@@ -12,8 +14,6 @@ import {
   pollState,
   vitals,
 } from '../../testing/snapshots.ts';
-import type { Member, PoolTotal } from '../../../wire/snapshot.ts';
-import type { MemberMetrics } from '../../../wire/member-metrics.ts';
 
 const pool = (usedGib: number, name = 'local', totalGib = 1000): Partial<MemberMetrics> => ({
   fullestPool: { name, usedBytes: usedGib * GIB, totalBytes: totalGib * GIB },

@@ -1,4 +1,5 @@
 /** Nearly full storage pools and memory. Only fresh metrics are considered. */
+
 import type { ProblemSubject } from '../../../wire/incident.ts';
 import type { PoolSpace } from '../../../wire/member-metrics.ts';
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
@@ -8,8 +9,8 @@ import { isEvacuatedByOperator } from '../../maintenance/maintenance.ts';
 import { hasNoRoute } from '../../members/member-status.ts';
 import { poolSpacesOf } from '../../resources/pools.ts';
 import { memoryLimits, poolLimits } from '../../resources/thresholds.ts';
-import { MINUTE_MS } from '../../time.ts';
 import { memoryShare, share } from '../../resources/usage.ts';
+import { MINUTE_MS } from '../../time.ts';
 import type { Finding } from '../finding.ts';
 import { type ProblemGroup, type ProblemKind, is, subjectOf, was } from '../kind.ts';
 import { namesOf } from '../phrases.ts';

@@ -1,4 +1,5 @@
 /** What Ceph's managers report. `params.id` separates blocked I/O, other faults, warnings and the loss of the managers. */
+
 import type { ProblemRecord } from '../../../wire/problem.ts';
 import { namesIn } from '../../instances/instance-lists.ts';
 import { describePoolUsers } from '../../resources/pool-users.ts';

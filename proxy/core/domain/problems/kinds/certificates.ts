@@ -1,14 +1,15 @@
 /** Certificates that have changed or are about to expire. */
-import { formatDuration } from '../../text/duration.ts';
+
+import { changedCertificate, shortFingerprint } from '../../access/trust.ts';
 import { isMemberListCurrent } from '../../database/reachability.ts';
 import { isStandalone } from '../../members/standalone.ts';
+import { capitalize } from '../../text/clause.ts';
+import { formatDuration } from '../../text/duration.ts';
 import { DAY_MS, MINUTE_MS } from '../../time.ts';
-import { changedCertificate, shortFingerprint } from '../../access/trust.ts';
 import type { Described, Finding } from '../finding.ts';
 import { CLUSTER, type ProblemKind, is, seenAt, textParam, was } from '../kind.ts';
 import { byMemberList } from '../recovery.ts';
 import { accessFailure } from './access.ts';
-import { capitalize } from '../../text/clause.ts';
 
 /**
  * A certificate that expires within 30 days causes a notice. Within 7 days, the cluster is reported as

@@ -1,8 +1,16 @@
 /** Outages of the cluster database, during which servers respond but member list requests fail. */
-import { allReportedOffline } from '../../conditions.ts';
+
+import type { ProblemParams } from '../../../wire/problem-params.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import type { ReasonCode } from '../../../wire/verdict.ts';
-import { formatDuration } from '../../text/duration.ts';
+import { allReportedOffline } from '../../conditions.ts';
+import {
+  databaseRecord,
+  hiddenMembers,
+  namesHiddenBy,
+  refusesConnections,
+  rulesOutPartition,
+} from '../../database/cut-off.ts';
 import {
   ELECTION_LIMIT_MS,
   LIST_OUTDATED,
@@ -15,15 +23,10 @@ import {
   quorumLostSince,
   votersReachable,
 } from '../../database/quorum.ts';
-import {
-  databaseRecord,
-  hiddenMembers,
-  namesHiddenBy,
-  refusesConnections,
-  rulesOutPartition,
-} from '../../database/cut-off.ts';
 import { isDatabaseFailing } from '../../database/reachability.ts';
 import { usesVoterRole } from '../../database/roles.ts';
+import { countOf, listParams, namesIn } from '../../instances/instance-lists.ts';
+import { formatDuration } from '../../text/duration.ts';
 import type { Described, Finding } from '../finding.ts';
 import { isHandoverOfRun, precedingOutage } from '../handover.ts';
 import { CLUSTER, type ProblemKind, did, is, textParam, was } from '../kind.ts';
@@ -31,8 +34,6 @@ import { namesWithBe } from '../phrases.ts';
 import { DATABASE_KEY } from '../record.ts';
 import { byMemberList, isListReadable } from '../recovery.ts';
 import { type Situation, membersWhere } from '../situation.ts';
-import { countOf, listParams, namesIn } from '../../instances/instance-lists.ts';
-import type { ProblemParams } from '../../../wire/problem-params.ts';
 
 function databaseFailure({ snapshot, quorum, nowMs }: Situation): ReasonCode | null {
   if (!isDatabaseFailing(snapshot, nowMs)) return null;

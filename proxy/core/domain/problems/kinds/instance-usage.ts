@@ -1,4 +1,5 @@
 /** Running instances that lack memory or disk space. */
+
 import { qualifiedName } from '../../instances/instance-name.ts';
 import type { Described } from '../finding.ts';
 import { fromSensor } from '../from-sensor.ts';

@@ -1,20 +1,21 @@
 /** Instances that stopped, failed, stay frozen or restart in a loop. */
+
 import type { InstanceProblem, InstanceProblemKind } from '../../../wire/instance-problem.ts';
 import type { ProblemRecord } from '../../../wire/problem.ts';
 import { isReadingFresh } from '../../freshness.ts';
 import { boundedSince } from '../../instances/downtime.ts';
 import { qualifiedName } from '../../instances/instance-name.ts';
+import { operationNoun } from '../../instances/instance-requests.ts';
 import { instanceId, instanceLabel } from '../../instances/instance.ts';
 import { isOutOfSpace, poolSpacesOf } from '../../resources/pools.ts';
+import { timeRange } from '../../text/time-range.ts';
 import type { Described } from '../finding.ts';
 import { type ProblemKind, is, textParam, was } from '../kind.ts';
 import { afterCause, nameList } from '../phrases.ts';
-import { byMember, byReading, isListReadable } from '../recovery.ts';
 import { isOpenProblem } from '../record.ts';
+import { byMember, byReading, isListReadable } from '../recovery.ts';
 import type { FormatTime, Situation } from '../situation.ts';
 import { outageBehind, workloadKey } from './workload.ts';
-import { operationNoun } from '../../instances/instance-requests.ts';
-import { timeRange } from '../../text/time-range.ts';
 
 /** The most names that a sentence shows. */
 const MAX_NAMES = 3;

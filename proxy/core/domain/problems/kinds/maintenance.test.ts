@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import type { Maintenance } from '../../../wire/maintenance.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import type { Verdict } from '../../../wire/verdict.ts';
-import { assess } from '../../verdict/assess.ts';
 import {
   MINUTE,
   NOW_MS,
@@ -15,6 +14,7 @@ import {
   snapshotOf,
   threeHealthy,
 } from '../../testing/snapshots.ts';
+import { assess } from '../../verdict/assess.ts';
 
 const record = (fields: Partial<Maintenance> = {}): Maintenance => ({
   id: 'op',

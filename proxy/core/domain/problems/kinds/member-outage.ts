@@ -1,7 +1,9 @@
 /** Detects and words each phase of a member's outage. */
+
 import type { Member } from '../../../wire/snapshot.ts';
+import { changedCertificate } from '../../access/trust.ts';
 import { memberCondition, allReportedOffline } from '../../conditions.ts';
-import { formatDuration } from '../../text/duration.ts';
+import { isMemberListCurrent } from '../../database/reachability.ts';
 import {
   MAX_REBOOT_MS,
   type UnplannedDowntime,
@@ -16,10 +18,9 @@ import {
   hasRespondedSinceStatus,
 } from '../../members/member-status.ts';
 import { statusStart } from '../../members/outage-start.ts';
-import { isMemberListCurrent } from '../../database/reachability.ts';
 import { isStandalone } from '../../members/standalone.ts';
-import { changedCertificate } from '../../access/trust.ts';
 import { upgradeOf } from '../../members/upgrade.ts';
+import { formatDuration } from '../../text/duration.ts';
 import type { Finding } from '../finding.ts';
 import { type ProblemKind, textParam } from '../kind.ts';
 import {
@@ -34,8 +35,8 @@ import {
 import { byMember } from '../recovery.ts';
 import { type Situation, membersWhere } from '../situation.ts';
 import { coveredByElection } from './database.ts';
-import { standaloneOutage, standaloneSentence } from './standalone.ts';
 import { findingOf, memberRecovery, outageOf, phase, withBound } from './member-phase.ts';
+import { standaloneOutage, standaloneSentence } from './standalone.ts';
 
 const unreachableFor = (members: readonly Member[], nowMs: number): string =>
   `${namesOf(members)} unreachable${durationSuffix(members, ({ probe }) => probe.since, nowMs)}`;

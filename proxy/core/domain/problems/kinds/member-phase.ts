@@ -1,9 +1,10 @@
 /** What all phases of a member's outage share: one key, one word, one start and one way to end. */
+
 import type { Member } from '../../../wire/snapshot.ts';
 import { memberCondition } from '../../conditions.ts';
-import { awaitsHeartbeat, hasNoRoute, probeStatusOf } from '../../members/member-status.ts';
 import { isHidden } from '../../database/cut-off.ts';
 import { isDaemonOnly } from '../../disruptions/outage.ts';
+import { awaitsHeartbeat, hasNoRoute, probeStatusOf } from '../../members/member-status.ts';
 import type { Described, Finding } from '../finding.ts';
 import { type Predicate, type ProblemKind, has, is, subjectOf, was } from '../kind.ts';
 import { downSince } from '../phrases.ts';

@@ -1,4 +1,5 @@
 /** A poll that keeps failing, and whose failure no other problem reports. */
+
 import { countOf, namesIn } from '../../instances/instance-lists.ts';
 import { capitalize } from '../../text/clause.ts';
 import type { Described } from '../finding.ts';

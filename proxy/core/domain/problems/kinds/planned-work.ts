@@ -1,17 +1,18 @@
 /** Evacuations, restores and downtime that an operator has planned. */
+
 import type { Maintenance } from '../../../wire/maintenance.ts';
 import type { Since } from '../../../wire/since.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { memberCondition } from '../../conditions.ts';
-import { isPartitioned } from '../../members/member-status.ts';
-import { paragraph } from '../../text/clause.ts';
-import { formatDuration } from '../../text/duration.ts';
 import {
   evacuationBehind,
   isEvacuatedByOperator,
   isEvacuationIncomplete,
   runningMaintenance,
 } from '../../maintenance/maintenance.ts';
+import { isPartitioned } from '../../members/member-status.ts';
+import { paragraph } from '../../text/clause.ts';
+import { formatDuration } from '../../text/duration.ts';
 import type { Finding } from '../finding.ts';
 import { type ProblemKind, is, seenAt, subjectOf, was } from '../kind.ts';
 import { durationSuffix, instanceCount, namesOf, namesWithBe, namesWithHave } from '../phrases.ts';

@@ -1,4 +1,5 @@
 /** A storage pool whose usage cannot be read, although its member responds. */
+
 import { describePoolUsers } from '../../resources/pool-users.ts';
 import type { Described } from '../finding.ts';
 import { fromSensor } from '../from-sensor.ts';

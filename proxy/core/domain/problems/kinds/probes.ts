@@ -1,10 +1,11 @@
 /** Probes that are outdated, slow or impossible. */
+
 import type { Since } from '../../../wire/since.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { memberCondition } from '../../conditions.ts';
+import { anyServerResponds } from '../../database/reachability.ts';
 import { isEvacuatedByOperator } from '../../maintenance/maintenance.ts';
 import { formatLatency, hasNoRoute, probeStatusOf } from '../../members/member-status.ts';
-import { anyServerResponds } from '../../database/reachability.ts';
 import { MINUTE_MS } from '../../time.ts';
 import { type ProblemKind, did, has, is, seenAt, subjectOf, was } from '../kind.ts';
 import { durationSuffix, namesOf, namesWithBe, singularOrPlural } from '../phrases.ts';

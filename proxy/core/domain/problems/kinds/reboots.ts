@@ -1,6 +1,8 @@
 /** Outages that the uptimes reveal afterwards. They are recorded with their end, so no verdict lists them. */
+
 import type { ProblemRecord } from '../../../wire/problem.ts';
 import type { Member } from '../../../wire/snapshot.ts';
+import { beganWithDatabase } from '../../database/cut-off.ts';
 import { quorumOf } from '../../database/roles.ts';
 import { listParams } from '../../instances/instance-lists.ts';
 import { DETECTION_MS, type Reboot } from '../../members/reboot.ts';
@@ -10,7 +12,6 @@ import { CLUSTER, type ProblemKind, did, is, was } from '../kind.ts';
 import { UNREACHABLE_KEY, isWithdrawn, memberDownKey } from '../record.ts';
 import { atOnce } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
-import { beganWithDatabase } from '../../database/cut-off.ts';
 
 const CLUSTER_DOWN_KEY = 'cluster/down';
 

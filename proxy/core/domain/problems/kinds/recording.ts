@@ -1,4 +1,5 @@
 /** Rollcall cannot write its history. This is notified, but says nothing about the cluster's health. */
+
 import { MINUTE_MS } from '../../time.ts';
 import { CLUSTER, type ProblemKind, did, is, seenAt, textParam } from '../kind.ts';
 import { atOnce } from '../recovery.ts';

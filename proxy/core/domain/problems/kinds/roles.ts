@@ -1,13 +1,14 @@
 /** Database roles that are vacant, badly spread or have just changed. */
+
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
 import type { Quorum } from '../../../wire/verdict.ts';
-import { formatDuration } from '../../text/duration.ts';
-import { isEvacuatedByOperator } from '../../maintenance/maintenance.ts';
-import { awaitsHeartbeat, hasRespondedSinceStatus, shapeOf } from '../../members/member-status.ts';
 import { isMemberListCurrent } from '../../database/reachability.ts';
 import { isLeader, isVoter, mayVote } from '../../database/roles.ts';
-import { isStandalone } from '../../members/standalone.ts';
 import { failureDomains, isSinglePointOfFailure } from '../../database/voter-spread.ts';
+import { isEvacuatedByOperator } from '../../maintenance/maintenance.ts';
+import { awaitsHeartbeat, hasRespondedSinceStatus, shapeOf } from '../../members/member-status.ts';
+import { isStandalone } from '../../members/standalone.ts';
+import { formatDuration } from '../../text/duration.ts';
 import type { Described, Finding } from '../finding.ts';
 import { isHandoverOfRun, precedingOutage } from '../handover.ts';
 import {

@@ -1,5 +1,7 @@
 /** Storage pools and networks that a member failed to bring up. */
+
 import type { ProblemSubject } from '../../../wire/incident.ts';
+import type { ProblemRecord } from '../../../wire/problem.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import type { UnavailableResource } from '../../../wire/unavailable.ts';
 import { qualifiedName } from '../../instances/instance-name.ts';
@@ -7,7 +9,6 @@ import { RESOURCE_LABELS, currentUnavailable, describeDependents } from '../../r
 import { type ProblemKind, is, was } from '../kind.ts';
 import { namesOf } from '../phrases.ts';
 import { RECOVERED, byMember } from '../recovery.ts';
-import type { ProblemRecord } from '../../../wire/problem.ts';
 
 const resourceOn = (
   { unavailable }: Member,

@@ -1,10 +1,11 @@
 /** Evacuations that failed, or that no restore has followed. */
+
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
-import { DEFAULT_THRESHOLDS } from '../../resources/thresholds.ts';
-import { formatDuration } from '../../text/duration.ts';
 import { isReadingFresh } from '../../freshness.ts';
 import { allowsDowntime, isWorkingOnMember } from '../../maintenance/maintenance-run.ts';
 import { isEvacuationIncomplete, runningMaintenance } from '../../maintenance/maintenance.ts';
+import { DEFAULT_THRESHOLDS } from '../../resources/thresholds.ts';
+import { formatDuration } from '../../text/duration.ts';
 import type { Described, Finding } from '../finding.ts';
 import { type Predicate, type ProblemKind, is, seenAt, subjectOf, textParam, was } from '../kind.ts';
 import { durationSuffix, instanceCount, namesOf, namesWithHave, singularOrPlural } from '../phrases.ts';

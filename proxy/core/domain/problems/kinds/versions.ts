@@ -1,9 +1,10 @@
 /** Upgrades, version differences and statuses that Rollcall does not know. */
+
 import type { Member } from '../../../wire/snapshot.ts';
-import { formatDuration } from '../../text/duration.ts';
 import { isFresh, isProbeFresh } from '../../freshness.ts';
-import { HOUR_MS } from '../../time.ts';
 import { type Upgrade, upgradeOf } from '../../members/upgrade.ts';
+import { formatDuration } from '../../text/duration.ts';
+import { HOUR_MS } from '../../time.ts';
 import type { Described, Finding } from '../finding.ts';
 import { CLUSTER, type ProblemKind, did, has, is, seenAt, subjectOf, textParam, was } from '../kind.ts';
 import { earliestSince, namesOf, namesWithBe, namesWithHave, singularOrPlural } from '../phrases.ts';

@@ -1,9 +1,10 @@
 /** A member's outage lasts until the instances that it ran are back. */
+
 import type { ProblemRecord } from '../../../wire/problem.ts';
-import { formatDuration } from '../../text/duration.ts';
 import { isHidden } from '../../database/cut-off.ts';
 import { areInstancesLive } from '../../freshness.ts';
 import { countOf, namesIn } from '../../instances/instance-lists.ts';
+import { formatDuration } from '../../text/duration.ts';
 import type { Described, Finding } from '../finding.ts';
 import { type Predicate, type ProblemKind, did } from '../kind.ts';
 import { instanceCount, nameList } from '../phrases.ts';

@@ -1,7 +1,7 @@
 import { EXPORTED, TABLE_NAMES, encodeRow } from '../exported.ts';
-import { createRowValidator } from './row-validator.ts';
 import { type Snapshot, readPages } from '../table-pages.ts';
 import { PRIMARY_KEYS } from '../tables.ts';
+import { createRowValidator } from './row-validator.ts';
 
 /** Returns one message for each row that does not match its schema, up to `limit`. */
 export async function checkRows(snapshot: Snapshot, limit: number): Promise<string[]> {

@@ -1,8 +1,9 @@
 /** Checks that each rollup matches the finer samples it was built from. */
+
 import { type Point, rollUp } from '../samples/points.ts';
 import { readTierCutoffs, readChunks } from '../samples/sample-chunks.ts';
-import type { Sql } from '../tables.ts';
 import { TIERS, type Tier, finerThan, floorTo } from '../samples/tiers.ts';
+import type { Sql } from '../tables.ts';
 
 type Series = { id: number; cluster: string; member: string; metric: string };
 

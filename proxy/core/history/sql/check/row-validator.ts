@@ -1,14 +1,15 @@
 /** Validates the content of rows against the stored schemas, for `history check` and `history import`. */
+
 import type * as z from 'zod/mini';
 import { StoredOccurrence } from '../../stored/occurrence.ts';
 import { type UnreadableRow, parseJson, readRow } from '../../stored/read.ts';
-import { factSchema, recordSchema } from '../../upkeep/row-schemas.ts';
 import { StoredGrant } from '../../stored/token.ts';
+import { factSchema, recordSchema } from '../../upkeep/row-schemas.ts';
 import { decodeChunk } from '../samples/sample-chunks.ts';
-import type { TableRow } from '../table-pages.ts';
-import type { Tables } from '../tables.ts';
 import { TIERS } from '../samples/tiers.ts';
 import { USAGE_CHUNKS_MS, unpackUsage } from '../samples/usage-format.ts';
+import type { TableRow } from '../table-pages.ts';
+import type { Tables } from '../tables.ts';
 
 /** Returns the problem of a row, or undefined if it has none. */
 export type RowValidator = (table: keyof Tables, row: TableRow) => string | undefined;

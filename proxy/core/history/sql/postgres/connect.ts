@@ -1,4 +1,5 @@
 /** Opens one connection as libpq does: it tries each server until one matches `target_session_attrs`. */
+
 import type { Client } from 'pg';
 import { type PostgresLocation, type PostgresServer, formatServer } from '../../location/location.ts';
 import { NO_TLS, TIMEOUT, codeOf, describeError, noConnection } from './errors.ts';

@@ -1,4 +1,5 @@
 /** Classifies and describes the errors of the `pg` library. */
+
 import { StoreError, isSqlState } from '../store-error.ts';
 
 export const codeOf = (error: unknown): string =>

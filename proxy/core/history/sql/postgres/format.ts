@@ -2,12 +2,13 @@
  * Creates and migrates the tables of `tables.ts` in a dedicated PostgreSQL schema, and controls access to
  * them with advisory locks.
  */
+
 import { sql } from 'kysely';
 import type { ClientBase } from 'pg';
 import { MIGRATIONS, SCHEMA_VERSION } from '../migrations.ts';
-import { createPeerTables } from './peers.ts';
 import { StoreError } from '../store-error.ts';
 import type { Sql } from '../tables.ts';
+import { createPeerTables } from './peers.ts';
 
 /** Advisory lock keys are shared by all applications. The first number is "roll" in ASCII. */
 const USAGE_LOCK = '1919904876, 1';

@@ -1,4 +1,5 @@
 /** A connection pool. The pool of `pg` is bound to one host and one TLS setting, so it cannot fail over. */
+
 import { noConnection } from './errors.ts';
 
 type Pooled = { isUsable(): boolean; close(): Promise<void> };

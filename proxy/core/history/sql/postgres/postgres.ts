@@ -2,6 +2,7 @@
  * A PostgreSQL driver for `kysely`. Each connection is prepared once. A connection that may be broken is
  * discarded, so that the next query gets a new one.
  */
+
 import {
   CompiledQuery,
   type DatabaseConnection,
@@ -13,11 +14,11 @@ import {
 } from 'kysely';
 import type { Client } from 'pg';
 import type { PostgresLocation, PostgresServer } from '../../location/location.ts';
+import type { Sql, Tables } from '../tables.ts';
 import { type ClientOptions, connectClient } from './connect.ts';
 import { codeOf, connectionError, isServerError } from './errors.ts';
 import { BEGIN, requireSupportedVersion } from './format.ts';
 import { createPool } from './pool.ts';
-import type { Sql, Tables } from '../tables.ts';
 
 export type PostgresOptions = ClientOptions & {
   maxConnections: number;

@@ -1,4 +1,5 @@
 /** Translates libpq's `sslmode`. Source: PostgreSQL documentation, "SSL Support". */
+
 import { isIP } from 'node:net';
 import {
   type ConnectionOptions,

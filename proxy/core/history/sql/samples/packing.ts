@@ -3,6 +3,7 @@
  * instead of 40. Each value is a zigzag varint: 7 bits per byte, low bits first, with signed values ordered
  * 0, -1, 1, -2 and so on.
  */
+
 import type { Point } from './points.ts';
 
 const CONTINUATION_BIT = 0x80;

@@ -1,9 +1,9 @@
 import { type Result, err, ok } from '../../../util/result.ts';
 import { reportDamagedRow } from '../../upkeep/damaged-rows.ts';
-import { pack, unpack, unpackLast } from './packing.ts';
-import type { Point } from './points.ts';
 import { slices } from '../slices.ts';
 import type { Sql } from '../tables.ts';
+import { pack, unpack, unpackLast } from './packing.ts';
+import type { Point } from './points.ts';
 import type { Tier } from './tiers.ts';
 
 export type Chunk = { series: number; fromMs: number; points: Point[] };

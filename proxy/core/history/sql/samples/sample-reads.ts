@@ -1,8 +1,8 @@
 import { isMetric } from '../../../domain/resources/metrics.ts';
 import type { SampleRow, SamplesQuery } from '../../store.ts';
+import type { Sql } from '../tables.ts';
 import { type Point, rollUp } from './points.ts';
 import { readTierCutoffs, readChunks, readLastPoints } from './sample-chunks.ts';
-import type { Sql } from '../tables.ts';
 import { RAW, TIERS, type Tier, ceilTo, finerThan, floorTo } from './tiers.ts';
 
 type TierCutoffs = (tier: Tier) => number;

@@ -2,11 +2,12 @@
  * Merges new samples into the stored ones, because the samples of one time step can arrive in two writes, for
  * example across a restart.
  */
+
 import type { Sample } from '../../store.ts';
-import { type Point, rollUp } from './points.ts';
-import { type Chunk, readTierCutoffs, markDue, readChunks, writeChunks } from './sample-chunks.ts';
 import { slices } from '../slices.ts';
 import type { Sql } from '../tables.ts';
+import { type Point, rollUp } from './points.ts';
+import { type Chunk, readTierCutoffs, markDue, readChunks, writeChunks } from './sample-chunks.ts';
 import { TIERS, type Tier, coarserThan, floorTo } from './tiers.ts';
 
 /**

@@ -2,6 +2,7 @@
  * Samples are stored at three resolutions, called tiers: the raw measurements and two aggregates of them
  * (rollups).
  */
+
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../domain/time.ts';
 
 /**

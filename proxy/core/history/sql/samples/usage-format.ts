@@ -3,6 +3,7 @@
  * hundreds of megabytes a day, so instances are spread over a fixed number of series, called shards. A row is
  * deflated text with one `StoredUsageTrack` per line.
  */
+
 import { crc32, deflateRawSync, inflateRawSync } from 'node:zlib';
 import * as z from 'zod/mini';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../domain/time.ts';

@@ -1,4 +1,5 @@
 /** Reads the stored usage of instances. */
+
 import { instanceKey } from '../../../domain/instances/instance-events.ts';
 import type { InstanceRef } from '../../../wire/instance-problem.ts';
 import type { ParsedRows, UsagePoint, UsageQuery } from '../../store.ts';

@@ -1,7 +1,8 @@
 /** Writes instance usage, and moves expired rows to the next coarser tier. */
-import { reportDamagedRow } from '../../upkeep/damaged-rows.ts';
+
 import type { Retention, UsageSample } from '../../store.ts';
 import { CPU_UNIT_CORES, MEMORY_UNIT_BYTES } from '../../stored/usage.ts';
+import { reportDamagedRow } from '../../upkeep/damaged-rows.ts';
 import type { Sql } from '../tables.ts';
 import { type Tier, floorTo } from './tiers.ts';
 import {

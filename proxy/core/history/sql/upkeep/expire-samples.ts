@@ -2,10 +2,11 @@
  * Deletes expired samples. The cutoff is aligned to the chunks of the next coarser tier, so a rollup is never
  * rebuilt from partial data.
  */
+
 import type { Retention } from '../../store.ts';
 import { readTierCutoffs } from '../samples/sample-chunks.ts';
-import type { Sql } from '../tables.ts';
 import { MINUTE, QUARTER, RAW, TIERS, type Tier, coarserThan, floorTo } from '../samples/tiers.ts';
+import type { Sql } from '../tables.ts';
 
 const DELETE_BATCH_SIZE = 2000;
 

@@ -2,6 +2,7 @@
  * Deletes expired history records. Each entity keeps the record that is valid at the retention cutoff and all
  * later ones. Entities that were deleted before the cutoff are removed entirely.
  */
+
 import { sql } from 'kysely';
 import { expireRecords } from '../records.ts';
 import type { Sql } from '../tables.ts';

@@ -2,12 +2,13 @@
  * Aggregates samples into the lower-resolution tiers. A row is always rebuilt from all its higher-resolution
  * rows, so rollups are idempotent and tolerate late samples.
  */
+
 import { reportDamagedRow } from '../../upkeep/damaged-rows.ts';
 import type { Point } from '../samples/points.ts';
 import { rollUp } from '../samples/points.ts';
 import { readChunks, writeChunks } from '../samples/sample-chunks.ts';
-import type { Sql } from '../tables.ts';
 import { TIERS, type Tier, finerThan, floorTo } from '../samples/tiers.ts';
+import type { Sql } from '../tables.ts';
 
 /**
  * How long a rollup waits for late samples after its time range has ended, so that most ranges are rolled up

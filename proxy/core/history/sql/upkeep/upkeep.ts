@@ -1,12 +1,13 @@
 /** Periodic maintenance. Each call does a bounded amount of each kind of work. */
+
 import type { Retention } from '../../store.ts';
 import { expireAudit } from '../audit-and-sessions.ts';
+import { dropOldestUsage, expireUsage } from '../samples/usage-writes.ts';
+import type { Sql } from '../tables.ts';
 import { dropOldest, expireLists, expireRuns } from './expire-lists.ts';
 import { expireSamples, advanceCutoff, oldestChunk } from './expire-samples.ts';
 import { createPruner } from './prune.ts';
 import { rollUpDue } from './roll-up-due.ts';
-import type { Sql } from '../tables.ts';
-import { dropOldestUsage, expireUsage } from '../samples/usage-writes.ts';
 
 export type StoreSpace = {
   /** Returns true if the data is larger than `maxBytes`. Reusable free space does not count. */

@@ -1,4 +1,5 @@
 /** TLS client helpers that skip verification, so that tests can inspect the server's certificate. */
+
 import { once } from 'node:events';
 import { type ConnectionOptions, type TLSSocket, connect } from 'node:tls';
 

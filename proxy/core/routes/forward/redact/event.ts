@@ -2,6 +2,7 @@
  * Redacts LXD events by rebuilding them from fields known to contain no secrets. Only names are copied from a
  * lifecycle event's context, because it can also contain file paths and commands run in instances.
  */
+
 import { z } from 'zod';
 import { type RedactedOperation, redactOperation } from './operation.ts';
 import { MAX_NAME, clip, toApiPath } from './text.ts';

@@ -3,6 +3,7 @@
  * servers are dropped too. LXD puts secrets in `metadata`: for join tokens, trust tokens and image downloads
  * (class `token`), and for console, exec and migration WebSockets.
  */
+
 import { z } from 'zod';
 import { MAX_NAME, clip, toApiPath } from './text.ts';
 

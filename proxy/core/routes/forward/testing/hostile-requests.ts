@@ -1,4 +1,5 @@
 /** Generates raw malicious HTTP requests by corrupting the request line, headers or framing of valid ones. */
+
 import fc from 'fast-check';
 import { GOOD, hostileUrl } from './hostile-urls.ts';
 

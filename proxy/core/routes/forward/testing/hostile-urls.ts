@@ -1,4 +1,5 @@
 /** Generates malicious URLs, and defines which upstream paths are acceptable. */
+
 import fc from 'fast-check';
 
 /** A name that URL normalization cannot change. */

@@ -1,4 +1,5 @@
 /** Builders for the input of the failure prediction. Instances are on node-3 by default. */
+
 import {
   type ServerName,
   instance,

@@ -1,4 +1,5 @@
 // Every client here is a mock script in a temporary directory, which is the only directory that is searched.
+
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';

@@ -1,4 +1,5 @@
 /** Sends API requests through the administrator's `lxc` or `incus` client. Used only during enrollment. */
+
 import { delimiter, dirname } from 'node:path';
 import { z } from 'zod';
 import { INVOCATION } from '../../../../core/util/invocation.ts';

@@ -1,4 +1,5 @@
 /** Reads and changes the authorization scriptlet of an Incus server through the administrator's client. */
+
 import { z } from 'zod';
 import { type Result, ok } from '../../../../core/util/result.ts';
 import type { EnrollFailure } from '../failure.ts';

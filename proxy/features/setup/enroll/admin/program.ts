@@ -1,4 +1,5 @@
 /** Finds and runs the `lxc` and `incus` programs. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { accessSync, constants, readFileSync, statSync } from 'node:fs';

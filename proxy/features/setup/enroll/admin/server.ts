@@ -1,4 +1,5 @@
 /** Checks through the administrator's client that a server can be enrolled. */
+
 import { z } from 'zod';
 import { SCRIPTLET_EXTENSION } from '../../../../core/domain/access/grant.ts';
 import { shellArg } from '../../../../core/domain/text/shell.ts';

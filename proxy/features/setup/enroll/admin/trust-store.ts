@@ -1,4 +1,5 @@
 /** Reads and changes a server's trust store through the administrator's client. */
+
 import { X509Certificate } from 'node:crypto';
 import { z } from 'zod';
 import { type Result, ok } from '../../../../core/util/result.ts';

@@ -1,4 +1,5 @@
 /** Decides how to remove a cluster from the configuration, including the references that would become invalid. */
+
 import { hasOtherLogin } from '../../../../core/config/edit-accounts.ts';
 import { type ConfigEdit, contentOf, editConfigText, valueAt } from '../../../../core/config/edit-file.ts';
 import { INVOCATION } from '../../../../core/util/invocation.ts';

@@ -1,4 +1,5 @@
 /** Reads everything on a server that enrollment may have created. */
+
 import { z } from 'zod';
 import { TrustedCertificate } from '../../../../core/lxd/read/trust-store.ts';
 import { type Result, ok } from '../../../../core/util/result.ts';

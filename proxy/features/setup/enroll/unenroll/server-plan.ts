@@ -1,4 +1,5 @@
 /** Decides what to remove from a server. Certificates are matched by fingerprint, because names are not unique. */
+
 import type { AdminRequest } from '../admin/client.ts';
 import { configRequest } from '../admin/installed-scriptlet.ts';
 import {

@@ -1,8 +1,9 @@
 /** Removes what enrollment added to a cluster, to the configuration file and next to that file. */
+
 import { dirname, join, resolve } from 'node:path';
 import { contentOf, valueAt } from '../../../../core/config/edit-file.ts';
-import { idFromName } from '../../../../core/config/values.ts';
 import { storedPinFile } from '../../../../core/config/stored-pin.ts';
+import { idFromName } from '../../../../core/config/values.ts';
 import { type Result, err, ok } from '../../../../core/util/result.ts';
 import type { AdminClient } from '../admin/client.ts';
 import { type AdminServer, inspectServer } from '../admin/server.ts';

@@ -1,10 +1,10 @@
 import { Link } from 'react-router';
+import { Panel } from '../../../../ui/Panel.tsx';
 import { ActivityFeed } from '../../../components/activity/ActivityFeed.tsx';
 import { OperationList } from '../../../components/activity/OperationList.tsx';
-import { RecordedSince } from '../../../components/time/RecordedSince.tsx';
-import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
 import { WarningList } from '../../../components/activity/WarningList.tsx';
-import { Panel } from '../../../../ui/Panel.tsx';
+import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
+import { RecordedSince } from '../../../components/time/RecordedSince.tsx';
 import { reviewPaths } from '../../../url/review-paths.ts';
 import { useMember } from '../member-context.tsx';
 import { changesOf, operationsOn, warningsOn } from './member-filters.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { RecordedChange } from '~wire/change.ts';
 import { NOW_MS, online, operation, warning } from '~domain/testing/snapshots.ts';
+import type { RecordedChange } from '~wire/change.ts';
 import { changesOf, operationsOn, warningsOn } from './member-filters.ts';
 
 const ODD = 'rack 1/ü';

@@ -1,9 +1,10 @@
 /** Filters a cluster's operations, warnings and changes by member. */
+
+import { memberOfWarning } from '~domain/activity/warning.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { Operation } from '~wire/operation.ts';
-import type { Warning } from '~wire/warning.ts';
-import { memberOfWarning } from '~domain/activity/warning.ts';
 import type { Member } from '~wire/snapshot.ts';
+import type { Warning } from '~wire/warning.ts';
 
 const memberPath = (name: string): string => `/1.0/cluster/members/${encodeURIComponent(name)}`;
 

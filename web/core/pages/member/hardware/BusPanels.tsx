@@ -1,11 +1,12 @@
 /** The USB and PCI device lists are long and rarely needed, so they start collapsed. */
+
 import { type ReactNode, useState } from 'react';
 import type { Hardware } from '~wire/hardware.ts';
 import { formatCount, formatMegabits } from '../../../../lib/text/units.ts';
 import { DataTable } from '../../../../ui/DataTable.tsx';
-import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
 import { CellLines, CellText } from '../CellText.tsx';
 import { joinParts, productOf } from '../format-hardware.ts';
+import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
 
 export function UsbPanel({ usb }: { usb: Hardware['usb'] }) {
   if (usb === null || usb.devices.length === 0)

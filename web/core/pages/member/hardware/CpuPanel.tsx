@@ -1,10 +1,10 @@
 import type { Hardware } from '~wire/hardware.ts';
 import { formatBytes, formatCount, formatMegahertz } from '../../../../lib/text/units.ts';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../../ui/Panel.tsx';
+import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { Fact, FactList, TextFact, Unknown } from '../../../components/FactList.tsx';
-import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
 import { type Socket, frequencyRangeOf, countSocket, flagsOf, joinParts } from '../format-hardware.ts';
+import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
 
 export function CpuPanel({ cpu }: { cpu: Hardware['cpu'] }) {
   if (cpu === null || cpu.sockets.length === 0) return <EmptyHardwarePanel title="Processors" />;

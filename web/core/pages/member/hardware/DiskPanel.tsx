@@ -2,12 +2,12 @@ import type { ReactNode } from 'react';
 import type { Hardware } from '~wire/hardware.ts';
 import { formatBytes, formatCount } from '../../../../lib/text/units.ts';
 import { DataTable } from '../../../../ui/DataTable.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../../ui/Panel.tsx';
-import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
-import { formatNumaNode } from './NetworkPanel.tsx';
+import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { CellLines, CellText } from '../CellText.tsx';
 import { type Disk, diskKind, joinParts, busAddressOf } from '../format-hardware.ts';
+import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
+import { formatNumaNode } from './NetworkPanel.tsx';
 
 export function DiskPanel({ storage, tools }: { storage: Hardware['storage']; tools?: ReactNode }) {
   if (storage === null || storage.disks.length === 0)

@@ -1,12 +1,12 @@
 import type { Hardware } from '~wire/hardware.ts';
 import { formatCount } from '../../../../lib/text/units.ts';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { DataTable } from '../../../../ui/DataTable.tsx';
 import { Panel } from '../../../../ui/Panel.tsx';
-import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
-import { VirtualFunctions, formatNumaNode } from './NetworkPanel.tsx';
+import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { CellLines, CellText } from '../CellText.tsx';
 import { idsOf, joinParts, busAddressOf, productOf } from '../format-hardware.ts';
+import { EmptyHardwarePanel } from './EmptyHardwarePanel.tsx';
+import { VirtualFunctions, formatNumaNode } from './NetworkPanel.tsx';
 
 export function GpuPanel({ gpu }: { gpu: Hardware['gpu'] }) {
   if (gpu === null || gpu.cards.length === 0)

@@ -1,15 +1,15 @@
 import { useQuery } from '@tanstack/react-query';
 import { detailQuery, hardwareQuery } from '../../../api/member-queries.ts';
-import { Timestamp } from '../../../components/time/Timestamp.tsx';
-import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { prefetchLoader } from '../../../api/prefetch-loader.ts';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { useMember } from '../member-context.tsx';
+import { MemberQueryNote } from '../MemberQueryNote.tsx';
+import { PciPanel, UsbPanel } from './BusPanels.tsx';
 import { CpuPanel } from './CpuPanel.tsx';
 import { DiskPanel } from './DiskPanel.tsx';
 import { GpuPanel } from './GpuPanel.tsx';
 import { MemoryPanel } from './MemoryPanel.tsx';
 import { NetworkPanel } from './NetworkPanel.tsx';
-import { PciPanel, UsbPanel } from './BusPanels.tsx';
 import { SoftwareFacts } from './SoftwareFacts.tsx';
 import { SystemPanel } from './SystemPanel.tsx';
 import { UsageFacts } from './UsageFacts.tsx';

@@ -1,15 +1,15 @@
 import { useQuery } from '@tanstack/react-query';
-import type { ServerFacts } from '~wire/detail.ts';
 import { probeStatusOf } from '~domain/members/member-status.ts';
+import type { ServerFacts } from '~wire/detail.ts';
 import { Collapsible } from '../../../../ui/Collapsible.tsx';
-import { detailQuery } from '../../../api/member-queries.ts';
-import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { CopyButton } from '../../../../ui/CopyButton.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../../ui/Panel.tsx';
-import { MemberQueryNote } from '../MemberQueryNote.tsx';
+import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { detailQuery } from '../../../api/member-queries.ts';
 import { Fact, FactList, TextFact, Unknown } from '../../../components/FactList.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { useMember } from '../member-context.tsx';
+import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { ApiExtensions } from './ApiExtensions.tsx';
 
 /** Shows the server environment that the member reports. */

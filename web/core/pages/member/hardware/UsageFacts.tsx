@@ -1,9 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import type { MemberState } from '~wire/detail.ts';
 import { share } from '~domain/resources/usage.ts';
-import { detailQuery } from '../../../api/member-queries.ts';
-import { Timestamp } from '../../../components/time/Timestamp.tsx';
+import type { MemberState } from '~wire/detail.ts';
 import {
   formatBytes,
   formatCount,
@@ -12,10 +10,12 @@ import {
   formatUptime,
 } from '../../../../lib/text/units.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
-import { MemberQueryNote } from '../MemberQueryNote.tsx';
+import { detailQuery } from '../../../api/member-queries.ts';
 import { Fact, FactList, Unknown } from '../../../components/FactList.tsx';
-import { useMember } from '../member-context.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { LastKnownNote, MemberValue, useIsDown } from '../last-known.tsx';
+import { useMember } from '../member-context.tsx';
+import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { UsageBar } from '../UsageBar.tsx';
 
 export function UsageFacts() {

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { usageQuery } from '../../../api/instance-queries.ts';
-import { prefetchLoader } from '../../../api/prefetch-loader.ts';
 import { instancesQuery } from '../../../api/member-queries.ts';
+import { prefetchLoader } from '../../../api/prefetch-loader.ts';
 import { InstanceList } from '../../../components/instances/InstanceList.tsx';
 import { INSTANCE_COLUMNS } from '../../../url/instances.ts';
 import { useMember } from '../member-context.tsx';

@@ -1,9 +1,9 @@
 import { counted } from '~domain/summary/phrases.ts';
-import { clip } from '../../../../lib/text/untrusted-text.ts';
 import { compareNatural } from '../../../../lib/text/natural.ts';
+import { clip } from '../../../../lib/text/untrusted-text.ts';
 import { Collapsible } from '../../../../ui/Collapsible.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { LongText } from '../../../../ui/LongText.tsx';
+import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 
 export function ConfigTable({ config }: { config: Readonly<Record<string, string>> }) {
   const entries = Object.entries(config).toSorted(([a], [b]) => compareNatural(a, b));

@@ -3,22 +3,22 @@ import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import { areInstancesLive } from '~domain/freshness.ts';
 import { lastKnownRunning } from '~domain/members/unreachable.ts';
-import { usageQuery } from '../../../api/instance-queries.ts';
-import { instancesQuery } from '../../../api/member-queries.ts';
-import { InstanceTable } from '../../../components/instances/InstanceTable.tsx';
-import { sortInstances, toRows } from '../../../components/instances/instance-rows.ts';
-import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { formatCount } from '../../../../lib/text/units.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
+import { usageQuery } from '../../../api/instance-queries.ts';
+import { instancesQuery } from '../../../api/member-queries.ts';
+import { sortInstances, toRows } from '../../../components/instances/instance-rows.ts';
+import { InstanceTable } from '../../../components/instances/InstanceTable.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import type { At } from '../../../url/at.tsx';
 import { MEMBER_RANGE } from '../../../url/chart-range.ts';
 import { useDisplay } from '../../../url/display.tsx';
 import { INSTANCE_SORT } from '../../../url/instances.ts';
 import { useParam } from '../../../url/param.ts';
 import { pagePaths } from '../../../url/paths.ts';
-import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { useIsDown } from '../last-known.tsx';
 import { useMember } from '../member-context.tsx';
+import { MemberQueryNote } from '../MemberQueryNote.tsx';
 
 /** More rows would push the outages off a laptop's screen. */
 const MAX_ROWS = 6;

@@ -11,16 +11,16 @@ import { MINUTE_MS } from '~domain/time.ts';
 import { within } from '../../../../lib/time/intervals.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
 import { statusHistoryQuery } from '../../../api/member-queries.ts';
-import { OutageTable } from '../../../components/OutageTable.tsx';
-import { Ribbon } from '../../../components/lanes/Ribbon.tsx';
 import { kindLabel } from '../../../components/lanes/kind-label.ts';
 import { memberStates, problemsByMember } from '../../../components/lanes/lane-states.ts';
 import { endLane, lanesOf, lastSeen } from '../../../components/lanes/member-lanes.ts';
+import { Ribbon } from '../../../components/lanes/Ribbon.tsx';
+import { OutageTable } from '../../../components/OutageTable.tsx';
 import { MEMBER_RANGE, RANGE_MS } from '../../../url/chart-range.ts';
 import { useParam } from '../../../url/param.ts';
 import { reviewPaths } from '../../../url/review-paths.ts';
-import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { useMember } from '../member-context.tsx';
+import { MemberQueryNote } from '../MemberQueryNote.tsx';
 
 /** Loads the member's history for the page's range, and continues it with the problems of the snapshot. */
 export function useMemberHistory() {

@@ -7,16 +7,16 @@ import { formatBytes, formatCount, formatShare } from '../../../../lib/text/unit
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { useStableValue } from '../../../../ui/useStableValue.ts';
 import { seriesQuery } from '../../../api/member-queries.ts';
-import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
 import { ChartFigure } from '../../../components/charts/ChartFigure.tsx';
 import { Sparkline } from '../../../components/charts/Sparkline.tsx';
 import { TrendCard } from '../../../components/charts/TrendCard.tsx';
+import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
 import { MEMBER_RANGE, coveringRange } from '../../../url/chart-range.ts';
 import { enumParam, useParam, withParam } from '../../../url/param.ts';
 import { NO_TOTALS, totalsOf } from '../../overview/totals.ts';
-import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { useIsDown } from '../last-known.tsx';
 import { useMember } from '../member-context.tsx';
+import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { CHART_KEYS, type ChartKey, chartsOf, trendOf } from './member-charts.ts';
 
 const CHART = enumParam<ChartKey | ''>('chart', ['', 'load', 'memory', 'storage', 'latency']);

@@ -1,5 +1,5 @@
-import { detailQuery, instancesQuery } from '../../../api/member-queries.ts';
 import { usageQuery } from '../../../api/instance-queries.ts';
+import { detailQuery, instancesQuery } from '../../../api/member-queries.ts';
 import { prefetchLoader } from '../../../api/prefetch-loader.ts';
 import { InstancesPanel } from './InstancesPanel.tsx';
 import { MemberFacts } from './MemberFacts.tsx';

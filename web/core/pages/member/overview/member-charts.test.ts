@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Series } from '~wire/series.ts';
 import { GIB, NOW_MS } from '~domain/testing/snapshots.ts';
+import type { Series } from '~wire/series.ts';
 import { hasValues, readingOf, timeAxisOf, valueAt } from '../../../components/charts/chart-data.ts';
 import { chartsOf } from './member-charts.ts';
 

@@ -1,7 +1,9 @@
 /** Builds the chart definitions for a member from its time series. */
-import type { Series } from '~wire/series.ts';
+
 import { formatLatency } from '~domain/members/member-status.ts';
+import type { Series } from '~wire/series.ts';
 import { formatBytes, formatCount, formatLoad, formatShare } from '../../../../lib/text/units.ts';
+import type { ChartLine, ChartValue } from '../../../../ui/Chart.tsx';
 import {
   BINARY_STEPS,
   type ChartData,
@@ -9,7 +11,6 @@ import {
   timeAxisOf,
   valueAt,
 } from '../../../components/charts/chart-data.ts';
-import type { ChartLine, ChartValue } from '../../../../ui/Chart.tsx';
 
 export const CHART_KEYS = ['load', 'memory', 'storage', 'latency'] as const;
 export type ChartKey = (typeof CHART_KEYS)[number];

@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { isStandalone } from '~domain/members/standalone.ts';
-import { detailQuery, hardwareQuery, instancesQuery } from '../../../api/member-queries.ts';
-import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { CopyButton } from '../../../../ui/CopyButton.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { Panel } from '../../../../ui/Panel.tsx';
+import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { detailQuery, hardwareQuery, instancesQuery } from '../../../api/member-queries.ts';
+import { prefetchLoader } from '../../../api/prefetch-loader.ts';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { memberApiPaths } from '../../../url/member-paths.ts';
 import { apiPaths } from '../../../url/paths.ts';
-import { prefetchLoader } from '../../../api/prefetch-loader.ts';
 import { useMember } from '../member-context.tsx';
 import { RawJson } from './RawJson.tsx';
 

@@ -1,21 +1,21 @@
 import type { UseQueryResult } from '@tanstack/react-query';
-import type { MemberDetail, MemberPool } from '~wire/detail.ts';
-import type { PoolTotal } from '~wire/snapshot.ts';
-import type { UsageLimits } from '~wire/thresholds.ts';
 import { isNearlyFull, poolLimits } from '~domain/resources/thresholds.ts';
 import { currentUnavailable } from '~domain/resources/unavailable.ts';
 import { share } from '~domain/resources/usage.ts';
-import { Timestamp } from '../../../components/time/Timestamp.tsx';
-import { StatusShape } from '../../../components/StatusShape.tsx';
-import { formatBytes, formatCount, formatShare } from '../../../../lib/text/units.ts';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
-import { Panel } from '../../../../ui/Panel.tsx';
-import { MemberQueryNote } from '../MemberQueryNote.tsx';
-import { Unknown } from '../../../components/FactList.tsx';
-import { useMember } from '../member-context.tsx';
-import { LastKnownNote, MemberValue, useIsDown } from '../last-known.tsx';
-import { UsageBar } from '../UsageBar.tsx';
 import { formatDuration } from '~domain/text/duration.ts';
+import type { MemberDetail, MemberPool } from '~wire/detail.ts';
+import type { PoolTotal } from '~wire/snapshot.ts';
+import type { UsageLimits } from '~wire/thresholds.ts';
+import { formatBytes, formatCount, formatShare } from '../../../../lib/text/units.ts';
+import { Panel } from '../../../../ui/Panel.tsx';
+import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { Unknown } from '../../../components/FactList.tsx';
+import { StatusShape } from '../../../components/StatusShape.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
+import { LastKnownNote, MemberValue, useIsDown } from '../last-known.tsx';
+import { useMember } from '../member-context.tsx';
+import { MemberQueryNote } from '../MemberQueryNote.tsx';
+import { UsageBar } from '../UsageBar.tsx';
 
 export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
   const { view, nowMs } = useMember();

@@ -3,9 +3,9 @@ import { Link } from 'react-router';
 import { detailQuery, hardwareQuery } from '../../../api/member-queries.ts';
 import { prefetchLoader } from '../../../api/prefetch-loader.ts';
 import { usePaths } from '../../../url/paths.ts';
-import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { DiskPanel } from '../hardware/DiskPanel.tsx';
 import { useMember } from '../member-context.tsx';
+import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { PoolPanel } from './PoolPanel.tsx';
 import { UnavailablePanel } from './UnavailablePanel.tsx';
 

@@ -2,11 +2,11 @@ import { Link } from 'react-router';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { RESOURCE_LABELS, currentUnavailable, resourceKey } from '~domain/resources/unavailable.ts';
 import type { UnavailableResource } from '~wire/unavailable.ts';
-import { StatusShape } from '../../../components/StatusShape.tsx';
-import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { formatCount } from '../../../../lib/text/units.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { StatusShape } from '../../../components/StatusShape.tsx';
+import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import { usePaths } from '../../../url/paths.ts';
 import { useMember } from '../member-context.tsx';
 

@@ -1,8 +1,8 @@
 import { Link } from 'react-router';
 import { StatusShape } from '../../../../core/components/StatusShape.tsx';
 import { Timestamp } from '../../../../core/components/time/Timestamp.tsx';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { usePaths } from '../../../../core/url/paths.ts';
+import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import type { TimelineEvent } from './timeline-event.ts';
 
 /** Links the text if the event has a page of its own. */

@@ -1,7 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import type { ActionRun } from '~wire/action.ts';
-import type { RecordedChange } from '~wire/change.ts';
-import type { Occurrence } from '~wire/occurrence.ts';
 import {
   MINUTE,
   NOW_MS,
@@ -11,6 +8,9 @@ import {
   threeHealthy,
   warning,
 } from '~domain/testing/snapshots.ts';
+import type { ActionRun } from '~wire/action.ts';
+import type { RecordedChange } from '~wire/change.ts';
+import type { Occurrence } from '~wire/occurrence.ts';
 import { collectEvents } from './collect-events.ts';
 import type { EventSources } from './event-sources.ts';
 

@@ -1,23 +1,24 @@
 /** Merges changes, lifecycle events, operations, warnings and incidents into one list of timeline events. */
-import type { IncidentSummary } from '~wire/incident.ts';
-import type { ChangeKind, RecordedChange } from '~wire/change.ts';
+
 import { describeChange } from '~domain/activity/change.ts';
-import type { LifecycleEvent } from '~wire/event.ts';
-import { foldMoves, instancesIn } from '~domain/instances/instance-events.ts';
+import { actorOf } from '~domain/activity/operator.ts';
 import { PROBLEM_CHANGES } from '~domain/activity/problem-changes.ts';
+import { foldMoves, instancesIn } from '~domain/instances/instance-events.ts';
 import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
 import { isReported } from '~domain/problems/interval.ts';
 import { latestProblems, occurrenceId, isMemberOutage } from '~domain/problems/record.ts';
+import type { ChangeKind, RecordedChange } from '~wire/change.ts';
+import type { LifecycleEvent } from '~wire/event.ts';
+import type { IncidentSummary } from '~wire/incident.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { levelShape } from '../../../../core/components/lanes/member-lanes.ts';
 import { type NearbyInstances, eventWording } from '../../../../lib/activity/format-event.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
-import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
+import type { EventSources } from './event-sources.ts';
 import { foldRuns } from './maintenance-runs.ts';
 import { actionSpans, operationSpans } from './operations.ts';
+import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
 import { warningSpans } from './warnings.ts';
-import type { EventSources } from './event-sources.ts';
-import { actorOf } from '~domain/activity/operator.ts';
 
 const KINDS: Readonly<Record<ChangeKind, TimelineKind>> = {
   'member-added': 'members',

@@ -3,8 +3,8 @@ import type { ClusterView } from '~wire/delta.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
-import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
+import type { ClusterSnapshot } from '~wire/snapshot.ts';
 
 /** The history of a time range, plus live data. `live` is null if the range does not extend to now. */
 export type EventSources = {

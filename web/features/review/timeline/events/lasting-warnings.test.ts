@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { warning } from '~domain/testing/snapshots.ts';
 import { eventsNear } from '../navigation/cursor.ts';
-import { groupWarnings, lastingWarnings } from './lasting-warnings.ts';
 import { buildHistory, collapseWarnings } from '../timeline-data.ts';
+import { groupWarnings, lastingWarnings } from './lasting-warnings.ts';
 
 const bounds = { fromMs: 1000, toMs: 2000 };
 const warnings = [

@@ -1,4 +1,5 @@
 /** Finds the warnings that last for a whole time range. As bars, they would show no change and hide others. */
+
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { type TimelineEvent, bySeverity } from './timeline-event.ts';
 

@@ -1,5 +1,7 @@
 /** Shows each rolling maintenance run as one timeline event, in place of the routine events that it caused. */
+
 import { describeAction, memberOfAction } from '~domain/activity/action.ts';
+import { maintenanceOf } from '~domain/activity/operation.ts';
 import {
   actionOfRun,
   endedRunOf,
@@ -7,13 +9,12 @@ import {
   isWholeRun,
 } from '~domain/maintenance/maintenance-history.ts';
 import { isMaintenanceFailure } from '~domain/maintenance/maintenance.ts';
-import { maintenanceOf } from '~domain/activity/operation.ts';
-import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { LifecycleEvent } from '~wire/event.ts';
+import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import type { Operation } from '~wire/operation.ts';
-import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
 import type { EventSources } from './event-sources.ts';
+import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
 
 const toSpan = (id: string, atMs: number, endMs: number | null, text: string, needsAttention: boolean) =>
   createTimelineEvent({

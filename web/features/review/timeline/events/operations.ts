@@ -1,14 +1,15 @@
 /** Converts operations and operator actions to timeline events that span from request to completion. */
+
 import {
   type DescribedAction,
   describeAction,
   memberOfAction,
   partsOfAction,
 } from '~domain/activity/action.ts';
+import { isFinal } from '~domain/activity/operation.ts';
 import type { ActionRun } from '~wire/action.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
 import type { Operation } from '~wire/operation.ts';
-import { isFinal } from '~domain/activity/operation.ts';
 import { subjectLabels } from '../../../../lib/activity/progress.ts';
 import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
 

@@ -1,9 +1,10 @@
 /** Converts warnings to timeline events that span from when they were raised until they cleared. */
+
+import { memberOfWarning } from '~domain/activity/warning.ts';
 import type { Occurrence } from '~wire/occurrence.ts';
+import type { Member } from '~wire/snapshot.ts';
 import type { Warning } from '~wire/warning.ts';
 import { type TimelineEvent, createTimelineEvent } from './timeline-event.ts';
-import { memberOfWarning } from '~domain/activity/warning.ts';
-import type { Member } from '~wire/snapshot.ts';
 
 /** Most severe first. A severity that is not listed is drawn as moderate. */
 export const WARNING_SEVERITIES = [

@@ -1,9 +1,9 @@
+import { MINUTE_MS } from '~domain/time.ts';
+import { useZone } from '../../../../core/url/display.tsx';
 import { formatClock, formatDay } from '../../../../lib/time/instant.ts';
 import { type Bounds, toPx } from '../../../../lib/time/intervals.ts';
 import type { Tick } from '../../../../lib/time/time-ticks.ts';
-import { useZone } from '../../../../core/url/display.tsx';
 import { AXIS_PX } from './geometry.ts';
-import { MINUTE_MS } from '~domain/time.ts';
 
 /** Passed to `formatDay` as "now". No tick falls on the epoch day, so the date is never omitted. */
 const EPOCH_MS = 0;

@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react';
-import { formatDuration } from '~domain/text/duration.ts';
 import { DATA_GAP_LABELS } from '~domain/text/data-gap.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import { intervalAt } from '../../../../core/components/lanes/member-lanes.ts';
 import { StatusShape } from '../../../../core/components/StatusShape.tsx';
-import { type Zone, formatClock, formatDay, formatInstant } from '../../../../lib/time/instant.ts';
+import { useZone } from '../../../../core/url/display.tsx';
 import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
+import { type Zone, formatClock, formatDay, formatInstant } from '../../../../lib/time/instant.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
-import { useZone } from '../../../../core/url/display.tsx';
 import type { HistoryExtent } from '../bounds.ts';
-import { type Cursor, type CursorEntry, cursorMs, eventsNear, stateAt } from '../navigation/cursor.ts';
 import type { TimelineEvent } from '../events/timeline-event.ts';
+import { type Cursor, type CursorEntry, cursorMs, eventsNear, stateAt } from '../navigation/cursor.ts';
 import type { TimelineData } from '../timeline-data.ts';
 
 /** Events within this distance of the cursor are included in its description. */

@@ -1,7 +1,7 @@
-import { type Bounds, groupByPixel, toPx } from '../../../../lib/time/intervals.ts';
 import { MIN_TICK_GAP_PX } from '../../../../core/components/lanes/bands.ts';
-import { HEAD_ROW_PX } from './geometry.ts';
+import { type Bounds, groupByPixel, toPx } from '../../../../lib/time/intervals.ts';
 import type { TimelineEvent } from '../events/timeline-event.ts';
+import { HEAD_ROW_PX } from './geometry.ts';
 
 type RowProps = { bounds: Bounds; widthPx: number; events: readonly TimelineEvent[]; endMs: number };
 

@@ -1,15 +1,15 @@
 import { type ReactNode, memo } from 'react';
+import { useZone } from '../../../../core/url/display.tsx';
 import { zoneName } from '../../../../lib/time/instant.ts';
 import type { Tick } from '../../../../lib/time/time-ticks.ts';
-import { useZone } from '../../../../core/url/display.tsx';
+import type { RenderedScale, TimelineScale } from '../navigation/slide.ts';
+import { SlideLayer } from '../navigation/SlideLayer.tsx';
+import type { TimelineData } from '../timeline-data.ts';
 import { Axis } from './Axis.tsx';
 import { EventRow } from './EventRows.tsx';
-import { SlideLayer } from '../navigation/SlideLayer.tsx';
-import { VerdictRow } from './VerdictRow.tsx';
 import { AXIS_PX, DOWNTIME_PX, HEAD_ROW_PX, type HeadRow, headHeightPx } from './geometry.ts';
-import type { TimelineData } from '../timeline-data.ts';
-import type { RenderedScale, TimelineScale } from '../navigation/slide.ts';
 import { IncidentRow } from './IncidentRow.tsx';
+import { VerdictRow } from './VerdictRow.tsx';
 
 const ROW_LABELS: Readonly<Record<HeadRow, string>> = {
   incidents: 'Incidents',

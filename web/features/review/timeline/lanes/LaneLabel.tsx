@@ -1,11 +1,11 @@
 import { Link } from 'react-router';
-import { StatusShape } from '../../../../core/components/StatusShape.tsx';
+import { statusState } from '../../../../core/components/lanes/lane-states.ts';
 import { intervalAt } from '../../../../core/components/lanes/member-lanes.ts';
+import { StatusShape } from '../../../../core/components/StatusShape.tsx';
 import { Button } from '../../../../ui/Button.tsx';
 import { Icon } from '../../../../ui/Icon.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import type { TimelineView } from '../../url/period.ts';
-import { statusState } from '../../../../core/components/lanes/lane-states.ts';
 import type { SubjectLane } from './subject-lanes.ts';
 
 type LaneLabelProps = { lane: SubjectLane; to: string; atMs: number; isLeader: boolean; view: TimelineView };

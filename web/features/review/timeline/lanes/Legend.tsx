@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
-import { Track } from '../../../../core/components/lanes/Track.tsx';
 import { statusBands } from '../../../../core/components/lanes/bands.ts';
 import { levelShape } from '../../../../core/components/lanes/member-lanes.ts';
+import { Track } from '../../../../core/components/lanes/Track.tsx';
 import { type Bounds, within } from '../../../../lib/time/intervals.ts';
-import type { TimelineData } from '../timeline-data.ts';
 import { eventsWithin } from '../events/timeline-event.ts';
+import type { TimelineData } from '../timeline-data.ts';
 
 /** A shape means the same in every row. */
 const SHAPES = [

@@ -1,10 +1,10 @@
 import { memo } from 'react';
-import type { Tick } from '../../../../lib/time/time-ticks.ts';
 import { Leadership } from '../../../../core/components/lanes/Leadership.tsx';
 import { Grid } from '../../../../core/components/lanes/Overlays.tsx';
-import { StateTrack } from './StateTrack.tsx';
-import type { TimelineData } from '../timeline-data.ts';
+import type { Tick } from '../../../../lib/time/time-ticks.ts';
 import type { TimelineScale } from '../navigation/slide.ts';
+import type { TimelineData } from '../timeline-data.ts';
+import { StateTrack } from './StateTrack.tsx';
 
 export type VisibleLane = { index: number; top: number };
 

@@ -1,19 +1,20 @@
 /** Lists the lanes below the cluster-wide rows. */
+
 import { qualifiedName } from '~domain/instances/instance-name.ts';
-import { overlaps } from '~domain/problems/interval.ts';
-import type { ProblemSubject } from '~wire/incident.ts';
-import type { ProblemRecord } from '~wire/problem.ts';
-import { type Lane, laneProbeLabel, laneProbeShape } from '../../../../core/components/lanes/member-lanes.ts';
-import { type Bounds, within } from '../../../../lib/time/intervals.ts';
-import { compareNatural } from '../../../../lib/text/natural.ts';
-import { type TimelineFilter, includesKind } from '../../url/timeline-filter.ts';
-import { type LaneStates, statusState } from '../../../../core/components/lanes/lane-states.ts';
-import type { TimelineEvent } from '../events/timeline-event.ts';
-import type { InstanceSpans } from '~wire/instance-history.ts';
-import { toSpanIntervals } from '../../../../core/components/instances/span-states.ts';
-import { formatPreciseDuration } from '~domain/text/duration.ts';
-import type { Member } from '~wire/snapshot.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
+import { overlaps } from '~domain/problems/interval.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
+import type { ProblemSubject } from '~wire/incident.ts';
+import type { InstanceSpans } from '~wire/instance-history.ts';
+import type { ProblemRecord } from '~wire/problem.ts';
+import type { Member } from '~wire/snapshot.ts';
+import { toSpanIntervals } from '../../../../core/components/instances/span-states.ts';
+import { type LaneStates, statusState } from '../../../../core/components/lanes/lane-states.ts';
+import { type Lane, laneProbeLabel, laneProbeShape } from '../../../../core/components/lanes/member-lanes.ts';
+import { compareNatural } from '../../../../lib/text/natural.ts';
+import { type Bounds, within } from '../../../../lib/time/intervals.ts';
+import { type TimelineFilter, includesKind } from '../../url/timeline-filter.ts';
+import type { TimelineEvent } from '../events/timeline-event.ts';
 
 export type SubjectLane = {
   key: string;

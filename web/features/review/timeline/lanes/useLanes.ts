@@ -1,18 +1,18 @@
 import { useMemo } from 'react';
 import { kindLabel } from '../../../../core/components/lanes/kind-label.ts';
+import { memberStates } from '../../../../core/components/lanes/lane-states.ts';
+import { wasMember } from '../../../../core/components/lanes/member-lanes.ts';
 import type { ClusterDashboard } from '../../../../core/components/useDashboard.ts';
-import { useStableValue } from '../../../../ui/useStableValue.ts';
-import type { TimelineView } from '../../url/period.ts';
 import { compareNatural } from '../../../../lib/text/natural.ts';
 import { within } from '../../../../lib/time/intervals.ts';
-import { memberStates } from '../../../../core/components/lanes/lane-states.ts';
-import { fetchRangeOf } from '../fetch-range.ts';
+import { useStableValue } from '../../../../ui/useStableValue.ts';
+import type { TimelineView } from '../../url/period.ts';
 import { type HistoryExtent, boundsOf } from '../bounds.ts';
-import { wasMember } from '../../../../core/components/lanes/member-lanes.ts';
+import { lastingWarnings } from '../events/lasting-warnings.ts';
+import { fetchRangeOf } from '../fetch-range.ts';
+import { matchesMember } from '../filter.ts';
 import { buildHistory, buildTimelineData, collapseWarnings } from '../timeline-data.ts';
 import { useTimelineHistory } from '../useTimelineHistory.ts';
-import { lastingWarnings } from '../events/lasting-warnings.ts';
-import { matchesMember } from '../filter.ts';
 
 /** Loads the history of the view's range and builds the lanes. `dashboard` must be the live one. */
 export function useLanes(cluster: string, view: TimelineView, dashboard: ClusterDashboard) {

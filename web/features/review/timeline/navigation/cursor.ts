@@ -1,4 +1,5 @@
 /** Looks up the data under the timeline cursor, and the times that the arrow keys jump to. */
+
 import {
   type Bounds,
   type ValueInterval,

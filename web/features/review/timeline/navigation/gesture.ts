@@ -1,4 +1,5 @@
 /** Converts wheel, drag and pinch input to time ranges. */
+
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { type HistoryExtent, panBounds, zoomBounds } from '../bounds.ts';
 

@@ -1,10 +1,11 @@
 /** Maps key presses on the timeline to actions. */
+
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 import type { Period } from '../../url/period.ts';
 import { type HistoryExtent, zoomIn, shiftPeriod, zoomOut } from '../bounds.ts';
-import { nextStop, stopsOf } from './cursor.ts';
-import type { TimelineData } from '../timeline-data.ts';
 import type { SubjectLane } from '../lanes/subject-lanes.ts';
+import type { TimelineData } from '../timeline-data.ts';
+import { nextStop, stopsOf } from './cursor.ts';
 
 /** Number of rows that Page Up and Page Down skip. */
 const PAGE_ROWS = 10;

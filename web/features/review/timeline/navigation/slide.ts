@@ -2,6 +2,7 @@
  * Computes the CSS transform that pans and zooms already rendered content, so that React does not re-render
  * on every animation frame.
  */
+
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 
 /** Maps a time range to a width in pixels. */

@@ -5,16 +5,16 @@ import type { Note } from '~wire/history.ts';
 import { deleteNote, editNote } from '../../../../core/api/actions.ts';
 import { useViewer } from '../../../../core/api/live-context.tsx';
 import { RelativeTime } from '../../../../core/components/time/RelativeTime.tsx';
+import { reviewPaths } from '../../../../core/url/review-paths.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
-import { reviewPaths } from '../../../../core/url/review-paths.ts';
+import { readDraft } from '../../../notes/draft.ts';
 import { Markdown } from '../../../notes/Markdown.tsx';
 import { NoteEditor } from '../../../notes/NoteEditor.tsx';
 import { PinnedTo } from '../../../notes/PinnedTo.tsx';
-import { Revisions } from './Revisions.tsx';
-import { readDraft } from '../../../notes/draft.ts';
 import { type NotePin, pinsOf } from '../../../notes/pins.ts';
+import { Revisions } from './Revisions.tsx';
 
 type NoteItemProps = {
   cluster: string;

@@ -1,20 +1,20 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
+import type { Note } from '~wire/history.ts';
 import { addNote, editNote } from '../../../../core/api/actions.ts';
 import { useViewer } from '../../../../core/api/live-context.tsx';
-import { keepPreviousForCluster } from '../../api/keep-previous.ts';
 import { notesQuery } from '../../../../core/api/notes.ts';
-import type { Note } from '~wire/history.ts';
-import { DocLink } from '../../../../ui/DocLink.tsx';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { Button } from '../../../../ui/Button.tsx';
+import { DocLink } from '../../../../ui/DocLink.tsx';
 import { EmptyState } from '../../../../ui/EmptyState.tsx';
 import { Panel } from '../../../../ui/Panel.tsx';
-import { NoteEditor } from '../../../notes/NoteEditor.tsx';
-import { NoteItem } from './NoteItem.tsx';
 import { readDraft } from '../../../notes/draft.ts';
+import { NoteEditor } from '../../../notes/NoteEditor.tsx';
 import { notesRangeOf, notesWithin } from '../../../notes/notes-range.ts';
 import { pinsOf } from '../../../notes/pins.ts';
+import { keepPreviousForCluster } from '../../api/keep-previous.ts';
+import { NoteItem } from './NoteItem.tsx';
 
 type NotesPanelProps = {
   cluster: string;

@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import { notesQuery } from '../../../../core/api/notes.ts';
 import { type Bounds, toPx } from '../../../../lib/time/intervals.ts';
-import { HEAD_ROW_PX } from '../lanes/geometry.ts';
 import { notesRangeOf, notesWithin } from '../../../notes/notes-range.ts';
+import { HEAD_ROW_PX } from '../lanes/geometry.ts';
 
 type NotesRowProps = {
   cluster: string;

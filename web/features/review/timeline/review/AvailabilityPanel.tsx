@@ -1,17 +1,17 @@
-import { type ClusterAvailability, availability } from '~domain/summary/availability.ts';
-import { formatShare } from '~domain/text/share.ts';
-import { formatPreciseDuration } from '~domain/text/duration.ts';
-import type { StatusHistory } from '~wire/series.ts';
 import { lazy, useMemo } from 'react';
+import { type ClusterAvailability, availability } from '~domain/summary/availability.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
+import { formatShare } from '~domain/text/share.ts';
+import type { StatusHistory } from '~wire/series.ts';
 import { StatusShape } from '../../../../core/components/StatusShape.tsx';
+import { useParam } from '../../../../core/url/param.ts';
 import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { Choice } from '../../../../ui/Choice.tsx';
 import { Panel } from '../../../../ui/Panel.tsx';
-import { useParam } from '../../../../core/url/param.ts';
+import { Suspense } from '../../../../ui/Suspense.tsx';
 import { AVAILABILITY_FORM, AVAILABILITY_FORMS, AVAILABILITY_SORT } from '../../url/review.ts';
 import { AvailabilityTable } from './AvailabilityTable.tsx';
-import { Suspense } from '../../../../ui/Suspense.tsx';
 
 const Calendar = lazy(async () => ({ default: (await import('./Calendar.tsx')).Calendar }));
 

@@ -1,22 +1,22 @@
 import type { ReactNode } from 'react';
-import type { StatusHistory } from '~wire/series.ts';
 import { isUnrecordedGap } from '~domain/verdict/recording-gap.ts';
+import type { StatusHistory } from '~wire/series.ts';
 import { kindLabel } from '../../../../core/components/lanes/kind-label.ts';
+import { memberStates } from '../../../../core/components/lanes/lane-states.ts';
+import { Leadership } from '../../../../core/components/lanes/Leadership.tsx';
+import { wasMember } from '../../../../core/components/lanes/member-lanes.ts';
+import { Grid } from '../../../../core/components/lanes/Overlays.tsx';
+import { PatternScope, TrackTextures } from '../../../../core/components/lanes/Track.tsx';
 import { compareNatural } from '../../../../lib/text/natural.ts';
 import { type Bounds, endedAt } from '../../../../lib/time/intervals.ts';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { Axis } from '../lanes/Axis.tsx';
 import { Gaps } from '../lanes/Gaps.tsx';
-import { Leadership } from '../../../../core/components/lanes/Leadership.tsx';
-import { StateTrack } from '../lanes/StateTrack.tsx';
-import { memberStates } from '../../../../core/components/lanes/lane-states.ts';
-import { buildHistory } from '../timeline-data.ts';
-import { Grid } from '../../../../core/components/lanes/Overlays.tsx';
-import { PatternScope, TrackTextures } from '../../../../core/components/lanes/Track.tsx';
-import { VerdictRow } from '../lanes/VerdictRow.tsx';
 import { HEAD_ROW_PX } from '../lanes/geometry.ts';
-import { wasMember } from '../../../../core/components/lanes/member-lanes.ts';
+import { StateTrack } from '../lanes/StateTrack.tsx';
 import { useTicks } from '../lanes/useTicks.ts';
+import { VerdictRow } from '../lanes/VerdictRow.tsx';
+import { buildHistory } from '../timeline-data.ts';
 
 /** These two widths fill an A4 page between its margins at 96 px per inch. */
 const LABEL_PX = 110;

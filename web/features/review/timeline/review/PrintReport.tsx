@@ -1,30 +1,30 @@
 import { type ReactNode, useSyncExternalStore } from 'react';
 import { createPortal } from 'react-dom';
-import { type MemberAvailability, availability } from '~domain/summary/availability.ts';
-import { formatShare } from '~domain/text/share.ts';
 import { type ChronicleEntry, chronicle } from '~domain/activity/chronicle.ts';
 import { distinctChanges } from '~domain/activity/distinct.ts';
 import { withOutcome } from '~domain/activity/problem-changes.ts';
+import { type MemberAvailability, availability } from '~domain/summary/availability.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
-import type { Note } from '~wire/history.ts';
-import type { SummaryEntry } from '~wire/review.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
+import { formatShare } from '~domain/text/share.ts';
+import type { RecordedChange } from '~wire/change.ts';
+import type { Note } from '~wire/history.ts';
+import type { Occurrence } from '~wire/occurrence.ts';
+import type { SummaryEntry } from '~wire/review.ts';
+import type { StatusHistory } from '~wire/series.ts';
+import { useZone } from '../../../../core/url/display.tsx';
 import { eventWording } from '../../../../lib/activity/format-event.ts';
 import { formatBetween, formatFull } from '../../../../lib/time/instant.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { zoneTitle } from '../../../../lib/time/zone-labels.ts';
 import { DataTable } from '../../../../ui/DataTable.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
-import { useZone } from '../../../../core/url/display.tsx';
 import { Markdown } from '../../../notes/Markdown.tsx';
-import { PrintLanes } from './PrintLanes.tsx';
-import { ClusterAvailabilityLine } from './AvailabilityPanel.tsx';
-import { SummaryLines } from './SummaryPanel.tsx';
 import { availabilityRows, formatDurationCell, downtimeMs, formatNoData } from './availability-rows.ts';
+import { ClusterAvailabilityLine } from './AvailabilityPanel.tsx';
+import { PrintLanes } from './PrintLanes.tsx';
+import { SummaryLines } from './SummaryPanel.tsx';
 import printStyles from './print.css?url';
-import type { RecordedChange } from '~wire/change.ts';
-import type { Occurrence } from '~wire/occurrence.ts';
-import type { StatusHistory } from '~wire/series.ts';
 
 /** The history of the visible range. Changes and events before `completeFromMs` may be missing. */
 export type ReviewHistory = {

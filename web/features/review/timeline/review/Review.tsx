@@ -1,16 +1,16 @@
 import { useQuery } from '@tanstack/react-query';
 import { notesQuery } from '../../../../core/api/notes.ts';
+import { useZone } from '../../../../core/url/display.tsx';
 import { formatFull } from '../../../../lib/time/instant.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
-import { useZone } from '../../../../core/url/display.tsx';
-import { CopyMenuItem } from '../toolbar/CopyMenuItem.tsx';
-import { NotesPanel } from '../notes/NotesPanel.tsx';
 import { notesRangeOf, notesWithin } from '../../../notes/notes-range.ts';
+import { NotesPanel } from '../notes/NotesPanel.tsx';
+import { CopyMenuItem } from '../toolbar/CopyMenuItem.tsx';
 import { AvailabilityPanel } from './AvailabilityPanel.tsx';
 import { type ReviewHistory, PrintReport } from './PrintReport.tsx';
+import { summaryMarkdown } from './summary-markdown.ts';
 import { SummaryPanel } from './SummaryPanel.tsx';
 import { useSummary } from './useSummary.ts';
-import { summaryMarkdown } from './summary-markdown.ts';
 
 type ReviewProps = {
   cluster: string;

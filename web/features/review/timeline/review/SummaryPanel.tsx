@@ -1,20 +1,20 @@
 import { useState } from 'react';
 import { Link } from 'react-router';
 import { parseQualifiedName } from '~domain/instances/instance-name.ts';
-import { formatPeriod } from '~domain/summary/problem-lines.ts';
-import type { SummaryEntry, SummaryLineKind } from '~wire/review.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
+import { formatPeriod } from '~domain/summary/problem-lines.ts';
 import type { ProblemPeriod } from '~wire/problem-period.ts';
+import type { SummaryEntry, SummaryLineKind } from '~wire/review.ts';
 import type { ReasonSubject } from '~wire/verdict.ts';
-import { Timestamp } from '../../../../core/components/time/Timestamp.tsx';
 import { Sentence } from '../../../../core/components/Sentence.tsx';
 import { StatusShape } from '../../../../core/components/StatusShape.tsx';
+import { Timestamp } from '../../../../core/components/time/Timestamp.tsx';
+import { useZone } from '../../../../core/url/display.tsx';
+import { reviewPaths } from '../../../../core/url/review-paths.ts';
 import { formatFull } from '../../../../lib/time/instant.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Panel } from '../../../../ui/Panel.tsx';
-import { useZone } from '../../../../core/url/display.tsx';
-import { reviewPaths } from '../../../../core/url/review-paths.ts';
 import { collapseLines } from './collapse-lines.ts';
 
 type SummaryPanelProps = {

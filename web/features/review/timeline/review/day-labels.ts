@@ -1,8 +1,9 @@
 /** Status icons and labels for one day in the availability calendar. */
-import type { ClusterAvailability, MemberAvailability } from '~domain/summary/availability.ts';
-import { formatShare } from '~domain/text/share.ts';
-import { formatPreciseDuration } from '~domain/text/duration.ts';
+
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
+import type { ClusterAvailability, MemberAvailability } from '~domain/summary/availability.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
+import { formatShare } from '~domain/text/share.ts';
 import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
 import { downtimeMs } from './availability-rows.ts';
 

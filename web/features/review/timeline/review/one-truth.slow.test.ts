@@ -2,28 +2,29 @@
  * Checks that the lanes, summary, availability, export and comparison all agree with the state that `?at=`
  * returns for each time.
  */
+
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type ExportData, collectExportData } from '../../../../../proxy/features/review/collect.ts';
-import { markdownText } from '../../../../../proxy/features/review/markdown-text.ts';
-import { incidentReport } from '../../../../../proxy/features/review/report.ts';
-import type { HistoryReader } from '../../../../../proxy/core/history/history.ts';
-import { histories, inTwoRuns } from '../../../../../proxy/testing/histories.ts';
-import { record } from '../../../../../proxy/testing/record.ts';
-import { availability } from '~domain/summary/availability.ts';
-import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { isFresh } from '~domain/freshness.ts';
+import { reportedStatusOf, probeStatusOf } from '~domain/members/member-status.ts';
+import { problemsWithin } from '~domain/problems/interval.ts';
+import { knownUntil } from '~domain/problems/record.ts';
+import { availability } from '~domain/summary/availability.ts';
+import { type RangeHistory, summarize } from '~domain/summary/summary.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { assessAtTime } from '~domain/verdict/assess.ts';
 import { isInDataGap } from '~domain/verdict/recording-gap.ts';
-import { type RangeHistory, summarize } from '~domain/summary/summary.ts';
-import { reportedStatusOf, probeStatusOf } from '~domain/members/member-status.ts';
 import type { HistoryPoint } from '~wire/history-point.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
+import type { HistoryReader } from '../../../../../proxy/core/history/history.ts';
+import { type ExportData, collectExportData } from '../../../../../proxy/features/review/collect.ts';
+import { markdownText } from '../../../../../proxy/features/review/markdown-text.ts';
+import { incidentReport } from '../../../../../proxy/features/review/report.ts';
+import { histories, inTwoRuns } from '../../../../../proxy/testing/histories.ts';
+import { record } from '../../../../../proxy/testing/record.ts';
 import { compare } from '../../compare/compare.ts';
-import { problemsWithin } from '~domain/problems/interval.ts';
-import { knownUntil } from '~domain/problems/record.ts';
 
 type Words = { status: string | null; ours: string };
 /**

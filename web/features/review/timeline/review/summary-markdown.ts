@@ -1,7 +1,8 @@
 /** Formats a summary for pasting into a chat or an incident document. */
-import { formatUtcTimestamp } from '~domain/text/utc.ts';
+
 import { formatPeriod } from '~domain/summary/problem-lines.ts';
 import { summaryList } from '~domain/summary/rank.ts';
+import { formatUtcTimestamp } from '~domain/text/utc.ts';
 import type { SummaryEntry } from '~wire/review.ts';
 
 /** Names can contain any character, so escape Markdown syntax and collapse line breaks. */

@@ -5,8 +5,8 @@ import { MINUTE_MS } from '~domain/time.ts';
 import type { Note } from '~wire/history.ts';
 import type { SummaryEntry } from '~wire/review.ts';
 import { reviewQuery } from '../../../../core/api/review.ts';
-import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { useZone } from '../../../../core/url/display.tsx';
+import type { Bounds } from '../../../../lib/time/intervals.ts';
 
 /** How often the proxy recounts a range that follows the current time. */
 const RECOUNT_MS = 5 * MINUTE_MS;

@@ -1,11 +1,11 @@
 import { type FormEvent, useState } from 'react';
+import { useZone } from '../../../../core/url/display.tsx';
 import { formatDateTimeValue } from '../../../../lib/time/date-time-value.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { DateTimeField } from '../../../../ui/DateTimeField.tsx';
 import { Icon } from '../../../../ui/Icon.tsx';
 import { Popover } from '../../../../ui/Popover.tsx';
-import { useZone } from '../../../../core/url/display.tsx';
 import type { Period } from '../../url/period.ts';
 import type { HistoryExtent } from '../bounds.ts';
 import { type RangeErrors, type RangeInput, ceilToMinute, parseCustomRange } from './custom-range.ts';

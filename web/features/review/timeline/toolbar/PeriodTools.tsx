@@ -4,8 +4,8 @@ import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Icon } from '../../../../ui/Icon.tsx';
 import { PERIOD, type Period, type Range, type TimelineView } from '../../url/period.ts';
-import { CustomRange } from './CustomRange.tsx';
 import { type HistoryExtent, zoomIn, shiftPeriod, zoomOut } from '../bounds.ts';
+import { CustomRange } from './CustomRange.tsx';
 
 /** Builds a preset for a range that ends now. */
 const last = (range: Range, text: string, title: string) => ({

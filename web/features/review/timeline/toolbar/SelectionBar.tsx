@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
 import { Timestamp } from '../../../../core/components/time/Timestamp.tsx';
-import { Button, ButtonLink } from '../../../../ui/Button.tsx';
-import { Icon } from '../../../../ui/Icon.tsx';
 import type { At } from '../../../../core/url/at.tsx';
 import { usePaths } from '../../../../core/url/paths.ts';
+import { Button, ButtonLink } from '../../../../ui/Button.tsx';
+import { Icon } from '../../../../ui/Icon.tsx';
 import type { Selection, TimelineView } from '../../url/period.ts';
 import { type HistoryExtent, periodBetween } from '../bounds.ts';
 

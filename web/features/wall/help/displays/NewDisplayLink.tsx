@@ -1,11 +1,11 @@
 import type { CreateDisplayResponse } from '~wire/display.ts';
+import { withBasePath } from '../../../../core/url/base-path.ts';
+import { withDisplayToken } from '../../../../core/url/display-link.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { CopyButton } from '../../../../ui/CopyButton.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
-import { withDisplayToken } from '../../../../core/url/display-link.ts';
 import { type WallChoice, wallPath } from '../../url/wall-link.ts';
 import { QrCode } from '../QrCode.tsx';
-import { withBasePath } from '../../../../core/url/base-path.ts';
 
 type NewDisplayLinkProps = { created: CreateDisplayResponse; choice: WallChoice; onDone(): void };
 
