@@ -30,6 +30,7 @@ export { accessSettings, loginPageOf, openAs } from './fixtures/login.ts';
 export { logInAtProvider } from './fixtures/single-sign-on.ts';
 export { expectAccessible, expectAccessibleInBothThemes } from './fixtures/accessibility.ts';
 export { checkedStep, expectNoLeakedValues } from './fixtures/browser-errors.ts';
+export { qualifiedName } from '../proxy/core/domain/instances/instance-name.ts';
 export type { Sim } from '../proxy/sim/sim.ts';
 export { holdableClock } from '../proxy/sim/testing/holdable-clock.ts';
 export type { Dashboard } from './fixtures/dashboard.ts';

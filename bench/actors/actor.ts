@@ -35,7 +35,7 @@ const END_DEADLINE_MS = 10_000;
 const canPin = availableParallelism() > 1 && hasTaskset();
 
 /** Wraps a command in `taskset`, which execs it, so the PID is the program's own. */
-export function pinned(cores: Cores, command: string, args: readonly string[]): [string, string[]] {
+function pinned(cores: Cores, command: string, args: readonly string[]): [string, string[]] {
   return canPin
     ? ['taskset', ['-c', cores === 'server' ? '0' : '1', command, ...args]]
     : [command, [...args]];

@@ -1,5 +1,11 @@
-import { qualifiedName } from '../../proxy/core/domain/instances/instance-name.ts';
-import { expect, expectAccessible, expectNoHorizontalScroll, expectVirtualized, test } from '../fixtures.ts';
+import {
+  expect,
+  expectAccessible,
+  expectNoHorizontalScroll,
+  expectVirtualized,
+  qualifiedName,
+  test,
+} from '../fixtures.ts';
 
 const INSTANCES = 10_000;
 

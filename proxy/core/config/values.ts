@@ -224,7 +224,8 @@ const parseName =
     const plain = text.replaceAll(EMOJI, 'x');
     if (/[\p{C}\p{Zl}\p{Zp}]/u.test(plain))
       return invalid(`${quote(text)} is not valid as ${what}`, 'remove its control and invisible characters');
-    if (/[\p{L}\p{N}]/u.test(plain) && [...plain].length <= MAX_NAME_LENGTH) return { ok: true, value: text };
+    if (/[\p{L}\p{N}]/u.test(plain) && Array.from(plain).length <= MAX_NAME_LENGTH)
+      return { ok: true, value: text };
     const remedy = `use 1 to ${MAX_NAME_LENGTH} characters, including at least one letter, digit or emoji`;
     return invalid(`${quote(text)} is not valid as ${what}`, remedy);
   };

@@ -87,7 +87,7 @@ const ROLE_LABELS: ReadonlyMap<string, string> = new Map([
  * Describes the difference between two comma-separated role lists, such as `became database voter` and `is no
  * longer database stand-by`.
  */
-export function roleClauses(before: string | null, after: string | null): string[] {
+function roleClauses(before: string | null, after: string | null): string[] {
   const [had, has] = [before, after].map((roles) => or(roles, '').split(', ').filter(Boolean));
   const labelsMissingFrom = (roles: readonly string[] = [], others: readonly string[] = []): string =>
     roles

@@ -16,7 +16,7 @@ const SHAPES: Readonly<Record<InstanceSpan['condition'], StatusShapeKind | null>
 
 export const spanShape = ({ condition }: InstanceSpan): StatusShapeKind | null => SHAPES[condition];
 
-export function describeSpan({ condition, status, member, cause }: InstanceSpan): string {
+function describeSpan({ condition, status, member, cause }: InstanceSpan): string {
   if (condition === 'absent') return 'Did not exist';
   if (condition === 'down') return cause?.kind === 'unknown' ? 'Down' : `Down: ${describeCause(cause)}`;
   if (condition === 'planned') return describeCause(cause);

@@ -24,8 +24,7 @@ import {
 
 /** `unknown` means that Rollcall was not probing. `absent` means that the member was not in the cluster. */
 export type LaneProbeState = StatusSpan['ours'] | 'slow';
-export const probeStateOf = ({ ours: probe, slow }: StatusSpan): LaneProbeState =>
-  slow === true ? 'slow' : probe;
+const probeStateOf = ({ ours: probe, slow }: StatusSpan): LaneProbeState => (slow === true ? 'slow' : probe);
 
 /**
  * Marks a time when the member was not in the cluster. Other `LaneStatus` values are the reported status, or
