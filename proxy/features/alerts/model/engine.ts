@@ -27,6 +27,7 @@ import {
   findPastOutages,
   notifyPastOutages,
   pastOutageId,
+  withoutReported,
 } from './past-outages.ts';
 import { hasAcknowledgment, updateRecord, withEntry } from './record.ts';
 import { type Recipient, markSilenced } from './routing.ts';
@@ -255,7 +256,7 @@ function withPastOutages(
   if (isDeepStrictEqual(reported, outcome.state.reported ?? [])) return outcome;
   // The messages of one transition are all listed on one incident.
   if (due.length > 0 && outcome.incidents.length > 0) return outcome;
-  const state = { ...outcome.state, reported };
+  const state = { ...outcome.state, reported, problems: withoutReported(outcome.state.problems, due) };
   const ended = markSilenced(due, silences, state.cluster, nowMs);
   const open = state.problems.filter(({ isOpen }) => isOpen);
   const record = due.length === 0 ? null : updateRecord(state, open, { changed: [], ended }, null, nowMs);

@@ -143,6 +143,19 @@ describe('a reboot that Rollcall observes', () => {
     expect(step(initialState('prod'), hosts.restart().snapshot(), context).messages).toEqual([]);
   });
 
+  test('is not counted again in an outage that follows within seconds', () => {
+    const hosts = new Hosts();
+    hosts.stop('node-2').run(8);
+    hosts.boots.set('node-2', hosts.nowMs - 2000);
+    hosts.start('node-2');
+    for (let second = 0; second < 40 && hosts.incidents.size === 0; second++) hosts.run(1);
+    const secondStartMs = hosts.nowMs;
+    hosts.stop('node-2').run(30);
+    hosts.start('node-2').run(40);
+    const starts = [...hosts.incidents.values()].map(({ startedAtMs }) => startedAtMs);
+    expect(starts).toEqual([NOW_MS + 2000, secondStartMs]);
+  });
+
   test('ends the alert of a webhook', () => {
     expect(new Hosts('webhook').reboot('node-2', 8).map(({ kind }) => kind)).toEqual(['began', 'ended']);
   });

@@ -13,7 +13,7 @@ import {
   isMemberOutage,
 } from '../../../core/domain/problems/record.ts';
 import { MINUTE_MS } from '../../../core/domain/time.ts';
-import type { IncidentState } from '../../../core/history/stored/incident-state.ts';
+import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { Alert } from '../../../core/wire/alerts.ts';
 import type { ProblemRecord } from '../../../core/wire/problem.ts';
 import type { ClusterSnapshot, SlowPolls } from '../../../core/wire/snapshot.ts';
@@ -60,6 +60,18 @@ export function findPastOutages(
     due,
     reported: [...new Set([...restorable, ...[...reported, ...added].map(occurrenceId)])].toSorted(),
   };
+}
+
+/** A problem that has cleared is kept for a while, and a recurrence would continue it, with the reported start. */
+export function withoutReported(
+  problems: readonly TrackedProblem[],
+  outages: readonly EndedProblem[],
+): TrackedProblem[] {
+  const members = new Set(membersOf(outages));
+  return problems.filter(
+    ({ isOpen, status, subject }) =>
+      isOpen || status !== 'clear' || subject.kind !== 'member' || !members.has(subject.name ?? ''),
+  );
 }
 
 export const describePastOutages = (outages: readonly EndedProblem[], dispatch: Dispatch): string =>
