@@ -85,12 +85,20 @@ function resultsOf(problem: Described): string {
 const hasAny = (problem: Described, ...lists: string[]): boolean =>
   lists.some((list) => countOf(problem, list) > 0);
 
+const wasDown = (problem: Described): boolean =>
+  hasAny(problem, 'restarted', 'healed', 'failed') ||
+  countOf(problem, 'pending') > countOf(problem, 'unknown');
+
+/** An incident also lists the present tense of a problem that has ended, when no instance is pending. */
+function presentOf(problem: Described): Predicate {
+  if (!hasAny(problem, 'pending')) return did(`are ${wasDown(problem) ? 'down' : 'unreachable'}`);
+  const state = isSeenDown(problem) ? 'still down' : 'not known to be running';
+  return did(`are ${state} (${listed(problem, 'pending')})`);
+}
+
 function pastOf(problem: Described): Predicate {
-  const wasDown =
-    hasAny(problem, 'restarted', 'healed', 'failed') ||
-    countOf(problem, 'pending') > countOf(problem, 'unknown');
   const results = resultsOf(problem);
-  return did(`were ${wasDown ? 'down' : 'unreachable'}${results && ` (${results})`}`);
+  return did(`were ${wasDown(problem) ? 'down' : 'unreachable'}${results && ` (${results})`}`);
 }
 
 function resolvedOf(problem: Described): Predicate {
@@ -153,10 +161,7 @@ export const workloadDown: ProblemKind = {
   label: 'awaiting instances',
   noun: 'the instances on ',
   wording: {
-    present: (problem) =>
-      did(
-        `are ${isSeenDown(problem) ? 'still down' : 'not known to be running'} (${listed(problem, 'pending')})`,
-      ),
+    present: presentOf,
     past: pastOf,
     recovering: did('are recovering'),
     resolved: resolvedOf,
