@@ -92,6 +92,20 @@ for (const count of [1, 3, 20, 200, 1000]) {
   });
 }
 
+test('a critical cluster is readable on every screen', async ({ page, serve }) => {
+  const members = healthyMembers(3).map((member, index) =>
+    index === 0 ? member : { ...member, probe: silent() },
+  );
+  const boards = await serve([{ key: 'prod', members, parts: { members: timedOut } }]);
+  await page.goto(`${boards.url}/wall?shift=off`);
+  await expect(wallOf(page).title).toContainText('Quorum is lost');
+  for (const screen of ALL_SCREENS) {
+    await resizeWall(page, screen);
+    await expectReadableLayout(page, screen, `${screen.width} wide`);
+  }
+  await expectAccessible(page, 'critical');
+});
+
 const PROBLEMS = [
   (name: string) => offline(name),
   (name: string) => online(name, [], { probe: silent() }),

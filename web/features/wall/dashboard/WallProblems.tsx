@@ -113,7 +113,7 @@ function Headline({ board: { view, stale, nowMs }, item, isAlone }: HeadlineProp
   return (
     <>
       {item.level === 'critical' && (
-        <StatusShape shape="offline" className="float-right -mr-[3cqw] size-[min(30cqw,34cqh)]" />
+        <StatusShape shape="offline" className="float-right size-[min(26cqw,34cqh)]" />
       )}
       <h1 className={`wall-title font-semibold ${title.length > MAX_LARGE_TITLE ? 'wall-title-long' : ''}`}>
         <WallSentence text={keepCounts(title)} />
