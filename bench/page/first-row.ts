@@ -7,7 +7,7 @@ export function reportFirstRow(label: string): void {
   const selector = pathname.startsWith('/wall')
     ? '[data-form] li'
     : pathname.includes('/members/')
-      ? 'main:not(#meanwhile) h1'
+      ? 'main:not(#meanwhile) :is(h1:not(.sr-only), h2)'
       : 'tbody tr a[href*="/members/"]';
   new PerformanceObserver((list, observer) => {
     console.debug(`${label} ${list.getEntries()[0]?.startTime}`);
@@ -16,7 +16,7 @@ export function reportFirstRow(label: string): void {
   // Runs before each frame. Element Timing reports the block that contains the text, so mark every
   // descendant.
   const markFirstRow = (): void => {
-    const first = document.querySelector(selector)?.closest('tr, li, h1');
+    const first = document.querySelector(selector)?.closest('tr, li, h1, h2');
     if (first === null || first === undefined || first.textContent === '')
       requestAnimationFrame(markFirstRow);
     else
