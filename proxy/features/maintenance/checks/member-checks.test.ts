@@ -67,7 +67,11 @@ it('is ready for a restore only if the member responds and its pools and network
   await waitFor(async () => expect(await check()).toEqual({ ok: true }));
   await sim.control.setPoolAvailable('node-2', 'local', false);
   await sim.control.setNetworkAvailable('node-2', 'lan', false);
-  expect(await check()).toEqual(failedWith('storage pool local and network lan are unavailable'));
+  expect(await check()).toMatchObject({ ok: false });
+  // The first probe of the new daemon cancels a costly request that is open. A run repeats the check too.
+  await waitFor(async () =>
+    expect(await check()).toEqual(failedWith('storage pool local and network lan are unavailable')),
+  );
 });
 
 it('verifies that the instances that were running are running on the member again', async () => {
