@@ -1,3 +1,4 @@
+import { utimesSync } from 'node:fs';
 import { readFile, stat, writeFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import {
@@ -136,10 +137,13 @@ test.describe('with no cluster configured', () => {
     async ({ board, strange }) => {
       const { page } = board;
       await page.goto('/enrol');
-      // Change the file as late as possible. If the proxy reloads it first, enrollment already needs a login.
       await page.route('**/api/enrolment', async (route) => {
-        if (route.request().method() === 'POST') await changeConfig(page, accessSettings);
-        await route.continue();
+        if (route.request().method() !== 'POST') return route.continue();
+        const path = await changeConfig(page, accessSettings);
+        // After a reload, enrollment would need a login. The proxy waits while the file keeps being touched.
+        const touching = setInterval(() => utimesSync(path, new Date(), new Date()), 25);
+        const response = await route.fetch().finally(() => clearInterval(touching));
+        return route.fulfill({ response });
       });
       await enroll(page, await strange.token([]));
       await expect(page).toHaveURL(/\/login\?next=%2Fclusters%2Fprod-eu$/);
