@@ -52,6 +52,8 @@ async function deleteOld(db: Sql, entities: readonly number[], fromMs: number): 
   await db
     .deleteFrom('facts')
     .where('entity', 'in', entities)
+    // The next condition implies this one, but cannot limit the range of the index.
+    .where('from_ms', '<', fromMs)
     .where(
       'from_ms',
       '<',
