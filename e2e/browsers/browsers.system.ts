@@ -130,7 +130,7 @@ describe.for(ENGINES)('$name', (engine) => {
   test('previews an evacuation in a dialog, and closes it with Escape', async () => {
     const dialogs = () => browser.texts('dialog, [role=dialog]');
     await visit(
-      `${site.url}/clusters/edge/members/node-2`,
+      `${site.url}/clusters/edge/members/node-2?chart=latency`,
       { title: 'node-2 · edge', shows: 'canvas' },
       async () => {
         await browser.click('button[aria-label="Actions on node-2"]');
