@@ -25,7 +25,7 @@ export const PAGES: Readonly<Record<string, ExpectedPage>> = {
     title: 'Maintenance run · prod',
     shows: '[aria-label="Run status"]',
   },
-  '/clusters/:cluster/members/:member': { title: MEMBER, shows: '[aria-label=Trends] a:has(svg)' },
+  '/clusters/:cluster/members/:member': { title: MEMBER, shows: '[aria-label=Trends] dl:has(svg)' },
   '/clusters/:cluster/members/:member/events': { title: MEMBER },
   '/clusters/:cluster/members/:member/hardware': { title: MEMBER, shows: 'tbody tr' },
   '/clusters/:cluster/members/:member/instances': { title: MEMBER, shows: 'tbody tr' },

@@ -217,14 +217,15 @@ async function checkFile(found: ExportData, pieces: readonly Piece[], { start, e
     links: [],
     madeAtMs: toMs,
   });
-  const [degraded, critical, unknown, none] = ['degraded', 'critical', 'unknown', null].map((level) =>
-    formatPreciseDuration(msOf(pieces, (piece) => piece.level === level)),
-  );
-  const sums =
-    `degraded for ${degraded} and critical for ${critical}. The status was unknown for ${unknown}. ` +
-    `There is no data for ${none}`;
-  const isRecorded = pieces.some(({ level }) => level !== null);
-  expect(file).toContain(isRecorded ? sums : '## Availability\n\nNo data for this time range.');
+  const [section = ''] = file.slice(file.indexOf('## Availability\n\n')).split('\n\n').slice(1);
+  if (pieces.some(({ level }) => level !== null))
+    for (const level of ['degraded', 'critical', 'unknown', null]) {
+      const ms = msOf(pieces, (piece) => piece.level === level);
+      const label = `${level ?? 'no data'} for `;
+      if (ms > 0) expect(section).toContain(label + formatPreciseDuration(ms));
+      else expect(section).not.toContain(label);
+    }
+  else expect(section).toBe('No data for this time range.');
   const rows = [start, end].map(({ moment, verdict: { level, sentence, quorum } }) =>
     moment.state === 'before'
       ? 'none | no data: recording had not started |'
