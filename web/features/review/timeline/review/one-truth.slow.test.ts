@@ -170,8 +170,13 @@ function checkSums(rangeHistory: RangeHistory, pieces: readonly Piece[], fromMs:
 
   const lanesAlone = availability({ ...rangeHistory.statusHistory, problems: [] }, fromMs, toMs);
   for (const { member, probe } of lanesAlone.members) {
+    // A response counts only with a current member list.
     const [silent, wrong, answering] = ['silent', 'wrong', 'answering'].map((word) =>
-      msOf(pieces, (piece) => piece.members[member]?.ours === word),
+      msOf(
+        pieces,
+        ({ members: { [member]: seen } }) =>
+          seen?.ours === word && (word === 'silent' || seen.status !== null),
+      ),
     );
     expect(probe).toMatchObject({ silent, wrong, answering });
   }
@@ -184,7 +189,7 @@ function checkSums(rangeHistory: RangeHistory, pieces: readonly Piece[], fromMs:
     );
     const isDisputed = ({ members: { [member]: seen } }: Piece): boolean =>
       seen?.ours === 'silent' || seen?.ours === 'wrong'
-        ? hasLostCluster === true
+        ? hasLostCluster === true || (seen.ours === 'wrong' && seen.status === null)
         : seen?.status === 'Offline' || seen?.status === null;
     const partitionedMs = msOf(
       pieces,
