@@ -49,7 +49,8 @@ async function start(): Promise<void> {
 
 beforeEach(async () => {
   dataDir = await mkdtemp(join(tmpdir(), 'rollcall-problems-'));
-  sim = await startSim({ members: 3 });
+  // One of the generated instances is in the Error state, and would become a second problem.
+  sim = await startSim({ members: 3, instances: 0 });
   await sim.control.createInstance({
     ...DB,
     member: 'node-3',
