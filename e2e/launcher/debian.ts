@@ -39,7 +39,11 @@ export async function packDebian(archive: string, variant: DebianVariant, overla
   await execute('tar', ['--create', '--one-file-system', '--file', archive, ...sources]);
 }
 
-async function cachedDebian(variant: DebianVariant): Promise<string> {
+/** Only catches hangs: on a busy machine, the first build of a root directory can take 20 minutes. */
+export const BOOTSTRAP_TIMEOUT_MS = 1_800_000;
+
+/** Returns the root directory of a variant, and builds it on first use. */
+export async function cachedDebian(variant: DebianVariant): Promise<string> {
   const cache = join(DOWNLOADS, `debian-12-${variant}`);
   if (existsSync(cache)) return cache;
   // Several test files may build the same variant at once. The first to finish provides the cache.

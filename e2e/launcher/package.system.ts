@@ -11,7 +11,7 @@ import { DAY_MS } from '../../proxy/core/domain/time.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { realLxd } from '../contract/targets.ts';
 import { freePort } from '../proxy-process.ts';
-import { CA_BUNDLE, DEBIAN_SKIP_REASON, packDebian } from './debian.ts';
+import { BOOTSTRAP_TIMEOUT_MS, CA_BUNDLE, DEBIAN_SKIP_REASON, cachedDebian, packDebian } from './debian.ts';
 import { packFromGit } from './fresh-clone.ts';
 import { importImage, launchInstance } from './instance.ts';
 import { nodeEighteen, cleanEnvironment } from './old-node.ts';
@@ -95,6 +95,7 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)(
   { timeout: 300_000 },
   () => {
     const startService = 'rollcall service install';
+    beforeAll(() => cachedDebian('minimal'), BOOTSTRAP_TIMEOUT_MS);
 
     /** Archives a Debian with Node in /usr/local and the files below `overlay`. Debian 12's own Node is too old. */
     async function packWithNode(overlay: string): Promise<string> {

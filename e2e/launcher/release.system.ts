@@ -16,7 +16,13 @@ import { readReleased, readReleasedJson } from '../../proxy/testing/released.ts'
 import type { TestCluster } from '../clusters/cluster.ts';
 import { realLxd } from '../contract/targets.ts';
 import { freePort } from '../proxy-process.ts';
-import { DEBIAN_SKIP_REASON, type DebianVariant, packDebian } from './debian.ts';
+import {
+  BOOTSTRAP_TIMEOUT_MS,
+  DEBIAN_SKIP_REASON,
+  type DebianVariant,
+  cachedDebian,
+  packDebian,
+} from './debian.ts';
 import { importImage, launchInstance } from './instance.ts';
 import { INSTALL_TIMEOUT_MS, TIMEOUT_MS, isResponding } from './program.ts';
 
@@ -45,6 +51,7 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)(
     let home = '';
     let release = '';
     let cluster: TestCluster;
+    beforeAll(() => cachedDebian('lxd'), BOOTSTRAP_TIMEOUT_MS);
     beforeAll(async () => {
       home = await mkdtemp(join(tmpdir(), 'rollcall-release-test-'));
       release = join(home, 'release');
