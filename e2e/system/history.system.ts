@@ -193,8 +193,8 @@ describe('history recording', () => {
     const offlineAtMs = await eventually(async () => {
       const view = (await sim.control.members()).find(({ name }) => name === follower);
       expect(view?.status).toBe('Offline');
-      // Long enough not to count as a late poll.
-      expect(Date.now() - frozenAtMs).toBeGreaterThan(20 * BEAT_MS);
+      // Longer than any request may take, so that the hang cannot be mistaken for a slow response.
+      expect(Date.now() - frozenAtMs).toBeGreaterThan(13_000);
       return Date.now();
     });
     watch.thaw();
@@ -226,53 +226,57 @@ describe('history recording', () => {
   });
 
   it.each([
-    { way: 'back', offMs: -600_000 },
-    { way: 'forward', offMs: 600_000 },
-  ])('continues without duplicates when the clock is set $way by ten minutes', async ({ offMs }) => {
-    const clock = join(cwd, 'clock');
-    const dataDir = join(cwd, 'data');
-    const env = {
-      NODE_OPTIONS: `--import ${join(import.meta.dirname, 'wrong-clock.ts')}`,
-      ROLLCALL_TEST_CLOCK: clock,
-    };
-    const watch = await startRestartableProxy({ key: KEY, cwd, dataDir, env });
-    undo.push(() => watch.kill());
-    await changeUntil(watch, 'recording');
-    const values = [await change(watch), await change(watch)];
-    await writeFile(clock, String(offMs));
-    await eventually(async () => {
-      const { snapshot } = await watch.cluster();
-      // The timestamp follows the shifted clock.
-      const wrongByMs = snapshot.observedAtMs - Date.now();
-      expect(Math.abs(wrongByMs - offMs)).toBeLessThan(Math.abs(wrongByMs));
-    });
-    values.push(await change(watch), await change(watch));
-    await eventually(async () => {
-      expect((await recording(watch)).state).toBe('recording');
-      const { snapshot, verdict } = await watch.cluster();
-      expect(verdict.level, verdict.sentence).toBe('ok');
-      expect(snapshot.parts.members.status).toBe('ok');
-    });
-    await watch.stop();
-    await watch.start();
-    values.push(await change(watch));
-    // Records are held back until the clock is no longer behind the history.
-    await writeFile(clock, String(Math.max(0, offMs)));
-    await eventually(async () => {
-      const all = ChangesResponse.parse(
-        await watch.ask(`/changes?kind=description&${aroundNow(offMs)}`),
-      ).changes;
-      const inOrder = all.toSorted((a, b) => a.id - b.id).map(({ after }) => after);
-      expect(inOrder.slice(-values.length), JSON.stringify(await recording(watch))).toEqual(values);
-    });
-    await watch.stop();
-    const { code, stdout, stderr } = await runProxy({
-      cwd,
-      env: { ROLLCALL_DATA: dataDir },
-      args: ['history', 'check'],
-    });
-    expect(code, stdout + stderr).toBe(0);
-  });
+    { way: 'back', offMs: -600_000, reported: { state: 'failing', isHeld: true } },
+    { way: 'forward', offMs: 600_000, reported: { state: 'recording' } },
+  ])(
+    'continues without duplicates when the clock is set $way by ten minutes',
+    async ({ offMs, reported }) => {
+      const clock = join(cwd, 'clock');
+      const dataDir = join(cwd, 'data');
+      const env = {
+        NODE_OPTIONS: `--import ${join(import.meta.dirname, 'wrong-clock.ts')}`,
+        ROLLCALL_TEST_CLOCK: clock,
+      };
+      const watch = await startRestartableProxy({ key: KEY, cwd, dataDir, env });
+      undo.push(() => watch.kill());
+      await changeUntil(watch, 'recording');
+      const values = [await change(watch), await change(watch)];
+      await writeFile(clock, String(offMs));
+      await eventually(async () => {
+        const { snapshot } = await watch.cluster();
+        // The timestamp follows the shifted clock.
+        const wrongByMs = snapshot.observedAtMs - Date.now();
+        expect(Math.abs(wrongByMs - offMs)).toBeLessThan(Math.abs(wrongByMs));
+      });
+      values.push(await change(watch), await change(watch));
+      await eventually(async () => {
+        expect(await recording(watch)).toMatchObject(reported);
+        const { snapshot, verdict } = await watch.cluster();
+        expect(verdict.level, verdict.sentence).toBe('ok');
+        expect(snapshot.parts.members.status).toBe('ok');
+      });
+      await watch.stop();
+      await watch.start();
+      values.push(await change(watch));
+      // Records are held back until the clock is no longer behind the history.
+      await writeFile(clock, String(Math.max(0, offMs)));
+      await eventually(async () => {
+        const all = ChangesResponse.parse(
+          await watch.ask(`/changes?kind=description&${aroundNow(offMs)}`),
+        ).changes;
+        const inOrder = all.toSorted((a, b) => a.id - b.id).map(({ after }) => after);
+        expect(inOrder.slice(-values.length), JSON.stringify(await recording(watch))).toEqual(values);
+        expect((await recording(watch)).state).toBe('recording');
+      });
+      await watch.stop();
+      const { code, stdout, stderr } = await runProxy({
+        cwd,
+        env: { ROLLCALL_DATA: dataDir },
+        args: ['history', 'check'],
+      });
+      expect(code, stdout + stderr).toBe(0);
+    },
+  );
 });
 
 const HOUR_MS = 3_600_000;

@@ -30,3 +30,25 @@ it.each([
   await during(sim.control.start(name));
   await expectShown('Online');
 });
+
+it('does not take responses that were read after a suspension for current ones', async () => {
+  const { watch, until, pass } = await startCluster({ who: 'restricted' });
+  let suspendedMs = 0;
+  const watching = watch({ slowMs: () => suspendedMs });
+  await watching.settled();
+  const observedAtMs = () => [
+    watching.latest().parts.members.observedAtMs,
+    watching.member('node-2').probe.observedAtMs,
+  ];
+
+  suspendedMs = 60_000;
+  await pass(1000);
+  const before = observedAtMs();
+  await pass(4000);
+  expect(observedAtMs()).toEqual(before);
+
+  suspendedMs = 0;
+  await until(() => {
+    for (const [index, atMs] of observedAtMs().entries()) expect(atMs).toBeGreaterThan(before[index] ?? 0);
+  }, DEADLINE_MS);
+});

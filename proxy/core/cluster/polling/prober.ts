@@ -3,6 +3,7 @@
  * flight.
  */
 
+import { MIN_PROBE_STALE_MS } from '../../domain/freshness.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
 import type { ServerInfo } from '../../lxd/read/cluster.ts';
@@ -116,6 +117,8 @@ export function createProber(deps: ProberDeps): Prober {
     state.sent = null;
     // The result says nothing about an address that was found in the meantime.
     if (signal.aborted || endpoints.originFor(member) !== origin) return;
+    // The response waited while this process was suspended, and the member may have failed since.
+    if (response.ok && response.value.ms > MIN_PROBE_STALE_MS) return;
     state.isConnected = response.ok;
     state.wasSlow = response.ok ? response.value.ms > PROBE_DEADLINE_MS / 4 : anonymousLatencyMs !== null;
     if (!response.ok) {
