@@ -39,8 +39,11 @@ if (existsSync(new URL('proxy/main.ts', import.meta.url))) {
   const { argv, env, execArgv, execPath, execve, platform } = process;
   // On Windows, execve exists but throws.
   const canRestart = execve !== undefined && platform !== 'win32';
-  if (argv[2] === 'start' && canRestart && !FLAGS.every((flag) => execArgv.includes(flag)))
-    execve(execPath, [execPath, ...FLAGS, ...execArgv, ...argv.slice(1)], env);
+  // The service of the archive and the Debian package runs this file directly, with the bundled Node.
+  const isOwnNode = execPath === fileURLToPath(new URL('runtime/node', import.meta.url));
+  const flags = isOwnNode ? [...FLAGS, ...OWN_NODE_FLAGS] : FLAGS;
+  if (argv[2] === 'start' && canRestart && !flags.every((flag) => execArgv.includes(flag)))
+    execve(execPath, [execPath, ...flags, ...execArgv, ...argv.slice(1)], env);
   // Without a listener, SIGUSR1 opens the inspector, which would expose the private key.
   process.on('SIGUSR1', () => {});
   await import('./compiled/main.js');
