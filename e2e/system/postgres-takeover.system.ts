@@ -36,8 +36,8 @@ const FAULT_KINDS = [
 ] as const;
 /** Longest pause between two faults. */
 const MAX_PAUSE_MS = 1500;
-/** The timeout grows with the number of faults. */
-const TIMEOUT_MS = (4 + FAULTS) * 20_000;
+/** Only catches hangs. Each wait has its own limit, and on a busy machine a fault takes half a minute. */
+const TIMEOUT_MS = (4 + FAULTS) * 60_000;
 
 /** One cluster with its actual and recorded changes, oldest first. */
 type ClusterUnderTest = { key: string; sim: Sim; unrest: Churn; changes: RecordedChange[] };
