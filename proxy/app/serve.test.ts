@@ -133,7 +133,7 @@ describe('a service', () => {
     await expect.poll(() => isReady(service)).toBe(200);
     const remembered = async (): Promise<unknown> =>
       JSON.parse(await readFile(join(dataDir, 'prod.endpoints.json'), 'utf8'));
-    await expect.poll(remembered).toEqual({ endpoints: sim.endpoints.slice(1) });
+    await expect.poll(remembered).toEqual({ endpoints: sim.endpoints.slice(1), routes: {}, shared: [] });
     await service.close();
     await sim.control.stop('node-1');
     const next = await start([{ ...cluster, endpoints: sim.endpoints.slice(0, 1) }]);

@@ -74,6 +74,7 @@ async function watchWhile(happens: (stage: Stage) => Promise<void>) {
 
 const WELL = 'All 3 members are online and reachable.';
 const ELECTING = 'The cluster database does not respond, and node-1 is unreachable.';
+const OUTDATED = 'The cluster database responds, but its member list is outdated.';
 const LOST = 'Quorum is lost: 1 of 3 voters reachable, 2 needed.';
 
 const missed = (name: string): string => `${name} unreachable; LXD reports Online.`;
@@ -100,7 +101,7 @@ describe('a leader of LXD 6', () => {
       await control.thaw('node-1');
       await pass(15);
     });
-    expect(sentences).toEqual([WELL, ELECTING, offline('node-1'), back('node-1'), WELL]);
+    expect(sentences).toEqual([WELL, ELECTING, OUTDATED, offline('node-1'), back('node-1'), WELL]);
     expect(secondOf(ELECTING)).toBeLessThanOrEqual(5);
     expect(leaders).toEqual(['node-2 took over as leader from node-1']);
   });
@@ -142,10 +143,9 @@ it.each([
     await during(Promise.all(names.map((name) => control.start(name))));
     await pass(15);
   });
-  const recovering = 'The cluster database responds, but its member list is outdated.';
   const away = names.join(' and ');
   const firstWord = `${LOST} ${away} unreachable; LXD reports Online.`;
-  expect(sentences).toEqual([WELL, firstWord, `${LOST} ${away} unreachable.`, recovering, WELL]);
+  expect(sentences).toEqual([WELL, firstWord, `${LOST} ${away} unreachable.`, OUTDATED, WELL]);
   expect(secondOf(firstWord)).toBeLessThanOrEqual(5);
   // The review lists the quorum loss first, with the missing members, and not as a data gap.
   expect(summary[0]).toMatch(new RegExp(`^Quorum was lost for (5\\d s|1 min).*; ${away} unreachable$`));
