@@ -115,7 +115,7 @@ export function createProber(deps: ProberDeps): Prober {
     state.sent = { origin, response: pending };
     const response = await pending;
     state.sent = null;
-    // The result says nothing about an address that was found in the meantime.
+    // Discard the result if the member's address changed during the probe.
     if (signal.aborted || endpoints.originFor(member) !== origin) return;
     // The response waited while this process was suspended, and the member may have failed since.
     if (response.ok && response.value.ms > MIN_PROBE_STALE_MS) return;
