@@ -51,6 +51,25 @@ test(
 test.describe('with access to instances', () => {
   test.use({ certificate: 'admin', plans: { prod: { members: 3, instances: 0, speed: 10 } } });
 
+  test(
+    'hides the time without an incident when a problem starts',
+    { tag: '@slow' },
+    async ({ page, sim }) => {
+      const { tiles, verdict, lastIncident } = wallOf(page);
+      const db = { project: 'default', name: 'db-1' };
+      const config = { 'user.rollcall.watch': 'true' };
+      await sim.control.createInstance({ ...db, member: 'node-2', status: 'Running', config });
+      await page.goto('/wall/prod');
+      await expect(tiles.nth(1)).toContainText('1 running');
+      await expect(lastIncident).toHaveCount(1);
+
+      await sim.control.exitInstance(db);
+      await expect(verdict).toContainText('Degraded');
+      // Without retries, because the incident that opens later hides the text too.
+      expect(await lastIncident.count()).toBe(0);
+    },
+  );
+
   test('names the instances of a dead host', { tag: '@slow' }, async ({ page, sim }) => {
     const { tiles, title, verdict } = wallOf(page);
     const running = { project: 'default', member: 'node-2', status: 'Running' } as const;

@@ -8,7 +8,7 @@ import { apiPaths } from '../../../core/url/paths.ts';
 import { FittingText } from '../text/FittingText.tsx';
 
 /** Says how long the cluster has been without an incident. */
-export function WallLastIncident({ board: { view, stale, nowMs } }: { board: ClusterDashboard }) {
+export function WallLastIncident({ board: { view, verdict, nowMs } }: { board: ClusterDashboard }) {
   const { cluster, incident, recording } = view.snapshot;
   const { data, isError } = useQuery({
     queryKey: ['cluster', cluster.key, 'last-incident', incident?.id ?? null],
@@ -16,7 +16,8 @@ export function WallLastIncident({ board: { view, stale, nowMs } }: { board: Clu
     gcTime: 0,
     refetchInterval: MINUTE_MS,
   });
-  if (data === undefined || isError || stale || incident !== undefined) return null;
+  // A new problem has no incident yet.
+  if (data === undefined || isError || verdict.level !== 'ok' || incident !== undefined) return null;
   const { firstMs } = recording;
   if (firstMs === null) return null;
   const text =
