@@ -51,7 +51,7 @@ type ResponseHead = {
 export type LxdResponse = ResponseHead & {
   body: Buffer;
   ms: number;
-  /** Set if this is an earlier response to a costly request, which is used again. */
+  /** Set if this is a response to a costly request that is used again, or that was read after its deadline. */
   ageMs?: number;
 };
 

@@ -44,7 +44,7 @@ export type Fetched<T> = {
   value: T;
   origin: string;
   ms: number;
-  /** Set if this is an earlier response to a costly request. */
+  /** Set if this is an earlier or late response to a costly request. */
   ageMs?: number;
   /** The `Date` header. */
   date?: string | null;
