@@ -214,7 +214,8 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       }
       // After a restart, an operation is missing until the list has been read.
       const operations = operationsOf(record).filter(mayStop);
-      if (operations.length > 0 || snapshot.rings.operations.status !== 'pending')
+      const mayHaveEnded = record.evidence.operation && snapshot.rings.operations.status !== 'pending';
+      if (operations.length > 0 || mayHaveEnded)
         record = { ...record, evidence: withOperations(record, operations) };
       record = nextRecord(record, observed);
       if (isFinished(record)) {
