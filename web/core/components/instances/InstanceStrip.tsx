@@ -20,6 +20,19 @@ const [WIDTH_PX, HEIGHT_PX] = [120, 24];
 const BANDS = statusBands(HEIGHT_PX);
 /** Rows that only scroll past are not requested. */
 const SETTLE_MS = 150;
+/** Reverse proxies reject a request line of more than 8 KiB, which would fail the strips of all rows. */
+const MAX_QUERY_LENGTH = 7500;
+
+/** Returns the rows whose names fit in one request. The others get no strip. */
+export function fitInRequest(rows: Iterable<readonly [string, string]>): (readonly [string, string])[] {
+  let room = MAX_QUERY_LENGTH;
+  const fits = ([instance]: readonly [string, string]): boolean => {
+    const left = room - `&${new URLSearchParams({ instance })}`.length;
+    if (left >= 0) room = left;
+    return left >= 0;
+  };
+  return [...rows].filter(fits).slice(0, MAX_SPAN_INSTANCES);
+}
 
 type Strips = {
   /** Asks for an instance's spans until the returned function is called. A new status reloads them. */
@@ -42,7 +55,7 @@ export function useStrips(nowMs: number, rangeMs: number): Strips {
     return (name: string, status: string) => {
       rows.set(name, status);
       clearTimeout(timer);
-      timer = setTimeout(() => setWanted([...rows].slice(0, MAX_SPAN_INSTANCES)), SETTLE_MS);
+      timer = setTimeout(() => setWanted(fitInRequest(rows)), SETTLE_MS);
       return () => void rows.delete(name);
     };
   });
