@@ -111,6 +111,10 @@ export type Batch = {
   usage?: readonly UsageSample[];
 };
 
+/** The earliest time that the batch describes. */
+export const firstMsOf = ({ facts, atMs }: Batch): number =>
+  facts.reduce((earliest, { fromMs }) => Math.min(earliest, fromMs), atMs);
+
 export type RecordedRange = {
   firstMs: number;
   /** The time up to which the history is complete, taken from the last batch. */

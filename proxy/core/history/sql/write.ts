@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import type { Batch } from '../store.ts';
+import { type Batch, firstMsOf } from '../store.ts';
 import { writeFacts } from './facts.ts';
 import { writeChanges, writeOccurrences } from './lists.ts';
 import { writeSamples } from './samples/sample-writes.ts';
@@ -44,11 +44,11 @@ async function isNew(db: Sql, { cluster, run, seq, atMs }: Batch): Promise<boole
   return written.length > 0;
 }
 
-async function updateRecordedRange(db: Sql, { cluster, atMs, facts }: Batch): Promise<void> {
-  const firstMs = facts.reduce((earliest, { fromMs }) => Math.min(earliest, fromMs), atMs);
+async function updateRecordedRange(db: Sql, batch: Batch): Promise<void> {
+  const { cluster, atMs } = batch;
   await db
     .insertInto('recorded')
-    .values({ cluster, first_ms: firstMs, at_ms: atMs })
+    .values({ cluster, first_ms: firstMsOf(batch), at_ms: atMs })
     .onConflict((on) =>
       on.column('cluster').doUpdateSet({
         first_ms: sql`case when excluded.first_ms < recorded.first_ms then excluded.first_ms else recorded.first_ms end`,

@@ -22,7 +22,7 @@ beforeEach(() => {
     },
     cluster: 'prod',
     run: 'run',
-    onWritten: (atMs) => heard.push(`written ${atMs}`),
+    onWritten: ({ atMs }) => heard.push(`written ${atMs}`),
     onFailure: ({ kind }) => heard.push(kind),
     onOverflow: () => heard.push('overflow'),
   });

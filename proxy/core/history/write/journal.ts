@@ -40,8 +40,8 @@ export type JournalDeps = {
   run: string;
   /** Overrides the interval of empty batches. */
   heartbeatMs?: () => number | undefined;
-  /** Called after a successful write. The history is complete up to `atMs`. */
-  onWritten(atMs: number): void;
+  /** Called after a successful write. */
+  onWritten(batch: Batch): void;
   onFailure(failure: StoreFailure): void;
   /**
    * Called when the queue was discarded because it overflowed or the store was replaced. The caller must then
@@ -119,7 +119,7 @@ export function createJournal(deps: JournalDeps): Journal {
     // If the queue overflowed during the write, `batch` is now null or a newer batch and must not be cleared.
     if (batch === next) batch = null;
     writtenMs = next.atMs;
-    onWritten(next.atMs);
+    onWritten(next);
   };
   const pump = (): Promise<void> => {
     clearTimeout(timer);

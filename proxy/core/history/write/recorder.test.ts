@@ -624,3 +624,11 @@ it('records the end of a run once, although it is still listed after a restart',
   const { items } = await of(past.occurrences({ fromMs: 0, toMs: Date.now(), kinds: ['action'], limit: 10 }));
   expect(items).toHaveLength(1);
 });
+
+it('reports the same first record as the store if the first batch covers several snapshots', async () => {
+  const firstMs = see();
+  await pass(100);
+  see();
+  await pass(10_000);
+  expect([recorder.recording().firstMs, (await momentAt(Date.now())).firstMs]).toEqual([firstMs, firstMs]);
+});

@@ -6,7 +6,7 @@ import type { ClusterView, Delta } from '../../wire/delta.ts';
 import type { Recording } from '../../wire/history-point.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { type ResumeState, readResumeState } from '../resume/resume-state.ts';
-import type { HistoryStore, StoreFailure } from '../store.ts';
+import { type HistoryStore, type StoreFailure, firstMsOf } from '../store.ts';
 import { createClockHold } from './clock-hold.ts';
 import { createGapTracker } from './gap-tracker.ts';
 import { STORE_TIMEOUT, createJournal } from './journal.ts';
@@ -166,8 +166,8 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     run,
     // The last write is the only evidence of when Rollcall's own host lost power.
     heartbeatMs: () => (snapshot?.cluster.ownHost === undefined ? undefined : OWN_HOST_HEARTBEAT_MS),
-    onWritten(atMs) {
-      firstMs = Math.min(firstMs ?? atMs, atMs);
+    onWritten(batch) {
+      firstMs = Math.min(firstMs ?? Infinity, firstMsOf(batch));
       recover();
     },
     onFailure: fail,
