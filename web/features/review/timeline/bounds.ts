@@ -20,13 +20,20 @@ const MIN_RANGE_MS = 10_000;
 /** The time range that can have data, from the first record to now. */
 export type HistoryExtent = { firstMs: number; nowMs: number };
 
+/** The longest range that the proxy accepts in one request, which is also its default retention. */
+const MAX_RANGE_MS = 400 * DAY_MS;
+
+/** The earliest time to request. The limit moves in whole hours, so that a request stays valid and is reused. */
+export const earliestOf = ({ firstMs, nowMs }: HistoryExtent): number =>
+  Math.max(Math.min(firstMs, nowMs), (Math.ceil((nowMs - MAX_RANGE_MS) / HOUR_MS) + 1) * HOUR_MS);
+
 /**
  * Returns the start and end of the visible range. A relative range such as "last hour" starts no earlier than
  * the first record, but spans at least a minute.
  */
 export function boundsOf(period: Period, { firstMs, nowMs }: HistoryExtent): Bounds {
   if (period.kind === 'between') return { fromMs: period.fromMs, toMs: period.toMs };
-  const sinceMs = period.range === 'all' ? firstMs : nowMs - RANGE_MS[period.range];
+  const sinceMs = period.range === 'all' ? earliestOf({ firstMs, nowMs }) : nowMs - RANGE_MS[period.range];
   return { fromMs: Math.min(Math.max(sinceMs, firstMs), nowMs - MIN_PRESET_MS), toMs: nowMs };
 }
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { boundsOf } from './bounds.ts';
 import { fetchRangeOf } from './fetch-range.ts';
 
 const HOUR = 3_600_000;
@@ -31,6 +32,15 @@ describe('fetchRangeOf', () => {
     expect(at(NOW_MS + 60_000)).toEqual(at(NOW_MS));
     expect(fetchRangeOf({ fromMs: NOW_MS - 50 * HOUR, toMs: NOW_MS - 49 * HOUR }, memory).tail).toBeNull();
     expect(fetchRangeOf({ fromMs: NOW_MS - 60_000, toMs: NOW_MS }, memory).closed).toBeNull();
+  });
+
+  it('covers "all" with one stable and valid request if the history is longer than 400 days', () => {
+    const extent = { firstMs: NOW_MS - 401 * 24 * HOUR, nowMs: NOW_MS };
+    const bounds = boundsOf({ kind: 'last', range: 'all' }, extent);
+    const range = fetchRangeOf(bounds, extent);
+    expect(range.closed?.fromMs).toBe(bounds.fromMs);
+    expect((NOW_MS - bounds.fromMs) / HOUR).toBeCloseTo(400 * 24 - 1.8, 1);
+    expect(fetchRangeOf(bounds, { ...extent, nowMs: NOW_MS + 60_000 })).toEqual(range);
   });
 
   it('does not start before the history', () => {

@@ -2,10 +2,8 @@
 
 import { HOUR_MS } from '~domain/time.ts';
 import type { Bounds } from '../../../lib/time/intervals.ts';
-import type { HistoryExtent } from './bounds.ts';
+import { type HistoryExtent, earliestOf } from './bounds.ts';
 
-/** The longest range that the proxy accepts in one request, which is also its default retention. */
-const MAX_RANGE_MS = 400 * 24 * HOUR_MS;
 /** Records can arrive late, so an hour is considered final only after this delay. */
 const SETTLE_DELAY_MS = 2 * 60_000;
 
@@ -19,13 +17,12 @@ export type FetchRange = { closed: Bounds | null; tail: { fromMs: number } | nul
  * Snaps the range to a grid so that a small pan needs no new request. The margin is at least a quarter of the
  * visible length.
  */
-export function fetchRangeOf({ fromMs, toMs }: Bounds, { firstMs, nowMs }: HistoryExtent): FetchRange {
+export function fetchRangeOf({ fromMs, toMs }: Bounds, extent: HistoryExtent): FetchRange {
   const lengthMs = toMs - fromMs;
   const gridMs = 2 ** Math.ceil(Math.log2(lengthMs)) / 4;
-  const earliestMs = Math.max(Math.min(firstMs, nowMs), nowMs - MAX_RANGE_MS);
-  const startMs = Math.max(Math.floor((fromMs - lengthMs / 4) / gridMs) * gridMs, earliestMs);
+  const startMs = Math.max(Math.floor((fromMs - lengthMs / 4) / gridMs) * gridMs, earliestOf(extent));
   const endMs = Math.ceil((toMs + lengthMs / 4) / gridMs) * gridMs;
-  const settledMs = Math.floor((nowMs - SETTLE_DELAY_MS) / HOUR_MS) * HOUR_MS;
+  const settledMs = Math.floor((extent.nowMs - SETTLE_DELAY_MS) / HOUR_MS) * HOUR_MS;
   const closedEndMs = Math.min(endMs, settledMs);
   return {
     closed: startMs < closedEndMs ? { fromMs: startMs, toMs: closedEndMs } : null,
