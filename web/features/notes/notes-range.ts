@@ -1,9 +1,6 @@
-import { DAY_MS, HOUR_MS } from '~domain/time.ts';
+import { DAY_MS, HOUR_MS, MAX_RANGE_MS } from '~domain/time.ts';
 import type { Note } from '~wire/history.ts';
 import type { Bounds } from '../../lib/time/intervals.ts';
-
-/** The longest range that the proxy accepts. */
-const MAX_RANGE_MS = 400 * DAY_MS;
 
 /** Rounds the range to whole hours or days, so that the query key stays stable as time advances. */
 export function notesRangeOf({ fromMs, toMs }: Bounds): Bounds {

@@ -1,10 +1,8 @@
 import { parseRfc3339 } from '../../domain/text/rfc3339.ts';
-import { DAY_MS } from '../../domain/time.ts';
+import { DAY_MS, MAX_RANGE_MS } from '../../domain/time.ts';
 import { err, ok } from '../../util/result.ts';
 import { apiError } from '../plugins/errors.ts';
 import { type ApiResult, quoted } from './query.ts';
-
-const MAX_RANGE_MS = 400 * DAY_MS;
 
 /** `toMs` is exclusive. */
 export type Range = { fromMs: number; toMs: number };

@@ -1,6 +1,6 @@
 /** Converts the time range in the URL to start and end timestamps, and computes pan and zoom steps. */
 
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '~domain/time.ts';
+import { DAY_MS, HOUR_MS, MAX_RANGE_MS, MINUTE_MS } from '~domain/time.ts';
 import type { Bounds } from '../../../lib/time/intervals.ts';
 import type { Period, Range } from '../url/period.ts';
 
@@ -19,9 +19,6 @@ const MIN_RANGE_MS = 10_000;
 
 /** The time range that can have data, from the first record to now. */
 export type HistoryExtent = { firstMs: number; nowMs: number };
-
-/** The longest range that the proxy accepts in one request, which is also its default retention. */
-const MAX_RANGE_MS = 400 * DAY_MS;
 
 /** The earliest time to request. The limit moves in whole hours, so that a request stays valid and is reused. */
 export const earliestOf = ({ firstMs, nowMs }: HistoryExtent): number =>
