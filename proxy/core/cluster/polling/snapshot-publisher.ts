@@ -34,7 +34,7 @@ const GRID_MS = 25;
  * A scheduled publish waits this many times as long as the previous one took. With thousands of instances,
  * publishing would otherwise leave no time to read responses, and the server would appear to stall.
  */
-const REST_FACTOR = 2;
+const COOLDOWN_FACTOR = 2;
 
 /** One step from polled to published data. `events` are those received since the previous snapshot. */
 export type Pass = (snapshot: ObservedSnapshot, events: readonly LifecycleEvent[]) => ObservedSnapshot;
@@ -79,7 +79,7 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
   let cancelTimer = (): void => {};
   let dueAtMs = Number.POSITIVE_INFINITY;
   let hasPublished = false;
-  let rest = { fromMs: 0, ms: 0 };
+  let cooldown = { fromMs: 0, ms: 0 };
 
   const publish = (): void => {
     cancelTimer();
@@ -100,7 +100,10 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
     pendingEvents = [];
     deps.onPublish(snapshot, events);
     details.record(snapshot);
-    rest = { fromMs: now(), ms: Math.min(REST_FACTOR * (now() - startedAtMs), PUBLISH_DELAY_MS.routine) };
+    cooldown = {
+      fromMs: now(),
+      ms: Math.min(COOLDOWN_FACTOR * (now() - startedAtMs), PUBLISH_DELAY_MS.routine),
+    };
 
     // Browsers detect a stale member list on their own. Publish a snapshot at the time the list becomes
     // stale, so that history matches what they show.
@@ -109,16 +112,16 @@ export function createSnapshotPublisher(deps: SnapshotPublisherDeps): SnapshotPu
     if (isWithin(clock, listedAtMs, maxAgeMs)) publishWithin(listedAtMs + maxAgeMs - now());
   };
 
-  const publishAfterRest = (): void => {
-    if (!isWithin(clock, rest.fromMs, rest.ms)) return publish();
-    cancelTimer = clock.setTimeout(publishAfterRest, rest.fromMs + rest.ms - now());
+  const publishAfterCooldown = (): void => {
+    if (!isWithin(clock, cooldown.fromMs, cooldown.ms)) return publish();
+    cancelTimer = clock.setTimeout(publishAfterCooldown, cooldown.fromMs + cooldown.ms - now());
   };
 
   const publishWithin = (ms: number): void => {
     if (now() + ms >= dueAtMs) return;
     dueAtMs = now() + ms;
     cancelTimer();
-    cancelTimer = clock.setTimeout(publishAfterRest, ms);
+    cancelTimer = clock.setTimeout(publishAfterCooldown, ms);
   };
 
   return {

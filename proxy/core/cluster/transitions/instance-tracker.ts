@@ -56,7 +56,7 @@ export type InstanceStatesDeps = {
   isListed(): boolean;
   now(): number;
   operations(): readonly Operation[];
-  /** Asks for a reading of each instance that is requested at or after its time. */
+  /** Schedules a read of each instance, no earlier than its `fromMs`. */
   read(wanted: readonly WantedReading[]): void;
 };
 

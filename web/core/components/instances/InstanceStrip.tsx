@@ -35,7 +35,7 @@ export function fitInRequest(rows: Iterable<readonly [string, string]>): (readon
 }
 
 type Strips = {
-  /** Asks for an instance's spans until the returned function is called. A new status reloads them. */
+  /** Subscribes to an instance's spans, and returns an unsubscribe function. A new status reloads them. */
   want(name: string, status: string): () => void;
   spans: InstanceSpans | undefined;
   /** The start of the longest history, so that a short one fills the strips. */

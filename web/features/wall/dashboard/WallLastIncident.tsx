@@ -7,7 +7,7 @@ import type { ClusterDashboard } from '../../../core/components/useDashboard.ts'
 import { apiPaths } from '../../../core/url/paths.ts';
 import { FittingText } from '../text/FittingText.tsx';
 
-/** Says how long the cluster has been without an incident. */
+/** Shows the time since the last incident while the cluster is OK. */
 export function WallLastIncident({ board: { view, verdict, nowMs } }: { board: ClusterDashboard }) {
   const { cluster, incident, recording } = view.snapshot;
   const { data, isError } = useQuery({
