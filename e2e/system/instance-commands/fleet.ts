@@ -111,9 +111,13 @@ export async function createFleet(software: Software, cluster: TestCluster) {
       const vms = qemuProcesses().map(({ args }) => args[args.indexOf('-name') + 1] ?? '');
       return new Set([...containers.map(({ name }) => name), ...vms]);
     },
-    /** QEMU outlives its daemon, and the cluster's guard knows only containers. */
-    killVms(): void {
+    /** Ends the instances that the cluster's guard cannot end. */
+    async close(): Promise<void> {
+      // QEMU outlives its daemon, and the guard knows only containers.
       for (const { pid } of qemuProcesses()) killProcess(pid);
+      // With cgroup v1, a frozen process survives SIGKILL until it is thawed, which a forced stop does.
+      const frozen = await client(0, ['list', 'status=frozen', '--columns=n', '--format=csv']);
+      for (const name of frozen.split('\n').filter(Boolean)) await client(0, ['stop', name, '--force']);
     },
   };
 }

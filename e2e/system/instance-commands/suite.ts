@@ -44,9 +44,12 @@ function defineTests(software: Software): void {
   }, TIMEOUT_MS);
   afterAll(async () => {
     await proxy?.stop();
-    fleet?.killVms();
-    await cluster?.close();
-    await rm(dir, { recursive: true, force: true });
+    try {
+      await fleet?.close();
+    } finally {
+      await cluster?.close();
+      await rm(dir, { recursive: true, force: true });
+    }
   });
 
   const withProblem = async (): Promise<string[]> =>
