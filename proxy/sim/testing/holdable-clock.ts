@@ -1,5 +1,6 @@
 /** A real-time clock that a test can pause, to inspect a short-lived state of the simulated cluster. */
 
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Clock } from '../../core/util/clock.ts';
 import { fakeClock } from './fake-clock.ts';
 
@@ -10,6 +11,8 @@ export type HoldableClock = Clock & {
   hold(): void;
   /** Advances by `ms` immediately. */
   pass(ms: number): void;
+  /** Advances the paused clock only as far as `work` needs, however slow the machine is. */
+  passUntilSettled(work: Promise<unknown>): Promise<void>;
   /** Resumes the clock. */
   go(): void;
 };
@@ -45,6 +48,10 @@ export function holdableClock(): HoldableClock {
       isHeld = true;
     },
     pass: clock.advance,
+    async passUntilSettled(work) {
+      const settled = work.then(() => true);
+      while (!(await Promise.race([settled, nextTurn(false)]))) clock.advance(1);
+    },
     go() {
       seenMs = performance.now();
       isHeld = false;

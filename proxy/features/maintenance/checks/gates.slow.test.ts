@@ -54,11 +54,15 @@ describe('gates', () => {
 
   it('waits for the vote of a restored member on LXD 6', async () => {
     const clock = holdableClock();
-    const { sim, cluster } = await startCluster({ version: 'lxd-6', clock });
-    await sim.control.evacuate('node-3');
-    await waitFor(async () => expect((await gateOf(cluster, 'quorum'))?.state).toBe('failed'));
-    await sim.control.restore('node-3');
+    const { sim, cluster } = await startCluster({ version: 'lxd-6', clock, pollMs: SLOW_POLL_MS });
+    const isVoter = async () =>
+      (await sim.control.members()).some(({ name, role }) => name === 'node-3' && role === 'voter');
+    // Roles change when a heartbeat round ends. Restore right after one, so that the next comes later.
     clock.hold();
+    await clock.passUntilSettled(sim.control.evacuate('node-3'));
+    while (await isVoter()) clock.pass(1);
+    expect((await gateOf(cluster, 'quorum'))?.state).toBe('failed');
+    await clock.passUntilSettled(sim.control.restore('node-3'));
     const gates = await gatesOf(cluster);
     clock.go();
     expect(gates[1]).toMatchObject(failedWith('node-3 is online but not voting'));
