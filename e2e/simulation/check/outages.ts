@@ -136,8 +136,9 @@ function instanceDueMs(
 }
 
 function instanceOutages(frames: readonly Frame[], instance: InstanceSetup, { version }: Setup): Outage[] {
-  const { id, watch, autostart } = instance;
-  const eventMs = version.startsWith('lxd') ? GUEST_REBOOT_MS : INSTANCE_EVENT_MS;
+  const { id, type, watch, autostart } = instance;
+  const eventMs =
+    type === 'virtual-machine' && version.startsWith('lxd') ? GUEST_REBOOT_MS : INSTANCE_EVENT_MS;
   const names = [...new Set(frames.map((frame) => instanceIn(frame, id)?.name ?? id))];
   const parts = partsOf(
     frames,

@@ -11,6 +11,6 @@ export function isIncusFrom({ serverVersion }: Server, lts: number, feature: num
   return major > 6 || (major === 6 && (minor === 0 ? patch >= lts : minor >= feature));
 }
 
-/** Whether a reboot from inside an instance of this type begins with `instance-shutdown`, like a power-off. */
-export const hidesGuestReboots = (server: Server, type: string | undefined): boolean =>
-  server.product !== 'incus' || (type === 'virtual-machine' && isIncusFrom(server, 2, 5) === false);
+/** Whether a reboot from inside a virtual machine begins with `instance-shutdown`, like a power-off. */
+export const hidesGuestReboots = (server: Server): boolean =>
+  server.product !== 'incus' || isIncusFrom(server, 2, 5) === false;

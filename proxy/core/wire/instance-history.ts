@@ -25,7 +25,8 @@ export const SpanCause = z.discriminatedUnion('kind', [
     by: z.nullable(z.string()),
     error: z.nullable(z.string()),
   }),
-  z.object({ kind: z.enum(['exit', 'error', 'frozen', 'unknown']) }),
+  z.object({ kind: z.literal('exit'), isReboot: z.exactOptional(z.literal(true)) }),
+  z.object({ kind: z.enum(['error', 'frozen', 'unknown']) }),
 ]);
 export type SpanCause = z.infer<typeof SpanCause>;
 

@@ -25,6 +25,8 @@ const INSTANCE = {
   noAutostart: flag,
   outOfMemory: flag,
   unresponsive: flag,
+  /** Set on an ended problem while a new stop of its instance is being judged. */
+  isInDoubt: flag,
   /** Who started the instance, or restored the member. */
   by: text,
 };

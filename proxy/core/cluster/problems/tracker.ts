@@ -33,6 +33,7 @@ function begin(found: Detected, previous: ProblemRecord | undefined, first: Sinc
   const isRecurrence =
     previous?.end?.outcome === 'recovered' &&
     !previous.planned &&
+    !isWithdrawn(previous) &&
     previousEndMs - previous.since.atMs < STABLE_MS;
   // The cluster can report an outage after its end. That and its side effects are no new occurrence.
   const isLateReport =
@@ -104,7 +105,7 @@ function conclude(problem: ProblemRecord, situation: Situation, before: ClusterS
 
 function amend(problem: ProblemRecord, situation: Situation): ProblemRecord {
   const params = KINDS[problem.code].amend?.(problem, situation);
-  return params === undefined ? problem : { ...problem, params };
+  return params === undefined || isDeepStrictEqual(params, problem.params) ? problem : { ...problem, params };
 }
 
 function withCause(

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { problemId } from '../../domain/instances/instance-problems.ts';
 import { openProblems, reasonsOf } from '../../domain/problems/reasons.ts';
+import { latestProblems } from '../../domain/problems/record.ts';
 import { situationOf } from '../../domain/problems/situation.ts';
 import { DAY, MINUTE, NOW_MS, SECOND, instance } from '../../domain/testing/snapshots.ts';
 import type { Maintenance } from '../../wire/maintenance.ts';
@@ -252,6 +253,76 @@ describe('an instance that an evacuation stopped', () => {
     work(s, 'restore', state, status);
     wait(s, 30 * SECOND);
     expect(s.problems).toMatchObject([{ since: { atMs }, cause: { kind: 'restore', member: 'node-2' } }]);
+  });
+});
+
+describe('a container on LXD', () => {
+  function exit(): Scenario {
+    const s = begin();
+    s.product = 'lxd';
+    s.set('db', 'Stopped');
+    s.event('shutdown', 'db');
+    return s;
+  }
+
+  function finishReboot(s: Scenario): void {
+    start(s, 'db');
+    s.event('restarted', 'db');
+    s.advance(SECOND);
+  }
+
+  it('is not reported if it reboots from inside in 1 s', () => {
+    const s = exit();
+    s.advance(SECOND);
+    finishReboot(s);
+    expect([...s.reported]).toEqual([]);
+  });
+
+  it.each([
+    [4, 0],
+    [40, 1],
+  ])('that reboots in %i s leaves %i problems in history', (seconds, count) => {
+    const s = exit();
+    s.advance(seconds * SECOND);
+    finishReboot(s);
+    expect(latestProblems(s.recorded())).toHaveLength(count);
+  });
+
+  it('keeps its crash in history if a reboot follows', () => {
+    const s = exit();
+    s.advance(4 * SECOND);
+    start(s, 'db');
+    s.event('shutdown', 'db');
+    s.advance(500);
+    finishReboot(s);
+    expect(latestProblems(s.recorded())).toHaveLength(1);
+  });
+});
+
+describe('a recovery', () => {
+  const crash = (s: Scenario): void => {
+    stop(s);
+    wait(s, 20 * SECOND);
+  };
+  const outage = (s: Scenario): void => {
+    powerOff(s);
+    boot(s);
+    start(s, 'web');
+  };
+
+  it.each([
+    ['instance/db', crash],
+    ['workload/node-2', outage],
+  ])('of %s is in doubt only while a new stop is being judged', (key, fail) => {
+    const s = begin({ type: 'virtual-machine' });
+    s.product = 'lxd';
+    fail(s);
+    start(s, 'db');
+    wait(s, 5 * SECOND);
+    stop(s);
+    expect(recordOf(s, key)).toMatchObject({ end: { outcome: 'recovered' }, params: { isInDoubt: true } });
+    start(s, 'db');
+    expect(recordOf(s, key)?.params).not.toHaveProperty('isInDoubt');
   });
 });
 

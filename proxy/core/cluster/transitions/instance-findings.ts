@@ -4,6 +4,7 @@ import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { shutDownAtOf } from '../../domain/disruptions/outage.ts';
 import { isHidden } from '../../domain/instances/attribution.ts';
 import type {
+  InstanceEvidence,
   InstanceProblemEnd,
   ObservedSnapshot,
   Workload,
@@ -18,7 +19,7 @@ import {
 import { type WatchRules, isWatched, isWorkload } from '../../domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
 import { type InstanceRecord, diagnosisOf, outcomeOf } from '../../domain/instances/interruption.ts';
-import { restartOf } from '../../domain/instances/stop-evidence.ts';
+import { isGuestReboot, restartOf } from '../../domain/instances/stop-evidence.ts';
 import { resultOf, workloadOf } from '../../domain/instances/workloads.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
 import type { Outage } from '../../wire/disruption.ts';
@@ -116,6 +117,22 @@ function unreadOf({ instances, states }: InstanceFindingsDeps, snapshot: Cluster
       states.records.get(instanceId(instance))?.by === undefined
     );
   });
+}
+
+/** Returns the evidence that concerns problems which have already ended. */
+function lateEvidenceOf({
+  states,
+  instances,
+  watch,
+}: InstanceFindingsDeps): Pick<InstanceEvidence, 'guestReboots' | 'undecided'> {
+  const [guestReboots, undecided] = [new Map<string, number>(), new Map<string, string>()];
+  for (const [id, record] of states.records) {
+    const { evidence, state, member } = record;
+    if (evidence.stop && isGuestReboot(evidence)) guestReboots.set(id, evidence.stop.seenAtMs);
+    const instance = state.is === 'due' ? instances.lastReading(record) : undefined;
+    if (instance && isWorkload(instance, watch())) undecided.set(id, member);
+  }
+  return { guestReboots, undecided };
 }
 
 /** The returned pass advances the states, and adds what follows from them to the snapshot. */
@@ -222,6 +239,7 @@ export function deriveInstanceFindings(
       instanceEvidence: {
         ends,
         hidden,
+        ...lateEvidenceOf(deps),
         workloads: observe && workloadsOf(deps, awaited, observe, snapshot),
         unread: watched.map(qualifiedName).toSorted(),
         unwatched: new Set([...unwatched, ...stillDown].map(qualifiedName)),

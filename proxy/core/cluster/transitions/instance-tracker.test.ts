@@ -74,13 +74,13 @@ describe.each([
     expect(s.problems).toEqual([]);
   });
 
-  it('gives a container on LXD 15 s to reboot', () => {
+  it('reports the exit of a container on LXD within 2 s', () => {
     const s = begin();
     s.product = 'lxd';
     exit(s, none);
-    s.advance(14 * SECOND);
+    s.advance(SECOND);
     expect(s.problems).toEqual([]);
-    s.advance(2 * SECOND);
+    s.advance(SECOND);
     expect(s.problems).toMatchObject([{ name: 'db', kind: 'stopped' }]);
   });
 

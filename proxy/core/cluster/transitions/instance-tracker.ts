@@ -181,7 +181,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
         host: members.get(instance?.location),
         disruptionOf,
         canDecide: instance ? isFresh(parts.members, snapshot, nowMs) : slowPolls.instances.failure === null,
-        hidesGuestReboots: hidesGuestReboots(cluster, instance?.type),
+        hidesGuestReboots: hidesGuestReboots(cluster),
         isLooping: loops.problems.has(id),
         seesOperations: seesOperations(snapshot),
       };

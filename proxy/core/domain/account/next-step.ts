@@ -10,6 +10,7 @@ import { KINDS } from '../problems/registry.ts';
 import type { Situation } from '../problems/situation.ts';
 import { isShutdown } from './hosts.ts';
 import { tally } from './instance-groups.ts';
+import { isUnexpectedStop } from './why-down.ts';
 
 /**
  * `id` stays the same while the work does, although the advice can change. A step is not due while its problem
@@ -72,9 +73,12 @@ function startStep(problem: AccountProblem, startable: readonly AccountProblem[]
   }));
   // The advice to restore the member no longer applies.
   const { cause, ...params } = problem.params;
+  const jobs = startable.every(isUnexpectedStop)
+    ? ' For a job that exits by itself, choose Unwatch on its page.'
+    : '';
   const text =
     instances.length > 1
-      ? `Start the ${instances.length} instances, and check their logs to see why they were stopped.`
+      ? `Start the ${instances.length} instances, and check their logs to see why they were stopped.${jobs}`
       : (KINDS[problem.code].nextStep?.(cause === 'healing' ? { ...problem, params } : problem) ?? '');
   return { text, action: { kind: 'start', instances } };
 }

@@ -23,6 +23,10 @@ export type InstanceEvidence = {
   ends: ReadonlyMap<string, InstanceProblemEnd>;
   /** The `instanceId` of each instance that has a problem and cannot be read now. */
   hidden: ReadonlySet<string>;
+  /** When each instance that has just rebooted from inside stopped for that, by `instanceId`. */
+  guestReboots: ReadonlyMap<string, number>;
+  /** The instances whose stop is being judged: their members, by `instanceId`. */
+  undecided: ReadonlyMap<string, string>;
   /** The names of the watched instances that have not been read for too long. */
   unread: readonly string[];
   /** The names of the instances that would be unread, or awaited after an outage, if they were watched. */

@@ -26,8 +26,8 @@ export type OperationEvidence = {
 export type StopEvidence = {
   /** `isExit` is set for `instance-shutdown`. The server sends `instance-stopped` if it forced the stop. */
   stop?: EventTime & { isExit: boolean };
-  /** `by` is who requested the start. */
-  start?: EventTime & { by?: string };
+  /** `by` is who requested the start. `isReboot` is set for a restart that nobody requested. */
+  start?: EventTime & { by?: string; isReboot?: true };
   /** A stop event with a requestor, or an operation that stops the instance. */
   requestedAtMs?: number;
   /** The requestor of that event, or of the operation whose purpose is the stop. */
@@ -115,7 +115,7 @@ export type InstanceObservation = {
   disruptionOf(member: string | undefined): Disruption | undefined;
   /** False while the member list is stale, or a missing instance may merely have been left out. */
   canDecide: boolean;
-  /** Whether the server reports a reboot from inside the instance as a shutdown. */
+  /** Whether the server reports a reboot from inside a virtual machine as a shutdown. */
   hidesGuestReboots: boolean;
   isLooping: boolean;
   /** Whether the certificate sees the operations on instances. */

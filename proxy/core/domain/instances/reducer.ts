@@ -182,10 +182,8 @@ function graceMs(record: InstanceRecord, observed: Listed): number {
   // The member's disruption has already allowed for the start.
   if (isByHost(record) || isByWork(record)) return 0;
   if (stop && withMember) return GRACE_MS.shutdown;
-  // See `onStop` in lxd/instance/drivers/driver_lxc.go and driver_qemu.go.
-  const mayReboot =
-    instance.type === 'virtual-machine' ? hidesGuestReboots || !stop : hidesGuestReboots && stop?.isExit;
-  if (mayReboot) return GRACE_MS.guestReboot;
+  // A container reboots in about a second. See `onStop` in lxd/instance/drivers/driver_qemu.go.
+  if (instance.type === 'virtual-machine' && (hidesGuestReboots || !stop)) return GRACE_MS.guestReboot;
   // The operation of a forced stop can arrive after its event.
   return stop?.isExit ? GRACE_MS.stop : GRACE_MS.lateEvent;
 }

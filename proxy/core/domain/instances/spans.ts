@@ -96,7 +96,7 @@ export function describeCause(cause: SpanCause | undefined): string {
       return cause.error === null ? text : `${text} failed: "${cause.error}"`;
     }
     case 'exit':
-      return 'Stopped without a request';
+      return cause.isReboot ? 'Rebooted from inside' : 'Stopped without a request';
     case 'error':
       return 'In Error';
     case 'frozen':

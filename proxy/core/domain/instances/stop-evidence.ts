@@ -30,7 +30,9 @@ export function withEvent(evidence: StopEvidence, event: LifecycleEvent, nowMs: 
   const time = { atMs, seenAtMs: atMs <= nowMs && nowMs - atMs < GRACE_MS.lateEvent ? atMs : nowMs };
   const by = actorOf(event);
   if (action === 'instance-started' || action === 'instance-restarted') {
-    return { ...evidence, start: later(evidence.start, { ...time, ...(by !== null && { by }) }) };
+    const isReboot = action === 'instance-restarted' && !hasRequestor(event);
+    const start = { ...time, ...(by !== null && { by }), ...(isReboot && { isReboot }) };
+    return { ...evidence, start: later(evidence.start, start) };
   }
   return {
     ...evidence,
@@ -147,6 +149,10 @@ export function isStopIntended(evidence: StopEvidence): boolean {
 /** Returns the start event that followed the latest stop. */
 export const restartOf = ({ start, stop }: StopEvidence): StopEvidence['start'] =>
   start !== undefined && start.atMs > (stop?.atMs ?? -Infinity) ? start : undefined;
+
+/** On LXD, a reboot from inside begins like a crash. See `onStop` in lxd/instance/drivers/driver_lxc.go. */
+export const isGuestReboot = (evidence: StopEvidence): boolean =>
+  evidence.stop?.isExit === true && restartOf(evidence)?.isReboot === true;
 
 /** Returns the time from which a reading counts. Just after a stop event, it can still show the instance as running. */
 export const readableFromMs = (evidence: StopEvidence): number =>

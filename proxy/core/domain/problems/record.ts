@@ -29,6 +29,12 @@ export const isOpenProblem = ({ end }: ProblemRecord): boolean => end === undefi
 export const WITHDRAWN: ProblemRecord['params'] = { isWithdrawn: true };
 export const isWithdrawn = ({ params }: ProblemRecord): boolean => params.isWithdrawn === true;
 
+/** Marks a recovery that the next moments can overturn, so that it is not announced yet. */
+export const withDoubt = (
+  { isInDoubt: _before, ...params }: ProblemRecord['params'],
+  isInDoubt: boolean,
+): ProblemRecord['params'] => (isInDoubt ? { ...params, isInDoubt } : params);
+
 /** Two occurrences would be too few, because a failure followed by a restart causes two. */
 export const isFlapping = ({ earlierStarts = [] }: ProblemRecord): boolean => earlierStarts.length >= 2;
 

@@ -4,7 +4,7 @@ import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { downtimeOf } from '../../domain/instances/downtime.ts';
 import { isRunningStatus } from '../../domain/instances/instance.ts';
 import { outcomeOf } from '../../domain/instances/interruption.ts';
-import { isRequested, operationOf, restartOf } from '../../domain/instances/stop-evidence.ts';
+import { isGuestReboot, isRequested, operationOf, restartOf } from '../../domain/instances/stop-evidence.ts';
 import type { InstanceSpan, SpanCause, SpanEnding } from '../../wire/instance-history.ts';
 import type { Interruption } from './transitions.ts';
 
@@ -40,6 +40,7 @@ function verdictOf({ record, diagnosis }: Interruption, { fromMs, status }: Obse
   }
   if (diagnosis === undefined && (isRequested(evidence) || evidence.requestedAtMs !== undefined))
     return { condition: 'stopped' };
+  if (isGuestReboot(evidence)) return { condition: 'down', cause: { kind: 'exit', isReboot: true } };
   const kind = status === 'Error' ? 'error' : evidence.stop?.isExit ? 'exit' : 'unknown';
   return { condition: 'down', cause: { kind } };
 }

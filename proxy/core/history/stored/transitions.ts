@@ -71,7 +71,9 @@ export const InstanceStateFact = z.object({
   lastUsedAtMs: z.nullable(time),
   evidence: z.object({
     stop: z.exactOptional(z.object({ ...eventTime, isExit: z.boolean() })),
-    start: z.exactOptional(z.object({ ...eventTime, by: z.exactOptional(text) })),
+    start: z.exactOptional(
+      z.object({ ...eventTime, by: z.exactOptional(text), isReboot: z.exactOptional(z.literal(true)) }),
+    ),
     requestedAtMs: z.exactOptional(time),
     requestedBy: z.exactOptional(text),
     operation: z.exactOptional(

@@ -23,7 +23,12 @@ it('notifies a consequence that has become a problem of its own', () => {
   expect(withoutLeader(new Scenario()).run(70)[1]?.title).toContain('without a leader');
 });
 
-function showWorkload(cluster: Scenario, lists: Record<string, string[]>, end?: Workload['end']): Scenario {
+function showWorkload(
+  cluster: Scenario,
+  lists: Record<string, string[]>,
+  end?: Workload['end'],
+  undecided = new Map<string, string>(),
+): Scenario {
   const counts = Object.fromEntries(
     Object.entries(lists).map(([name, list]) => [`${name}Count`, list.length]),
   );
@@ -33,6 +38,8 @@ function showWorkload(cluster: Scenario, lists: Record<string, string[]>, end?: 
     instanceEvidence: {
       ends: new Map(),
       hidden: new Set(),
+      guestReboots: new Map(),
+      undecided,
       unread: [],
       workloads: new Map([['node-4', workload]]),
     },
@@ -58,6 +65,19 @@ it('keeps one incident open until the workload is back', () => {
     resolved,
   ]);
   expect(cluster.incidents.size).toBe(1);
+});
+
+it.each([
+  ['holds', 'node-4', [0, 1]],
+  ['sends', 'node-5', [1, 0]],
+])('%s the all-clear for node-4 while a stop on %s is being judged', (_verb, member, counts) => {
+  const cluster = showWorkload(new Scenario(), { pending: ['db-1'] });
+  const recover = (undecided?: Map<string, string>) =>
+    showWorkload(cluster, { restarted: ['db-1'] }, { outcome: 'recovered' }, undecided);
+  cluster.stop('node-4').run(40);
+  recover().start('node-4').run(10);
+  const meanwhile = recover(new Map([['default/db-1', member]])).run(15);
+  expect([meanwhile.length, recover().run(2).length]).toEqual(counts);
 });
 
 it('notifies instances that stay down after an outage that was too short to be notified', () => {

@@ -192,10 +192,16 @@ function settle(problem: TrackedProblem, { afterMs, nowMs }: Moment): TrackedPro
     : problem;
 }
 
-function findEnded(problems: readonly TrackedProblem[], { afterMs, nowMs }: Moment): TrackedProblem[] {
+function findEnded(
+  problems: readonly TrackedProblem[],
+  records: RecordsByKey,
+  { afterMs, nowMs }: Moment,
+): TrackedProblem[] {
   const open = openByKey(problems);
   const overdueMs = (problem: TrackedProblem): number =>
-    nowMs - (problem.clearSeenMs ?? nowMs) - (problem.isFlapping ? dampingOf(afterMs) : afterMs);
+    records.get(problem.key)?.params.isInDoubt === true
+      ? -Infinity
+      : nowMs - (problem.clearSeenMs ?? nowMs) - (problem.isFlapping ? dampingOf(afterMs) : afterMs);
   const batchMs = Math.min(afterMs, MAX_BATCH_MS);
   const clear = [...open.values()].filter(({ status }) => status === 'clear');
   // A problem and its consequences share one notification if they recover together.
@@ -265,7 +271,7 @@ export function track(
   const all = withConsequences(openDue([...updated, ...added], moment), records, nowMs);
 
   // The first snapshots after Rollcall's start can be incomplete.
-  const ending = new Set(Math.abs(nowMs - watchedSinceMs) < afterMs ? [] : findEnded(all, moment));
+  const ending = new Set(Math.abs(nowMs - watchedSinceMs) < afterMs ? [] : findEnded(all, records, moment));
   const ended = [...ending].map((problem) => ({
     ...problem,
     endedAtMs: Math.max(problem.startedAtMs, problem.clearSinceMs ?? nowMs),

@@ -2,6 +2,7 @@
 
 import type { InstanceProblem, InstanceProblemKind } from '../../../wire/instance-problem.ts';
 import type { ProblemRecord } from '../../../wire/problem.ts';
+import { GRACE_MS } from '../../disruptions/grace.ts';
 import { isReadingFresh } from '../../freshness.ts';
 import { boundedSince } from '../../instances/downtime.ts';
 import { qualifiedName } from '../../instances/instance-name.ts';
@@ -12,7 +13,7 @@ import { timeRange } from '../../text/time-range.ts';
 import type { Described } from '../finding.ts';
 import { type ProblemKind, is, textParam, was } from '../kind.ts';
 import { afterCause, nameList } from '../phrases.ts';
-import { isOpenProblem } from '../record.ts';
+import { WITHDRAWN, isOpenProblem, withDoubt } from '../record.ts';
 import { byMember, byReading, isListReadable } from '../recovery.ts';
 import type { FormatTime, Situation } from '../situation.ts';
 import { outageBehind, workloadKey } from './workload.ts';
@@ -175,6 +176,21 @@ const recovery: ProblemKind['recovery'] = (problem, situation) => {
     : { outcome: open.watched ? 'superseded' : 'unmonitored' };
 };
 
+/** Only its last event shows that a stop was a reboot, and a busy host can send that after the stop was reported. */
+function amend(
+  { code, subject, params, since, end }: ProblemRecord,
+  { snapshot }: Situation,
+): ProblemRecord['params'] | undefined {
+  if (snapshot.instanceEvidence === undefined || end?.outcome !== 'recovered') return undefined;
+  const { guestReboots, undecided } = snapshot.instanceEvidence;
+  const id = instanceId({ project: subject.project ?? 'default', name: subject.name ?? '' });
+  const wasReboot =
+    code === 'instance-stopped' &&
+    guestReboots.get(id) === since.atMs &&
+    end.atMs - since.atMs < GRACE_MS.guestReboot;
+  return wasReboot ? WITHDRAWN : withDoubt(params, undecided.has(id));
+}
+
 function causedBy(
   problem: ProblemRecord,
   others: ReadonlyMap<string, ProblemRecord>,
@@ -256,6 +272,7 @@ const instanceKind = (
       });
   },
   recovery,
+  amend,
   causedBy,
   // An instance has one problem at a time, and keeps it when it moves to another member.
   key: (problem) => `instance/${nameOf(problem)}`,
@@ -284,7 +301,7 @@ export const instanceStopped: ProblemKind = {
     stepForCause(problem) ??
     (problem.params.outOfMemory !== undefined
       ? `Raise the memory limit of ${nameOf(problem)} or reduce its memory use, then start it.`
-      : `Check the log of ${nameOf(problem)}, then start it. If the stop was intended, dismiss the problem.`),
+      : `Check the log of ${nameOf(problem)}, then start it. If the stop was intended, dismiss the problem. If it is a job that exits by itself, choose Unwatch on its page.`),
 };
 
 export const instanceNotRestarted: ProblemKind = {

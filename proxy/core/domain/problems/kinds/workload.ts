@@ -16,6 +16,7 @@ import {
   isOpenProblem,
   isWithdrawn,
   memberDownKey,
+  withDoubt,
 } from '../record.ts';
 import { hasUnwatched } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
@@ -147,13 +148,17 @@ export const workloadDown: ProblemKind = {
       return { outcome: 'unmonitored' };
     return workload?.end ? { ...workload.end, params: workload.params } : { outcome: 'unmonitored' };
   },
-  // The instances can run again before the uptime shows that their host has rebooted.
-  amend({ subject, params, end }, { snapshot }) {
-    const workload = snapshot.instanceEvidence?.workloads?.get(subject.member ?? '');
+  amend({ subject, params, end }, { snapshot: { instanceEvidence } }) {
+    if (instanceEvidence === undefined) return undefined;
+    const workload = instanceEvidence.workloads?.get(subject.member ?? '');
     const isSame = workload?.end?.outcome === 'recovered' && workload.since.atMs < (end?.atMs ?? 0);
-    return isSame && params.hostRebooted === null && workload.params.hostRebooted === true
-      ? workload.params
-      : undefined;
+    // The instances can run again before the uptime shows that their host has rebooted.
+    const hasRebooted = isSame && params.hostRebooted === null && workload.params.hostRebooted === true;
+    const hosts = [subject.member, ...namesIn({ params }, 'healedTo')];
+    const isInDoubt =
+      end?.outcome === 'recovered' &&
+      [...instanceEvidence.undecided.values()].some((each) => hosts.includes(each));
+    return withDoubt(hasRebooted ? workload.params : params, isInDoubt);
   },
   key: ({ subject }) => workloadKey(subject.member),
   causedBy: ({ subject, since }, others) => outageBehind(subject.member, since.atMs, others),
