@@ -1,6 +1,6 @@
 /** The latest CPU and memory readings of instances, by member. */
 
-import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
+import { UNKNOWN, compareInstances, instanceId } from '../../domain/instances/instance.ts';
 import type { InstanceCounters, RootDisk } from '../../lxd/read/metrics.ts';
 import type { Result } from '../../util/result.ts';
 import type { StoragePool } from '../../wire/detail.ts';
@@ -235,7 +235,8 @@ export function hostMemoryOf(
 ): number | undefined {
   let sum = 0;
   for (const instance of listed) {
-    if (!WITH_PROCESSES.has(instance.status)) continue;
+    const status = instance.lastKnown?.status ?? instance.status;
+    if (!WITH_PROCESSES.has(status) && status !== UNKNOWN) continue;
     const { memoryTotalBytes: total = null, memoryAvailableBytes: available = null } =
       reading.counters.get(instanceId(instance)) ?? {};
     // The host also backs the cache of a guest.

@@ -5,9 +5,11 @@
 
 import type { MemberState } from '../../wire/detail.ts';
 import type { MemberMetrics } from '../../wire/member-metrics.ts';
+import type { PoolTotal } from '../../wire/snapshot.ts';
 import { isRunning, isVirtualMachine } from '../placement/instance.ts';
 import { type SizedInstance, memoryNeededBy, usesHugePages } from '../placement/memory.ts';
-import { validUsage } from './usage.ts';
+import { poolSpacesOf } from './pools.ts';
+import { share, validUsage } from './usage.ts';
 
 export type MemorySources = {
   resources: {
@@ -63,4 +65,23 @@ function withGuestRam(
   // A guest may not have touched all of its RAM. A NUMA node reports everything that is not free as used.
   const notFreeBytes = resources?.nodes.reduce((sum, { used }) => sum + (used ?? Infinity), 0) || totalBytes;
   return { usedBytes: add(limits, notFreeBytes), guestRam: 'estimated', measuredBytes: reported };
+}
+
+/**
+ * Whether the ZFS cache can explain all usage above the share `limit`. It is no larger than the data in the member's
+ * ZFS pools, and excludes what the instances use. Returns null if that depends on a figure that is missing.
+ */
+export function isZfsCache(
+  vitals: MemberMetrics,
+  pools: readonly PoolTotal[],
+  limit: number,
+): boolean | null {
+  const { usedBytes, totalBytes = 0, instanceBytes } = vitals.memory ?? {};
+  const spaces = poolSpacesOf(vitals);
+  const maxCacheBytes = pools
+    .filter(({ driver }) => driver === 'zfs')
+    .reduce((sum, pool) => sum + (spaces.find(({ name }) => name === pool.name)?.usedBytes ?? Infinity), 0);
+  const minNeededBytes = Math.max(instanceBytes ?? 0, (usedBytes ?? 0) - maxCacheBytes);
+  if (share(minNeededBytes, totalBytes) >= limit) return false;
+  return instanceBytes === undefined || maxCacheBytes === Infinity ? null : true;
 }

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { trackProblems } from '../../../cluster/problems/tracker.ts';
 import type { MemberMetrics } from '../../../wire/member-metrics.ts';
 import type { Member, PoolTotal } from '../../../wire/snapshot.ts';
 import { one, testReasons, three, two, verdictOf } from '../../testing/reasons.ts';
@@ -12,6 +13,7 @@ import {
   memberRow,
   online,
   pollState,
+  snapshotOf,
   vitals,
 } from '../../testing/snapshots.ts';
 
@@ -192,15 +194,51 @@ it.each([
   ]);
 });
 
-it.each([
-  ['notice', 1, /ZFS cache/],
-  ['notice', undefined, /ZFS cache/],
-  ['degraded', 93, /used on node-1\.$/],
-])('reports full memory beside a ZFS pool as %s if the instances use %s GiB', (level, gib, text) => {
-  const usage = { totalBytes: 100 * GIB, usedBytes: 97 * GIB, freeBytes: null };
-  const pools = [{ name: 'local', driver: 'zfs', remote: false, usedBytes: 0, totalBytes: 1, members: 3 }];
-  const scene = with3({ memory: { ...usage, ...(gib !== undefined && { instanceBytes: gib * GIB }) } });
-  expect(verdictOf({ ...scene, pools }).reasons).toMatchObject([
-    { code: 'memory-full', level, text: expect.stringMatching(text) },
-  ]);
+/** Returns a function that lets a minute pass with these metrics of node-1, and returns the open problems. */
+function track(pools: PoolTotal[]) {
+  let snapshot = snapshotOf({ problems: [] });
+  return (numbers: Partial<MemberMetrics>) => {
+    const nowMs = snapshot.observedAtMs + MINUTE;
+    const scene = with3({ ...numbers, resourcesAtMs: nowMs, poolsAtMs: nowMs });
+    snapshot = trackProblems(snapshot, snapshotOf({ ...scene, pools, observedAtMs: nowMs }));
+    return (snapshot.problems ?? []).filter(({ code, end }) => code.endsWith('-full') && end === undefined);
+  };
+}
+
+describe('full memory beside a ZFS pool', () => {
+  const ZFS = [total({ name: 'local', driver: 'zfs', remote: false })];
+  const using = (instanceGib?: number, poolGib = 200): Partial<MemberMetrics> => ({
+    ...pool(poolGib),
+    memory: {
+      totalBytes: 100 * GIB,
+      usedBytes: 99 * GIB,
+      freeBytes: null,
+      ...(instanceGib !== undefined && { instanceBytes: instanceGib * GIB }),
+    },
+  });
+
+  it.each([
+    ['notice', 1, 200, /ZFS cache/],
+    ['degraded', 93, 200, /used on node-1\.$/],
+    ['degraded', 80, 1, /used on node-1\.$/],
+  ])('is %s if the instances use %i GiB and the pool holds %i GiB', (level, instanceGib, poolGib, text) => {
+    expect(verdictOf({ ...with3(using(instanceGib, poolGib)), pools: ZFS }).reasons).toMatchObject([
+      { code: 'memory-full', level, text: expect.stringMatching(text) },
+    ]);
+  });
+
+  it.each([
+    ['notice', "the instances' use", using(1), using()],
+    ['notice', "the pool's usage", using(1), { ...using(1), fullestPool: null }],
+    ['degraded', "the instances' use", using(93), using()],
+    ['degraded', "the pool's usage", using(80, 1), { ...using(80), fullestPool: null }],
+  ])('stays %s if one reading lacks %s', (level, _figure, complete, partial) => {
+    const pass = track(ZFS);
+    expect([complete, partial, complete].map(pass)).toMatchObject([[{ level }], [{ level }], [{ level }]]);
+  });
+
+  it("is a fault if the instances' use stays unknown", () => {
+    const pass = track(ZFS);
+    expect([using(1), using(), using()].map(pass).at(-1)).toMatchObject([{ level: 'degraded' }]);
+  });
 });

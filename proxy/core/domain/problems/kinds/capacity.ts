@@ -2,11 +2,15 @@
 
 import type { ProblemSubject } from '../../../wire/incident.ts';
 import type { PoolSpace } from '../../../wire/member-metrics.ts';
+import type { ProblemRecord } from '../../../wire/problem.ts';
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
 import type { UsageLimits } from '../../../wire/thresholds.ts';
+import type { ReasonCode } from '../../../wire/verdict.ts';
+import { GRACE_MS } from '../../disruptions/grace.ts';
 import { isReadingFresh } from '../../freshness.ts';
 import { isEvacuatedByOperator } from '../../maintenance/maintenance.ts';
 import { hasNoRoute } from '../../members/member-status.ts';
+import { isZfsCache } from '../../resources/member-memory.ts';
 import { poolSpacesOf } from '../../resources/pools.ts';
 import { memoryLimits, poolLimits } from '../../resources/thresholds.ts';
 import { memoryShare, share } from '../../resources/usage.ts';
@@ -14,6 +18,7 @@ import { MINUTE_MS } from '../../time.ts';
 import type { Finding } from '../finding.ts';
 import { type ProblemGroup, type ProblemKind, is, subjectOf, was } from '../kind.ts';
 import { namesOf } from '../phrases.ts';
+import { isOpenProblem } from '../record.ts';
 import { RECOVERED, byMember, byReading } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
 
@@ -137,28 +142,63 @@ export const poolFull: ProblemKind = {
     `Delete unused snapshots, images or volumes in pool ${name}${member === null ? '' : ` on ${member}`}, or enlarge it.`,
 };
 
+const openRecordsOf = (
+  code: ReasonCode,
+  { name, member }: ProblemSubject,
+  { problems = [] }: ClusterSnapshot,
+): ProblemRecord[] =>
+  problems.filter(
+    (each) =>
+      each.code === code &&
+      each.subject.name === name &&
+      each.subject.member === member &&
+      isOpenProblem(each),
+  );
+
+/** A figure that is only late must not turn a notice into a fault. One that stays missing excuses nothing. */
+function awaitsFigure(member: Member, { snapshot, nowMs }: Situation): boolean {
+  const open = openRecordsOf('memory-full', subjectOf(member), snapshot);
+  if (snapshot.problems === undefined || open.some(({ level }) => level !== 'notice')) return false;
+  const missingSinceMs = open[0]?.lastPresentAtMs ?? nowMs;
+  return nowMs - Math.max(missingSinceMs, snapshot.watchedSinceMs, member.probe.since.atMs) < GRACE_MS.unread;
+}
+
 /**
  * Only measured need is a fault. An estimate from the limits of overcommitted VMs is too high, and ZFS takes nearly
  * all free memory for a cache that the server counts as used.
  */
-function findMemoryUsage(member: Member, used: number, snapshot: ClusterSnapshot): Finding[] {
-  const { guestRam, measuredBytes = 0, totalBytes = 0, instanceBytes = 0 } = member.vitals.memory ?? {};
-  const limits = memoryLimits(snapshot);
-  const findings = findUsage(subjectOf(member), used, limits, member);
-  const hasZfs = snapshot.pools.some(({ driver }) => driver === 'zfs');
-  if (hasZfs && share(instanceBytes, totalBytes) < Math.min(limits.notice, limits.degraded))
-    return findings.map((each) => ({ ...each, level: 'notice', params: { ...each.params, isCache: true } }));
-  if (guestRam !== 'estimated') return findings;
+function findMemoryUsage(member: Member, used: number, situation: Situation): Finding[] {
+  const { guestRam, measuredBytes = 0, totalBytes = 0 } = member.vitals.memory ?? {};
+  const limits = memoryLimits(situation.snapshot);
+  const [finding] = findUsage(subjectOf(member), used, limits, member);
+  if (finding === undefined) return [];
+  const { pools } = situation.snapshot;
+  // After a start of Rollcall, the memory can be read before the pools.
+  const awaitsPools =
+    pools.every(({ driver }) => driver === null) &&
+    openRecordsOf('memory-full', finding.subject, situation.snapshot).some(({ params }) => params.isCache);
+  const isCache = awaitsPools
+    ? null
+    : isZfsCache(member.vitals, pools, Math.min(limits.notice, limits.degraded));
+  const asCache: Finding = { ...finding, level: 'notice', params: { ...finding.params, isCache: true } };
+  if (isCache === true) return [asCache];
   const level = share(measuredBytes, totalBytes) >= limits.degraded ? 'degraded' : 'notice';
-  return findings.map((each) => ({ ...each, level, params: { ...each.params, isEstimated: true } }));
+  const plain: Finding =
+    guestRam === 'estimated'
+      ? { ...finding, level, params: { ...finding.params, isEstimated: true } }
+      : finding;
+  if (isCache === false) return [plain];
+  if (plain.level === 'notice') return [asCache];
+  return [awaitsFigure(member, situation) ? { ...asCache, state: 'unobserved' } : plain];
 }
 
 export const memoryFull: ProblemKind = {
-  detect: ({ snapshot, nowMs }) =>
-    snapshot.members.flatMap((member) => {
+  detect: (situation) =>
+    situation.snapshot.members.flatMap((member) => {
+      const { snapshot, nowMs } = situation;
       const used = memoryShare(member.vitals);
       return used !== null && isReadingFresh(member.vitals.resourcesAtMs, snapshot.rings.resources, nowMs)
-        ? findMemoryUsage(member, used, snapshot)
+        ? findMemoryUsage(member, used, situation)
         : [];
     }),
   recovery: byMember(({ vitals }, { snapshot, nowMs }) =>
@@ -177,6 +217,6 @@ export const memoryFull: ProblemKind = {
   sentence: (group) => `${memoryTitle(group)}.`,
   nextStep: ({ subject, params }) =>
     params.isCache === true
-      ? `ZFS releases its cache when memory is needed. To see its size, run \`arc_summary\` on ${subject.member}.`
+      ? `ZFS releases its cache when memory is needed. To see its size, run \`grep -w size /proc/spl/kstat/zfs/arcstats\` on ${subject.member}.`
       : `Move instances away from ${subject.member}, which can require stopping them, or reduce their memory use.`,
 };
