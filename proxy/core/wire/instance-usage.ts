@@ -13,6 +13,10 @@ export const InstanceUsage = z.extend(InstanceRef, {
   memoryBytes: z.nullable(z.number()),
   /** The memory available to the instance: its limit, or the host's memory if it has none. */
   memoryTotalBytes: z.nullable(z.number()),
+  /** The writable file systems, starting with the root disk. Set only on the live readings of one member. */
+  disks: z.exactOptional(
+    z.array(z.object({ path: z.string(), totalBytes: z.number(), availableBytes: z.number() })),
+  ),
   /** What the metrics do not show, as for a VM without an agent. Set only on live readings. */
   unmonitored: z.exactOptional(z.array(z.enum(['memory', 'disk', 'oom']))),
 });

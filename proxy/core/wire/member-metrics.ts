@@ -21,7 +21,13 @@ export const InstanceCounts = z.object({
 });
 export type InstanceCounts = z.infer<typeof InstanceCounts>;
 
-export const PoolSpace = z.object({ name: z.string(), usedBytes: z.number(), totalBytes: z.number() });
+export const PoolSpace = z.object({
+  name: z.string(),
+  usedBytes: z.number(),
+  totalBytes: z.number(),
+  /** The free space that instances cannot use. Set only in live snapshots, while a container reports it. */
+  reservedBytes: z.exactOptional(z.number()),
+});
 export type PoolSpace = z.infer<typeof PoolSpace>;
 
 /**

@@ -36,12 +36,23 @@ export type InstancePlacement = z.infer<typeof InstancePlacement>;
 const SnapshotPolicy = z.object({ schedule: z.string(), expiry: z.string(), whenStopped: z.boolean() });
 export type SnapshotPolicy = z.infer<typeof SnapshotPolicy>;
 
+/** A disk device with a mount point. `source` is a volume in `pool`, or else a path on the host. */
+const DiskDevice = z.object({
+  path: z.string(),
+  source: z.string(),
+  pool: optionalText,
+  readonly: z.exactOptional(z.literal(true)),
+});
+export type DiskDevice = z.infer<typeof DiskDevice>;
+
 /**
  * An instance as proxies store and share it. `placement` is omitted if its devices were never read, or if an
  * older version of Rollcall recorded it.
  */
 export const MonitoredInstance = z.extend(Instance, {
   placement: z.exactOptional(InstancePlacement),
+  /** The root disk is listed only if it is read-only. History omits them. */
+  disks: z.exactOptional(z.array(DiskDevice)),
   /** Lowercase MAC addresses, by which Rollcall recognizes the instance that hosts it. */
   macs: z.exactOptional(z.array(z.string())),
   snapshotPolicy: z.exactOptional(SnapshotPolicy),
@@ -57,6 +68,7 @@ export type MonitoredInstance = z.infer<typeof MonitoredInstance>;
 /** The API omits these fields, which no page needs and which would add a third to every list. */
 export const withoutPlacement = ({
   placement: _placement,
+  disks: _disks,
   macs: _macs,
   snapshotPolicy: _snapshotPolicy,
   uuid: _uuid,

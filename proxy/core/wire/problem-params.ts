@@ -70,6 +70,8 @@ const DATABASE = { host: text, gateway: text, hidden: names, wasRefused: flag, d
 const READINGS = {
   id: text,
   percent: number,
+  reservedPercent: number,
+  isOutOfSpace: flag,
   threshold: number,
   isEstimated: flag,
   isCache: flag,

@@ -40,21 +40,53 @@ type MemberScan = {
   recoveries: Map<string, Recovery>;
 };
 
+export const isRecovery = (result: MetricResult): result is Recovery =>
+  typeof result === 'string' || 'outcome' in result;
+
+/** Decides what it means that an instance is not listed. */
+export function whenUnlisted({ instances }: MetricSources, { rings }: ClusterSnapshot): Recovery {
+  const { status, failure } = rings.instances;
+  return instances.list() !== null && status === 'ok' && failure === null
+    ? { outcome: 'removed' }
+    : 'unobserved';
+}
+
+/** Runs `scan` every few seconds, and stops waiting for a problem whose metrics stay unreadable. */
+export function scanMetrics(scan: Sensor): Sensor {
+  /** Since when the subjects of open problems have been unreadable. */
+  let unreadable = new Map<string, number>();
+  let cached: { atMs: number; config: MonitoringConfig; reading: SensorReading } | undefined;
+  return (snapshot, config) => {
+    const { observedAtMs: atMs } = snapshot;
+    if (cached?.config === config && Math.abs(atMs - cached.atMs) < SCAN_INTERVAL_MS) return cached.reading;
+    const [result, wasUnreadable] = [scan(snapshot, config), unreadable];
+    unreadable = new Map();
+    const recovery: SensorReading['recovery'] = (problem) => {
+      const decision = result.recovery(problem);
+      if (decision !== 'unobserved') return decision;
+      const key = [problem.subject.project, problem.subject.name, problem.params.path].join('/');
+      const sinceMs = wasUnreadable.get(key) ?? atMs;
+      unreadable.set(key, sinceMs);
+      return atMs - sinceMs < MAX_UNREADABLE_MS ? decision : { outcome: 'unmonitored' };
+    };
+    cached = { atMs, config, reading: { symptoms: result.symptoms, recovery } };
+    return cached.reading;
+  };
+}
+
 export function createMetricSensor(
   { instances, usage }: MetricSources,
   rule: (input: MetricInput) => MetricResult,
 ): Sensor {
   let symptoms = new Map<string, Symptom>();
-  /** Since when the instances with an open problem have been unreadable. */
-  let unreadable = new Map<string, number>();
   let scans = new Map<string, MemberScan>();
-  let cached: { atMs: number; config: MonitoringConfig; reading: SensorReading } | undefined;
+  let scannedWith: MonitoringConfig | undefined;
 
-  const scan = (snapshot: ClusterSnapshot, config: MonitoringConfig): SensorReading => {
+  return scanMetrics((snapshot, config) => {
     const { observedAtMs: nowMs } = snapshot;
     const members = new Map(snapshot.members.map((member) => [member.server_name, member]));
-    const [previous, wasUnreadable] = [symptoms, unreadable];
-    [symptoms, unreadable] = [new Map(), new Map()];
+    const previous = symptoms;
+    symptoms = new Map();
     let notices = [...previous.values()].filter((each) => each.isConfirmed && each.level === 'notice').length;
 
     const assess = (
@@ -71,7 +103,7 @@ export function createMetricSensor(
 
     const scanMember = (member: string, listed: readonly MonitoredInstance[]): MemberScan => {
       const reading = usage.counters(member, nowMs);
-      const last = cached?.config === config ? scans.get(member) : undefined;
+      const last = scannedWith === config ? scans.get(member) : undefined;
       // A symptom can also end through time or the state of a pool, so its member is always scanned.
       if (last?.listed === listed && last.reading === reading && last.recoveries.size === listed.length)
         return last;
@@ -79,7 +111,7 @@ export function createMetricSensor(
       for (const instance of listed) {
         const key = instanceId(instance);
         const result = assess(instance, key, reading);
-        if (typeof result === 'string' || 'outcome' in result) {
+        if (isRecovery(result)) {
           recoveries.set(key, result);
           continue;
         }
@@ -98,28 +130,14 @@ export function createMetricSensor(
       [...instances.byMember()].map(([member, listed]) => [member, scanMember(member, listed)]),
     );
     const results = [...scans.values()].map(({ recoveries }) => recoveries);
-
-    const { status, failure } = snapshot.rings.instances;
-    const isComplete = instances.list() !== null && status === 'ok' && failure === null;
+    scannedWith = config;
+    const unlisted = whenUnlisted({ instances, usage }, snapshot);
     return {
       symptoms: [...symptoms.values()],
       recovery({ subject: { name, project = 'default' } }) {
         const key = instanceId({ name: name ?? '', project });
-        const recovery =
-          results.find((each) => each.has(key))?.get(key) ??
-          (isComplete ? { outcome: 'removed' } : 'unobserved');
-        if (recovery !== 'unobserved') return recovery;
-        const sinceMs = wasUnreadable.get(key) ?? nowMs;
-        unreadable.set(key, sinceMs);
-        return nowMs - sinceMs < MAX_UNREADABLE_MS ? recovery : { outcome: 'unmonitored' };
+        return results.find((each) => each.has(key))?.get(key) ?? unlisted;
       },
     };
-  };
-
-  return (snapshot, config) => {
-    const { observedAtMs: atMs } = snapshot;
-    if (cached?.config !== config || Math.abs(atMs - cached.atMs) >= SCAN_INTERVAL_MS)
-      cached = { atMs, config, reading: scan(snapshot, config) };
-    return cached.reading;
-  };
+  });
 }

@@ -1,13 +1,15 @@
 /** The latest CPU and memory readings of instances, by member. */
 
-import { UNKNOWN, compareInstances, instanceId } from '../../domain/instances/instance.ts';
-import type { InstanceCounters, RootDisk } from '../../lxd/read/metrics.ts';
+import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
+import type { Disk } from '../../domain/resources/file-systems.ts';
+import type { InstanceCounters } from '../../lxd/read/metrics.ts';
 import type { Result } from '../../util/result.ts';
 import type { StoragePool } from '../../wire/detail.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { InstanceUsage, InstanceUsageResponse, MemberUsage } from '../../wire/instance-usage.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
 import type { Failure, PartState } from '../../wire/snapshot.ts';
+import { disksOf, withWritableDisks } from './instance-disks.ts';
 import { createMemberIndexer } from './instances-by-member.ts';
 import { PENDING, failedAt, succeededAt } from './part.ts';
 
@@ -17,7 +19,7 @@ const FRESH_INTERVALS = 1.5;
 const MAX_RATE_INTERVALS = 3;
 /** The server caches its metrics for 8 s, so two closer readings may be the same. */
 const MIN_RATE_MS = 10_000;
-const WITH_PROCESSES: ReadonlySet<string> = new Set(['Running', 'Frozen', 'Ready']);
+export const WITH_PROCESSES: ReadonlySet<string> = new Set(['Running', 'Frozen', 'Ready']);
 
 export type SharedUsage = { kind: 'usage'; member: string; value: MemberUsage };
 
@@ -115,14 +117,14 @@ export function createInstanceUsage(
     const instances = new Map(listedOn(member).map((each) => [instanceId(each), each]));
     return all.map((reported) => {
       const instance = instances.get(instanceId(reported));
-      const current =
-        instance && hasHiddenQuota(instance, reported, pools()) ? withoutDisk(reported) : reported;
+      const current = instance ? withWritableDisks(reported, instance, pools()) : reported;
       const { project, name, cpuSeconds, memoryTotalBytes, memoryAvailableBytes } = current;
       const key = instanceId(current);
       const before = recent?.counters.get(key);
       counters.set(key, current);
       if (recent !== undefined && hasNewKills(current, before, recent.atMs))
         oomKills.set(key, [...(oomKills.get(key) ?? []), nowMs]);
+      const disks = disksOf(current);
       const unmonitored = unmonitoredOf(current, instance);
       return {
         project,
@@ -132,6 +134,7 @@ export function createInstanceUsage(
         cpuCores: hasRate ? coresBetween(before?.cpuSeconds ?? null, cpuSeconds, elapsedMs) : null,
         memoryBytes: usedBytes(memoryTotalBytes, memoryAvailableBytes),
         memoryTotalBytes,
+        ...(disks.length > 0 && { disks }),
         ...(unmonitored.length > 0 && { unmonitored }),
       };
     });
@@ -164,9 +167,11 @@ export function createInstanceUsage(
       }
       const observedAtMs = Math.max(...fresh.map(([, { part }]) => part.observedAtMs ?? 0));
       const names = fresh.map(([name]) => name);
+      const value = readings(names, nowMs).toSorted(compareInstances);
       return {
         part: succeededAt(observedAtMs, others[0]?.failure),
-        value: readings(names, nowMs).toSorted(compareInstances),
+        // The list of a whole cluster can be long, and no page shows its disks.
+        value: member === undefined ? value.map(({ disks: _disks, ...each }) => each) : value,
       };
     },
     freshMembers: (nowMs) => [...byMember].flatMap(([name, usage]) => (isFresh(usage, nowMs) ? [name] : [])),
@@ -191,8 +196,6 @@ export function createInstanceUsage(
   };
 }
 
-const withoutDisk = ({ rootDisk: _rootDisk, ...rest }: InstanceCounters): InstanceCounters => rest;
-
 /** Returns null if the counter was reset, because the time of the restart is unknown. */
 const coresBetween = (before: number | null, after: number | null, elapsedMs: number): number | null =>
   before === null || after === null || after < before
@@ -200,7 +203,7 @@ const coresBetween = (before: number | null, after: number | null, elapsedMs: nu
     : Math.round(((after - before) * 1e6) / elapsedMs) / 1000;
 
 /** Incus 7 reports more available than total memory if it cannot read the usage, as with cgroup v1. */
-const usedBytes = (total: number | null, available: number | null): number | null =>
+export const usedBytes = (total: number | null, available: number | null): number | null =>
   total === null || available === null || available > total ? null : total - available;
 
 function usedShare(total: number | null, available: number | null): number | null {
@@ -208,44 +211,11 @@ function usedShare(total: number | null, available: number | null): number | nul
   return used === null || total === null || total === 0 ? null : used / total;
 }
 
-/**
- * On btrfs, a container's file system reports the space of the whole pool, whatever its quota. Drivers such as
- * LVM give each container a file system of its own, which can be btrfs too.
- */
-function hasHiddenQuota(
-  { type, limits, placement }: MonitoredInstance,
-  { rootDisk }: InstanceCounters,
-  pools: readonly StoragePool[] | null,
-): boolean {
-  if (type !== 'container' || limits?.disk === undefined || rootDisk?.type !== 'btrfs') return false;
-  const driver = pools?.find(({ name }) => name === placement?.rootPool)?.driver;
-  return driver === undefined || driver === 'btrfs' || driver === 'dir';
-}
-
 export const guestMemoryShare = (counters: InstanceCounters): number | null =>
   counters.isHostSide ? null : usedShare(counters.memoryTotalBytes, counters.memoryAvailableBytes);
 
-export const diskShare = (disk: RootDisk | undefined): number | null =>
+export const diskShare = (disk: Disk | undefined): number | null =>
   usedShare(disk?.size ?? null, disk?.avail ?? null);
-
-/** Returns the memory that a member's instances occupy on their host, or undefined if any figure is missing. */
-export function hostMemoryOf(
-  reading: MemberCounters,
-  listed: readonly MonitoredInstance[],
-): number | undefined {
-  let sum = 0;
-  for (const instance of listed) {
-    const status = instance.lastKnown?.status ?? instance.status;
-    if (!WITH_PROCESSES.has(status) && status !== UNKNOWN) continue;
-    const { memoryTotalBytes: total = null, memoryAvailableBytes: available = null } =
-      reading.counters.get(instanceId(instance)) ?? {};
-    // The host also backs the cache of a guest.
-    const bytes = instance.type === 'virtual-machine' ? total : usedBytes(total, available);
-    if (bytes === null) return undefined;
-    sum += bytes;
-  }
-  return sum;
-}
 
 function unmonitoredOf(
   counters: InstanceCounters,

@@ -27,11 +27,12 @@ import type { PlacementSettings } from '../../wire/placement.ts';
 import type { Series } from '../../wire/series.ts';
 import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
 import { type Inspections, type SharedInspections, createInspections } from '../inspection/inspections.ts';
+import { withInstanceFigures } from './instance-figures.ts';
 import {
   type InstanceUsageState,
+  type MemberCounters,
   type SharedUsage,
   createInstanceUsage,
-  hostMemoryOf,
 } from './instance-usage.ts';
 import { type Instances, createInstances } from './instances.ts';
 import { type LatencyTracker, createLatencyTracker } from './latency-tracker.ts';
@@ -139,18 +140,14 @@ export function createMemberDetails(): MemberDetails {
     return slow === undefined ? rest : { ...rest, slow };
   };
   /** Memoized, because every published snapshot reads this for up to 1,000 members. */
-  /** Only this figure tells the ZFS cache from memory that is needed. */
-  const withInstanceMemory = (vitals: MemberMetrics, name: string): MemberMetrics => {
-    const { memory, stateAtMs, resourcesAtMs, instances: counts } = vitals;
-    if (memory === null || counts === null || !pools?.some(({ driver }) => driver === 'zfs')) return vitals;
-    const reading = usage.counters(name, Math.max(stateAtMs ?? 0, resourcesAtMs ?? 0));
-    const instanceBytes = reading && hostMemoryOf(reading, instances.on(name));
-    return instanceBytes === undefined ? vitals : { ...vitals, memory: { ...memory, instanceBytes } };
-  };
   const viewOf = ({ url, server_name }: ListedMember): MemberView => {
     const record = recordOf(url);
     const { state, hardware, poolUsage, unavailablePools, server } = record;
     const counts = instances.counts(server_name);
+    const reading = usage.counters(
+      server_name,
+      Math.max(state.part.observedAtMs ?? 0, hardware.part.observedAtMs ?? 0),
+    );
     // Compare individual fields, because the record object itself is replaced on every probe.
     const known = views.get(url);
     if (
@@ -160,16 +157,19 @@ export function createMemberDetails(): MemberDetails {
       known.unavailablePools === unavailablePools &&
       known.server === server.value &&
       known.list === pools &&
+      known.reading === reading &&
       known.counts === counts
     )
       return known;
     const from = { state, hardware, poolUsage, unavailablePools, server: server.value, list: pools, counts };
+    const vitals = vitalsOf(record, counts, () => instances.on(server_name));
     const view = {
       ...from,
-      vitals: withInstanceMemory(
-        vitalsOf(record, counts, () => instances.on(server_name)),
-        server_name,
-      ),
+      reading,
+      vitals:
+        reading && counts
+          ? withInstanceFigures(vitals, reading, instances.byMember().get(server_name) ?? [], pools)
+          : vitals,
       pools: poolsOf(record, pools),
     };
     views.set(url, view);
@@ -331,6 +331,7 @@ export function createMemberDetails(): MemberDetails {
 /** The values derived from a record, with the inputs used for memoization. */
 type MemberView = Pick<MemberRecord, 'state' | 'hardware' | 'poolUsage'> & {
   unavailablePools: MemberRecord['unavailablePools'];
+  reading: MemberCounters | undefined;
   server: ServerFacts | null;
   list: StoragePool[] | null;
   counts: InstanceCounts | null;

@@ -4,13 +4,17 @@ import type { ProblemKind } from './kind.ts';
 import { isOpenProblem } from './record.ts';
 import type { SensorCode } from './sensor-reading.ts';
 
+type Identified = Pick<Finding, 'subject' | 'params'>;
+
 /** `params.id` separates several problems of one subject. An instance keeps its key when it moves. */
-export function fromSensor(code: SensorCode): Pick<ProblemKind, 'detect' | 'recovery' | 'key'> {
-  const key = ({
-    subject: { name, project = 'default' },
-    params,
-  }: Pick<Finding, 'subject' | 'params'>): string =>
-    [code, name && qualifiedName({ name, project }), params?.['id']].filter(Boolean).join('/');
+const defaultId = ({ subject: { name, project = 'default' }, params }: Identified): string =>
+  [name && qualifiedName({ name, project }), params?.id].filter(Boolean).join('/');
+
+export function fromSensor(
+  code: SensorCode,
+  idOf = defaultId,
+): Pick<ProblemKind, 'detect' | 'recovery' | 'key'> {
+  const key = (problem: Identified): string => [code, idOf(problem)].filter(Boolean).join('/');
   return {
     key,
     detect({ snapshot: { readings, problems = [] } }) {

@@ -1,5 +1,6 @@
 /** Formats member names and durations for status messages. */
 
+import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Member, Since } from '../../wire/snapshot.ts';
 import type { Reason } from '../../wire/verdict.ts';
 import { shapeOf } from '../members/member-status.ts';
@@ -99,3 +100,10 @@ export const afterCause = (cause: string, member: string, hasFailed: boolean): s
   cause === 'healing'
     ? `after the cluster evacuated ${member}`
     : `after the ${hasFailed ? 'failed ' : ''}${cause === 'evacuate' ? 'evacuation' : cause} of ${member}`;
+
+export function percentRange({ problems }: { problems: readonly Pick<ProblemRecord, 'params'>[] }): string {
+  // Up to version 1.3.0, the problem of an instance has only the threshold that it reached.
+  const percents = problems.map(({ params }) => Number(params.percent ?? params.threshold));
+  const [min, max] = [Math.min(...percents), Math.max(...percents)];
+  return min === max ? `${max}%` : `${min}% to ${max}%`;
+}

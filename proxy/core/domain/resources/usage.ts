@@ -18,6 +18,9 @@ export const validUsage = (used: number | null, total: number | null): number | 
 /** Returns 0 if the total is 0. */
 export const share = (used: number, total: number): number => (total > 0 ? used / total : 0);
 
+/** Rounds like the UI, but is 100 only if the resource is completely full. */
+export const percentOf = (used: number): number => (used < 1 ? Math.min(99, Math.round(used * 100)) : 100);
+
 /**
  * Returns the fraction of memory in use, excluding the page cache. Returns null until `/1.0/resources` has
  * been read, because free memory alone is misleading.

@@ -20,8 +20,12 @@ export type InstanceLedgers = {
   restore(facts: readonly Fact[]): void;
 };
 
-/** The `user.*` keys can hold secrets, and history would keep a value after its key is no longer visible. */
-const withoutUserKeys = ({
+/**
+ * The `user.*` keys can hold secrets, and history would keep a value after its key is no longer visible. The disks
+ * serve only to interpret live metrics.
+ */
+const toStored = ({
+  disks: _disks,
   userDigests: _userDigests,
   userConfig: _userConfig,
   ...instance
@@ -32,8 +36,7 @@ export function createInstanceLedgers(emit: (fact: Fact) => void): InstanceLedge
   let written: ListedInstances | null = null;
   const ledgerFor = (member: string): Ledger<Instance> => {
     const ledger =
-      ledgers.get(member) ??
-      createLedger<Instance>(instanceKind(member), InstanceFact, emit, withoutUserKeys);
+      ledgers.get(member) ?? createLedger<Instance>(instanceKind(member), InstanceFact, emit, toStored);
     ledgers.set(member, ledger);
     return ledger;
   };

@@ -25,6 +25,6 @@ export function createUsageSampler(source: UsageSource | undefined): (nowMs: num
     for (const member of due) sampled.add(member);
     return source
       .readings(due, nowMs)
-      .map(({ observedAtMs: _observed, ...reading }) => ({ ...reading, atMs }));
+      .map(({ observedAtMs: _observed, disks: _disks, ...reading }) => ({ ...reading, atMs }));
   };
 }

@@ -3,11 +3,13 @@
  * for the few values that Rollcall shows or monitors.
  */
 
+import { posix } from 'node:path';
 import { unescape } from 'node:querystring';
 import { z } from 'zod';
 import { frozenInTests } from '../../util/freeze.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type {
+  DiskDevice,
   InstancePlacement,
   MonitoredInstance,
   PlacementDevice,
@@ -30,6 +32,7 @@ const Device = z.object({
   path: option,
   source: option,
   size: option,
+  readonly: option,
   hwaddr: option,
   'ipv4.address': option,
   'ipv6.address': option,
@@ -110,6 +113,18 @@ function placementDeviceOf({ name, type, pool, network, nictype, parent, source 
   if (type !== 'disk') return { name, type };
   const generated = GENERATED_SOURCE.exec(source)?.[0];
   return { name, type, ...(pool && { pool }), ...(generated && { generated }) };
+}
+
+function diskDeviceOf({ type, path, source, pool, readonly }: Device): DiskDevice[] {
+  if (type !== 'disk' || path === '' || (path === '/' && !isTrue(readonly))) return [];
+  return [
+    {
+      path: posix.resolve('/', path),
+      source,
+      ...(pool && { pool }),
+      ...(isTrue(readonly) && { readonly: true }),
+    },
+  ];
 }
 
 /** Returns null without a root disk, because the server then has not loaded the instance's configuration. */
@@ -232,6 +247,7 @@ const InstanceSchema = z
       const all = new Set([...expanded_devices.flatMap(addressesOf), ...leases]);
       const pools = distinctNames(expanded_devices.map(poolOf));
       const networks = distinctNames(expanded_devices.map(networkOf));
+      const disks = expanded_devices.flatMap(diskDeviceOf);
       const macs = macsOf(config.all, expanded_devices);
       const placement = placementOf(expanded_devices, expanded_config, config.group);
       // Unchanged instances are recognized by their identity, so nobody may modify one.
@@ -245,6 +261,7 @@ const InstanceSchema = z
         ...optionsOf(expanded_config, expanded_devices.find(isRootDisk)?.size ?? ''),
         ...(pools.length > 0 && { pools: internNames(pools) }),
         ...(networks.length > 0 && { networks: internNames(networks) }),
+        ...(disks.length > 0 && { disks }),
         ...(macs.length > 0 && { macs }),
         ...(placement && { placement }),
         ...(config.uuid === '' ? {} : { uuid: config.uuid }),

@@ -94,7 +94,9 @@ test('reads the writable file systems', async () => {
     'lxd_filesystem_size_bytes{fstype="zfs",mountpoint="/",name="a"} 9',
     'lxd_filesystem_avail_bytes{fstype="zfs",mountpoint="/",name="a"} 4',
     'lxd_filesystem_avail_bytes{device="/dev/sdb",fstype="ext4",mountpoint="/mnt",name="a"} 0',
-    'lxd_filesystem_avail_bytes{fstype="squashfs",mountpoint="/snap/core/1",name="a"} 0',
+    'lxd_filesystem_avail_bytes{fstype="0x73717368",mountpoint="/squashfs",name="a"} 0',
+    'lxd_filesystem_avail_bytes{fstype="0x-1f0a1e1e",mountpoint="/erofs",name="a"} 0',
+    'lxd_filesystem_avail_bytes{fstype="CDFS",mountpoint="D:",name="a"} 0',
     'lxd_filesystem_avail_bytes{fstype="tmpfs",mountpoint="/run/lxd_agent",name="a"} 0',
   ];
   const mounts = [{ path: '/mnt', device: '/dev/sdb', type: 'ext4', avail: 0 }];

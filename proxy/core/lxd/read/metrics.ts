@@ -1,6 +1,7 @@
 /** Reads the instance counters from `GET /1.0/metrics` (API extension `metrics`), in OpenMetrics text format. */
 
 import { z } from 'zod';
+import { type Disk, type Mount, classOf } from '../../domain/resources/file-systems.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
@@ -13,10 +14,6 @@ const MAX_LINE_LENGTH = 16_384;
 const MAX_INSTANCES = 10_000;
 const MAX_MOUNTS = 64;
 
-/** In bytes. `avail` excludes the blocks that are reserved for root. */
-export type RootDisk = { type: string; size?: number; avail?: number };
-export type Mount = RootDisk & { path: string; device: string };
-
 /** A value is null if the server does not report it. */
 export type InstanceCounters = {
   project: string;
@@ -26,7 +23,7 @@ export type InstanceCounters = {
   /** Includes what the kernel can reclaim without swapping, and so excludes tmpfs and shared memory. */
   memoryAvailableBytes: number | null;
   oomKills: number | null;
-  rootDisk?: RootDisk;
+  rootDisk?: Disk;
   /** The other writable file systems. */
   mounts?: Mount[];
   /** Set if QEMU reported instead of the VM's agent. Used memory then includes the guest's cache. */
@@ -44,7 +41,8 @@ type Field =
   | 'memoryAvailableBytes'
   | 'oomKills'
   | 'size'
-  | 'avail';
+  | 'avail'
+  | 'free';
 
 const FIELDS = new Map<string, Field>([
   ['cpu_seconds_total', 'cpuSeconds'],
@@ -54,21 +52,12 @@ const FIELDS = new Map<string, Field>([
   ...MEMORY_PARTS.map((part) => [`memory_${part}_bytes`, part] as const),
   ['filesystem_size_bytes', 'size'],
   ['filesystem_avail_bytes', 'avail'],
+  ['filesystem_free_bytes', 'free'],
 ]);
 const SAMPLE = new RegExp(`^(?:lxd|incus)_(${[...FIELDS.keys()].join('|')})\\{(.*)\\} (\\S+)`);
 const LABEL = /(\w+)="((?:[^"\\]|\\.)*)",?/gy;
 const METRICS_LINE = /^(?:#|(?:lxd|incus)_|\s*$)/;
 const NOT_BUSY_MODES: ReadonlySet<string> = new Set(['idle', 'iowait', 'steal']);
-/** These are always full. */
-const READ_ONLY_TYPES: ReadonlySet<string> = new Set([
-  'squashfs',
-  'erofs',
-  'iso9660',
-  'udf',
-  'cramfs',
-  'fuse.snapfuse',
-  'fuse.squashfuse',
-]);
 /** The server mounts a small file system here, and fills it with the agent of a VM. */
 const AGENT_PATH = /^\/run\/(?:lxd|incus)_(?:agent|config)(?:\/|$)/;
 
@@ -109,14 +98,14 @@ function availableInContainer(counters: InstanceCounters, parts: MemoryParts): n
 }
 
 /** Finds or adds the file system that a sample describes. Returns undefined for one that cannot fill up. */
-function diskOf(counters: InstanceCounters, labels: ReadonlyMap<string, string>): RootDisk | undefined {
+function diskOf(counters: InstanceCounters, labels: ReadonlyMap<string, string>): Disk | undefined {
   const label = (name: string): string => labelText(labels.get(name) ?? '');
-  const [path, type] = [label('mountpoint'), label('fstype')];
-  if (path === '' || READ_ONLY_TYPES.has(type) || AGENT_PATH.test(path)) return undefined;
-  if (path === '/') return (counters.rootDisk ??= { type });
+  const [path, type, device] = [label('mountpoint'), label('fstype'), label('device')];
+  if (path === '' || classOf({ type }) === 'read-only' || AGENT_PATH.test(path)) return undefined;
+  if (path === '/') return (counters.rootDisk ??= { type, device });
   const mounts = (counters.mounts ??= []);
   if (mounts.length < MAX_MOUNTS && !mounts.some((each) => each.path === path))
-    mounts.push({ path, type, device: label('device') });
+    mounts.push({ path, type, device });
   return mounts.find((each) => each.path === path);
 }
 
@@ -169,7 +158,7 @@ function createMetricsParser(): MetricsParser {
     } else if (field === 'oomKills') {
       // A VM's counter is always 0, with or without an agent.
       if (!isVm) counters.oomKills = value;
-    } else if (field === 'size' || field === 'avail') {
+    } else if (field === 'size' || field === 'avail' || field === 'free') {
       const disk = diskOf(counters, labels);
       if (disk !== undefined) disk[field] = value;
     } else if (field !== 'cpuSeconds') counters[field] = value;

@@ -9,6 +9,7 @@ import { UsageValue } from '../../components/instances/UsageValue.tsx';
 import { MemberLink } from '../../components/MemberLink.tsx';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { useAt } from '../../url/at.tsx';
+import { DisksFact } from './DisksFact.tsx';
 import { AddressFact, SnapshotFacts } from './InspectionFacts.tsx';
 
 type InstanceFactsProps = {
@@ -75,6 +76,7 @@ export function InstanceFacts({ instance, usage, isUsageLoading, history, nowMs 
             <Fact label="Memory used">
               <UsageValue usage={usage} metric="memory" nowMs={nowMs} />
             </Fact>
+            <DisksFact usage={usage} nowMs={nowMs} />
           </>
         )}
         {live && !isUsageLoading && instance.status === 'Running' && unmonitored.length > 0 && (

@@ -242,3 +242,23 @@ describe('full memory beside a ZFS pool', () => {
     expect([using(1), using(), using()].map(pass).at(-1)).toMatchObject([{ level: 'degraded' }]);
   });
 });
+
+describe('a pool whose file system reserves space', () => {
+  const DIR = [total({ name: 'local', driver: 'dir', remote: false })];
+  const reserving = (usedGib: number): Partial<MemberMetrics> => ({
+    fullestPool: { name: 'local', usedBytes: usedGib * GIB, totalBytes: 1000 * GIB, reservedBytes: 55 * GIB },
+  });
+
+  it.each([
+    [800, []],
+    [860, [{ level: 'notice', params: { percent: 86 } }]],
+    [945, [{ level: 'degraded', params: { percent: 95, isOutOfSpace: true } }]],
+  ])('is judged by the usable space with %i of 1000 GiB used', (usedGib, expected) => {
+    expect(track(DIR)(reserving(usedGib))).toMatchObject(expected);
+  });
+
+  it('stays a fault without the metrics of its containers, until space is freed', () => {
+    const degraded = [{ level: 'degraded' }];
+    expect([reserving(945), pool(945), pool(700)].map(track(DIR))).toMatchObject([degraded, degraded, []]);
+  });
+});

@@ -13,37 +13,40 @@ import { hasNoRoute } from '../../members/member-status.ts';
 import { isZfsCache } from '../../resources/member-memory.ts';
 import { poolSpacesOf } from '../../resources/pools.ts';
 import { memoryLimits, poolLimits } from '../../resources/thresholds.ts';
-import { memoryShare, share } from '../../resources/usage.ts';
+import { memoryShare, percentOf, share } from '../../resources/usage.ts';
 import { MINUTE_MS } from '../../time.ts';
 import type { Finding } from '../finding.ts';
 import { type ProblemGroup, type ProblemKind, is, subjectOf, was } from '../kind.ts';
-import { namesOf } from '../phrases.ts';
+import { namesOf, percentRange } from '../phrases.ts';
 import { isOpenProblem } from '../record.ts';
 import { RECOVERED, byMember, byReading } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
 
-/** The percentage rounds like the UI, but is 100 only if the resource is completely full. */
 function findUsage(subject: ProblemSubject, used: number, limits: UsageLimits, member?: Member): Finding[] {
   if (used < Math.min(limits.notice, limits.degraded)) return [];
   return [
     {
       subject,
       level: used >= limits.degraded ? 'degraded' : 'notice',
-      params: { percent: used < 1 ? Math.min(99, Math.round(used * 100)) : 100 },
+      params: { percent: percentOf(used) },
       isPlanned: member !== undefined && isEvacuatedByOperator(member),
     },
   ];
 }
 
-function percentRange({ problems }: ProblemGroup): string {
-  const percents = problems.map(({ params }) => Number(params.percent));
-  const [min, max] = [Math.min(...percents), Math.max(...percents)];
-  return min === max ? `${max}%` : `${min}% to ${max}%`;
-}
-
 function poolTitle(group: ProblemGroup): string {
   const place = group.members.length === 0 ? '' : ` on ${namesOf(group.members)}`;
-  return `Storage pool ${group.first.subject.name} is ${percentRange(group)} full${place}`;
+  const state = group.first.params.isOutOfSpace === true ? 'out of space' : `${percentRange(group)} full`;
+  return `Storage pool ${group.first.subject.name} is ${state}${place}`;
+}
+
+function describeReserve(group: ProblemGroup): string | undefined {
+  const { reservedPercent, isOutOfSpace } = group.first.params;
+  const percent = Math.round(reservedPercent ?? 0);
+  if (percent === 0) return undefined;
+  return isOutOfSpace === true
+    ? `It is ${percentRange(group)} full, and its file system reserves the rest.`
+    : `Its file system reserves another ${percent}%, which instances cannot use.`;
 }
 
 const memoryTitle = (group: ProblemGroup): string =>
@@ -73,6 +76,36 @@ function isShared(name: string, reports: readonly FullPool[], { pools }: Cluster
 }
 
 const usedShare = ({ pool }: FullPool): number => share(pool.usedBytes, pool.totalBytes);
+
+/** Writes to ext4 can already fail with this much available. */
+const MIN_WRITABLE_BYTES = 2 * 1024 ** 2;
+
+/**
+ * Like `df`, it applies the limits to the space that instances can use. An open problem remembers the reserve, because
+ * a full pool can stop the containers that report it.
+ */
+function findLocalUsage(report: FullPool, limits: UsageLimits, snapshot: ClusterSnapshot): Finding[] {
+  const { member, pool } = report;
+  const subject: ProblemSubject = { kind: 'pool', name: pool.name, member: member.server_name };
+  const { usedBytes, totalBytes, reservedBytes } = pool;
+  const { reservedPercent, isOutOfSpace }: ProblemRecord['params'] =
+    reservedBytes === undefined
+      ? (openRecordsOf('pool-full', subject, snapshot)[0]?.params ?? {})
+      : {
+          reservedPercent: Math.ceil(1000 * share(reservedBytes, totalBytes)) / 10,
+          isOutOfSpace: totalBytes - usedBytes - reservedBytes < MIN_WRITABLE_BYTES,
+        };
+  const used = usedShare(report);
+  if (!reservedPercent) return findUsage(subject, used, limits, member);
+  const usable = 1 - reservedPercent / 100;
+  const isStillOut = used + MIN_WRITABLE_BYTES / totalBytes >= usable;
+  const params = {
+    percent: percentOf(used),
+    reservedPercent,
+    ...(isOutOfSpace && isStillOut && { isOutOfSpace }),
+  };
+  return findUsage(subject, share(used, usable), limits, member).map((each) => ({ ...each, params }));
+}
 
 /** A reading stays fresh for minutes, but says nothing about the time since its member or the database failed. */
 const canReadPools = (member: Member, situation: Situation): boolean =>
@@ -107,12 +140,7 @@ export const poolFull: ProblemKind = {
       if (isShared(name, reports, situation.snapshot))
         return findUsage({ kind: 'pool', name, member: null }, Math.max(...reports.map(usedShare)), limits);
       return reports.flatMap((report) =>
-        findUsage(
-          { kind: 'pool', name, member: report.member.server_name },
-          usedShare(report),
-          limits,
-          report.member,
-        ).map((finding): Finding =>
+        findLocalUsage(report, limits, situation.snapshot).map((finding): Finding =>
           canReadPools(report.member, situation) ? finding : { ...finding, state: 'unobserved' },
         ),
       );
@@ -131,13 +159,18 @@ export const poolFull: ProblemKind = {
   delayMs: MINUTE_MS,
   label: 'almost full',
   wording: {
-    present: is('almost full'),
+    present: ({ params }) => is(params.isOutOfSpace === true ? 'out of space' : 'almost full'),
     past: was('almost full'),
     resolved: is('below the usage limit again'),
   },
-  groupBy: ({ subject }) => subject.name,
+  groupBy: ({ subject, params }) => [
+    subject.name,
+    params.isOutOfSpace,
+    Math.round(params.reservedPercent ?? 0),
+  ],
   title: poolTitle,
-  sentence: (group) => `${poolTitle(group)}.`,
+  detail: describeReserve,
+  sentence: (group) => [`${poolTitle(group)}.`, describeReserve(group) ?? []].flat().join(' '),
   nextStep: ({ subject: { name, member } }) =>
     `Delete unused snapshots, images or volumes in pool ${name}${member === null ? '' : ` on ${member}`}, or enlarge it.`,
 };

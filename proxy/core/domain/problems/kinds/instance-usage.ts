@@ -3,10 +3,10 @@
 import { qualifiedName } from '../../instances/instance-name.ts';
 import type { Described } from '../finding.ts';
 import { fromSensor } from '../from-sensor.ts';
-import { type ProblemGroup, type ProblemKind, did, has, is, textParam, was } from '../kind.ts';
-import { nameList } from '../phrases.ts';
+import { type ProblemGroup, type ProblemKind, did, has, is, was } from '../kind.ts';
+import { nameList, percentRange } from '../phrases.ts';
 
-const nameOf = ({ subject: { name, project = 'default' } }: Described): string =>
+const nameOf = ({ subject: { name, project = 'default' } }: Pick<Described, 'subject'>): string =>
   qualifiedName({ name: name ?? '', project });
 
 const namesIn = ({ problems }: ProblemGroup): string => nameList(problems.map(nameOf));
@@ -33,13 +33,13 @@ export const instanceMemoryFull: ProblemKind = {
     past: was('almost out of memory'),
     resolved: has('enough memory again'),
   },
-  sentence: (group) =>
-    `Memory usage of ${namesIn(group)} has reached ${textParam(group.first, 'threshold')}% of the limit.`,
+  sentence: (group) => `Memory usage of ${namesIn(group)} has reached ${percentRange(group)} of the limit.`,
   nextStep: oomKills.nextStep,
 };
 
 export const instanceDiskFull: ProblemKind = {
-  ...fromSensor('instance-disk-full'),
+  // A file system other than the root disk keeps its problem, whichever instance reports it.
+  ...fromSensor('instance-disk-full', (problem) => problem.params?.id ?? nameOf(problem)),
   notifies: 'faults',
   label: 'low disk space',
   wording: {
@@ -51,7 +51,7 @@ export const instanceDiskFull: ProblemKind = {
   sentence(group) {
     const { path } = group.first.params;
     const usage = path === undefined ? `Root disk usage of` : `Usage of ${path} in`;
-    return `${usage} ${namesIn(group)} has reached ${textParam(group.first, 'threshold')}%.`;
+    return `${usage} ${namesIn(group)} has reached ${percentRange(group)}.`;
   },
   nextStep(problem) {
     const { path } = problem.params;

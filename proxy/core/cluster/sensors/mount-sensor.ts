@@ -1,0 +1,196 @@
+/**
+ * Reports the full file systems of watched instances, other than their root disks. A problem belongs to its file
+ * system. It names one instance, and passes to another only when that one no longer reports it.
+ */
+
+import type { MonitoringConfig } from '../../config/config.ts';
+import { qualifiedName } from '../../domain/instances/instance-name.ts';
+import { isWatched } from '../../domain/instances/instance-watch.ts';
+import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
+import type { Described, Recovery } from '../../domain/problems/finding.ts';
+import { isOpenProblem } from '../../domain/problems/record.ts';
+import { RECOVERED } from '../../domain/problems/recovery.ts';
+import type { Symptom } from '../../domain/problems/sensor-reading.ts';
+import { classOf } from '../../domain/resources/file-systems.ts';
+import { poolSpacesOf } from '../../domain/resources/pools.ts';
+import type { InstanceRef } from '../../wire/instance-problem.ts';
+import type { MonitoredInstance } from '../../wire/placement.ts';
+import type { Since } from '../../wire/since.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+import { deviceAt } from '../state/instance-disks.ts';
+import { type MemberCounters, diskShare } from '../state/instance-usage.ts';
+import { type MetricSources, isRecovery, scanMetrics, whenUnlisted } from './metric-sensor.ts';
+import { type Attachment, deviceId, isPartOf, looksAlike, sourceId } from './mount-identity.ts';
+import type { Sensor } from './sensor.ts';
+import { compareWithThreshold } from './threshold.ts';
+
+/** One mount in the latest metrics. `recovery` is undefined while it is too full. */
+type Report = Attachment & { source: string; reading: MemberCounters; recovery: Recovery | undefined };
+
+/** What earlier scans have shown about a source. `problemId` is the `params.id` of its file system. */
+type Remembered = { atMs: number; hadSpace: boolean; since?: Since | undefined; problemId?: string };
+
+/** Lets the memory of a source outlast failed readings and restarts of its instances. */
+const RETENTION_MS = 10 * 60_000;
+
+const refOf = ({ subject: { name, project = 'default' } }: Described): InstanceRef => ({
+  name: name ?? '',
+  project,
+});
+
+/** Up to version 1.3.0, the instance identified the problem. */
+const idOf = (problem: Described): string => problem.params.id ?? qualifiedName(refOf(problem));
+
+const isNamedBy = (problem: Described, { instance, mount }: Report): boolean =>
+  mount.path === problem.params.path && instanceId(instance) === instanceId(refOf(problem));
+
+const isMonitored = (instance: MonitoredInstance, { watch }: MonitoringConfig): boolean =>
+  instance.status !== 'Stopped' && isWatched(instance, watch);
+
+function reportsOf(
+  { instances, usage }: MetricSources,
+  snapshot: ClusterSnapshot,
+  config: MonitoringConfig,
+): Report[] {
+  const reports: Report[] = [];
+  for (const { server_name: member, vitals } of snapshot.members) {
+    const reading = usage.counters(member, snapshot.observedAtMs);
+    if (reading === undefined) continue;
+    for (const counters of reading.counters.values()) {
+      const instance = counters.mounts && instances.lastReading(counters);
+      if (instance?.location !== member || !isMonitored(instance, config)) continue;
+      for (const mount of counters.mounts ?? []) {
+        const attachment = { instance, mount, device: deviceAt(instance, mount.path) };
+        const result = compareWithThreshold(diskShare(mount), config.instanceDiskThreshold, {
+          reading,
+          since: undefined,
+        });
+        const isOfPool = (): boolean => poolSpacesOf(vitals).some((pool) => isPartOf(pool, attachment));
+        const recovery: Report['recovery'] = isRecovery(result)
+          ? result
+          : isOfPool()
+            ? { outcome: 'superseded' }
+            : undefined;
+        reports.push({ ...attachment, source: sourceId(attachment, snapshot.pools), reading, recovery });
+      }
+    }
+  }
+  return reports;
+}
+
+/** Returns the mounts of each full file system. Members are read at different times, so the latest reading decides. */
+function fullFileSystems(reports: readonly Report[]): [Report, ...Report[]][] {
+  const groups: [Report, ...Report[]][] = [];
+  for (const same of Map.groupBy(reports, ({ source }) => source).values()) {
+    const [latest, ...older] = same.toSorted((a, b) => b.reading.atMs - a.reading.atMs);
+    if (latest === undefined || latest.recovery !== undefined) continue;
+    const group = groups.find(([first]) => looksAlike(first, latest));
+    if (group) group.push(latest, ...older);
+    else groups.push([latest, ...older]);
+  }
+  return groups;
+}
+
+export function createMountSensor(sources: MetricSources): Sensor {
+  const memory = new Map<string, Remembered>();
+
+  const remember = (reports: readonly Report[], atMs: number): void => {
+    for (const { source, mount, recovery } of reports) {
+      const before = memory.get(source);
+      const hadSpace = before?.hadSpace === true || (mount.avail ?? 0) > 0;
+      memory.set(source, { ...before, atMs, hadSpace, ...(recovery && { since: undefined }) });
+    }
+    for (const [source, each] of memory) if (Math.abs(atMs - each.atMs) > RETENTION_MS) memory.delete(source);
+  };
+
+  const hasSource = (problem: Described, source: string): boolean =>
+    source === idOf(problem) || memory.get(source)?.problemId === idOf(problem);
+  const concerns = (problem: Described, report: Report): boolean =>
+    isNamedBy(problem, report) || hasSource(problem, report.source);
+
+  /** An image is full from the start, and its type does not always show that it is one. */
+  const isWritable = ({ mount, device, source }: Report): boolean =>
+    classOf(mount) !== 'unknown' || device?.pool !== undefined || memory.get(source)?.hadSpace === true;
+
+  const symptomsOf = (
+    reports: readonly Report[],
+    { problems = [] }: ClusterSnapshot,
+    config: MonitoringConfig,
+  ): Symptom[] => {
+    const open = problems.filter(
+      (each) => each.code === 'instance-disk-full' && each.params.path !== undefined && isOpenProblem(each),
+    );
+    const taken = new Set<string>();
+    return fullFileSystems(reports).flatMap((group): Symptom[] => {
+      const [latest] = group;
+      const problem = open.find(
+        (each) => !taken.has(idOf(each)) && group.some((report) => concerns(each, report)),
+      );
+      const id = problem ? idOf(problem) : taken.has(latest.source) ? `${latest.source}-2` : latest.source;
+      taken.add(id);
+      const known = group.flatMap(({ source }) => memory.get(source) ?? []);
+      // A mount that seemed to be part of another file system gets its own delay.
+      const since = known.find(
+        (each) => each.since && (each.problemId === id || !taken.has(each.problemId ?? '')),
+      )?.since;
+      const result = compareWithThreshold(diskShare(latest.mount), config.instanceDiskThreshold, {
+        reading: latest.reading,
+        since,
+      });
+      if (isRecovery(result)) return [];
+      for (const each of known) Object.assign(each, { since: result.since, problemId: id });
+      const { instance, mount } = (problem && group.find((each) => isNamedBy(problem, each))) ?? latest;
+      return [
+        {
+          ...result,
+          subject: {
+            kind: 'instance',
+            name: instance.name,
+            project: instance.project,
+            member: instance.location,
+          },
+          level: problem?.level === 'degraded' || group.some(isWritable) ? 'degraded' : 'notice',
+          params: { ...result.params, id, path: mount.path },
+        },
+      ];
+    });
+  };
+
+  /** Decides about a problem whose file system is in no reading. */
+  const whenUnreported = (
+    problem: Described,
+    snapshot: ClusterSnapshot,
+    config: MonitoringConfig,
+  ): Recovery => {
+    const named = sources.instances.lastReading(refOf(problem));
+    const mayReport = (instance: MonitoredInstance): boolean => {
+      if (!isMonitored(instance, config)) return false;
+      const own = instance === named ? deviceAt(instance, problem.params.path ?? '') : null;
+      // A VM can mount a file system without a device.
+      if (own === undefined && instance.type !== 'container') return true;
+      return (instance.disks ?? []).some(
+        (disk) =>
+          !disk.readonly && (disk === own || hasSource(problem, deviceId(instance, disk, snapshot.pools))),
+      );
+    };
+    if (named?.status === UNKNOWN || [named ?? [], sources.instances.list() ?? []].flat().some(mayReport))
+      return 'unobserved';
+    return named === undefined ? whenUnlisted(sources, snapshot) : { outcome: 'unmonitored' };
+  };
+
+  return scanMetrics((snapshot, config) => {
+    const reports = reportsOf(sources, snapshot, config);
+    remember(reports, snapshot.observedAtMs);
+    return {
+      symptoms: symptomsOf(reports, snapshot, config),
+      recovery(problem) {
+        const own = reports.filter((each) => concerns(problem, each));
+        if (own.length === 0) return whenUnreported(problem, snapshot, config);
+        // If it is still full, another problem covers the same file system.
+        return own.some(({ recovery }) => recovery === RECOVERED)
+          ? RECOVERED
+          : (own[0]?.recovery ?? { outcome: 'superseded' });
+      },
+    };
+  });
+}

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { instanceId } from '../../domain/instances/instance.ts';
+import { NOW_MS, instance, vitals } from '../../domain/testing/snapshots.ts';
+import type { MonitoredInstance } from '../../wire/placement.ts';
+import { withInstanceFigures } from './instance-figures.ts';
+
+// What LXD 6.9 reports for a `dir` pool on ext4 once writes fail.
+const POOL = { name: 'small', usedBytes: 556_990_464, totalBytes: 601_563_136 };
+const ROOT = { type: 'ext4', size: 601_563_136, avail: 532_480, free: 44_572_672 };
+const DB: MonitoredInstance = { ...instance('db', 'node-1'), placement: { rootPool: 'small' } };
+
+function figuresOf(listed: MonitoredInstance[], driver: string, rootDisk = ROOT) {
+  const counters = {
+    ...DB,
+    cpuSeconds: 0,
+    memoryTotalBytes: 100,
+    memoryAvailableBytes: 60,
+    oomKills: 0,
+    rootDisk,
+  };
+  const reading = { atMs: NOW_MS, sinceMs: NOW_MS, counters: new Map([[instanceId(DB), counters]]) };
+  const pools = [{ name: 'small', driver, description: '', status: 'Created' }];
+  return withInstanceFigures(vitals({ fullestPool: POOL }), reading, listed, pools);
+}
+
+test("takes a pool's reserve from a container on it", () => {
+  expect(figuresOf([DB], 'dir').fullestPool?.reservedBytes).toBe(44_040_192);
+});
+
+test.each([
+  ['a container with a quota', DB, { ...ROOT, size: 104_857_600 }],
+  ['a container on another pool', { ...DB, placement: { rootPool: 'local' } }, ROOT],
+  ['a VM', { ...DB, type: 'virtual-machine' }, ROOT],
+])('takes no reserve from %s', (_title, listed, rootDisk) => {
+  expect(figuresOf([listed], 'dir', rootDisk).fullestPool).toEqual(POOL);
+});
+
+test.each([
+  ['Stopped', 40],
+  ['Running', undefined],
+  ['Unknown', undefined],
+])('sums the memory beside an unread instance that is %s as %s', (status, bytes) => {
+  expect(figuresOf([DB, { ...DB, name: 'job', status }], 'zfs').memory?.instanceBytes).toBe(bytes);
+});

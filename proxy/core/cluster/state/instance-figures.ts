@@ -1,0 +1,55 @@
+/** Adds to a member's metrics what only the metrics of its instances show. */
+
+import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
+import { reservedBytesOf } from '../../domain/resources/file-systems.ts';
+import { poolMetricsOf, poolSpacesOf } from '../../domain/resources/pools.ts';
+import type { StoragePool } from '../../wire/detail.ts';
+import type { MemberMetrics, PoolSpace } from '../../wire/member-metrics.ts';
+import type { MonitoredInstance } from '../../wire/placement.ts';
+import { volumesOn } from './instance-disks.ts';
+import { type MemberCounters, WITH_PROCESSES, usedBytes } from './instance-usage.ts';
+
+/** Returns the memory that a member's instances occupy on their host, or undefined if any figure is missing. */
+function hostMemoryOf(reading: MemberCounters, listed: readonly MonitoredInstance[]): number | undefined {
+  let sum = 0;
+  for (const instance of listed) {
+    const status = instance.lastKnown?.status ?? instance.status;
+    if (!WITH_PROCESSES.has(status) && status !== UNKNOWN) continue;
+    const { memoryTotalBytes: total = null, memoryAvailableBytes: available = null } =
+      reading.counters.get(instanceId(instance)) ?? {};
+    // The host also backs the cache of a guest.
+    const bytes = instance.type === 'virtual-machine' ? total : usedBytes(total, available);
+    if (bytes === null) return undefined;
+    sum += bytes;
+  }
+  return sum;
+}
+
+/** `listed` are the member's instances. */
+export function withInstanceFigures(
+  vitals: MemberMetrics,
+  reading: MemberCounters,
+  listed: readonly MonitoredInstance[],
+  pools: readonly StoragePool[] | null,
+): MemberMetrics {
+  const withReserve = (space: PoolSpace): PoolSpace => {
+    // Only with these drivers do the containers share the pool's file system.
+    const driver = pools?.find(({ name }) => name === space.name)?.driver;
+    if (driver !== 'dir' && driver !== 'btrfs') return space;
+    const volumes = listed.flatMap((each) =>
+      volumesOn(space.name, each, reading.counters.get(instanceId(each))),
+    );
+    const reservedBytes = reservedBytesOf(space, volumes);
+    return reservedBytes === undefined ? space : { ...space, reservedBytes };
+  };
+  const { memory } = vitals;
+  // Only this figure tells the ZFS cache from memory that is needed.
+  const instanceBytes = pools?.some(({ driver }) => driver === 'zfs')
+    ? hostMemoryOf(reading, listed)
+    : undefined;
+  return {
+    ...vitals,
+    ...poolMetricsOf(poolSpacesOf(vitals).map(withReserve)),
+    ...(memory && instanceBytes !== undefined && { memory: { ...memory, instanceBytes } }),
+  };
+}

@@ -1,0 +1,34 @@
+import { percentOf } from '~domain/resources/usage.ts';
+import { MINUTE_MS } from '~domain/time.ts';
+import type { InstanceUsage } from '~wire/instance-usage.ts';
+import { formatBytes } from '../../../lib/text/units.ts';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { Fact } from '../../components/FactList.tsx';
+import { DatedValue } from '../../components/time/DatedValue.tsx';
+
+export function DisksFact({
+  usage: { disks, observedAtMs },
+  nowMs,
+}: {
+  usage: InstanceUsage;
+  nowMs: number;
+}) {
+  if (disks === undefined) return null;
+  return (
+    <Fact label="Disks">
+      <ul className="flex flex-col gap-1">
+        {disks.map(({ path, totalBytes, availableBytes }) => (
+          <li key={path} className="wrap-anywhere">
+            {path === '/' ? 'Root disk' : <UntrustedText text={path} />}
+            <span className="block text-sm text-soft">
+              <DatedValue atMs={observedAtMs} poll={{ everyMs: MINUTE_MS }} nowMs={nowMs}>
+                {percentOf(1 - availableBytes / totalBytes)}% of {formatBytes(totalBytes)},{' '}
+                {formatBytes(availableBytes)} left
+              </DatedValue>
+            </span>
+          </li>
+        ))}
+      </ul>
+    </Fact>
+  );
+}
