@@ -65,6 +65,9 @@ export function operationScope(client: Client, query: URLSearchParams, version: 
   if (version.name === 'lxd-5.0') return allowed((each) => each === undefined || each === project);
   const wantsAll = isTrue(query.get('all-projects'));
   if (wantsAll && named !== '') return projectConflict(400);
+  // LXD checks an operation without a project against the project with the empty name, which only admins pass.
+  if (client.trust === 'viewer' && version.product === 'lxd')
+    return allowed((each) => each !== undefined && (wantsAll || each === project));
   if (mayViewAll(client)) return allowed((each) => wantsAll || each === undefined || each === project);
   if (version.product === 'lxd' && !wantsAll && !mayView(client, project))
     return { ok: false, response: denial(client, version) };

@@ -7,7 +7,7 @@ import { instanceNamesOf, hasSucceeded, mayFreeze } from '../../domain/instances
 import { withLocations } from '../../domain/members/standalone.ts';
 import type { GetOptions, LxdClient } from '../../lxd/client.ts';
 import { hedge } from '../../lxd/hedge.ts';
-import { fetchAllOperations } from '../../lxd/read/operations.ts';
+import { fetchAllOperations, fetchOperation } from '../../lxd/read/operations.ts';
 import { fetchPlacementSettings } from '../../lxd/read/placement-settings.ts';
 import { fetchAllPools } from '../../lxd/read/pools.ts';
 import type { ReadResult } from '../../lxd/read/read.ts';
@@ -30,6 +30,7 @@ import { type ListName, SCHEDULES, canStallLists, maxIntervalMs } from './list-s
 import type { PollFailures } from './poll-failures.ts';
 import { type SlowPoll, type SlowPollDeps, startSlowPoll } from './slow-poll.ts';
 import type { Spacing } from './spacing.ts';
+import { followUnlisted } from './unlisted-operations.ts';
 
 /** The server needs several seconds to list thousands of instances. */
 const DEADLINE_MS = 20_000;
@@ -120,6 +121,22 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
 
   const reads = createInstanceReads({ ...deps, instances: details.instances, request });
 
+  const readUnlisted = followUnlisted({
+    known: operations.all,
+    saved: details.instances.lastKnown(),
+    snapshot,
+    fetch: (id) => request((origin, options) => fetchOperation(client, origin, id, options)),
+    clock,
+  });
+  const readOperations = async (): ReadResult<Operation[]> => {
+    const response = await request((origin, options) =>
+      fetchAllOperations(client, origin, supports(LISTS_BY_PROJECT), options),
+    );
+    if (!response.ok) return response;
+    const { value: listed } = response.value;
+    return ok({ ...response.value, value: [...listed, ...(await readUnlisted(listed))] });
+  };
+
   let stalledAtMs = Number.NEGATIVE_INFINITY;
   const scheduleOf = (name: ListName): Omit<SlowPollDeps, 'run' | 'onInterval'> => ({
     everyMs: () => SCHEDULES[name].everyMs,
@@ -173,16 +190,10 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       else missed = null;
       return (before) => before;
     }),
-    operations: start(
-      'operations',
-      'operation_description',
-      () =>
-        request((origin, options) => fetchAllOperations(client, origin, supports(LISTS_BY_PROJECT), options)),
-      (list, requestedAtMs) => {
-        operations.replace(withLocations(list, snapshot()), requestedAtMs, now());
-        return (before) => ({ ...before, operations: operations.list(now()) });
-      },
-    ),
+    operations: start('operations', 'operation_description', readOperations, (list, requestedAtMs) => {
+      operations.replace(withLocations(list, snapshot()), requestedAtMs, now());
+      return (before) => ({ ...before, operations: operations.list(now()) });
+    }),
     warnings: start(
       'warnings',
       'warnings',

@@ -43,6 +43,8 @@ type FreezeObservation = {
   operationsOf: OperationsOf;
   operations: readonly Operation[];
   seesOperations: boolean;
+  /** False after a start of Rollcall, until the operations have been requested. */
+  hasOperations: boolean;
 };
 
 /** The keys are values of `instanceId`. */
@@ -151,7 +153,7 @@ export function trackFreezes(
       return [...freezes].flatMap(([id, freeze]): InstanceProblem[] => {
         const instance = current.get(id);
         if (instance === undefined) return [];
-        if (freeze.reason === null || freeze.reason.kind === 'operation')
+        if (freeze.reason === null || (freeze.reason.kind === 'operation' && observed.hasOperations))
           freeze.reason = reasonOf(id, instance, freeze, observed);
         if (freeze.reason !== null) freeze.explainedAtMs = observed.nowMs;
         if (observed.nowMs - freeze.explainedAtMs < LIMIT_MS) return [];

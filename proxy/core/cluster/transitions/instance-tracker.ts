@@ -306,6 +306,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
         readAtMs: readings.readAtMs,
         operations,
         operationsOf,
+        hasOperations: snapshot.rings.operations.status !== 'pending',
         seesOperations: seesOperations(snapshot),
       });
       const observe = observer(snapshot, previous);

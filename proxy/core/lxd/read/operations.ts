@@ -114,3 +114,12 @@ export async function fetchAllOperations(
   if (all.ok) return all;
   return readAllProjects(client, origin, options, (project) => fetchIn(inProject(project)));
 }
+
+/** Fails with kind `not-found` a few seconds after the operation has ended. */
+export const fetchOperation = (
+  client: LxdClient,
+  origin: string,
+  id: string,
+  options: GetOptions,
+): ReadResult<Operation> =>
+  read(client, origin, `/1.0/operations/${encodeURIComponent(id)}`, OperationSchema, options);

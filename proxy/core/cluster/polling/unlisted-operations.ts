@@ -1,0 +1,78 @@
+/**
+ * Follows the operations that have no project, such as scheduled snapshots and evacuations. LXD omits them from the
+ * list of an identity in `viewers`, which still gets their events and can read them by ID. See `operationsGet` in
+ * lxd/operations.go.
+ */
+
+import { isFinal, maintenanceOf } from '../../domain/activity/operation.ts';
+import { GRACE_MS } from '../../domain/disruptions/grace.ts';
+import { instanceNamesOf } from '../../domain/instances/instance-requests.ts';
+import { unreachableSinceMs } from '../../domain/instances/unknown-instances.ts';
+import type { ReadResult } from '../../lxd/read/read.ts';
+import { type Clock, isWithin } from '../../util/clock.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { Operation } from '../../wire/operation.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
+
+type UnlistedDeps = {
+  known(): readonly Operation[];
+  /** The instances from history. They name the operations that ran when Rollcall stopped. */
+  saved: readonly Instance[];
+  snapshot(): ClusterSnapshot;
+  fetch(id: string): ReadResult<Operation>;
+  clock: Clock;
+};
+
+const mayBeUnlisted = (operation: Operation): boolean =>
+  !isFinal(operation) &&
+  operation.class === 'task' &&
+  (maintenanceOf(operation) !== null || instanceNamesOf(operation).length === 0);
+
+/** The returned function gives the known operations that `listed` omits although they may still exist. */
+export function followUnlisted({
+  known,
+  saved,
+  snapshot,
+  fetch,
+  clock,
+}: UnlistedDeps): (listed: readonly Operation[]) => Promise<Operation[]> {
+  /** Since when each operation has been neither listed nor read. */
+  let unreadSinceMs = new Map(
+    saved.flatMap(({ reason }) =>
+      reason?.kind === 'operation' ? [[reason.id, clock.nowMs()] as const] : [],
+    ),
+  );
+
+  const read = async (id: string, location: string | undefined): Promise<Operation | 'gone' | 'unread'> => {
+    const member = snapshot().members.find(({ server_name }) => server_name === location);
+    // The request would be forwarded to that member, and hang.
+    if (member && unreachableSinceMs(member) !== null) return member.status === 'Online' ? 'unread' : 'gone';
+    const response = await fetch(id);
+    if (response.ok) return response.value.value;
+    return response.error.kind === 'not-found' || response.error.kind === 'forbidden' ? 'gone' : 'unread';
+  };
+
+  return async (listed) => {
+    const running = new Map(
+      known()
+        .filter(mayBeUnlisted)
+        .map((each) => [each.id, each]),
+    );
+    const wanted = new Set([...running.keys(), ...unreadSinceMs.keys()]);
+    for (const { id } of listed) wanted.delete(id);
+    const found: Operation[] = [];
+    const unread = new Map<string, number>();
+    for (const id of wanted) {
+      const last = running.get(id);
+      const result = await read(id, last?.location);
+      const sinceMs = unreadSinceMs.get(id) ?? clock.nowMs();
+      if (typeof result === 'object') found.push(result);
+      else if (result === 'unread' && isWithin(clock, sinceMs, GRACE_MS.unread)) {
+        unread.set(id, sinceMs);
+        if (last) found.push(last);
+      }
+    }
+    unreadSinceMs = unread;
+    return found;
+  };
+}
