@@ -115,6 +115,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
           hardware: members.hardware,
           allInstances: members.instances.annotated,
           instanceRecords: members.instances.records,
+          expectedAddresses: members.instances.expectedAddresses,
           placement() {
             const [settings, configuredHealing] = [members.placementSettings(), deps.configuredHealing?.()];
             return settings && configuredHealing !== undefined

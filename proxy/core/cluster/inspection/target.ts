@@ -2,6 +2,7 @@
 
 import type { CronParser } from '../../domain/cron.ts';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
+import type { AddressReading } from '../../lxd/read/inspection.ts';
 import type { Inspection } from '../../wire/inspection.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
 import {
@@ -29,6 +30,8 @@ export type Target = Inspection & {
   instance: MonitoredInstance;
   /** The longest time between two scheduled snapshots. Null if it is unknown. */
   gapMs: number | null;
+  /** Set if `addresses` come from the host's leases and caches, which do not show what the guest uses. */
+  isHostSide?: boolean;
   addressesDueMs: number;
   snapshotsDueMs: number;
   /** Set after a read that strained the server. No event or restart brings the next read forward. */
@@ -122,10 +125,11 @@ export function knownSnapshot(target: Target, name: string, nowMs: number): Newe
   return nowMs - newest.createdAtMs < validMs ? newest : null;
 }
 
-/** `values` is null if the request failed. */
-export function applyAddresses(target: Target, values: string[] | null, nowMs: number): void {
-  target.addresses = values === null ? undefined : { values, observedAtMs: nowMs };
-  const usualMs = values === null ? RETRY_MS : ADDRESSES_EVERY_MS;
+/** `reading` is null if the request failed. */
+export function applyAddresses(target: Target, reading: AddressReading | null, nowMs: number): void {
+  target.addresses = reading === null ? undefined : { values: reading.values, observedAtMs: nowMs };
+  target.isHostSide = target.instance.type === 'virtual-machine' && reading?.hasProcesses === false;
+  const usualMs = reading === null ? RETRY_MS : ADDRESSES_EVERY_MS;
   target.addressesDueMs = nowMs + (isBooting(target, nowMs) ? BOOT.everyMs : usualMs);
 }
 

@@ -295,7 +295,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const inspectionPoll = createInspectionPoll({ ...shared, candidates, monitoring: deps.monitoring });
   const sensors: Sensors = {
     'snapshot-overdue': createSnapshotSensor(inspectionPoll),
-    'address-lost': createAddressSensor(inspectionPoll),
+    'address-lost': createAddressSensor(inspectionPoll, details.instances),
     'check-failing': createCheckSensor({
       request: (check) => requestCheck(check, signal),
       published: deps.published ?? snapshot,

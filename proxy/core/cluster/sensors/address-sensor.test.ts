@@ -3,6 +3,7 @@ import { instanceId } from '../../domain/instances/instance.ts';
 import { MINUTE, NOW_MS, instance, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { applyAddresses, applyInstance, createTarget } from '../inspection/target.ts';
 import { trackProblems } from '../problems/tracker.ts';
+import { createInstances } from '../state/instances.ts';
 import { createAddressSensor } from './address-sensor.ts';
 import { readSensors } from './sensor.ts';
 
@@ -15,15 +16,19 @@ const [MAIN, DOCKER] = ['192.0.2.20', '172.17.0.1'];
 
 function setUp(listed = SHOP) {
   const target = createTarget(listed, null, NOW_MS);
+  const instances = createInstances();
   let version = 0;
   const create = () =>
-    createAddressSensor({ targets: new Map([[instanceId(listed), target]]), version: () => version });
+    createAddressSensor(
+      { targets: new Map([[instanceId(listed), target]]), version: () => version },
+      instances,
+    );
   let sensor = create();
   let snapshot = snapshotOf({ problems: [] });
   /** Returns the state of each problem after a reading of these addresses. */
-  const read = (addresses: string[], changes = {}): string[] => {
+  const read = (addresses: string[], changes = {}, hasProcesses = true): string[] => {
     applyInstance(target, { ...target.instance, ...changes }, null, NOW_MS);
-    applyAddresses(target, addresses, NOW_MS);
+    applyAddresses(target, { values: addresses, hasProcesses }, NOW_MS);
     version += 1;
     const readings = readSensors({ 'address-lost': sensor }, snapshot);
     snapshot = trackProblems(snapshot, { ...snapshot, readings });
@@ -46,6 +51,7 @@ test.each([
   ['has another address', ['192.0.2.21'], {}],
   ['is still booting', [], { lastUsedAtMs: NOW_MS - MINUTE }],
   ['was removed from its network', [], { networks: [] }],
+  ['has replaced another of the same name', [], { createdAtMs: NOW_MS }],
   ['is not watched', [], { watch: false }],
 ])('does not report an instance that %s', (_title, addresses, changes) => {
   const { read } = setUp();
@@ -55,4 +61,17 @@ test.each([
 
 test('does not report an instance that never had an address', () => {
   expect(setUp().read([])).toEqual([]);
+});
+
+test('reports an address that was lost while Rollcall was stopped', () => {
+  const { read, restart } = setUp();
+  read([MAIN]);
+  restart();
+  expect(read(['2001:db8::20'])).toEqual([`notice ${MAIN}`]);
+});
+
+test("reports a VM's lost address only once its agent responds", () => {
+  const { read } = setUp({ ...SHOP, type: 'virtual-machine' });
+  read([MAIN]);
+  expect([read([], {}, false), read([])]).toEqual([[], [`notice ${MAIN}`]]);
 });

@@ -4,65 +4,98 @@ import type { MonitoringConfig } from '../../config/options/monitoring.ts';
 import { areInstancesLive } from '../../domain/freshness.ts';
 import { isWatched } from '../../domain/instances/instance-watch.ts';
 import { instanceId } from '../../domain/instances/instance.ts';
+import { jsonEqual } from '../../domain/members/same-listing.ts';
 import { isOpenProblem } from '../../domain/problems/record.ts';
 import { RECOVERED } from '../../domain/problems/recovery.ts';
 import type { Symptom } from '../../domain/problems/sensor-reading.ts';
+import type { AddressesFact } from '../../history/stored/instance.ts';
 import type { ProblemSubject } from '../../wire/incident.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { InspectionPoll } from '../inspection/inspection-poll.ts';
 import { isStarted } from '../inspection/snapshot-policy.ts';
 import { type Target, isBooting } from '../inspection/target.ts';
+import type { Instances } from '../state/instances.ts';
 import type { Sensor } from './sensor.ts';
 
 /** One DHCP server can fail for thousands of instances. */
 const MAX_REPORTED = 100;
 
-/** `networks` tells a network that was removed on purpose. The main address comes first. */
-type Known = { addresses: readonly string[]; networks: string };
-
 const isIpv6 = (address: string): boolean => address.includes(':');
-const networksOf = ({ instance }: Target): string => (instance.networks ?? []).join('/');
 
 /** Returns the main address if none of its family has replaced it. An interface such as docker0 keeps its own. */
-function lostAddress({ addresses: before }: Known, current: readonly string[]): string | undefined {
+function lostAddress(before: readonly string[], current: readonly string[]): string | undefined {
   const [main] = before;
   if (main === undefined || current.includes(main)) return undefined;
   return current.some((each) => isIpv6(each) === isIpv6(main) && !before.includes(each)) ? undefined : main;
 }
 
-export function createAddressSensor({
-  targets,
-  version,
-}: Pick<InspectionPoll, 'targets' | 'version'>): Sensor {
-  const known = new WeakMap<Target, Known>();
-  let last: { version: number; config: MonitoringConfig; symptoms: Symptom[] } | undefined;
+/** Returns what to expect of the instance from now on, and the address that it has lost, if any. */
+function compare(
+  { instance, addresses, isHostSide }: Target,
+  before: AddressesFact | undefined,
+  reported: string | undefined,
+): { expected: AddressesFact | undefined; lost?: string } {
+  if (addresses === undefined || isHostSide || !isStarted(instance)) return { expected: before };
+  const { project, name, createdAtMs, networks = [] } = instance;
+  // Only the family of the main address is compared, so a change in the other one need not be stored.
+  const expecting = (all: readonly string[]): AddressesFact => ({
+    project,
+    name,
+    createdAtMs,
+    networks,
+    addresses: [...new Set(all)].filter((each) => isIpv6(each) === isIpv6(all[0] ?? '')),
+  });
+  // Up to version 1.3.0, only the open problem has the address.
+  const known = before ?? expecting(reported === undefined ? [] : [reported, ...addresses.values]);
+  const isComparable = known.createdAtMs === createdAtMs && jsonEqual(known.networks, networks);
+  const lost = isComparable ? lostAddress(known.addresses, addresses.values) : undefined;
+  if (lost !== undefined) return { expected: known, lost };
+  const current = addresses.values.length === 0 ? undefined : expecting(addresses.values);
+  return { expected: jsonEqual(current, before) ? before : current };
+}
 
-  const symptomOf = (target: Target, reported: string | undefined): Symptom | undefined => {
-    const { addresses, instance } = target;
-    if (addresses === undefined) return undefined;
-    const networks = networksOf(target);
-    // After a restart of Rollcall, only the open problem remembers the address.
-    const others = addresses.values.filter((each) => each !== reported);
-    const before = known.get(target) ?? { addresses: reported ? [reported, ...others] : [], networks };
-    const address = before.networks === networks ? lostAddress(before, addresses.values) : undefined;
-    known.set(target, address === undefined ? { addresses: addresses.values, networks } : before);
-    if (address === undefined) return undefined;
-    const { name, project, location: member } = instance;
-    return {
-      subject: { kind: 'instance', name, project, member },
-      level: 'notice',
-      params: { address },
-      isConfirmed: !isBooting(target, addresses.observedAtMs),
-    };
-  };
+export function createAddressSensor(
+  { targets, version }: Pick<InspectionPoll, 'targets' | 'version'>,
+  instances: Pick<Instances, 'expectedAddresses' | 'setExpectedAddresses'>,
+): Sensor {
+  let last: { version: number; config: MonitoringConfig; symptoms: Symptom[] } | undefined;
+  /** Most scans follow the reading of a single instance. */
+  const results = new WeakMap<Target, ReturnType<typeof compare> & Pick<Target, 'instance' | 'addresses'>>();
 
   const findSymptoms = ({ problems = [] }: ClusterSnapshot, { watch }: MonitoringConfig): Symptom[] => {
     const open = problems.filter((each) => each.code === 'address-lost' && isOpenProblem(each));
-    const reported = new Map(open.map(({ subject, params }) => [idOf(subject), params.address]));
-    return [...targets]
-      .filter(([, { instance }]) => isStarted(instance) && isWatched(instance, watch))
-      .flatMap(([id, target]) => symptomOf(target, reported.get(id) ?? undefined) ?? [])
-      .map((each, index) => (index < MAX_REPORTED ? each : { ...each, isConfirmed: false }));
+    const reported = new Map(open.map(({ subject, params }) => [idOf(subject), params.address ?? undefined]));
+    const before = new Map(instances.expectedAddresses().map((each) => [instanceId(each), each]));
+    const next: AddressesFact[] = [];
+    const symptoms: Symptom[] = [];
+    for (const [id, target] of targets) {
+      const { instance, addresses } = target;
+      if (!isWatched(instance, watch)) continue;
+      let result = results.get(target);
+      if (
+        result?.instance !== instance ||
+        result.addresses !== addresses ||
+        result.expected !== before.get(id)
+      )
+        result = { ...compare(target, before.get(id), reported.get(id)), instance, addresses };
+      results.set(target, result);
+      if (result.expected) next.push(result.expected);
+      if (result.lost === undefined || addresses === undefined) continue;
+      symptoms.push({
+        subject: {
+          kind: 'instance',
+          name: instance.name,
+          project: instance.project,
+          member: instance.location,
+        },
+        level: 'notice',
+        params: { address: result.lost },
+        isConfirmed: symptoms.length < MAX_REPORTED && !isBooting(target, addresses.observedAtMs),
+      });
+    }
+    // After a start of Rollcall, there are no targets until the instances have been listed.
+    if (targets.size > 0) instances.setExpectedAddresses(next);
+    return symptoms;
   };
 
   return (snapshot, config) => {
@@ -77,7 +110,7 @@ export function createAddressSensor({
         if (!areInstancesLive(poll, snapshot.observedAtMs)) return 'unobserved';
         if (target === undefined) return { outcome: 'removed' };
         const { instance, addresses } = target;
-        if (instance.status === 'Stopped' || !isWatched(instance, config.watch))
+        if (instance.status === 'Stopped' || target.isHostSide || !isWatched(instance, config.watch))
           return { outcome: 'unmonitored' };
         if (addresses === undefined || !isStarted(instance)) return 'unobserved';
         return addresses.values.length > 0 ? RECOVERED : { outcome: 'unmonitored' };

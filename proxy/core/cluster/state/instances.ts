@@ -6,6 +6,7 @@ import { restartOf } from '../../domain/instances/stop-evidence.ts';
 import { asUnknown, isPlaceholder, unreachableSinceMs } from '../../domain/instances/unknown-instances.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
 import type { SavedInstances } from '../../history/resume/saved-instances.ts';
+import type { AddressesFact } from '../../history/stored/instance.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { InstanceCounts } from '../../wire/member-metrics.ts';
@@ -55,6 +56,9 @@ export type Instances = {
   isIdle(instance: InstanceRef): boolean;
   /** `hasLeft` tells whether an instance was listed until recently. */
   setRecords(records: readonly InstanceRecord[], hasLeft?: (id: string) => boolean): void;
+  /** History stores them, so that a loss is noticed across a restart. */
+  expectedAddresses(): readonly AddressesFact[];
+  setExpectedAddresses(all: readonly AddressesFact[]): void;
   /** Loads the state from history. It is never shown, and serves only to interpret the next list. */
   restore(saved: SavedInstances | null): void;
   /** Call it when polling starts. Returns the last known state, with which the first list is compared. */
@@ -79,6 +83,7 @@ export function createInstances(): Instances {
   const singleReadAtMs = new Map<string, number>();
   let saved: SavedInstances | null = null;
   let records: readonly InstanceRecord[] = [];
+  let addresses: readonly AddressesFact[] = [];
   let hasLeft = (_id: string): boolean => false;
   /** Null in a proxy that does not poll, whose list already has them. */
   let notes: InstanceNotes | null = null;
@@ -245,8 +250,14 @@ export function createInstances(): Instances {
       stopEvents = new Map(stops);
       if (!isSame && unreachable.size > 0) changed();
     },
+    expectedAddresses: () => addresses,
+    setExpectedAddresses(next) {
+      if (next.length !== addresses.length || next.some((each, index) => each !== addresses[index]))
+        addresses = next;
+    },
     restore(state) {
       saved = state;
+      addresses = state?.addresses ?? [];
       records = state?.records ?? [];
     },
     resume(lastReadAtMs) {

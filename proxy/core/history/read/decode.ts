@@ -9,7 +9,7 @@ import type { Fact } from '../store.ts';
 import { FrameFact, SlowPollsFact } from '../stored/cluster.ts';
 import { HardwareFact } from '../stored/hardware.ts';
 import { InstanceProblemFact, AbsenceFact } from '../stored/instance-problem.ts';
-import { InstanceFact } from '../stored/instance.ts';
+import { AddressesFact, InstanceFact } from '../stored/instance.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from '../stored/member.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
 import { InstanceStateFact } from '../stored/transitions.ts';
@@ -31,6 +31,7 @@ export type DecodedFacts = {
   instanceProblems: InstanceProblem[];
   problems: ProblemRecord[];
   records: InstanceRecord[];
+  addresses: AddressesFact[];
   absences: AbsenceFact[];
   warnings: Warning[];
   /** The records that failed to parse. They are missing from the other fields. */
@@ -59,6 +60,7 @@ export function decodeFacts(facts: readonly Fact[]): DecodedFacts {
     // A problem with a code that this version does not know counts as unreadable.
     problems: read('problem', ProblemRecord).map(([, value]) => value),
     records: read('instance-state', InstanceStateFact).map(([, value]) => value),
+    addresses: read('addresses', AddressesFact).map(([, value]) => value),
     absences: read('pending-stop', AbsenceFact).map(([, value]) => value),
     warnings: read('warning', WarningFact).map(([, value]) => value),
     unreadable,

@@ -22,6 +22,7 @@ const KINDS = [
   'hardware',
   'lane',
   'instance-state',
+  'addresses',
   'pending-stop',
   'placement',
   'shutdown',

@@ -3,6 +3,7 @@ import type { Instance } from '../../wire/instance.ts';
 import { memberOfInstanceKind } from '../facts.ts';
 import { decodeFacts } from '../read/decode.ts';
 import type { AbsenceFact } from '../stored/instance-problem.ts';
+import type { AddressesFact } from '../stored/instance.ts';
 import type { ResumeState } from './resume-state.ts';
 
 /** The instances as they were last recorded. They were in this state at `readAtMs`. */
@@ -10,6 +11,7 @@ export type SavedInstances = {
   list: readonly Instance[];
   readAtMs: number;
   records: readonly InstanceRecord[];
+  addresses?: readonly AddressesFact[];
   /** What store format 5 had instead of records. */
   absences?: readonly AbsenceFact[];
 };
@@ -18,7 +20,7 @@ export type SavedInstances = {
 export function savedInstances(resumeState: ResumeState): SavedInstances | null {
   if (resumeState === null) return null;
   const { facts, last } = resumeState;
-  const { instances: list, records, absences, slowPolls } = decodeFacts(facts);
+  const { instances: list, records, addresses, absences, slowPolls } = decodeFacts(facts);
   if (list.length === 0) return null;
   const writtenAtMs = facts
     .filter(({ kind }) => memberOfInstanceKind(kind) !== null)
@@ -27,5 +29,11 @@ export function savedInstances(resumeState: ResumeState): SavedInstances | null 
   // Without events, a fresh list can be one poll interval old.
   const freshAtMs =
     last.atMs - (slowPolls?.events.status === 'ok' && slowPolls.events.failure === null ? 0 : everyMs);
-  return { list, readAtMs: observed === 'fresh' ? freshAtMs : (observed ?? writtenAtMs), records, absences };
+  return {
+    list,
+    readAtMs: observed === 'fresh' ? freshAtMs : (observed ?? writtenAtMs),
+    records,
+    addresses,
+    absences,
+  };
 }

@@ -66,3 +66,16 @@ export const InstanceFact = z.object({
   placement: z.exactOptional(StoredPlacement),
   uuid: optionalText,
 });
+
+/**
+ * The addresses that a watched instance is expected to have, stored with kind `addresses` and name `PROJECT/NAME`. The
+ * main one comes first. `networks` tells a network that was removed on purpose, and `createdAtMs` a new instance.
+ */
+export const AddressesFact = z.object({
+  project: z.string(),
+  name: z.string(),
+  createdAtMs: z.nullable(z.number()),
+  networks: z.array(z.string()),
+  addresses: z.array(z.string()),
+});
+export type AddressesFact = z.infer<typeof AddressesFact>;

@@ -29,7 +29,7 @@ import {
   summaryKind,
 } from '../stored/incident-records.ts';
 import { InstanceProblemFact, AbsenceFact, StoredDismissal } from '../stored/instance-problem.ts';
-import { InstanceFact } from '../stored/instance.ts';
+import { AddressesFact, InstanceFact } from '../stored/instance.ts';
 import { LeaderLane, MemberLane, VerdictLane } from '../stored/lanes.ts';
 import {
   LATEST_RUN_KIND,
@@ -61,6 +61,7 @@ const FACTS = new Map<string, z.ZodMiniType>([
   ['instance-problem', InstanceProblemFact],
   ['problem', ProblemFact],
   ['instance-state', InstanceStateFact],
+  ['addresses', AddressesFact],
   ['pending-stop', AbsenceFact],
   ['placement', PlacementFact],
   ['warning', WarningFact],

@@ -17,6 +17,7 @@ import type { Fact, Json, NewOccurrence } from '../store.ts';
 import { FrameFact, SlowPollsFact } from '../stored/cluster.ts';
 import { HardwareFact } from '../stored/hardware.ts';
 import { InstanceProblemFact, AbsenceFact } from '../stored/instance-problem.ts';
+import { AddressesFact } from '../stored/instance.ts';
 import { LeaderLane, MemberLane, VerdictLane } from '../stored/lanes.ts';
 import { CountsFact, HostFact, MemberFact, PoolsFact, ServerFact } from '../stored/member.ts';
 import { PlacementFact } from '../stored/placement.ts';
@@ -44,6 +45,8 @@ export type MemberDataSource = {
   /** Null if the instance list is unknown. */
   allInstances(): ListedInstances | null;
   instanceRecords?(): readonly InstanceRecord[];
+  /** Returns the same array until an entry changes. */
+  expectedAddresses?(): readonly AddressesFact[];
   /** Null until the settings have been read. */
   placement?(): PlacementFact | null;
 };
@@ -119,6 +122,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
   const problems = createLedger('instance-problem', InstanceProblemFact, emit);
   const intervals = createLedger('problem', ProblemFact, emit);
   const states = createLedger<InstanceRecord>('instance-state', InstanceStateFact, emit);
+  const addresses = createLedger('addresses', AddressesFact, emit);
   const absences = createLedger('pending-stop', AbsenceFact, emit);
   const placement = createLedger('placement', PlacementFact, emit);
   const memberLedgers = [members, hosts, pools, counts, servers, hardware];
@@ -131,6 +135,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
     problems,
     intervals,
     states,
+    addresses,
     absences,
     placement,
   ];
@@ -139,6 +144,7 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
   const endedActions = createActionTracker(recordedActions);
 
   let isFirst = true;
+  let writtenAddresses: readonly AddressesFact[] | undefined;
   let hasWarningList = false;
   let slowPollsAtMs = Number.NEGATIVE_INFINITY;
   /**
@@ -273,6 +279,10 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
       if (delta.problems !== undefined || isFirst)
         replaceEntries(intervals, snapshot.problems ?? [], ({ key }) => key, snapshot.observedAtMs);
       replaceEntries(states, memberData.instanceRecords?.() ?? [], instanceName, snapshot.observedAtMs);
+      const expected = memberData.expectedAddresses?.();
+      if (expected && (expected !== writtenAddresses || isFirst))
+        replaceEntries(addresses, expected, instanceName, snapshot.observedAtMs);
+      writtenAddresses = expected;
       // The states replace what store format 5 left behind.
       replaceEntries(absences, [], instanceName, snapshot.observedAtMs);
       isFirst = false;

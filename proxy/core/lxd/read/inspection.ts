@@ -14,16 +14,22 @@ const Interface = z.object({
   addresses: listOf(z.object({ address: text(), scope: text() })),
 });
 
-const Addresses = z.object({ network: orNull(z.record(z.string(), Interface)) }).transform(({ network }) => {
+/** `hasProcesses` is false for a VM whose agent does not respond. See `renderState` in driver_qemu.go. */
+export type AddressReading = { values: string[]; hasProcesses: boolean };
+
+const State = z.object({ network: orNull(z.record(z.string(), Interface)), processes: orNull(z.number()) });
+
+const Addresses = State.transform(({ network, processes }): AddressReading => {
   const addresses = Object.values(network ?? {})
     // Interfaces that exist only in the guest, such as docker0, go last.
     .toSorted((a, b) => Number(a.host_name === '') - Number(b.host_name === ''))
     .flatMap((each) => each.addresses)
     .filter(({ address, scope }) => scope === 'global' && IpAddress.safeParse(address).success)
     .map(({ address }) => address);
-  return [...new Set(addresses)]
+  const values = [...new Set(addresses)]
     .slice(0, MAX_ADDRESSES)
     .toSorted((a, b) => Number(a.includes(':')) - Number(b.includes(':')));
+  return { values, hasProcesses: processes !== -1 };
 });
 
 /** Later LXD escapes the name in a snapshot's URL. LXD 5.0 and Incus do not. */
@@ -53,7 +59,7 @@ export const fetchAddresses = (
   origin: string,
   instance: InstanceRef,
   options: GetOptions,
-): ReadResult<string[]> => read(client, origin, pathOf(instance, 'state'), Addresses, options);
+): ReadResult<AddressReading> => read(client, origin, pathOf(instance, 'state'), Addresses, options);
 
 /**
  * Resolves to null if there is no snapshot. A recursive list would make the server measure every snapshot, which
