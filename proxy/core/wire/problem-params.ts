@@ -45,8 +45,9 @@ const MEMBER = {
   isShutdown: flag,
   /** Set while only the daemon is down, and has left its instances running. */
   isDaemonOnly: flag,
-  /** The first code of an outage whose code has changed. Version 1.2.0 has `notifiedAs` instead. */
+  /** The first code of an outage whose code has changed. */
   beganAs: text,
+  /** The code with which the outage was first notified. Only incidents have it, so no wording may depend on it. */
   notifiedAs: text,
 };
 

@@ -93,6 +93,8 @@ function update(
     clearSeenMs: end === undefined ? null : (problem.clearSeenMs ?? nowMs),
     outcome: end === undefined || end.outcome === 'recovered' ? null : end.outcome,
   };
+  if (problem.isOpen && isMemberOutage(problem))
+    next.params = { ...next.params, notifiedAs: problem.params.notifiedAs ?? problem.code };
   if (next.status !== 'present') return next;
   if (!isNotified(record))
     return next.isOpen || isOrphaned ? next : { ...next, status: 'recovering', firstSeenMs: nowMs };

@@ -47,7 +47,7 @@ export const memberRecovery: ProblemKind['recovery'] = byMember((member, situati
 /** An outage keeps its first word, although the cluster lists the member as Offline later. */
 export function failureWordOf({ code, params }: Pick<Described, 'code' | 'params'>): string {
   if (params.isShutdown === true) return 'shut down';
-  return (params.notifiedAs ?? params.beganAs ?? code) === 'offline' ? 'offline' : 'unreachable';
+  return (params.beganAs ?? code) === 'offline' ? 'offline' : 'unreachable';
 }
 
 /** A member that has shut down did something, while the other words name a state. */
