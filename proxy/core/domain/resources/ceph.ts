@@ -33,8 +33,14 @@ type Pools = { pools: readonly Pick<PoolTotal, 'name' | 'driver'>[] };
 export const poolsOnCeph = ({ pools }: Pools): string[] =>
   pools.filter(({ driver }) => driver?.startsWith('ceph')).map(({ name }) => name);
 
-/** MicroCloud adds the prefix. */
-const isBehind = (name: string, pool: string): boolean => name === pool || name === `lxd_${pool}`;
+/** The prefix and the names of `remote-fs` are from MicroCloud's `service/lxd_config.go`. */
+const isBehind = (name: string, pool: string): boolean =>
+  name === pool ||
+  name === `lxd_${pool}` ||
+  (pool === 'remote-fs' && (name === 'lxd_cephfs_data' || name === 'lxd_cephfs_meta'));
+
+/** Also matches Ceph's own conventions, such as `cephfs_data` and `cephfs.NAME.meta`. */
+const CEPHFS_POOL = /^(?:lxd_)?cephfs[._]/;
 
 /**
  * Only an administrator can read which Ceph pool is behind a storage pool. Unless the names match, every pool may be
@@ -59,8 +65,12 @@ function usedPools(
 /** Returns the storage pools that these Ceph pools can be behind. */
 export function poolsAffectedBy(pools: readonly string[], snapshot: Pools): string[] {
   const own = poolsOnCeph(snapshot);
-  const matches = pools.map((name) => own.filter((pool) => isBehind(name, pool)));
-  return matches.some((each) => each.length === 0) ? own : matches.flat();
+  // Several storage pools can be directories of one file system.
+  const onCephFs = new Set(snapshot.pools.flatMap(({ name, driver }) => (driver === 'cephfs' ? name : [])));
+  const matches = pools.map((name) =>
+    own.filter((pool) => isBehind(name, pool) || (CEPHFS_POOL.test(name) && onCephFs.has(pool))),
+  );
+  return matches.some((each) => each.length === 0) ? own : [...new Set(matches.flat())];
 }
 
 /** These checks follow from a full pool, which is a fault only if the cluster uses it. */
