@@ -1,8 +1,9 @@
-import { chmod, copyFile, mkdir, readdir, rm, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { type FileHandle, constants, mkdir, open, readdir, rm, stat } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { formatBytes } from '../../config/values.ts';
 import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
 import { backUp } from '../../history/transfer/backup.ts';
+import { inheritOwner } from '../../util/ownership.ts';
 import { type Output, successOutput, failureOutput } from '../output.ts';
 import { writeFileAtomically } from './atomic-file.ts';
 
@@ -15,16 +16,40 @@ const STATE_FILE = /^(?:.+\.(?:pin|endpoints)\.json|session\.keys)$/;
 const stateFilesIn = async (directory: string): Promise<string[]> =>
   (await readdir(directory)).filter((name) => STATE_FILE.test(name)).toSorted();
 
-/** Returns the names of the copies. Only the owner may read them, because they include the session keys. */
-async function copyStateFiles(dataDir: string, to: string): Promise<string[]> {
+async function withFile(
+  path: string,
+  flags: string | number,
+  use: (file: FileHandle) => unknown,
+): Promise<void> {
+  const file = await open(path, flags, 0o600);
+  try {
+    await use(file);
+  } finally {
+    await file.close();
+  }
+}
+
+/**
+ * Returns the names of the copies, which get the owner of `models`. Only that user may read them, because they include
+ * the session keys.
+ */
+async function copyStateFiles(dataDir: string, to: string, models: readonly string[]): Promise<string[]> {
   const names = await stateFilesIn(dataDir);
   const earlier = await stateFilesIn(to).catch(() => []);
   for (const name of earlier) if (!names.includes(name)) await rm(join(to, name));
-  if (names.length > 0) await mkdir(to, { recursive: true, mode: 0o700 });
-  for (const name of names) {
-    await copyFile(join(dataDir, name), join(to, name));
-    await chmod(join(to, name), 0o600);
-  }
+  if (names.length === 0) return names;
+  await mkdir(to, { recursive: true, mode: 0o700 });
+  await withFile(to, constants.O_DIRECTORY | constants.O_NOFOLLOW, ({ fd }) => inheritOwner(fd, ...models));
+  const { uid } = await stat(dataDir);
+  for (const name of names)
+    await withFile(join(dataDir, name), 'r', async (source) => {
+      await rm(join(to, name), { force: true });
+      await withFile(join(to, name), 'wx', async (copy) => {
+        // A link in the data directory must not make root hand over another user's file.
+        if (uid === 0 || (await source.stat()).uid === uid) inheritOwner(copy.fd, ...models);
+        await copy.writeFile(await source.readFile());
+      });
+    });
   return names;
 }
 
@@ -33,7 +58,7 @@ export function backupTo(to: string, place: StoreLocation, dataDir: string, forc
     const backedUp = await backUp(place, scratch);
     if (!backedUp.ok) return failureOutput(`${formatLocation(place)} could not be backed up`, backedUp.error);
     const { size } = await stat(scratch);
-    const copies = await copyStateFiles(dataDir, `${to}.files`);
+    const copies = await copyStateFiles(dataDir, `${to}.files`, [to, dirname(to)]);
     const listed = copies.length === 0 ? '' : `${to}.files: ${copies.join(', ')}\n`;
     return successOutput(`${to}: ${formatBytes(size)}\n${listed}`);
   });

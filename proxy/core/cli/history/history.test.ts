@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { mkdtemp, readFile, readdir, rm, stat, writeFile } from 'node:fs/promises';
+import { chown, mkdir, mkdtemp, readFile, readdir, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
@@ -203,6 +203,35 @@ describe('with a history', () => {
     expect(await readdir(inside('b.db.files'))).toEqual(names);
     expect(await readFile(inside('b.db.files/prod.pin.json'), 'utf8')).toBe('prod.pin.json');
     expect((await stat(inside('b.db.files/session.keys'))).mode & 0o777).toBe(0o600);
+  });
+
+  describe.runIf(process.geteuid?.() === 0)('a backup by root', () => {
+    const accessOf = async (name: string) => {
+      const { uid, gid, mode } = await stat(inside(`backups/${name}`));
+      return [uid, gid, mode & 0o777];
+    };
+    beforeEach(async () => {
+      await mkdir(inside('backups'));
+      await chown(inside('backups'), 1234, 5678);
+    });
+
+    test.each(['new', "root's"])('gives a directory that is %s the owner of the file', async (state) => {
+      if (state !== 'new') await mkdir(inside('backups/b.db.files'), { mode: 0o700 });
+      await writeFile(inside('data/session.keys'), 'keys');
+      await run(['backup', inside('backups/b.db')]);
+      expect(await accessOf('b.db')).toEqual([1234, 5678, 0o600]);
+      expect(await accessOf('b.db.files')).toEqual([1234, 5678, 0o700]);
+      expect(await accessOf('b.db.files/session.keys')).toEqual([1234, 5678, 0o600]);
+    });
+
+    test("hands over the service's files, but not a file of root that it links to", async () => {
+      for (const name of ['private', 'data/prod.pin.json']) await writeFile(inside(name), name);
+      for (const name of ['data', 'data/prod.pin.json']) await chown(inside(name), 1234, 5678);
+      await symlink(inside('private'), inside('data/session.keys'));
+      await run(['backup', inside('backups/b.db')]);
+      expect(await accessOf('b.db.files/prod.pin.json')).toEqual([1234, 5678, 0o600]);
+      expect(await accessOf('b.db.files/session.keys')).toEqual([0, 0, 0o600]);
+    });
   });
 
   test.each([['export'], ['backup']])(
