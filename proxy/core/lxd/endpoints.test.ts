@@ -124,7 +124,7 @@ describe('originFor', () => {
 
   it('tries an endpoint with several members behind it more than once', () => {
     const endpoints = createEndpoints([at(1), at(2)]);
-    endpoints.markShared(at(1));
+    endpoints.setShared(at(1), true);
     expect(endpoints.order(nobody)).toEqual([at(1), at(1), at(1), at(2)]);
   });
 

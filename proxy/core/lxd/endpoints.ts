@@ -22,7 +22,7 @@ export type KnownAddresses = {
   endpoints: string[];
   /** By listed URL, which a rename does not change. */
   routes: Record<string, Route>;
-  /** Configured endpoints at which more than one member has responded, such as a load balancer. */
+  /** Configured endpoints that were last seen to lead to more than one member, such as a load balancer. */
   shared: string[];
 };
 
@@ -55,7 +55,7 @@ export type Endpoints = {
   setRoute(member: ListedMember, route: Route | undefined): void;
   /** Forgets the routes to all other members. */
   retainRoutes(members: readonly ListedMember[]): void;
-  markShared(origin: string): void;
+  setShared(origin: string, isShared: boolean): void;
   isShared(origin: string): boolean;
 };
 
@@ -156,9 +156,10 @@ export function createEndpoints(
       const urls = new Set(listed.map(({ url }) => url));
       for (const url of routes.keys()) if (!urls.has(url)) setRoute({ url }, undefined);
     },
-    markShared(origin) {
-      if (shared.has(origin) || !configured.includes(origin)) return;
-      shared.add(origin);
+    setShared(origin, isShared) {
+      if (shared.has(origin) === isShared || !configured.includes(origin)) return;
+      if (isShared) shared.add(origin);
+      else shared.delete(origin);
       save();
     },
     isShared: (origin) => shared.has(origin),

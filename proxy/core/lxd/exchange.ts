@@ -33,6 +33,8 @@ export type ExchangeOptions = {
   unref?: boolean;
   /** Such a request can stay open for minutes, so it does not count toward the connections of its server. */
   isCostly?: boolean;
+  /** Closes the connection after the response, so that a load balancer chooses again for the next request. */
+  closesConnection?: boolean;
   signal?: AbortSignal;
   /** Maximum body size, 32 MiB by default. A larger body fails as a malformed response (kind `garbage`). */
   maxBytes?: number;
@@ -91,7 +93,7 @@ export class Exchange {
 
   /** Resolves when undici has finished with the request, which can be after the deadline. */
   send(dispatcher: Dispatcher): Promise<ExchangeResult> {
-    const { maxBytes = MAX_BODY_BYTES, shortener } = this.#options;
+    const { maxBytes = MAX_BODY_BYTES, shortener, closesConnection } = this.#options;
     const { promise, resolve } = Promise.withResolvers<ExchangeResult>();
     const shorten = shortener?.();
     const chunks: Buffer[] = [];
@@ -99,7 +101,8 @@ export class Exchange {
     let head: ResponseHead | null = null;
     const malformed = (reason: string): Error =>
       new ConnectionError('garbage', this.#failure('garbage', reason).message);
-    dispatcher.dispatch(toDispatchOptions(this.#request), {
+    const request = { ...toDispatchOptions(this.#request), ...(closesConnection && { reset: true }) };
+    dispatcher.dispatch(request, {
       onRequestStart: (controller) => {
         // Unlike `controller.abort`, throwing leaves the new connection open for the next request.
         if (this.isSettled) throw new Error('request canceled');

@@ -18,6 +18,11 @@ const FORWARDED_TIMEOUT_MS = 3000;
 const DIRECT_TIMEOUT_MS = 2000;
 /** Maximum number of addresses to try. They are tried in parallel. */
 const MAX_ADDRESSES = 16;
+/**
+ * Concurrent connections reveal a balancer that picks the least busy member. One that picks at random between two
+ * passes all rounds about once in a million times.
+ */
+const SAMPLE = { rounds: 5, connections: 4 };
 
 export type MemberSearchResult = {
   /**
@@ -78,6 +83,25 @@ export async function findMember(
     forwarded: forwarded.ok ? forwarded.value.value : null,
     direct: (await reach(own)) ?? (await reach(await others())),
   };
+}
+
+/** Whether many separate connections to `origin` all reach the member. A request that fails proves nothing. */
+export async function leadsOnlyTo(
+  client: LxdClient,
+  origin: string,
+  member: string,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const options = { deadlineMs: DIRECT_TIMEOUT_MS, closesConnection: true, signal };
+  for (let round = 0; round < SAMPLE.rounds; round += 1) {
+    const responses = await Promise.all(
+      Array.from({ length: SAMPLE.connections }, () =>
+        fromMember(member, fetchServer(client, origin, options)),
+      ),
+    );
+    if (!responses.every(({ ok }) => ok)) return false;
+  }
+  return true;
 }
 
 /**

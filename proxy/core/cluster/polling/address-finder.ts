@@ -7,7 +7,7 @@
 import { hasNoRoute } from '../../domain/members/member-status.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import { type Endpoints, type ListedMember, originOf } from '../../lxd/endpoints.ts';
-import { findMember } from '../../lxd/find-member.ts';
+import { findMember, leadsOnlyTo } from '../../lxd/find-member.ts';
 import { type ServerInfo, fetchServer } from '../../lxd/read/cluster.ts';
 import { type Clock, isWithin } from '../../util/clock.ts';
 import type { Failure, Member } from '../../wire/snapshot.ts';
@@ -73,6 +73,10 @@ export function createAddressFinder(deps: AddressFinderDeps): AddressFinder {
     }
   };
 
+  /** While members are down, even a load balancer can lead to only one. */
+  const isClusterWhole = (): boolean =>
+    canForward() && members().every(({ status, probe }) => status !== 'Offline' && probe.state !== 'silent');
+
   /**
    * Maps server names to the configured endpoints that responded. The promise is cached so that concurrent
    * searches share the requests.
@@ -80,10 +84,12 @@ export function createAddressFinder(deps: AddressFinderDeps): AddressFinder {
   let names: { atMs: number; found: Promise<Map<string, string>> } | null = null;
   const endpointsByName = (): Promise<Map<string, string>> => {
     if (names === null || !isWithin(clock, names.atMs, RETRY_MS.silent)) {
+      // The last endpoint with a name wins, so a member's own port is preferred to a shared one.
       const origins = endpoints
         .configured()
-        .filter((origin) => !endpoints.isShared(origin))
-        .slice(0, MAX_ENDPOINTS);
+        .filter((origin) => !endpoints.isShared(origin) || isClusterWhole())
+        .slice(0, MAX_ENDPOINTS)
+        .toSorted((a, b) => Number(endpoints.isShared(b)) - Number(endpoints.isShared(a)));
       const requests = origins.map(async (origin) => {
         const response = await fetchServer(client, origin, { deadlineMs: NAME_TIMEOUT_MS, signal });
         return response.ok ? [[response.value.value.serverName, origin] as const] : [];
@@ -130,6 +136,8 @@ export function createAddressFinder(deps: AddressFinderDeps): AddressFinder {
       { via: candidates(), others },
       { clock, signal },
     );
+    if (direct !== null && endpoints.isShared(direct.origin) && isClusterWhole())
+      endpoints.setShared(direct.origin, !(await leadsOnlyTo(client, direct.origin, name, signal)));
     searching.delete(key);
     pruneRemoved();
     if (signal.aborted || listed(member) === undefined) return;
@@ -146,7 +154,7 @@ export function createAddressFinder(deps: AddressFinderDeps): AddressFinder {
   /** Makes `origin` the member's address, unless other members respond there too. */
   const claim = (member: ListedMember, origin: string): boolean => {
     if (members().some((other) => other.url !== member.url && endpoints.originFor(other) === origin))
-      endpoints.markShared(origin);
+      endpoints.setShared(origin, true);
     if (endpoints.isShared(origin)) return false;
     endpoints.setOrigin(member, origin);
     return true;
@@ -170,7 +178,7 @@ export function createAddressFinder(deps: AddressFinderDeps): AddressFinder {
    * cluster cannot forward a request to it either.
    */
   const leave = (member: ListedMember, origin: string, failure: Failure): ProbeFinding => {
-    endpoints.markShared(origin);
+    endpoints.setShared(origin, true);
     const { status, probe } = listed(member) ?? {};
     if (probe?.state === 'silent' && probe.failure !== null && status !== 'Offline' && canForward()) {
       searchIfDue(member, failure, false);

@@ -6,6 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import type { SimOptions } from '../../../sim/sim.ts';
 import { type Watching, type WatchOptions, startCluster } from '../../../testing/watch.ts';
 import { assess } from '../../domain/verdict/assess.ts';
+import { NO_ADDRESSES } from '../../lxd/endpoints.ts';
 import type { Verdict } from '../../wire/verdict.ts';
 
 async function begin(simulated: SimOptions = {}) {
@@ -131,6 +132,40 @@ describe('members behind one forwarded port', () => {
       expect(blamed(second)).toEqual([]);
     },
   );
+});
+
+describe('an address that has led to several members', () => {
+  const marked = (origin: string): Partial<WatchOptions> => ({
+    endpoints: [origin],
+    saved: { ...NO_ADDRESSES, shared: [origin] },
+    alter: withoutAddresses,
+  });
+
+  it('becomes a route again once it leads to one', async () => {
+    const { urlOf, watch, until } = await begin();
+    const watching = watch(marked(urlOf(1)));
+    await until(() => expect(states(watching)).toEqual(['answering', 'pending', 'pending']));
+    expect(watching.known().shared).toEqual([]);
+  });
+
+  it('stays shared if only one connection in 16 reaches another member', async () => {
+    const { urlOf, watch, until } = await begin();
+    const origin = await sharedAddress([...Array<string>(15).fill(urlOf(1)), urlOf(2)]);
+    const watching = watch(marked(origin));
+    await until(() => expect(Object.keys(watching.known().routes)).toHaveLength(3));
+    expect(watching.known().shared).toEqual([origin]);
+    expect(states(watching)).not.toContain('answering');
+  });
+
+  it('stays shared while a member is down', async () => {
+    const { sim, urlOf, watch, until } = await begin();
+    const direct = watch();
+    await sim.control.kill('node-3');
+    await until(() => expect(direct.latest().members[2]?.status).toBe('Offline'));
+    const watching = watch(marked(urlOf(1)));
+    await until(() => expect(Object.keys(watching.known().routes)).toHaveLength(2));
+    expect(watching.known().shared).toEqual([urlOf(1)]);
+  });
 });
 
 describe('a running member with no route from Rollcall', () => {
