@@ -1,9 +1,10 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished as afterTest, vi } from 'vitest';
 import { DAY_MS } from '../../core/domain/time.ts';
 import { err, ok } from '../../core/util/result.ts';
 import type { AlertMessage } from '../../core/wire/alerts.ts';
 import { testChannel } from '../../testing/alert-channel.ts';
-import { explainStatus } from './delivery/errors.ts';
+import { type DeliveryError, explainStatus } from './delivery/errors.ts';
+import { explainSmtpError } from './delivery/smtp-errors.ts';
 import { createOutbox } from './outbox.ts';
 import { messageOf } from './testing/delivery.ts';
 
@@ -88,4 +89,50 @@ it('does not let a new message wait for the retry of one that is refused', async
   await expect.poll(() => tried).toHaveLength(6);
   outbox.add(CHANNEL, messageOf('began', { id: 'new' }), ['']);
   await expect.poll(() => tried).toContain('new');
+});
+
+describe('the retries of a mail', () => {
+  const to = ['a', 'b', 'c'];
+  const mail = testChannel('email', 'smtp://mail', { to });
+  const reply = (code: string, command: string, response: string): DeliveryError =>
+    explainSmtpError(
+      Object.assign(new Error(response), {
+        code,
+        command,
+        response,
+        responseCode: Number(response.slice(0, 3)),
+      }),
+      mail,
+    );
+  const WRONG_PASSWORD = reply('EAUTH', 'AUTH PLAIN', '535 5.7.8 Wrong password');
+
+  /** Returns the recipients of each request in 40 s. */
+  async function requestsAfter(first: DeliveryError): Promise<string> {
+    vi.useFakeTimers();
+    afterTest(() => void vi.useRealTimers());
+    const requests: string[] = [];
+    const outbox = createOutbox({
+      send: async (_channel, _message, _signal, { recipients = [] } = {}) =>
+        err(requests.push(recipients.join('')) === 1 ? first : WRONG_PASSWORD),
+      validityOf: () => 'valid',
+      onOutdated: () => {},
+      onAttempt: () => {},
+      onStuck: () => {},
+      now: () => 0,
+      retryDelayMs: 1000,
+    });
+    outbox.add(mail, messageOf('began'), to);
+    await vi.advanceTimersByTimeAsync(40_000);
+    outbox.stop();
+    return requests.join(' ');
+  }
+
+  it('share one login while the password is wrong', async () => {
+    expect(await requestsAfter(WRONG_PASSWORD)).toBe('abc abc abc abc abc abc');
+  });
+
+  it.each(['RCPT TO', 'DATA'])('are separate only while a mailbox is deferred at %s', async (command) => {
+    const full = reply('EENVELOPE', command, '452 4.2.2 Mailbox is full');
+    expect(await requestsAfter(full)).toBe('abc a b c abc abc abc abc');
+  });
 });

@@ -43,6 +43,8 @@ const STUCK_MS = HOUR_MS;
 type Lane = {
   queue: RecipientQueue;
   activity: { kind: 'idle' | 'sending' } | { kind: 'pausing'; timer: NodeJS.Timeout };
+  /** What the last attempt failed on. `channel` is anything but the recipient's own address. */
+  failure: 'address' | 'channel' | null;
   isReported: boolean;
 };
 
@@ -58,6 +60,7 @@ export function createOutbox(deps: OutboxDeps): Outbox {
       recipientsOf(channel).map((recipient): Lane => ({
         queue: new RecipientQueue(recipient, retryDelayMs),
         activity: { kind: 'idle' },
+        failure: null,
         isReported: false,
       }));
     lanes.set(channel.name, own);
@@ -71,6 +74,10 @@ export function createOutbox(deps: OutboxDeps): Outbox {
     if (delayMs === 0) return wake(lane);
     const timer = setTimeout(() => {
       wake(lane);
+      // Separate retries would each log in, and servers lock an account after a few failed logins.
+      if (lane.failure === 'channel')
+        for (const other of lanesOf(channel))
+          if (other.failure === 'channel' && other.activity.kind === 'pausing') wake(other);
       startDue(channel);
     }, delayMs);
     lane.activity = { kind: 'pausing', timer };
@@ -86,9 +93,9 @@ export function createOutbox(deps: OutboxDeps): Outbox {
       return lane.isReported ? attempt : [];
     });
     if (stuck.length === 0) return;
-    // A failure of the server is reported once, although its recipients retry separately.
+    // A failure of the server is reported once, even if its recipients wait for different messages.
     if (!stuck.some(({ isAboutAddress }) => isAboutAddress))
-      for (const lane of lanesOf(channel)) lane.isReported ||= lane.queue.isFailing;
+      for (const lane of lanesOf(channel)) lane.isReported ||= lane.failure !== null;
     onStuck(channel, message, stuck);
   };
   const deliver = async (channel: AlertChannel, group: readonly Lane[]): Promise<void> => {
@@ -101,6 +108,7 @@ export function createOutbox(deps: OutboxDeps): Outbox {
     const validity = validityOf(message);
     if (validity !== 'valid') {
       for (const lane of group) {
+        lane.failure = null;
         const delayMs = lane.queue.skip();
         if (validity === 'unconfirmed') lane.queue.add(message, stored);
         release(channel, lane, Math.max(delayMs, validity === 'unconfirmed' ? retryDelayMs : 0));
@@ -114,6 +122,8 @@ export function createOutbox(deps: OutboxDeps): Outbox {
       const error = errorFor(lane.queue.recipient, sent.ok ? null : sent.error);
       // A request that `stop()` has ended is no failure of the channel.
       if (signal.aborted && error !== null) return [];
+      lane.failure =
+        error === null || error.permanent ? null : error.suspect === 'address' ? 'address' : 'channel';
       const step = lane.queue.settle(error, now());
       release(channel, lane, step.delayMs);
       return step.settled;
@@ -126,10 +136,12 @@ export function createOutbox(deps: OutboxDeps): Outbox {
       );
     startDue(channel);
   };
-  /** Recipients share a request until it fails. They then retry alone, because one of them can be the cause. */
+  /** Recipients share a request, except those whose own address was deferred. */
   const startDue = (channel: AlertChannel): void => {
     const due = lanesOf(channel).filter(({ activity }) => activity.kind === 'idle');
-    const groups = Map.groupBy(due, ({ queue }) => (queue.isFailing ? queue : queue.next?.message));
+    const groups = Map.groupBy(due, ({ queue, failure }) =>
+      failure === 'address' ? queue : queue.next?.message,
+    );
     for (const group of groups.values()) void deliver(channel, group);
   };
 

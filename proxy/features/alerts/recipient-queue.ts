@@ -50,10 +50,6 @@ export class RecipientQueue {
     return this.#order.kind === 'overtaking' ? this.#order.later : this.#waiting[0];
   }
 
-  get isFailing(): boolean {
-    return this.#failures > 0;
-  }
-
   get mayOvertake(): boolean {
     return (this.#waiting[0]?.refusals ?? 0) >= REFUSALS_BEFORE_OVERTAKING;
   }

@@ -10,6 +10,9 @@ const ENVELOPE_COMMANDS = ['EHLO', 'HELO', 'MAIL FROM', 'RCPT TO'];
 /** The enhanced status codes X.1.X and X.2.X concern the address and the mailbox (RFC 3463). */
 const ABOUT_MAILBOX = /^\d{3}[ -][45]\.[12]\./;
 
+/** A disabled or full mailbox. Some servers report it only after the content, and then for all recipients. */
+const MAILBOX_UNAVAILABLE = /^\d{3}[ -]4\.2\.[12]\b/;
+
 const statusOf = (error: unknown): number => Number(fieldOf(error, 'responseCode'));
 
 /** No status code is reserved for this, so only another greeting can tell. */
@@ -63,7 +66,7 @@ export function explainSmtpError(error: unknown, { url, from }: AlertChannel): D
     );
   if (status >= 400 && (command === 'EHLO' || command === 'HELO'))
     return retryable(`${host} rejected the greeting${detail}; ${GREETING_FIX}`);
-  if (status >= 400 && command === 'RCPT TO')
+  if (status >= 400 && (command === 'RCPT TO' || MAILBOX_UNAVAILABLE.test(fieldOf(error, 'response'))))
     return { ...explainAddress(error, host, detail), suspect: 'address' };
   if (status >= 400 && status < 500)
     return {
