@@ -133,6 +133,7 @@ test.describe('with failing requests', () => {
       await page.route('**/api/incidents?limit=25*', (route) => {
         if (isDown) return route.abort();
         const query = new URL(route.request().url()).searchParams;
+        if (query.get('state') === 'open') return route.fulfill({ json: { items: [], next: null } });
         const id = query.get('cursor') ?? 'first';
         const title = `${id} page, ${query.get('severity')}, ${query.get('from')}`;
         const times = { startedAtMs: 0, endedAtMs: 1000, currentSeverity: null, acknowledgment: null };

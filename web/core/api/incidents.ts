@@ -26,6 +26,8 @@ const pathOf = (id: string): string => withBasePath(`/api/incidents/${encodeURIC
 
 /** A null field matches all incidents. */
 export type IncidentSelection = {
+  /** Only resolved incidents need the store, so each state has its own request. */
+  state: 'open' | 'resolved';
   /** Part of the name of a member or an instance. */
   q?: string | null;
   cluster: string | null;
@@ -34,8 +36,8 @@ export type IncidentSelection = {
   toMs: number | null;
 };
 
-function listPath({ q, cluster, severity, fromMs, toMs }: IncidentSelection, cursor: string | null) {
-  const params = new URLSearchParams({ limit: String(PAGE_SIZE), impact: 'true' });
+function listPath({ state, q, cluster, severity, fromMs, toMs }: IncidentSelection, cursor: string | null) {
+  const params = new URLSearchParams({ limit: String(PAGE_SIZE), impact: 'true', state });
   if (q) params.set('q', q);
   if (cluster !== null) params.set('cluster', cluster);
   if (severity !== null) params.set('severity', severity);

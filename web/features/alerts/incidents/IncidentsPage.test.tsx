@@ -45,6 +45,8 @@ type Scene = Partial<AlertsResponse> & {
   connection?: 'live' | 'lost';
   /** Null while the list loads. */
   open?: ListedIncident[] | null;
+  /** An error if the store is down. */
+  resolved?: ListedIncident[] | Error;
   next?: string;
 };
 
@@ -72,12 +74,19 @@ function sourcesOf({ role = 'operator', connection = 'live' }: Scene, queryClien
 }
 
 function render(scene: Scene, node: ReactNode = <IncidentsPage />): string {
-  const { open = [], next = null, channels = [], silences = [] } = scene;
-  const client = new QueryClient();
+  const { open = [], resolved = [], next = null, channels = [], silences = [] } = scene;
+  const client = new QueryClient({ defaultOptions: { queries: { retryOnMount: false } } });
   client.setQueryData(alertsQuery().queryKey, { alerts: [], channels, silences });
   const all = { q: null, cluster: null, severity: null, fromMs: null, toMs: null };
+  const keyOf = (state: 'open' | 'resolved') => incidentsQuery({ ...all, state }).queryKey;
   if (open !== null)
-    client.setQueryData(incidentsQuery(all).queryKey, { pages: [{ items: open, next }], pageParams: [null] });
+    client.setQueryData(keyOf('open'), { pages: [{ items: open, next: null }], pageParams: [null] });
+  if (resolved instanceof Error)
+    client
+      .getQueryCache()
+      .build(client, { queryKey: keyOf('resolved') })
+      .setState({ status: 'error', error: resolved });
+  else client.setQueryData(keyOf('resolved'), { pages: [{ items: resolved, next }], pageParams: [null] });
   return renderToStaticMarkup(
     <QueryClientProvider client={client}>
       <LiveContext value={sourcesOf(scene, client)}>
@@ -92,7 +101,7 @@ const textOf = (scene: Scene, node?: ReactNode): string => render(scene, node).r
 describe('the incident list', () => {
   it('shows the current severity and mentions the highest', () => {
     expect(textOf({ open: [OPEN] })).toContain(
-      'Open: Quorum is lost · Degraded · was Critical03:07:07 UTC5 min so farAcknowledge',
+      'Open: Quorum is lost · Degraded · was Critical03:07:07 UTC5 min so farUnknownAcknowledge',
     );
   });
 
@@ -121,9 +130,24 @@ describe('the incident list', () => {
       endedAtMs: NOW_MS,
       row,
     } as const;
-    expect(textOf({ open: [resolved] })).toMatch(
+    expect(textOf({ resolved: [resolved] })).toMatch(
       /No incident is open1 was resolved.*h3 failed03:07:07 UTC5 mina, b, c \+2No action recorded/,
     );
+  });
+
+  it('shows the open incidents as current while the store is down', () => {
+    expect(textOf({ open: [OPEN], resolved: new Error('The store is down.') })).toMatch(
+      /1 incident is open.*Quorum is lost.*so far.*Resolved incidents failed to load: The store is down/,
+    );
+  });
+
+  it('does not call the history empty while the store is down', () => {
+    expect(textOf({ resolved: new Error('The store is down.') })).not.toContain('No incidents');
+  });
+
+  it('lists an incident once if it was resolved between the two responses', () => {
+    const text = textOf({ open: [OPEN], resolved: [{ ...OPEN, endedAtMs: NOW_MS, currentSeverity: null }] });
+    expect(text).toContain('No incident is open1 was resolved');
   });
 
   it('does not show the empty state while loading', () => {

@@ -33,14 +33,19 @@ export function IncidentsPage() {
   const [openedMs] = useState(useNow('live'));
   const { range, ...rest } = filter;
   const selection = { ...rest, fromMs: range === null ? rest.fromMs : openedMs - range.ms };
-  const query = useInfiniteQuery(incidentsQuery(selection));
-  const staleness = useStaleness(query);
-  const incidents = query.data?.pages.flatMap(({ items }) => items) ?? [];
+  const openQuery = useInfiniteQuery(incidentsQuery({ ...selection, state: 'open' }));
+  const resolvedQuery = useInfiniteQuery(incidentsQuery({ ...selection, state: 'resolved' }));
+  const staleness = useStaleness(openQuery);
+  const history = useStaleness(resolvedQuery, 'Resolved incidents');
+  // An incident that was resolved between the two responses is in both.
+  const pages = [openQuery, resolvedQuery].flatMap(({ data }) => data?.pages ?? []);
+  const incidents = [...new Map(pages.flatMap(({ items }) => items).map((each) => [each.id, each])).values()];
+  const unfinished = [openQuery, resolvedQuery].find(({ hasNextPage }) => hasNextPage);
   const filtered = isFiltered(filter);
   const { hash } = useLocation();
   const showsAlerting = hash === '#silences' || hash === '#channels';
   const open = incidents.filter(({ endedAtMs }) => endedAtMs === null).length;
-  const resolved = `${query.hasNextPage ? 'At least ' : ''}${formatCount(incidents.length - open)}`;
+  const resolved = `${resolvedQuery.hasNextPage ? 'At least ' : ''}${formatCount(incidents.length - open)}`;
   const isNarrowed = (filter.q ?? filter.cluster ?? filter.severity ?? filter.toMs) !== null;
   const noun = `${isNarrowed ? 'matching ' : ''}incident`;
   return (
@@ -69,9 +74,10 @@ export function IncidentsPage() {
       <section aria-label="Incidents" className="rounded-md border border-line bg-surface">
         <IncidentFilters filter={filter} clusters={clusters} onChange={setFilter} />
         {staleness.note}
-        {query.data !== undefined && incidents.length === 0 && (
+        {!staleness.stale && resolvedQuery.data !== undefined && history.note}
+        {openQuery.data !== undefined && resolvedQuery.data !== undefined && incidents.length === 0 && (
           <EmptyState
-            title={`No incidents${filtered ? ' match the filters' : ''}${staleness.stale ? ' at that time' : ''}`}
+            title={`No incidents${filtered ? ' match the filters' : ''}${staleness.stale || history.stale ? ' at that time' : ''}`}
             action={<DocLink page="incidents#problems">What opens an incident</DocLink>}
           >
             {filtered ? undefined : 'An incident opens when a problem lasts longer than the alert delay.'}
@@ -84,12 +90,15 @@ export function IncidentsPage() {
             isSearch={filter.q !== null}
           />
         )}
-        {query.hasNextPage && (
+        {!staleness.stale && resolvedQuery.data === undefined && (
+          <div className={incidents.length > 0 ? 'border-t border-line' : undefined}>{history.note}</div>
+        )}
+        {unfinished !== undefined && (
           <div className="border-t border-line px-5 py-2">
             <Button
               look="tool"
-              onClick={() => void query.fetchNextPage()}
-              aria-busy={query.isFetchingNextPage}
+              onClick={() => void unfinished.fetchNextPage()}
+              aria-busy={unfinished.isFetchingNextPage}
             >
               Show older incidents
             </Button>

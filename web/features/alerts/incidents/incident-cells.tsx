@@ -44,8 +44,8 @@ export function Cause({ incident, cluster, stale, isSearch }: CauseProps) {
   );
 }
 
-export function Instances({ incident: { row, impact = '' } }: CellProps) {
-  if (row === undefined) return <UntrustedText text={impact} className="text-soft" />;
+export function Instances({ incident: { row, impact } }: CellProps) {
+  if (row === undefined) return <UntrustedText text={impact ?? 'Unknown'} className="text-soft" />;
   const { down, downCount, otherInstances } = row;
   const more = downCount - down.length;
   return (

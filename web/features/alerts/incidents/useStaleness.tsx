@@ -11,7 +11,8 @@ type PolledQuery = { data: unknown; error: Error | null; dataUpdatedAt: number }
 /** `asOfMs` is the time up to which the data is known to be valid. `note` explains missing or stale data. */
 export type Staleness = { stale: boolean; asOfMs: number; note: ReactNode };
 
-export function useStaleness({ data, error, dataUpdatedAt }: PolledQuery): Staleness {
+/** `part` names the data in the note, if the rest of the view can be current. */
+export function useStaleness({ data, error, dataUpdatedAt }: PolledQuery, part?: string): Staleness {
   const nowMs = useNow('live');
   const proxyLost = useConnection().state === 'lost';
   // `dataUpdatedAt` uses the browser's clock, so record the proxy's time whenever it changes.
@@ -20,7 +21,9 @@ export function useStaleness({ data, error, dataUpdatedAt }: PolledQuery): Stale
   if (data === undefined) {
     const note = (
       <p data-awaited={error === null || undefined} role="status" className="px-5 py-4 text-soft">
-        {error === null ? 'Loading…' : `Failed to load: ${error.message}`}
+        {error === null
+          ? 'Loading…'
+          : `${part === undefined ? 'Failed' : `${part} failed`} to load: ${error.message}`}
       </p>
     );
     return { stale: true, asOfMs: nowMs, note };
@@ -32,7 +35,8 @@ export function useStaleness({ data, error, dataUpdatedAt }: PolledQuery): Stale
       <StatusShape shape="unknown" className="size-3.5 translate-y-0.5" />
       <span>
         <strong className="font-semibold">
-          Stale data: last update <Timestamp atMs={loaded.atMs} nowMs={nowMs} />.
+          {part === undefined ? 'Stale data' : `${part} are stale`}: last update{' '}
+          <Timestamp atMs={loaded.atMs} nowMs={nowMs} />.
         </strong>{' '}
         {error?.message}
       </span>
