@@ -94,6 +94,11 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     statuses.record(channel, attempts);
     void save();
   };
+  const onReleased = (channel: AlertChannel, message: AlertMessage, recipient: string): void => {
+    const queued = waiting.get(messageKey({ channel: channel.name, message }));
+    if (queued?.repeatTo !== undefined)
+      update(channel, { ...queued, repeatTo: queued.repeatTo.filter((each) => each !== recipient) });
+  };
   const onOutdated = ({ name }: AlertChannel, message: AlertMessage): void => {
     dequeue({ channel: name, message });
     void save();
@@ -148,7 +153,7 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     setSending(isSending) {
       if (isSending === (outbox !== null)) return;
       outbox?.stop();
-      outbox = isSending ? createOutbox({ ...deps, onAttempt, onStuck, onOutdated }) : null;
+      outbox = isSending ? createOutbox({ ...deps, onAttempt, onStuck, onOutdated, onReleased }) : null;
       if (isSending) deliver([...waiting.values()]);
     },
     resendOpenAlerts() {
@@ -164,7 +169,11 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
         failures === undefined && count > 0 ? status.problem : describeFailures(current, channel);
       return { ...status, name, type, waiting: count, problem, destination: destinationOf(channel) };
     },
-    isBlocked: (channel) =>
-      waitingFor(channel) > 0 && statuses.failuresOf(channel).length === recipientsOf(channel).length,
+    isBlocked(channel) {
+      const newest = [...waiting.values()].findLast((queued) => queued.channel === channel.name);
+      // A channel that has accepted its newest message works, although it refuses an earlier one.
+      if (newest === undefined || (newest.repeatTo?.length && !newest.failures?.length)) return false;
+      return statuses.failuresOf(channel).length === recipientsOf(channel).length;
+    },
   };
 }

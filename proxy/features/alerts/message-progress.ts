@@ -1,4 +1,4 @@
-/** Which recipients have a queued message. It is stored with the message, so a restart repeats nothing. */
+/** Which recipients have a queued message. It is stored with the message, so that it survives a restart. */
 
 import type { AlertChannel } from '../../core/config/config.ts';
 import type { StoredMessage } from '../../core/history/stored/alert-records.ts';
@@ -7,17 +7,19 @@ import { type Attempt, type FailedAttempt, isFailure, recipientsOf, updateFailur
 
 /** Follows the configuration, so a corrected address gets the messages that waited for the wrong one. */
 export function pendingRecipients(
-  { deliveredTo = [], failures = [] }: StoredMessage,
+  { deliveredTo = [], failures = [], repeatTo = [] }: StoredMessage,
   channel: AlertChannel,
 ): string[] {
   const finished = [...deliveredTo, ...failures.filter(({ state }) => state === 'failed')];
-  return recipientsOf(channel).filter((each) => finished.every(({ recipient }) => recipient !== each));
+  return recipientsOf(channel).filter(
+    (each) => repeatTo.includes(each) || finished.every(({ recipient }) => recipient !== each),
+  );
 }
 
 /** Says why each recipient lacks the message, including those whose turn has not come. */
 export function shortfallsOf(queued: StoredMessage, channel: AlertChannel): FailedAttempt[] {
   const reason = 'waiting for an earlier message';
-  const pending = pendingRecipients(queued, channel);
+  const pending = pendingRecipients({ ...queued, repeatTo: [] }, channel);
   const waiting = pending.map((recipient): FailedAttempt => ({ recipient, state: 'retry', reason }));
   return updateFailures(waiting, queued.failures ?? []);
 }
@@ -27,12 +29,15 @@ export function withAttempts(
   attempts: readonly Attempt[],
   atMs: number,
 ): StoredMessage {
-  const { deliveredTo = [], failures = [] } = queued;
+  const { deliveredTo = [], failures = [], repeatTo = [] } = queued;
+  const settled = new Set(attempts.flatMap(({ recipient, state }) => (state === 'retry' ? [] : recipient)));
+  const ahead = attempts.flatMap((each) => (!isFailure(each) && each.isAhead ? each.recipient : []));
   const delivered = attempts.filter((each) => !isFailure(each)).map(({ recipient }) => ({ recipient, atMs }));
   return {
     ...queued,
     deliveredTo: [...deliveredTo, ...delivered],
     failures: updateFailures(failures, attempts),
+    repeatTo: [...repeatTo.filter((each) => !settled.has(each)), ...ahead],
   };
 }
 

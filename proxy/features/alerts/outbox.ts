@@ -27,6 +27,8 @@ export type OutboxDeps = {
   /** Asked immediately before each attempt. Later messages overtake an unconfirmed one. */
   validityOf(message: AlertMessage): Validity;
   onOutdated(channel: AlertChannel, message: AlertMessage): void;
+  /** Called when a message that was delivered ahead of an earlier one no longer has to be repeated. */
+  onReleased?(channel: AlertChannel, message: AlertMessage, recipient: string): void;
   onAttempt(channel: AlertChannel, message: AlertMessage, attempts: readonly Attempt[]): void;
   /**
    * Called once between two deliveries to a recipient, when a message has failed or is still undelivered after an
@@ -46,6 +48,8 @@ type Lane = {
   /** What the last attempt failed on. `channel` is anything but the recipient's own address. */
   failure: 'address' | 'channel' | null;
   isReported: boolean;
+  /** The last failure that was reported. It is not news again after each message that overtakes it. */
+  lastReport?: string;
 };
 
 export function createOutbox(deps: OutboxDeps): Outbox {
@@ -58,7 +62,9 @@ export function createOutbox(deps: OutboxDeps): Outbox {
     const own =
       lanes.get(channel.name) ??
       recipientsOf(channel).map((recipient): Lane => ({
-        queue: new RecipientQueue(recipient, retryDelayMs),
+        queue: new RecipientQueue(recipient, retryDelayMs, (message) =>
+          deps.onReleased?.(channel, message, recipient),
+        ),
         activity: { kind: 'idle' },
         failure: null,
         isReported: false,
@@ -89,7 +95,9 @@ export function createOutbox(deps: OutboxDeps): Outbox {
       const attempt = attempts.find(({ recipient }) => recipient === lane.queue.recipient);
       if (attempt?.state === 'delivered') lane.isReported = false;
       if (attempt === undefined || !isFailure(attempt) || lane.isReported) return [];
-      lane.isReported = attempt.state === 'failed' || isOld;
+      const key = `${message.id} ${attempt.state} ${attempt.reason}`;
+      lane.isReported = (attempt.state === 'failed' || isOld) && key !== lane.lastReport;
+      if (lane.isReported) lane.lastReport = key;
       return lane.isReported ? attempt : [];
     });
     if (stuck.length === 0) return;
@@ -118,7 +126,7 @@ export function createOutbox(deps: OutboxDeps): Outbox {
     }
     const recipients = group.map(({ queue }) => queue.recipient);
     const sent = await send(channel, message, signal, { recipients });
-    const settled = group.flatMap((lane) => {
+    const attempts = group.flatMap((lane) => {
       const error = errorFor(lane.queue.recipient, sent.ok ? null : sent.error);
       // A request that `stop()` has ended is no failure of the channel.
       if (signal.aborted && error !== null) return [];
@@ -126,14 +134,9 @@ export function createOutbox(deps: OutboxDeps): Outbox {
         error === null || error.permanent ? null : error.suspect === 'address' ? 'address' : 'channel';
       const step = lane.queue.settle(error, now());
       release(channel, lane, step.delayMs);
-      return step.settled;
+      return step.attempt;
     });
-    for (const [each, results] of Map.groupBy(settled, (pair) => pair[0]))
-      report(
-        channel,
-        each,
-        results.map(([, attempt]) => attempt),
-      );
+    if (attempts.length > 0) report(channel, message, attempts);
     startDue(channel);
   };
   /** Recipients share a request, except those whose own address was deferred. */
@@ -155,7 +158,10 @@ export function createOutbox(deps: OutboxDeps): Outbox {
     },
     runIfIdle(channel, work) {
       const own = lanesOf(channel);
-      if (own.some(({ activity }) => activity.kind !== 'idle')) return false;
+      const isFree = ({ activity: { kind }, queue }: Lane): boolean =>
+        kind === 'idle' || (kind === 'pausing' && queue.mayOvertake);
+      if (!own.every(isFree)) return false;
+      own.forEach(wake);
       for (const lane of own) lane.activity = { kind: 'sending' };
       void work(signal).then(() => {
         own.forEach(wake);

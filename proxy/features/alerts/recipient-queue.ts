@@ -1,8 +1,9 @@
 /**
- * The messages that wait for one recipient. They are delivered in order, unless the receiver keeps refusing one of
- * them while it accepts a later one.
+ * The messages that wait for one recipient. They are delivered in order, but later ones overtake a message that the
+ * receiver keeps refusing. If it is accepted after all, they are repeated, so that the last one is the current state.
  */
 
+import assert from 'node:assert';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../core/domain/time.ts';
 import type { AlertMessage } from '../../core/wire/alerts.ts';
 import type { DeliveryError } from './delivery/errors.ts';
@@ -18,103 +19,132 @@ const MIN_RETRY_PERIOD_MS = HOUR_MS;
 /** With the default delay, these take 31 s. */
 const REFUSALS_BEFORE_OVERTAKING = 6;
 
-type Entry = { message: AlertMessage; stored: Promise<unknown> | undefined; refusals: number };
+type Entry = {
+  message: AlertMessage;
+  stored: Promise<unknown> | undefined;
+  refusals: number;
+  /** It was accepted before an earlier message, and is kept only to be repeated after that one. */
+  isAhead: boolean;
+};
 
-/**
- * `overtaking`: a later message tests whether the receiver works.
- * `overtaken`: it was accepted, so the earlier ones get a last attempt. If one of them succeeds, the receiver has
- * only recovered, and the later message is sent again to restore the order.
- */
-type Order = { kind: 'in-order' } | { kind: 'overtaking' | 'overtaken'; later: Entry };
+/** `delayMs` is the pause before the next attempt. */
+type Step = { attempt: Attempt; delayMs: number };
 
-const IN_ORDER: Order = { kind: 'in-order' };
-
-/** `settled` can include a message that has overtaken. `delayMs` is the pause before the next attempt. */
-type Step = { settled: [AlertMessage, Attempt][]; delayMs: number };
+/** Receivers track an alert or an incident by its ID, and a reader takes the channel's last message as current. */
+const topicsOf = ({ message: { alert, incident } }: Entry): string[] =>
+  ['channel', alert?.id, incident?.id].filter((topic) => topic !== undefined);
 
 export class RecipientQueue {
   readonly recipient: string;
   readonly #retryDelayMs: number;
+  readonly #onReleased: (message: AlertMessage) => void;
   #waiting: Entry[] = [];
-  #order = IN_ORDER;
+  /** Set if the next attempt is not for the first message. */
+  #overtaking: Entry | undefined;
+  /** Whether another message could fare better than the one that failed last. */
+  #mayOthersPass = false;
   #failures = 0;
   /** On the monotonic clock, so that system clock changes do not affect the retry period. */
-  #failingSinceMs = 0;
+  #failingSinceMs: number | null = null;
 
-  constructor(recipient: string, retryDelayMs: number) {
+  /** `onReleased` receives each message that was delivered ahead and no longer has to be repeated. */
+  constructor(recipient: string, retryDelayMs: number, onReleased: (message: AlertMessage) => void) {
     this.recipient = recipient;
     this.#retryDelayMs = retryDelayMs;
+    this.#onReleased = onReleased;
   }
 
   get next(): Readonly<Entry> | undefined {
-    return this.#order.kind === 'overtaking' ? this.#order.later : this.#waiting[0];
+    return this.#overtaking ?? this.#waiting[0];
   }
 
   get mayOvertake(): boolean {
-    return (this.#waiting[0]?.refusals ?? 0) >= REFUSALS_BEFORE_OVERTAKING;
+    return this.#mayOthersPass && (this.#waiting[0]?.refusals ?? 0) >= REFUSALS_BEFORE_OVERTAKING;
+  }
+
+  get #isOvertaken(): boolean {
+    return this.#waiting.some(({ isAhead }) => isAhead);
   }
 
   add(message: AlertMessage, stored: Entry['stored']): void {
-    this.#waiting.push({ message, stored, refusals: 0 });
+    // A new message must not inherit the long delay of one that others have overtaken.
+    if (this.#isOvertaken) this.#failures = 0;
+    this.#waiting.push({ message, stored, refusals: 0, isAhead: false });
   }
 
   /** Removes the next message without an attempt, and returns the pause before the one after it. */
   skip(): number {
-    const { next } = this;
-    const delayMs = this.#order.kind === 'overtaking' ? this.#backOff() : 0;
-    this.#waiting = this.#waiting.filter((each) => each !== next);
-    this.#order = IN_ORDER;
+    const delayMs = this.#overtaking === undefined ? 0 : this.#backOff();
+    this.#remove(this.next);
+    this.#overtaking = undefined;
     return delayMs;
   }
 
   /** Takes the result of sending the next message. */
   settle(error: DeliveryError | null, nowMs: number): Step {
-    const order = this.#order;
-    const entry = order.kind === 'overtaking' ? order.later : this.#waiting[0];
-    if (entry === undefined) return { settled: [], delayMs: 0 };
-    if (error === null && order.kind === 'overtaking') {
-      this.#order = { ...order, kind: 'overtaken' };
-      return { settled: [], delayMs: 0 };
-    }
-    if (error === null) return { settled: [this.#finish(entry, null)], delayMs: 0 };
+    const entry = this.#overtaking ?? this.#waiting[0];
+    assert(entry !== undefined);
+    const isFirst = entry === this.#waiting[0];
+    this.#overtaking = undefined;
+    if (error === null) return { attempt: this.#accept(entry), delayMs: 0 };
 
-    if (this.#failures === 0) this.#failingSinceMs = performance.now();
+    this.#failingSinceMs ??= performance.now();
     const isRefusal = error.suspect === 'message';
-    entry.refusals = isRefusal ? entry.refusals + 1 : 0;
-    if (order.kind === 'overtaken' && (isRefusal || error.permanent)) {
-      const discarded = this.#finish(entry, { ...error, permanent: true });
-      const isLast = this.#waiting[0] === order.later;
-      if (!isLast) this.#order = order;
-      return { settled: isLast ? [discarded, this.#finish(order.later, null)] : [discarded], delayMs: 0 };
-    }
-    if (error.permanent) return { settled: [this.#finish(entry, error)], delayMs: 0 };
+    entry.refusals += Number(isRefusal);
+    this.#mayOthersPass = isRefusal || (this.#isOvertaken && error.waitMs === null);
     const isExpired =
       nowMs - entry.message.atMs > MAX_MESSAGE_AGE_MS &&
       performance.now() - this.#failingSinceMs >= MIN_RETRY_PERIOD_MS;
-    const settled: Step['settled'] = [
-      isExpired
-        ? this.#finish(entry, { ...error, permanent: true })
-        : [entry.message, attemptOf(this.recipient, error)],
-    ];
-    // Several messages can be undeliverable, so the later ones take turns.
-    const [later] = this.#waiting.slice(1).toSorted((a, b) => a.refusals - b.refusals);
-    if (order.kind === 'in-order' && this.mayOvertake && later !== undefined) {
-      this.#order = { kind: 'overtaking', later };
-      return { settled, delayMs: 0 };
+    const permanent = error.permanent || isExpired;
+    const attempt = attemptOf(this.recipient, { ...error, permanent });
+    if (permanent) this.#remove(entry);
+    else if (isFirst && this.mayOvertake) {
+      // Several messages can be undeliverable, so the later ones take turns.
+      const later = this.#waiting.slice(1).filter(({ isAhead }) => !isAhead);
+      [this.#overtaking] = later.toSorted((a, b) => a.refusals - b.refusals);
     }
-    this.#order = IN_ORDER;
+    if (error.permanent || this.#overtaking !== undefined) return { attempt, delayMs: 0 };
     const backoffMs = this.#backOff();
-    return { settled, delayMs: error.waitMs ?? backoffMs };
+    return { attempt, delayMs: error.waitMs ?? backoffMs };
   }
 
   #backOff(): number {
     return Math.min(this.#retryDelayMs * 2 ** this.#failures++, MAX_RETRY_DELAY_MS);
   }
 
-  #finish(entry: Entry, error: DeliveryError | null): [AlertMessage, Attempt] {
+  #accept(entry: Entry): Attempt {
+    const index = this.#waiting.indexOf(entry);
+    for (const later of this.#waiting.slice(index + 1)) later.isAhead = false;
+    this.#failures = 0;
+    entry.refusals = 0;
+    entry.isAhead = index > 0;
+    if (entry.isAhead) this.#release();
+    else {
+      this.#failingSinceMs = null;
+      this.#remove(entry);
+    }
+    return { recipient: this.recipient, state: 'delivered', ...(entry.isAhead && { isAhead: true }) };
+  }
+
+  #remove(entry: Entry | undefined): void {
     this.#waiting = this.#waiting.filter((each) => each !== entry);
-    this.#order = IN_ORDER;
-    if (error === null || this.#waiting.length === 0) this.#failures = 0;
-    return [entry.message, attemptOf(this.recipient, error)];
+    this.#release();
+    if (this.#waiting.length > 0) return;
+    this.#failures = 0;
+    this.#failingSinceMs = null;
+  }
+
+  /** Keeps only the latest word on each topic of an undelivered message, so that a week of alerts is not repeated. */
+  #release(): void {
+    const latest = new Map<string, Entry | undefined>();
+    for (const entry of this.#waiting)
+      for (const topic of topicsOf(entry)) {
+        if (entry.isAhead && latest.has(topic)) latest.set(topic, entry);
+        else if (!entry.isAhead && !latest.has(topic)) latest.set(topic, undefined);
+      }
+    const kept = new Set(latest.values());
+    const released = this.#waiting.filter((each) => each.isAhead && !kept.has(each));
+    this.#waiting = this.#waiting.filter((each) => !released.includes(each));
+    for (const { message } of released) this.#onReleased(message);
   }
 }

@@ -15,7 +15,8 @@ export type FailedAttempt = {
   /** Set if the server deferred or rejected the address itself. */
   isAboutAddress?: true;
 };
-export type Attempt = { recipient: string; state: 'delivered' } | FailedAttempt;
+/** A message that `isAhead` of an earlier one stays in the queue, because it may have to be repeated. */
+export type Attempt = { recipient: string; state: 'delivered'; isAhead?: true } | FailedAttempt;
 
 export const isFailure = <T extends Attempt>(attempt: T): attempt is T & FailedAttempt =>
   attempt.state !== 'delivered';

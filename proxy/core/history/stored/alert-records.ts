@@ -99,6 +99,8 @@ export const StoredMessage = z.object({
    */
   deliveredTo: z.exactOptional(z.array(z.object({ recipient: text, atMs: z.number() }))),
   failures: z.exactOptional(z.array(z.object(failedAttempt))),
+  /** The recipients that got it before an earlier message, and get it again after that one. */
+  repeatTo: z.exactOptional(z.array(text)),
   message: z.object({
     id: text,
     kind: z.enum([
