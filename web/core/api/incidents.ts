@@ -1,7 +1,7 @@
 import { infiniteQueryOptions, mutationOptions, queryOptions } from '@tanstack/react-query';
 import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import type { AlertsResponse } from '~wire/alerts.ts';
-import type { IncidentResponse, IncidentsResponse, Severity } from '~wire/incident.ts';
+import type { IncidentResponse, IncidentsResponse, IncidentSummary, Severity } from '~wire/incident.ts';
 import { withBasePath } from '../url/base-path.ts';
 import { suffixOf } from '../url/paths.ts';
 import { send } from './actions.ts';
@@ -84,15 +84,33 @@ export const incidentQuery = (id: string) =>
   });
 
 /**
+ * While the store is down, the resolved incidents are taken from the `previous` result. Without one, this fails,
+ * because they would all look new when the store returns.
+ */
+async function listFollowed(
+  previous: readonly IncidentSummary[] | undefined,
+  signal: AbortSignal,
+): Promise<IncidentSummary[]> {
+  const path = withBasePath(`/api/incidents?limit=${MAX_FOLLOWED}`);
+  try {
+    return (await get<IncidentsResponse>(path, signal)).items;
+  } catch (error) {
+    if (previous === undefined) throw error;
+    const { items } = await get<IncidentsResponse>(`${path}&state=open`, signal);
+    return [...items, ...previous.filter(({ endedAtMs }) => endedAtMs !== null)];
+  }
+}
+
+/**
  * The recent incidents that raised an alert, with the details of the open ones. An incident whose problems
  * are all silenced raises none.
  */
 export const announcedIncidentsQuery = () =>
   queryOptions({
     queryKey: [...INCIDENTS_KEY, 'announced'],
-    async queryFn({ signal }) {
-      const [{ items }, { alerts }] = await Promise.all([
-        get<IncidentsResponse>(withBasePath(`/api/incidents?limit=${MAX_FOLLOWED}`), signal),
+    async queryFn({ signal, client, queryKey }) {
+      const [items, { alerts }] = await Promise.all([
+        listFollowed(client.getQueryData<IncidentSummary[]>(queryKey), signal),
         get<AlertsResponse>(withBasePath('/api/alerts'), signal),
       ]);
       const announced = items.filter(({ cluster, startedAtMs, endedAtMs }) =>
