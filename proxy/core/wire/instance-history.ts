@@ -25,8 +25,11 @@ export const SpanCause = z.discriminatedUnion('kind', [
     by: z.nullable(z.string()),
     error: z.nullable(z.string()),
   }),
-  z.object({ kind: z.literal('exit'), isReboot: z.exactOptional(z.literal(true)) }),
-  z.object({ kind: z.enum(['error', 'frozen', 'unknown']) }),
+  z.object({
+    kind: z.enum(['exit', 'error', 'frozen', 'unknown']),
+    /** Set if the exit was a reboot from inside. */
+    isReboot: z.exactOptional(z.literal(true)),
+  }),
 ]);
 export type SpanCause = z.infer<typeof SpanCause>;
 
