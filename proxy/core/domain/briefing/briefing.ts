@@ -138,7 +138,7 @@ function ownItem(
   return {
     ...item,
     title,
-    detail: describeWhyDown(account).join(' '),
+    detail: KINDS[first.code].detail?.(group, situation) ?? describeWhyDown(account).join(' '),
     instances: isOneInstance ? [] : [...down, ...item.instances],
     evidence: facts.evidence,
   };
