@@ -191,7 +191,12 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
         availabilityPoll.markUnchecked,
         (observed, received) => {
           inspectionPoll.onPublish(observed, received);
-          return { ...observed, readings: readSensors(sensors, observed, deps.monitoring?.()) };
+          // The polled snapshot still has the problems from when polling started.
+          const { problems = [] } = deps.published?.() ?? observed;
+          return {
+            ...observed,
+            readings: readSensors(sensors, { ...observed, problems }, deps.monitoring?.()),
+          };
         },
       ],
     }),

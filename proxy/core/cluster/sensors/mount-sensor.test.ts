@@ -99,6 +99,12 @@ test.each([
   expect(setUp()(6, ...users)).toHaveLength(count);
 });
 
+test('keeps the problem of a host disk when the instance that it names stops', () => {
+  const pass = setUp();
+  pass(6, folder('a'), folder('b'));
+  expect(states(pass(1, stopped(folder('a')), folder('b')))).toEqual(['b present']);
+});
+
 describe('a full mount of an unknown type', () => {
   test('is a notice if it never had space', () => {
     expect(setUp()(6, folder('a', FUSE))).toMatchObject([{ level: 'notice' }]);

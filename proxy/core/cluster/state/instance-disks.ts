@@ -1,7 +1,7 @@
 /** Matches the file systems in an instance's metrics with its disk devices. */
 
 import { posix } from 'node:path';
-import type { Disk, Mount } from '../../domain/resources/file-systems.ts';
+import { type Disk, type Mount, usableBytesOf } from '../../domain/resources/file-systems.ts';
 import type { InstanceCounters } from '../../lxd/read/metrics.ts';
 import type { StoragePool } from '../../wire/detail.ts';
 import type { InstanceUsage } from '../../wire/instance-usage.ts';
@@ -56,7 +56,7 @@ export function volumesOn(
 }
 
 export const disksOf = ({ rootDisk, mounts = [] }: InstanceCounters): NonNullable<InstanceUsage['disks']> =>
-  [{ ...rootDisk, path: '/' }, ...mounts.toSorted((a, b) => a.path.localeCompare(b.path))].flatMap(
-    ({ path, size, avail }) =>
-      size && avail !== undefined && avail <= size ? { path, totalBytes: size, availableBytes: avail } : [],
-  );
+  [{ ...rootDisk, path: '/' }, ...mounts.toSorted((a, b) => a.path.localeCompare(b.path))].flatMap((disk) => {
+    const [totalBytes, availableBytes = Infinity] = [usableBytesOf(disk), disk.avail];
+    return totalBytes && availableBytes <= totalBytes ? { path: disk.path, totalBytes, availableBytes } : [];
+  });

@@ -1,7 +1,7 @@
 /** The latest CPU and memory readings of instances, by member. */
 
 import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
-import type { Disk } from '../../domain/resources/file-systems.ts';
+import { type Disk, usableBytesOf } from '../../domain/resources/file-systems.ts';
 import type { InstanceCounters } from '../../lxd/read/metrics.ts';
 import type { Result } from '../../util/result.ts';
 import type { StoragePool } from '../../wire/detail.ts';
@@ -215,7 +215,7 @@ export const guestMemoryShare = (counters: InstanceCounters): number | null =>
   counters.isHostSide ? null : usedShare(counters.memoryTotalBytes, counters.memoryAvailableBytes);
 
 export const diskShare = (disk: Disk | undefined): number | null =>
-  usedShare(disk?.size ?? null, disk?.avail ?? null);
+  usedShare(usableBytesOf(disk ?? {}), disk?.avail ?? null);
 
 function unmonitoredOf(
   counters: InstanceCounters,

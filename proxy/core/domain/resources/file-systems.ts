@@ -61,3 +61,7 @@ export function reservedBytesOf(pool: PoolSpace, volumes: readonly Disk[]): numb
   );
   return reserved.length === 0 ? undefined : Math.max(0, ...reserved);
 }
+
+/** Like `df`, usage is a share of the size without the reserved blocks. */
+export const usableBytesOf = ({ size, avail = 0, free = avail }: Omit<Disk, 'type'>): number | null =>
+  size === undefined ? null : size - Math.max(0, free - avail);

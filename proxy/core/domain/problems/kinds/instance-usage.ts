@@ -48,6 +48,10 @@ export const instanceDiskFull: ProblemKind = {
     resolved: has('enough disk space again'),
   },
   groupBy: ({ params }) => params.path,
+  title(group) {
+    const { path } = group.first.params;
+    return `${path === undefined ? 'The root disk' : `Disk ${path}`} is ${percentRange(group)} full in ${namesIn(group)}`;
+  },
   sentence(group) {
     const { path } = group.first.params;
     const usage = path === undefined ? `Root disk usage of` : `Usage of ${path} in`;
