@@ -56,7 +56,7 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     const recipients = pendingRecipients(queued, channel);
     // The recipients that it was waiting for can have been removed from the configuration.
     if (recipients.length === 0) update(channel, queued);
-    else outbox?.add(channel, queued.message, recipients, stored);
+    else outbox?.add(channel, queued.message, recipients, stored, queued.repeatTo);
   };
   const enqueue = (queued: StoredMessage): void => {
     const channel = channelNamed(queued.channel);

@@ -131,8 +131,12 @@ describe('the retries of a mail', () => {
     expect(await requestsAfter(WRONG_PASSWORD)).toBe('abc abc abc abc abc abc');
   });
 
-  it.each(['RCPT TO', 'DATA'])('are separate only while a mailbox is deferred at %s', async (command) => {
-    const full = reply('EENVELOPE', command, '452 4.2.2 Mailbox is full');
+  it.each([
+    ['RCPT TO', '452 4.2.2'],
+    ['DATA', '452 4.2.2'],
+    ['DATA', '452'],
+  ])('are separate only while a mailbox is deferred at %s with %s', async (command, code) => {
+    const full = reply('EENVELOPE', command, `${code} Mailbox is full`);
     expect(await requestsAfter(full)).toBe('abc a b c abc abc abc abc');
   });
 });

@@ -9,12 +9,13 @@ import { type Attempt, type FailedAttempt, errorFor, isFailure, recipientsOf } f
 import type { Send } from './send.ts';
 
 export type Outbox = {
-  /** Delivery starts when `stored` resolves. */
+  /** Delivery starts when `stored` resolves. The recipients in `repeatTo` got it ahead of an earlier message. */
   add(
     channel: AlertChannel,
     message: AlertMessage,
     recipients: readonly string[],
     stored?: Promise<unknown>,
+    repeatTo?: readonly string[],
   ): void;
   /** Runs `work` in place of a delivery. Returns false, without running it, if the channel is busy. */
   runIfIdle(channel: AlertChannel, work: (signal: AbortSignal) => Promise<void>): boolean;
@@ -149,9 +150,9 @@ export function createOutbox(deps: OutboxDeps): Outbox {
   };
 
   return {
-    add(channel, message, recipients, stored) {
+    add(channel, message, recipients, stored, repeatTo = []) {
       for (const lane of lanesOf(channel).filter(({ queue }) => recipients.includes(queue.recipient))) {
-        lane.queue.add(message, stored);
+        lane.queue.add(message, stored, repeatTo.includes(lane.queue.recipient));
         if (lane.activity.kind === 'pausing' && lane.queue.mayOvertake) wake(lane);
       }
       startDue(channel);

@@ -105,3 +105,25 @@ it('retries a new message promptly although an overtaken one has failed for long
   queue.settle(explainStatus(429, '30'), 0);
   expect(queue.mayOvertake).toBe(false);
 });
+
+it('follows each retry of an unanswered message with the current state, and then pauses', () => {
+  const queue = new RecipientQueue('', 1000, () => undefined);
+  for (const id of ['began', 'ended']) queue.add(messageOf('began', { id }), undefined);
+  const steps = Array.from({ length: 11 }, () => {
+    const id = queue.next?.message.id;
+    return [id, queue.settle(id === 'began' ? { ...REFUSAL, isUnanswered: true } : null, 0).delayMs];
+  });
+  expect(steps.slice(7)).toEqual([
+    ['began', 0],
+    ['ended', 64_000],
+    ['began', 0],
+    ['ended', 128_000],
+  ]);
+});
+
+it('lets a new message overtake at once after a restart, without repeating those that are ahead', () => {
+  const queue = new RecipientQueue('', 1000, () => undefined);
+  for (const id of ['refused', 'ahead', 'new'])
+    queue.add(messageOf('began', { id }), undefined, id === 'ahead');
+  expect([queue.settle(REFUSAL, 0).delayMs, queue.next?.message.id]).toEqual([0, 'new']);
+});

@@ -25,6 +25,7 @@ type Entry = {
   refusals: number;
   /** It was accepted before an earlier message, and is kept only to be repeated after that one. */
   isAhead: boolean;
+  isUnanswered?: boolean;
 };
 
 /** `delayMs` is the pause before the next attempt. */
@@ -66,10 +67,13 @@ export class RecipientQueue {
     return this.#waiting.some(({ isAhead }) => isAhead);
   }
 
-  add(message: AlertMessage, stored: Entry['stored']): void {
+  /** `wasAhead` restores a message that overtook the earlier ones before a restart. */
+  add(message: AlertMessage, stored: Entry['stored'], wasAhead = false): void {
     // A new message must not inherit the long delay of one that others have overtaken.
     if (this.#isOvertaken) this.#failures = 0;
-    this.#waiting.push({ message, stored, refusals: 0, isAhead: false });
+    const [first] = this.#waiting;
+    if (wasAhead && first) first.refusals = REFUSALS_BEFORE_OVERTAKING;
+    this.#waiting.push({ message, stored, refusals: 0, isAhead: wasAhead && first !== undefined });
   }
 
   /** Removes the next message without an attempt, and returns the pause before the one after it. */
@@ -86,12 +90,14 @@ export class RecipientQueue {
     assert(entry !== undefined);
     const isFirst = entry === this.#waiting[0];
     this.#overtaking = undefined;
-    if (error === null) return { attempt: this.#accept(entry), delayMs: 0 };
+    if (error === null) return { attempt: this.#accept(entry), delayMs: this.#continue() };
 
     this.#failingSinceMs ??= performance.now();
     const isRefusal = error.suspect === 'message';
     entry.refusals += Number(isRefusal);
     this.#mayOthersPass = isRefusal || (this.#isOvertaken && error.waitMs === null);
+    entry.isUnanswered = error.isUnanswered === true;
+    if (isFirst && entry.isUnanswered) for (const later of this.#waiting) later.isAhead = false;
     const isExpired =
       nowMs - entry.message.atMs > MAX_MESSAGE_AGE_MS &&
       performance.now() - this.#failingSinceMs >= MIN_RETRY_PERIOD_MS;
@@ -106,6 +112,16 @@ export class RecipientQueue {
     if (error.permanent || this.#overtaking !== undefined) return { attempt, delayMs: 0 };
     const backoffMs = this.#backOff();
     return { attempt, delayMs: error.waitMs ?? backoffMs };
+  }
+
+  /** Returns the pause after a delivery. Each retry of an unanswered message can arrive, so the others go first. */
+  #continue(): number {
+    const [first, ...later] = this.#waiting;
+    if (first?.isUnanswered !== true || !this.#isOvertaken) return 0;
+    this.#overtaking = later.find(({ isAhead }) => !isAhead);
+    return this.#overtaking
+      ? 0
+      : Math.min(this.#retryDelayMs * 2 ** (first.refusals - 1), MAX_RETRY_DELAY_MS);
   }
 
   #backOff(): number {

@@ -14,6 +14,8 @@ export type DeliveryError = {
   permanent: boolean;
   /** Set if the receiver works, and the cause can be this message or this recipient's address. */
   suspect?: 'message' | 'address';
+  /** Set if no response came, so that the receiver may have processed the message. */
+  isUnanswered?: true;
   /** If set, only these recipients did not get the message, each with its own error. */
   byRecipient?: ReadonlyMap<string, DeliveryError>;
 };

@@ -19,7 +19,7 @@ export async function sendRequest(
   const response = await requestUrl(request, options);
   if (!response.ok) {
     const { reason, wasConnected } = response.error;
-    return err({ ...retryable(reason), ...(wasConnected && { suspect: 'message' }) });
+    return err({ ...retryable(reason), ...(wasConnected && { suspect: 'message', isUnanswered: true }) });
   }
   const { retryAfter, ...received } = response.value;
   if (received.status >= 200 && received.status <= 299) return ok(received);

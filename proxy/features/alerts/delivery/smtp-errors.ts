@@ -11,7 +11,7 @@ const ENVELOPE_COMMANDS = ['EHLO', 'HELO', 'MAIL FROM', 'RCPT TO'];
 const ABOUT_MAILBOX = /^\d{3}[ -][45]\.[12]\./;
 
 /** A disabled or full mailbox. Some servers report it only after the content, and then for all recipients. */
-const MAILBOX_UNAVAILABLE = /^\d{3}[ -]4\.2\.[12]\b/;
+const MAILBOX_UNAVAILABLE = /^(?:\d{3}[ -]4\.2\.[12]\b|45[02][ -](?!4\.))/;
 
 const statusOf = (error: unknown): number => Number(fieldOf(error, 'responseCode'));
 
@@ -66,7 +66,10 @@ export function explainSmtpError(error: unknown, { url, from }: AlertChannel): D
     );
   if (status >= 400 && (command === 'EHLO' || command === 'HELO'))
     return retryable(`${host} rejected the greeting${detail}; ${GREETING_FIX}`);
-  if (status >= 400 && (command === 'RCPT TO' || MAILBOX_UNAVAILABLE.test(fieldOf(error, 'response'))))
+  if (
+    status >= 400 &&
+    (command === 'RCPT TO' || (command === 'DATA' && MAILBOX_UNAVAILABLE.test(fieldOf(error, 'response'))))
+  )
     return { ...explainAddress(error, host, detail), suspect: 'address' };
   if (status >= 400 && status < 500)
     return {
