@@ -1,6 +1,7 @@
 /** Names a resolved incident. The title starts with what happened, so that a truncated one is still distinct. */
 
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import { countSubjects } from '../problems/describe.ts';
 import { textParam, was } from '../problems/kind.ts';
 import { nameList } from '../problems/phrases.ts';
 import { type Clause, named, words } from '../text/clause.ts';
@@ -76,8 +77,8 @@ export function pastTitleOf(account: Account): Clause | null {
     const [{ subject }] = worst;
     const predicate = pastPredicate(worst[0]);
     const clause =
-      worst.length > MAX_MEMBER_NAMES
-        ? words(`${worst.length} ${subject.kind}s ${predicate[1]}`)
+      countSubjects(worst) > MAX_MEMBER_NAMES
+        ? words(`${countSubjects(worst)} ${subject.kind}s ${predicate[1]}`)
         : clauseOfAlike(worst, predicate, nameList);
     return { ...clause, text: `${clause.text} for ${formatLongest(worst)}` };
   }

@@ -1,7 +1,7 @@
 /** Renders an account as a title: what is down, or what has recovered. */
 
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
-import { predicateOf } from '../problems/describe.ts';
+import { countSubjects, predicateOf } from '../problems/describe.ts';
 import { type Predicate, did, is, textParam } from '../problems/kind.ts';
 import { areAllDaemonsDown } from '../problems/kinds/access.ts';
 import { isInState } from '../problems/kinds/member-phase.ts';
@@ -51,7 +51,7 @@ export const MAX_TITLE_LENGTH = 80;
 const MAX_NAMES = 3;
 
 function problemPart(problems: Alike, predicate = currentPredicate(problems[0])): Part {
-  const { length } = problems;
+  const length = countSubjects(problems);
   const full = clauseOfAlike(problems, predicate, nameList);
   const { kind } = problems[0].subject;
   const brief = length === 1 ? full : words(`${length} ${kind}s ${predicate[1]}`);

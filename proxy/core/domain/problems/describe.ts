@@ -27,6 +27,10 @@ function subjectName(problem: Described): string {
   return qualifiedName({ name, project }) + place;
 }
 
+/** An instance can have one problem for each of its disks. */
+export const countSubjects = (problems: readonly Described[]): number =>
+  new Set(problems.map(subjectName)).size;
+
 export function predicateOf(problem: Described, tense: Tense | 'recovering'): Predicate {
   const wording = KINDS[problem.code].wording[tense] ?? is('recovering');
   return typeof wording === 'function' ? wording(problem) : wording;

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ObservedSnapshot, Workload } from '../../../core/domain/instances/instance-evidence.ts';
+import { instanceId } from '../../../core/domain/instances/instance.ts';
 import { DAY, NOW_MS, pendingPart } from '../../../core/domain/testing/snapshots.ts';
 import { IncidentState } from '../../../core/history/stored/incident-state.ts';
 import { Scenario, channel } from '../../../testing/incident-scenario.ts';
@@ -208,4 +209,47 @@ it('states an unobserved end as a bound', () => {
       incident: { endedAfterMs: NOW_MS, endedAtMs: NOW_MS + DAY },
     },
   ]);
+});
+
+it('does not add up two slow reboots from inside to a crash', () => {
+  const cluster = new Scenario();
+  const reboot = () => {
+    const since = { atMs: cluster.nowMs, witnessed: true };
+    cluster.overrides = {
+      instanceProblems: [
+        { project: 'default', name: 'db', member: 'node-4', kind: 'stopped', watched: true, since },
+      ],
+    };
+    const whileDown = cluster.run(5);
+    const guestReboots = new Map([[instanceId({ project: 'default', name: 'db' }), since.atMs]]);
+    const after: Partial<ObservedSnapshot> = {
+      instanceEvidence: {
+        ends: new Map(),
+        hidden: new Set(),
+        guestReboots,
+        undecided: new Map(),
+        unread: [],
+        workloads: new Map(),
+      },
+    };
+    cluster.overrides = after;
+    return [...whileDown, ...cluster.run(9)];
+  };
+  expect([...reboot(), ...reboot()]).toEqual([]);
+});
+
+it('names an instance with many full disks instead of counting them as instances', () => {
+  const cluster = new Scenario();
+  const subject = { kind: 'instance', name: 'nas', project: 'default', member: 'node-4' } as const;
+  const symptoms = ['a', 'b', 'c', 'd'].map((id) => ({
+    subject,
+    level: 'degraded' as const,
+    isConfirmed: true,
+    params: { id, path: `/${id}`, percent: 99 },
+  }));
+  const overrides: Partial<ObservedSnapshot> = {
+    readings: { 'instance-disk-full': { symptoms, recovery: () => 'unobserved' } },
+  };
+  cluster.overrides = overrides;
+  expect(cluster.run(20)).toMatchObject([{ title: 'prod: instance nas is almost out of disk space' }]);
 });

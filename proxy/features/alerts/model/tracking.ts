@@ -262,6 +262,11 @@ export function track(
   // When a cluster returns, its members appear one by one. Each gets the delay, as if it had just failed.
   const hasClusterOutage = before.some((each) => each.isOpen && isClusterOutage(each));
   const updated = before
+    // A recurrence must not inherit the delay of a problem that turned out to be none.
+    .filter(
+      ({ key, isOpen, subject }) =>
+        isOpen || subject.kind !== 'instance' || !records.get(key)?.params.isWithdrawn,
+    )
     .map((each) =>
       hasClusterOutage && !each.isOpen && each.status === 'unobserved'
         ? { ...each, firstSeenMs: nowMs }
