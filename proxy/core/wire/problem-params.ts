@@ -77,6 +77,7 @@ const READINGS = {
   isEstimated: flag,
   isCache: flag,
   path: text,
+  hadSpace: flag,
   address: text,
   certificate: text,
   notAfterMs: number,

@@ -74,4 +74,5 @@ test("reports a VM's lost address only once its agent responds", () => {
   const { read } = setUp({ ...SHOP, type: 'virtual-machine' });
   read([MAIN]);
   expect([read([], {}, false), read([])]).toEqual([[], [`notice ${MAIN}`]]);
+  expect(read([MAIN], {}, false)).toEqual([`notice ${MAIN}`]);
 });

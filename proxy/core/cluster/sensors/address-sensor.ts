@@ -110,9 +110,9 @@ export function createAddressSensor(
         if (!areInstancesLive(poll, snapshot.observedAtMs)) return 'unobserved';
         if (target === undefined) return { outcome: 'removed' };
         const { instance, addresses } = target;
-        if (instance.status === 'Stopped' || target.isHostSide || !isWatched(instance, config.watch))
+        if (instance.status === 'Stopped' || !isWatched(instance, config.watch))
           return { outcome: 'unmonitored' };
-        if (addresses === undefined || !isStarted(instance)) return 'unobserved';
+        if (addresses === undefined || target.isHostSide || !isStarted(instance)) return 'unobserved';
         return addresses.values.length > 0 ? RECOVERED : { outcome: 'unmonitored' };
       },
     };

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Mount } from '../../domain/resources/file-systems.ts';
+import type { Disk, Mount } from '../../domain/resources/file-systems.ts';
 import { MINUTE, instance, member, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { ok } from '../../util/result.ts';
 import type { DiskDevice, MonitoredInstance } from '../../wire/placement.ts';
@@ -16,7 +16,7 @@ const HOST_DISK = { type: 'ext4', size: 179_601_408, avail: 126_976, free: 14_80
 const FUSE = { type: '0x65735546', size: 131_072, avail: 0, free: 0 };
 const IDLE = { cpuSeconds: 0, memoryTotalBytes: 100, memoryAvailableBytes: 50, oomKills: 0 };
 
-type User = MonitoredInstance & { mounts: Mount[] };
+type User = MonitoredInstance & { mounts: Mount[]; rootDisk?: Disk };
 
 const user = (name: string, disk: Omit<DiskDevice, 'path'>, figures: Omit<Mount, 'path'>): User => ({
   ...instance(name, 'node-1', { watch: true }),
@@ -40,7 +40,7 @@ function setUp(problems: ProblemRecord[] = []) {
     for (let minute = 0; minute < minutes; minute += 1) {
       const next = { ...snapshot, observedAtMs: snapshot.observedAtMs + MINUTE };
       for (const [location, own] of Map.groupBy(users, (each) => each.location)) {
-        const counters = own.map(({ project, name, mounts }) => ({ project, name, mounts, ...IDLE }));
+        const counters = own.map((each) => ({ ...each, ...IDLE }));
         usage.update(location, ok(counters), MINUTE, next.observedAtMs);
       }
       snapshot = trackProblems(snapshot, { ...next, readings: readSensors(sensors, next) });
@@ -81,6 +81,7 @@ describe('a full shared volume', () => {
     const old = { key: 'instance-disk-full/b', params: { path: '/data', threshold: 95 } };
     const open = setUp()(6, b).map((each) => ({ ...each, ...old }));
     expect(states(setUp(open)(7, a, b))).toEqual(['b present']);
+    expect(setUp(open)(7, { ...b, type: 'virtual-machine', rootDisk: HOST_DISK })).toHaveLength(2);
   });
 });
 
@@ -105,6 +106,13 @@ test('keeps the problem of a host disk when the instance that it names stops', (
   expect(states(pass(1, stopped(folder('a')), folder('b')))).toEqual(['b present']);
 });
 
+test('reports a second disk of the same size that fills later, also after a restart of Rollcall', () => {
+  const pass = setUp();
+  pass(6, folder('a'), folder('b', { avail: 9e7, free: 1e8 }));
+  const open = pass(6, folder('a'), folder('b'));
+  expect(states(setUp(open)(2, folder('a'), folder('b'))).toSorted()).toEqual(['a present', 'b present']);
+});
+
 describe('a full mount of an unknown type', () => {
   test('is a notice if it never had space', () => {
     expect(setUp()(6, folder('a', FUSE))).toMatchObject([{ level: 'notice' }]);
@@ -113,7 +121,9 @@ describe('a full mount of an unknown type', () => {
   test('is a fault if it had space, also after a restart of Rollcall', () => {
     const pass = setUp();
     pass(1, folder('a', { ...FUSE, avail: 65_536 }));
-    expect(setUp(pass(6, folder('a', FUSE)))(7, folder('a', FUSE))).toMatchObject([{ level: 'degraded' }]);
+    expect(setUp(pass(2, folder('a', FUSE)))(7, folder('a', FUSE)).filter(({ end }) => !end)).toMatchObject([
+      { level: 'degraded' },
+    ]);
   });
 
   test('is a fault if it is a custom volume', () => {

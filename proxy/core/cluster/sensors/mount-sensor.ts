@@ -15,6 +15,7 @@ import { classOf } from '../../domain/resources/file-systems.ts';
 import { poolSpacesOf } from '../../domain/resources/pools.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Since } from '../../wire/since.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { deviceAt } from '../state/instance-disks.ts';
@@ -27,8 +28,17 @@ import { compareWithThreshold } from './threshold.ts';
 /** One mount in the latest metrics. `recovery` is undefined while it is too full. */
 type Report = Attachment & { source: string; reading: MemberCounters; recovery: Recovery | undefined };
 
-/** What earlier scans have shown about a source. `problemId` is the `params.id` of its file system. */
-type Remembered = { atMs: number; hadSpace: boolean; since?: Since | undefined; problemId?: string };
+/** What earlier scans have shown about a source. */
+type Remembered = {
+  atMs: number;
+  hadSpace: boolean;
+  /** The last reading with enough room, and the first one after it. */
+  roomAtMs?: number;
+  fullAtMs?: number;
+  since?: Since | undefined;
+  /** The `params.id` of its file system. */
+  problemId?: string;
+};
 
 /** Lets the memory of a source outlast failed readings and restarts of its instances. */
 const RETENTION_MS = 10 * 60_000;
@@ -79,26 +89,47 @@ function reportsOf(
 }
 
 /** Returns the mounts of each full file system. Members are read at different times, so the latest reading decides. */
-function fullFileSystems(reports: readonly Report[]): [Report, ...Report[]][] {
+function fullFileSystems(
+  reports: readonly Report[],
+  areDistinct: (a: Report, b: Report) => boolean,
+): [Report, ...Report[]][] {
   const groups: [Report, ...Report[]][] = [];
   for (const same of Map.groupBy(reports, ({ source }) => source).values()) {
     const [latest, ...older] = same.toSorted((a, b) => b.reading.atMs - a.reading.atMs);
     if (latest === undefined || latest.recovery !== undefined) continue;
-    const group = groups.find(([first]) => looksAlike(first, latest));
+    const group = groups.find(([first]) => looksAlike(first, latest) && !areDistinct(first, latest));
     if (group) group.push(latest, ...older);
     else groups.push([latest, ...older]);
   }
   return groups;
 }
 
+const isKnownWritable = ({ mount, device }: Report): boolean =>
+  classOf(mount) !== 'unknown' || device?.pool !== undefined;
+
+/**
+ * An image is full from the start, and its type does not always show that it is one. A mount that has had space is a
+ * notice during the delay, because that record keeps the evidence across a restart of Rollcall.
+ */
+function judgeUnknown(
+  { isConfirmed, since }: Pick<Symptom, 'isConfirmed' | 'since'>,
+  hadSpace: boolean,
+  problem: ProblemRecord | undefined,
+): Pick<Symptom, 'level' | 'isConfirmed'> {
+  if (problem?.level === 'degraded' || (hadSpace && isConfirmed)) return { level: 'degraded', isConfirmed };
+  return { level: 'notice', isConfirmed: hadSpace ? since !== undefined : isConfirmed };
+}
+
 export function createMountSensor(sources: MetricSources): Sensor {
   const memory = new Map<string, Remembered>();
 
   const remember = (reports: readonly Report[], atMs: number): void => {
-    for (const { source, mount, recovery } of reports) {
+    for (const { source, mount, recovery, reading } of reports) {
       const before = memory.get(source);
       const hadSpace = before?.hadSpace === true || (mount.avail ?? 0) > 0;
-      memory.set(source, { ...before, atMs, hadSpace, ...(recovery && { since: undefined }) });
+      const known =
+        recovery === RECOVERED ? { roomAtMs: reading.atMs } : { fullAtMs: reading.atMs, ...before };
+      memory.set(source, { ...known, atMs, hadSpace });
     }
     for (const [source, each] of memory) if (Math.abs(atMs - each.atMs) > RETENTION_MS) memory.delete(source);
   };
@@ -108,9 +139,8 @@ export function createMountSensor(sources: MetricSources): Sensor {
   const concerns = (problem: Described, report: Report): boolean =>
     isNamedBy(problem, report) || hasSource(problem, report.source);
 
-  /** An image is full from the start, and its type does not always show that it is one. */
-  const isWritable = ({ mount, device, source }: Report): boolean =>
-    classOf(mount) !== 'unknown' || device?.pool !== undefined || memory.get(source)?.hadSpace === true;
+  const filledLater = (a: Report, b: Report): boolean =>
+    (memory.get(a.source)?.roomAtMs ?? 0) >= (memory.get(b.source)?.fullAtMs ?? Infinity);
 
   const symptomsOf = (
     reports: readonly Report[],
@@ -121,18 +151,30 @@ export function createMountSensor(sources: MetricSources): Sensor {
       (each) => each.code === 'instance-disk-full' && each.params.path !== undefined && isOpenProblem(each),
     );
     const taken = new Set<string>();
-    return fullFileSystems(reports).flatMap((group): Symptom[] => {
+    const knownId = (report: Report) =>
+      memory.get(report.source)?.problemId ?? open.find((each) => concerns(each, report))?.params.id;
+    // Two full disks of one size have the same figures, so only earlier readings tell them apart.
+    const areDistinct = (a: Report, b: Report): boolean => {
+      const [first, second] = [knownId(a), knownId(b)];
+      return (
+        filledLater(a, b) ||
+        filledLater(b, a) ||
+        (a.reading === b.reading && !!first && !!second && first !== second)
+      );
+    };
+    return fullFileSystems(reports, areDistinct).flatMap((group): Symptom[] => {
       const [latest] = group;
       const problem = open.find(
         (each) => !taken.has(idOf(each)) && group.some((report) => concerns(each, report)),
       );
-      const id = problem ? idOf(problem) : taken.has(latest.source) ? `${latest.source}-2` : latest.source;
-      taken.add(id);
       const known = group.flatMap(({ source }) => memory.get(source) ?? []);
-      // A mount that seemed to be part of another file system gets its own delay.
-      const since = known.find(
-        (each) => each.since && (each.problemId === id || !taken.has(each.problemId ?? '')),
-      )?.since;
+      // A mount that seemed to be part of another file system gets its own ID and its own delay.
+      const own = known.find(({ problemId }) => problemId !== undefined && !taken.has(problemId));
+      const id = problem
+        ? idOf(problem)
+        : (own?.problemId ?? latest.source + (taken.has(latest.source) ? '-2' : ''));
+      taken.add(id);
+      const since = own?.since;
       const result = compareWithThreshold(diskShare(latest.mount), config.instanceDiskThreshold, {
         reading: latest.reading,
         since,
@@ -140,17 +182,23 @@ export function createMountSensor(sources: MetricSources): Sensor {
       if (isRecovery(result)) return [];
       for (const each of known) Object.assign(each, { since: result.since, problemId: id });
       const { instance, mount } = (problem && group.find((each) => isNamedBy(problem, each))) ?? latest;
+      const hadSpace = problem?.params.hadSpace === true || known.some((each) => each.hadSpace);
       return [
         {
           ...result,
+          ...(group.some(isKnownWritable) ? { level: 'degraded' } : judgeUnknown(result, hadSpace, problem)),
           subject: {
             kind: 'instance',
             name: instance.name,
             project: instance.project,
             member: instance.location,
           },
-          level: problem?.level === 'degraded' || group.some(isWritable) ? 'degraded' : 'notice',
-          params: { ...result.params, id, path: mount.path },
+          params: {
+            ...result.params,
+            id,
+            path: mount.path,
+            ...(hadSpace && !group.some(isKnownWritable) && { hadSpace }),
+          },
         },
       ];
     });

@@ -1,8 +1,11 @@
 /** The rules for OOM kills, and for the memory and the file systems of an instance. */
 
+import { qualifiedName } from '../../domain/instances/instance-name.ts';
 import { RECOVERED } from '../../domain/problems/recovery.ts';
+import type { Symptom } from '../../domain/problems/sensor-reading.ts';
 import { isLimitedBy } from '../../domain/resources/file-systems.ts';
 import { poolSpacesOf } from '../../domain/resources/pools.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { OOM_RETENTION_MS, diskShare, guestMemoryShare } from '../state/instance-usage.ts';
 import {
   type MetricInput,
@@ -34,12 +37,23 @@ function rootRule(input: MetricInput): MetricResult {
   return isLimitedBy(pool, rootDisk) ? { outcome: 'superseded' } : result;
 }
 
+/** A volume's problem from version 1.3.0 has the key of its instance's root disk, which then needs another one. */
+function withOwnKey(root: Symptom, { problems = [] }: ClusterSnapshot): Symptom {
+  const name = qualifiedName({ ...root.subject, name: root.subject.name ?? '' });
+  const id = `${name}:root`;
+  const isTaken = problems.some(
+    ({ key, params, end }) =>
+      !end && (params.id === id || (key === `instance-disk-full/${name}` && params.path !== undefined)),
+  );
+  return isTaken ? { ...root, params: { ...root.params, id } } : root;
+}
+
 function createDiskSensor(sources: MetricSources): Sensor {
   const [readRoots, readMounts] = [createMetricSensor(sources, rootRule), createMountSensor(sources)];
   return (snapshot, config) => {
     const [roots, mounts] = [readRoots(snapshot, config), readMounts(snapshot, config)];
     return {
-      symptoms: [...roots.symptoms, ...mounts.symptoms],
+      symptoms: [...roots.symptoms.map((each) => withOwnKey(each, snapshot)), ...mounts.symptoms],
       recovery: (problem) => (problem.params.path === undefined ? roots : mounts).recovery(problem),
     };
   };
