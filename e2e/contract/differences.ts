@@ -63,8 +63,6 @@ export type Difference =
   | 'warning-names-member'
   /** One instance of an unreachable member is read from the database, with the status Error. */
   | 'instance-from-database'
-  /** The instance events of a clean host shutdown may not reach the other members. */
-  | 'shutdown-events-local'
   /** Trusted clients are looked up in the database, so even their `/1.0` needs a leader. */
   | 'clients-looked-up';
 
@@ -101,7 +99,6 @@ export const LXD_6: readonly Difference[] = [
   'foreign-certificate-forbidden',
   'join-tokens-outside-projects',
   'clients-looked-up',
-  'shutdown-events-local',
 ];
 
 /** `secrets-hidden` comes from a Debian security update that the simulated version lacks. */

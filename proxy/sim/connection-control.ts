@@ -12,9 +12,12 @@ export function connectionFaults(
   nodeNamed: (name: string) => Node,
 ) {
   let areEventsLost = false;
-  events.reaches = (location, member) =>
-    !areEventsLost &&
-    (location === member.name || (!member.isPartitioned && world.find(location)?.isPartitioned !== true));
+  events.reaches = (location, member) => {
+    if (areEventsLost) return false;
+    if (location === member.name) return true;
+    const { isPartitioned = false, hasEventConnection = true } = world.find(location) ?? {};
+    return hasEventConnection && !isPartitioned && !member.isPartitioned;
+  };
 
   return {
     partition: fault(

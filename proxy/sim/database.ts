@@ -4,7 +4,7 @@ import type { Random } from './random.ts';
 import { quorumOf } from './roles.ts';
 import type { Timings } from './timings.ts';
 
-type Voter = { id: number; responsive: boolean };
+type Voter = { id: number; responsive: boolean; isShuttingDown: boolean };
 
 /** Why the leader was lost. Determines how long the election takes. */
 export type LossReason = 'crash' | 'freeze' | 'partition' | 'handover';
@@ -90,7 +90,9 @@ export class Database {
   handOver(toId: number | undefined): boolean {
     const leaderId = this.leaderId;
     if (leaderId === undefined) return false;
-    const others = this.#options.voters().filter((voter) => voter.responsive && voter.id !== leaderId);
+    const others = this.#options
+      .voters()
+      .filter((voter) => voter.responsive && !voter.isShuttingDown && voter.id !== leaderId);
     if (!others.some((voter) => toId === undefined || voter.id === toId)) return false;
     this.#elect(this.#options.timings.handoverMs, false, toId ?? pick(this.#options.random, others)?.id);
     return true;
@@ -141,8 +143,10 @@ export class Database {
     if (this.#state.kind !== 'electing') return;
     const { preferredId, afterFault } = this.#state;
     const responsive = this.#options.voters().filter((voter) => voter.responsive);
+    const staying = responsive.filter((voter) => !voter.isShuttingDown);
+    const candidates = staying.length > 0 ? staying : responsive;
     const winner =
-      responsive.find((voter) => voter.id === preferredId) ?? pick(this.#options.random, responsive);
+      candidates.find((voter) => voter.id === preferredId) ?? pick(this.#options.random, candidates);
     if (!winner) return;
     this.#state = { kind: 'ready', leaderId: winner.id };
     this.#options.onElected(winner.id, afterFault);

@@ -55,10 +55,10 @@ export class EventSockets {
 
   constructor(options: Options) {
     this.#options = options;
-    options.events.subscribe((frame, isLocal) => {
+    options.events.subscribe((frame) => {
       const delayMs = options.delays.next();
-      if (delayMs === 0) this.#send(frame, isLocal);
-      else options.clock.setTimeout(() => this.#send(frame, isLocal), delayMs);
+      if (delayMs === 0) this.#send(frame);
+      else options.clock.setTimeout(() => this.#send(frame), delayMs);
     });
     this.#pingAll();
   }
@@ -134,13 +134,12 @@ export class EventSockets {
     };
   }
 
-  #send(frame: EventFrame, isLocal: boolean): void {
+  #send(frame: EventFrame): void {
     const text = JSON.stringify(frame);
     for (const { webSocket, types, includesProject, node } of this.#subscribers) {
       const isWanted = types.has(frame.type) && includesProject(frame.project);
       const { member, daemon } = node;
       if (!isWanted || member.removed || !this.#options.events.reaches(frame.location, member)) continue;
-      if (isLocal && member.name !== frame.location) continue;
       if (!daemon.frozen) webSocket.send(text);
       // TCP delivers the event late if the connection outlasts the blocked path.
       else if (member.isPathBlocked) void daemon.whenRunning().then(() => webSocket.send(text));

@@ -7,7 +7,7 @@ import type { Cluster, SimRequest } from './request.ts';
 
 /**
  * Forwards a request to the member `subject`. If that member is down or partitioned, the request fails after a delay. If it
- * is frozen, the request waits until it resumes.
+ * is frozen, the request waits until it resumes. It also waits for a missing event connection, up to that delay.
  */
 export async function forwardTo(
   subject: Member,
@@ -21,12 +21,19 @@ export async function forwardTo(
     subject.isPartitioned ||
     member.isPartitioned ||
     (subject.frozen && world.version.product === 'lxd' && world.isOverdue(subject));
-  if (timesOut) {
-    await sleep(clock, world.timings.forwardErrorMs);
+  if (timesOut) await sleep(clock, world.timings.forwardErrorMs);
+  if (timesOut || !(subject.frozen || subject.hasEventConnection || (await reconnects(subject, cluster))))
     return failure(world.version.forwardErrorStatus, 'Missing event connection with target cluster member');
-  }
   await whenServingMembers(subject, cluster);
   return respond(subject);
+}
+
+/** See `Connect` in lxd/cluster/connect.go. */
+async function reconnects(subject: Member, { world, clock }: Cluster): Promise<boolean> {
+  const { forwardErrorMs, secondMs } = world.timings;
+  for (let waitedMs = 0; waitedMs < forwardErrorMs && !subject.hasEventConnection; waitedMs += secondMs)
+    await sleep(clock, secondMs);
+  return subject.hasEventConnection;
 }
 
 /** Forwards the request to the member in `?target=`, if any. Resolving the name requires the database. */

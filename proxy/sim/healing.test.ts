@@ -22,7 +22,7 @@ function clusterOf(
 function failHosts({ scene }: TestCluster, ...names: string[]): void {
   for (const member of names.map((name) => named(scene.world, name))) {
     scene.crash(member);
-    stopWithHost(member, scene, false);
+    stopWithHost(member, scene);
     member.isHostOff = true;
   }
   scene.clock.advance(2 * MINUTE_MS);

@@ -121,6 +121,12 @@ export function instanceFaults(cluster: Cluster) {
         });
       },
     ),
+    setStopTime: faultWith(
+      'Sets how long an instance takes to stop when its host shuts down.',
+      { name: 'shop-1', project: 'web', seconds: 27 },
+      InstanceRef.extend({ seconds: z.number().min(0).max(3600) }),
+      ({ seconds, ...ref }) => void instances.update(instanceNamed(instances, ref), { stopS: seconds }),
+    ),
     setStartError: faultWith(
       'Makes every start of an instance fail with `error`. An empty string resets it.',
       { ...shop, error: 'Failed to mount the root disk' },

@@ -30,11 +30,9 @@ type LifecycleOptions = {
   context?: Record<string, unknown> | undefined;
   /** If null, the event has no `requestor` field. */
   requestor?: Requestor | null | undefined;
-  /** The event reaches only the clients of its own member. */
-  isLocal?: boolean;
 };
 
-type Listener = (frame: EventFrame, isLocal: boolean) => void;
+type Listener = (frame: EventFrame) => void;
 
 /** LXD includes the client's port in the address, and Incus does not. */
 export const requestorOf = ({ fingerprint, address }: Client, version: SimulatedVersion): Requestor => ({
@@ -74,16 +72,13 @@ export class EventBus {
     const isAnonymous =
       this.#version.anonymousInstanceEvents && /^instance-(created|deleted|renamed|updated)$/.test(action);
     const actor = isAnonymous || requestor === null ? {} : { requestor };
-    this.#publish(
-      {
-        type: 'lifecycle',
-        timestamp: goTimestamp(this.#clock.nowMs()),
-        metadata: { action, source, ...(context ? { context } : {}), ...actor, ...subject },
-        location,
-        project,
-      },
-      options.isLocal,
-    );
+    this.#publish({
+      type: 'lifecycle',
+      timestamp: goTimestamp(this.#clock.nowMs()),
+      metadata: { action, source, ...(context ? { context } : {}), ...actor, ...subject },
+      location,
+      project,
+    });
   }
 
   operation({ operation, project }: OperationEntry): void {
@@ -96,7 +91,7 @@ export class EventBus {
     });
   }
 
-  #publish(frame: EventFrame, isLocal = false): void {
-    for (const listener of this.#listeners) listener(frame, isLocal);
+  #publish(frame: EventFrame): void {
+    for (const listener of this.#listeners) listener(frame);
   }
 }

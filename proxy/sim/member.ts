@@ -44,6 +44,8 @@ export const groupsOf = ({ groups, isInDefaultGroup }: Member): string[] =>
 export const isInMaintenance = ({ evacuation }: Member, version: SimulatedVersion): boolean =>
   evacuationStatus(evacuation, version) !== undefined;
 
+export const acceptsHeartbeats = (member: Member): boolean => member.responsive && !member.isShuttingDown;
+
 const dayMs = 86_400_000;
 
 /**
@@ -77,12 +79,17 @@ export function memberFrom(
     kernel: kernelVersion,
     isHostOff: false,
     frozen: false,
+    /** From the signal until its exit, the daemon serves GET requests but rejects heartbeats. */
+    isShuttingDown: false,
+    /** Whether the other members listen to its events. They also need that connection to forward a request. */
+    hasEventConnection: true,
     /** The member cannot reach the other members, but clients can reach it. */
     isPartitioned: false,
     /** Clients cannot reach the member, but the other members can. */
     isPathBlocked: false,
-    /** Whether the member responds to the other members. `changedAtMs` is when this last changed. */
+    /** Whether the member responds to the other members. */
     responsive: true,
+    /** When `acceptsHeartbeats` last changed. */
     changedAtMs: nowMs - dayMs,
     /** The last heartbeat that the leader recorded in the database. */
     heartbeatAtMs: nowMs - Math.floor(random() * heartbeatSpreadMs),

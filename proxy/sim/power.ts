@@ -3,7 +3,7 @@ import type { Clock } from '../core/util/clock.ts';
 import { listenAgain } from './daemon.ts';
 import type { Daemon } from './daemon.ts';
 import type { Node } from './fleet.ts';
-import { autostart, stopWithHost } from './instances/boot.ts';
+import { autostart, shutDownInstances, stopWithHost } from './instances/boot.ts';
 import { maintain } from './maintenance.ts';
 import type { Cluster } from './request.ts';
 
@@ -46,15 +46,19 @@ export async function shutDown(node: Node, cluster: Cluster): Promise<void> {
   const evacuates = world.version.evacuatesAtShutdown && serverConfig['core.shutdown_action'] === 'evacuate';
   if (evacuates && world.isClustered && member.evacuation === 'none')
     await operations.ended(maintain('evacuate', member, cluster, { atShutdown: true }).id);
-  stopWithHost(member, cluster, true);
+  const { pid } = member;
+  const isAlive = (): boolean => member.power === 'up' && member.pid === pid;
+  if (!isAlive()) return;
+  world.beginShutdown(member);
+  await shutDownInstances(member, cluster, isAlive);
   await sleep(clock, world.timings.shutdownMs);
-  await stopDaemon(node, 'stop', cluster);
+  if (isAlive()) await stopDaemon(node, 'stop', cluster);
 }
 
 export async function cutPower(node: Node, cluster: Cluster): Promise<void> {
   const { member, daemon } = node;
   await stopDaemon(node, 'kill', cluster);
-  stopWithHost(member, cluster, false);
+  stopWithHost(member, cluster);
   member.isHostOff = true;
   await dropPackets(daemon, cluster.clock);
 }

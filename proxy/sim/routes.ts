@@ -177,6 +177,8 @@ export async function handleRequest(
   const { route, params } = found;
   const isPublic = route.publicMethod === method;
   if (!isPublic && request.client.trust === 'untrusted') return notAuthorized(world.version);
+  if (request.member.isShuttingDown && method !== 'GET' && !/^\/1\.0($|\/operations)/.test(route.path))
+    return failure(503, `${world.version.product === 'lxd' ? 'LXD' : 'Incus'} is shutting down`);
   const handler = handlerFor(route, method, world.version);
   if (!handler) return notImplemented(world.version);
   if (!isPublic && !mayUse(route, method, request.client)) return denial(request.client, world.version);

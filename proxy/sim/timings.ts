@@ -24,6 +24,9 @@ const atSpeedOne = {
   recoveryMs: 1000,
   /** Time from a daemon's start until it responds. */
   startUpMs: 800,
+  /** Estimates for a clean shutdown: the time between two quick stops, and from a stop to its power mark. */
+  instanceStopMs: 150,
+  powerMarkMs: 50,
   /** Time from the last instance's stop until the daemon exits in a clean shutdown. */
   shutdownMs: 500,
   /** Estimates of how long LXD reports an instance as Stopped while it reboots itself. */

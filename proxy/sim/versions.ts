@@ -49,8 +49,6 @@ const defaults = {
   lateVmShutdownEvents: false,
   /** A killed QEMU process is reported like a power-off in the guest. */
   noticesKilledQemu: false,
-  /** The instance events of a clean host shutdown reach the other members. */
-  forwardsShutdownEvents: true,
   /** Join tokens belong to the `default` project instead of none. */
   joinTokensHaveProject: true,
   /** Reading or listing operations omits their progress. */
@@ -166,7 +164,6 @@ const lxd6: SimulatedVersion = {
   foreignCertificateError: 'Forbidden',
   unknownProjectError: 'Failed getting project: Project not found',
   lateVmShutdownEvents: false,
-  forwardsShutdownEvents: false,
   usesEntityUrl: true,
   looksUpClients: true,
   keepsHeartbeats: true,

@@ -3,7 +3,7 @@ import type { Clock } from '../core/util/clock.ts';
 import { Database } from './database.ts';
 import type { DatabaseWaitResult, LossReason, DatabaseTimeout } from './database.ts';
 import type { EventBus } from './lifecycle.ts';
-import { memberFrom } from './member.ts';
+import { acceptsHeartbeats, memberFrom } from './member.ts';
 import type { Member, NewMember } from './member.ts';
 import type { Random } from './random.ts';
 import { rebalance } from './roles.ts';
@@ -111,7 +111,7 @@ export class World {
    */
   lastHeartbeatAtMs(member: Member): number {
     const lateMs = Math.max(0, this.#clock.nowMs() - this.#stepAtMs);
-    return member.heartbeatAtMs + (member.responsive && member.isHeard ? lateMs : 0);
+    return member.heartbeatAtMs + (acceptsHeartbeats(member) && member.isHeard ? lateMs : 0);
   }
 
   /** Whether the last heartbeat is older than the offline threshold. */
@@ -119,10 +119,18 @@ export class World {
     return isOverdue(this.lastHeartbeatAtMs(member), this.#clock.nowMs(), this.timings.offlineThresholdMs);
   }
 
+  /** The daemon hands over its leadership before it stops any instance (`Stop` in lxd/daemon.go). */
+  beginShutdown(member: Member): void {
+    if (acceptsHeartbeats(member)) member.changedAtMs = this.#clock.nowMs();
+    member.isShuttingDown = true;
+    if (member === this.leader()) this.changeLeader(undefined);
+  }
+
   powerOff(member: Member, how: 'stop' | 'kill'): void {
     member.power = 'down';
     member.frozen = false;
     this.#setResponsive(member, how === 'stop' ? 'handover' : 'crash');
+    member.isShuttingDown = false;
   }
 
   powerOn(member: Member): void {
@@ -271,7 +279,7 @@ export class World {
     const responsive = member.power === 'up' && !member.frozen && !member.isPartitioned;
     if (responsive === member.responsive) return;
     member.responsive = responsive;
-    member.changedAtMs = this.#clock.nowMs();
+    if (!member.isShuttingDown) member.changedAtMs = this.#clock.nowMs();
     this.#database.checkQuorum(reason);
     if (this.#database.kind !== 'ready') this.#endRound();
   }
@@ -323,8 +331,11 @@ export class World {
         : startedAtMs + Math.floor(this.#random() * this.timings.heartbeatSpreadMs);
       // Estimate whether the member was responsive when it was contacted, based on its most recent state
       // change.
-      const wasResponsive = contactedAtMs >= member.changedAtMs ? member.responsive : !member.responsive;
-      member.isHeard = isLeader || wasResponsive;
+      const accepts = acceptsHeartbeats(member);
+      member.isHeard = isLeader || (contactedAtMs >= member.changedAtMs ? accepts : !accepts);
+      // A heartbeat carries the statuses from the start of its round (`EventsUpdateListeners` in lxd/cluster).
+      const wasOffline = isOverdue(member.heartbeatAtMs, startedAtMs, this.timings.offlineThresholdMs);
+      member.hasEventConnection = member.isHeard || !wasOffline;
       if (leader && !isLeader) this.#onHeartbeat(leader, member, member.isHeard);
       if (!member.isHeard) continue;
       member.heartbeatAtMs = contactedAtMs;

@@ -135,10 +135,6 @@ export function instanceStopChecks(subject: () => Subject): void {
 
     it('shuts down without a requestor with its host, and starts with the daemon', async () => {
       const { cluster } = subject();
-      if (subject().has('shutdown-events-local')) {
-        listener.close();
-        listener = await listen(subject().as('admin', host()), 'type=lifecycle');
-      }
       // Events are lost until the restarted member has reconnected to the others.
       await eventually(async () => {
         await api().request('PATCH', PATH, { config: { 'user.touched': String(Date.now()) } });

@@ -1,5 +1,6 @@
 /** The effect of a host's shutdown and startup on its instances. */
 
+import { sleep } from '../../core/util/clock.ts';
 import { requestorIn, rulesOf } from '../evacuation/context.ts';
 import type { Context } from '../evacuation/context.ts';
 import { isStartProtected, shouldAutostart } from '../evacuation/mode.ts';
@@ -32,25 +33,45 @@ export function startError(instance: Instance, context: Context): string {
   return isStartProtected(instance) ? rulesOf(context).startProtectedError : instance.startError;
 }
 
+const hasProcess = (instance: Instance): boolean => isUp(instance) || instance.stopCause === 'paused';
+
+/** Stops the member's instances without events, which leaves `volatile.last_state.power` at RUNNING. */
+export function stopWithHost(member: Member, context: Context): void {
+  for (const instance of instancesOn(member, context).filter(hasProcess))
+    context.instances.update(instance, { status: 'Stopped', stopCause: 'host', lastPower: 'RUNNING' });
+}
+
 /**
- * Stops the member's instances and leaves `volatile.last_state.power` at RUNNING. Only a clean shutdown sends
- * events.
+ * Stops the member's instances in groups by `boot.stop.priority` (`instancesShutdown` in lxd/instances.go).
+ * `isAlive` is false once the daemon that began the shutdown has ended.
  */
-export function stopWithHost(member: Member, context: Context, isClean: boolean): void {
-  const { instances, world } = context;
-  const isLocal = !world.version.forwardsShutdownEvents;
-  for (const instance of instancesOn(member, context).filter(
-    (each) => isUp(each) || each.stopCause === 'paused',
-  )) {
-    const stopped = isClean
-      ? instances.setStatus(instance, 'Stopped', {
-          isClean,
-          isLocal,
-          requestor: noRequestor(member, context),
-        })
-      : instance;
-    if (stopped) instances.update(stopped, { status: 'Stopped', stopCause: 'host', lastPower: 'RUNNING' });
+export async function shutDownInstances(
+  member: Member,
+  context: Context,
+  isAlive: () => boolean,
+): Promise<void> {
+  const { instances, clock, world } = context;
+  const { instanceStopMs, powerMarkMs, secondMs } = world.timings;
+
+  async function stop({ id, config, stopS = 0 }: Instance, index: number): Promise<void> {
+    const find = () => (isAlive() ? instancesOn(member, context).find((each) => each.id === id) : undefined);
+    const timeoutS = Number(config['boot.host_shutdown_timeout'] || 30);
+    await sleep(clock, (index + 1) * instanceStopMs + Math.min(stopS, timeoutS) * secondMs);
+    const running = find();
+    if (!running || !hasProcess(running)) return;
+    const requestor = noRequestor(member, context);
+    instances.setStatus(running, 'Stopped', { isClean: stopS <= timeoutS, cause: 'host', requestor });
+    // The mark is a separate write, so a client that reads at once after the event can still see STOPPED.
+    await sleep(clock, powerMarkMs);
+    const stopped = find();
+    if (stopped) instances.update(stopped, { lastPower: 'RUNNING' });
   }
+
+  const groups = Map.groupBy(instancesOn(member, context).filter(hasProcess), ({ config }) =>
+    Number(config['boot.stop.priority'] ?? 0),
+  );
+  for (const [, group] of [...groups].toSorted(([one], [other]) => other - one))
+    await Promise.all(group.map(stop));
 }
 
 /** Starts instances as a daemon does at startup, and again when a pool or network becomes available. */

@@ -30,6 +30,8 @@ export type Instance = {
   stopCause?: StopCause | undefined;
   /** Set while the QEMU process of a running VM does not respond. */
   isHung?: boolean;
+  /** How long the guest takes to stop when its host shuts down, in simulated seconds. */
+  stopS?: number;
   /** Overrides `status` in API responses during a live migration. */
   shownAs?: InstanceStatus | 'absent' | undefined;
   memberId: number;

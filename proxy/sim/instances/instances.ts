@@ -37,7 +37,6 @@ export type NewInstance = {
 type EventOptions = {
   requestor?: Requestor | null | undefined;
   context?: Record<string, string>;
-  isLocal?: boolean;
   delayMs?: number;
 };
 
