@@ -213,10 +213,8 @@ export function createControl({
     unblock: onMember('Clears the Blocked status.', ({ member }) => {
       member.blocked = false;
     }),
-    upgrade: onMember('Restarts the member with the next version (LXD 6 only).', async (node) => {
-      if (!world.version.waitsForUpgrades)
-        throw new ControlError('not-possible', `upgrades are not simulated for ${world.version.name}`);
-      if (world.upgrades.gapOf(node.member) === 'newer')
+    upgrade: onMember('Restarts the member with the next version.', async (node) => {
+      if (world.upgrades.isWaiting(node.member))
         throw new ControlError(
           'not-possible',
           `${node.member.name} is already upgraded and is waiting for the other members`,

@@ -36,7 +36,13 @@ export async function startDaemon(node: Node, cluster: Cluster, prepare = (): vo
   prepare();
   await listenAgain(daemon, clock);
   world.powerOn(member);
-  autostart(member, cluster);
+  if (world.upgrades.isWaiting(member)) void autostartAfterUpgrade(node, cluster);
+  else autostart(member, cluster);
+}
+
+async function autostartAfterUpgrade({ member }: Node, cluster: Cluster): Promise<void> {
+  await cluster.world.upgrades.whenServing(member);
+  if (member.power === 'up') autostart(member, cluster);
 }
 
 /** Stops the instances and then the daemon, as `lxd shutdown` does. */

@@ -48,7 +48,7 @@ export function statusOf(
       message: `No heartbeat for ${age} (${goTime(member.heartbeatAtMs, rounded)})`,
     };
   }
-  if (member.versionGap === 'newer')
+  if (member.versionGap === 'newer' && version.blocksNewerMembers)
     return { status: 'Blocked', message: 'LXD version is newer than other members' };
   if (member.blocked || member.versionGap === 'older')
     return { status: 'Blocked', message: version.blockedMessage };

@@ -46,9 +46,13 @@ export class Upgrades {
     this.checkComplete();
   }
 
+  isWaiting(member: Member): boolean {
+    return this.gapOf(member) === 'newer';
+  }
+
   /** Resolves immediately unless the member is waiting for others to upgrade. */
   async whenServing(member: Member): Promise<void> {
-    if (this.gapOf(member) === 'newer') await this.#isOver.promise;
+    if (this.isWaiting(member)) await this.#isOver.promise;
   }
 
   /**

@@ -75,11 +75,8 @@ const defaults = {
   keepsHeartbeats: false,
   /** An Offline or evacuated member loses its vote, even if no other member can replace it. */
   dropsAbsentVoters: false,
-  /**
-   * An upgraded member does not respond until all members are upgraded. Until then, all members have the
-   * status Blocked.
-   */
-  waitsForUpgrades: false,
+  /** An upgraded member that waits for the others is Blocked like them, instead of Online. */
+  blocksNewerMembers: false,
   /** `PATCH` of a cluster group fails unless the group has exactly one member. */
   patchesOnlyGroupsOfOne: false,
   /** The server honors `core.shutdown_action=evacuate`. */
@@ -130,6 +127,7 @@ const lxd521: SimulatedVersion = {
   unknownMemberError: 'Cluster member not found {0    0 0 0001-01-01 00:00:00 +0000 UTC [] 0 0 map[] []}',
   unknownProjectError: 'Failed to get project: Project not found',
   duplicateNameError: 'This "identity" entry already exists',
+  blocksNewerMembers: true,
   anonymousVmStops: true,
   lateVmShutdownEvents: true,
   noticesKilledQemu: true,
@@ -168,7 +166,6 @@ const lxd6: SimulatedVersion = {
   looksUpClients: true,
   keepsHeartbeats: true,
   dropsAbsentVoters: true,
-  waitsForUpgrades: true,
   patchesOnlyGroupsOfOne: false,
   assignableRoles: ['control-plane', 'ovn-chassis'],
   timings: { electionAfterFreezeMs: 15_000 },

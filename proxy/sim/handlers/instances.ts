@@ -151,7 +151,8 @@ async function unreachableMembers(request: SimRequest, instances: readonly Insta
   const others = [...ids].flatMap((id) => world.get(id) ?? []).filter((each) => each !== request.member);
   const blocked = new Set(instances.filter(({ isHung }) => isHung).map(({ memberId }) => memberId));
   const isAway = (member: Member): boolean => member.power === 'down' || world.isOverdue(member);
-  const isStalled = (member: Member): boolean => !member.responsive || blocked.has(member.id);
+  const isStalled = (member: Member): boolean =>
+    !member.responsive || world.upgrades.isWaiting(member) || blocked.has(member.id);
   const awaited = others.filter((member) => !isAway(member) && isStalled(member));
   if (awaited.length > 0) {
     const timeout = sleep(clock, world.timings.instancesTimeoutMs);
