@@ -104,7 +104,7 @@ it('a stopped LXD 6 follower loses its vote, and is Online soon after a restart'
   });
 });
 
-it('an evacuated member of LXD 6 has no vote until shortly after it is restored', () => {
+it('an evacuated member of LXD 6 has no vote until it is restored', () => {
   atAnyTime((stage) => {
     const { world, clock } = stage;
     const [one, two] = observed.evacuated;
@@ -115,8 +115,7 @@ it('an evacuated member of LXD 6 has no vote until shortly after it is restored'
     expect(listOf(stage)).toEqual(two);
     clock.advance(5000);
     for (const name of ['node-2', 'node-3']) maintain('restore', named(world, name), stage);
-    // The votes return with the first heartbeat round after the restore.
-    clock.advance(15_000);
+    clock.advance(world.timings.evacuationMs);
     expect(listOf(stage)).toEqual(observed.healthy);
   });
 });

@@ -156,8 +156,7 @@ function settle(job: Job, state: Evacuation, result: 'done' | 'failed'): void {
   if (result === 'failed' || action === 'restore') markLeftStopped(job);
   if (rulesOf(context).hasTransitionalStates || member.evacuation === phases[action].during)
     member.evacuation = state;
-  // A restored member gets its vote back only with the next heartbeat round.
-  if (action === 'evacuate') context.world.reviewVotes();
+  context.world.reviewVotes();
 }
 
 /** Records which instances the job has left stopped. Those on other evacuated members still await a restore. */
