@@ -7,7 +7,7 @@ import { isVisible } from './check/observability.ts';
 import { quietStepsOf } from './quiet/step.ts';
 import type { Access, InstanceSetup, Scenario, Setup, Step } from './scenario.ts';
 
-export type Kind = Exclude<Step['kind'], 'quiet' | 'restore' | 'command' | `clock-${string}`>;
+export type Kind = Exclude<Step['kind'], 'quiet' | 'restore' | 'command' | 'upgrade' | `clock-${string}`>;
 
 /** A seed of the profile `clock` is that of `main` with one step of Rollcall's clock. */
 export const PROFILES = ['main', 'clock'] as const;
@@ -64,6 +64,10 @@ const OWN_INSTANCE_SHARE = 0.25;
 const COMMAND_SHARE = 0.25;
 const FAILING_SHARE = 0.7;
 
+/** The share of seeds with an upgrade, and the share of instances that are slow to stop. */
+const UPGRADE_SHARE = 0.1;
+const SLOW_STOP_SHARE = 0.3;
+
 const MAX_STEPS = 7;
 
 const HEARTBEAT_S = 10;
@@ -115,8 +119,11 @@ export function scenarioOf(seed: number, limits: Limits = {}): Scenario {
   );
   if (reactions.length > 0 && count < MAX_STEPS && random() < REACTION_SHARE)
     steps.push(oneOf(random, reactions));
-  if (limits.kinds === undefined)
+  if (limits.kinds === undefined) {
     steps.push(...quietStepsOf(seed, setup), ...commandOf(seed, setup, focus, steps));
+    steps.push(...upgradeOf(seed, setup, focus, steps));
+    setup.instances = withSlowStops(seed, setup, steps);
+  }
   if (limits.profile === 'clock') steps.push(clockStepOf(seed, setup, steps));
   const runsOn = limits.setup === undefined ? ownHostOf(seed, setup, focus, steps) : undefined;
   return {
@@ -134,6 +141,25 @@ function commandOf(seed: number, setup: Setup, focus: InstanceSetup | undefined,
   const command = oneOf(random, ['restart', 'restore'] as const);
   const fails = variant < FAILING_SHARE;
   return instance ? [{ kind: 'command', atS, command, fails, instance: instance.id, forS }] : [];
+}
+
+/** Has its own random sequence, like `commandOf`. */
+function upgradeOf(seed: number, setup: Setup, focus: InstanceSetup | undefined, steps: Step[]): Step[] {
+  const random = seededRandom(hashOf(`upgrade/${seed}`));
+  if (random() >= UPGRADE_SHARE || steps.length >= MAX_STEPS) return [];
+  const { atS, member } = drawFor(random, setup, focus, steps);
+  return [
+    { kind: 'upgrade', atS, first: member, downS: between(random, 2, 10), pauseS: between(random, 1, 30) },
+  ];
+}
+
+/** The times lie on both sides of the offline threshold and of the daemon's timeout. Only a shutdown uses them. */
+function withSlowStops(seed: number, { instances }: Setup, steps: Step[]): InstanceSetup[] {
+  if (!steps.some(({ kind }) => kind === 'reboot' || kind === 'maintenance')) return instances;
+  const random = seededRandom(hashOf(`slow-stops/${seed}`));
+  return instances.map((each) =>
+    random() < SLOW_STOP_SHARE ? { ...each, stopS: between(random, 3, 40) } : each,
+  );
 }
 
 function clockStepOf(seed: number, setup: Setup, steps: Step[]): Step {

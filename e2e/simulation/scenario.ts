@@ -19,6 +19,8 @@ export type InstanceSetup = {
   watch: boolean | null;
   /** Set for a VM that migrates live. */
   stateful?: true;
+  /** How long it takes to stop when its host shuts down. The daemon kills it after 30 s. */
+  stopS?: number;
 };
 
 /** How irregular the servers are when nothing is wrong. */
@@ -48,6 +50,12 @@ export type Setup = {
   /** If omitted, everything arrives at once and in order. */
   disorder?: Disorder;
 };
+
+/**
+ * Restarts every daemon with the next version, beginning with that of `first`. Each is down for `downS`, and the
+ * next one stops `pauseS` later.
+ */
+export type UpgradeStep = { kind: 'upgrade'; first: string; downS: number; pauseS: number };
 
 /** Steps with `forS` are undone after that many seconds. */
 export type HostStep =
@@ -97,7 +105,7 @@ export type ProcessStep =
 /** A fault from `quiet/faults.ts`. A scenario has at most one. */
 export type QuietStep = { kind: 'quiet'; code: QuietCode; instance: string; member: string; forS: number };
 
-export type ClusterStep = HostStep | WorkloadStep | OperatorStep | ConnectionStep;
+export type ClusterStep = HostStep | UpgradeStep | WorkloadStep | OperatorStep | ConnectionStep;
 
 /** `atS` counts from the time at which Rollcall first reports the healthy cluster. */
 export type Step = (ClusterStep | DashboardStep | ReactionStep | ProcessStep | QuietStep) & { atS: number };

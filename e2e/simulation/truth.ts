@@ -7,6 +7,10 @@ export type MemberTruth = {
   isHostUp: boolean;
   /** The daemon has finished its start and is not frozen. */
   isDaemonUp: boolean;
+  /** Set from the signal until the daemon exits. It still responds, but the member is out of service. */
+  isShuttingDown?: boolean;
+  /** The daemon restarts with a new version, or waits for the others to do so. It is not up in either phase. */
+  upgrade?: 'restarting' | 'waiting';
   /** The member cannot reach the other members. */
   isPartitioned: boolean;
   /** Rollcall's network path to the member is blocked. */
@@ -74,6 +78,8 @@ export type Truth = {
   areResponsesSlow: boolean;
   instanceLists: 'normal' | 'slow' | 'failing';
   isCertificateRejected: boolean;
+  /** Set from the stop of the first daemon until the last one runs the new version. */
+  isUpgrading?: boolean;
   ownHost?: OwnHostTruth;
 };
 

@@ -69,6 +69,7 @@ function covers(problem: Topic, outage: Outage): boolean {
   const { cause, subject } = problem;
   if (hasSubject(problem, outage)) return true;
   if (outage.kind === 'quorum') return cause === 'database-down' || admitsNoContact(problem);
+  if (outage.cause === 'upgrade' && cause === 'upgrade') return true;
   const isOfHost = subject.kind === 'member' && subject.name === outage.member;
   if (outage.kind === 'member')
     return (isOfHost && ['healed', 'rebooted'].includes(cause)) || admitsNoContact(problem);
@@ -85,8 +86,9 @@ export const incidentsCovering = ({ incidents }: Evidence, outage: Outage, until
       ),
   );
 
-/** A message has the code of a problem, and an incident its cause. These are the ones that differ. */
+/** A message has the key and code of a problem, and an incident its cause. These are the ones that differ. */
 const CAUSES: Readonly<Record<string, string>> = {
+  'cluster/upgrade': 'upgrade',
   'database-silent': 'database-down',
   'quorum-recovering': 'electing',
   waiting: 'cluster-unreadable',
@@ -99,7 +101,7 @@ const CAUSES: Readonly<Record<string, string>> = {
 const causeOf = ({ key, code, subject }: AccountProblem): string =>
   key.startsWith('member-down/') || (code === 'unreachable' && subject.member !== null)
     ? 'member-down'
-    : (CAUSES[code] ?? code);
+    : (CAUSES[key] ?? CAUSES[code] ?? code);
 
 /** Whether one problem of a message tells its reader of the outage. */
 function tells(problem: AccountProblem, outage: Outage): boolean {

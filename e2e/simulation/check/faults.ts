@@ -12,6 +12,7 @@ import {
   isHealthy,
   memberIn,
   receivesEvents,
+  responds,
 } from './observability.ts';
 import type { Outage } from './outages.ts';
 import { type Span, between, during, endOfWait, overlaps } from './spans.ts';
@@ -49,6 +50,7 @@ const clusterFault =
   (cause: string) =>
   ({ truth, view }: Frame): boolean => {
     const { members, database, isCertificateRejected } = truth;
+    if (cause === 'upgrade') return truth.isUpgrading === true;
     if (cause === 'few-voters')
       return members.some((each) => !isHealthy(each) || each.evacuation === 'healed');
     const isHandover = view?.snapshot.maintenanceRun !== undefined && members.every(isHealthy);
@@ -56,7 +58,7 @@ const clusterFault =
       isCertificateRejected ||
       database === 'lost' ||
       (database === 'electing' && !isHandover) ||
-      members.every((each) => !isHealthy(each) || (each.name === truth.ownHost?.member && members.length > 1))
+      members.every((each) => !responds(each) || (each.name === truth.ownHost?.member && members.length > 1))
     );
   };
 

@@ -21,7 +21,12 @@ export function idOf(frames: readonly Frame[], name: string): string {
   return name;
 }
 
-export const isInService = (member: MemberTruth): boolean => member.isDaemonUp && !member.isPartitioned;
+export const isInService = (member: MemberTruth): boolean =>
+  member.isDaemonUp && !member.isPartitioned && !member.isShuttingDown;
+
+/** Unlike `isHealthy`, this holds during a shutdown, which does not excuse a claim that the member is unreachable. */
+export const responds = (member: MemberTruth): boolean =>
+  member.isDaemonUp && !member.isPartitioned && !member.isBlocked;
 
 export const isHealthy = (member: MemberTruth): boolean => isInService(member) && !member.isBlocked;
 
@@ -33,10 +38,7 @@ export const isVisible = ({ access }: Setup, { project }: { project: string }): 
 export const isWatched = ({ watch, autostart }: InstanceSetup): boolean => watch ?? autostart === true;
 
 export const canReadCluster = ({ truth, view }: Frame): boolean =>
-  view !== null &&
-  truth.database === 'ready' &&
-  !truth.isCertificateRejected &&
-  truth.members.some(isHealthy);
+  view !== null && truth.database === 'ready' && !truth.isCertificateRejected && truth.members.some(responds);
 
 /** Whether Rollcall can read the member's instances and pools. */
 export function canReadMember(frame: Frame, name: string | undefined): boolean {

@@ -15,6 +15,7 @@ import {
   isWatched,
   memberIn,
   receivesEvents,
+  responds,
 } from './observability.ts';
 import { type Span, between, during, endOfWait, spansWhere } from './spans.ts';
 import {
@@ -27,6 +28,7 @@ import {
   POOL_RECHECK_MS,
   POOL_USAGE_LXD_5_0_MS,
   POOL_USAGE_MS,
+  RELAY_MS,
   SERVER_STATUS_MS,
   TICK_MS,
 } from './tolerances.ts';
@@ -52,7 +54,7 @@ export type Outage = Span & {
   isNotice?: boolean;
   /** Set for the kind `instance`. */
   instance?: InstanceSetup;
-  cause?: StopCause | 'healed' | 'mid-work';
+  cause?: StopCause | 'healed' | 'mid-work' | 'upgrade';
 };
 
 type Test = (frame: Frame) => boolean;
@@ -78,7 +80,32 @@ function memberDetectionMs(frame: Frame, name: string, respondsAgain: boolean): 
   return canReadCluster(frame) ? SERVER_STATUS_MS : null;
 }
 
-function memberOutages(frames: readonly Frame[], name: string): Outage[] {
+/** While the daemon responds, a shutdown shows in the first instance that it stops. */
+function shutdownDueMs(frames: readonly Frame[], unplanned: Span | null, name: string, setup: Setup): number {
+  const down = during(frames, unplanned);
+  const [first] = down;
+  if (!first || !memberIn(first, name)?.isShuttingDown) return Infinity;
+  const before = frames.findLast(({ atMs }) => atMs < first.atMs) ?? first;
+  const running = before.truth.instances.filter(
+    (each) => each.member === name && !each.stopped && isVisible(setup, each),
+  );
+  const stop = down.find((frame) => running.some(({ id }) => instanceIn(frame, id)?.stopped === 'host'));
+  if (!stop || stop.atMs > first.atMs + RELAY_MS || !receivesEvents(frames, before.atMs - INSTANCE_EVENT_MS))
+    return Infinity;
+  const byStop = endOfWait(down, ({ atMs }) => (atMs >= stop.atMs ? FRESH_MS : null));
+  const isObservable = between(frames, first.atMs, byStop).every(
+    (frame) =>
+      frame.view !== null &&
+      hasPromptLists(frame) &&
+      frame.truth.members.every(responds) &&
+      !frame.truth.areEventsLost &&
+      !frame.truth.areResponsesSlow &&
+      !frame.truth.isCertificateRejected,
+  );
+  return isObservable ? byStop : Infinity;
+}
+
+function memberOutages(frames: readonly Frame[], name: string, setup: Setup): Outage[] {
   const parts = partsOf(
     frames,
     ({ truth }) => truth.members.some((m) => m.name === name && !isHealthy(m)),
@@ -100,11 +127,13 @@ function memberOutages(frames: readonly Frame[], name: string): Outage[] {
       label: name,
       names: [name],
       member: name,
-      dueMs: endOfWait(during(frames, part.unplanned), (frame) =>
-        memberDetectionMs(frame, name, respondsAgain),
+      dueMs: Math.min(
+        endOfWait(during(frames, part.unplanned), (frame) => memberDetectionMs(frame, name, respondsAgain)),
+        shutdownDueMs(frames, part.unplanned, name, setup),
       ),
       lagMs: states.some(({ isPartitioned }) => isPartitioned) ? SERVER_STATUS_MS : FRESH_MS,
       ...(was('running', 'restoring', 'failed') && { cause: 'mid-work' }),
+      ...(states.find((state) => !isInService(state))?.upgrade && { cause: 'upgrade' }),
       ...(was('healed') && { cause: 'healed' }),
     };
   });
@@ -215,7 +244,10 @@ const quorumOutages = (frames: readonly Frame[]): Outage[] =>
 export function outagesOf(setup: Setup, frames: readonly Frame[]): Outage[] {
   const members = frames[0]?.truth.members ?? [];
   return [
-    ...members.flatMap(({ name }) => [...memberOutages(frames, name), ...poolOutages(frames, name, setup)]),
+    ...members.flatMap(({ name }) => [
+      ...memberOutages(frames, name, setup),
+      ...poolOutages(frames, name, setup),
+    ]),
     ...setup.instances
       .filter((each) => isVisible(setup, each))
       .flatMap((each) => instanceOutages(frames, each, setup)),

@@ -9,7 +9,9 @@ import type { Frame } from './observability.ts';
 type Entry = CheckResult['timeline'][number];
 
 function describeMember(member: MemberTruth): string {
-  const daemon = member.isDaemonUp ? 'up' : 'daemon down';
+  const up = member.isShuttingDown ? 'shutting down' : 'up';
+  const down = member.upgrade === 'waiting' ? 'upgraded and waiting' : 'daemon down';
+  const daemon = member.isDaemonUp ? up : down;
   return [
     member.isHostUp ? daemon : 'host down',
     member.isLeader ? 'leader' : member.isVoter && 'voter',

@@ -32,6 +32,8 @@ export const POOL_RECHECK_MS = 15_000 + FRESH_MS;
 
 /** Server: the election after a partition takes up to 50 s, and looks like a quorum loss until then. */
 export const ELECTION_MS = MINUTE_MS;
+/** Server: the others relay the events of a member that shuts down for at least `cluster.offline_threshold`. */
+export const RELAY_MS = 20_000;
 /** Server: elections and role changes can follow an outage. */
 export const AFTERMATH_MS = MINUTE_MS;
 /** Server: LXD reports the reboot of a VM as a shutdown, until the guest runs again. */

@@ -16,7 +16,7 @@ export const simOptionsOf = ({ seed, setup }: Scenario): SimOptions => ({
 
 export async function prepareCluster({ control }: Sim, setup: Setup): Promise<TestedCluster> {
   if (setup.healing) await control.setServerConfig({ 'cluster.healing_threshold': '30' });
-  for (const { id, storage, autostart, watch, stateful, ...rest } of setup.instances) {
+  for (const { id, storage, autostart, watch, stateful, stopS, ...rest } of setup.instances) {
     const config = {
       'boot.autostart': String(autostart ?? ''),
       'user.rollcall.watch': String(watch ?? ''),
@@ -26,6 +26,7 @@ export async function prepareCluster({ control }: Sim, setup: Setup): Promise<Te
       'limits.memory': '1GiB',
     };
     await control.createInstance({ ...rest, name: id, pool: storage, status: 'Running', config });
+    if (stopS !== undefined) await control.setStopTime({ name: id, project: rest.project, seconds: stopS });
   }
   // Otherwise the first start would look like a recent restart.
   const { instances, clock } = control.state();

@@ -1,7 +1,7 @@
 import { sleep } from '../../../proxy/core/util/clock.ts';
 import type { SimControl } from '../../../proxy/sim/control.ts';
 import type { Member } from '../../../proxy/sim/member.ts';
-import type { Disorder } from '../scenario.ts';
+import type { Disorder, UpgradeStep } from '../scenario.ts';
 import type { OwnHostTruth } from '../truth.ts';
 
 export type Undo = () => Promise<void>;
@@ -18,6 +18,8 @@ export class Hosts {
   /** Members that are shutting down or starting, which the simulator cannot interrupt. */
   readonly #changing = new Set<Member>();
   readonly #stopped = new Map<Member, OwnHostTruth['stopped']>();
+  /** Set during an upgrade. `restarting` names the member whose daemon is being replaced. */
+  upgrading: { restarting?: string } | undefined;
 
   constructor(control: SimControl, { bootS = 0, haltS = 0 }: Partial<Disorder> = {}) {
     this.#bootMs = bootS * 1000;
@@ -31,6 +33,8 @@ export class Hosts {
 
   async takeDown(member: Member, fault: HostFault): Promise<Undo | null> {
     if (this.#changing.has(member) || !isPossible(member, fault)) return null;
+    // A daemon handles the signal only after its start.
+    if (fault === 'reboot' && this.#control.state().world.upgrades.isWaiting(member)) return null;
     const undo = async (): Promise<void> => {
       if (this.#faults.get(member) === undo) await this.bringUp(member);
     };
@@ -48,6 +52,25 @@ export class Hosts {
     };
     await this.#change(member, actions[fault]);
     return undo;
+  }
+
+  /** Waits for each member that has another fault, because the cluster works only once all are upgraded. */
+  async upgrade({ first, downS, pauseS }: UpgradeStep): Promise<boolean> {
+    const { stop, upgrade, state } = this.#control;
+    const { world, clock } = state();
+    const isReady = (member: Member): boolean => member.responsive && !this.#changing.has(member);
+    const head = world.members().find(({ name }) => name === first);
+    if (this.upgrading || !head) return false;
+    for (const member of new Set([head, ...world.members().toReversed()])) {
+      if (member !== head) await sleep(clock, pauseS * 1000);
+      while (!member.removed && !isReady(member)) await sleep(clock, 1000);
+      if (member.removed) continue;
+      this.upgrading = { restarting: member.name };
+      await this.#change(member, [stop, () => sleep(clock, downS * 1000), upgrade]);
+      this.upgrading = {};
+    }
+    this.upgrading = undefined;
+    return true;
   }
 
   /** A member that was removed by force stays down. */

@@ -41,7 +41,9 @@ export class Operator {
   }
 
   canManage(member: Member | undefined): boolean {
-    return member?.responsive === true && !member.removed && this.#cluster.world.databaseState() === 'ready';
+    const { world } = this.#cluster;
+    if (!member?.responsive || member.removed || member.isShuttingDown) return false;
+    return !world.upgrades.isWaiting(member) && world.databaseState() === 'ready';
   }
 
   async start(id: string): Promise<boolean> {

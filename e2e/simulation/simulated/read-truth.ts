@@ -40,10 +40,14 @@ function memberTruth(member: Member, { world, pools }: Cluster): MemberTruth {
     evacuated: member.evacuationResult,
     restoring: 'restoring',
   } as const;
+  const isRunning = member.power === 'up' && !member.frozen;
+  const isWaiting = world.upgrades.isWaiting(member);
   return {
     name: member.name,
     isHostUp: !member.isHostOff,
-    isDaemonUp: member.power === 'up' && !member.frozen && !member.awaitsQuorum,
+    isDaemonUp: isRunning && !member.awaitsQuorum && !isWaiting,
+    isShuttingDown: member.isShuttingDown,
+    ...(isRunning && isWaiting && { upgrade: 'waiting' }),
     isPartitioned: member.isPartitioned,
     isBlocked: member.isPathBlocked,
     isVoter: member.role === 'voter',

@@ -57,8 +57,12 @@ export class SimulatedCluster implements TestedCluster {
   truth(): Truth {
     const ownHost = this.#ownHost();
     const truth = readTruth(this.#cluster);
+    const { upgrading } = this.#hosts;
+    for (const member of truth.members)
+      if (member.name === upgrading?.restarting) member.upgrade = 'restarting';
     return {
       ...truth,
+      isUpgrading: upgrading !== undefined,
       ...(this.#gateway === 'port' && { members: behindFirst(truth.members) }),
       areEventsLost: this.#switches.has('lose-events'),
       areResponsesSlow: this.#switches.has('slow-responses'),
@@ -146,6 +150,8 @@ export class SimulatedCluster implements TestedCluster {
         const undos = results.filter((undo) => undo !== null);
         return undos.length === 0 ? null : async () => void (await Promise.all(undos.map((undo) => undo())));
       }
+      case 'upgrade':
+        return permanent(await this.#hosts.upgrade(step));
       case 'lose-events':
         return this.#switchOn(step.kind, control.loseEvents);
       case 'lose-network':

@@ -88,6 +88,8 @@ function stopCauseIsTrue({ frames, outages }: Evidence, { record, atMs }: Claim,
   assert(isTrue, `stopped-by/${claimed}`, atMs, `the true cause for ${id} is "${causes[0] ?? 'none'}"`);
 }
 
+const SHUTDOWN_CODES: ReadonlySet<string> = new Set(['shutting-down']);
+
 function hostClaimsAreTrue(
   { frames, outages, log }: Evidence,
   { record, atMs }: Claim,
@@ -104,7 +106,7 @@ function hostClaimsAreTrue(
     assert(period.some(test), tag, atMs, detail);
   if (params['hostRebooted'] === true)
     check('rebooted', (frame) => isHostDown(frame, name), `${name} did not reboot`);
-  if (params['isShutdown'] === true) {
+  if (params['isShutdown'] === true || SHUTDOWN_CODES.has(code)) {
     const isOrderly = log.steps.some(
       ({ step, fromMs, toMs }) =>
         step.kind === 'reboot' && step.member === name && fromMs <= atMs && (toMs ?? Infinity) >= since.atMs,

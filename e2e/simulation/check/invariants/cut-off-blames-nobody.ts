@@ -1,6 +1,6 @@
 import { isCutOff } from '../../truth.ts';
 import type { Assert, Evidence } from '../evidence.ts';
-import { type Frame, canReadCluster, isHealthy, isInService, memberIn } from '../observability.ts';
+import { type Frame, canReadCluster, isHealthy, isInService, memberIn, responds } from '../observability.ts';
 import { countedTime, spanOf } from '../records.ts';
 import { type Span, between, overlaps, seconds, spansWhere } from '../spans.ts';
 import { FRESH_MS, SERVER_STATUS_MS, TICK_MS } from '../tolerances.ts';
@@ -35,7 +35,7 @@ const isRestIntact = ({ truth }: Frame): boolean =>
   );
 
 const reachesNoOtherMember = ({ truth: { members, ownHost } }: Frame): boolean =>
-  ownHost !== undefined && members.every((member) => member.name === ownHost.member || !isHealthy(member));
+  ownHost !== undefined && members.every((member) => member.name === ownHost.member || !responds(member));
 
 function admitsDoubt({ views }: Evidence, { fromMs, toMs }: Span, assert: Assert): void {
   for (const { atMs, verdict, digest, snapshot } of between(views, fromMs, toMs + FRESH_MS)) {

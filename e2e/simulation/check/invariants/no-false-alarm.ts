@@ -2,7 +2,7 @@ import type { Problem } from '../../../../proxy/core/wire/incident.ts';
 import type { ReasonCode } from '../../../../proxy/core/wire/verdict.ts';
 import type { Assert, Evidence } from '../evidence.ts';
 import { hasFault, mayBeCalledDown } from '../faults.ts';
-import { isHealthy, memberIn } from '../observability.ts';
+import { isHealthy, memberIn, responds } from '../observability.ts';
 import { spanOf } from '../records.ts';
 import { recent } from '../spans.ts';
 import { FRESH_MS, SERVER_STATUS_MS } from '../tolerances.ts';
@@ -35,7 +35,7 @@ function blamesOnlyWhatIsDown(evidence: Evidence, { atMs, verdict, snapshot }: V
       const wasDown = recent(evidence.frames, atMs, code === 'offline' ? SERVER_STATUS_MS : FRESH_MS).some(
         (frame) => {
           const member = memberIn(frame, name);
-          return member === undefined || !isHealthy(member);
+          return member === undefined || !(code.endsWith('silent') ? responds(member) : isHealthy(member));
         },
       );
       assert(wasDown, tag, atMs, `${name} is healthy and reachable`);
