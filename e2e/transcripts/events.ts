@@ -20,8 +20,8 @@ const INSTANCES = Object.entries(HOSTS).flatMap(([member, names]) =>
 );
 
 const SETUP: Setup = {
-  version: 'incus-7',
-  access: 'admin',
+  version: 'lxd-6',
+  access: 'viewer',
   members: 3,
   instances: INSTANCES,
   healing: false,
@@ -48,6 +48,9 @@ export const EVENTS: Readonly<Record<string, Event>> = {
     { kind: 'command', command: 'restart', fails: true, atS: 10, instance: 'ci-runner', forS: 120 },
   ]),
   reboot: event('A host is rebooted', [reboot('node-2', 45)]),
+  'slow-reboot': event('A host is rebooted, and one instance takes 27 s to stop', [reboot('node-3', 40)], {
+    instances: INSTANCES.map((each) => (each.id === 'postgres' ? { ...each, stopS: 27 } : each)),
+  }),
   'reboot-without-autostart': event(
     'A host is rebooted, and one instance lacks autostart',
     [reboot('node-2', 45), { kind: 'start', atS: 175, instance: 'dns-2' }],
@@ -55,31 +58,23 @@ export const EVENTS: Readonly<Record<string, Event>> = {
   ),
   'reboot-own-host': event("Rollcall's host is rebooted", [reboot('node-1', 45)]),
   'power-cut': event('A host loses power', [powerCut(['node-3'], 90)]),
-  'power-cut-healing': event(
-    'A host loses power, and the cluster heals it',
-    [
-      powerCut(['node-3'], 260),
-      { kind: 'acknowledge', atS: 180 },
-      { kind: 'restore', atS: 400, member: 'node-3' },
-    ],
-    { healing: true },
-  ),
   'power-cut-own-host': event("Rollcall's host loses power", [powerCut(['node-1'], 90)]),
   'power-cut-two-hosts': event('Two hosts lose power, and return 45 s apart', [
     powerCut(['node-2'], 75),
     powerCut(['node-3'], 120),
   ]),
-  'power-cut-all-hosts': event('All hosts lose power', [powerCut(Object.keys(HOSTS), 180)]),
   partition: event('A host is partitioned', [partition(10)]),
-  'partition-after-outage': event('A host is partitioned just after its outage has been resolved', [
-    powerCut(['node-3'], 90),
-    partition(135),
-  ]),
   'daemon-down': event('One daemon stays down', [restart('node-2', 10, 180)]),
   'daemons-restart': event('All daemons restart, as in an upgrade', [
     restart('node-2', 10, 180),
     restart('node-3', 13, 174),
     restart('node-1', 16, 167),
+  ]),
+  upgrade: event('The members are upgraded one after another', [
+    { kind: 'upgrade', atS: 10, first: 'node-3', downS: 6, pauseS: 14 },
+  ]),
+  'failed-evacuation': event('An evacuation fails, because an instance does not start on its target', [
+    { kind: 'evacuate', atS: 10, member: 'node-3', forS: 120, fails: 'evacuation' },
   ]),
   'evacuation-and-reboot': event('A member is evacuated, rebooted and restored from the command line', [
     { kind: 'evacuate', atS: 10, member: 'node-2', forS: 150, fails: null },
@@ -90,6 +85,20 @@ export const EVENTS: Readonly<Record<string, Event>> = {
 
 /** These are less common, and run only in `test:full`. */
 export const VARIANTS: Readonly<Record<string, Event>> = {
+  'power-cut-healing': event(
+    'A host loses power, and the cluster heals it',
+    [
+      powerCut(['node-3'], 260),
+      { kind: 'acknowledge', atS: 180 },
+      { kind: 'restore', atS: 400, member: 'node-3' },
+    ],
+    { healing: true },
+  ),
+  'power-cut-all-hosts': event('All hosts lose power', [powerCut(Object.keys(HOSTS), 180)]),
+  'partition-after-outage': event('A host is partitioned just after its outage has been resolved', [
+    powerCut(['node-3'], 90),
+    partition(135),
+  ]),
   'daemons-restart-slowly': event('All daemons restart, and the last one exits 35 s after the others', [
     restart('node-2', 10, 200),
     restart('node-3', 13, 194),
