@@ -42,7 +42,11 @@ const NEEDS: Readonly<Record<string, readonly Need[]>> = {
 const GROUPS = [['unit', 'contract'], ['specs']];
 const FULL = [...GROUPS, ['system']];
 /** The Vitest files of the integration tier. They need root, or take minutes. */
-const INTEGRATION_FILES = ['e2e/contract/lxd.contract.ts', 'e2e/simulation/simulation.test.ts'];
+const INTEGRATION_FILES = [
+  'e2e/contract/lxd.contract.ts',
+  'e2e/simulation/simulation.test.ts',
+  'e2e/transcripts/servers.test.ts',
+];
 const LEFT_OUT = `
 Not run: the contract on real LXD, the simulation's scenarios and most browser tests (npm run test:integration),
 and the slow and system tests (npm run test:full). Both need root for real clusters.`;

@@ -1,4 +1,4 @@
-/** Update the files with `npx vitest run --project unit transcripts --update`, and read the difference. */
+/** Update the files with `npx vitest run --project unit transcripts.test --update`, and read the difference. */
 
 import { afterAll, expect, test } from 'vitest';
 import { allViolations } from '../simulation/output.ts';
