@@ -3,6 +3,8 @@
  * member still responds to probes.
  */
 
+import { maintenanceOf } from '../../domain/activity/operation.ts';
+import { usesVoterRole } from '../../domain/database/roles.ts';
 import { shapeOf } from '../../domain/members/member-status.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
@@ -21,7 +23,7 @@ const SPACING_MS = 2000;
 
 type Check = {
   reading: DatabaseReading;
-  /** When the latest request was sent, unless it succeeded. */
+  /** When the first request since the last success was sent. */
   unservedSinceMs: number | null;
   nextAtMs: number;
 };
@@ -37,6 +39,11 @@ export type DatabaseChecksDeps = {
 
 const needsCheck = ({ status, probe }: Member): boolean =>
   shapeOf(status) === 'evacuated' && probe.state === 'answering';
+
+/** LXD 6 begins an evacuation by taking the member's vote away, which can stall a request for several seconds. */
+const isLosingVote = ({ server_name }: Member, { members, operations }: ClusterSnapshot): boolean =>
+  usesVoterRole(members) &&
+  operations.some((each) => each.location === server_name && maintenanceOf(each) !== null);
 
 /** A member that has not failed the check has been in the cluster since it began to respond. */
 function served({ state, since }: DatabaseReading, { probe }: Member, atMs: number): DatabaseReading {
@@ -63,12 +70,18 @@ export function checkDatabaseAccess(
   let listedSinceMs = Infinity;
 
   const request = async (member: Member, check: Check, origin: string): Promise<void> => {
-    check.unservedSinceMs = clock.nowMs();
+    // A failure without quorum is not the member's.
+    if (check.unservedSinceMs === null || check.unservedSinceMs < listedSinceMs)
+      check.unservedSinceMs = clock.nowMs();
     open.add(member.url);
     const response = await fetchMembers(client, origin, { deadlineMs: DEADLINE_MS, signal });
     open.delete(member.url);
     check.nextAtMs = clock.nowMs() + Math.max(PAUSE_MS, checks.size * SPACING_MS);
-    if (!response.ok) return;
+    if (!response.ok) {
+      // One error proves no partition, so the request is repeated before it counts.
+      if (check.reading.state !== 'failed') check.nextAtMs = clock.nowMs() + FAILED_AFTER_MS / 5;
+      return;
+    }
     const isChange = check.reading.state !== 'served';
     check.reading = served(check.reading, member, clock.nowMs());
     check.unservedSinceMs = null;
@@ -113,7 +126,7 @@ export function checkDatabaseAccess(
       const check = before.get(member.url) ?? {
         reading: { state: 'unknown', since: member.probe.since, observedAtMs: nowMs },
         unservedSinceMs: null,
-        nextAtMs: nowMs,
+        nextAtMs: nowMs + (isLosingVote(member, snapshot) ? PAUSE_MS : 0),
       };
       checks.set(member.url, check);
       advance(member, check, snapshot);
