@@ -18,7 +18,7 @@ export const allReportedOffline = (members: readonly Pick<Member, 'status'>[]): 
   members.length > 0 && members.every((member) => member.status === 'Offline');
 
 /**
- * - `suspect`: the cluster and the probe disagree, or the member's response is unexpected.
+ * - `suspect`: the cluster and the probe disagree, the member's response is unexpected, or it is shutting down.
  * - `planned`: the member is down after an operator evacuated it.
  */
 export type MemberCondition = 'up' | 'suspect' | 'down' | 'planned' | 'unknown';
@@ -32,6 +32,7 @@ const rejectsRollcall = ({ probe }: Member): boolean => probe.failure?.kind === 
 export function memberCondition(member: Member, snapshot: ClusterSnapshot, nowMs: number): MemberCondition {
   const { shape } = reportedStatusOf(member, snapshot, nowMs);
   const { state } = probeStatusOf(member.probe, snapshot, nowMs);
+  if (state === 'answering' && member.disruption?.phase === 'stopping') return 'suspect';
   if (shape === 'offline' && !allReportedOffline(snapshot.members))
     return state === 'answering' ? 'suspect' : 'down';
   if (state === 'answering') {

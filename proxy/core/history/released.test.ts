@@ -269,11 +269,11 @@ describe('d0e21adf', () => {
     await expectResponses(await open('d0e21adf'), responses);
   });
 
-  it('migrates the store to format 8 and keeps a copy of format 4', async () => {
+  it('migrates the store to format 9 and keeps a copy of format 4', async () => {
     const path = await copyStore('d0e21adf');
     await valueOf(await openSqlite(path)).close();
     const [header, ...lines] = await exportLines(path);
-    expect(header).toBe('{"rollcall":"history","format":1,"storeFormat":8}');
+    expect(header).toBe('{"rollcall":"history","format":1,"storeFormat":9}');
     const released = readReleased('history.jsonl', 'd0e21adf').toString().split('\n');
     expect(lines).toEqual(released.slice(1));
     expect(await exportLines(`${path}.format-4`)).toEqual(released);

@@ -10,7 +10,7 @@ export const Outage = z.object({
   lastSeenAtMs: z.number(),
   /**
    * What the probes showed about the host.
-   * - `responding`: only the cluster has lost the member.
+   * - `responding`: only the cluster has lost the member, or it is shutting down.
    * - `refusing`: it refused connections from the start, so only the daemon is down.
    * - `silent`: it does not respond at all.
    * - `booting`: it refuses connections after a time of silence, or after a boot that Rollcall shared.
@@ -18,6 +18,8 @@ export const Outage = z.object({
   contact: z.enum(['responding', 'refusing', 'silent', 'booting', 'unknown']),
   /** Since when the host has given no sign of life. */
   silentSince: z.nullable(Since),
+  /** Set while `contact` is `booting`, unless only a daemon that hung has ended: when that was first seen. */
+  bootingAtMs: z.exactOptional(z.number()),
   /** The first response after the outage. */
   backAtMs: z.nullable(z.number()),
   /** Whether the daemon is a new process. */
@@ -30,7 +32,7 @@ export const Outage = z.object({
   planned: z.boolean(),
   /** Whether the host went down together with Rollcall, which did not get to shut down. */
   withRollcall: z.boolean(),
-  /** Set if the daemon stopped its instances before it exited: when it stopped the first. */
+  /** Set if the daemon stops its instances before it exits: when it stopped the first. */
   shutDownAtMs: z.exactOptional(z.number()),
 });
 export type Outage = z.infer<typeof Outage>;
@@ -41,11 +43,12 @@ export const Disruption = z.object({
   cause: z.enum(['failure', 'healing', 'evacuation', 'restore', 'unknown']),
   /**
    * - `working`: an evacuation or restore is running.
+   * - `stopping`: the daemon still responds, but stops its instances in order to shut down.
    * - `away`: the member is unreachable or offline.
-   * - `starting`: it is back or restored, and may still start instances.
+   * - `starting`: it is back or restored, and may still await a heartbeat or start instances.
    * - `evacuated`: it is up and waits for a restore.
    */
-  phase: z.enum(['working', 'away', 'starting', 'evacuated', 'over']),
+  phase: z.enum(['working', 'stopping', 'away', 'starting', 'evacuated', 'over']),
   since: Since,
   phaseAtMs: z.number(),
   /** While `starting`: since when the member could have started an instance and has not. */

@@ -42,6 +42,10 @@ const MEMBER = {
   isUnexplained: flag,
   isWithdrawn: flag,
   nextState: text,
+  /** The error of a failed evacuation or restore. */
+  workError: text,
+  /** The product and version with which an upgrade ended. */
+  version: text,
   isShutdown: flag,
   /** Set while only the daemon is down, and has left its instances running. */
   isDaemonOnly: flag,

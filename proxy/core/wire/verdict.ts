@@ -20,6 +20,7 @@ export const ReasonCode = z.enum([
   'all-offline',
   'offline',
   'offline-yet-answering',
+  'shutting-down',
   'silent',
   'wrong-answer',
   'evacuated-silent',

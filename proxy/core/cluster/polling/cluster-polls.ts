@@ -6,6 +6,7 @@
 import { instanceNamesOf, hasSucceeded, mayFreeze } from '../../domain/instances/instance-requests.ts';
 import { withLocations } from '../../domain/members/standalone.ts';
 import type { GetOptions, LxdClient } from '../../lxd/client.ts';
+import type { Endpoints } from '../../lxd/endpoints.ts';
 import { hedge } from '../../lxd/hedge.ts';
 import { fetchAllOperations, fetchOperation } from '../../lxd/read/operations.ts';
 import { fetchPlacementSettings } from '../../lxd/read/placement-settings.ts';
@@ -44,6 +45,7 @@ const CHANGES_PLACEMENT = /^(?:project|network|placement-group)-(?:created|updat
 
 export type ClusterPollsDeps = {
   client: LxdClient;
+  endpoints: Pick<Endpoints, 'originFor'>;
   details: MemberDetails;
   operations: Operations;
   userKeys?: (() => UserKeys) | undefined;
@@ -108,8 +110,9 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
   const request = <T>(
     fetch: (origin: string, options: GetOptions) => ReadResult<T>,
     deadlineMs = DEADLINE_MS,
+    origins = candidates().slice(0, 3),
   ): ReadResult<T> =>
-    hedge(candidates().slice(0, 3), (origin) => fetch(origin, { deadlineMs, signal }), {
+    hedge(origins, (origin) => fetch(origin, { deadlineMs, signal }), {
       // This delay is never reached, so requests are not sent in parallel. A delay equal to the deadline
       // would start one more, useless request.
       hedgeAfterMs: 2 * deadlineMs,

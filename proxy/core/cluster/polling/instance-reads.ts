@@ -4,6 +4,7 @@ import { instanceId } from '../../domain/instances/instance.ts';
 import { asUnknown, unreachableSinceMs } from '../../domain/instances/unknown-instances.ts';
 import { withLocation } from '../../domain/members/standalone.ts';
 import type { GetOptions, LxdClient } from '../../lxd/client.ts';
+import type { Endpoints } from '../../lxd/endpoints.ts';
 import { fetchNewestSnapshotName } from '../../lxd/read/inspection.ts';
 import { fetchAllInstances, fetchInstance, fetchInstanceNames } from '../../lxd/read/instances.ts';
 import type { ReadResult } from '../../lxd/read/read.ts';
@@ -23,12 +24,14 @@ const CONCURRENT_READS = 4;
 
 export type InstanceReadsDeps = {
   client: LxdClient;
+  endpoints: Pick<Endpoints, 'originFor'>;
   instances: Instances;
   userKeys?: (() => UserKeys) | undefined;
   snapshot(): ClusterSnapshot;
   request<T>(
     fetch: (origin: string, options: GetOptions) => ReadResult<T>,
     deadlineMs?: number,
+    origins?: string[],
   ): ReadResult<T>;
   clock: Clock;
   signal: AbortSignal;
@@ -46,14 +49,28 @@ export function createInstanceReads(deps: InstanceReadsDeps): InstanceReads {
   const { client, instances, snapshot, request, clock, signal } = deps;
   let listMs = 0;
 
+  /** The other members do not forward a request to one that they list as Offline, even if it responds. */
+  const originsFor = (ref: InstanceRef): string[] | undefined => {
+    const location = instances.lastReading(ref)?.location;
+    const host = snapshot().members.find(({ server_name }) => server_name === location);
+    const origin =
+      host?.status === 'Offline' && host.probe.state === 'answering' ? deps.endpoints.originFor(host) : null;
+    return origin === null ? undefined : [origin];
+  };
+
   /** This request takes the same path to the instance's member, but does not need the instance's process. */
   const reachMember = (ref: InstanceRef): ReadResult<unknown> =>
-    request((origin, options) => fetchNewestSnapshotName(client, origin, ref, options), READ_DEADLINE_MS / 4);
+    request(
+      (origin, options) => fetchNewestSnapshotName(client, origin, ref, options),
+      READ_DEADLINE_MS / 4,
+      originsFor(ref),
+    );
 
   const one: InstanceReads['one'] = async (ref) => {
     const response = await request(
       (origin, options) => fetchInstance(client, origin, ref, options, deps.userKeys?.()),
       READ_DEADLINE_MS,
+      originsFor(ref),
     );
     if (response.ok) {
       // LXD 6 also reports Error if it cannot reach the instance's member.

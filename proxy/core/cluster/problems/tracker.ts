@@ -99,6 +99,10 @@ function conclude(problem: ProblemRecord, situation: Situation, before: ClusterS
   return {
     ...rest,
     params: recovery.params ?? rest.params,
+    // History describes a problem by its most serious phase.
+    ...(rest.worst?.code === rest.code && {
+      worst: { ...rest.worst, params: { ...rest.worst.params, ...recovery.params } },
+    }),
     end: { atMs, ...(isBound && { afterMs }), outcome: recovery.outcome },
   };
 }

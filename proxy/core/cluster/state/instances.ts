@@ -1,5 +1,6 @@
 /** The instances of a cluster: the last fetched list, updated by later events. */
 
+import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { NO_INSTANCES, UNKNOWN, compareInstances, instanceId } from '../../domain/instances/instance.ts';
 import type { InstanceRecord } from '../../domain/instances/interruption.ts';
 import { restartOf } from '../../domain/instances/stop-evidence.ts';
@@ -172,7 +173,12 @@ export function createInstances(): Instances {
         const next = new Map(withLastKnown(list).map((instance) => [instanceId(instance), instance]));
         for (const [id, atMs] of singleReadAtMs) {
           const newer = readings?.get(id);
-          if (atMs <= readAtMs) singleReadAtMs.delete(id);
+          // A member that is listed as Offline can be read directly, while the list has only placeholders.
+          const isDirect =
+            next.get(id)?.status === UNKNOWN &&
+            atMs > (unreachable.get(newer?.location ?? '') ?? Infinity) &&
+            readAtMs - atMs < GRACE_MS.start;
+          if (atMs <= readAtMs && !isDirect) singleReadAtMs.delete(id);
           else if (newer === undefined) next.delete(id);
           else next.set(id, newer);
         }

@@ -32,7 +32,7 @@ function changesAfterDowntime(pid: number, uptimeMs: number | null) {
     first: snapshotOf({ members: [stored], observedAtMs: NOW_MS - DOWNTIME_MS }),
     wasKilled: false,
     serverOf: () => ({ part: ok(), value: serverFacts({ server_pid: pid }) }),
-    states: { startupOf: () => null, shutdownOf: () => null },
+    states: { startupOf: () => null, shutdownOf: () => null, stoppingSince: () => null },
     dismissed: () => new Map(),
   });
   const host = pass({ ...frame, members: [member] }, []).members[0]?.host;

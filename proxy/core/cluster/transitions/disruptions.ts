@@ -7,8 +7,9 @@ import type { Crash } from '../../domain/disruptions/observation.ts';
 import { failsProbe } from '../../domain/disruptions/outage.ts';
 import { disruptionId } from '../../domain/maintenance/maintenance.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
+import type { Outage } from '../../wire/disruption.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
-import type { ClusterSnapshot, Member, PartState } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, Member, PartState, Probe } from '../../wire/snapshot.ts';
 import { upgradeMember } from './compat/format-5.ts';
 import type { InstanceStates } from './instance-tracker.ts';
 
@@ -21,7 +22,7 @@ export type DisruptionsDeps = {
     part: PartState;
     value: { server_pid: number | null; kernel_version: string } | null;
   };
-  states: Pick<InstanceStates, 'startupOf' | 'shutdownOf'>;
+  states: Pick<InstanceStates, 'startupOf' | 'shutdownOf' | 'stoppingSince'>;
   dismissed(): ReadonlyMap<string, string | null>;
 };
 
@@ -52,11 +53,25 @@ function resume(stored: Member, gapAtMs: number): Tracked {
   return { output: upgradeMember(stored), seenAtMs, known };
 }
 
+/** A probe keeps its start across a data gap, unless the host is known to have been away in it. */
+function withReturn(probe: Probe, outage: Outage | undefined): Probe {
+  const atMs = (outage?.contact === 'booting' || outage?.rebooted) && outage.backAtMs;
+  return atMs && probe.state === 'answering' && probe.since.atMs < atMs
+    ? { ...probe, since: { atMs, witnessed: false } }
+    : probe;
+}
+
 function withFields(member: Member, disruption: Member['disruption'], host: Member['host']): Member {
-  const { evacuatedBy: _evacuatedBy, pendingReboot: _pendingReboot, ...rest } = member;
+  const {
+    evacuatedBy: _evacuatedBy,
+    pendingReboot: _pendingReboot,
+    disruption: _disruption,
+    ...rest
+  } = member;
   const isHealed = disruption?.healed === true && disruption.phase !== 'over' && member.status !== 'Online';
   return {
     ...rest,
+    probe: withReturn(member.probe, disruption?.outage),
     ...(isHealed && { evacuatedBy: 'cluster' }),
     ...(host && { host }),
     ...(disruption && { disruption }),
@@ -114,9 +129,12 @@ export function trackDisruptions(
       uptimeAtMs: known?.uptimeAtMs ?? null,
       crash: crashFor(url),
       localBootAtMs: failsProbe(probe) ? localBootOf(member, snapshot) : null,
+      bootedAfterMs:
+        entry && !entry.input && (localBootOf(member, snapshot) ?? 0) > gapAtMs ? entry.seenAtMs : null,
       isHealed,
       isDismissed: before?.cause === 'unknown' && deps.dismissed().has(disruptionId(name, before)),
       startup: before?.phase === 'starting' ? deps.states.startupOf(name, snapshot) : null,
+      stoppingSince: (afterMs) => deps.states.stoppingSince(name, afterMs, snapshot),
       shutdownBefore: (outage) => deps.states.shutdownOf(name, outage),
     });
     const disruption = jsonEqual(before, next) ? before : next;

@@ -88,13 +88,61 @@ describe('an orderly shutdown', () => {
     expect(s.instances.annotated()).toMatchObject([{ downWithHost: true }, { downWithHost: true }]);
   });
 
-  it.each([
-    ['an instance was not seen to stop', ['db'], undefined],
-    ['a user stopped the instances', ['db', 'web'], USER],
-  ])('is not assumed if %s', (_title, names, requestor) => {
+  it('is not assumed if a user stopped the instances', () => {
     const s = begin();
-    shutDown(s, names, requestor);
+    shutDown(s, ['db', 'web'], USER);
     expect(recordOf(s, 'member-down/node-2')?.params).toEqual({ status: 'Online' });
+  });
+
+  it('is not assumed if two instances crash at once', () => {
+    const s = begin();
+    s.set('web', 'Stopped');
+    s.event('shutdown', 'web');
+    stop(s);
+    expect([recordOf(s, 'member-down/node-2'), s.problems.length]).toEqual([undefined, 2]);
+  });
+
+  /** `db` has stopped, and `web` is slow. */
+  function beginShutdown(): Scenario {
+    const s = begin();
+    stop(s, { stoppedWithMember: true });
+    s.advance(SECOND);
+    return s;
+  }
+
+  it('is reported within 3 s of the first marked stop, also once the member is listed as Offline', () => {
+    const s = beginShutdown();
+    expect(recordOf(s, 'member-down/node-2')?.code).toBe('shutting-down');
+    s.setStatus('node-2', 'Offline');
+    s.advance(10 * SECOND);
+    expect(recordOf(s, 'member-down/node-2')?.code).toBe('shutting-down');
+    expect(recordOf(s, 'workload/node-2')?.params).toMatchObject({ pending: ['db'], stopping: ['web'] });
+  });
+
+  it('leaves an instance without a stop event down until it is read again, and does not recur at the boot', () => {
+    const s = beginShutdown();
+    powerOff(s);
+    s.memberUp('node-2');
+    s.advance(SECOND);
+    expect(recordOf(s, 'workload/node-2')?.params).toMatchObject({ pending: ['db', 'web'], unknownCount: 0 });
+    s.list();
+    s.advance(5 * SECOND);
+    expect(s.recorded().members[1]?.disruption?.phase).toBe('starting');
+  });
+
+  it('gives way to its consequences if it does not end', () => {
+    const s = beginShutdown();
+    s.setStatus('node-2', 'Offline');
+    wait(s, 6 * MINUTE);
+    expect(recordOf(s, 'member-down/node-2')?.code).toBe('offline-yet-answering');
+  });
+
+  it('is withdrawn if the member stays Online, and the instance is reported instead', () => {
+    const s = beginShutdown();
+    wait(s, 5 * MINUTE);
+    s.advance(3 * SECOND);
+    expect(recordOf(s, 'member-down/node-2')?.params).toEqual({ isWithdrawn: true });
+    expect([...s.reported]).toEqual(['db stopped']);
   });
 
   it('is not assumed if the only instance had crashed before', () => {

@@ -1,7 +1,6 @@
 /** Derives `instanceProblems`, and the evidence for the kinds of problem, from the states of the instances. */
 
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
-import { shutDownAtOf } from '../../domain/disruptions/outage.ts';
 import { isHidden } from '../../domain/instances/attribution.ts';
 import type {
   InstanceEvidence,
@@ -19,6 +18,7 @@ import {
 import { type WatchRules, isWatched, isWorkload } from '../../domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
 import { type InstanceRecord, diagnosisOf, outcomeOf } from '../../domain/instances/interruption.ts';
+import { awaitsStop, isShutDown } from '../../domain/instances/shutdown.ts';
 import { isGuestReboot, restartOf } from '../../domain/instances/stop-evidence.ts';
 import { resultOf, workloadOf } from '../../domain/instances/workloads.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
@@ -83,9 +83,9 @@ function workloadsOf(
     const workload = workloadOf(records, outage, {
       isHidden(record) {
         const observed = observe(record);
-        const isShutDown = shutDownAtOf(observed.disruptionOf(member)) !== undefined;
-        return observed.instance === undefined || (isHidden(observed) && !isShutDown);
+        return observed.instance === undefined || (isHidden(observed) && !isShutDown(record));
       },
+      awaitsStop: (record) => awaitsStop(record, observe(record)),
       isLocal(record) {
         const rootPool = instances.lastReading(record)?.placement?.rootPool;
         return pools.some(({ name, remote }) => name === rootPool && remote === false);

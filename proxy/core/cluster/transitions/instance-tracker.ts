@@ -4,7 +4,6 @@ import { isFinal } from '../../domain/activity/operation.ts';
 import { isGivenUp } from '../../domain/disruptions/disruption.ts';
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import type { Startup } from '../../domain/disruptions/observation.ts';
-import { shutDownAtOf } from '../../domain/disruptions/outage.ts';
 import { isFresh } from '../../domain/freshness.ts';
 import { STOP_EVENTS, instanceOf, isMoveCopy } from '../../domain/instances/instance-events.ts';
 import {
@@ -21,7 +20,7 @@ import {
   isFinished,
 } from '../../domain/instances/interruption.ts';
 import { nextRecord } from '../../domain/instances/reducer.ts';
-import { shutdownOf } from '../../domain/instances/shutdown.ts';
+import { awaitsStop, isShutDown, shutdownOf, stoppingSince } from '../../domain/instances/shutdown.ts';
 import { isRequested, readableFromMs, withOperations } from '../../domain/instances/stop-evidence.ts';
 import { awaitsHeartbeat } from '../../domain/members/member-status.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
@@ -43,6 +42,7 @@ import {
   type Records,
   applyEvent,
   applyList,
+  applyShutdowns,
   findMoveCopy,
   rename,
 } from './open-interruptions.ts';
@@ -77,6 +77,7 @@ export type InstanceStates = {
   /** Advances every record. Returns null if there is no instance list to compare them with. */
   advance(snapshot: ClusterSnapshot): Observe | null;
   startupOf(member: string, snapshot: ClusterSnapshot): Startup | null;
+  stoppingSince(member: string, afterMs: number, snapshot: ClusterSnapshot): number | null;
   shutdownOf(member: string, outage: Outage): number | null;
 };
 
@@ -84,18 +85,24 @@ const byId = <T extends InstanceRef>(items: readonly T[]): Map<string, T> =>
   new Map(items.map((item) => [instanceId(item), item]));
 
 /** Returns the time from which a reading would advance the record. */
-function wantedFromMs(
-  { state, evidence, noticedAtMs }: InstanceRecord,
-  observed: InstanceObservation,
-): number | undefined {
+function wantedFromMs(record: InstanceRecord, observed: InstanceObservation): number | undefined {
+  const { state, evidence, noticedAtMs } = record;
   const { instance, previousReadAtMs, readAtMs, host } = observed;
   if (state.is === 'running' || state.is === 'idle') return undefined;
   if (instance === undefined) return Math.max(previousReadAtMs, noticedAtMs) + GRACE_MS.stop;
+  // The cluster relays no events of a member that it lists as Offline, but the member itself can be read.
+  if (awaitsStop(record, observed))
+    return host?.status === 'Offline' ? readAtMs + GRACE_MS.lateEvent : undefined;
   if (isRunningStatus(instance.status)) return readableFromMs(evidence);
-  if (state.is === 'due') return state.dueAtMs;
+  // Only a reading after the stop has ended confirms the mark of a shutdown.
+  if (state.is === 'due')
+    return readAtMs < readableFromMs(evidence)
+      ? Math.min(readableFromMs(evidence), state.dueAtMs)
+      : state.dueAtMs;
+  if (state.is !== 'excused' || host?.disruption?.phase !== 'starting') return undefined;
+  if (instance.status === UNKNOWN && host.status === 'Offline') return host.disruption.phaseAtMs;
   // A host that has just booted starts its instances before Rollcall receives its events again.
-  const mayHaveStarted = host?.disruption?.phase === 'starting' && instance.status === 'Stopped';
-  return state.is === 'excused' && mayHaveStarted ? readAtMs + GRACE_MS.lateEvent : undefined;
+  return instance.status === 'Stopped' ? readAtMs + GRACE_MS.lateEvent : undefined;
 }
 
 const outageAtOf = (record: InstanceRecord | undefined): number | undefined =>
@@ -112,8 +119,8 @@ const isHiddenByLateReport = (
   host.disruption?.outage?.since.atMs === outageAtOf(result);
 
 /** The instances of a member that is in one of these states are down, although they cannot be read. */
-const isLost = ({ by }: InstanceRecord, { host }: InstanceObservation): boolean =>
-  isGivenUp(host?.disruption) || (by?.kind === 'outage' && shutDownAtOf(host?.disruption) !== undefined);
+const isLost = (record: InstanceRecord, { host }: InstanceObservation): boolean =>
+  isGivenUp(host?.disruption) || isShutDown(record);
 
 /** A closed record is kept while late evidence can change it, and while its member's outage is summed up. */
 function isObsolete(record: InstanceRecord, observed: InstanceObservation): boolean {
@@ -298,6 +305,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       }
       if (list !== compared || isComparisonDue) openRecords(snapshot, previous);
       compared = list;
+      applyShutdowns(records, snapshot, instances.byMember, readings);
       loops.expire(nowMs);
       const operations = deps.operations();
       const operationsOf = indexOperations(operations);
@@ -313,6 +321,21 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       lost = [];
       if (records.size > 0) advanceRecords(snapshot, observe, operationsOf);
       return observe;
+    },
+    stoppingSince(member, afterMs, { parts, observedAtMs: nowMs }) {
+      if (records.size === 0) return null;
+      const listedAtMs = parts.members.status === 'ok' ? (parts.members.observedAtMs ?? 0) : nowMs;
+      return stoppingSince(
+        [...records.values()].filter((each) => each.member === member),
+        // A reading in the middle of any stop can still have the old power state.
+        (record, stoppedAtMs) => {
+          const { status, stoppedWithMember = false } = instances.lastReading(record) ?? {};
+          const isDecisive =
+            status === 'Stopped' && instances.readAtMs(record) >= stoppedAtMs + GRACE_MS.stop;
+          return isDecisive ? stoppedWithMember : undefined;
+        },
+        { afterMs, judgedUpToMs: listedAtMs, nowMs },
+      );
     },
     shutdownOf: (member, outage) =>
       shutdownOf(

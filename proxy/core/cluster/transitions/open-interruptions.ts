@@ -10,6 +10,7 @@ import { MINUTE_MS } from '../../domain/time.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
+import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 
 /** Keyed by `instanceId`. */
 export type Records = Map<string, InstanceRecord>;
@@ -124,4 +125,23 @@ export function applyEvent(
     record = openRecord({ lastUsedAtMs: null, ...last, ...ref, location }, lastRunningAtMs, nowMs);
   }
   if (record) records.set(id, { ...record, evidence: withEvent(record.evidence, event, nowMs) });
+}
+
+/** A member that is shutting down will stop all of its instances, so those that still run are part of its outage. */
+export function applyShutdowns(
+  records: Records,
+  { members, observedAtMs }: ClusterSnapshot,
+  byMember: () => ReadonlyMap<string, readonly Instance[]>,
+  readings: Readings,
+): void {
+  for (const { server_name, disruption } of members) {
+    if (disruption?.phase !== 'stopping') continue;
+    for (const instance of byMember().get(server_name) ?? []) {
+      const id = instanceId(instance);
+      const record = records.get(id);
+      if (!isRunningStatus(instance.status) || (record !== undefined && !isFinished(record))) continue;
+      const lastRunningAtMs = Math.max(readings.readAtMs(id), disruption.outage?.shutDownAtMs ?? 0);
+      records.set(id, openRecord(instance, lastRunningAtMs, observedAtMs));
+    }
+  }
 }

@@ -37,6 +37,8 @@ function after(inputs: string): Disruption | undefined {
       isHealed: words.includes('healed'),
       isDismissed: words.includes('dismissed'),
       localBootAtMs: null,
+      bootedAfterMs: null,
+      stoppingSince: () => null,
       shutdownBefore: () => null,
       startup: {
         isPossible: !words.includes('unread'),

@@ -12,10 +12,10 @@ import {
   runningMaintenance,
   wasUpAtEvacuation,
 } from '../maintenance/maintenance.ts';
-import { shapeOf } from '../members/member-status.ts';
+import { awaitsHeartbeat, shapeOf } from '../members/member-status.ts';
 import { GRACE_MS } from './grace.ts';
 import type { MemberObservation } from './observation.ts';
-import { isAway, nextOutage } from './outage.ts';
+import { isAway, isStopping, nextOutage } from './outage.ts';
 
 type Cause = Disruption['cause'];
 
@@ -169,15 +169,24 @@ function workOf(next: Disruption, isNew: boolean, { member, nowMs }: MemberObser
   return work.result === 'unknown' && isEmptied ? { ...work, result: 'done' } : work;
 }
 
+/** The cluster lists a member that is back as Offline until its next heartbeat. */
+const isBackUnreported = (outage: Outage | undefined, { status, probe }: Member, nowMs: number): boolean =>
+  status === 'Offline' &&
+  outage !== undefined &&
+  outage.contact !== 'responding' &&
+  awaitsHeartbeat({ ...probe, since: { atMs: outage.backAtMs ?? 0, witnessed: true } }, nowMs);
+
 /** `isDue` means that the member has just been given a reason to start its instances. */
 function phaseOf(
-  { phase, work, quietAtMs }: Disruption,
+  { phase, work, quietAtMs, outage }: Disruption,
   isDue: boolean,
   { member, startup, nowMs }: MemberObservation,
 ): Pick<Disruption, 'phase' | 'quietAtMs'> {
-  if (isAway(member)) return { phase: 'away', quietAtMs: null };
+  if (isStopping(outage, member.probe, nowMs)) return { phase: 'stopping', quietAtMs: null };
+  if (isAway(member))
+    return { phase: isBackUnreported(outage, member, nowMs) ? 'starting' : 'away', quietAtMs: null };
   if (work?.end === null) return { phase: 'working', quietAtMs: null };
-  if (isDue || phase === 'away') return { phase: 'starting', quietAtMs: null };
+  if (isDue || phase === 'away' || phase === 'stopping') return { phase: 'starting', quietAtMs: null };
   if (phase === 'starting') {
     if (startup === null) return { phase, quietAtMs };
     if (!startup.isPossible) return { phase, quietAtMs: null };
@@ -229,12 +238,27 @@ function withUnseenFailure(
   };
 }
 
+/** Whether the marks turn out to be those of an evacuation, or a member that never left has stopped nothing for long. */
+function wasNoShutdown({ phase, outage }: Disruption, observed: MemberObservation): boolean {
+  const { member, previous, restart } = observed;
+  if (
+    phase !== 'stopping' ||
+    outage?.contact !== 'responding' ||
+    restart !== null ||
+    previous?.status !== 'Online'
+  )
+    return false;
+  if (isEvacuated(member)) return member.statusSince.witnessed;
+  return !isAway(member) && observed.bootedAfterMs === null && observed.stoppingSince(0) === null;
+}
+
 /** A disruption that is over is kept until the next one, because evidence about it can still arrive. */
 export function nextDisruption(
-  before: Disruption | undefined,
+  last: Disruption | undefined,
   observed: MemberObservation,
 ): Disruption | undefined {
   const { nowMs } = observed;
+  const before = last && wasNoShutdown(last, observed) ? undefined : last;
   const ongoing = before && before.phase !== 'over' ? withUnseenFailure(before, observed) : undefined;
   const outage = nextOutage(before, observed, allowsOutage(ongoing, observed));
   const isNewOutage = outage?.since.atMs !== before?.outage?.since.atMs;

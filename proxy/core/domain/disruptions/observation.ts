@@ -33,12 +33,16 @@ export type MemberObservation = {
   crash: Crash | null;
   /** Set if Rollcall runs directly on the host, whose boot time it then knows without the daemon. */
   localBootAtMs: number | null;
+  /** Set in the first observation of Rollcall's own host if that has booted since: when it was last seen. */
+  bootedAfterMs: number | null;
   /** Whether `cluster-member-healed` has just arrived. */
   isHealed: boolean;
   /** Whether an operator has declared the disruption to be planned. */
   isDismissed: boolean;
   /** Null until the instances have been listed. */
   startup: Startup | null;
+  /** Returns since when the daemon has been stopping its instances to shut down. Only stops after `afterMs` count. */
+  stoppingSince(afterMs: number): number | null;
   /** Returns when the member began to stop its instances in order, if it did so before this outage. */
   shutdownBefore(outage: Outage): number | null;
 };

@@ -2,9 +2,10 @@
 
 import type { Disruption, Outage } from '../../wire/disruption.ts';
 import type { Member, Probe, Since } from '../../wire/snapshot.ts';
-import { isPartitioned, isSilence } from '../members/member-status.ts';
+import { isPartitioned, isSilence, shapeOf } from '../members/member-status.ts';
 import { DETECTION_MS } from '../members/reboot.ts';
 import { MINUTE_MS } from '../time.ts';
+import { GRACE_MS } from './grace.ts';
 import type { MemberObservation } from './observation.ts';
 
 /** Hosts that get their power back together boot this far apart, depending on their firmware. */
@@ -21,6 +22,13 @@ export const isAway = ({ probe, status }: Member): boolean =>
 /** Returns when the member shut down in order, unless it has responded since. */
 export const shutDownAtOf = (disruption: Disruption | undefined): number | undefined =>
   disruption?.outage?.backAtMs === null ? disruption.outage.shutDownAtMs : undefined;
+
+/** Whether the daemon still responds while it shuts down. In its last moments, it responds with errors. */
+export const isStopping = (outage: Outage | undefined, { state, since }: Probe, nowMs: number): boolean =>
+  outage?.shutDownAtMs !== undefined &&
+  outage.backAtMs === null &&
+  (outage.contact === 'responding' ||
+    (outage.contact === 'unknown' && state === 'wrong' && nowMs - since.atMs < GRACE_MS.start));
 
 /** Whether only the daemon went down, which leaves its instances running. */
 export const isDaemonOnly = (outage: Outage | undefined): boolean =>
@@ -64,21 +72,55 @@ function withFailedProbe(outage: Outage, observed: MemberObservation): Outage {
     next.contact = 'silent';
   } else if (failure?.kind === 'refused') {
     const hasBooted = (observed.localBootAtMs ?? 0) > next.lastSeenAtMs;
+    const wasDark =
+      outage.contact === 'silent' &&
+      previous?.probe.failure?.kind !== 'tls-timeout' &&
+      !previous?.probe.failure?.wasSent;
+    if (wasDark && !followsGap) next.bootingAtMs = nowMs;
     if (next.silentSince !== null || hasBooted) next.contact = 'booting';
     else if (since.witnessed && nowMs - since.atMs < DETECTION_MS) next.contact = 'refusing';
   }
   return next;
 }
 
+/** Returns the outage of a member that responds while it shuts down, or undefined if it does not. */
+function whileStopping(last: Outage | undefined, observed: MemberObservation): Outage | undefined {
+  const { member, restart, followsGap, nowMs } = observed;
+  if (member.probe.state !== 'answering' || restart !== null) return undefined;
+  const open = last?.backAtMs === null ? last : undefined;
+  // An evacuation marks its stops in the same way.
+  if (shapeOf(member.status) === 'evacuated' && open?.shutDownAtMs === undefined) return undefined;
+  if (open !== undefined && open.contact !== 'responding') {
+    // A probe can fail while the daemon hands over its database role. After any other failure, the member is back.
+    const hasExited = open.contact === 'refusing' || open.contact === 'booting';
+    if (hasExited || followsGap || nowMs - open.lastSeenAtMs >= DETECTION_MS) return undefined;
+  }
+  // A daemon that turns out to be the same process can have been shutting down all along.
+  const hasSurvived = last?.rebooted === false && !last.restarted;
+  const atMs = observed.stoppingSince(hasSurvived ? last.since.atMs - 1 : (last?.backAtMs ?? 0));
+  if (atMs === null) return undefined;
+  const outage =
+    last && atMs <= (last.backAtMs ?? Infinity) ? last : begin({ atMs, witnessed: true }, atMs, false);
+  const shutDownAtMs = outage.shutDownAtMs ?? Math.min(atMs, outage.since.atMs);
+  return {
+    ...outage,
+    contact: 'responding',
+    silentSince: null,
+    backAtMs: null,
+    rebooted: null,
+    shutDownAtMs,
+  };
+}
+
 /** Follows the probe and the status. */
 function follow(
   before: Disruption | undefined,
+  outage: Outage | undefined,
   observed: MemberObservation,
   planned: boolean,
 ): Outage | undefined {
-  const { member, seenAtMs, nowMs } = observed;
+  const { member, restart, seenAtMs, nowMs } = observed;
   const { probe, statusSince } = member;
-  const outage = before?.outage;
   const isRecent = before?.phase === 'away' || before?.phase === 'starting';
   if (failsProbe(probe)) {
     // Two outages are one if nothing was learned about the host between them.
@@ -88,11 +130,17 @@ function follow(
     return withFailedProbe(isSame ? outage : begin(probe.since, seenAtMs, planned), observed);
   }
   // The cluster can report a short outage after it has ended.
-  if (isAway(member) && !(outage && isRecent))
+  if (isAway(member) && !(outage && (isRecent || outage.backAtMs === null)))
     return begin(probe.database?.since ?? statusSince, seenAtMs, planned);
   if (outage?.backAtMs !== null) return outage;
-  if (outage.contact !== 'responding') return { ...outage, backAtMs: probe.since.atMs };
-  return isAway(member) ? outage : { ...outage, backAtMs: nowMs };
+  // No probe has failed if the whole absence fell into a data gap.
+  if (outage.contact !== 'responding')
+    return { ...outage, backAtMs: probe.since.atMs >= outage.since.atMs ? probe.since.atMs : nowMs };
+  const { shutDownAtMs, ...rest } = outage;
+  if (shutDownAtMs !== undefined && restart !== null)
+    return { ...outage, contact: 'unknown', backAtMs: nowMs };
+  // The same daemon still responds, so it has not shut down after all.
+  return isAway(member) ? rest : { ...rest, backAtMs: nowMs };
 }
 
 /** A restart that no known outage covers was too short to observe, or fell into a data gap. */
@@ -136,14 +184,28 @@ function withShutdown(outage: Outage, isNew: boolean, observed: MemberObservatio
   return atMs === null ? outage : { ...outage, shutDownAtMs: Math.min(atMs, since.atMs) };
 }
 
+/** Rollcall knows of its own host's boot before the first probe, and before the daemon reports the uptime. */
+function withOwnBoot(
+  last: Outage | undefined,
+  { bootedAfterMs, nowMs }: MemberObservation,
+  planned: boolean,
+): Outage | undefined {
+  if (bootedAfterMs === null) return last;
+  const outage =
+    last?.backAtMs === null ? last : begin({ atMs: nowMs, witnessed: false }, bootedAfterMs, planned);
+  return { ...outage, contact: 'booting', bootingAtMs: nowMs };
+}
+
 /** `planned` applies to an outage that begins with this observation. */
 export function nextOutage(
   before: Disruption | undefined,
   observed: MemberObservation,
   planned: boolean,
 ): Outage | undefined {
-  if (!observed.isProbed) return before?.outage;
-  const found = withRestart(follow(before, observed, planned), observed, planned);
+  const last = withOwnBoot(before?.outage, observed, planned);
+  if (!observed.isProbed) return last;
+  const followed = whileStopping(last, observed) ?? follow(before, last, observed, planned);
+  const found = withRestart(followed, observed, planned);
   if (found === undefined) return undefined;
   const outage = withShutdown(found, found.since.atMs !== before?.outage?.since.atMs, observed);
   const hasStayedUp = outage.rebooted === null && (observed.uptimeAtMs ?? 0) >= (outage.backAtMs ?? Infinity);

@@ -5,7 +5,7 @@ import type { Since } from '../../wire/snapshot.ts';
 import { isEvacuation } from '../disruptions/disruption.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { unseenSince } from '../summary/incident-span.ts';
-import { UNKNOWN } from './instance.ts';
+import { UNKNOWN, isRunningStatus } from './instance.ts';
 import {
   type Attribution,
   type InstanceObservation,
@@ -17,7 +17,8 @@ import { firstStopOf, isCurrent, isRequested } from './stop-evidence.ts';
 /** The server lists the instances of an offline member as Error, whatever their state. */
 export const isHidden = ({ instance, host }: InstanceObservation): boolean =>
   instance?.status === UNKNOWN ||
-  (instance?.status === 'Error' && host?.disruption?.phase === 'away' && host.status !== 'Online');
+  (instance?.status === 'Error' &&
+    (host?.status === 'Offline' || (host?.disruption?.phase === 'away' && host.status !== 'Online')));
 
 /** Whether an evacuation has succeeded, and its restore has not begun. */
 export const awaitsRestore = (disruption: Disruption): boolean =>
@@ -85,7 +86,12 @@ function wentDown(
 ): boolean {
   const { evidence, lastUsedAtMs } = record;
   const { rebooted, restarted, silentSince } = outage;
-  if (outage.shutDownAtMs !== undefined && evidence.stop !== undefined) return true;
+  if (outage.shutDownAtMs !== undefined) {
+    if ((evidence.stop ?? evidence.seenDownAtMs) !== undefined) return true;
+    // The daemon exits after it has stopped the last instance, unless it is killed.
+    const hasSurvived = isRunningStatus(instance?.status ?? '') && instance?.lastUsedAtMs === lastUsedAtMs;
+    if (outage.contact !== 'responding' && !hasSurvived) return true;
+  }
   if (rebooted === true || (restarted && (evidence.withMember ?? evidence.stop) !== undefined)) return true;
   if (rebooted === false) return false;
   const hasStopped = instance?.status === 'Stopped' || (instance && instance.lastUsedAtMs !== lastUsedAtMs);
@@ -104,6 +110,17 @@ function lostSince({ evidence: { seenDownAtMs }, lastRunningAtMs }: InstanceReco
   return unseenSince(atMs, afterMs);
 }
 
+/** The other members stop relaying the events of one that shuts down, so its last stops lie between two observations. */
+function shutDownSince(
+  { evidence, lastRunningAtMs, by }: InstanceRecord,
+  outage: Outage,
+  nowMs: number,
+): Since {
+  const known = by?.kind === 'outage' ? by.downSince : undefined;
+  const bounds = [evidence.seenDownAtMs, known?.atMs, outage.bootAtMs].map((atMs) => atMs ?? nowMs);
+  return unseenSince(Math.min(...bounds), lastRunningAtMs ?? 0);
+}
+
 function byOutage(
   record: InstanceRecord,
   home: Disruption | undefined,
@@ -116,9 +133,15 @@ function byOutage(
   const { bootAtMs, backAtMs, shutDownAtMs } = outage;
   const outageAtMs = outage.since.atMs;
   if (known?.outageAtMs !== outageAtMs) {
-    const isExplained = isHidden(observed) || outage.restarted || evidence.withMember || home.healed;
+    const isExplained =
+      isHidden(observed) ||
+      outage.restarted ||
+      evidence.withMember ||
+      home.healed ||
+      home.phase === 'stopping';
     const overlaps =
-      (backAtMs ?? Infinity) > earliestStopMs(record) || (home.phase === 'away' && isHidden(observed));
+      (backAtMs ?? Infinity) > earliestStopMs(record) ||
+      ((home.phase === 'away' || observed.host?.status === 'Offline') && isHidden(observed));
     const isLater = !isUndecided(record) && 'atMs' in state && outage.lastSeenAtMs >= state.atMs;
     if (!isExplained || !overlaps || isLater) return known;
   }
@@ -135,12 +158,27 @@ function byOutage(
     ...(shutDownAtMs !== undefined && { isShutdown: true }),
   };
   if (!wentDown(record, outage, observed)) return by;
-  return { ...by, downSince: evidence.stop ? stoppedSince(record) : lostSince(record, outage) };
+  if (evidence.stop) return { ...by, downSince: stoppedSince(record) };
+  return {
+    ...by,
+    downSince: by.isShutdown ? shutDownSince(record, outage, observed.nowMs) : lostSince(record, outage),
+  };
 }
 
 export function attribute(record: InstanceRecord, observed: InstanceObservation): Attribution | undefined {
   const { member, origin, by, lastRunningAtMs } = record;
   if (lastRunningAtMs === null) return undefined;
+  // What seemed to be a shutdown has turned out to be none.
+  if (
+    by?.kind === 'outage' &&
+    by.isShutdown &&
+    observed.host?.server_name === member &&
+    observed.host.disruption?.outage === undefined &&
+    isUndecided(record)
+  ) {
+    const { by: _by, ...rest } = record;
+    return attribute(rest, observed);
+  }
   if (by?.kind === 'restore') return by;
   if (origin !== undefined && by === undefined && isStoppedByRestore(record, observed.disruptionOf(origin)))
     return { kind: 'restore', member: origin, planned: false };

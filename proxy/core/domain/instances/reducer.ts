@@ -17,8 +17,10 @@ import {
   type InstanceState,
   diagnosisOf,
   isFinished,
+  isUndecided,
   outcomeOf,
 } from './interruption.ts';
+import { awaitsStop } from './shutdown.ts';
 import { isStopIntended, operationOf, readableFromMs, restartOf, withReading } from './stop-evidence.ts';
 
 type Listed = InstanceObservation & { instance: Instance };
@@ -181,7 +183,8 @@ function graceMs(record: InstanceRecord, observed: Listed): number {
   if (isLooping || isHealed(record, observed)) return GRACE_MS.start;
   // The member's disruption has already allowed for the start.
   if (isByHost(record) || isByWork(record)) return 0;
-  if (stop && withMember) return GRACE_MS.shutdown;
+  // Without a probe, a member's shutdown shows only when the cluster lists it as Offline.
+  if (stop && withMember && observed.nowMs - stop.seenAtMs < GRACE_MS.shutdown) return GRACE_MS.shutdown;
   // A container reboots in about a second. See `onStop` in lxd/instance/drivers/driver_qemu.go.
   if (instance.type === 'virtual-machine' && (hidesGuestReboots || !stop)) return GRACE_MS.guestReboot;
   // The operation of a forced stop can arrive after its event.
@@ -298,6 +301,7 @@ function nextState(before: InstanceRecord, record: InstanceRecord, observed: Lis
     atMs: state.is === 'idle' ? state.atMs : nowMs,
     reason,
   });
+  if (awaitsStop(record, observed) && isUndecided(record)) return { is: 'excused' };
   if (isRunningStatus(instance.status) && readAtMs >= readableFromMs(evidence))
     return running(record, observed);
   if (isByUser(record)) return idle(requested(record));
@@ -335,7 +339,9 @@ export function nextRecord(before: InstanceRecord, observed: InstanceObservation
   const evidence = isOver || isHidden(observed) ? before.evidence : withReading(before, instance, nowMs);
   const { by: known, ...rest } = { ...before, evidence };
   const by = diagnosisOf(before) ? known : attribute({ ...before, evidence }, observed);
-  const record = { ...rest, ...(by && { by }) };
+  const isStillUp = !isOver && isRunningStatus(instance.status) && awaitsStop(before, observed);
+  const lastRunningAtMs = Math.max(before.lastRunningAtMs ?? 0, observed.readAtMs);
+  const record = { ...rest, ...(by && { by }), ...(isStillUp && { lastRunningAtMs }) };
   return isOver
     ? withLateHealing(record, { ...observed, instance })
     : { ...record, state: nextState(before, record, { ...observed, instance }) };

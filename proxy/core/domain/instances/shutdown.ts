@@ -5,8 +5,9 @@
 
 import type { Outage } from '../../wire/disruption.ts';
 import type { Instance } from '../../wire/instance.ts';
+import { GRACE_MS } from '../disruptions/grace.ts';
 import { instanceId, isRunningStatus } from './instance.ts';
-import { type InstanceRecord, isUndecided } from './interruption.ts';
+import { type InstanceObservation, type InstanceRecord, isUndecided } from './interruption.ts';
 import { isRequested, restartOf } from './stop-evidence.ts';
 
 /**
@@ -34,3 +35,40 @@ export function shutdownOf(
     ? null
     : Math.min(...stops);
 }
+
+/**
+ * Returns since when a daemon that still responds has been stopping its instances, or null. It marks each one for a
+ * start after the boot, which a crash does not. See `instancesShutdown` in lxd/instances.go.
+ *
+ * An evacuation sets the same mark, so the first stop must precede `judgedUpToMs`, by which time one would be known.
+ * `isMarked` returns undefined without a reading that decides it.
+ */
+export function stoppingSince(
+  records: readonly InstanceRecord[],
+  isMarked: (record: InstanceRecord, stoppedAtMs: number) => boolean | undefined,
+  { afterMs, judgedUpToMs, nowMs }: Record<'afterMs' | 'judgedUpToMs' | 'nowMs', number>,
+): number | null {
+  const stops = records.flatMap((record) => {
+    const { evidence, by } = record;
+    const isKnown = by?.kind === 'outage' && by.isShutdown === true && by.outageAtMs > afterMs;
+    const atMs = evidence.stop?.seenAtMs ?? (isKnown ? evidence.seenDownAtMs : undefined) ?? 0;
+    if (atMs <= afterMs || !isUndecided(record) || isRequested(evidence) || restartOf(evidence)) return [];
+    const isNew = (by?.kind ?? 'outage') === 'outage' && atMs <= judgedUpToMs && isMarked(record, atMs);
+    return (isKnown ? isMarked(record, atMs) !== false : isNew) ? atMs : [];
+  });
+  return stops.some((atMs) => nowMs - atMs < GRACE_MS.shutdown) ? Math.min(...stops) : null;
+}
+
+/** Whether the instance's member is shutting down, and is not known to have stopped it yet. */
+export const awaitsStop = (
+  { evidence, member, lastUsedAtMs }: InstanceRecord,
+  { instance, disruptionOf }: InstanceObservation,
+): boolean =>
+  disruptionOf(member)?.phase === 'stopping' &&
+  instance?.location === member &&
+  instance.lastUsedAtMs === lastUsedAtMs &&
+  (evidence.stop ?? evidence.seenDownAtMs) === undefined;
+
+/** An instance that its host has shut down stays down until it is read again. */
+export const isShutDown = ({ by }: InstanceRecord): boolean =>
+  by?.kind === 'outage' && by.isShutdown === true && by.downSince !== undefined;

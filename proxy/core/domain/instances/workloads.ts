@@ -52,14 +52,22 @@ function endOf(results: ReadonlyMap<OutageResult, unknown>, at: Since | undefine
 export function workloadOf(
   all: readonly InstanceRecord[],
   outage: Outage | undefined,
-  { isHidden, isLocal }: Record<'isHidden' | 'isLocal', (record: InstanceRecord) => boolean>,
+  {
+    isHidden,
+    isLocal,
+    awaitsStop,
+  }: Record<'isHidden' | 'isLocal' | 'awaitsStop', (record: InstanceRecord) => boolean>,
 ): Workload | undefined {
   const outageAtMs = ({ by }: InstanceRecord): number => (by?.kind === 'outage' ? by.outageAtMs : 0);
   const latestMs = all.reduce((atMs, each) => Math.max(atMs, outageAtMs(each)), 0);
   const records = all.filter((each) => outageAtMs(each) === latestMs || resultOf(each) === 'pending');
   const [since] = records.flatMap(({ by }) => (by?.kind === 'outage' ? by.since : [])).toSorted(byTime);
   if (since === undefined) return undefined;
-  const results = Map.groupBy(records, resultOf);
+  const stopping = new Set(records.filter((each) => resultOf(each) === 'pending' && awaitsStop(each)));
+  const results = Map.groupBy(
+    records.filter((each) => !stopping.has(each)),
+    resultOf,
+  );
   const lost = records.flatMap(({ by }) => (by?.kind === 'outage' && by.downSince ? by : []));
   // The workload then spans several outages, of which an instance may have survived only the last.
   if (lost.length > 0) results.delete('keptRunning');
@@ -91,5 +99,7 @@ export function workloadOf(
   if (isDaemonOnly(outage) && records.every(({ evidence }) => evidence.stop === undefined))
     params.isDaemonOnly = true;
   if (results.get('pending')?.every(isLocal)) params.arePendingLocal = true;
+  if (stopping.size > 0)
+    return { since, params: { ...params, ...listParams('stopping', [...stopping].map(qualifiedName)) } };
   return { since, params, ...(!results.has('pending') && { end: endOf(results, startsOf(records).at(-1)) }) };
 }

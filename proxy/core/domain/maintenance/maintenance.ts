@@ -96,3 +96,20 @@ export const isEvacuatedByOperator = ({ status, evacuatedBy }: Member): boolean 
 
 /** Identifies one disruption, so that its dismissal does not hide a later one of the same member. */
 export const disruptionId = (member: string, { since }: Disruption): string => `${member}@${since.atMs}`;
+
+/** Returns the error of the member's failed work. A retry that the server rejects must not replace the recorded one. */
+export function workErrorOf(
+  member: Member | undefined,
+  { problems = [] }: ClusterSnapshot,
+): { workError?: string } {
+  const recorded = problems.find(
+    ({ subject, params, end }) =>
+      params.workError && !end && (params.causeMember ?? subject.member) === member?.server_name,
+  );
+  const workError = recorded?.params.workError ?? member?.maintenance?.error?.replaceAll(/\s+/g, ' ').trim();
+  return workError ? { workError } : {};
+}
+
+/** LXD rejects the evacuation of an evacuated member, and a restore does not start an instance whose start has failed. */
+export const stepsToEvacuateAgain = (member: string): string =>
+  `Fix the cause, restore ${member} and start any instance that stays stopped. Then evacuate it again.`;

@@ -61,6 +61,8 @@ export function conclusionOf(member: Member, snapshot: ClusterSnapshot, nowMs: n
   const otherSource = reported.stale ? null : `${productName(snapshot.cluster)} reports ${reported.word}`;
   if (shape === 'unknown')
     return { word: 'Unknown', shape, since: null, note: state === 'answering' ? 'but reachable' : null };
+  if (disruption?.phase === 'stopping')
+    return { word: 'Shutting down', shape, since: disruption.outage?.since ?? null, note: null };
   if (state === 'wrong') return { word: 'Unexpected response', shape, since: probe.since, note: otherSource };
   if (memberCondition(member, snapshot, nowMs) === 'planned')
     return { word: 'Down', shape, since: probe.since, note: 'for maintenance' };

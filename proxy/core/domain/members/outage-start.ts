@@ -7,6 +7,7 @@ import { shapeOf } from './member-status.ts';
 
 /** Reason codes that replace each other during one outage of a member, and so share its start time. */
 const MEMBER_DOWN_CODES: readonly ReasonCode[] = [
+  'shutting-down',
   'silent',
   'evacuated-silent',
   'wrong-answer',

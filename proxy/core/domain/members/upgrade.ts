@@ -1,6 +1,9 @@
 /** Detects a rolling upgrade from the member list and the probes. */
 
 import type { ClusterSnapshot, FailureKind, Member } from '../../wire/snapshot.ts';
+import { GRACE_MS } from '../disruptions/grace.ts';
+import { isStarting } from '../disruptions/outage.ts';
+import { UPGRADE_KEY } from '../problems/record.ts';
 
 /**
  * `waiting` lists the members on the newer version, and is empty until they can be identified. `left` lists
@@ -76,4 +79,17 @@ export function upgradeOf({ cluster, members, parts }: ClusterSnapshot): Upgrade
   const isLeft = (member: Member): boolean =>
     waiting.length === 0 ? OLDER.test(member.message) : !waiting.includes(member);
   return { waiting, left: members.filter(isLeft) };
+}
+
+/** Whether an upgraded daemon is still starting, although the member list already shows the end of the upgrade. */
+export function isFinishingUpgrade(
+  { disruption, probe }: Member,
+  { problems = [], members }: ClusterSnapshot,
+  nowMs: number,
+): boolean {
+  return (
+    isStarting(disruption?.outage, probe.failure) &&
+    problems.some(({ key, end }) => key === UPGRADE_KEY && end === undefined) &&
+    members.some(({ statusSince }) => nowMs - statusSince.atMs < GRACE_MS.start)
+  );
 }

@@ -38,6 +38,7 @@ import {
   offline,
   offlineYetAnswering,
   silent,
+  shuttingDown,
   wrongAnswer,
 } from './kinds/member-outage.ts';
 import { notMonitored } from './kinds/not-monitored.ts';
@@ -77,6 +78,7 @@ export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
   'list-failing': listFailing,
   'certificate-mismatch': certificateMismatch,
   'all-offline': allOffline,
+  'shutting-down': shuttingDown,
   offline,
   'offline-yet-answering': offlineYetAnswering,
   silent,

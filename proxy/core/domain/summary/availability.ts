@@ -14,6 +14,7 @@ import {
   isRetrospective,
   knownUntil,
   DATABASE_KEY,
+  UPGRADE_KEY,
   atWorst,
   isMemberOutage,
 } from '../problems/record.ts';
@@ -38,7 +39,7 @@ export type MemberAvailability = {
   member: string;
   /** How long the member belonged to the cluster during the time range. */
   presentMs: number;
-  /** Time spent in each state according to Rollcall's probes. `silent` includes a partition from the cluster. */
+  /** Time spent in each state according to Rollcall's probes. `silent` includes a partition and a shutdown. */
   probe: Record<ProbeClass, number>;
   /** Time spent in each status according to the cluster. */
   lxd: Record<StatusClass, number>;
@@ -151,7 +152,7 @@ function withoutHidden(
   const hiding = problems.filter(
     (problem) =>
       namesHiddenBy(problem).includes(member) ||
-      (problem.subject.kind === 'cluster' && problem.level === 'unknown'),
+      (problem.subject.kind === 'cluster' && problem.level === 'unknown' && problem.key !== UPGRADE_KEY),
   );
   if (hiding.length === 0) return lane;
   // Every member is checked after failed probes, so that phase alone confirms nothing.
@@ -183,7 +184,11 @@ function reachability(
 ): Lane<ProbeClass> {
   const own = problems.filter(({ subject }) => subject.member === member);
   const outagesIn = indexProblems(own.filter(isMemberOutage));
-  const rebootsIn = indexProblems(own.filter(isRetrospective));
+  // Incus lists an upgraded member as Online while it waits for the others.
+  const restartsIn = indexProblems([
+    ...own.filter(isRetrospective),
+    ...problems.filter(({ key }) => key === UPGRADE_KEY),
+  ]);
   const runs: TimeInterval<StatusSpan>[][] = [];
   // The time in which the cluster confirms an outage says nothing about the failed probes before and after it.
   const isUnconfirmed = (each: TimeInterval<StatusSpan> | undefined): boolean =>
@@ -199,7 +204,7 @@ function reachability(
         (ms, { value, fromMs, toMs }) =>
           ms + (value?.status === 'Online' && value.ours === 'silent' ? toMs - fromMs : 0),
         0,
-      ) > OFFLINE_WITHIN_MS && !run.some(({ fromMs, toMs }) => rebootsIn(fromMs, toMs).length > 0);
+      ) > OFFLINE_WITHIN_MS && !run.some(({ fromMs, toMs }) => restartsIn(fromMs, toMs).length > 0);
     return run.map(({ fromMs, toMs, value }): TimeInterval<ProbeClass> => {
       const as = (result: ProbeClass | null): TimeInterval<ProbeClass> => ({ fromMs, toMs, value: result });
       const middleMs = (fromMs + toMs) / 2;
@@ -217,15 +222,16 @@ function reachability(
   });
 }
 
-/** Fills in the unrecorded time that `outages` are known to have lasted. */
+/** Overwrites the time of the class `replaced` that `outages` are known to have lasted. Null is unrecorded time. */
 function withOutages<Class extends string>(
   lane: Lane<Class>,
   outages: readonly ProblemRecord[],
   value: Class,
+  replaced: Class | null = null,
 ): Lane<Class> {
   const fill = (interval: TimeInterval<Class>, outage: ProblemRecord): Lane<Class> => {
     const [fromMs, toMs] = [Math.max(interval.fromMs, outage.since.atMs), knownUntil(outage, interval.toMs)];
-    if (interval.value !== null || toMs <= fromMs) return [interval];
+    if (interval.value !== replaced || toMs <= fromMs) return [interval];
     return [
       { ...interval, toMs: fromMs },
       { fromMs, toMs, value },
@@ -260,10 +266,13 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
     members: Object.entries(history.members).map(([member, spans]) => {
       const intervals = intervalsOf(spans, history, fromMs, toMs);
       const problems = [...shared, ...(byMember.get(member) ?? [])];
+      const probes = withoutHidden(reachability(intervals, member, problems), member, problems);
+      // A member still responds while it shuts down.
+      const shutdowns = problems.filter((each) => isMemberOutage(each) && atWorst(each).params.isShutdown);
       return {
         member,
         probe: withOutages(
-          withoutHidden(reachability(intervals, member, problems), member, problems),
+          withOutages(probes, shutdowns, 'silent', 'answering'),
           outages.filter(({ subject }) => subject.member === member),
           'silent',
         ),

@@ -282,3 +282,30 @@ export function snapshotOf({
     ...overrides,
   };
 }
+
+export function shuttingDownFor(ms: number): NonNullable<Member['disruption']> {
+  const atMs = NOW_MS - ms;
+  const start = { atMs, witnessed: true };
+  const outage = {
+    since: start,
+    lastSeenAtMs: atMs,
+    shutDownAtMs: atMs,
+    contact: 'responding',
+    silentSince: null,
+    backAtMs: null,
+    restarted: false,
+    rebooted: null,
+    bootAtMs: null,
+    planned: false,
+    withRollcall: false,
+  } as const;
+  return {
+    cause: 'failure',
+    phase: 'stopping',
+    since: start,
+    phaseAtMs: atMs,
+    quietAtMs: null,
+    healed: false,
+    outage,
+  };
+}

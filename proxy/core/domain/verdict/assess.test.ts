@@ -17,6 +17,7 @@ import {
   notProbed,
   offline,
   silent,
+  shuttingDownFor,
   snapshotOf,
   vitals,
   threeHealthy,
@@ -155,6 +156,7 @@ const SCENES: Record<
   Exclude<ReasonCode, 'waiting' | 'instances-unreadable' | NoticeCode | SensorCode>,
   SnapshotOverrides
 > = {
+  'shutting-down': { members: [one, two, { ...three, disruption: shuttingDownFor(FOR_MS) }] },
   unreachable: {
     members: threeHealthy().map((each) => ({ ...each, probe: silentFor })),
     parts: { members: failed('timeout', FOR_MS), server: failed('timeout', FOR_MS) },
@@ -282,7 +284,10 @@ describe('the start of the headline', () => {
   it.each(Object.entries(SCENES))('returns the start time for the reason %s', (code, scenario) => {
     expect(codesOf(scenario)[0]).toBe(code);
     const forMs = code === 'electing' ? 30 * SECOND : FOR_MS;
-    expect(sinceOf([forMs, scenario], [0, scenario])).toEqual({ sinceMs: forMs });
+    // The headline of a member that is back has no time, which would read as that of its return.
+    expect(sinceOf([forMs, scenario], [0, scenario])).toEqual({
+      sinceMs: code === 'checking-resources' ? null : forMs,
+    });
   });
 
   it('has no start time for a healthy cluster', () => {

@@ -48,13 +48,8 @@ const MAINTENANCE_CODES: ReadonlySet<ReasonCode> = new Set([
 const isMaintenanceNotice = ({ code }: Reason): boolean => MAINTENANCE_CODES.has(code);
 
 /** Returns the reason with which the summary sentence begins, unless the cluster is simply healthy. */
-export function leadingReason(reasons: readonly Reason[]): Reason | undefined {
-  const problems = reasons.filter(({ level }) => level !== 'notice');
-  // On LXD 6, evacuating a member removes its database vote. The maintenance causes the problem, so it is
-  // mentioned first.
-  const isExplained = problems.every(({ code }) => code === 'few-voters');
-  return (isExplained ? reasons.find(isMaintenanceNotice) : undefined) ?? problems[0];
-}
+export const leadingReason = (reasons: readonly Reason[]): Reason | undefined =>
+  reasons.find(({ level }) => level !== 'notice') ?? reasons.find(isMaintenanceNotice);
 
 /** Builds the summary sentence. Returns null if there is no problem or maintenance to report. */
 function headline(reasons: readonly Reason[]): string | null {
@@ -64,7 +59,6 @@ function headline(reasons: readonly Reason[]): string | null {
   const problemText = worst === undefined ? null : worst.text + otherProblemsSuffix(worst, others);
   if (notice === undefined) return problemText;
   if (problemText === null) return notice.text + otherProblemsSuffix(notice, otherNotices.slice(0, 1));
-  if (leadingReason(reasons) === notice) return `${notice.text} ${problemText}`;
   return notice.code === 'evacuating' ? `${problemText} ${notice.text}` : problemText;
 }
 

@@ -102,6 +102,8 @@ export const MIGRATIONS: readonly string[] = [
   CREATE INDEX IF NOT EXISTS records_by_time ON records (kind, at_ms);
   CREATE INDEX IF NOT EXISTS records_by_expiry ON records (until_ms) WHERE until_ms IS NOT NULL;
   `,
+  // Format 9 changes no table. Older versions would skip a member that is shutting down, and its problem.
+  '',
 ];
 
 export const SCHEMA_VERSION = MIGRATIONS.length;

@@ -11,7 +11,7 @@ const time = z.number();
 /** A field of the member's record. */
 export const StoredDisruption = z.object({
   cause: z.enum(['failure', 'healing', 'evacuation', 'restore', 'unknown']),
-  phase: z.enum(['working', 'away', 'starting', 'evacuated', 'over']),
+  phase: z.enum(['working', 'stopping', 'away', 'starting', 'evacuated', 'over']),
   since: StoredSince,
   phaseAtMs: time,
   quietAtMs: z.nullable(time),
@@ -30,6 +30,7 @@ export const StoredDisruption = z.object({
       lastSeenAtMs: time,
       contact: z.enum(['responding', 'refusing', 'silent', 'booting', 'unknown']),
       silentSince: z.nullable(StoredSince),
+      bootingAtMs: z.exactOptional(time),
       backAtMs: z.nullable(time),
       restarted: z.boolean(),
       rebooted: z.nullable(z.boolean()),

@@ -2,6 +2,7 @@
 
 import { isOutOfService } from '../../../core/domain/maintenance/maintenance.ts';
 import { shapeOf } from '../../../core/domain/members/member-status.ts';
+import type { Detected } from '../../../core/domain/problems/finding.ts';
 import { namesWithBe } from '../../../core/domain/problems/phrases.ts';
 import { openProblems, reasonsOf } from '../../../core/domain/problems/reasons.ts';
 import { situationOf } from '../../../core/domain/problems/situation.ts';
@@ -71,7 +72,13 @@ export function incidentGate(
     ({ code, subject }) =>
       !isExempt(subject.member) && !(OWN_EVACUATION.has(code) && subject.member === member),
   );
-  const reasons = reasonsOf(open, situation);
+  // A vote that an evacuation has taken away is only a notice, but no further member may go down.
+  const isLastSpareVote = ({ code, params }: Detected): boolean =>
+    code === 'few-voters' && params.cause === 'evacuated' && situation.quorum.headroom === 0;
+  const reasons = reasonsOf(
+    open.map((each) => (isLastSpareVote(each) ? { ...each, level: 'degraded' } : each)),
+    situation,
+  );
   const causes = [...absences, ...reasons.filter(({ level }) => level !== 'notice').flatMap(causesOf)];
   // Every member responds, so the remaining problems may be left over from the previous member's turn.
   const pending = { ...GATE, causes, isTransient: true } as const;

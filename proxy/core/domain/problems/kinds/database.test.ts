@@ -128,7 +128,7 @@ testReasons(
       [
         'an evacuation leaves no fault tolerance',
         { members: [one, two, evacuated('node-3', MINUTE, { roles: [] })] },
-        'degraded',
+        'notice',
         'node-3 is evacuated and does not vote: losing one more voter stops the cluster database.',
         ['node-3'],
       ],

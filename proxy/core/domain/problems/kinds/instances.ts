@@ -8,6 +8,7 @@ import { boundedSince } from '../../instances/downtime.ts';
 import { qualifiedName } from '../../instances/instance-name.ts';
 import { operationNoun } from '../../instances/instance-requests.ts';
 import { instanceId, instanceLabel } from '../../instances/instance.ts';
+import { stepsToEvacuateAgain, workErrorOf } from '../../maintenance/maintenance.ts';
 import { isOutOfSpace, poolSpacesOf } from '../../resources/pools.ts';
 import { timeRange } from '../../text/time-range.ts';
 import type { Described } from '../finding.ts';
@@ -159,6 +160,19 @@ function bootParamsOf(problem: InstanceProblem, { snapshot }: Situation): Proble
   return noAutostart === true ? { noAutostart } : {};
 }
 
+/** A failed evacuation leaves its member evacuated only on LXD 6. */
+function workParamsOf(
+  { cause }: InstanceProblem,
+  { memberNamed, snapshot }: Situation,
+): ProblemRecord['params'] {
+  if (cause?.failed !== true) return {};
+  const member = memberNamed(cause.member);
+  return {
+    ...workErrorOf(member, snapshot),
+    ...(member?.status === 'Evacuated' && { status: member.status }),
+  };
+}
+
 const byList = byMember((_member, { snapshot: { rings: slowPolls }, nowMs }) =>
   byReading(slowPolls.instances.observedAtMs, slowPolls.instances, nowMs),
 );
@@ -232,9 +246,12 @@ function stepForCause(problem: Described): string | undefined {
     return problem.params.error !== undefined ? `Fix that error, then start ${name}.` : `Start ${name}.`;
   if (cause === 'healing') return `Restore ${member}, then start ${name} if it is still stopped.`;
   if (cause !== 'evacuate' && cause !== 'restore') return undefined;
-  return failed === true
-    ? `Fix the error of the failed operation. Then restore ${member} if it is evacuated, or start ${name}.`
-    : `Start ${name}. If it should stay stopped, dismiss the problem on its page.`;
+  if (failed !== true) return `Start ${name}. If it should stay stopped, dismiss the problem on its page.`;
+  if (problem.params.status === 'Evacuated')
+    return cause === 'evacuate'
+      ? stepsToEvacuateAgain(member)
+      : `Fix the cause, restore ${member} again, and start ${name} if it stays stopped.`;
+  return `Fix the cause and start ${name}.${cause === 'evacuate' ? ` Then evacuate ${member} again.` : ''}`;
 }
 
 const stateOf = (problem: Described, state: string, defaultCause: string): string =>
@@ -265,6 +282,7 @@ const instanceKind = (
             ...paramsOf(problem),
             ...vmParamsOf(problem, situation),
             ...bootParamsOf(problem, situation),
+            ...workParamsOf(problem, situation),
           },
           since: boundedSince(problem),
           state: isObserved ? 'present' : 'unobserved',

@@ -19,7 +19,8 @@ import {
 } from '../../members/member-status.ts';
 import { statusStart } from '../../members/outage-start.ts';
 import { isStandalone } from '../../members/standalone.ts';
-import { upgradeOf } from '../../members/upgrade.ts';
+import { adviceFor } from '../../members/unreachable.ts';
+import { isFinishingUpgrade, upgradeOf } from '../../members/upgrade.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Finding } from '../finding.ts';
 import { type ProblemKind, textParam } from '../kind.ts';
@@ -32,6 +33,7 @@ import {
   namesWithHave,
   singularOrPlural,
 } from '../phrases.ts';
+import { WITHDRAWN, memberDownKey } from '../record.ts';
 import { byMember } from '../recovery.ts';
 import { type Situation, membersWhere } from '../situation.ts';
 import { coveredByElection } from './database.ts';
@@ -46,8 +48,8 @@ function listedOffline(situation: Situation, isResponding: boolean): Member[] {
   if (allReportedOffline(snapshot.members)) return [];
   return membersWhere(situation, (lxd) => lxd.shape === 'offline').filter(
     (member) =>
-      (memberCondition(member, snapshot, nowMs) === 'suspect' && hasRespondedSinceStatus(member)) ===
-      isResponding,
+      (memberCondition(member, snapshot, nowMs) === 'suspect' &&
+        (hasRespondedSinceStatus(member) || member.disruption?.phase === 'starting')) === isResponding,
   );
 }
 
@@ -57,6 +59,29 @@ function offlineSince(member: Member): Finding['since'] {
   return since && { ...since, witnessed: since.witnessed && member.statusSince.witnessed };
 }
 
+/** It precedes the other phases, because such a daemon also loses its heartbeat and responds with errors. */
+export const shuttingDown: ProblemKind = {
+  ...phase(() => 'shutting down'),
+  detect: (situation) =>
+    membersWhere(situation, (_lxd, { state }) => state === 'answering' || state === 'wrong')
+      .filter(({ disruption }) => disruption?.phase === 'stopping')
+      .map((member) => outageOf(member, {})),
+  recovery: byMember(({ disruption }, situation, problem) =>
+    disruption?.outage === undefined
+      ? { outcome: 'superseded', params: WITHDRAWN }
+      : memberRecovery(problem, situation),
+  ),
+  label: 'shutting down',
+  detail: () => '',
+  sentence({ members }, { product }) {
+    const reported = members.every(({ status }) => status === 'Offline')
+      ? `; ${product} already reports Offline`
+      : '';
+    return `${namesWithBe(members)} shutting down${reported}.`;
+  },
+  nextStep: ({ subject }) => adviceFor('no-response', [subject.member ?? ''], true),
+};
+
 export const offline: ProblemKind = {
   ...phase(),
   detect(situation) {
@@ -64,7 +89,7 @@ export const offline: ProblemKind = {
     const upgraded = upgradeOf(situation.snapshot)?.waiting ?? [];
     return listedOffline(situation, false)
       .flatMap((member) =>
-        upgraded.includes(member)
+        upgraded.includes(member) || isFinishingUpgrade(member, situation.snapshot, situation.nowMs)
           ? []
           : outageOf(member, {
               since: offlineSince(member),
@@ -94,6 +119,13 @@ const findPartitioned = (situation: Situation): Finding[] =>
       }),
     );
 
+/** Whether the status describes an outage that has already ended. */
+const isReportedLate = ({ server_name, disruption }: Member, { snapshot }: Situation): boolean =>
+  disruption?.phase === 'starting' &&
+  (snapshot.problems ?? []).some(
+    ({ key, end }) => key === memberDownKey(server_name) && end?.atMs === disruption.outage?.backAtMs,
+  );
+
 /** The member has either just recovered, or its heartbeats fail. */
 export const offlineYetAnswering: ProblemKind = {
   ...phase(({ params }) =>
@@ -106,6 +138,7 @@ export const offlineYetAnswering: ProblemKind = {
         member,
         awaitsHeartbeat(member.probe, situation.nowMs)
           ? {
+              ...(isReportedLate(member, situation) && { level: 'notice' }),
               state: 'recovering',
               since: earliest([
                 member.statusSince,
@@ -118,10 +151,8 @@ export const offlineYetAnswering: ProblemKind = {
     ...findPartitioned(situation),
   ],
   label: 'no heartbeat',
-  detail({ first }, { product }) {
-    if (first.params.isPartitioned) return 'It responds to Rollcall, but cannot read the cluster database.';
-    return first.state === 'recovering' ? `${product} is waiting for the next heartbeat.` : undefined;
-  },
+  detail: ({ first }) =>
+    first.params.isPartitioned ? 'It responds to Rollcall, but cannot read the cluster database.' : undefined,
   sentence({ first, members }, { product }) {
     if (first.params.isPartitioned)
       return `${namesWithBe(members)} reachable, but cannot read the cluster database.`;
@@ -143,6 +174,7 @@ function unreachableWhere(situation: Situation, test: (lxd: ReportedStatus) => b
   return membersWhere(situation, (lxd, { state }) => state === 'silent' && test(lxd)).filter(
     (member) =>
       ['suspect', 'down'].includes(memberCondition(member, snapshot, nowMs)) &&
+      !isFinishingUpgrade(member, snapshot, nowMs) &&
       (upgrade === null || !(member.status === 'Blocked' || upgrade.waiting.includes(member))),
   );
 }

@@ -87,7 +87,9 @@ export const findingOf = (member: Member, more: Partial<Finding>): Finding => ({
 
 /** Adds how the member went down. That still holds if the cluster lists it as Offline only after its return. */
 export function outageOf(member: Member, more: Partial<Finding>): Finding {
-  const outage = member.disruption?.phase === 'away' ? member.disruption.outage : undefined;
+  const { disruption } = member;
+  const outage =
+    disruption?.phase === 'away' || disruption?.phase === 'stopping' ? disruption.outage : undefined;
   const atMs = outage?.shutDownAtMs;
   if (atMs !== undefined)
     return findingOf(member, {

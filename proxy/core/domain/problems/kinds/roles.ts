@@ -3,8 +3,9 @@
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
 import type { Quorum } from '../../../wire/verdict.ts';
 import { isMemberListCurrent } from '../../database/reachability.ts';
-import { isLeader, isVoter, mayVote } from '../../database/roles.ts';
+import { isLeader, isVoter, mayVote, usesVoterRole } from '../../database/roles.ts';
 import { failureDomains, isSinglePointOfFailure } from '../../database/voter-spread.ts';
+import { failsProbe } from '../../disruptions/outage.ts';
 import { isEvacuatedByOperator } from '../../maintenance/maintenance.ts';
 import { awaitsHeartbeat, hasRespondedSinceStatus, shapeOf } from '../../members/member-status.ts';
 import { isStandalone } from '../../members/standalone.ts';
@@ -24,7 +25,7 @@ import {
   was,
 } from '../kind.ts';
 import { namesWithBe, namesWithHave, singularOrPlural } from '../phrases.ts';
-import { memberDownKey } from '../record.ts';
+import { isOpenProblem, memberDownKey } from '../record.ts';
 import { atOnce, byMemberList } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
 
@@ -37,19 +38,26 @@ function hasJustReturned(member: Member, nowMs: number): boolean {
   if (status === 'Offline')
     return probe.since.witnessed && hasRespondedSinceStatus(member) && awaitsHeartbeat(probe, nowMs);
   if (status !== 'Online' || probe.state === 'silent' || probe.state === 'wrong') return false;
-  const times = [statusSince, probe.since].flatMap(({ atMs, witnessed }) => (witnessed ? [atMs] : []));
+  const times = [statusSince, ...(probe.state === 'answering' ? [probe.since] : [])].flatMap(
+    ({ atMs, witnessed }) => (witnessed ? [atMs] : []),
+  );
   if (maintenance?.kind === 'restore') times.push(maintenance.endedAtMs ?? nowMs);
   return times.some((atMs) => nowMs - atMs <= VOTE_GRACE_MS);
 }
 
 /** `null` means that the member is available and nothing explains why it does not vote. */
-type Cause = 'returning' | 'evacuated' | 'offline' | 'unreachable' | null;
+type Cause = 'returning' | 'shutting down' | 'evacuated' | 'offline' | 'unreachable' | null;
 
 function causeOf(member: Member, nowMs: number): Cause {
+  const { phase, cause } = member.disruption ?? {};
+  if (phase === 'stopping') return 'shutting down';
+  // LXD 6 takes the vote away before the member list shows the evacuation.
+  if (phase === 'working' && cause === 'evacuation') return 'evacuated';
   if (hasJustReturned(member, nowMs)) return 'returning';
   const shape = shapeOf(member.status);
   if (shape === 'evacuated' || shape === 'offline') return shape;
-  return member.probe.state === 'silent' ? 'unreachable' : null;
+  if (phase === 'starting' && awaitsHeartbeat(member.probe, nowMs)) return 'returning';
+  return failsProbe(member.probe) ? 'unreachable' : null;
 }
 
 /**
@@ -76,17 +84,35 @@ function describe(members: readonly Member[], cause: Cause): string {
 const candidatesByCause = ({ snapshot, quorum, nowMs }: Situation): Map<Cause, Member[]> =>
   Map.groupBy(candidatesOf(snapshot, quorum), (member) => causeOf(member, nowMs));
 
+/**
+ * A daemon of LXD 6 gives up its vote just before it exits. Only the next round of probes shows whether the member is
+ * still available, and reports it if it is not.
+ */
+function awaitsProbe(members: readonly Member[], snapshot: ClusterSnapshot): boolean {
+  const { problems, probeIntervalMs, observedAtMs } = snapshot;
+  if (problems === undefined || members.length === 0 || !usesVoterRole(snapshot.members)) return false;
+  const open = problems.filter((each) => each.code === 'few-voters' && isOpenProblem(each));
+  const vacantSinceMs = Math.min(observedAtMs, ...open.map(({ seenAtMs }) => seenAtMs));
+  return (
+    open.every(({ level }) => level === 'notice') &&
+    members.every(
+      ({ probe }) =>
+        probe.state === 'answering' && (probe.observedAtMs ?? 0) < vacantSinceMs + probeIntervalMs,
+    )
+  );
+}
+
 function findVacantVotes(situation: Situation): Finding[] {
   const { snapshot, quorum, nowMs } = situation;
   const { members } = snapshot;
   if (!isMemberListCurrent(snapshot, nowMs) || members.length === 0 || isStandalone(snapshot)) return [];
   const byCause = candidatesByCause(situation);
   if (byCause.size > 0 && !byCause.has(null)) {
-    // Offline and unreachable members are already reported as problems, so their lost vote is only a notice.
+    // The member's disruption is reported or planned, so its lost vote is only a notice.
     return [...byCause].flatMap(([cause, group]) =>
       group.map((member) => ({
         subject: subjectOf(member),
-        level: quorum.headroom === 0 && cause === 'evacuated' ? 'degraded' : 'notice',
+        level: 'notice',
         params: { cause },
         isPlanned: isEvacuatedByOperator(member),
       })),
@@ -94,7 +120,8 @@ function findVacantVotes(situation: Situation): Finding[] {
   }
   if (quorum.voters >= 3) return [];
   // A cluster of one or two members cannot have three voters, so this is not a fault.
-  const level = members.length < 3 && quorum.voters > 0 ? 'notice' : 'degraded';
+  const isMinor = members.length < 3 || awaitsProbe(byCause.get(null) ?? [], snapshot);
+  const level = isMinor && quorum.voters > 0 ? 'notice' : 'degraded';
   return [{ subject: CLUSTER, level, isPlanned: isHandoverOfRun(situation) }];
 }
 

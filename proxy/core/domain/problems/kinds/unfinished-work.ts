@@ -3,7 +3,12 @@
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
 import { isReadingFresh } from '../../freshness.ts';
 import { allowsDowntime, isWorkingOnMember } from '../../maintenance/maintenance-run.ts';
-import { isEvacuationIncomplete, runningMaintenance } from '../../maintenance/maintenance.ts';
+import {
+  isEvacuationIncomplete,
+  runningMaintenance,
+  stepsToEvacuateAgain,
+  workErrorOf,
+} from '../../maintenance/maintenance.ts';
 import { DEFAULT_THRESHOLDS } from '../../resources/thresholds.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Described, Finding } from '../finding.ts';
@@ -85,6 +90,7 @@ export const evacuationIncomplete: ProblemKind = {
         level: 'degraded',
         since: incompleteSince(member, situation),
         isPlanned: isCheckedByRun(member, situation.snapshot),
+        params: workErrorOf(member, situation.snapshot),
       })),
   recovery: (problem, situation) =>
     situation.snapshot.rings.instances.status === 'pending'
@@ -100,8 +106,7 @@ export const evacuationIncomplete: ProblemKind = {
   groupBy: ({ key }) => key,
   sentence: ({ members: [member] }, situation) =>
     member === undefined ? null : describeIncomplete(member, situation),
-  nextStep: ({ subject }) =>
-    `Retry the evacuation of ${subject.member}, or restore the member to bring its instances back.`,
+  nextStep: ({ subject }) => stepsToEvacuateAgain(subject.member ?? ''),
 };
 
 const RETURN_STEPS = ['returning', 'restoring', 'verifying'];

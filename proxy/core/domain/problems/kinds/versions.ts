@@ -1,13 +1,17 @@
 /** Upgrades, version differences and statuses that Rollcall does not know. */
 
+import type { ProblemRecord } from '../../../wire/problem.ts';
 import type { Member } from '../../../wire/snapshot.ts';
+import { mayBeElecting } from '../../database/quorum.ts';
+import { isReturning, isUpgradeRestart } from '../../disruptions/phase.ts';
 import { isFresh, isProbeFresh } from '../../freshness.ts';
-import { type Upgrade, upgradeOf } from '../../members/upgrade.ts';
+import { type Upgrade, isFinishingUpgrade, upgradeOf } from '../../members/upgrade.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { HOUR_MS } from '../../time.ts';
 import type { Described, Finding } from '../finding.ts';
 import { CLUSTER, type ProblemKind, did, has, is, seenAt, subjectOf, textParam, was } from '../kind.ts';
 import { earliestSince, namesOf, namesWithBe, namesWithHave, singularOrPlural } from '../phrases.ts';
+import { UPGRADE_KEY, isMemberOutage, isOpenProblem } from '../record.ts';
 import { byMemberList, isListReadable } from '../recovery.ts';
 import { type Situation, membersWhere } from '../situation.ts';
 import { accessFailure, lastResponseTime } from './access.ts';
@@ -64,7 +68,11 @@ function findUpgrade({ waiting, left }: Upgrade, situation: Situation): Finding[
       },
     ];
   }
-  if (!isListReadable(situation)) return [];
+  // The database fails for a moment whenever its leader restarts.
+  if (!isListReadable(situation))
+    return mayBeElecting(snapshot, nowMs)
+      ? [{ subject: CLUSTER, level: 'degraded', members: namesIn(snapshot.members) }]
+      : [];
   const start = earliestSince(snapshot.members, ({ status, statusSince }) =>
     status === 'Blocked' ? statusSince : undefined,
   );
@@ -78,24 +86,65 @@ function findUpgrade({ waiting, left }: Upgrade, situation: Situation): Finding[
 
 const isUpgrade = ({ subject }: Described): boolean => subject.member === null;
 
+export function isPartOfUpgrade(problem: ProblemRecord, { memberNamed, nowMs }: Situation): boolean {
+  const member = memberNamed(problem.subject.member);
+  const isOwn = isMemberOutage(problem) || problem.code === 'workload-down';
+  return isOwn && member !== undefined && isUpgradeRestart(problem, member, nowMs);
+}
+
+/** An upgrade lasts until the daemons that it has restarted are back. */
+function findLastStarts(situation: Situation): Finding[] {
+  const { snapshot, memberNamed, nowMs } = situation;
+  const open = snapshot.problems?.filter(isOpenProblem) ?? [];
+  if (!open.some(({ key }) => key === UPGRADE_KEY)) return [];
+  const starting = open
+    .flatMap((each) => (isPartOfUpgrade(each, situation) && memberNamed(each.subject.member)) || [])
+    .filter((member) => isReturning(member, nowMs));
+  const isFinishing =
+    mayBeElecting(snapshot, nowMs) ||
+    snapshot.members.some((each) => isFinishingUpgrade(each, snapshot, nowMs));
+  return starting.length === 0 && !isFinishing
+    ? []
+    : [{ subject: CLUSTER, level: 'degraded', members: namesIn(snapshot.members), state: 'recovering' }];
+}
+
+/** The server unblocks its members only if their schemas match, so their versions can still differ. */
+const withVersion: ProblemKind['recovery'] = (problem, situation) => {
+  const recovery = byMemberList(problem, situation);
+  const { snapshot, product } = situation;
+  const [version, other] = new Set(snapshot.members.map(({ probe }) => probe.version));
+  if (typeof recovery === 'string' || !isUpgrade(problem) || !version || other !== undefined) return recovery;
+  return { ...recovery, params: { version: `${product} ${version}` } };
+};
+
 export const blocked: ProblemKind = {
   detect(situation) {
     const upgrade = upgradeOf(situation.snapshot);
-    return upgrade === null ? withUnusualStatus(situation, true) : findUpgrade(upgrade, situation);
+    return upgrade === null
+      ? [...withUnusualStatus(situation, true), ...findLastStarts(situation)]
+      : findUpgrade(upgrade, situation);
   },
-  recovery: byMemberList,
-  key: (problem) => (isUpgrade(problem) ? 'cluster/upgrade' : `blocked/${problem.subject.member}`),
+  recovery: withVersion,
+  key: (problem) => (isUpgrade(problem) ? UPGRADE_KEY : `blocked/${problem.subject.member}`),
   cause: (problem) => (isUpgrade(problem) ? 'upgrade' : 'blocked'),
   notifies: 'faults',
   label: 'blocked',
   wording: {
     present: (problem) => is(isUpgrade(problem) ? 'being upgraded' : 'blocked'),
-    past: (problem) => was(isUpgrade(problem) ? 'being upgraded' : 'blocked'),
-    resolved: is('unblocked'),
+    past: (problem) =>
+      was(
+        isUpgrade(problem)
+          ? `being upgraded${problem.params.version ? ` to ${problem.params.version}` : ''}`
+          : 'blocked',
+      ),
+    recovering: is('being upgraded'),
+    resolved: ({ params }) =>
+      params.version ? did(`runs ${params.version} on all members`) : is('unblocked'),
   },
   groupBy: isUpgrade,
   sentence({ first, members }, { snapshot, nowMs }) {
     const upgrade = upgradeOf(snapshot);
+    if (upgrade === null && isUpgrade(first)) return 'The upgraded members are starting.';
     if (upgrade === null) return `${namesWithBe(members)} blocked${serverMessages(members)}.`;
     const { left } = upgrade;
     if (!isUpgrade(first)) {
@@ -106,7 +155,10 @@ export const blocked: ProblemKind = {
     const last = left.length === 0 ? 'the last one' : `${namesOf(left)}, the last one,`;
     return `Upgrade in progress: no member responds until ${last} has been restarted.`;
   },
-  nextStep: () => 'Upgrade all members to the same version.',
+  nextStep: (problem) =>
+    isUpgrade(problem)
+      ? 'Upgrade the remaining members if they do not follow by themselves.'
+      : 'Upgrade all members to the same version.',
 };
 
 export const unknownStatus: ProblemKind = {

@@ -1,0 +1,38 @@
+/** Reads the phase of a member's disruption, for the headline and for what counts as its consequence. */
+
+import type { ProblemRecord } from '../../wire/problem.ts';
+import type { Member } from '../../wire/snapshot.ts';
+import { GRACE_MS } from './grace.ts';
+import { isStarting } from './outage.ts';
+
+/** Whether the member is on its way back from an outage, and that is not overdue. */
+export function isReturning({ disruption, probe }: Member, nowMs: number): boolean {
+  const { phase, outage, quietAtMs } = disruption ?? {};
+  if (outage === undefined || (phase !== 'starting' && phase !== 'away')) return false;
+  if (outage.backAtMs !== null)
+    return phase === 'starting' && (quietAtMs !== null || nowMs - outage.backAtMs < GRACE_MS.unread);
+  const hasJustBooted = outage.contact === 'booting' && nowMs - (outage.bootingAtMs ?? 0) < GRACE_MS.unread;
+  return hasJustBooted || isStarting(outage, probe.failure);
+}
+
+/** Whether the daemon is known to be a new process. */
+export function hasRestarted({ disruption }: Member): boolean {
+  const { restarted = false, contact, shutDownAtMs } = disruption?.outage ?? {};
+  return restarted || contact === 'refusing' || contact === 'booting' || shutDownAtMs !== undefined;
+}
+
+/** Whether this problem of a member or its workload is no more than the restart that an upgrade needs. */
+export function isUpgradeRestart(
+  problem: ProblemRecord,
+  { disruption, probe }: Member,
+  nowMs: number,
+): boolean {
+  const { contact, shutDownAtMs, rebooted } = disruption?.outage ?? {};
+  if ((contact !== 'refusing' && contact !== 'responding') || shutDownAtMs !== undefined || rebooted)
+    return false;
+  const isWaiting =
+    problem.code === 'workload-down'
+      ? problem.params['unknownCount'] === problem.params['pendingCount']
+      : problem.state !== 'present';
+  return isWaiting || nowMs - probe.since.atMs < GRACE_MS.start;
+}
