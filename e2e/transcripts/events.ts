@@ -112,7 +112,8 @@ export const VARIANTS: Readonly<Record<string, Event>> = {
   'load-balancer': event(
     'The leader loses power behind a load balancer',
     [{ kind: 'power-loss', atS: 70, members: ['node-1'], forS: 120 }],
-    { runsOn: undefined, gateway: 'balancer' },
+    // On LXD 6, this is a known failure of the simulation.
+    { runsOn: undefined, gateway: 'balancer', version: 'incus-7', access: 'admin' },
   ),
   'healing-short': event(
     'A host that was healed returns within a minute',

@@ -18,7 +18,27 @@ type Difference = {
   reason: string;
 };
 
-const DIFFERENCES: readonly Difference[] = [];
+const endOfUpgrade = (version: string): Difference['committed'] => [
+  `chat: lab: resolved, the cluster runs ${version} on all members`,
+  `incident: The cluster was being upgraded to ${version} for DURATION`,
+];
+
+const DIFFERENCES: readonly Difference[] = [
+  {
+    event: 'upgrade',
+    servers: ['lxd-5.21'],
+    committed: endOfUpgrade('LXD 6.10'),
+    instead: endOfUpgrade('LXD 5.21.8'),
+    reason: 'The server is upgraded to another version.',
+  },
+  {
+    event: 'upgrade',
+    servers: ['incus-7'],
+    committed: endOfUpgrade('LXD 6.10'),
+    instead: endOfUpgrade('Incus 7.4'),
+    reason: 'The server is another product.',
+  },
+];
 
 const runner = new Runner();
 afterAll(() => runner.close());

@@ -17,6 +17,8 @@ export const AccountProblem = z.extend(Span, {
   causedBy: z.exactOptional(z.string()),
   /** Set if the subject was healthy for parts of the time. */
   flapping: z.exactOptional(z.literal(true)),
+  /** Set while a member's host or daemon starts, as opposed to a member that was only out of reach. */
+  starting: z.exactOptional(z.literal(true)),
   /** What the probe shows about the host of a member that is unreachable now. */
   host: z.exactOptional(
     z.enum([
@@ -37,6 +39,7 @@ export const InstanceGroup = z.extend(Span, {
   /**
    * - `unknown`: it was running when its member went down.
    * - `probably-running`: the same, but only the daemon is down.
+   * - `stopping`: its member is shutting down, and has not stopped it yet.
    * - `down`: it is not running.
    * - `restarted`: it runs again after it was down.
    * - `moved`: healing restarted it on another member.
@@ -46,6 +49,7 @@ export const InstanceGroup = z.extend(Span, {
   state: z.enum([
     'unknown',
     'probably-running',
+    'stopping',
     'down',
     'kept-running',
     'restarted',
@@ -93,7 +97,7 @@ export const Account = z.object({
   rebooted: z.array(z.string()),
   /** The key of the problem with which the incident began. */
   trigger: z.nullable(z.string()),
-  /** Set while voters are down: how many more may fail. It is negative if that many must return. */
+  /** Set while members are down: how many more voters may fail. It is negative if that many must return. */
   spareVoters: z.exactOptional(z.number()),
   nextStep: z.nullable(NextStep),
 });

@@ -4,6 +4,7 @@ import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.
 import type { AffectedInstance } from '../../wire/review.ts';
 import type { Span } from '../../wire/span.ts';
 import { SAME_CHANGE_MS } from '../database/cut-off.ts';
+import { hasRestarted, isReturning } from '../disruptions/phase.ts';
 import { diagnoseUnreachable } from '../members/unreachable.ts';
 import { isOutweighed } from '../problems/kinds/ceph-health.ts';
 import { DATABASE_KEY, isMemberOutage } from '../problems/record.ts';
@@ -18,6 +19,7 @@ import {
 } from './instance-groups.ts';
 import { stepsOf } from './next-step.ts';
 import { compareSeriousness } from './seriousness.ts';
+import { spareVotersOf } from './spare-voters.ts';
 
 export type AccountSources = {
   /** The current state of the cluster. Omit it for the past. */
@@ -38,12 +40,16 @@ export const longestFirst = (a: Span, b: Span): number => {
 
 /** Adds what the probe and the disruption of an unreachable member show. */
 function withHost(problem: AccountProblem, situation: Situation | null): AccountProblem {
-  if (situation === null || !isMemberOutage(problem) || problem.state !== 'present') return problem;
-  const { snapshot, nowMs } = situation;
-  const member = situation.memberNamed(problem.subject.member);
-  if (member?.probe.state !== 'silent' || !isOpenSpan(problem)) return problem;
-  const host = diagnoseUnreachable([member], snapshot, nowMs)[0]?.cause;
-  return { ...problem, ...(host && { host }) };
+  const member = situation?.memberNamed(problem.subject.member);
+  if (!situation || !member || !isMemberOutage(problem) || !isOpenSpan(problem)) return problem;
+  const { snapshot, quorum, nowMs } = situation;
+  // Without quorum, it is the outage of the cluster that goes on.
+  const starting = isReturning(member, nowMs) && hasRestarted(member) && quorum.state !== 'lost';
+  const host =
+    problem.state === 'present' && member.probe.state === 'silent'
+      ? diagnoseUnreachable([member], snapshot, nowMs)[0]?.cause
+      : undefined;
+  return { ...problem, ...(host && { host }), ...(starting && { starting }) };
 }
 
 /** A workload lists only the instances that must come back. The outage also affects the others that were running. */
@@ -53,13 +59,6 @@ function withUnawaited(groups: readonly InstanceGroup[], situation: Situation | 
     const running = situation?.memberNamed(group.member)?.vitals.instances?.lastKnown?.running ?? 0;
     return isWhole && isOpenSpan(group) ? { ...group, count: Math.max(group.count, running) } : group;
   });
-}
-
-function spareVotersOf(situation: Situation | null): number | undefined {
-  if (situation === null) return undefined;
-  const { state, present, needed, voters } = situation.quorum;
-  if (state === 'lost') return Math.min(-1, present - needed);
-  return state === 'holds' && present < voters && present >= needed ? present - needed : undefined;
 }
 
 /** The outage that was seen stands for the reboot behind it, unless it does not name the member. */
@@ -107,7 +106,7 @@ export function accountOf(
   const [trigger] = sorted.toSorted(
     (a, b) => Number(a.causedBy !== undefined) - Number(b.causedBy !== undefined) || byOnset(a, b),
   );
-  const spareVoters = spareVotersOf(situation);
+  const spareVoters = situation === null ? undefined : spareVotersOf(situation);
   const facts: Account = {
     open,
     ended: sorted.filter((each) => !isOpenSpan(each)),

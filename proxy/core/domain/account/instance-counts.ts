@@ -10,6 +10,7 @@ export const lostInstances = (account: Account): InstanceGroup[] =>
   inState(account, 'down', 'restarted', 'moved', 'stopped', 'removed');
 
 const OTHER_RESULTS = [
+  ['stopping', 'being stopped'],
   ['unknown', 'in an unknown state'],
   ['dependent', 'on a failed pool or network'],
   ['probably-running', 'probably running'],

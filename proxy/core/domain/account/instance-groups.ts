@@ -108,6 +108,7 @@ export function groupsOfWorkload(workload: AccountProblem, context: WorkloadCont
       ...groupOf('pending', pendingStateOf(workload, context)),
       ...(params.arePendingLocal === true && { local: true }),
     },
+    groupOf('stopping', 'stopping'),
     groupOf('restarted', 'restarted'),
     ...[...byTarget].map(([to, instances]) => ({
       ...moved,

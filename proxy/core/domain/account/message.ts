@@ -19,6 +19,7 @@ import { isHostOutage, isNamedReboot, isOwnReboot, isShutdown } from './hosts.ts
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { stepsOf } from './next-step.ts';
 import { actorClauses, endClauses, instanceResults, movedClause } from './outcome.ts';
+import { NO_SPARE_VOTER } from './spare-voters.ts';
 import type { Title } from './title.ts';
 import {
   type Alike,
@@ -33,7 +34,7 @@ import {
   membersOf,
   topicsOf,
 } from './topics.ts';
-import { downPredicate } from './why-down.ts';
+import { describeWorkErrors, downPredicate } from './why-down.ts';
 
 export type MessageContext = {
   situation: Situation | null;
@@ -84,15 +85,24 @@ function describeDown(groups: readonly InstanceGroup[], account: Account, contex
 function describeShutdown(
   problems: Alike,
   stopped: readonly InstanceGroup[],
+  account: Account,
   context: MessageContext,
 ): string {
   const [members, { names, total }] = [membersOf(problems), tally(stopped)];
   const start = since(problems, context.time);
-  if (total === 0) return `${longList(members)} shut down at ${start}.`;
+  const left = tally(
+    inState(account, 'stopping').filter((each) => isOpenSpan(each) && members.includes(each.member ?? '')),
+  );
+  const rest =
+    left.total === 0
+      ? ''
+      : `, and ${members.length === 1 ? 'is' : 'are'} stopping ${longList(left.names, left.total)}`;
+  if (total === 0)
+    return `${longList(members)} ${problems[0].code === 'shutting-down' ? 'began to ' : ''}shut down at ${start}${rest}.`;
   const [leadKey] = context.title?.keys ?? [];
   const isFirst = problems.some(({ key }) => key === leadKey);
   const subject = isFirst ? (members.length === 1 ? 'It' : 'They') : longList(members);
-  return `${subject} stopped ${longList(names, total)} at ${start}.`;
+  return `${subject} stopped ${longList(names, total)} at ${start}${rest}.`;
 }
 
 function describeHosts(problems: Alike, affected: readonly InstanceGroup[], context: MessageContext): string {
@@ -211,11 +221,11 @@ function describeUnnotifiedOutage({ open, ended }: Account, down: readonly Insta
   return workloadDown.nextStep?.({ code: 'workload-down', subject, params: {} }) ?? '';
 }
 
-function describeVoters({ spareVoters, ended }: Account): string {
+function describeVoters({ spareVoters, ended }: Account, { situation }: MessageContext): string {
   if (spareVoters !== 0) return '';
   // The progress has said that the database responds again.
-  return ended.some(({ code }) => code === 'electing')
-    ? 'No other voter may fail.'
+  return situation?.quorum.state !== 'holds' || ended.some(({ code }) => code === 'electing')
+    ? NO_SPARE_VOTER
     : 'The cluster database works, but no other voter may fail.';
 }
 
@@ -234,7 +244,7 @@ function describeOpen(account: Account, context: MessageContext): string[] {
     isNotResponding(group[0]) ? groupAlike(group, ({ host = '' }) => is(host)) : [group],
   );
   return [
-    ...shutdowns.map((each) => describeShutdown(each, stoppedBy(each), context)),
+    ...shutdowns.map((each) => describeShutdown(each, stoppedBy(each), account, context)),
     ...describeDown(
       down.filter((each) => !stopped.includes(each)),
       account,
@@ -247,7 +257,8 @@ function describeOpen(account: Account, context: MessageContext): string[] {
     ...describeProgress(account, context),
     ...shown.map((each) => describeProblems(each, account, context)),
     omitted === 0 ? '' : `There ${omitted === 1 ? 'is 1 more problem' : `are ${omitted} more problems`}.`,
-    describeVoters(account),
+    ...describeWorkErrors(account.open),
+    describeVoters(account, context),
     account.open.some(({ flapping }) => flapping)
       ? 'Further changes are not reported until the state is stable.'
       : '',

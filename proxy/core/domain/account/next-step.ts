@@ -32,7 +32,10 @@ function outageStep(problem: AccountProblem, hosts: readonly AccountProblem[]): 
       text: `If this is planned work, dismiss the problem. Otherwise, check ${subject.member}.`,
       action: { kind: 'dismiss', member: subject.member },
     };
-  if (host === undefined) return null;
+  if (host === undefined)
+    return problem.starting
+      ? { text: adviceFor('booting', membersOf([problem]), false), action: null }
+      : null;
   const alike = hosts.filter((each) => each.host === host && isShutdown(each) === isShutdown(problem));
   return { text: adviceFor(host, membersOf(alike), isShutdown(problem)), action: null };
 }

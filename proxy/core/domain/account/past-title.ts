@@ -4,6 +4,7 @@ import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.
 import { countSubjects } from '../problems/describe.ts';
 import { textParam, was } from '../problems/kind.ts';
 import { nameList } from '../problems/phrases.ts';
+import { UPGRADE_KEY } from '../problems/record.ts';
 import { type Clause, named, words } from '../text/clause.ts';
 import { longestFirst } from './account.ts';
 import { hasRebooted, hostEventOf, isHostOutage } from './hosts.ts';
@@ -67,7 +68,7 @@ const isCauseOf = (
 
 export function pastTitleOf(account: Account): Clause | null {
   const { ended, instances } = account;
-  const outage = clusterOutageOf(ended);
+  const outage = clusterOutageOf(ended) ?? ended.find(({ key }) => key === UPGRADE_KEY);
   const [worst] = groupAlike(outage ? [outage] : ended, pastPredicate);
   if (worst === undefined) return null;
   const lost = instances.filter(

@@ -4,7 +4,7 @@ import type { Account, AccountProblem } from '../../wire/account.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
 import { isFault, overlaps } from '../problems/interval.ts';
-import { endOf, UNREACHABLE_KEY, isOpenProblem, isWithdrawn } from '../problems/record.ts';
+import { endOf, UNREACHABLE_KEY, isMemberOutage, isOpenProblem, isWithdrawn } from '../problems/record.ts';
 import type { Situation } from '../problems/situation.ts';
 import type { Episode, EpisodeProblem } from '../summary/episodes.ts';
 import { spanBetween } from '../summary/incident-span.ts';
@@ -34,7 +34,9 @@ export const accountOfRecords = (records: readonly ProblemRecord[], situation: S
 /** Covers the open faults, and what has ended since the first of them began. It needs no open incident. */
 export function currentAccount(problems: readonly ProblemRecord[], situation: Situation): Account {
   const records = problems.filter(
-    (each) => (isFault(each) || (listsInstances(each) && !each.planned)) && !isWithdrawn(each),
+    (each) =>
+      (isFault(each) || ((listsInstances(each) || isMemberOutage(each)) && !each.planned)) &&
+      !isWithdrawn(each),
   );
   const fromMs = Math.min(...records.filter(isOpenProblem).map(({ since }) => since.atMs));
   const current = records.filter((each) => endOf(each) > fromMs);

@@ -6,7 +6,7 @@ import { type Predicate, did, is, textParam } from '../problems/kind.ts';
 import { areAllDaemonsDown } from '../problems/kinds/access.ts';
 import { isInState } from '../problems/kinds/member-phase.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
-import { isMemberOutage } from '../problems/record.ts';
+import { UPGRADE_KEY, isMemberOutage } from '../problems/record.ts';
 import { usersClause } from '../resources/pool-users.ts';
 import { type Clause, named, words } from '../text/clause.ts';
 import { isOpenSpan } from './account.ts';
@@ -16,6 +16,7 @@ import { needsRestore } from './next-step.ts';
 import { isClusterOutage } from './seriousness.ts';
 import {
   type Alike,
+  type Topics,
   clauseOfAlike,
   currentPredicate,
   endsOf,
@@ -89,40 +90,80 @@ function downPart(groups: readonly InstanceGroup[], account: Account, maxNames: 
   return instancePart(groups, others.every(([one]) => one === first[0]) ? first : is('down'), maxNames);
 }
 
+const isDaemonDown = (problem: AccountProblem): boolean =>
+  problem.host?.startsWith('daemon-down') === true && isNotResponding(problem) && !isShutdown(problem);
+
 function hostPart(problems: Alike, isOld: boolean): Part {
   if (!isNotResponding(problems[0])) return problemPart(problems);
   const state = sharedWordOf(problems);
-  return problemPart(problems, isOld ? is(`still ${state}`) : isInState(state));
+  const part = problemPart(problems, isOld ? is(`still ${state}`) : isInState(state));
+  if (!problems.every(isDaemonDown)) return part;
+  const [names, stopped] = [membersOf(problems), `${isOld ? 'still ' : ''}not running`];
+  if (names.length === 1) {
+    const clause = words(`the daemon of ${names[0]} is ${stopped}`);
+    return { ...part, full: clause, brief: clause };
+  }
+  const brief = words(`${names.length} daemons are ${stopped}`);
+  return {
+    ...part,
+    brief,
+    full: names.length > MAX_NAMES ? brief : words(`the daemons of ${nameList(names)} are ${stopped}`),
+  };
+}
+
+function countPart(groups: readonly InstanceGroup[]): Part {
+  const count = words(`${instanceCount(tally(groups).total)} affected`);
+  return { keys: groups.map(keyOfGroup), full: count, brief: count };
+}
+
+/** States the instances whose state is unknown. That they are probably running is no news beside its cause. */
+function affectedParts({ cluster, hosts, affected }: Topics, { open }: Account, maxNames: number): Part[] {
+  if (affected.length === 0) return [];
+  const isUp = hosts.length + cluster.length === 0;
+  if (affected.some(({ state }) => state !== 'probably-running'))
+    return [isUp ? instancePart(affected, is('not yet seen running'), maxNames) : countPart(affected)];
+  if (cluster.length > 0) {
+    const clause = words('their hosts are up');
+    return cluster.flat().some(areAllDaemonsDown)
+      ? [{ ...countPart(affected), full: clause, brief: clause }]
+      : [];
+  }
+  const isExplained = open.some((each) => isMemberOutage(each) || each.key === UPGRADE_KEY);
+  return isExplained ? [] : [instancePart(affected, is('probably running'), maxNames)];
 }
 
 function openParts(account: Account, { news, maxInstanceNames = MAX_NAMES }: TitleOptions): Part[] {
-  const { cluster, hosts, down, affected, others } = topicsOf(account);
+  const topics = topicsOf(account);
+  const { cluster, hosts, down, others } = topics;
   const isOld = (problems: Alike): boolean =>
     news !== undefined && problems.every(({ key }) => !news.has(key)) && down.length === 0;
-  const count = words(`${instanceCount(tally(affected).total)} affected`);
-  const areRunning = affected.every(({ state }) => state === 'probably-running');
-  const isUp = hosts.length + cluster.length === 0;
-  const unknown = isUp
-    ? instancePart(affected, is(areRunning ? 'probably running' : 'not yet seen running'), maxInstanceNames)
-    : { keys: affected.map(keyOfGroup), full: count, brief: count };
-  const onlyDaemon = words(hosts.flat().length === 1 ? 'its host is up' : 'their hosts are up');
-  const { shutdowns = [], failures = [] } = Object.groupBy(hosts, ([first]) =>
-    isShutdown(first) ? 'shutdowns' : 'failures',
+  const {
+    shutdowns = [],
+    failures = [],
+    starting = [],
+  } = Object.groupBy(hosts, ([first]) =>
+    first.starting && !first.flapping ? 'starting' : isShutdown(first) ? 'shutdowns' : 'failures',
   );
   const { back = [], rest = [] } = Object.groupBy(others, ([first]) =>
-    isUp && isMemberOutage(first) && first.state === 'recovering' && !first.flapping ? 'back' : 'rest',
+    isMemberOutage(first) && first.state === 'recovering' && !first.flapping ? 'back' : 'rest',
   );
+  // The return of a member does not change the title while another one is away.
+  const isAnyAway = cluster.length + shutdowns.length + failures.length > 0;
+  const returning = isAnyAway ? [] : groupAlike([...starting, ...back].flat());
   // Count the instances of a shutdown to keep the title short. The message body names them.
   const maxNames = shutdowns.length > 0 ? Math.min(1, maxInstanceNames) : maxInstanceNames;
+  const stopping = inState(account, 'stopping').filter(isOpenSpan);
+  const returned = failures.length > 0 ? membersOf([...starting, ...back].flat()) : [];
+  const { awaited = [], lost = [] } = Object.groupBy(down, ({ member, problem }) =>
+    problem === undefined && returned.includes(member ?? '') ? 'awaited' : 'lost',
+  );
+  const stopped = lost.length > 0 ? [downPart(lost, account, maxNames)] : [];
   return [
-    ...cluster.map((each) => problemPart(each)),
-    ...back.map((each) => problemPart(each)),
+    ...[...cluster, ...returning].map((each) => problemPart(each)),
     ...shutdowns.map((each) => hostPart(each, isOld(each))),
-    ...(down.length > 0 ? [downPart(down, account, maxNames)] : []),
+    ...(stopping.length > 0 ? [countPart([...down, ...stopping])] : stopped),
     ...failures.map((each) => hostPart(each, isOld(each))),
-    ...(affected.length === 0
-      ? []
-      : [areRunning && !isUp ? { ...unknown, full: onlyDaemon, brief: onlyDaemon } : unknown]),
+    ...affectedParts({ ...topics, affected: [...topics.affected, ...awaited] }, account, maxInstanceNames),
     ...rest.map((each) =>
       needsRestore(each[0]) && each[0].state === 'present'
         ? problemPart(each, ['needs a restore', 'need a restore'])
@@ -173,6 +214,10 @@ function endedPart(account: Account, news: TitleOptions['news']): Part | undefin
     ? all.filter(({ state }) => state !== 'superseded')
     : all;
   const groups = groupAlike(ends);
+  // The restarts of the daemons are a part of the upgrade.
+  const upgrade = endsOf(account).find(({ key }) => key === UPGRADE_KEY);
+  if (upgrade && account.open.length === 0 && inState(account, 'restarted').length === 0)
+    return problemPart([upgrade]);
   const outage = groups.find(([first]) => isClusterOutage(first));
   const worstHosts = groups.find(([first]) => isHostOutage(first));
   // The last message covers every host of the incident, also those that were back before the previous message.

@@ -53,6 +53,7 @@ export function currentPredicate(problem: AccountProblem): Predicate {
   if (state !== 'present' && state !== 'recovering' && state !== 'unobserved')
     return describeOutcome(state, problem);
   if (flapping) return is('flapping');
+  if (problem.starting) return is('starting');
   if (state === 'recovering') return predicateOf(problem, 'recovering');
   if (state === 'present')
     return params.isUnexplained !== undefined
@@ -111,7 +112,7 @@ export function topicsOf(account: Account): Topics {
   return {
     cluster: groupAlike(cluster),
     hosts: groupAlike(hosts, (each) =>
-      isNotResponding(each) && !isShutdown(each) ? is('down') : currentPredicate(each),
+      isNotResponding(each) && !isShutdown(each) && !each.starting ? is('down') : currentPredicate(each),
     ),
     down: inState(account, 'down').filter((each) => !flapping.has(keyOfGroup(each))),
     affected: inState(account, 'unknown', 'probably-running').filter(

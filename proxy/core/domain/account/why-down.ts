@@ -17,6 +17,12 @@ export function describeFailedOperation(problem: AccountProblem): string | null 
   return error === '' ? `${operation} did not finish` : `${operation} failed: "${error}"`;
 }
 
+/** Quotes the errors of failed evacuations and restores, once for all of the problems that they have caused. */
+export const describeWorkErrors = (problems: readonly AccountProblem[]): string[] =>
+  [...new Set(problems.flatMap(({ params }) => params.workError ?? []))].map(
+    (error) => `The error was "${error}".`,
+  );
+
 /**
  * Says where and since when an instance is down, and why. `problem` is its own, or that of its member's workload.
  * The predicate can end with a second sentence.

@@ -18,6 +18,7 @@ export type AffectedList = {
 /** Worst first. */
 const LISTS: readonly Pick<AffectedList, 'state' | 'label' | 'shape'>[] = [
   { state: 'down', label: 'Down', shape: 'offline' },
+  { state: 'stopping', label: 'Stopping', shape: 'attention' },
   { state: 'unknown', label: 'State unknown', shape: 'unknown' },
   { state: 'dependent', label: 'Used by', shape: 'attention' },
   { state: 'probably-running', label: 'Probably running', shape: 'unknown' },

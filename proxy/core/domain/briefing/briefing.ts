@@ -5,6 +5,7 @@ import type { BriefingItem } from '../../wire/briefing.ts';
 import { isOpenSpan } from '../account/account.ts';
 import { isInstanceOutage, tally } from '../account/instance-groups.ts';
 import { accountOfRecords, currentAccount } from '../account/recorded.ts';
+import { NO_SPARE_VOTER, spareVotersOf } from '../account/spare-voters.ts';
 import { titleOf } from '../account/title.ts';
 import { clauseOfAlike, inState } from '../account/topics.ts';
 import { runWarning } from '../maintenance/maintenance-run.ts';
@@ -16,9 +17,9 @@ import { type ReasonGroup, currentRecords, openProblems, reasonGroups } from '..
 import { isMemberOutage } from '../problems/record.ts';
 import { KINDS } from '../problems/registry.ts';
 import type { Situation } from '../problems/situation.ts';
-import { leading } from '../text/clause.ts';
+import { leading, paragraph } from '../text/clause.ts';
 import { leadingReason } from '../verdict/assess.ts';
-import { causesOf } from './causes.ts';
+import { causesOf, leadingRecords } from './causes.ts';
 import { describeWhyDown, detailOf } from './detail.ts';
 import { healthyItem } from './healthy.ts';
 
@@ -73,7 +74,7 @@ function causeItem(key: string, groups: Groups, account: Account, situation: Sit
     members: [...new Set([...facts.members, ...members])],
     title: leading(title),
     detail: detailOf(groups, title.keys, account, situation),
-    instances: inState(account, 'down', 'unknown', 'probably-running', 'moved', 'restarted'),
+    instances: inState(account, 'down', 'stopping', 'unknown', 'probably-running', 'moved', 'restarted'),
     nextStep: account.nextStep,
     evidence: [...facts.evidence, ...findings],
   };
@@ -132,8 +133,14 @@ function ownItem(
     (down.length > 0 ? titleOf(account, { maxInstanceNames: 1 }) : null) ??
     clauseOfAlike([problem, ...others], undefined, nameList);
   const title = figure ?? leading(clause);
-  if (reason.level === 'notice' || reason.level === 'unknown' || first.subject.kind === 'cluster')
-    return { ...item, title, detail: KINDS[first.code].detail?.(group, situation) ?? reason.text };
+  if (reason.level === 'notice' || reason.level === 'unknown' || first.subject.kind === 'cluster') {
+    const voters = reason.level === 'notice' && spareVotersOf(situation) === 0 ? NO_SPARE_VOTER : '';
+    return {
+      ...item,
+      title,
+      detail: paragraph(KINDS[first.code].detail?.(group, situation) ?? reason.text, voters),
+    };
+  }
   const isOneInstance = isInstanceOutage(first) && tally(down).total === 1;
   return {
     ...item,
@@ -150,7 +157,7 @@ const urgencyOf = ({ first }: ReasonGroup): number =>
 export function briefingOf(situation: Situation): BriefingItem[] {
   const records = currentRecords(situation);
   const byKey = new Map(records.map((each) => [each.key, each]));
-  const causeOf = causesOf(records);
+  const causeOf = causesOf(records, situation);
   const groups = reasonGroups(openProblems(situation), situation);
   const headline = leadingReason(groups.map(({ reason }) => reason));
   // Without a known state, an account would claim more than Rollcall can see.
@@ -167,10 +174,8 @@ export function briefingOf(situation: Situation): BriefingItem[] {
     const own = reasonGroups(problems, situation);
     const [first, ...others] = own;
     if (cause !== null && first !== undefined && first.reason.level !== 'notice') {
-      const account = currentAccount(
-        records.filter((each) => causeOf(each) === cause),
-        situation,
-      );
+      const parts = records.filter((each) => causeOf(each) === cause);
+      const account = currentAccount(leadingRecords(cause, parts, situation), situation);
       const item = causeItem(cause, [first, ...others], account, situation);
       if (item !== null) return [item];
     }

@@ -1,11 +1,23 @@
 /** Assigns problems to the outage or the member's disruption that explains them. */
 
 import type { ProblemRecord } from '../../wire/problem.ts';
+import type { Member } from '../../wire/snapshot.ts';
 import { isInstanceOutage } from '../account/instance-groups.ts';
 import { needsRestore } from '../account/next-step.ts';
 import { listsInstances } from '../account/recorded.ts';
-import { textParam } from '../problems/kind.ts';
-import { DATABASE_KEY, UNREACHABLE_KEY, isOpenProblem, memberDownKey } from '../problems/record.ts';
+import { isReturning } from '../disruptions/phase.ts';
+import { identify } from '../problems/detect.ts';
+import { subjectOf, textParam } from '../problems/kind.ts';
+import { isPartOfUpgrade } from '../problems/kinds/versions.ts';
+import {
+  DATABASE_KEY,
+  UNREACHABLE_KEY,
+  UPGRADE_KEY,
+  isMemberOutage,
+  isOpenProblem,
+  memberDownKey,
+} from '../problems/record.ts';
+import type { Situation } from '../problems/situation.ts';
 
 /** Members that are down at the same time usually share a cause, so they share an item. */
 const OUTAGE = 'outage';
@@ -18,21 +30,69 @@ function disruptedMember(problem: ProblemRecord): string | null {
   return isOwn || problem.code === 'evacuation-incomplete' ? subject.member : null;
 }
 
+/** What the database goes through whenever a member leaves or returns. */
+export const isHandover = ({ code }: Pick<ProblemRecord, 'code'>): boolean =>
+  ['electing', 'quorum-recovering', 'no-leader', 'all-offline', 'few-voters'].includes(code);
+
 /** Returns a function that names the cause of a problem, or returns null if the problem stands alone. */
-export function causesOf(records: readonly ProblemRecord[]): (problem: ProblemRecord) => string | null {
-  const byKey = new Map(records.map((each) => [each.key, each]));
-  const isDown = (member: string): boolean => {
-    const outage = byKey.get(memberDownKey(member));
-    return outage !== undefined && isOpenProblem(outage) && !outage.planned;
+export function causesOf(
+  records: readonly ProblemRecord[],
+  situation: Situation,
+): (problem: ProblemRecord) => string | null {
+  const open = new Map(records.filter(isOpenProblem).map((each) => [each.key, each]));
+  const causeOfMember = (member: string): string => {
+    const outage = open.get(memberDownKey(member));
+    return outage !== undefined && !outage.planned ? OUTAGE : `member/${member}`;
   };
   const ownCauseOf = (problem: ProblemRecord): string | null => {
     if (problem.planned) return null;
+    if (
+      open.has(UPGRADE_KEY) &&
+      (problem.key === UPGRADE_KEY || isHandover(problem) || isPartOfUpgrade(problem, situation))
+    )
+      return UPGRADE_KEY;
     if (problem.key === DATABASE_KEY || problem.key === UNREACHABLE_KEY) return OUTAGE;
     const member = disruptedMember(problem);
-    return member === null ? null : isDown(member) ? OUTAGE : `member/${member}`;
+    return member === null ? null : causeOfMember(member);
   };
   return (problem) => {
-    const parent = byKey.get(problem.causedBy ?? '');
-    return ownCauseOf(problem) ?? (parent && isOpenProblem(parent) ? ownCauseOf(parent) : null);
+    const parent = open.get(problem.causedBy ?? '');
+    const cause = ownCauseOf(problem) ?? (parent && ownCauseOf(parent)) ?? null;
+    if (cause !== null || !isHandover(problem) || problem.level === 'notice') return cause;
+    // One that begins after the member's return can be the first sign of another fault.
+    const member = returningMembers(situation).find(
+      ({ disruption }) => problem.since.atMs <= (disruption?.outage?.backAtMs ?? Infinity),
+    );
+    return member === undefined ? null : causeOfMember(member.server_name);
   };
+}
+
+const returningMembers = ({ snapshot, nowMs }: Situation): Member[] =>
+  snapshot.members.filter((each) => each.disruption?.cause === 'failure' && isReturning(each, nowMs));
+
+/**
+ * Returns the records that give a cause its headline and its advice: the phases of its members, without their
+ * consequences. A member's own problem ends when it responds, but it is starting until its instances are back.
+ */
+export function leadingRecords(
+  cause: string,
+  records: readonly ProblemRecord[],
+  situation: Situation,
+): ProblemRecord[] {
+  if (cause === UPGRADE_KEY) return records.filter(({ key }) => key === cause);
+  const starting = returningMembers(situation)
+    .filter(({ server_name }) => cause === `member/${server_name}`)
+    .map((member): ProblemRecord => ({
+      ...identify('checking-resources', {
+        subject: subjectOf(member),
+        level: 'degraded',
+        state: 'recovering',
+      }),
+      since: member.probe.since,
+      seenAtMs: situation.nowMs,
+    }));
+  const all = [...records, ...starting];
+  return all.some((each) => isMemberOutage(each) && isOpenProblem(each))
+    ? all.filter((each) => !isHandover(each))
+    : all;
 }

@@ -3,8 +3,9 @@
 import type { Account, AccountProblem } from '../../wire/account.ts';
 import { isShutdown } from '../account/hosts.ts';
 import { isInstanceOutage } from '../account/instance-groups.ts';
+import { NO_SPARE_VOTER } from '../account/spare-voters.ts';
 import { isNotResponding, membersOf } from '../account/topics.ts';
-import { NO_AUTOSTART, describeFailedOperation } from '../account/why-down.ts';
+import { NO_AUTOSTART, describeFailedOperation, describeWorkErrors } from '../account/why-down.ts';
 import { DATABASE_STOPPED, votersReachable } from '../database/quorum.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { nameList } from '../problems/phrases.ts';
@@ -13,13 +14,11 @@ import { isMemberOutage } from '../problems/record.ts';
 import { KINDS } from '../problems/registry.ts';
 import type { Situation } from '../problems/situation.ts';
 import { paragraph } from '../text/clause.ts';
+import { isHandover } from './causes.ts';
 
 type Host = NonNullable<AccountProblem['host']>;
 
-const DAEMON_DOWN = [
-  'refuses connections, so the daemon is not running',
-  'refuse connections, so the daemons are not running',
-] as const;
+const DAEMON_DOWN = ['is up, and refuses connections', 'are up, and refuse connections'] as const;
 
 const HOST_STATES: Readonly<Record<Host, readonly [one: string, many: string]>> = {
   'daemon-down': DAEMON_DOWN,
@@ -56,6 +55,13 @@ function describeReason(
   const { code, key, subject } = first;
   const problem = account.open.find((each) => each.key === key);
   if (reason.level === 'notice' || code === 'workload-down' || isInstanceOutage(first)) return '';
+  // The consequences of a phase are evidence. A database that does not respond also affects users.
+  const isConsequence =
+    problem === undefined
+      ? isMemberOutage(first) || (isHandover(first) && (code !== 'electing' || first.state !== 'present'))
+      : isMemberOutage(problem) && (problem.starting ?? problem.state === 'recovering');
+  if (isConsequence) return '';
+  if (code === 'electing' && problem === undefined) return 'The cluster database does not respond.';
   if (code === 'quorum-lost')
     return `${votersReachable(quorum, snapshot)}, ${quorum.needed} needed. ${DATABASE_STOPPED}`;
   if (code === 'healed') return `${product} evacuated ${nameList(reason.members)} after a failure.`;
@@ -74,7 +80,10 @@ export function describeWhyDown({ open }: Account): string[] {
   const names = down.flatMap(({ params, subject: { name, project = 'default' } }) =>
     params.noAutostart === undefined || name === null ? [] : qualifiedName({ name, project }),
   );
-  return names.length === 0 ? [] : [`${nameList(names)} did not start, ${NO_AUTOSTART}.`];
+  return [
+    ...describeWorkErrors(open),
+    ...(names.length === 0 ? [] : [`${nameList(names)} did not start, ${NO_AUTOSTART}.`]),
+  ];
 }
 
 /** `stated` has the keys of the problems that the title states. */
@@ -90,6 +99,6 @@ export const detailOf = (
     ...describeHosts(account, stated),
     account.spareVoters === 0 &&
       account.open.some((each) => isMemberOutage(each) && each.state !== 'recovering')
-      ? 'No other voter may fail.'
+      ? NO_SPARE_VOTER
       : '',
   );

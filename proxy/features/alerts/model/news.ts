@@ -3,7 +3,7 @@
 import { isInstanceOutage } from '../../../core/domain/account/instance-groups.ts';
 import { stepsOf } from '../../../core/domain/account/next-step.ts';
 import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
-import { DATABASE_KEY, isMemberOutage } from '../../../core/domain/problems/record.ts';
+import { DATABASE_KEY, UPGRADE_KEY, isMemberOutage } from '../../../core/domain/problems/record.ts';
 import type { Situation } from '../../../core/domain/problems/situation.ts';
 import { MINUTE_MS } from '../../../core/domain/time.ts';
 import type { LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
@@ -74,7 +74,9 @@ export function decideNews(before: LastSent | undefined, view: ChannelView, mome
   const audible = new Set(open.flatMap(({ key, isSilenced }) => (isSilenced ? [] : key)));
   const unsent = present.filter(({ key }) => !sentKeys.has(key) && audible.has(key));
   const { confirmed = [], added = [] } = Object.groupBy(unsent, (each) =>
-    confirmsDoubt(each, sentKeys, situation) ? 'confirmed' : 'added',
+    confirmsDoubt(each, sentKeys, situation) || (each.follows === UPGRADE_KEY && each.params.isDaemonOnly)
+      ? 'confirmed'
+      : 'added',
   );
   const isConfirmed = (key: string): boolean => confirmed.some((each) => each.key === key);
   const urgent = [

@@ -7,6 +7,7 @@ import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
 import { isConsequence, isFault } from '../../../core/domain/problems/interval.ts';
 import {
   LEVEL_RANK,
+  UPGRADE_KEY,
   isFlapping,
   isOpenProblem,
   isMemberOutage,
@@ -38,6 +39,10 @@ const delayOf = (problem: TrackedProblem, afterMs: number): number =>
 
 export const isNotified = (record: ProblemRecord): boolean => isOpenProblem(record) && isFault(record);
 
+/** An outage of the whole cluster stands for the outages of its members, and an upgrade for its restarts. */
+const standsFor = (problem: TrackedProblem, { params }: ProblemRecord): boolean =>
+  isClusterOutage(problem) || (problem.key === UPGRADE_KEY && params.isDaemonOnly === true);
+
 /**
  * Whether the record is a consequence that no incident would cover, because its cause ended too soon to be notified,
  * or was found only afterward.
@@ -46,7 +51,7 @@ export function isOrphan(record: ProblemRecord, tracked: readonly TrackedProblem
   if (KINDS[record.code].notifies !== 'with-cause' || !isOpenProblem(record) || !isConsequence(record))
     return false;
   return !tracked.some(
-    (each) => (each.isOpen || isPending(each)) && (each.key === record.causedBy || isClusterOutage(each)),
+    (each) => (each.isOpen || isPending(each)) && (each.key === record.causedBy || standsFor(each, record)),
   );
 }
 
@@ -163,15 +168,17 @@ function withConsequences(
   nowMs: number,
 ): TrackedProblem[] {
   const open = openByKey(problems);
-  // An outage of the whole cluster stands for the outages of its members, which it hides.
-  const outage = [...open.values()].find(isClusterOutage);
+  const ofCluster = [...open.values()].filter(({ subject }) => subject.kind === 'cluster');
   const pending = new Set(
     problems.filter((each) => isPending(each) && isClusterOutage(each)).map(({ key }) => key),
   );
   const all = new Map(problems.map((problem) => [problem.key, problem]));
   for (const record of records.values()) {
     const { key, causedBy, state: status } = record;
-    const cause = causedBy === undefined ? undefined : (open.get(causedBy) ?? outage);
+    const cause =
+      causedBy === undefined
+        ? undefined
+        : (open.get(causedBy) ?? ofCluster.find((each) => standsFor(each, record)));
     // It joins with the message about its own cause.
     if (pending.has(causedBy ?? '')) continue;
     if (cause === undefined || open.has(key) || !isOpenProblem(record) || !isConsequence(record)) continue;
