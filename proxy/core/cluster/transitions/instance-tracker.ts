@@ -97,7 +97,7 @@ function wantedFromMs(record: InstanceRecord, observed: InstanceObservation): nu
   // Only a reading after the stop has ended confirms the mark of a shutdown.
   if (state.is === 'due')
     return readAtMs < readableFromMs(evidence)
-      ? Math.min(readableFromMs(evidence), state.dueAtMs)
+      ? Math.min(state.atMs + GRACE_MS.stop, state.dueAtMs)
       : state.dueAtMs;
   if (state.is !== 'excused' || host?.disruption?.phase !== 'starting') return undefined;
   if (instance.status === UNKNOWN && host.status === 'Offline') return host.disruption.phaseAtMs;

@@ -144,9 +144,12 @@ function openParts(account: Account, { news, maxInstanceNames = MAX_NAMES }: Tit
   } = Object.groupBy(hosts, ([first]) =>
     first.starting && !first.flapping ? 'starting' : isShutdown(first) ? 'shutdowns' : 'failures',
   );
-  const { back = [], rest = [] } = Object.groupBy(others, ([first]) =>
-    isMemberOutage(first) && first.state === 'recovering' && !first.flapping ? 'back' : 'rest',
-  );
+  const { back = [], rest = [] } = Object.groupBy(others, ([first]) => {
+    if (first.state !== 'recovering' || first.flapping) return 'rest';
+    if (isMemberOutage(first)) return 'back';
+    // "All daemons are back" must not stand beside a member that is not.
+    return areAllDaemonsDown(first) && account.open.some(isMemberOutage) ? 'implied' : 'rest';
+  });
   // The return of a member does not change the title while another one is away.
   const isAnyAway = cluster.length + shutdowns.length + failures.length > 0;
   const returning = isAnyAway ? [] : groupAlike([...starting, ...back].flat());
