@@ -7,7 +7,7 @@ import { isVoter, quorumOf } from './database/roles.ts';
 import { isDownForMaintenance } from './maintenance/maintenance.ts';
 import { isPartitioned, probeStatusOf, reportedStatusOf } from './members/member-status.ts';
 import { isStandalone } from './members/standalone.ts';
-import { upgradeOf } from './members/upgrade.ts';
+import { runsOldDaemon, upgradeOf } from './members/upgrade.ts';
 
 /**
  * Whether every member is listed as Offline, including the one that returned the list. The statuses are then
@@ -69,9 +69,9 @@ export function voteOf(member: Member, snapshot: ClusterSnapshot, nowMs: number)
   const upgrade = upgradeOf(snapshot);
   if (upgrade?.waiting.includes(member) === true) {
     if (hasStatuses) return 'present';
-    // Member list requests fail briefly at the end of an upgrade, so a voter that is not responding yet does
-    // not mean that quorum is lost.
-    if (upgrade.left.length === 0 && member.probe.state === 'silent') return 'doubtful';
+    // Member list requests fail briefly once the last old daemon has exited, so a voter that is not responding yet
+    // does not mean that quorum is lost.
+    if (member.probe.state !== 'answering' && !runsOldDaemon(upgrade, snapshot)) return 'doubtful';
   }
   const condition = memberCondition(member, snapshot, nowMs);
   if (hasStatuses) return isAbsent(condition) ? 'gone' : condition === 'suspect' ? 'doubtful' : 'present';

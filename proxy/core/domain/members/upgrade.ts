@@ -81,6 +81,12 @@ export function upgradeOf({ cluster, members, parts }: ClusterSnapshot): Upgrade
   return { waiting, left: members.filter(isLeft) };
 }
 
+/** Whether a member that the last list showed as outdated has responded without a break since then. */
+export const runsOldDaemon = ({ left }: Upgrade, { parts }: ClusterSnapshot): boolean =>
+  left.some(
+    ({ probe }) => probe.state === 'answering' && probe.since.atMs <= (parts.members.observedAtMs ?? 0),
+  );
+
 /** Whether an upgraded daemon is still starting, although the member list already shows the end of the upgrade. */
 export function isFinishingUpgrade(
   { disruption, probe }: Member,

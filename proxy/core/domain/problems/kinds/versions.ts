@@ -5,7 +5,7 @@ import type { Member } from '../../../wire/snapshot.ts';
 import { mayBeElecting } from '../../database/quorum.ts';
 import { isReturning, isUpgradeRestart } from '../../disruptions/phase.ts';
 import { isFresh, isProbeFresh } from '../../freshness.ts';
-import { type Upgrade, isFinishingUpgrade, upgradeOf } from '../../members/upgrade.ts';
+import { type Upgrade, isFinishingUpgrade, runsOldDaemon, upgradeOf } from '../../members/upgrade.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { HOUR_MS } from '../../time.ts';
 import type { Described, Finding } from '../finding.ts';
@@ -69,10 +69,12 @@ function findUpgrade({ waiting, left }: Upgrade, situation: Situation): Finding[
     ];
   }
   // The database fails for a moment whenever its leader restarts.
-  if (!isListReadable(situation))
+  if (!isListReadable(situation)) {
+    const state = runsOldDaemon({ waiting, left }, snapshot) ? 'present' : 'recovering';
     return mayBeElecting(snapshot, nowMs)
-      ? [{ subject: CLUSTER, level: 'degraded', members: namesIn(snapshot.members) }]
+      ? [{ subject: CLUSTER, level: 'degraded', members: namesIn(snapshot.members), state }]
       : [];
+  }
   const start = earliestSince(snapshot.members, ({ status, statusSince }) =>
     status === 'Blocked' ? statusSince : undefined,
   );
