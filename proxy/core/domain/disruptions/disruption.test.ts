@@ -97,6 +97,8 @@ it.each([
   ['timeout Offline healed', 'healing', 'away'],
   ['timeout Offline Evacuated up - - -', 'healing', 'evacuated'],
   ['timeout Offline up Evacuated', 'evacuation', 'starting'],
+  ['timeout Offline up - Evacuated', 'healing', 'starting'],
+  ['timeout Offline up - evacuate+Evacuated', 'evacuation', 'working'],
   ['killed+booted+Evacuated?', 'healing', 'starting'],
   ['booted+Evacuated?', 'unknown', 'starting'],
   ['timeout+Evacuated?', 'unknown', 'away'],

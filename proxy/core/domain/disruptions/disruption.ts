@@ -67,6 +67,10 @@ function evacuatedBy({ member, previous }: MemberObservation): Cause {
     // An operator's request is forwarded to the member, so it cannot evacuate one that is down.
     const { probe, statusSince } = previous;
     if (probe.state !== 'answering' || probe.since.atMs <= statusSince.atMs) return 'healing';
+    const isWitnessed = probe.since.witnessed && member.statusSince.witnessed;
+    // A member that is back, but has stayed Offline for longer than a heartbeat, is partitioned.
+    if (!hasRequest(member) && !awaitsHeartbeat(probe, member.statusSince.atMs) && isWitnessed)
+      return 'healing';
   }
   if (hasRequest(member)) return 'evacuation';
   return member.statusSince.witnessed && wasUpAtEvacuation(member) ? 'evacuation' : 'unknown';
