@@ -18,12 +18,22 @@ const ERROR = { type: 'error', error_code: 500, error: 'Failed to begin transact
 /** Returns the states of an evacuated member of LXD 6, whose requests fail for the first `failingMs`. */
 async function statesOf(failingMs: number, operations: Operation[] = []) {
   let passedMs = 0;
-  const get = async () => {
+  const get: LxdClient['get'] = async () => {
     const [status, body] = passedMs < failingMs ? [500, ERROR] : [200, LIST];
-    return { ok: true, value: { status, headers: {}, body: Buffer.from(JSON.stringify(body)), ms: 1 } };
+    return {
+      ok: true,
+      value: {
+        status,
+        contentType: 'application/json',
+        etag: null,
+        date: null,
+        body: Buffer.from(JSON.stringify(body)),
+        ms: 1,
+      },
+    };
   };
   const check = checkDatabaseAccess({
-    client: { get } as unknown as LxdClient,
+    client: { get },
     endpoints: { originFor: ({ url }) => url },
     onChange() {},
     clock: { nowMs: () => NOW_MS + passedMs, setTimeout: () => () => {} },

@@ -18,6 +18,7 @@ import {
   shuttingDownFor,
   silent,
   snapshotOf,
+  wrong,
 } from '../testing/snapshots.ts';
 import { assessmentOf } from './assessment.ts';
 
@@ -73,4 +74,16 @@ describe('a database that fails while two voters wait for the upgrade of the thi
     const snapshot = snapshotOf({ members, parts: { members: failed('timeout', 10 * SECOND) } });
     expect(assessQuorum(snapshot, NOW_MS).state).toBe(state);
   });
+});
+
+it.each([
+  ['The cluster is being upgraded', SECOND],
+  ['node-2 is sending unexpected responses', MINUTE],
+])('leads with "%s" if a daemon has returned errors for %i ms during an upgrade', (title, forMs) => {
+  const members = [
+    blocked('node-1', 'LXD version is newer than other members', { probe: silent({}, 'tls-timeout') }),
+    blocked('node-2', 'LXD version is older than other members', { probe: wrong('lxd-error', { forMs }) }),
+    blocked('node-3', 'LXD version is older than other members', { roles: ['database-leader', 'database'] }),
+  ];
+  expect(assessmentOf(snapshotOf({ members })).briefing[0]?.title).toBe(title);
 });

@@ -28,8 +28,9 @@ export function isUpgradeRestart(
   nowMs: number,
 ): boolean {
   const { contact, shutDownAtMs, rebooted } = disruption?.outage ?? {};
-  if ((contact !== 'refusing' && contact !== 'responding') || shutDownAtMs !== undefined || rebooted)
-    return false;
+  // In its last moments, a daemon responds with errors.
+  const isHostUp = contact === 'refusing' || contact === 'responding' || probe.failure?.kind === 'lxd-error';
+  if (!isHostUp || shutDownAtMs !== undefined || rebooted) return false;
   const isWaiting =
     problem.code === 'workload-down'
       ? problem.params['unknownCount'] === problem.params['pendingCount']
