@@ -3,7 +3,7 @@ import { problemId } from '../../domain/instances/instance-problems.ts';
 import { openProblems, reasonsOf } from '../../domain/problems/reasons.ts';
 import { latestProblems } from '../../domain/problems/record.ts';
 import { situationOf } from '../../domain/problems/situation.ts';
-import { DAY, MINUTE, NOW_MS, SECOND, instance } from '../../domain/testing/snapshots.ts';
+import { DAY, MINUTE, NOW_MS, SECOND, failed, instance } from '../../domain/testing/snapshots.ts';
 import type { Maintenance } from '../../wire/maintenance.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
 import { createScenario } from './testing/problem-scenario.ts';
@@ -143,6 +143,35 @@ describe('an orderly shutdown', () => {
     s.advance(3 * SECOND);
     expect(recordOf(s, 'member-down/node-2')?.params).toEqual({ isWithdrawn: true });
     expect([...s.reported]).toEqual(['db stopped']);
+  });
+
+  it.each([
+    [
+      'is not assumed from a mark that a crash kept for lack of a database',
+      20 * SECOND,
+      undefined,
+      ['db stopped'],
+    ],
+    ['is reported if the database failed only for its handover', 2 * SECOND, 'shutting-down', []],
+  ])('%s', (_title, failingMs, code, reported) => {
+    const s = begin();
+    s.listState = { ...failed('timeout', 0), observedAtMs: s.nowMs, failingSinceMs: s.nowMs };
+    s.advance(failingMs);
+    stop(s, { stoppedWithMember: true });
+    s.listState = undefined;
+    s.advance(10 * SECOND);
+    expect([recordOf(s, 'member-down/node-2')?.code, [...s.reported]]).toEqual([code, reported]);
+  });
+
+  it('ends if the same daemon accepts heartbeats again', () => {
+    const s = beginShutdown();
+    s.setStatus('node-2', 'Offline');
+    s.advance(20 * SECOND);
+    s.setStatus('node-2', 'Online');
+    s.list();
+    wait(s, MINUTE);
+    expect(recordOf(s, 'member-down/node-2')?.end).toBeDefined();
+    expect(s.problems).toMatchObject([{ name: 'db' }]);
   });
 
   it('is not assumed if the only instance had crashed before', () => {

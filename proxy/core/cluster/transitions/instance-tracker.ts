@@ -14,13 +14,20 @@ import {
 } from '../../domain/instances/instance-requests.ts';
 import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
 import {
+  type DatabaseGap,
   type InstanceObservation,
   type InstanceRecord,
   diagnosisOf,
   isFinished,
 } from '../../domain/instances/interruption.ts';
 import { nextRecord } from '../../domain/instances/reducer.ts';
-import { awaitsStop, isShutDown, shutdownOf, stoppingSince } from '../../domain/instances/shutdown.ts';
+import {
+  awaitsStop,
+  isMarkVoid,
+  isShutDown,
+  shutdownOf,
+  stoppingSince,
+} from '../../domain/instances/shutdown.ts';
 import { isRequested, readableFromMs, withOperations } from '../../domain/instances/stop-evidence.ts';
 import { awaitsHeartbeat } from '../../domain/members/member-status.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
@@ -158,6 +165,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
   /** When each instance with a record was first missing from the list. */
   let unlistedAtMs = new Map<string, number>();
   let hasAccess = true;
+  let databaseGap: DatabaseGap | null = null;
   const freezes = trackFreezes(saved?.list ?? [], first.instanceProblems ?? [], resumedAtMs);
   let frozen: readonly InstanceProblem[] = [];
   let lost: string[] = [];
@@ -190,6 +198,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
         canDecide: instance ? isFresh(parts.members, snapshot, nowMs) : slowPolls.instances.failure === null,
         hidesGuestReboots: hidesGuestReboots(cluster),
         isLooping: loops.problems.has(id),
+        databaseGap,
         seesOperations: seesOperations(snapshot),
       };
     };
@@ -287,6 +296,9 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
     },
     advance(snapshot) {
       hasAccess = snapshot.rings.instances.status !== 'refused';
+      const { failingSinceMs: fromMs } = snapshot.parts.members;
+      if (fromMs !== null && snapshot.observedAtMs - fromMs >= GRACE_MS.lateEvent)
+        databaseGap = { fromMs, toMs: snapshot.observedAtMs };
       const list = instances.list();
       if (list === null || !hasAccess || !deps.isListed() || snapshot.parts.members.status === 'pending')
         return null;
@@ -322,13 +334,15 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       if (records.size > 0) advanceRecords(snapshot, observe, operationsOf);
       return observe;
     },
-    stoppingSince(member, afterMs, { parts, observedAtMs: nowMs }) {
+    stoppingSince(member, afterMs, { parts, members, observedAtMs: nowMs }) {
       if (records.size === 0) return null;
       const listedAtMs = parts.members.status === 'ok' ? (parts.members.observedAtMs ?? 0) : nowMs;
       return stoppingSince(
         [...records.values()].filter((each) => each.member === member),
-        // A reading in the middle of any stop can still have the old power state.
         (record, stoppedAtMs) => {
+          const host = members.find(({ server_name }) => server_name === member);
+          if (isMarkVoid(stoppedAtMs, host, databaseGap)) return false;
+          // A reading in the middle of any stop can still have the old power state.
           const { status, stoppedWithMember = false } = instances.lastReading(record) ?? {};
           const isDecisive =
             status === 'Stopped' && instances.readAtMs(record) >= stoppedAtMs + GRACE_MS.stop;

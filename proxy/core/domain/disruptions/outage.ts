@@ -23,6 +23,17 @@ export const isAway = ({ probe, status }: Member): boolean =>
 export const shutDownAtOf = (disruption: Disruption | undefined): number | undefined =>
   disruption?.outage?.backAtMs === null ? disruption.outage.shutDownAtMs : undefined;
 
+/** A daemon that is shutting down rejects heartbeats, so one that has become Online is not. */
+export const hasRejoinedSince = ({ status, statusSince }: Member, sinceMs: number): boolean =>
+  status === 'Online' && statusSince.witnessed && statusSince.atMs > sinceMs + GRACE_MS.lateEvent;
+
+/** Whether not even the host's kernel accepts a connection. */
+export const isHostSilent = ({ disruption, probe: { failure } }: Member): boolean =>
+  disruption?.outage?.contact === 'silent' &&
+  isSilence(failure) &&
+  failure?.kind !== 'tls-timeout' &&
+  failure?.wasSent !== true;
+
 /** Whether the daemon still responds while it shuts down. In its last moments, it responds with errors. */
 export const isStopping = (outage: Outage | undefined, { state, since }: Probe, nowMs: number): boolean =>
   outage?.shutDownAtMs !== undefined &&

@@ -118,6 +118,7 @@ export type InstanceObservation = {
   /** Whether the server reports a reboot from inside a virtual machine as a shutdown. */
   hidesGuestReboots: boolean;
   isLooping: boolean;
+  databaseGap: DatabaseGap | null;
   /** Whether the certificate sees the operations on instances. */
   seesOperations: boolean;
 };
@@ -143,3 +144,6 @@ export function outcomeOf({ kind }: IdleReason): 'removed' | 'dismissed' | 'unmo
   if (kind === 'removed' || kind === 'dismissed') return kind;
   return kind === 'unwatched' ? 'unmonitored' : 'stopped';
 }
+
+/** The last time in which the cluster database failed for longer than a handover takes. */
+export type DatabaseGap = { fromMs: number; toMs: number };

@@ -135,6 +135,7 @@ it.each<[keyof typeof READINGS, keyof typeof EVIDENCE, keyof typeof HOSTS, numbe
       hidesGuestReboots: false,
       isLooping: false,
       seesOperations: true,
+      databaseGap: null,
     });
     expect(summaryOf(next)).toBe(expected);
   },

@@ -20,7 +20,7 @@ import {
   isUndecided,
   outcomeOf,
 } from './interruption.ts';
-import { awaitsStop } from './shutdown.ts';
+import { awaitsStop, isMarkVoid } from './shutdown.ts';
 import { isStopIntended, operationOf, readableFromMs, restartOf, withReading } from './stop-evidence.ts';
 
 type Listed = InstanceObservation & { instance: Instance };
@@ -183,8 +183,9 @@ function graceMs(record: InstanceRecord, observed: Listed): number {
   if (isLooping || isHealed(record, observed)) return GRACE_MS.start;
   // The member's disruption has already allowed for the start.
   if (isByHost(record) || isByWork(record)) return 0;
+  const isMarked = stop && withMember && !isMarkVoid(stop.seenAtMs, observed.host, observed.databaseGap);
   // Without a probe, a member's shutdown shows only when the cluster lists it as Offline.
-  if (stop && withMember && observed.nowMs - stop.seenAtMs < GRACE_MS.shutdown) return GRACE_MS.shutdown;
+  if (isMarked && observed.nowMs - stop.seenAtMs < GRACE_MS.shutdown) return GRACE_MS.shutdown;
   // A container reboots in about a second. See `onStop` in lxd/instance/drivers/driver_qemu.go.
   if (instance.type === 'virtual-machine' && (hidesGuestReboots || !stop)) return GRACE_MS.guestReboot;
   // The operation of a forced stop can arrive after its event.

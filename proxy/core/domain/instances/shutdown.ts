@@ -5,9 +5,16 @@
 
 import type { Outage } from '../../wire/disruption.ts';
 import type { Instance } from '../../wire/instance.ts';
+import type { Member } from '../../wire/snapshot.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
+import { hasRejoinedSince } from '../disruptions/outage.ts';
 import { instanceId, isRunningStatus } from './instance.ts';
-import { type InstanceObservation, type InstanceRecord, isUndecided } from './interruption.ts';
+import {
+  type DatabaseGap,
+  type InstanceObservation,
+  type InstanceRecord,
+  isUndecided,
+} from './interruption.ts';
 import { isRequested, restartOf } from './stop-evidence.ts';
 
 /**
@@ -58,6 +65,16 @@ export function stoppingSince(
   });
   return stops.some((atMs) => nowMs - atMs < GRACE_MS.shutdown) ? Math.min(...stops) : null;
 }
+
+/**
+ * Whether the mark of a stop proves no shutdown. Without the database, a daemon cannot remove it after a crash, and
+ * sends the event once that write has timed out. See `onStop` in lxd/instance/drivers/driver_lxc.go.
+ */
+export const isMarkVoid = (stoppedAtMs: number, host: Member | undefined, gap: DatabaseGap | null): boolean =>
+  (host !== undefined && hasRejoinedSince(host, stoppedAtMs)) ||
+  (gap !== null &&
+    stoppedAtMs >= gap.fromMs + GRACE_MS.lateEvent &&
+    stoppedAtMs <= gap.toMs + GRACE_MS.lateEvent);
 
 /** Whether the instance's member is shutting down, and is not known to have stopped it yet. */
 export const awaitsStop = (

@@ -14,7 +14,7 @@ import { toEvent } from '../../../lxd/read/events.ts';
 import type { InstanceProblem } from '../../../wire/instance-problem.ts';
 import type { Instance } from '../../../wire/instance.ts';
 import type { Operation } from '../../../wire/operation.ts';
-import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
+import type { ClusterSnapshot, Member, PartState } from '../../../wire/snapshot.ts';
 import { trackProblems } from '../../problems/tracker.ts';
 import { createInstances } from '../../state/instances.ts';
 import { trackDisruptions } from '../disruptions.ts';
@@ -37,6 +37,8 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS, i
     watch: undefined as WatchRules | undefined,
     dismissed: new Map<string, string | null>(),
     oomKillAtMs: null as number | null,
+    /** Replaces the state of a member list that has just been read. */
+    listState: undefined as PartState | undefined,
     problems: [] as InstanceProblem[],
     /** The kind of every problem that was ever published, as `NAME KIND`. */
     reported: new Set<string>(),
@@ -60,7 +62,7 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS, i
         probe: { ...each.probe, observedAtMs: world.nowMs },
       })),
       operations: world.operations,
-      parts: { members: { ...ok(), observedAtMs: world.nowMs } },
+      parts: { members: world.listState ?? { ...ok(), observedAtMs: world.nowMs } },
       ...(world.problems.length > 0 && { instanceProblems: world.problems }),
     });
   const read = ({ name, project }: Pick<Instance, 'name' | 'project'>): void => {

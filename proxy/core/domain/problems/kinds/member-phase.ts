@@ -3,7 +3,7 @@
 import type { Member } from '../../../wire/snapshot.ts';
 import { memberCondition } from '../../conditions.ts';
 import { isHidden } from '../../database/cut-off.ts';
-import { isDaemonOnly } from '../../disruptions/outage.ts';
+import { hasRejoinedSince, isDaemonOnly } from '../../disruptions/outage.ts';
 import { awaitsHeartbeat, hasNoRoute, probeStatusOf } from '../../members/member-status.ts';
 import type { Described, Finding } from '../finding.ts';
 import { type Predicate, type ProblemKind, has, is, subjectOf, was } from '../kind.ts';
@@ -91,7 +91,7 @@ export function outageOf(member: Member, more: Partial<Finding>): Finding {
   const outage =
     disruption?.phase === 'away' || disruption?.phase === 'stopping' ? disruption.outage : undefined;
   const atMs = outage?.shutDownAtMs;
-  if (atMs !== undefined)
+  if (atMs !== undefined && !hasRejoinedSince(member, atMs))
     return findingOf(member, {
       ...more,
       since: { atMs, witnessed: true },
