@@ -111,7 +111,21 @@ function memberOutages(frames: readonly Frame[], name: string, setup: Setup): Ou
     ({ truth }) => truth.members.some((m) => m.name === name && !isHealthy(m)),
     ({ truth }) => truth.members.some((m) => m.name === name && !isInService(m) && m.evacuation !== 'done'),
   );
-  return parts.map((part) => {
+  const isUpgrade = (part: Part): boolean =>
+    Boolean(
+      during(frames, part)
+        .map((frame) => memberIn(frame, name))
+        .find((state) => state && !isInService(state))?.upgrade,
+    );
+  // An upgrade explains the absence of a daemon, but not the loss of its host in that time.
+  const lostHosts = parts
+    .filter(isUpgrade)
+    .flatMap((part) =>
+      spansWhere(during(frames, part.unplanned), (frame) => memberIn(frame, name)?.isHostUp === false).map(
+        ({ fromMs, toMs }): Part => ({ ...part, unplanned: { fromMs, toMs: Math.min(toMs, part.toMs) } }),
+      ),
+    );
+  return [...parts, ...lostHosts].map((part) => {
     const states = during(frames, part).flatMap((frame) => memberIn(frame, name) ?? []);
     const was = (...phases: string[]): boolean =>
       states.some(({ evacuation }) => phases.includes(evacuation));
@@ -133,7 +147,7 @@ function memberOutages(frames: readonly Frame[], name: string, setup: Setup): Ou
       ),
       lagMs: states.some(({ isPartitioned }) => isPartitioned) ? SERVER_STATUS_MS : FRESH_MS,
       ...(was('running', 'restoring', 'failed') && { cause: 'mid-work' }),
-      ...(states.find((state) => !isInService(state))?.upgrade && { cause: 'upgrade' }),
+      ...(isUpgrade(part) && !lostHosts.includes(part) && { cause: 'upgrade' }),
       ...(was('healed') && { cause: 'healed' }),
     };
   });

@@ -2,7 +2,7 @@
 
 import type { ClusterSnapshot, FailureKind, Member } from '../../wire/snapshot.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
-import { isStarting } from '../disruptions/outage.ts';
+import { isHostSilent, isStarting } from '../disruptions/outage.ts';
 import { UPGRADE_KEY } from '../problems/record.ts';
 
 /**
@@ -74,11 +74,10 @@ export function upgradeOf({ cluster, members, parts }: ClusterSnapshot): Upgrade
   const listedMs = parts.members.observedAtMs ?? Number.POSITIVE_INFINITY;
   const isOver = blocked.some(({ probe }) => probe.state === 'answering' && probe.since.atMs > listedMs);
   if (isOver) return { waiting: members, left: [] };
-  if (isIncus) return { waiting: newer, left: members.filter((member) => !newer.includes(member)) };
-  const waiting = waitingAmong(members);
+  const upgraded = isIncus ? newer : waitingAmong(members);
   const isLeft = (member: Member): boolean =>
-    waiting.length === 0 ? OLDER.test(member.message) : !waiting.includes(member);
-  return { waiting, left: members.filter(isLeft) };
+    upgraded.length === 0 ? OLDER.test(member.message) : !upgraded.includes(member);
+  return { waiting: upgraded.filter((member) => !isHostSilent(member)), left: members.filter(isLeft) };
 }
 
 /** Whether a member that the last list showed as outdated has responded without a break since then. */

@@ -4,6 +4,7 @@ import type { Member } from '../../../wire/snapshot.ts';
 import { changedCertificate } from '../../access/trust.ts';
 import { memberCondition, allReportedOffline } from '../../conditions.ts';
 import { isMemberListCurrent } from '../../database/reachability.ts';
+import { isHostSilent } from '../../disruptions/outage.ts';
 import {
   MAX_REBOOT_MS,
   type UnplannedDowntime,
@@ -175,7 +176,9 @@ function unreachableWhere(situation: Situation, test: (lxd: ReportedStatus) => b
     (member) =>
       ['suspect', 'down'].includes(memberCondition(member, snapshot, nowMs)) &&
       !isFinishingUpgrade(member, snapshot, nowMs) &&
-      (upgrade === null || !(member.status === 'Blocked' || upgrade.waiting.includes(member))),
+      (upgrade === null ||
+        isHostSilent(member) ||
+        !(member.status === 'Blocked' || upgrade.waiting.includes(member))),
   );
 }
 
