@@ -250,8 +250,8 @@ function stepForCause(problem: Described): string | undefined {
   if (problem.params.status === 'Evacuated')
     return cause === 'evacuate'
       ? stepsToEvacuateAgain(member)
-      : `Fix the cause, restore ${member} again, and start ${name} if it stays stopped.`;
-  return `Fix the cause and start ${name}.${cause === 'evacuate' ? ` Then evacuate ${member} again.` : ''}`;
+      : `Fix the cause, restore ${member} again, and start any instance that stays stopped.`;
+  return `Fix the cause and start each instance that was left stopped.${cause === 'evacuate' ? ` Then evacuate ${member} again.` : ''}`;
 }
 
 const stateOf = (problem: Described, state: string, defaultCause: string): string =>
