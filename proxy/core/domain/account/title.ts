@@ -1,6 +1,7 @@
 /** Renders an account as a title: what is down, or what has recovered. */
 
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import { GRACE_MS } from '../disruptions/grace.ts';
 import { countSubjects, predicateOf } from '../problems/describe.ts';
 import { type Predicate, did, is, textParam } from '../problems/kind.ts';
 import { areAllDaemonsDown } from '../problems/kinds/access.ts';
@@ -160,12 +161,15 @@ function openParts(account: Account, { news, maxInstanceNames = MAX_NAMES }: Tit
   const { awaited = [], lost = [] } = Object.groupBy(down, ({ member, problem }) =>
     problem === undefined && returned.includes(member ?? '') ? 'awaited' : 'lost',
   );
+  // A member that shuts down hands over its vote, so a failure is the likelier cause of the cluster's outage.
+  const [leading, following] =
+    cluster.length > 0 && shutdowns.length > 0 ? [[...failures, ...shutdowns], []] : [shutdowns, failures];
   const stopped = lost.length > 0 ? [downPart(lost, account, maxNames)] : [];
   return [
     ...[...cluster, ...returning].map((each) => problemPart(each)),
-    ...shutdowns.map((each) => hostPart(each, isOld(each))),
+    ...leading.map((each) => hostPart(each, isOld(each))),
     ...(stopping.length > 0 ? [countPart([...down, ...stopping])] : stopped),
-    ...failures.map((each) => hostPart(each, isOld(each))),
+    ...following.map((each) => hostPart(each, isOld(each))),
     ...affectedParts({ ...topics, affected: [...topics.affected, ...awaited] }, account, maxInstanceNames),
     ...rest.map((each) =>
       needsRestore(each[0]) && each[0].state === 'present'
@@ -208,6 +212,15 @@ function backPart(hosts: Alike, account: Account): Part {
   };
 }
 
+/** The restarts of the daemons are a part of an upgrade, unlike downtime or a problem that outlasts it. */
+const isWholeStory = (upgrade: AccountProblem, account: Account): boolean =>
+  account.open.length === 0 &&
+  inState(account, 'restarted').length === 0 &&
+  account.ended.every(
+    ({ code, endedAtMs }) =>
+      code !== 'quorum-lost' && (endedAtMs ?? 0) <= (upgrade.endedAtMs ?? 0) + GRACE_MS.start,
+  );
+
 /** Returns the most important of the recoveries and other ends. */
 function endedPart(account: Account, news: TitleOptions['news']): Part | undefined {
   const isNews = (key: string): boolean => news?.has(key) ?? true;
@@ -217,10 +230,8 @@ function endedPart(account: Account, news: TitleOptions['news']): Part | undefin
     ? all.filter(({ state }) => state !== 'superseded')
     : all;
   const groups = groupAlike(ends);
-  // The restarts of the daemons are a part of the upgrade.
   const upgrade = endsOf(account).find(({ key }) => key === UPGRADE_KEY);
-  if (upgrade && account.open.length === 0 && inState(account, 'restarted').length === 0)
-    return problemPart([upgrade]);
+  if (upgrade && isWholeStory(upgrade, account)) return problemPart([upgrade]);
   const outage = groups.find(([first]) => isClusterOutage(first));
   const worstHosts = groups.find(([first]) => isHostOutage(first));
   // The last message covers every host of the incident, also those that were back before the previous message.

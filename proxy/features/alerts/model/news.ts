@@ -58,7 +58,12 @@ const isSettling = (open: readonly TrackedProblem[]): boolean =>
 export function decideNews(before: LastSent | undefined, view: ChannelView, moment: Moment): NewsDecision {
   const { situation, nowMs, afterMs } = moment;
   const open = view.open.filter((each) => !isSideEffect(each));
-  const steps = stepsOf(accountOfTracked(open, situation), situation);
+  const account = accountOfTracked(open, situation);
+  // A message about a member that is starting asks for nothing yet, so it is news if that start becomes overdue.
+  const starting = new Set(account.open.flatMap((each) => (each.starting ? each.key : [])));
+  const steps = stepsOf(account, situation).filter(
+    ({ id, key }) => !starting.has(key) || before?.steps.includes(id),
+  );
   // A message says that a problem is over as soon as that is observed, so its return is news.
   const present = open.filter((each) => asObserved(each).endedAtMs === undefined);
   const keys = open.map(({ key }) => key);

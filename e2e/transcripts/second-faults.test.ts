@@ -1,0 +1,60 @@
+/** A phase explains its own consequences, but must not hide a fault that comes on top of it. */
+
+import { afterAll, expect, test } from 'vitest';
+import { allViolations } from '../simulation/output.ts';
+import { Runner } from '../simulation/runner.ts';
+import { EVENTS } from './events.ts';
+
+const runner = new Runner();
+afterAll(() => runner.close());
+
+type Scenario = Parameters<Runner['run']>[0];
+
+async function play(steps: Scenario['steps'], setup: Partial<Scenario['setup']> = {}) {
+  const base = EVENTS['slow-reboot']?.scenario;
+  if (base === undefined) throw new Error('The event "slow-reboot" is missing.');
+  const result = await runner.run({ ...base, setup: { ...base.setup, ...setup }, steps, transcribe: true });
+  const chat = result.transcript?.split(/^## /m).find((section) => section.startsWith('Chat\n')) ?? '';
+  const titles = Array.from(chat.matchAll(/^- `.+?` \*\*lab: (.+)\*\*$/gm), ([, title]) => title);
+  return { titles, violations: allViolations(base.seed, result) };
+}
+
+const upgrade = (pauseS: number) =>
+  ({ kind: 'upgrade', atS: 10, first: 'node-3', downS: 6, pauseS }) as const;
+const reboot = (forS: number) => ({ kind: 'reboot', atS: 10, member: 'node-3', forS }) as const;
+
+test('reports a host that loses power while it waits for the upgrade of the others', async () => {
+  const { titles, violations } = await play([
+    upgrade(200),
+    { kind: 'power-loss', atS: 60, members: ['node-3'], forS: 120 },
+  ]);
+  expect(titles[1]).toContain('node-3 is unreachable');
+  expect(violations).toEqual([]);
+});
+
+test('ends with the outage, not the upgrade, if quorum was lost after it', async () => {
+  const { titles } = await play([upgrade(14), { kind: 'crash', atS: 62, member: 'node-2', forS: 100 }]);
+  expect(titles.at(-1)).toContain('node-2 is back');
+});
+
+test('sends another message if a member that was announced as starting is overdue', async () => {
+  const { titles } = await play([{ kind: 'power-loss', atS: 10, members: ['node-3'], forS: 10 }], {
+    disorder: { maxDelayMs: 0, bootS: 180 },
+  });
+  expect(titles).toEqual(
+    ['is starting', 'is unreachable', 'resolved'].map((text) => expect.stringContaining(text)),
+  );
+});
+
+test('names the voter that failed if quorum is lost while another member shuts down', async () => {
+  const { titles } = await play([
+    reboot(100),
+    { kind: 'power-loss', atS: 16, members: ['node-2'], forS: 100 },
+  ]);
+  expect(titles[0]).toMatch(/quorum is lost, node-2/);
+});
+
+test('does not call a member shut down once it has rejoined the cluster', async () => {
+  const { titles } = await play([reboot(40), { kind: 'block', atS: 16, member: 'node-3', forS: 250 }]);
+  expect(titles[1]).toContain('node-3 is still unreachable');
+});
