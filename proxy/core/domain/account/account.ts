@@ -16,6 +16,7 @@ import {
   groupsOfHistory,
   groupsOfWorkload,
   isInstanceOutage,
+  withoutFalseSurvivors,
 } from './instance-groups.ts';
 import { stepsOf } from './next-step.ts';
 import { compareSeriousness } from './seriousness.ts';
@@ -111,7 +112,7 @@ export function accountOf(
     open,
     ended: sorted.filter((each) => !isOpenSpan(each)),
     instances: [
-      ...recorded,
+      ...withoutFalseSurvivors(recorded),
       ...open.flatMap((each) => groupOfUnseen(each, recorded, projects)),
       ...groupsOfHistory(affected, all, recorded),
     ].toSorted(isDownFirst),

@@ -171,9 +171,30 @@ export function groupsOfHistory(
   });
 }
 
+/** An instance that was down in one outage of an incident did not keep running, even if it survived another. */
+export function withoutFalseSurvivors(groups: readonly InstanceGroup[]): InstanceGroup[] {
+  const lost = groups.filter(
+    ({ state, problem }) => problem === undefined && (state === 'restarted' || state === 'moved'),
+  );
+  const names = new Set(tally(lost).names);
+  return groups.flatMap((group) => {
+    if (group.state !== 'kept-running') return group;
+    // Any of them can be among the instances whose names are not recorded.
+    if (lost.some((each) => each.member === group.member && each.count > each.instances.length)) return [];
+    const instances = group.instances.filter((each) => !names.has(qualifiedName(each)));
+    const count = group.count - group.instances.length + instances.length;
+    return count === 0 ? [] : { ...group, instances, count };
+  });
+}
+
 /** Lists each instance once. `total` includes those whose names are not recorded. */
 export function tally(groups: readonly InstanceGroup[]): { names: string[]; total: number } {
   const names = [...new Set(groups.flatMap(({ instances }) => instances.map(qualifiedName)))].toSorted();
-  const unlisted = groups.reduce((sum, { count, instances }) => sum + count - instances.length, 0);
+  // A member that reboots twice restarts the same instances.
+  const sets = Map.groupBy(groups, (each) => (each.state === 'restarted' ? each.member : each));
+  const unlisted = [...sets.values()].reduce(
+    (sum, same) => sum + Math.max(...same.map(({ count, instances }) => count - instances.length)),
+    0,
+  );
   return { names, total: names.length + unlisted };
 }

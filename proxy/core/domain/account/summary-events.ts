@@ -105,6 +105,8 @@ function describeHosts(problems: Alike, account: Account, time: FormatTime): str
   const [first] = problems;
   if (problems.every(({ code, params }) => code === 'rebooted' && typeof params.bootAtMs === 'number'))
     return describeFoundReboot(problems, time);
+  if (first.flapping && hasRebooted(first, account))
+    return `${describeState(problems, time)} ${membersOf(problems).length === 1 ? 'It' : 'They'} rebooted during that time.`;
   if (first.flapping || !(isNotResponding(first) || hasRebooted(first, account) || isShutdown(first)))
     return describeState(problems, time);
   const names = longList(membersOf(problems));

@@ -4,6 +4,7 @@ import { instanceId } from '../../../core/domain/instances/instance.ts';
 import { DAY, NOW_MS, pendingPart } from '../../../core/domain/testing/snapshots.ts';
 import { IncidentState } from '../../../core/history/stored/incident-state.ts';
 import { Scenario, channel } from '../../../testing/incident-scenario.ts';
+import { accountOfState } from './tracked-account.ts';
 
 const withoutLeader = (cluster: Scenario): Scenario => {
   cluster.memberOverrides['node-1'] = { roles: ['database'] };
@@ -29,12 +30,13 @@ function showWorkload(
   lists: Record<string, string[]>,
   end?: Workload['end'],
   undecided = new Map<string, string>(),
+  sinceMs = NOW_MS,
 ): Scenario {
   const counts = Object.fromEntries(
     Object.entries(lists).map(([name, list]) => [`${name}Count`, list.length]),
   );
   const params = { ...lists, ...counts, healedAfterMs: 47_000 };
-  const workload = { since: { atMs: NOW_MS, witnessed: true }, params, ...(end && { end }) };
+  const workload = { since: { atMs: sinceMs, witnessed: true }, params, ...(end && { end }) };
   const overrides: Partial<ObservedSnapshot> = {
     instanceEvidence: {
       ends: new Map(),
@@ -79,6 +81,26 @@ it.each([
   recover().start('node-4').run(10);
   const meanwhile = recover(new Map([['default/db-1', member]])).run(15);
   expect([meanwhile.length, recover().run(2).length]).toEqual(counts);
+});
+
+it.each([
+  { first: { restarted: ['db-1', 'web-1'] }, expected: ['restarted db-1', 'restarted web-1'] },
+  { first: { restarted: ['db-1'] }, expected: ['restarted db-1', 'kept-running web-1'] },
+  { first: { keptRunning: ['db-1', 'web-1'] }, expected: ['kept-running db-1', 'kept-running web-1'] },
+])('reports $expected if a partition follows before a recovery is notified', ({ first, expected }) => {
+  const names = ['db-1', 'web-1'];
+  const cluster = new Scenario({ channels: [channel('webhook')] });
+  showWorkload(cluster, { pending: names }).stop('node-4').run(40);
+  showWorkload(cluster, first, { outcome: 'recovered' }).start('node-4').run(6);
+
+  const sinceMs = cluster.nowMs;
+  showWorkload(cluster, { pending: names }, undefined, undefined, sinceMs).stop('node-4').run(60);
+  expect(accountOfState(cluster.state, null).instances).toMatchObject([{ endedAtMs: null }]);
+
+  showWorkload(cluster, { keptRunning: names }, { outcome: 'recovered' }, undefined, sinceMs);
+  const groups = cluster.start('node-4').run(20).at(-1)?.account?.instances ?? [];
+  const results = groups.flatMap(({ state, instances }) => instances.map(({ name }) => `${state} ${name}`));
+  expect(results.toSorted()).toEqual(expected.toSorted());
 });
 
 it('notifies instances that stay down after an outage that was too short to be notified', () => {

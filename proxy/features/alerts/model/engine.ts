@@ -31,7 +31,7 @@ import {
 } from './past-outages.ts';
 import { hasAcknowledgment, updateRecord, withEntry } from './record.ts';
 import { type Recipient, markSilenced } from './routing.ts';
-import { type Changes, isNotified, isOrphan, track } from './tracking.ts';
+import { type Changes, findReplacedWorkloads, isNotified, isOrphan, track } from './tracking.ts';
 import {
   type Report,
   type Wording,
@@ -234,13 +234,11 @@ function advance(
     return outcomeOf(before, upgraded);
   const situation = situationOf(snapshot, nowMs);
   const state = replacePlaceholders(upgraded, records);
-  const changes = track(state.problems, recordsFor(state.problems, situation), {
-    afterMs,
-    nowMs,
-    situation,
-  });
+  const byKey = recordsFor(state.problems, situation);
+  const changes = track(state.problems, byKey, { afterMs, nowMs, situation });
+  const ended = [...state.ended, ...findReplacedWorkloads(state.problems, byKey, nowMs)];
   const problems = markSilenced(changes.problems, silences, state.cluster, nowMs);
-  return apply(before, joinCauses({ ...state, problems }, changes.ended), changes, situation, context);
+  return apply(before, joinCauses({ ...state, problems, ended }, changes.ended), changes, situation, context);
 }
 
 /** An outage that is already over joins the open incident, or else is an incident that is resolved at once. */

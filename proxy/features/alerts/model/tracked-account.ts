@@ -56,15 +56,24 @@ export const asObserved = (problem: Tracked): Tracked =>
       }
     : problem;
 
+/** Instances must not be called running again while the problem that they had recovered from continues. */
+const isContinued = ({ key, code, startedAtMs, endedAtMs }: Tracked, all: readonly Tracked[]): boolean =>
+  code === 'workload-down' &&
+  endedAtMs !== undefined &&
+  all.some((each) => each.key === key && each.startedAtMs === startedAtMs && each.endedAtMs === undefined);
+
 export const accountOfTracked = (
   problems: readonly Tracked[],
   situation: Situation | null,
   projects: readonly string[] | null = null,
 ): Account =>
-  accountOf(problems.filter((each) => !isSideEffect(each)).flatMap(toAccountProblem), {
-    situation,
-    projects,
-  });
+  accountOf(
+    problems.filter((each) => !isSideEffect(each) && !isContinued(each, problems)).flatMap(toAccountProblem),
+    {
+      situation,
+      projects,
+    },
+  );
 
 export const accountOfState = ({ problems, ended }: IncidentState, situation: Situation | null): Account =>
   accountOfTracked([...ended, ...problems.filter(({ isOpen }) => isOpen).map(asObserved)], situation);

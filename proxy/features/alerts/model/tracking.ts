@@ -2,7 +2,7 @@
 
 import { isInstanceOutage } from '../../../core/domain/account/instance-groups.ts';
 import { isClusterOutage } from '../../../core/domain/account/seriousness.ts';
-import { namesIn } from '../../../core/domain/instances/instance-lists.ts';
+import { countOf, namesIn } from '../../../core/domain/instances/instance-lists.ts';
 import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
 import { isConsequence, isFault } from '../../../core/domain/problems/interval.ts';
 import {
@@ -247,6 +247,31 @@ function keepingDelay(problem: TrackedProblem, superseded: readonly TrackedProbl
   return old === undefined ? problem : { ...problem, firstSeenMs: old.firstSeenMs };
 }
 
+const asEnded = (problem: TrackedProblem, nowMs: number): EndedProblem => ({
+  ...problem,
+  endedAtMs: Math.max(problem.startedAtMs, problem.clearSinceMs ?? nowMs),
+});
+
+/**
+ * A workload that fails again before its recovery is notified stays one problem, but its new record describes only
+ * the new outage. Returns the earlier outages in which instances were down, so that the account keeps them.
+ */
+export const findReplacedWorkloads = (
+  before: readonly TrackedProblem[],
+  records: RecordsByKey,
+  nowMs: number,
+): EndedProblem[] =>
+  before
+    .filter(({ code, isOpen, status }) => code === 'workload-down' && isOpen && status === 'clear')
+    .filter((each) => countOf(each, 'restarted') + countOf(each, 'healed') > 0)
+    .filter(({ key, presentSinceMs }) => {
+      const record = records.get(key);
+      return (
+        record !== undefined && isOpenProblem(record) && !record.planned && record.since.atMs > presentSinceMs
+      );
+    })
+    .map((each) => asEnded(each, nowMs));
+
 export function track(
   before: readonly TrackedProblem[],
   records: RecordsByKey,
@@ -286,10 +311,7 @@ export function track(
 
   // The first snapshots after Rollcall's start can be incomplete.
   const ending = new Set(Math.abs(nowMs - watchedSinceMs) < afterMs ? [] : findEnded(all, records, moment));
-  const ended = [...ending].map((problem) => ({
-    ...problem,
-    endedAtMs: Math.max(problem.startedAtMs, problem.clearSinceMs ?? nowMs),
-  }));
+  const ended = [...ending].map((problem) => asEnded(problem, nowMs));
   const problems = all.filter((problem) => !ending.has(problem));
   return { problems, changed: problems.filter(isChanged), ended };
 }
