@@ -78,7 +78,11 @@ export function startTime(): TestTime {
         answered();
         if (answer.ok) return ok({ ...answer.value, ms: clock.nowMs() - startedMs });
         return late.signal.aborted
-          ? err({ kind: 'timeout', message: `GET ${path}: no answer within ${deadlineMs} ms` })
+          ? err({
+              ...answer.error,
+              kind: 'timeout',
+              message: `GET ${path}: no answer within ${deadlineMs} ms`,
+            })
           : answer;
       },
       async fetchFingerprint(origin) {

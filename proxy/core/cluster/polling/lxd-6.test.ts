@@ -152,8 +152,8 @@ it.each([
   expect(summary.join('\n')).not.toContain('no data');
 });
 
-it('evacuated LXD 6 members do not vote, and the impact is reported', { tags: 'slow' }, async () => {
-  const { sentences } = await watchWhile(async ({ control, pass, during }) => {
+it('evacuated LXD 6 members do not vote, and the impact is a notice', { tags: 'slow' }, async () => {
+  const { sentences, notices } = await watchWhile(async ({ control, pass, during }) => {
     for (const name of ['node-2', 'node-3']) {
       await during(control.evacuate(name));
       await pass(10);
@@ -172,13 +172,18 @@ it('evacuated LXD 6 members do not vote, and the impact is reported', { tags: 's
   ]);
   expect(sentences.filter((sentence) => !inProgress.test(sentence))).toEqual([
     WELL,
-    'node-2 is evacuated and does not vote: losing one more voter stops the cluster database.',
-    'node-2 and node-3 are evacuated and do not vote: losing the only voter stops the cluster database.',
-    'node-3 is evacuated and does not vote: losing the only voter stops the cluster database.',
-    'node-3 is evacuated and does not vote: losing one more voter stops the cluster database.',
-    'All 3 members are online and reachable; node-3 is waiting for a database vote.',
+    '2 of 3 members are online and reachable; node-2 is in maintenance.',
+    '1 of 3 members is online and reachable; node-2 and node-3 are in maintenance.',
+    '2 of 3 members are online and reachable; node-3 is in maintenance.',
     WELL,
   ]);
+  expect([...notices]).toEqual(
+    expect.arrayContaining([
+      'node-2 is evacuated and does not vote: losing one more voter stops the cluster database.',
+      'node-2 and node-3 are evacuated and do not vote: losing the only voter stops the cluster database.',
+      'node-3 is evacuated and does not vote: losing one more voter stops the cluster database.',
+    ]),
+  );
 });
 
 it('distinguishes healing of a dead member from a manual evacuation', { tags: 'slow' }, async () => {
@@ -223,6 +228,7 @@ describe('a rolling upgrade of LXD 6', () => {
   const TWO_DONE =
     'Upgrade in progress: node-2 and node-3 run the newer version and wait for node-1, which is still to be upgraded.';
   const LAST_AWAY = 'Upgrade in progress: no member responds until node-1, the last one, has been restarted.';
+  const STARTING = 'The upgraded members are starting.';
 
   it('is reported as one item, with the remaining work', async () => {
     const { sentences, notices } = await watchWhile(async ({ control, pass, during }) => {
@@ -240,7 +246,7 @@ describe('a rolling upgrade of LXD 6', () => {
       ...seen(missed('node-2'), 1),
       ONE_DONE,
       TWO_DONE,
-      ...seen(LAST_AWAY, -2),
+      ...[LAST_AWAY, STARTING].filter((each) => sentences.includes(each)),
       WELL,
     ]);
   });
@@ -273,7 +279,8 @@ describe('a rolling upgrade of LXD 6', () => {
       `${offline('node-3')} ${ONE_DONE}`,
       TWO_DONE,
       LAST_AWAY,
-      back('node-1'),
+      `${back('node-1')} ${STARTING}`,
+      STARTING,
       WELL,
     ]);
   });

@@ -52,17 +52,17 @@ describe('gates', () => {
     );
   });
 
-  it('waits for the vote of a restored member on LXD 6', async () => {
+  it('waits for the vote of a restarted member on LXD 6', async () => {
     const clock = holdableClock();
     const { sim, cluster } = await startCluster({ version: 'lxd-6', clock, pollMs: SLOW_POLL_MS });
     const isVoter = async () =>
       (await sim.control.members()).some(({ name, role }) => name === 'node-3' && role === 'voter');
-    // Roles change when a heartbeat round ends. Restore right after one, so that the next comes later.
+    // Roles change when a heartbeat round ends. Start right after one, so that the next comes later.
     clock.hold();
-    await clock.passUntilSettled(sim.control.evacuate('node-3'));
-    while (await isVoter()) clock.pass(1);
+    await clock.passUntilSettled(sim.control.stop('node-3'));
+    while (await isVoter()) clock.pass(20);
     expect((await gateOf(cluster, 'quorum'))?.state).toBe('failed');
-    await clock.passUntilSettled(sim.control.restore('node-3'));
+    await clock.passUntilSettled(sim.control.start('node-3'));
     const gates = await gatesOf(cluster);
     clock.go();
     expect(gates[1]).toMatchObject(failedWith('node-3 is online but not voting'));
