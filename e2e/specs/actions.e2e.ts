@@ -128,7 +128,7 @@ test(
     await sim.control.kill('node-3');
     await page.goto('/clusters/prod/members/node-3');
     // Force removal is preselected only after LXD reports the member offline.
-    await expect(board.verdict).toContainText(/node-3 is (?:offline|unreachable)/);
+    await expect(board.verdict).toContainText('The daemon of node-3 is not running');
     await expect
       .poll(async () => (await rollcall.cluster('prod')).snapshot.members[2]?.status)
       .toBe('Offline');

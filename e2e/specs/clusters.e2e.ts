@@ -59,7 +59,7 @@ test(
 
       await sim.control.evacuate('node-2');
       await expect(board.statusCell('node-2')).toContainText('Evacuated');
-      await expect(board.title).toContainText('2 of 3 members are online');
+      await expect(board.title).toContainText('node-2 is evacuated');
     });
   },
 );

@@ -24,11 +24,11 @@ test(
     await expect(board.verdict).not.toContainText('survives the loss');
     await expect
       .poll(async () => (await verdicts()).join('\n'))
-      .toContain('the cluster database is not responding');
+      .toContain('The cluster database does not respond');
 
     const newLeader = board.rows.filter({ hasText: 'leader', hasNotText: 'was leader' });
     await expect(newLeader).toContainText(/node-[23]/);
-    await expect(board.title).toContainText(/node-1 is (?:offline|unreachable)/);
+    await expect(board.title).toContainText('The daemon of node-1 is not running');
     await sim.control.mend();
     await expect(board.title).toContainText('All 4 members are online');
 

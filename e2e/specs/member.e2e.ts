@@ -136,7 +136,7 @@ test(
     await expect(board.verdict).toContainText('node-2 is online');
     await expect(page.getByRole('region', { name: 'Details' })).toContainText('Fully operational');
     await sim.control.kill('node-2');
-    await expect(board.verdict).toContainText(/node-2 is (?:unreachable|offline)/);
+    await expect(board.verdict).toContainText('The daemon of node-2 is not running');
     await expect(page.getByRole('region', { name: 'Outages' })).toContainText('so far');
   },
 );

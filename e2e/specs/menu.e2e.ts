@@ -213,7 +213,7 @@ test.describe('with access to instances', () => {
       await expect(table).toContainText('Unknown');
 
       await parts.getByRole('link', { name: 'Overview' }).click();
-      await expect(board.verdict).toContainText('its host is up');
+      await expect(board.verdict).toContainText('The daemon of node-3 is not running');
       await expect(board.verdict).toContainText('systemctl status');
       const commands = await board.openCommands();
       await expect(commands, 'it would have to do that itself').not.toContainText('evacuate');

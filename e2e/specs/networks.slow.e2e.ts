@@ -17,7 +17,7 @@ async function walk({ page, ...board }: Dashboard, control: Sim['control']): Pro
 
   await page.goto('/clusters/prod');
   await control.kill('node-3');
-  await expect(board.title).toContainText(/node-3 is (?:offline|unreachable)/);
+  await expect(board.title).toContainText('The daemon of node-3 is not running');
   await control.start('node-3');
   await expect(board.title).toHaveText(WELL);
 
@@ -71,7 +71,7 @@ test.describe('a cluster whose certificate is renewed', () => {
     expect((await rollcall.cluster('prod')).snapshot.trust.pin).toBe(after);
     // New connections must also accept the renewed certificate.
     await sim.control.kill('node-3');
-    await expect(board.title).toContainText(/node-3 is (?:offline|unreachable)/);
+    await expect(board.title).toContainText('The daemon of node-3 is not running');
     await sim.control.start('node-3');
     await expect(board.title).toHaveText(WELL);
 

@@ -21,8 +21,8 @@ test("the overview shows a real cluster's leader loss, quorum loss and recovery"
     await real.kill(leader);
     await expect
       .poll(async () => (await verdicts()).join('\n'))
-      .toContain('the cluster database is not responding');
-    await expect(board.title).toContainText(`${leader} is unreachable`);
+      .toContain('The cluster database does not respond');
+    await expect(board.title).toContainText(`The daemon of ${leader} is not running`);
     await expect(board.statusCell(leader)).toContainText('Offline');
     expect((await leaders()).join('\n')).toContain('LXD reports Online');
     for (const row of rows) {

@@ -17,7 +17,7 @@ test(
 
     await sim.control.unblock('node-3');
     await sim.control.evacuate('node-3');
-    await expect(board.title).toHaveText('2 of 3 members are online');
+    await expect(board.title).toHaveText('node-3 is evacuated');
     await expect(board.statusCell('node-3')).toContainText('Evacuated');
     await expect(board.probeCell('node-3')).toContainText(' ms');
     await expect(board.page).toHaveTitle('● OK · prod · Rollcall');

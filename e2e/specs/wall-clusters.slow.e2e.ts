@@ -32,7 +32,7 @@ test.describe('several clusters', () => {
 
     await clusters.get('beta')?.control.evacuate('node-5');
     await expect(others).toContainText('4 of 5 members are online');
-    await expect(title).toContainText(/node-3 is (?:offline|unreachable)/);
+    await expect(title).toContainText('The daemon of node-3 is not running');
     await expectAccessible(page, 'several clusters');
     await awaitKeyboard(page);
     rollcall.freeze();
@@ -54,7 +54,7 @@ test.describe('several clusters', () => {
     await expectAccessible(page, 'several clusters, old');
     rollcall.thaw();
     await expect(others).not.toContainText('Last known');
-    await expect(title).toContainText(/node-3 is (?:offline|unreachable)/);
+    await expect(title).toContainText('The daemon of node-3 is not running');
   });
 });
 

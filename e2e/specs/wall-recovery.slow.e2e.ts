@@ -98,7 +98,7 @@ test.describe('a newer build, with several clusters', () => {
     const shown = (await current.textContent()) ?? '';
     const build = await buildOf(page);
     await clusters.get(shown === 'beta' ? 'gamma' : 'beta')?.control.kill('node-3');
-    await expect(title).toContainText(/node-3 is (?:offline|unreachable)/);
+    await expect(title).toContainText('The daemon of node-3 is not running');
     // Change the build only after the outage starts. Otherwise a reconnect would reload the page immediately.
     relay.rewrite({ from: build, to: build.replaceAll(/./g, 'f') });
     await rollcall.kill();

@@ -113,7 +113,7 @@ test(
     await expect(age).toContainText('probes live · member list');
     await expect(coverOf(page)).toHaveCSS('opacity', '0');
     // The title names the two unreachable members. The status of the third is not known.
-    await expect(title).toContainText(/node-\d and node-\d are unreachable/);
+    await expect(title).toContainText(/the daemons of node-\d and node-\d are not running/);
     await expect(tiles).toHaveText([/Unknown but reachable$/]);
     await expect(title).toContainText('Quorum is lost');
     await expect(database).toHaveCount(0);
@@ -179,7 +179,7 @@ test.describe('with instances on the tiles', () => {
       await page.goto('/wall');
       await expect(tile).toContainText('running');
       await sim.control.kill('node-3');
-      await expect(wallOf(page).title).toContainText(/node-3 is (?:offline|unreachable)/);
+      await expect(wallOf(page).title).toContainText('The daemon of node-3 is not running');
       await rollcall.kill();
       await expectStale(page);
       await expect(tile).toContainText(/was (?:Offline|Unreachable)/);
@@ -420,7 +420,7 @@ test.describe('the watchdog', { tag: '@slow' }, () => {
     await expect(coverOf(page)).toContainText(/No fresh data since/);
     await expect(coverOf(page)).toHaveAttribute('data-covers');
     await page.clock.fastForward(RECOVER_AFTER_MS);
-    await expect(title).toHaveText('2 of 3 members are online');
+    await expect(title).toHaveText('node-3 is evacuated');
     expect(await isMarked(page)).toBe(false);
     await expect(coverOf(page)).toHaveCSS('opacity', '0');
   });

@@ -34,12 +34,12 @@ test(
     expect(shares.reduce((sum, each) => sum + each)).toBeGreaterThan(0.65);
 
     await sim.control.evacuate('node-3');
-    await expect(title).toHaveText('2 of 3 members are online');
+    await expect(title).toHaveText('node-3 is evacuated');
     await expect(tiles.filter({ hasText: 'node-3' })).toContainText('Evacuated');
     await expect(page.locator('.loud')).toHaveCount(0);
 
     await sim.control.kill('node-2');
-    await expect(title).toContainText(/node-2 is (?:offline|unreachable)/);
+    await expect(title).toContainText('The daemon of node-2 is not running');
     await expect(verdict).toContainText(/^prod·Degraded.*for \d+\ss, since \d\d:\d\d/);
     await expect(verdict.getByRole('note', { name: 'Next step' })).toContainText('node-2');
     await expect(tiles).toHaveText([/node-1/, /node-3.*Evacuated/]);

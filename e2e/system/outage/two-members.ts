@@ -219,16 +219,15 @@ function defineTests(fixture: () => OutageFixture): void {
   it('sends one mail for each piece of news, each with the current state', () => {
     const { second, quorum } = problems();
     const { mails } = outage;
-    const word = /unreachable|offline/.exec(mails[0]?.subject ?? '')?.[0];
     expect(
       mails.map(({ subject }) => subject),
       textsOf(mails),
     ).toEqual(
       [
-        /^prod: lxd-2 is (unreachable|offline)/,
-        /^prod: quorum is lost, lxd-2 and lxd-3 /,
-        new RegExp(`^prod: quorum is restored, lxd-2 is still ${word}`),
-        new RegExp(`^prod: acknowledged, lxd-2 is ${word}`),
+        /^prod: the daemon of lxd-2 is not running/,
+        /^prod: quorum is lost, the daemons of lxd-2 and lxd-3 /,
+        /^prod: quorum is restored, the daemon of lxd-2 is still not running/,
+        /^prod: acknowledged, the daemon of lxd-2 is not running/,
         /^prod: resolved, lxd-2 .*back$/,
       ].map((pattern) => expect.stringMatching(pattern)),
     );
