@@ -3,6 +3,7 @@
 import { once } from 'node:events';
 import { z } from 'zod';
 import type { Clock } from '../../util/clock.ts';
+import { err } from '../../util/result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import type { Semaphore } from '../semaphore.ts';
@@ -39,7 +40,7 @@ export type LivenessOptions = GetOptions & {
  * the cluster database and blocks while there is no leader, but responds to anonymous requests immediately.
  */
 export function fetchServerWithLiveness(
-  client: LxdClient,
+  client: Pick<LxdClient, 'get'>,
   origin: string,
   options: LivenessOptions,
 ): ReadResult<ServerInfo> {
@@ -66,7 +67,7 @@ const isSettled = (response: Awaited<ReadResult<ServerInfo>>, { signal }: GetOpt
  * members are probed every 2 s and few of them block.
  */
 async function checkLiveness(
-  client: LxdClient,
+  client: Pick<LxdClient, 'get'>,
   origin: string,
   options: LivenessOptions,
   pending: ReadResult<ServerInfo>,
@@ -74,21 +75,28 @@ async function checkLiveness(
   const { semaphore, spacing, onAlive } = options;
   const settled = new AbortController();
   const { signal } = settled;
-  void pending.then((response) => isSettled(response, options) && settled.abort('settled'));
-  const requestAnonymously = async (): Promise<void> => {
-    const deadlineMs = options.deadlineMs - (options.mayBeSlow === true ? 0 : BLOCKED_AFTER_MS);
+  // An exiting daemon responds with errors for a moment, and its successor holds requests while it starts.
+  let mayBeRestarting = false;
+  void pending.then((response) => {
+    mayBeRestarting = !response.ok && response.error.kind === 'lxd-error';
+    if (isSettled(response, options)) settled.abort('settled');
+  });
+  const requestAnonymously = async (): Promise<Failure | null> => {
+    const deadlineMs =
+      options.deadlineMs - (options.mayBeSlow === true || mayBeRestarting ? 0 : BLOCKED_AFTER_MS);
     const result = await read(client, origin, '/1.0', AnonymousServerSchema, {
       deadlineMs,
       signal,
       anonymous: true,
     });
     if (result.ok && !signal.aborted) onAlive(result.value.ms);
+    return mayBeRestarting && !result.ok && result.error.kind === 'refused' ? result.error : null;
   };
 
   const hasOwnSlot = semaphore?.tryAcquire() ?? false;
   if (semaphore !== undefined && !hasOwnSlot) await pending;
   if (!signal.aborted) await Promise.race([spacing?.(), once(signal, 'abort')]);
-  if (!signal.aborted) await requestAnonymously();
+  const refusal = signal.aborted ? null : await requestAnonymously();
   if (hasOwnSlot) semaphore?.release();
-  return pending;
+  return refusal === null ? pending : err(refusal);
 }
