@@ -59,7 +59,7 @@ export function decideNews(before: LastSent | undefined, view: ChannelView, mome
   const { situation, nowMs, afterMs } = moment;
   const open = view.open.filter((each) => !isSideEffect(each));
   const account = accountOfTracked(open, situation);
-  // A message about a member that is starting asks for nothing yet, so it is news if that start becomes overdue.
+  // Do not record the step of a starting member as sent, so that an overdue start triggers another message.
   const starting = new Set(account.open.flatMap((each) => (each.starting ? each.key : [])));
   const steps = stepsOf(account, situation).filter(
     ({ id, key }) => !starting.has(key) || before?.steps.includes(id),
