@@ -2,6 +2,7 @@
 
 import type { Account, InstanceGroup, NextStep } from '../../wire/account.ts';
 import type { BriefingItem } from '../../wire/briefing.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
 import { isOpenSpan } from '../account/account.ts';
 import { isInstanceOutage, tally } from '../account/instance-groups.ts';
 import { accountOfRecords, currentAccount } from '../account/recorded.ts';
@@ -19,7 +20,7 @@ import { KINDS } from '../problems/registry.ts';
 import type { Situation } from '../problems/situation.ts';
 import { leading, paragraph } from '../text/clause.ts';
 import { leadingReason } from '../verdict/assess.ts';
-import { causesOf, leadingRecords } from './causes.ts';
+import { causesOf, splitByPhase } from './causes.ts';
 import { describeWhyDown, detailOf } from './detail.ts';
 import { healthyItem } from './healthy.ts';
 
@@ -49,7 +50,14 @@ function factsOf(groups: Groups): Omit<BriefingItem, 'key' | 'title' | 'detail' 
 }
 
 /** An outage or a disruption. Its title counts the instances, because they are listed below it. */
-function causeItem(key: string, groups: Groups, account: Account, situation: Situation): BriefingItem | null {
+function causeItem(
+  key: string,
+  groups: Groups,
+  records: readonly ProblemRecord[],
+  situation: Situation,
+): BriefingItem | null {
+  const parts = splitByPhase(key, records, situation);
+  const account = currentAccount(parts.leading, situation);
   const isAwaited = account.instances.some(isOpenSpan);
   // If only the instances are left, the title says that their member is back.
   const news =
@@ -73,7 +81,7 @@ function causeItem(key: string, groups: Groups, account: Account, situation: Sit
     key,
     members: [...new Set([...facts.members, ...members])],
     title: leading(title),
-    detail: detailOf(groups, title.keys, account, situation),
+    detail: detailOf(groups, parts.consequences, title.keys, account, situation),
     instances: inState(account, 'down', 'stopping', 'unknown', 'probably-running', 'moved', 'restarted'),
     nextStep: account.nextStep,
     evidence: [...facts.evidence, ...findings],
@@ -175,8 +183,7 @@ export function briefingOf(situation: Situation): BriefingItem[] {
     const [first, ...others] = own;
     if (cause !== null && first !== undefined && first.reason.level !== 'notice') {
       const parts = records.filter((each) => causeOf(each) === cause);
-      const account = currentAccount(leadingRecords(cause, parts, situation), situation);
-      const item = causeItem(cause, [first, ...others], account, situation);
+      const item = causeItem(cause, [first, ...others], parts, situation);
       if (item !== null) return [item];
     }
     return own.map((group) => {

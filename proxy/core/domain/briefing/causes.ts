@@ -31,7 +31,7 @@ function disruptedMember(problem: ProblemRecord): string | null {
 }
 
 /** What the database goes through whenever a member leaves or returns. */
-export const isHandover = ({ code }: Pick<ProblemRecord, 'code'>): boolean =>
+const isHandover = ({ code }: Pick<ProblemRecord, 'code'>): boolean =>
   ['electing', 'quorum-recovering', 'no-leader', 'all-offline', 'few-voters'].includes(code);
 
 /** Returns a function that names the cause of a problem, or returns null if the problem stands alone. */
@@ -70,19 +70,11 @@ export function causesOf(
 const returningMembers = ({ snapshot, nowMs }: Situation): Member[] =>
   snapshot.members.filter((each) => each.disruption?.cause === 'failure' && isReturning(each, nowMs));
 
-/**
- * Returns the records that give a cause its headline and its advice: the phases of its members, without their
- * consequences. A member's own problem ends when it responds, but it is starting until its instances are back.
- */
-export function leadingRecords(
-  cause: string,
-  records: readonly ProblemRecord[],
-  situation: Situation,
-): ProblemRecord[] {
-  if (cause === UPGRADE_KEY) return records.filter(({ key }) => key === cause);
-  const starting = returningMembers(situation)
+/** A member's own problem ends when it responds, but it is starting until its instances are back. */
+const startingRecords = (cause: string, situation: Situation): ProblemRecord[] =>
+  returningMembers(situation)
     .filter(({ server_name }) => cause === `member/${server_name}`)
-    .map((member): ProblemRecord => ({
+    .map((member) => ({
       ...identify('checking-resources', {
         subject: subjectOf(member),
         level: 'degraded',
@@ -91,8 +83,24 @@ export function leadingRecords(
       since: member.probe.since,
       seenAtMs: situation.nowMs,
     }));
-  const all = [...records, ...starting];
-  return all.some((each) => isMemberOutage(each) && isOpenProblem(each))
-    ? all.filter((each) => !isHandover(each))
-    : all;
+
+/**
+ * Divides the records of a cause. The leading ones give it its headline, its detail and its advice. While a member
+ * shuts down, is away, starts or is upgraded, the consequences of that phase are only evidence.
+ */
+export function splitByPhase(
+  cause: string,
+  records: readonly ProblemRecord[],
+  situation: Situation,
+): Record<'leading' | 'consequences', ProblemRecord[]> {
+  const all = [...records, ...startingRecords(cause, situation)];
+  const isDisrupted = all.some(
+    (each) => (isMemberOutage(each) || each.key === UNREACHABLE_KEY) && isOpenProblem(each),
+  );
+  const { leading = [], consequences = [] } = Object.groupBy(all, (each) =>
+    (cause === UPGRADE_KEY ? each.key !== cause : isDisrupted && isHandover(each))
+      ? 'consequences'
+      : 'leading',
+  );
+  return { leading, consequences };
 }

@@ -1,6 +1,7 @@
 /** Writes the line below the title of a briefing item. */
 
 import type { Account, AccountProblem } from '../../wire/account.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
 import { isShutdown } from '../account/hosts.ts';
 import { isInstanceOutage } from '../account/instance-groups.ts';
 import { NO_SPARE_VOTER } from '../account/spare-voters.ts';
@@ -14,7 +15,6 @@ import { isMemberOutage } from '../problems/record.ts';
 import { KINDS } from '../problems/registry.ts';
 import type { Situation } from '../problems/situation.ts';
 import { paragraph } from '../text/clause.ts';
-import { isHandover } from './causes.ts';
 
 type Host = NonNullable<AccountProblem['host']>;
 
@@ -55,13 +55,7 @@ function describeReason(
   const { code, key, subject } = first;
   const problem = account.open.find((each) => each.key === key);
   if (reason.level === 'notice' || code === 'workload-down' || isInstanceOutage(first)) return '';
-  // The consequences of a phase are evidence. A database that does not respond also affects users.
-  const isConsequence =
-    problem === undefined
-      ? isMemberOutage(first) || (isHandover(first) && (code !== 'electing' || first.state !== 'present'))
-      : isMemberOutage(problem) && (problem.starting ?? problem.state === 'recovering');
-  if (isConsequence) return '';
-  if (code === 'electing' && problem === undefined) return 'The cluster database does not respond.';
+  if (problem && isMemberOutage(problem) && (problem.starting ?? problem.state === 'recovering')) return '';
   if (code === 'quorum-lost')
     return `${votersReachable(quorum, snapshot)}, ${quorum.needed} needed. ${DATABASE_STOPPED}`;
   if (code === 'healed') return `${product} evacuated ${nameList(reason.members)} after a failure.`;
@@ -71,6 +65,10 @@ function describeReason(
   if (problems.some((each) => !stated.has(each.key))) return reason.text;
   return needsReason ? (KINDS[code].detail?.(group, situation) ?? reason.text) : '';
 }
+
+/** Of all consequences, only a database that does not respond affects users. */
+const describeConsequence = ({ first: { code, state } }: ReasonGroup): string =>
+  code === 'electing' && state === 'present' ? 'The cluster database does not respond.' : '';
 
 /** Says why instances are down, where that is known. An operation is quoted only if it concerns the only one. */
 export function describeWhyDown({ open }: Account): string[] {
@@ -89,12 +87,17 @@ export function describeWhyDown({ open }: Account): string[] {
 /** `stated` has the keys of the problems that the title states. */
 export const detailOf = (
   groups: readonly ReasonGroup[],
+  consequences: readonly ProblemRecord[],
   stated: ReadonlySet<string>,
   account: Account,
   situation: Situation,
 ): string =>
   paragraph(
-    ...groups.map((group) => describeReason(group, stated, account, situation)),
+    ...groups.map((group) =>
+      consequences.some(({ key }) => key === group.first.key)
+        ? describeConsequence(group)
+        : describeReason(group, stated, account, situation),
+    ),
     ...describeWhyDown(account),
     ...describeHosts(account, stated),
     account.spareVoters === 0 &&
