@@ -64,6 +64,21 @@ function work(s: Scenario, kind: Maintenance['kind'], state: Maintenance['state'
   wait(s, 2 * SECOND);
 }
 
+it.each([
+  ['Running', 0],
+  ['Error', 1],
+])('waits for another reading of an instance that an exiting daemon listed as Error: %s', (status, count) => {
+  const s = begin();
+  s.set('db', 'Error');
+  s.list();
+  s.memberUp('node-2');
+  s.advance(3 * SECOND);
+  expect(recordOf(s, 'workload/node-2')).toBeUndefined();
+  s.set('db', status);
+  s.advance(MINUTE);
+  expect(s.problems).toHaveLength(count);
+});
+
 describe('an orderly shutdown', () => {
   function shutDown(s: Scenario, names: readonly string[], requestor?: typeof USER): number {
     const atMs = s.nowMs;

@@ -17,7 +17,12 @@ import {
 } from '../../domain/instances/instance-problems.ts';
 import { type WatchRules, isWatched, isWorkload } from '../../domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
-import { type InstanceRecord, diagnosisOf, outcomeOf } from '../../domain/instances/interruption.ts';
+import {
+  type InstanceRecord,
+  diagnosisOf,
+  isByHost,
+  outcomeOf,
+} from '../../domain/instances/interruption.ts';
 import { awaitsStop, isShutDown } from '../../domain/instances/shutdown.ts';
 import { isGuestReboot, restartOf } from '../../domain/instances/stop-evidence.ts';
 import { resultOf, workloadOf } from '../../domain/instances/workloads.ts';
@@ -83,7 +88,10 @@ function workloadsOf(
     const workload = workloadOf(records, outage, {
       isHidden(record) {
         const observed = observe(record);
-        return observed.instance === undefined || (isHidden(observed) && !isShutDown(record));
+        const { instance } = observed;
+        // A daemon that is exiting lists running instances as Error.
+        const isInDoubt = instance?.status === 'Error' && !isByHost(record);
+        return instance === undefined || isInDoubt || (isHidden(observed) && !isShutDown(record));
       },
       awaitsStop: (record) => awaitsStop(record, observe(record)),
       isLocal(record) {

@@ -147,3 +147,7 @@ export function outcomeOf({ kind }: IdleReason): 'removed' | 'dismissed' | 'unmo
 
 /** The last time in which the cluster database failed for longer than a handover takes. */
 export type DatabaseGap = { fromMs: number; toMs: number };
+
+/** Whether the instance is known to have gone down with its host. */
+export const isByHost = ({ by }: InstanceRecord): boolean =>
+  by?.kind === 'outage' && by.downSince !== undefined;

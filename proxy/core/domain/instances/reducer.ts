@@ -16,6 +16,7 @@ import {
   type InstanceRecord,
   type InstanceState,
   diagnosisOf,
+  isByHost,
   isFinished,
   isUndecided,
   outcomeOf,
@@ -26,7 +27,6 @@ import { isStopIntended, operationOf, readableFromMs, restartOf, withReading } f
 type Listed = InstanceObservation & { instance: Instance };
 
 const isByWork = ({ by }: InstanceRecord): boolean => by !== undefined && by.kind !== 'outage';
-const isByHost = ({ by }: InstanceRecord): boolean => by?.kind === 'outage' && by.downSince !== undefined;
 
 const isHealed = ({ by, member }: InstanceRecord, { instance, disruptionOf }: Listed): boolean =>
   by?.kind === 'outage' && instance.location !== member && disruptionOf(member)?.healed === true;
