@@ -2,7 +2,12 @@
 
 import type { InstanceSetup, Scenario, Setup, Step } from '../simulation/scenario.ts';
 
-export type Event = { title: string; scenario: Scenario };
+export type Event = {
+  title: string;
+  scenario: Scenario;
+  /** Set if the transcript shows a bug: the name of the simulation's known failure that lists its violations. */
+  knownFailure?: string;
+};
 
 const HOSTS: Readonly<Record<string, readonly string[]>> = {
   'node-1': ['dns-1', 'shop/redis', 'shop/web-1'],
@@ -109,12 +114,14 @@ export const VARIANTS: Readonly<Record<string, Event>> = {
     [reboot('node-1', 100, 70)],
     { runsOn: undefined, gateway: 'port' },
   ),
-  'load-balancer': event(
-    'The leader loses power behind a load balancer',
-    [{ kind: 'power-loss', atS: 70, members: ['node-1'], forS: 120 }],
-    // On LXD 6, this is a known failure of the simulation.
-    { runsOn: undefined, gateway: 'balancer', version: 'incus-7', access: 'admin' },
-  ),
+  'load-balancer': {
+    knownFailure: 'leader-lost-behind-balancer',
+    ...event(
+      'The leader loses power behind a load balancer',
+      [{ kind: 'power-loss', atS: 70, members: ['node-1'], forS: 120 }],
+      { runsOn: undefined, gateway: 'balancer' },
+    ),
+  },
   'healing-short': event(
     'A host that was healed returns within a minute',
     [powerCut(['node-3'], 90), { kind: 'restore', atS: 220, member: 'node-3' }],

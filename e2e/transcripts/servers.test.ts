@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { allViolations } from '../simulation/output.ts';
 import { Runner } from '../simulation/runner.ts';
-import { EVENTS } from './events.ts';
+import { EVENTS, VARIANTS } from './events.ts';
 
 const SERVERS = ['lxd-5.21', 'incus-7'] as const;
 
@@ -78,4 +78,15 @@ describe.each(SERVERS)('on %s', (version) => {
     const permitted = DIFFERENCES.filter(({ event, servers }) => event === name && servers.includes(version));
     expect(titlesOf(result.transcript ?? '')).toEqual(permitted.reduce(withDifference, committed));
   });
+});
+
+test('on incus-7, load-balancer has the titles of its transcript without its known failure', async () => {
+  const scenario = VARIANTS['load-balancer']?.scenario;
+  if (scenario === undefined) throw new Error('The variant "load-balancer" is missing.');
+  const setup = { ...scenario.setup, version: 'incus-7', access: 'admin' } as const;
+  const result = await runner.run({ ...scenario, setup, transcribe: true });
+  expect(allViolations(scenario.seed, result)).toEqual([]);
+  expect(titlesOf(result.transcript ?? '')).toEqual(
+    titlesOf(readFileSync(new URL('load-balancer.md', import.meta.url), 'utf8')),
+  );
 });
