@@ -58,3 +58,15 @@ test('does not call a member shut down once it has rejoined the cluster', async 
   const { titles } = await play([reboot(40), { kind: 'block', atS: 16, member: 'node-3', forS: 250 }]);
   expect(titles[1]).toContain('node-3 is still unreachable');
 });
+
+test('calls a reboot a reboot if a partition follows it before it is resolved', async () => {
+  const { titles } = await play([reboot(40), { kind: 'partition', atS: 90, member: 'node-3', forS: 60 }]);
+  expect(titles).toEqual(
+    ['is shutting down', 'node-3 rebooted'].map((text) => expect.stringContaining(text)),
+  );
+});
+
+test('does not call it a reboot if a power cut follows', async () => {
+  const { titles } = await play([reboot(40), { kind: 'power-loss', atS: 90, members: ['node-3'], forS: 60 }]);
+  expect(titles.at(-1)).toBe('resolved, node-3 and its 4 instances are back');
+});

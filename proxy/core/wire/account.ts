@@ -95,6 +95,8 @@ export const Account = z.object({
   instances: z.array(InstanceGroup),
   /** The members whose hosts are known to have rebooted. */
   rebooted: z.array(z.string()),
+  /** The members that lost instances only by shutting down in order. */
+  shutDown: z.exactOptional(z.array(z.string())),
   /** The key of the problem with which the incident began. */
   trigger: z.nullable(z.string()),
   /** Set while members are down: how many more voters may fail. It is negative if that many must return. */

@@ -20,6 +20,8 @@ export const Outage = z.object({
   silentSince: z.nullable(Since),
   /** Set while `contact` is `booting`, unless only a daemon that hung has ended: when that was first seen. */
   bootingAtMs: z.exactOptional(z.number()),
+  /** Since when a new daemon has accepted connections without responding. */
+  acceptingAtMs: z.exactOptional(z.number()),
   /** The first response after the outage. */
   backAtMs: z.nullable(z.number()),
   /** Whether the daemon is a new process. */

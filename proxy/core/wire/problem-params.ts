@@ -58,6 +58,8 @@ const MEMBER = {
 /** `workload-down` and `rebooted`. Their lists of instances are read with `instancesIn`. */
 const WORKLOAD = {
   hostRebooted: flag,
+  /** Whether the instances that went down were stopped by an orderly shutdown. */
+  wereShutDown: flag,
   isUnclean: flag,
   lastSeenAtMs: number,
   bootAtMs: number,

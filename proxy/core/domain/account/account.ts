@@ -101,9 +101,10 @@ export function accountOf(
       ),
     ),
   ];
-  const rebooted = all.flatMap(
-    ({ params, subject }) => (params.hostRebooted === true && subject.member) || [],
-  );
+  const membersWith = (param: 'hostRebooted' | 'wereShutDown', value: boolean): Set<string> =>
+    new Set(all.flatMap(({ params, subject }) => (params[param] === value && subject.member) || []));
+  const failed = membersWith('wereShutDown', false);
+  const shutDown = [...membersWith('wereShutDown', true)].filter((member) => !failed.has(member));
   const [trigger] = sorted.toSorted(
     (a, b) => Number(a.causedBy !== undefined) - Number(b.causedBy !== undefined) || byOnset(a, b),
   );
@@ -116,7 +117,8 @@ export function accountOf(
       ...open.flatMap((each) => groupOfUnseen(each, recorded, projects)),
       ...groupsOfHistory(affected, all, recorded),
     ].toSorted(isDownFirst),
-    rebooted: [...new Set(rebooted)],
+    rebooted: [...membersWith('hostRebooted', true)],
+    ...(shutDown.length > 0 && { shutDown }),
     trigger: trigger?.key ?? null,
     ...(spareVoters !== undefined && { spareVoters }),
     nextStep: null,

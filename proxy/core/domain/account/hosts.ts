@@ -16,7 +16,9 @@ export const isOwnReboot = ({ params }: AccountProblem): boolean => typeof param
 
 /** A host has failed only if it fell silent without stopping its instances, or took Rollcall down uncleanly. */
 export function hostEventOf(problem: AccountProblem, account: Account): 'rebooted' | 'shut down' | 'failed' {
-  if (isShutdown(problem)) return hasRebooted(problem, account) ? 'rebooted' : 'shut down';
+  // A problem that has recurred describes only its last outage, which the instances may have survived.
+  if (isShutdown(problem) || account.shutDown?.includes(problem.subject.member ?? ''))
+    return hasRebooted(problem, account) ? 'rebooted' : 'shut down';
   return hasRebooted(problem, account) && !problem.witnessed ? 'rebooted' : 'failed';
 }
 

@@ -4,6 +4,7 @@ import type { Member } from '../../wire/snapshot.ts';
 import { NOW_MS, SECOND, answering, online, silent } from '../testing/snapshots.ts';
 import { nextDisruption } from './disruption.ts';
 import type { MemberObservation } from './observation.ts';
+import { isReturning } from './phase.ts';
 
 const STEP_MS = 20 * SECOND;
 
@@ -59,6 +60,8 @@ function changeOf(
   if (/^[A-Z]/.test(word)) return { status: word, statusSince: since };
   if (word === 'occupied') return { leftRunning: 1 };
   if (word === 'up') return { probe: { ...answering(), since } };
+  if (word === 'accepted')
+    return { probe: { ...probe, failure: { kind: 'timeout', message: '', wasSent: true } } };
   if (word === 'timeout' || word === 'refused')
     return {
       probe: {
@@ -142,4 +145,14 @@ it.each([
 
 it('finds no disruption in a data gap without evidence', () => {
   expect(after('- -? uptime')).toBeUndefined();
+});
+
+it.each([
+  ['timeout refused accepted accepted', true],
+  [`timeout refused${' accepted'.repeat(7)}`, false],
+  [`timeout refused${' accepted'.repeat(7)} refused accepted`, true],
+])('counts a daemon that accepts connections as starting for a limited time: %s', (inputs, expected) => {
+  const disruption = after(inputs);
+  const member = { ...online('node-1'), ...(disruption && { disruption }) };
+  expect(isReturning(member, NOW_MS + inputs.split(' ').length * STEP_MS)).toBe(expected);
 });

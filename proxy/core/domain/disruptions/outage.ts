@@ -65,14 +65,15 @@ const begin = (since: Since, lastSeenAtMs: number, planned: boolean): Outage => 
 function withFailedProbe(outage: Outage, observed: MemberObservation): Outage {
   const { member, previous, followsGap, seenAtMs, nowMs } = observed;
   const { failure, since } = member.probe;
-  const next: Outage = { ...outage, backAtMs: null };
+  const { acceptingAtMs, ...rest } = outage;
+  const next: Outage = { ...rest, backAtMs: null };
   // The host can have rebooted during the data gap.
   if (followsGap && outage.contact === 'refusing') next.contact = 'unknown';
   if (outage.contact === 'responding') {
     next.contact = 'unknown';
     next.lastSeenAtMs = since.witnessed ? since.atMs : seenAtMs;
   }
-  if (isStarting(next, failure)) return next;
+  if (isStarting(next, failure)) return { ...next, acceptingAtMs: acceptingAtMs ?? nowMs };
   if (isSilence(failure)) {
     // A daemon can fail long before its host does.
     const wasRefusing = outage.contact === 'refusing' || previous?.probe.failure?.kind === 'refused';

@@ -3,16 +3,15 @@
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import { GRACE_MS } from './grace.ts';
-import { isStarting } from './outage.ts';
 
 /** Whether the member is on its way back from an outage, and that is not overdue. */
-export function isReturning({ disruption, probe }: Member, nowMs: number): boolean {
+export function isReturning({ disruption }: Member, nowMs: number): boolean {
   const { phase, outage, quietAtMs } = disruption ?? {};
   if (outage === undefined || (phase !== 'starting' && phase !== 'away')) return false;
   if (outage.backAtMs !== null)
     return phase === 'starting' && (quietAtMs !== null || nowMs - outage.backAtMs < GRACE_MS.unread);
-  const hasJustBooted = outage.contact === 'booting' && nowMs - (outage.bootingAtMs ?? 0) < GRACE_MS.unread;
-  return hasJustBooted || isStarting(outage, probe.failure);
+  const bootingAtMs = outage.contact === 'booting' ? outage.bootingAtMs : undefined;
+  return nowMs - (outage.acceptingAtMs ?? bootingAtMs ?? -Infinity) < GRACE_MS.unread;
 }
 
 /** Whether the daemon is known to be a new process. */

@@ -98,6 +98,7 @@ export function workloadOf(
     });
   if (isDaemonOnly(outage) && records.every(({ evidence }) => evidence.stop === undefined))
     params.isDaemonOnly = true;
+  if (lost.length > 0) params.wereShutDown = lost.every(({ isShutdown }) => isShutdown);
   if (results.get('pending')?.every(isLocal)) params.arePendingLocal = true;
   if (stopping.size > 0)
     return { since, params: { ...params, ...listParams('stopping', [...stopping].map(qualifiedName)) } };

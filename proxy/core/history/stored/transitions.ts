@@ -31,6 +31,7 @@ export const StoredDisruption = z.object({
       contact: z.enum(['responding', 'refusing', 'silent', 'booting', 'unknown']),
       silentSince: z.nullable(StoredSince),
       bootingAtMs: z.exactOptional(time),
+      acceptingAtMs: z.exactOptional(time),
       backAtMs: z.nullable(time),
       restarted: z.boolean(),
       rebooted: z.nullable(z.boolean()),
