@@ -9,17 +9,19 @@ import {
   describeEnding,
   describeLength,
   outagesOf,
+  timeIn,
 } from '../../proxy/core/domain/instances/spans.ts';
 import { latestProblems } from '../../proxy/core/domain/problems/record.ts';
 import { describeIncidentLength, factsShown } from '../../proxy/core/domain/summary/incident-facts.ts';
 import { formatSpan } from '../../proxy/core/domain/summary/incident-span.ts';
+import { formatPreciseDuration } from '../../proxy/core/domain/text/duration.ts';
 import { timePartsOf } from '../../proxy/core/domain/text/local-time.ts';
 import type { AlertMessage } from '../../proxy/core/wire/alerts.ts';
 import type { BriefingItem } from '../../proxy/core/wire/briefing.ts';
 import type { InstancesResponse } from '../../proxy/core/wire/detail.ts';
 import type { IncidentResponse, IncidentsResponse } from '../../proxy/core/wire/incident.ts';
 import type { InstanceSpans } from '../../proxy/core/wire/instance-history.ts';
-import type { ReviewResponse } from '../../proxy/core/wire/review.ts';
+import type { ReviewResponse, SummaryEntry } from '../../proxy/core/wire/review.ts';
 import type { StatusHistory } from '../../proxy/core/wire/series.ts';
 import type { Verdict } from '../../proxy/core/wire/verdict.ts';
 import { CHAT_CHANNEL, CLUSTER } from '../simulation/checker.ts';
@@ -88,6 +90,9 @@ function logOf({ history }: IncidentResponse, { log = [] }: ReviewResponse): str
   return entries.toSorted((a, b) => a.atMs - b.atMs).map(({ atMs, text }) => entry(atMs, text));
 }
 
+const openingOf = ({ opening }: ReviewResponse): string =>
+  opening.map(({ lead = '', text }) => lead + text).join(' ');
+
 function incidentSections(
   listed: IncidentsResponse['items'][number],
   incident: IncidentResponse,
@@ -107,7 +112,7 @@ function incidentSections(
     : listed.row?.otherInstances;
   return [
     `## Incident: ${title}`,
-    review.opening.map(({ lead = '', text }) => lead + text).join(' '),
+    openingOf(review),
     table(
       ['Fact', 'Value', 'Detail'],
       Object.entries(facts).map(([term, { value, detail }]) => [term, value, detail]),
@@ -144,6 +149,13 @@ const memberOutageRows = (history: StatusHistory): string[][] =>
     ]),
   );
 
+const summaryLine = ({ text, minor }: SummaryEntry): string => `- ${minor === true ? 'Folded: ' : ''}${text}`;
+
+const downRows = ({ instances }: InstanceSpans): string[][] =>
+  instances
+    .filter(({ spans }) => timeIn(spans, 'down') > 0)
+    .map((each) => [qualifiedName(each), formatPreciseDuration(timeIn(each.spans, 'down'))]);
+
 export async function renderTranscript({ truth, views, webhook, read }: Recording): Promise<string> {
   const base = `/api/clusters/${CLUSTER}`;
   const { items }: IncidentsResponse = JSON.parse(await read('/api/incidents?impact=true'));
@@ -160,6 +172,8 @@ export async function renderTranscript({ truth, views, webhook, read }: Recordin
   const query = (instances ?? []).map(({ project, name }) => `instance=${project}/${name}`).toSorted();
   const spans: InstanceSpans = JSON.parse(await read(`${base}/instance-spans?${query.join('&')}`));
   const history: StatusHistory = JSON.parse(await read(`${base}/trails`));
+  const from = new Date(views[0]?.atMs ?? 0).toISOString();
+  const range: ReviewResponse = JSON.parse(await read(`${base}/review?from=${from}`));
   return [
     section(
       '## What happened',
@@ -178,6 +192,9 @@ export async function renderTranscript({ truth, views, webhook, read }: Recordin
       ),
     ),
     ...sections,
+    section("## The timeline's summary", range.summary.map(summaryLine)),
+    section("## The timeline's Down column", table(['Lane', 'Down'], downRows(spans))),
+    section("## The opening of the range's report", [openingOf(range)]),
     section(
       "## Outages on the members' pages",
       table(['Member', 'Start', 'Length', 'What happened', 'Instances'], memberOutageRows(history)),
