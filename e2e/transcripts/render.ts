@@ -9,12 +9,16 @@ import {
   describeEnding,
   describeLength,
   outagesOf,
-  timeIn,
 } from '../../proxy/core/domain/instances/spans.ts';
 import { latestProblems } from '../../proxy/core/domain/problems/record.ts';
+import {
+  formatDowntime,
+  instanceDowntime,
+  memberDowntime,
+} from '../../proxy/core/domain/summary/downtime.ts';
 import { describeIncidentLength, factsShown } from '../../proxy/core/domain/summary/incident-facts.ts';
 import { formatSpan } from '../../proxy/core/domain/summary/incident-span.ts';
-import { formatPreciseDuration } from '../../proxy/core/domain/text/duration.ts';
+import { unrecordedIn } from '../../proxy/core/domain/summary/intervals.ts';
 import { timePartsOf } from '../../proxy/core/domain/text/local-time.ts';
 import type { AlertMessage } from '../../proxy/core/wire/alerts.ts';
 import type { BriefingItem } from '../../proxy/core/wire/briefing.ts';
@@ -151,10 +155,17 @@ const memberOutageRows = (history: StatusHistory): string[][] =>
 
 const summaryLine = ({ text, minor }: SummaryEntry): string => `- ${minor === true ? 'Folded: ' : ''}${text}`;
 
-const downRows = ({ instances }: InstanceSpans): string[][] =>
-  instances
-    .filter(({ spans }) => timeIn(spans, 'down') > 0)
-    .map((each) => [qualifiedName(each), formatPreciseDuration(timeIn(each.spans, 'down'))]);
+function downRows(history: StatusHistory, { instances }: InstanceSpans): string[][] {
+  const gaps = unrecordedIn(history, history.fromMs, history.toMs);
+  const problems = Map.groupBy(latestProblems(history), ({ subject }) => subject.member);
+  return [
+    ...Object.keys(history.members).map((name) => [
+      name,
+      formatDowntime(memberDowntime(problems.get(name) ?? [], gaps, history)),
+    ]),
+    ...instances.map((each) => [qualifiedName(each), formatDowntime(instanceDowntime(each.spans, history))]),
+  ].filter(([, downtime]) => downtime !== '');
+}
 
 export async function renderTranscript({ truth, views, webhook, read }: Recording): Promise<string> {
   const base = `/api/clusters/${CLUSTER}`;
@@ -192,8 +203,11 @@ export async function renderTranscript({ truth, views, webhook, read }: Recordin
       ),
     ),
     ...sections,
-    section("## The timeline's summary", range.summary.map(summaryLine)),
-    section("## The timeline's Down column", table(['Lane', 'Down'], downRows(spans))),
+    section(
+      "## The timeline's summary",
+      range.summary.filter(({ redundant }) => redundant !== true).map(summaryLine),
+    ),
+    section("## The timeline's Down column", table(['Lane', 'Down'], downRows(history, spans))),
     section("## The opening of the range's report", [openingOf(range)]),
     section(
       "## Outages on the members' pages",

@@ -48,7 +48,8 @@ function renderToken(token: MarkedToken, rules: MarkdownRules): ReactNode {
       return <li className={item}>{children}</li>;
     case 'text':
     case 'escape':
-      return children ?? token.text;
+      // The lexer resolves numeric character references, but leaves an ampersand encoded.
+      return children ?? token.text.replaceAll('&amp;', '&');
     case 'space':
       return null;
     case 'br':

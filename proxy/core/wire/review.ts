@@ -33,6 +33,7 @@ export const SummaryLineKind = z.enum([
   'warnings',
   'events',
   'notes',
+  'incident',
 ]);
 export type SummaryLineKind = z.infer<typeof SummaryLineKind>;
 
@@ -45,8 +46,17 @@ export const SummaryEntry = z.object({
   ms: z.nullable(z.number()),
   /** Set for a pool, network or instance problem. The times span all of its occurrences. */
   period: z.exactOptional(ProblemPeriod),
-  /** True for routine activity. These lines come last, and pages collapse them. */
+  /** Set for an incident, whose title is the `text`. The times are not limited to the range. */
+  incident: z.exactOptional(
+    z.extend(z.pick(ProblemPeriod, { fromMs: true, witnessed: true, toMs: true, endedAfterMs: true }), {
+      id: z.string(),
+      severity: Severity,
+    }),
+  ),
+  /** True for the problems of a listed incident, and for other activity. These lines come last, and pages collapse them. */
   minor: z.exactOptional(z.boolean()),
+  /** True if another line describes the same outage more fully. Pages and reports omit these lines. */
+  redundant: z.exactOptional(z.boolean()),
 });
 export type SummaryEntry = z.infer<typeof SummaryEntry>;
 

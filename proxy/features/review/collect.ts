@@ -46,8 +46,8 @@ export async function collectExportData(
     const notes = await unwrap(store.notes(key, fromMs, toMs, false));
     const start = await verdictAt(history, Math.min(fromMs, nowMs));
     const end = await verdictAt(history, Math.min(toMs, nowMs));
-    const incidents = incident === null ? await unwrap(incidentsDuring(store, key, range)) : [];
-    const rangeHistory = { ...lists, statusHistory, notes };
+    const incidents = incident === null ? await unwrap(incidentsDuring(store, key, range)) : [incident];
+    const rangeHistory = { ...lists, statusHistory, notes, incidents };
     const findings = await investigate(history, statusHistory, range, nowMs, incident, incidents, situation);
     const interruptions =
       hasChart && findings.instances.length > 0 ? await readInterruptions(history, range, nowMs, signal) : [];

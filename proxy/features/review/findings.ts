@@ -4,6 +4,7 @@ import { isLimitedToProjects } from '../../core/domain/access/grant.ts';
 import { accountOfEpisode, listsInstances } from '../../core/domain/account/recorded.ts';
 import { isReported, problemsWithin } from '../../core/domain/problems/interval.ts';
 import { endOf, isMemberOutage } from '../../core/domain/problems/record.ts';
+import { withoutRepeats } from '../../core/domain/problems/repeats.ts';
 import type { Situation } from '../../core/domain/problems/situation.ts';
 import { type Episode, episodeOfIncident, episodesOf } from '../../core/domain/summary/episodes.ts';
 import { MINUTE_MS } from '../../core/domain/time.ts';
@@ -58,7 +59,7 @@ export async function investigate(
   const records = problemsWithin(statusHistory, range.fromMs, range.toMs);
   const episodes =
     incident === null
-      ? episodesOf(records, incidents, range.fromMs, nowMs)
+      ? episodesOf(withoutRepeats(records), incidents, range.fromMs, nowMs)
       : episodeOfIncident(incident, records, nowMs);
   const [worst, ...others] = episodes;
   const impacts = await readMemberImpact(past, worst?.problems ?? [], records, nowMs);

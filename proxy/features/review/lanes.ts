@@ -5,6 +5,7 @@ import { formatLongest } from '../../core/domain/account/topics.ts';
 import { downtimeOf } from '../../core/domain/instances/downtime.ts';
 import { instancesIn } from '../../core/domain/instances/instance-lists.ts';
 import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
+import { DETECTION_MS } from '../../core/domain/members/reboot.ts';
 import {
   formatLength,
   indexByKey,
@@ -317,11 +318,28 @@ export function lanesOf(sources: LaneSources): ReviewLane[] {
   );
 }
 
+/** An instance that an incident affects can have an unrelated problem at the same time. */
+function ownRecords({ incident, findings, rangeHistory, fromMs, toMs }: Report): ProblemRecord[] {
+  const records = problemsWithin(rangeHistory.statusHistory, fromMs, toMs);
+  if (incident === null) return records;
+  const keys = new Set(incident.problems.map(({ key }) => key));
+  const lostHosts = new Set(
+    findings.instances.flatMap(({ member, outcome }) => (outcome === 'failed' ? member : [])),
+  );
+  return records.filter(
+    ({ key, causedBy = key, subject, since }) =>
+      subject.kind !== 'instance' ||
+      keys.has(key) ||
+      keys.has(causedBy) ||
+      (lostHosts.has(subject.member) && since.atMs >= fromMs - DETECTION_MS),
+  );
+}
+
 export function lanesOfReport(report: Report): ReviewLane[] {
   const { fromMs, toMs, findings, rangeHistory, interruptions = [], madeAtMs: nowMs } = report;
   return lanesOf({
     problems: findings.episodes.flatMap((episode) => episode.problems),
-    records: problemsWithin(rangeHistory.statusHistory, fromMs, toMs),
+    records: ownRecords(report),
     instances: findings.instances,
     interruptions,
     groups: findings.accounts[0]?.instances ?? [],

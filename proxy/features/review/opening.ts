@@ -11,11 +11,13 @@ import {
   formatLength,
   isFault,
   isReported,
+  overlaps,
   pastClause,
   problemsWithin,
 } from '../../core/domain/problems/interval.ts';
 import { endOf } from '../../core/domain/problems/record.ts';
 import type { FormatTime } from '../../core/domain/problems/situation.ts';
+import type { Episode } from '../../core/domain/summary/episodes.ts';
 import { unrecordedIn } from '../../core/domain/summary/intervals.ts';
 import { counted } from '../../core/domain/summary/phrases.ts';
 import { capitalize, leading } from '../../core/domain/text/clause.ts';
@@ -23,13 +25,33 @@ import { DATA_GAP_LABELS } from '../../core/domain/text/data-gap.ts';
 import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
 import { createParagraphClock } from '../../core/domain/text/local-time.ts';
 import { isUnrecordedGap } from '../../core/domain/verdict/recording-gap.ts';
-import type { Account } from '../../core/wire/account.ts';
+import type { IncidentSummary } from '../../core/wire/incident.ts';
 import type { Passage } from '../../core/wire/review.ts';
 import { describeActions } from './actions.ts';
 import { MAX_DESCRIBED } from './findings.ts';
 import type { Report } from './report-data.ts';
 
-export function headlineOf(account: Account): string {
+/** Returns the incident that the episode consists of, if the report covers all of it. */
+function incidentOf(
+  { incident, rangeHistory, fromMs, toMs }: Report,
+  episode: Episode | undefined,
+): IncidentSummary | undefined {
+  if (incident !== null || episode === undefined) return incident ?? undefined;
+  const [only, other] = (rangeHistory.incidents ?? []).filter((each) =>
+    overlaps(episode, each.startedAtMs, each.endedAtMs ?? Infinity),
+  );
+  if (only === undefined || other !== undefined) return undefined;
+  const isWhole = only.startedAtMs >= fromMs && (only.endedAtMs ?? Infinity) <= toMs;
+  // A critical problem can be too short to join the incident.
+  return isWhole && (episode.worst.level !== 'critical' || only.severity !== 'degraded') ? only : undefined;
+}
+
+/** Names the episode with this index. A resolved incident keeps the title of its page. */
+export function headlineOf(report: Report, index: number): string {
+  const account = report.findings.accounts[index];
+  const incident = incidentOf(report, report.findings.episodes[index]);
+  if (account === undefined || incident?.pastTitle !== undefined)
+    return incident?.pastTitle ?? incident?.title ?? '';
   const isOpen = account.open.length > 0 || account.instances.some(isOpenSpan);
   const clause = isOpen ? titleOf(account) : pastTitleOf(account);
   return clause === null ? 'An incident was recorded' : leading(clause);
@@ -50,7 +72,7 @@ export function openingParagraph(report: Report): Passage[] {
   const passages = summary.map((text) => ({ text }));
   if (incident !== null) return account ? passages : [{ lead: incident.title, text: '.' }];
   return [
-    ...(account ? [{ lead: headlineOf(account), text: '.' }] : []),
+    ...(account ? [{ lead: headlineOf(report, 0), text: '.' }] : []),
     ...passages,
     ...describeRange(report, time),
     ...(account || doubts.length === 0 ? [] : [{ text: `${capitalize(doubts.join('; '))}.` }]),
@@ -63,7 +85,12 @@ function describeRange(report: Report, time: FormatTime): Passage[] {
   const [worst, ...others] = findings.episodes;
   const problems = problemsWithin(rangeHistory.statusHistory, fromMs, toMs);
   const unwatched = problems.filter((each) => isReported(each) && !isFault(each));
-  const maintained = new Set(problems.flatMap(({ planned, subject }) => (planned && subject.member) || []));
+  // The restore after a healing ends an outage, and is no maintenance of its own.
+  const maintained = new Set(
+    problems.flatMap(
+      ({ planned, code, subject }) => (planned && code !== 'restoring' && subject.member) || [],
+    ),
+  );
   const isPartial =
     worst !== undefined && (worst.since.atMs < fromMs || Math.min(endOf(worst), madeAtMs) > toMs);
   const which = others.length > MAX_DESCRIBED ? `, of which these ${MAX_DESCRIBED} were the worst` : '';
@@ -74,8 +101,8 @@ function describeRange(report: Report, time: FormatTime): Passage[] {
       isPartial && 'This report covers only part of the incident.',
       others.length > 0 && `This range has ${counted(others.length, 'more incident')}${which}.`,
     ),
-    ...findings.accounts.slice(1).map((account, index) => ({
-      lead: headlineOf(account),
+    ...findings.accounts.slice(1).map((_account, index) => ({
+      lead: headlineOf(report, index + 1),
       text: `, from ${time(others[index]?.since.atMs ?? fromMs)}.`,
     })),
     ...sentences(

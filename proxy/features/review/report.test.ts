@@ -152,11 +152,11 @@ it('renders the full incident report as Markdown', async () => {
 
 ## Other activity
 
-- 1 operation failed: Migrating instance
 - no data for 3 min: Rollcall was stopped
 
-Minor items:
+Details:
 
+- 1 operation failed: Migrating instance
 - node-2: is no longer database voter
 - 1 warning began: Offline cluster member
 - 1 lifecycle event

@@ -6,12 +6,15 @@ import { withOutcome } from '../../core/domain/activity/problem-changes.ts';
 import { foldMoveOccurrences } from '../../core/domain/instances/instance-events.ts';
 import { productName } from '../../core/domain/members/member-status.ts';
 import { indexByKey, isReported, problemsWithin } from '../../core/domain/problems/interval.ts';
+import { withoutRepeats } from '../../core/domain/problems/repeats.ts';
 import {
   type Availability,
   availability,
   formatDurationShare,
 } from '../../core/domain/summary/availability.ts';
 import { type EventCategory, categoryOf } from '../../core/domain/summary/event-counts.ts';
+import { formatSpan } from '../../core/domain/summary/incident-span.ts';
+import { formatPeriod } from '../../core/domain/summary/problem-lines.ts';
 import { summaryList } from '../../core/domain/summary/rank.ts';
 import { type RangeHistory, summarize } from '../../core/domain/summary/summary.ts';
 import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
@@ -32,10 +35,9 @@ import type { Report } from './report-data.ts';
 export async function incidentReport(report: Report): Promise<string> {
   const { fromMs, toMs, zone, rangeHistory, incident } = report;
   const clock = clockOf(zone);
-  const [account] = report.findings.accounts;
   const range = `${formatUtc(fromMs).slice(0, 16)} to ${formatUtc(toMs).slice(0, 16)} UTC`;
   const sections = [
-    `# ${markdownText(report.cluster.name)}: ${incident && account ? markdownText(headlineOf(account)) : range}`,
+    `# ${markdownText(report.cluster.name)}: ${incident ? markdownText(headlineOf(report, 0)) : range}`,
     openingParagraph(report).map(formatPassage).join(' '),
     head(report, clock),
     ...(await inTurn(() => problemSections(report, clock))),
@@ -46,10 +48,13 @@ export async function incidentReport(report: Report): Promise<string> {
     ),
     section('Changes', await inTurn(() => changes(report, clock))),
     section('Notes', notes(rangeHistory, clock)),
-    section('Status at start and end', verdicts(report, clock)),
+    // An incident runs from the first evidence to the recovery, and the status follows both a few seconds later.
+    section('Status at start and end', incident === null ? verdicts(report, clock) : ''),
     section(
       'Availability',
-      availabilitySection(await inTurn(() => availability(rangeHistory.statusHistory, fromMs, toMs))),
+      availabilitySection(
+        await inTurn(() => availability(rangeHistory.statusHistory, fromMs, incident?.endedAtMs ?? toMs)),
+      ),
     ),
     section('Data collection', dataCollection(report, clock)),
   ];
@@ -60,14 +65,14 @@ const formatPassage = ({ lead, text }: Passage): string =>
   `${lead === undefined ? '' : `**${markdownText(lead)}**`}${markdownText(text)}`;
 
 function head({ cluster, fromMs, toMs, zone, incident }: Report, clock: Clock): string {
-  const endMs = incident?.endedAtMs ?? toMs;
+  const length = incident === null ? formatPreciseDuration(toMs - fromMs) : formatSpan(incident, toMs);
   const version = cluster.serverVersion === null ? '' : ` ${markdownText(cluster.serverVersion)}`;
   const lines = [
     [
       `- Cluster: ${markdownText(cluster.name)}, ${productName(cluster)}${version}`,
       ...(incident === null ? [] : [`- Incident: ${markdownText(`${incident.id} (${incident.severity})`)}`]),
-      `- From: ${clock.both(fromMs)}`,
-      `- To: ${clock.both(endMs)}, ${formatPreciseDuration(endMs - fromMs)} later`,
+      `- From: ${clock.both(fromMs)}${incident?.problems[0]?.witnessed === false ? ' or earlier' : ''}`,
+      `- To: ${clock.both(incident?.endedAtMs ?? toMs)}, ${length} later`,
       `- Time zone: ${zone === 'UTC' ? 'UTC' : `UTC, and ${markdownText(zone)}`}`,
     ].join('\n'),
   ];
@@ -77,20 +82,25 @@ function head({ cluster, fromMs, toMs, zone, incident }: Report, clock: Clock): 
 
 /** An incident lists its problems in a section of their own, with the recurrences joined. */
 export function summaryOf({ rangeHistory, fromMs, toMs, incident }: Report): SummaryEntry[] {
+  if (incident === null) return summarize(rangeHistory, fromMs, toMs);
   const { statusHistory } = rangeHistory;
   const listed = new Set(
-    incident?.problems
+    incident.problems
       .filter(({ subject }) => ['member', 'cluster'].includes(subject.kind))
       .flatMap(({ key, cause, causedBy }) => (cause === 'rebooted' ? [key, causedBy] : key)),
   );
-  const problems = statusHistory.problems?.filter(({ key }) => !listed.has(key)) ?? [];
-  return summarize({ ...rangeHistory, statusHistory: { ...statusHistory, problems } }, fromMs, toMs);
+  const problems = withoutRepeats(problemsWithin(statusHistory, fromMs, toMs)).filter(
+    ({ key }) => !listed.has(key),
+  );
+  return summarize({ ...rangeHistory, statusHistory: { ...statusHistory, problems } }, fromMs, toMs).filter(
+    ({ kind }) => kind !== 'incident',
+  );
 }
 
 /** The summary omits the problems that the two tables list. */
 function problemSections(report: Report, clock: Clock): string[] {
   const { rangeHistory, fromMs, toMs, madeAtMs, incident, findings } = report;
-  const all = problemsWithin(rangeHistory.statusHistory, fromMs, toMs);
+  const all = withoutRepeats(problemsWithin(rangeHistory.statusHistory, fromMs, toMs));
   const problems = incident === null ? all.filter(isReported) : (findings.episodes[0]?.problems ?? []);
   const work = all.filter(({ planned }) => planned);
   const listed = new Set([...problems, ...work]);
@@ -99,9 +109,17 @@ function problemSections(report: Report, clock: Clock): string[] {
   const isListed = (problem: ProblemRecord): boolean =>
     listed.has(problem) || rowsOf(problem.key, problem).length > 0;
   const statusHistory = { ...rangeHistory.statusHistory, problems: all.filter((each) => !isListed(each)) };
-  const lines = summaryOf({ ...report, rangeHistory: { ...rangeHistory, statusHistory } });
-  const empty = incident === null && listed.size === 0 ? 'Nothing happened, and no data is missing.' : '';
+  const summary = summaryOf({ ...report, rangeHistory: { ...rangeHistory, statusHistory } });
+  const incidents = summary.flatMap(({ text, incident: times }) =>
+    times ? `- ${markdownText(text)}, ${formatPeriod(times, (atMs) => clock.both(atMs))}` : [],
+  );
+  const lines = summary.filter(({ kind }) => kind !== 'incident');
+  const empty =
+    incident === null && listed.size + incidents.length === 0
+      ? 'Nothing happened, and no data is missing.'
+      : '';
   return [
+    section('Incidents', incidents.join('\n')),
     section('Problems', problemTable(problems, clock, madeAtMs, incident?.omittedProblems)),
     section('Planned work', problemTable(work, clock, madeAtMs)),
     section(
@@ -178,12 +196,10 @@ function availabilitySection({ members, cluster, allMs }: Availability): string 
   ]);
   const titles = ['Member', 'Reachable', 'No data for', 'Reported online'];
   const { levels, unrecordedMs, availableShare } = cluster;
-  const times = (['degraded', 'critical'] as const).flatMap((level) =>
-    levels[level] > 0 ? `${level} for ${formatPreciseDuration(levels[level])}` : [],
-  );
   const whole = [
     `The database was available for ${formatShare(availableShare)} of the time with a known status.`,
-    times.length > 0 && `The cluster was ${times.join(' and ')}.`,
+    levels.critical > 0 &&
+      `The cluster was critical for ${unrecordedMs + levels.unknown > 0 ? 'at least ' : ''}${formatPreciseDuration(levels.critical)}.`,
     levels.unknown > 0 && `The status was unknown for ${formatPreciseDuration(levels.unknown)}.`,
     unrecordedMs > 0 &&
       `There is no data for ${formatDurationShare(unrecordedMs, allMs)} of ${formatPreciseDuration(allMs)}.`,

@@ -60,6 +60,13 @@ export async function request<T>(path: string, options: RequestOptions): Promise
   });
 }
 
+/** For a report, which can take much longer than other responses. */
+export async function getText(path: string, signal: AbortSignal): Promise<string> {
+  const response = await fetchWithTimeout(path, { signal, timeoutMs: 6 * DEFAULT_TIMEOUT_MS });
+  if (!response.ok) throw toProxyFailure(response, await bodyOf<Partial<ApiError>>(response, signal));
+  return response.text();
+}
+
 const unreachable = (): ProxyFailure => new ProxyFailure('unreachable', 'This page cannot reach Rollcall.');
 
 async function fetchWithTimeout(

@@ -5,6 +5,7 @@ import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Span } from '../../wire/span.ts';
 import { byStart, overlaps, pastClause } from '../problems/interval.ts';
 import { endOf, isMemberOutage, isOpenProblem } from '../problems/record.ts';
+import { withoutRepeats } from '../problems/repeats.ts';
 import { spanBetween } from '../summary/incident-span.ts';
 import { SECOND_MS } from '../time.ts';
 import { accountOf, isOpenSpan } from './account.ts';
@@ -58,7 +59,7 @@ function outageOf(
   };
   const related = all.filter(
     (each) =>
-      each !== record &&
+      each.key !== record.key &&
       !each.planned &&
       overlaps(each, record.since.atMs, next?.since.atMs ?? Infinity) &&
       isRelated(each),
@@ -83,31 +84,15 @@ function maintenanceOf(phases: readonly ProblemRecord[]): MemberOutage[] {
   return [{ span: spanBetween(first.since, last.end), isPlanned: true, event, instances: '' }];
 }
 
+/** `own` are the records about one member. */
+export const hostOutagesOf = (own: readonly ProblemRecord[]): ProblemRecord[] =>
+  withoutRepeats(own).filter((each) => !each.planned && (isMemberOutage(each) || each.code === 'rebooted'));
+
 /** `records` must be in their most serious phase. Returns the oldest first. */
 export function memberOutagesOf(member: string, records: readonly ProblemRecord[]): MemberOutage[] {
   const all = records.filter(({ subject }) => subject.member === member).toSorted(byStart);
   const own = all.filter(({ subject }) => subject.kind === 'member');
-  const seen = own.filter(
-    // Every member is checked after failed probes, and the cluster can report an outage after its end.
-    (each) => isMemberOutage(each) && each.code !== 'checking-resources' && endOf(each) > each.since.atMs,
-  );
-  // A reboot that began before Rollcall saw the member down has the earlier start.
-  const reboots = own.filter(
-    (each) =>
-      each.code === 'rebooted' &&
-      !seen.some(
-        (other) =>
-          other.key === each.causedBy &&
-          (other.since.witnessed || other.since.atMs <= each.since.atMs) &&
-          overlaps(other, each.since.atMs, endOf(each)),
-      ),
-  );
-  const outages = own.filter(
-    (each) =>
-      !each.planned &&
-      (reboots.includes(each) ||
-        (seen.includes(each) && !reboots.some((other) => overlaps(other, each.since.atMs, endOf(each))))),
-  );
+  const outages = hostOutagesOf(own);
   const work: ProblemRecord[][] = [];
   for (const phase of own.filter(({ planned }) => planned)) {
     const current = work.at(-1);

@@ -62,7 +62,7 @@ export function availabilityOf(spans: readonly InstanceSpan[]): number | null {
   return upMs + downMs === 0 ? null : upMs / (upMs + downMs);
 }
 
-function lengthOfOutage(outage: InstanceOutage, rangeEndMs: number): Length {
+export function lengthOfOutage(outage: InstanceOutage, rangeEndMs: number): Length {
   const { downtime, cause, fromMs, toMs, knownMs, isLowerBound } = outage;
   if (downtime === undefined) return { minMs: knownMs, maxMs: isLowerBound ? null : knownMs };
   const { minMs, maxMs } = boundsOf(downtime, toMs);

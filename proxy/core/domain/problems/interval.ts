@@ -1,7 +1,13 @@
 /** Reads recorded problems as intervals of time, for summaries, reports and the timeline. */
 
 import type { ProblemRecord } from '../../wire/problem.ts';
-import { formatBounds, formatSpan, spanBetween } from '../summary/incident-span.ts';
+import {
+  type Length,
+  formatBounds,
+  formatSpan,
+  lengthWithin,
+  spanBetween,
+} from '../summary/incident-span.ts';
 import { type TimeIndex, indexByTime } from '../time-index.ts';
 import { clauseOf, predicateOf } from './describe.ts';
 import { type Timed, atWorst, endOf, knownUntil } from './record.ts';
@@ -70,3 +76,11 @@ export function formatLength(problem: Timed, nowMs: number): string {
     ? formatBounds({ minMs: knownDuration(problem, nowMs), maxMs: null })
     : formatSpan(spanBetween(since, end));
 }
+
+/** `toMs` must not be in the future. */
+export const problemLengthWithin = (problem: Timed, fromMs: number, toMs: number): Length =>
+  lengthWithin(
+    { ...spanBetween(problem.since, problem.end), endedAfterMs: knownUntil(problem, toMs) },
+    fromMs,
+    toMs,
+  );

@@ -24,6 +24,29 @@ export function lengthOf(span: IncidentSpan, nowMs = span.startedAtMs): Length {
   };
 }
 
+/** Counts only the time in the range. A span that is known to have begun before it has no doubt about its start. */
+export function lengthWithin(span: IncidentSpan, fromMs: number, toMs: number): Length {
+  const { startedAtMs, startedAfterMs, endedAtMs, endedAfterMs } = span;
+  const clip = (atMs: number): number => Math.min(toMs, Math.max(fromMs, atMs));
+  return lengthOf({
+    ...span,
+    startedAtMs: clip(startedAtMs),
+    endedAtMs: clip(endedAtMs ?? toMs),
+    ...(startedAtMs <= fromMs && { witnessed: true }),
+    ...(startedAfterMs !== undefined && { startedAfterMs: clip(startedAfterMs) }),
+    ...(endedAfterMs !== undefined && { endedAfterMs: clip(endedAfterMs) }),
+  });
+}
+
+export const totalLength = (lengths: readonly Length[]): Length =>
+  lengths.reduce<Length>(
+    (sum, { minMs, maxMs }) => ({
+      minMs: sum.minMs + minMs,
+      maxMs: sum.maxMs === null || maxMs === null ? null : sum.maxMs + maxMs,
+    }),
+    { minMs: 0, maxMs: 0 },
+  );
+
 /** Returns a phrase such as `2 min 10 s`, `21 s to 1 min`, `up to 59 s` or `at least 21 s`. */
 export function formatBounds({ minMs, maxMs }: Length, format: Format = formatPreciseDuration): string {
   if (maxMs === null) return minMs < SECOND_MS ? 'an unknown time' : `at least ${format(minMs)}`;

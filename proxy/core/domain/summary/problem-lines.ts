@@ -6,10 +6,10 @@ import type { ProblemRecord } from '../../wire/problem.ts';
 import type { SummaryEntry, SummaryLineKind } from '../../wire/review.ts';
 import { problemOfChange } from '../activity/problem-changes.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
-import { indexProblems, isReported, pastClause } from '../problems/interval.ts';
+import { indexProblems, isReported, pastClause, problemLengthWithin } from '../problems/interval.ts';
 import { endOf, knownUntil, isMemberOutage } from '../problems/record.ts';
 import { KINDS } from '../problems/registry.ts';
-import { formatPreciseDuration } from '../text/duration.ts';
+import { formatBounds, totalLength } from './incident-span.ts';
 import { formatNameList, times, uniqueOf } from './phrases.ts';
 
 /** Returns the periods of the instance problems and the unavailable pools and networks. */
@@ -83,20 +83,14 @@ export function problemLines(
   changes: readonly Change[],
   fromMs: number,
   toMs: number,
-): (section: Section) => SummaryEntry[] {
+): (...wanted: Section[]) => SummaryEntry[] {
   const periods = periodsOf(problems, changes, toMs);
   const sections = Map.groupBy(problems, sectionOf);
   const outagesIn = indexProblems(problems.filter(isMemberOutage));
-  const isBound = (each: ProblemRecord): boolean =>
-    (!each.since.witnessed && each.since.atMs > fromMs) ||
-    knownUntil(each, toMs) < Math.min(endOf(each), toMs);
   const toLine = ([clause, group]: [string, ProblemRecord[]]): SummaryEntry[] => {
     const [first, last] = [group[0], group.at(-1)];
     if (first === undefined || last === undefined) return [];
-    const ms = group.reduce(
-      (sum, each) => sum + Math.max(0, knownUntil(each, toMs) - Math.max(each.since.atMs, fromMs)),
-      0,
-    );
+    const length = totalLength(group.map((each) => problemLengthWithin(each, fromMs, toMs)));
     const period = periods.get(last);
     const down = uniqueOf(
       (first.level === 'critical' && first.subject.kind === 'cluster' ? group : [])
@@ -105,11 +99,7 @@ export function problemLines(
     ).toSorted();
     const text = [
       `${clause} ${group.length === 1 ? '' : `${times(group.length)}, `}for `,
-      group.some(isBound)
-        ? ms < 1000
-          ? 'an unknown time'
-          : `at least ${formatPreciseDuration(ms)}`
-        : formatPreciseDuration(ms),
+      formatBounds(length),
       first.since.atMs < fromMs ? ' of this range' : '',
       knownUntil(last, Infinity) > toMs ? ', ongoing at the end' : '',
       period?.detail ? ` (${period.detail})` : '',
@@ -121,13 +111,15 @@ export function problemLines(
         text,
         members: uniqueOf([...group.flatMap(({ members }) => members), ...down]),
         count: group.length,
-        ms,
+        ms: length.minMs,
         ...(period && { period: { ...period, fromMs: first.since.atMs, witnessed: first.since.witnessed } }),
       },
     ];
   };
-  return (section) =>
-    [...Map.groupBy(sections.get(section) ?? [], pastClause)]
-      .flatMap(toLine)
-      .toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0));
+  return (...wanted) =>
+    wanted.flatMap((section) =>
+      [...Map.groupBy(sections.get(section) ?? [], pastClause)]
+        .flatMap(toLine)
+        .toSorted((a, b) => (b.ms ?? 0) - (a.ms ?? 0)),
+    );
 }

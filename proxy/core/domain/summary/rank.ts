@@ -13,5 +13,5 @@ export function summaryList(lines: readonly SummaryEntry[], format: (line: Summa
       .map((line) => `- ${format(line)}`)
       .join('\n');
   const [major, minor] = [list(false), list(true)];
-  return major === '' || minor === '' ? major + minor : `${major}\n\nMinor items:\n\n${minor}`;
+  return major === '' || minor === '' ? major + minor : `${major}\n\nDetails:\n\n${minor}`;
 }

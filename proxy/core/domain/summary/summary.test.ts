@@ -59,10 +59,10 @@ describe('problems', () => {
     ]);
   });
 
-  it('does not count the time before an unobserved end', () => {
+  it('gives both bounds of an unobserved end', () => {
     const end = { afterMs: 2 * MINUTE, atMs: 50 * MINUTE, outcome: 'recovered' } as const;
     expect(texts({ problems: [problemInterval('offline', 'a', MINUTE, null, { end })] })).toEqual([
-      'a was offline for at least 1 min',
+      'a was offline for 1 min to 49 min',
     ]);
   });
 
@@ -102,6 +102,50 @@ describe('problems', () => {
       degraded: MINUTE,
     });
   });
+});
+
+describe('incidents', () => {
+  const incident = {
+    id: 'i',
+    cluster: 'prod',
+    title: 'a is offline',
+    pastTitle: 'a failed, and db was down for 4 min',
+    severity: 'degraded',
+    currentSeverity: null,
+    startedAtMs: MINUTE,
+    endedAtMs: 5 * MINUTE,
+    acknowledgment: null,
+  } as const;
+  const outage = problemInterval('offline', 'a', MINUTE, 5 * MINUTE);
+  const unfolded = (...of: Parameters<typeof summary>): string[] =>
+    summary(...of).flatMap(({ text, minor }) => (minor ? [] : text));
+
+  it('stand for their problems, but not for an outage that was too short to open one', () => {
+    const problems = [outage, problemInterval('offline', 'b', 9 * MINUTE, 9 * MINUTE + 5 * SECOND)];
+    expect(unfolded({ problems }, { incidents: [incident] })).toEqual([
+      incident.pastTitle,
+      'b was offline for 5 s',
+    ]);
+  });
+
+  it('from before the range do not hide what began in it', () => {
+    expect(unfolded({ problems: [outage] }, { incidents: [{ ...incident, startedAtMs: -HOUR }] })).toEqual([
+      incident.pastTitle,
+      'a was offline for 4 min',
+    ]);
+  });
+});
+
+it.each([
+  [4 * SECOND, 1],
+  [10 * MINUTE, 2],
+])('counts %i ms of failed probes after an unseen reboot as %i outages', (ms, count) => {
+  const since = { atMs: 2 * MINUTE, witnessed: false };
+  const problems = [
+    problemInterval('rebooted', 'a', MINUTE, 2 * MINUTE + 4 * SECOND),
+    problemInterval('offline', 'a', since.atMs, since.atMs + ms, { since }),
+  ];
+  expect(summary({ problems })).toHaveLength(count);
 });
 
 describe('data gaps', () => {
@@ -246,12 +290,12 @@ it('summarizes operations, warnings, events and notes', () => {
 });
 
 describe('ranking', () => {
-  it('lists a high-severity warning before the minor lines, which include other warnings', () => {
+  it('lists a high-severity warning before the other warnings', () => {
     const severe = warned(2, 'began');
     if (severe.kind === 'warning') severe.warning = { ...severe.warning, severity: 'high', type: 'No pool' };
     const lines = summary({}, { occurrences: [warned(1, 'began'), severe] });
     expect(lines.map(({ text, minor }) => [text, minor])).toEqual([
-      ['1 high-severity warning began: No pool', undefined],
+      ['1 high-severity warning began: No pool', true],
       ['1 warning began: Offline cluster member', true],
     ]);
   });

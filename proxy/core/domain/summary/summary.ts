@@ -1,16 +1,22 @@
-/** Summarizes a time range in a few lines: outages, leader changes and actions. */
+/** Summarizes a time range in a few lines: incidents, planned work, and then the rest. */
 
 import type { RecordedChange } from '../../wire/change.ts';
 import type { Note } from '../../wire/history.ts';
+import type { IncidentSummary } from '../../wire/incident.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
 import type { ProblemPeriod } from '../../wire/problem-period.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
 import type { SummaryEntry } from '../../wire/review.ts';
 import type { StatusHistory } from '../../wire/series.ts';
 import { foldMoveOccurrences } from '../instances/instance-events.ts';
 import { problemsWithin } from '../problems/interval.ts';
+import { endOf, occurrenceId } from '../problems/record.ts';
+import { withoutRepeats } from '../problems/repeats.ts';
+import { indexByTime } from '../time-index.ts';
 import { changeLines, evacuationLines, membershipLines, restartLines } from './change-lines.ts';
 import type { EventCount } from './event-counts.ts';
 import { actionLines, eventLines, noteLines } from './event-lines.ts';
+import { incidentLines } from './incident-lines.ts';
 import { periodsOf, problemLines } from './problem-lines.ts';
 import { asMinor } from './rank.ts';
 import { dataGapLines, leaderLines } from './status-lines.ts';
@@ -21,6 +27,7 @@ export type RangeHistory = {
   changes: readonly RecordedChange[];
   occurrences: readonly Occurrence[];
   notes: readonly Note[];
+  incidents?: readonly IncidentSummary[] | undefined;
   /** Counts of the events in the range that `occurrences` omits because there are too many. */
   unlisted?: readonly EventCount[];
 };
@@ -31,6 +38,42 @@ export const problemsIn = (
   fromMs: number,
   toMs: number,
 ): ProblemPeriod[] => [...periodsOf(problemsWithin(statusHistory, fromMs, toMs), changes, toMs).values()];
+
+const FAULTS = ['critical', 'outages', 'instances'] as const;
+
+/** An incident stands for the `covered` problems. The `others` are planned, or were too short to open one. */
+type Division = { incidents: IncidentSummary[]; covered: ProblemRecord[]; others: ProblemRecord[] };
+
+function divideProblems(
+  { statusHistory, incidents: all = [] }: RangeHistory,
+  fromMs: number,
+  toMs: number,
+): Division {
+  const incidents = all.filter((each) => each.startedAtMs < toMs && (each.endedAtMs ?? toMs) > fromMs);
+  const incidentsIn = indexByTime(incidents, (each) => ({ fromMs: each.startedAtMs, toMs: each.endedAtMs }));
+  // An incident that has been open for days must not hide what began in this range.
+  const isCovered = (problem: ProblemRecord): boolean =>
+    (!problem.planned || problem.code === 'restoring') &&
+    incidentsIn(problem.since.atMs, endOf(problem)).some(
+      ({ startedAtMs }) => startedAtMs >= fromMs || problem.since.atMs < fromMs,
+    );
+  const { covered = [], others = [] } = Object.groupBy(
+    withoutRepeats(problemsWithin(statusHistory, fromMs, toMs)),
+    (each) => (isCovered(each) ? 'covered' : 'others'),
+  );
+  // A workload's record lasts from its detection, while the incident has the downtime of the instances.
+  return { incidents, covered: covered.filter(({ code }) => code !== 'workload-down'), others };
+}
+
+/** The API has a line for every problem, also for those that the summary leaves out. */
+export function redundantLines(history: RangeHistory, fromMs: number, toMs: number): SummaryEntry[] {
+  const { statusHistory, changes } = history;
+  const { covered, others } = divideProblems(history, fromMs, toMs);
+  const listed = new Set([...covered, ...others].map(occurrenceId));
+  const rest = problemsWithin(statusHistory, fromMs, toMs).filter((each) => !listed.has(occurrenceId(each)));
+  const linesOf = problemLines(rest, changes, fromMs, Math.min(toMs, statusHistory.nowMs));
+  return linesOf(...FAULTS, 'planned', 'minor').map((line) => ({ ...line, minor: true, redundant: true }));
+}
 
 /**
  * Returns the summary lines, most important first. An empty list means that the time range has complete
@@ -43,25 +86,21 @@ export function summarize(history: RangeHistory, fromMs: number, toMs: number): 
   const changed = within(changes).toSorted((a, b) => a.atMs - b.atMs || a.id - b.id);
   const occurred = within(foldMoveOccurrences(occurrences));
   const events = eventLines(occurred, unlisted);
-  const problems = problemLines(
-    problemsWithin(statusHistory, fromMs, toMs),
-    changes,
-    fromMs,
-    Math.min(toMs, statusHistory.nowMs),
-  );
+  const endMs = Math.min(toMs, statusHistory.nowMs);
+  const { incidents, covered, others } = divideProblems(history, fromMs, toMs);
+  const problems = problemLines(others, changes, fromMs, endMs);
   return [
-    ...problems('critical'),
-    ...problems('outages'),
-    ...problems('instances'),
-    ...events.severeWarnings,
-    ...events.failures,
-    ...dataGapLines(statusHistory, fromMs, toMs),
-    ...leaderLines(statusHistory, changed, fromMs, toMs),
-    ...problems('planned'),
+    ...incidentLines(incidents, fromMs, endMs),
+    ...problems(...FAULTS, 'planned'),
     ...actionLines(occurred),
-    ...restartLines(changed),
-    ...membershipLines(changed),
+    ...dataGapLines(statusHistory, fromMs, toMs),
     ...asMinor([
+      ...problemLines(covered, changes, fromMs, endMs)(...FAULTS, 'planned', 'minor'),
+      ...events.severeWarnings,
+      ...events.failures,
+      ...leaderLines(statusHistory, changed, fromMs, toMs),
+      ...restartLines(changed),
+      ...membershipLines(changed),
       ...problems('minor'),
       ...evacuationLines(changed),
       ...events.moves,

@@ -43,7 +43,9 @@ export const loadTimeline =
 
 /** Loaded lazily so that the timeline itself renders first. */
 const Review = lazy(async () => ({ default: (await import('./review/Review.tsx')).Review }));
-const CopySummary = lazy(async () => ({ default: (await import('./review/Review.tsx')).CopySummary }));
+const ReviewMenuItems = lazy(async () => ({
+  default: (await import('./review/Review.tsx')).ReviewMenuItems,
+}));
 
 /** How often the summary and availability are recomputed while the range follows the current time. */
 const REVIEW_STEP_MS = 10_000;
@@ -92,20 +94,21 @@ export function TimelinePage() {
           : statusHistory,
         changes: sources.changes,
         occurrences: sources.occurrences,
+        incidents: sources.incidents,
         completeFromMs: loaded.cutAtMs ?? -Infinity,
       },
     [statusHistory, live, sources, loaded.cutAtMs, reviewToMs],
   );
   const selection = useStableValue(view.selection);
-  // Mark demo data in copied and printed reports too.
+  // Mark demo data in copied summaries too.
   const name = snapshot.cluster.name + (snapshot.cluster.demo ? ' (DEMO)' : '');
   const product = statusSourceName(snapshot);
   const selectedMs = at === 'live' ? null : at;
   const reviewNowMs = Math.floor(nowMs / REVIEW_STEP_MS) * REVIEW_STEP_MS;
   const link =
     location.origin + withBasePath(reviewPaths.timelineOf(cluster, reviewBounds, selection ?? undefined));
-  const { review, copySummary } = useMemo(() => {
-    if (reviewHistory === null) return { review: null, copySummary: null };
+  const { review, menuItems } = useMemo(() => {
+    if (reviewHistory === null) return { review: null, menuItems: null };
     const props = {
       cluster,
       name,
@@ -123,9 +126,9 @@ export function TimelinePage() {
           <Review {...props} />
         </Suspense>
       ),
-      copySummary: (
+      menuItems: (
         <Suspense>
-          <CopySummary {...props} />
+          <ReviewMenuItems {...props} />
         </Suspense>
       ),
     };
@@ -180,7 +183,7 @@ export function TimelinePage() {
             selection={selection}
             link={link}
             nowMs={nowMs}
-            copySummary={copySummary}
+            menuItems={menuItems}
           />
         </PeriodTools>
       </header>

@@ -4,11 +4,12 @@ import { countIncidents, describeImpact } from './range-headline.ts';
 
 const BOUNDS = { fromMs: 100_000, toMs: 200_000 };
 
-const downFrom = (fromMs: number, toMs: number): SubjectLane => ({
+const downFor = (minMs: number, maxMs: number): SubjectLane => ({
   key: '',
   name: 'db',
   subject: { kind: 'instance', name: 'db', member: 'a' },
-  states: [{ fromMs, toMs, value: { shape: 'offline', label: 'Down' } }],
+  states: [],
+  downtime: { minMs, maxMs },
   events: [],
 });
 
@@ -23,10 +24,10 @@ it('counts the incidents that overlap the range, and claims no total for a list 
   expect(countIncidents([], false, BOUNDS)).toBe('Incidents');
 });
 
-it('counts only the downtime within the range, and states what is unknown', () => {
-  const lanes = [downFrom(0, 130_000), downFrom(150_000, 160_000), downFrom(0, 50_000)];
+it('keeps the bounds of the longest downtime, and states what is unknown', () => {
+  const lanes = [downFor(30_000, 30_000), downFor(2000, 47_000), downFor(0, 0)];
   const levels = [{ fromMs: 180_000, toMs: 300_000, value: 'unknown' as const }];
   expect(describeImpact({ lanes, levels }, BOUNDS)).toBe(
-    "2 instances were seen down, the longest for 30 s in total. The cluster's status is unknown for 20 s.",
+    "2 instances were down, the longest for 30 s to 47 s in total. The cluster's status is unknown for 20 s.",
   );
 });

@@ -1,11 +1,11 @@
 /** Builds the timeline's headline from the incidents and downtime in its range. */
 
+import { formatBounds } from '~domain/summary/incident-span.ts';
 import { counted } from '~domain/summary/phrases.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
 import type { Level } from '~wire/verdict.ts';
 import { type Bounds, within } from '../../../lib/time/intervals.ts';
-import { downtimeOf } from './lanes/subject-lanes.ts';
 import type { TimelineData } from './timeline-data.ts';
 
 type Incidents = readonly Pick<IncidentSummary, 'startedAtMs' | 'endedAtMs'>[];
@@ -22,7 +22,7 @@ export function describeImpact(
   bounds: Bounds,
 ): string {
   const downtimes = lanes.flatMap(
-    (lane) => (lane.subject.kind === 'instance' && downtimeOf(lane, bounds)) || [],
+    ({ subject, downtime }) => (subject.kind === 'instance' && downtime?.maxMs !== 0 && downtime) || [],
   );
   const timeAt = (level: Level): number =>
     within(levels, bounds)
@@ -32,12 +32,17 @@ export function describeImpact(
         0,
       );
   const [criticalMs, unknownMs] = [timeAt('critical'), timeAt('unknown')];
-  const longest = formatPreciseDuration(Math.max(0, ...downtimes));
+  const longest = formatBounds({
+    minMs: Math.max(0, ...downtimes.map(({ minMs }) => minMs)),
+    maxMs: downtimes.some(({ maxMs }) => maxMs === null)
+      ? null
+      : Math.max(0, ...downtimes.map(({ maxMs }) => maxMs ?? 0)),
+  });
   return [
-    downtimes.length === 1 && `1 instance was seen down for ${longest}.`,
-    downtimes.length > 1 &&
-      `${downtimes.length} instances were seen down, the longest for ${longest} in total.`,
-    criticalMs > 0 && `The cluster was critical for ${formatPreciseDuration(criticalMs)}.`,
+    downtimes.length === 1 && `1 instance was down for ${longest}.`,
+    downtimes.length > 1 && `${downtimes.length} instances were down, the longest for ${longest} in total.`,
+    criticalMs > 0 &&
+      `The cluster was critical for ${unknownMs >= 1000 ? 'at least ' : ''}${formatPreciseDuration(criticalMs)}.`,
     unknownMs >= 1000 && `The cluster's status is unknown for ${formatPreciseDuration(unknownMs)}.`,
   ]
     .filter((sentence) => sentence !== false)

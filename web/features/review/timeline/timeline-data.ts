@@ -3,6 +3,7 @@
 import { reportedStatusOf } from '~domain/members/member-status.ts';
 import { isRetrospective, latestProblems } from '~domain/problems/record.ts';
 import { levelsOf } from '~domain/summary/availability.ts';
+import { memberDowntime, problemDowntime } from '~domain/summary/downtime.ts';
 import { isUnrecordedGap } from '~domain/verdict/recording-gap.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import type { DataGap } from '~wire/history-point.ts';
@@ -174,6 +175,13 @@ export function buildTimelineData(
       live && member ? lastSeen(member, snapshot, nowMs) : { lxdMs: knownToMs, probeMs: knownToMs };
     return { name, lane, ended: endLane(lane, seen, endMs) };
   });
+  const dataGaps = history.dataGaps.map(({ fromMs, toMs, cause }) => ({
+    fromMs,
+    toMs: toMs ?? endMs,
+    value: cause,
+  }));
+  const gaps = dataGaps.filter(({ value }) => isUnrecordedGap({ cause: value }));
+  const elapsed = { fromMs: bounds.fromMs, toMs: Math.min(bounds.toMs, endMs) };
   const memberLanes = rows.flatMap(({ name, ended }) => {
     const lane: SubjectLane = {
       key: `member/${name}`,
@@ -181,6 +189,7 @@ export function buildTimelineData(
       subject: { kind: 'member', name, member: name },
       hasLeft: !present.has(name),
       states: memberStates(ended, history.problemsOf(name), endMs, kindLabel),
+      downtime: memberDowntime(history.problemsOf(name), gaps, elapsed),
       events: history.byMember.get(name) ?? NO_EVENTS,
     };
     return expanded.includes(name) ? [lane, ...evidenceLanes(lane, ended, filter)] : [lane];
@@ -188,17 +197,17 @@ export function buildTimelineData(
   const listMs = snapshot.parts.members.observedAtMs ?? snapshot.observedAtMs;
   const stale = snapshot.members.some((member) => reportedStatusOf(member, snapshot, nowMs).stale);
   const untilMs = (lost: boolean): number => (live ? (lost ? listMs : nowMs) : knownToMs);
-  const dataGaps = history.dataGaps.map(({ fromMs, toMs, cause }) => ({
-    fromMs,
-    toMs: toMs ?? endMs,
-    value: cause,
-  }));
   const unobserved = [...dataGaps, { fromMs: untilMs(stale), toMs: endMs }];
   const recorded = { fromMs: history.levels[0]?.fromMs ?? endMs, toMs: endMs };
   const problems = history.byRow.get('lanes')?.flatMap(({ problem }) => problem ?? []) ?? [];
-  const others = resourceLanes(problems, bounds, (own) =>
-    resourceStates(own, unobserved, recorded, kindLabel),
-  );
+  const others = resourceLanes(problems, bounds, (own) => ({
+    states: resourceStates(own, unobserved, recorded, kindLabel),
+    downtime: problemDowntime(
+      own.filter(({ level }) => level === 'critical'),
+      gaps,
+      elapsed,
+    ),
+  }));
   const down = instanceLanes(instances, bounds, live ? untilMs(stale) : null).filter(
     ({ name, subject }) => matchesMember(filter, `${subject.member} ${name}`) && hasWords(name, filter.text),
   );
@@ -221,7 +230,7 @@ export function buildTimelineData(
     levels: endedAt(history.levels, 'unknown', untilMs(verdict.level === 'unknown'), endMs),
     leaders: endedAt(includesKind(filter, 'leader') ? history.leaders : [], null, untilMs(stale), endMs),
     dataGaps,
-    gaps: dataGaps.filter(({ value }) => isUnrecordedGap({ cause: value })),
+    gaps,
     events: history.events,
     lasting: history.lasting,
     nowMs,

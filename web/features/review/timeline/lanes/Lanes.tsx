@@ -1,5 +1,6 @@
 import { type PointerEvent, type ReactNode, useCallback, useMemo, useRef, useState } from 'react';
 import { useNavigate } from 'react-router';
+import { formatDowntime } from '~domain/summary/downtime.ts';
 import { intervalAt } from '../../../../core/components/lanes/member-lanes.ts';
 import { BrushMark, Crosshair, SelectedTimeMark } from '../../../../core/components/lanes/Overlays.tsx';
 import type { At } from '../../../../core/url/at.tsx';
@@ -25,7 +26,7 @@ import { AXIS_PX, DOWNTIME_PX, HEAD_ROW_PX, headHeightPx, laneHeightPx } from '.
 import { HeadRows } from './HeadRows.tsx';
 import { LaneLabel } from './LaneLabel.tsx';
 import { LastingWarnings } from './LastingWarnings.tsx';
-import { type SubjectLane, describeDowntime } from './subject-lanes.ts';
+import type { SubjectLane } from './subject-lanes.ts';
 import { Tracks } from './Tracks.tsx';
 import { useTicks } from './useTicks.ts';
 
@@ -243,7 +244,7 @@ export function Lanes({
                   style={{ width: DOWNTIME_PX }}
                   className="absolute inset-y-0 left-full flex cursor-default items-center justify-end pr-5 text-sm whitespace-nowrap text-soft max-md:hidden"
                 >
-                  {describeDowntime(row, bounds)}
+                  {row.downtime && formatDowntime(row.downtime)}
                 </p>
               </div>
             );

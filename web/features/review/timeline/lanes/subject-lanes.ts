@@ -3,7 +3,8 @@
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
 import { overlaps } from '~domain/problems/interval.ts';
-import { formatPreciseDuration } from '~domain/text/duration.ts';
+import { instanceDowntime } from '~domain/summary/downtime.ts';
+import type { Length } from '~domain/summary/incident-span.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
@@ -26,6 +27,8 @@ export type SubjectLane = {
   evidence?: string;
   hasLeft?: boolean;
   states: LaneStates;
+  /** The time in the visible range for which the subject was down. */
+  downtime?: Length;
   events: readonly TimelineEvent[];
 };
 
@@ -55,13 +58,13 @@ function nameOf({ kind, name, project = 'default', member }: ProblemSubject): st
 export function resourceLanes(
   problems: readonly ProblemRecord[],
   { fromMs, toMs }: Bounds,
-  statesOf: (own: readonly ProblemRecord[]) => LaneStates,
+  courseOf: (own: readonly ProblemRecord[]) => Pick<SubjectLane, 'states' | 'downtime'>,
 ): SubjectLane[] {
   return [...Map.groupBy(problems, ({ subject }) => `${subject.kind}/${nameOf(subject)}`)]
     .flatMap(([key, own]) => {
       const subject = own.findLast((each) => overlaps(each, fromMs, toMs))?.subject;
       if (subject === undefined || subject.kind === 'member' || subject.kind === 'cluster') return [];
-      return { key, name: nameOf(subject), subject, states: statesOf(own), events: [] };
+      return { key, name: nameOf(subject), subject, ...courseOf(own), events: [] };
     })
     .toSorted((a, b) => compareNatural(a.key, b.key));
 }
@@ -87,6 +90,7 @@ export function instanceLanes(
         subject,
         isNowOn: spans.at(-1)?.member ?? null,
         states: toSpanIntervals(current),
+        downtime: instanceDowntime(current, bounds),
         events: [],
       },
     ];
@@ -97,20 +101,6 @@ export function instanceLanes(
 export function underMembers(members: readonly SubjectLane[], others: readonly SubjectLane[]): SubjectLane[] {
   const groups = Map.groupBy([...members, ...others], ({ subject }) => subject.member);
   return [...groups.values()].flat();
-}
-
-/** The time within `bounds` in which the lane's subject was seen down. */
-export const downtimeOf = ({ states }: SubjectLane, bounds: Bounds): number =>
-  within(states, bounds)
-    .filter(({ value }) => value.shape === 'offline')
-    .reduce(
-      (sum, { fromMs, toMs }) => sum + Math.min(toMs, bounds.toMs) - Math.max(fromMs, bounds.fromMs),
-      0,
-    );
-
-export function describeDowntime(lane: SubjectLane, bounds: Bounds): string {
-  const downMs = lane.evidence === undefined ? downtimeOf(lane, bounds) : 0;
-  return downMs === 0 ? '' : formatPreciseDuration(downMs);
 }
 
 /** Returns a line that counts a member's other instances, for each member that has lanes of instances. */

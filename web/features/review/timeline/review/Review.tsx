@@ -3,14 +3,14 @@ import { notesQuery } from '../../../../core/api/notes.ts';
 import { useZone } from '../../../../core/url/display.tsx';
 import { formatFull } from '../../../../lib/time/instant.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
-import { notesRangeOf, notesWithin } from '../../../notes/notes-range.ts';
+import { notesRangeOf } from '../../../notes/notes-range.ts';
 import { NotesPanel } from '../notes/NotesPanel.tsx';
 import { CopyMenuItem } from '../toolbar/CopyMenuItem.tsx';
 import { AvailabilityPanel } from './AvailabilityPanel.tsx';
-import { type ReviewHistory, PrintReport } from './PrintReport.tsx';
+import { PrintMenuItem, PrintReport } from './PrintReport.tsx';
 import { summaryMarkdown } from './summary-markdown.ts';
 import { SummaryPanel } from './SummaryPanel.tsx';
-import { useSummary } from './useSummary.ts';
+import { type ReviewHistory, useSummary } from './useSummary.ts';
 
 type ReviewProps = {
   cluster: string;
@@ -28,15 +28,20 @@ type ReviewProps = {
 function useReviewData({ cluster, history, bounds, selection, nowMs }: ReviewProps) {
   const range = selection ?? bounds;
   const { data: notes = [] } = useQuery(notesQuery(cluster, notesRangeOf(bounds), false));
-  return { range, notes, ...useSummary(cluster, history, notes, range, nowMs) };
+  return { range, ...useSummary(cluster, history, notes, range, nowMs) };
 }
 
-/** The entry of the Export menu that copies the summary. */
-export function CopySummary(props: ReviewProps) {
+/** The entries of the Export menu that need the history. */
+export function ReviewMenuItems(props: ReviewProps) {
   const zone = useZone();
   const { range, lines } = useReviewData(props);
   const heading = `${props.name}, ${formatFull(range.fromMs, zone)} to ${formatFull(range.toMs, zone)}`;
-  return <CopyMenuItem label="Copy summary as Markdown" text={summaryMarkdown(heading, lines, props.link)} />;
+  return (
+    <>
+      <PrintMenuItem cluster={props.cluster} range={range} />
+      <CopyMenuItem label="Copy summary as Markdown" text={summaryMarkdown(heading, lines, props.link)} />
+    </>
+  );
 }
 
 /**
@@ -44,8 +49,8 @@ export function CopySummary(props: ReviewProps) {
  * selection.
  */
 export function Review(props: ReviewProps) {
-  const { cluster, name, product, history, bounds, selection, selectedMs, link, nowMs } = props;
-  const { range, notes, lines, completeFromMs } = useReviewData(props);
+  const { cluster, product, history, bounds, selection, selectedMs, nowMs } = props;
+  const { range, lines, completeFromMs } = useReviewData(props);
   return (
     <>
       <div className="review-beside">
@@ -72,16 +77,7 @@ export function Review(props: ReviewProps) {
         product={product}
         nowMs={nowMs}
       />
-      <PrintReport
-        name={name}
-        product={product}
-        history={history}
-        notes={notesWithin(notes, range)}
-        lines={lines}
-        range={range}
-        link={link}
-        nowMs={nowMs}
-      />
+      <PrintReport cluster={cluster} statusHistory={history.statusHistory} range={range} />
     </>
   );
 }

@@ -10,11 +10,13 @@ import { Sentence } from '../../../../core/components/Sentence.tsx';
 import { StatusShape } from '../../../../core/components/StatusShape.tsx';
 import { Timestamp } from '../../../../core/components/time/Timestamp.tsx';
 import { useZone } from '../../../../core/url/display.tsx';
+import { usePaths } from '../../../../core/url/paths.ts';
 import { reviewPaths } from '../../../../core/url/review-paths.ts';
 import { formatFull } from '../../../../lib/time/instant.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Panel } from '../../../../ui/Panel.tsx';
+import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { collapseLines } from './collapse-lines.ts';
 
 type SummaryPanelProps = {
@@ -78,8 +80,6 @@ function CollapsedSummary({ lines }: { lines: readonly SummaryEntry[] }) {
   const [isExpanded, setExpanded] = useState(false);
   const visible = collapseLines(lines, MAX_LINES);
   const hiddenCount = lines.length - visible.length;
-  const shown = new Set(visible);
-  const noun = lines.every((line) => line.minor === true || shown.has(line)) ? 'minor items' : 'more items';
   return (
     <>
       <SummaryLines lines={isExpanded ? lines : visible} />
@@ -90,28 +90,35 @@ function CollapsedSummary({ lines }: { lines: readonly SummaryEntry[] }) {
           onClick={() => setExpanded(!isExpanded)}
           className="-mt-2 mb-2 ml-11 min-h-6 self-start text-sm"
         >
-          {isExpanded ? 'Show less' : `Show ${hiddenCount} ${noun}`}
+          {isExpanded ? 'Show less' : `Show ${hiddenCount} more items`}
         </Button>
       )}
     </>
   );
 }
 
-export function SummaryLines({ lines }: { lines: readonly SummaryEntry[] }) {
+function SummaryLines({ lines }: { lines: readonly SummaryEntry[] }) {
   if (lines.length === 0) {
     return <p className="px-5 py-3">No events or data gaps in this time range.</p>;
   }
   return (
     <ul aria-label="Summary of events" className="flex flex-col gap-1.5 px-5 py-3">
       {lines.map((line) => (
-        <SummaryLine key={`${line.kind} ${line.text}`} line={line} />
+        <SummaryLine key={line.incident?.id ?? `${line.kind} ${line.minor} ${line.text}`} line={line} />
       ))}
     </ul>
   );
 }
 
-function SummaryLine({ line: { kind, text, members, period, minor = false } }: { line: SummaryEntry }) {
-  const shape = kind === 'warnings' && !minor ? 'offline' : SHAPES[kind];
+function SummaryLine({
+  line: { kind, text, members, period, incident, minor = false },
+}: {
+  line: SummaryEntry;
+}) {
+  const zone = useZone();
+  const paths = usePaths();
+  const shape = SHAPES[incident?.severity ?? kind];
+  const times = incident ?? period;
   return (
     <li className={`flex gap-2.5 ${minor ? 'text-soft' : kind === 'critical' ? 'font-semibold' : ''}`}>
       <span className="flex w-3.5 shrink-0 justify-center pt-[3px]">
@@ -122,8 +129,18 @@ function SummaryLine({ line: { kind, text, members, period, minor = false } }: {
         )}
       </span>
       <span className="min-w-0">
-        <Sentence text={text} members={members} subjects={period && subjectsOf(period)} />
-        {period !== undefined && <PeriodTimes period={period} />}
+        {incident ? (
+          <Link to={paths.incident(incident.id)} className="font-semibold hover:text-accent hover:underline">
+            <UntrustedText text={text} full />
+          </Link>
+        ) : (
+          <Sentence text={text} members={members} subjects={period && subjectsOf(period)} />
+        )}
+        {times && (
+          <span className="block text-sm text-soft">
+            {formatPeriod(times, (atMs) => formatFull(atMs, zone))}
+          </span>
+        )}
       </span>
     </li>
   );
@@ -131,11 +148,4 @@ function SummaryLine({ line: { kind, text, members, period, minor = false } }: {
 
 function subjectsOf({ kind, name, member }: ProblemPeriod): ReasonSubject[] {
   return [{ kind, member, ...parseQualifiedName(name) }];
-}
-
-function PeriodTimes({ period }: { period: ProblemPeriod }) {
-  const zone = useZone();
-  return (
-    <span className="block text-sm text-soft">{formatPeriod(period, (atMs) => formatFull(atMs, zone))}</span>
-  );
 }

@@ -14,10 +14,9 @@ export function summaryMarkdown(heading: string, lines: readonly SummaryEntry[],
   const body =
     lines.length === 0
       ? 'No events or data gaps in this time range.'
-      : summaryList(
-          lines,
-          ({ text, period }) =>
-            `${escapeMarkdown(text)}${period ? `, ${formatPeriod(period, formatUtcTimestamp)}` : ''}`,
-        );
+      : summaryList(lines, ({ text, incident, period }) => {
+          const times = incident ?? period;
+          return `${escapeMarkdown(text)}${times ? `, ${formatPeriod(times, formatUtcTimestamp)}` : ''}`;
+        });
   return [`**${escapeMarkdown(heading)}**`, '', body, '', `<${link}>`, ''].join('\n');
 }

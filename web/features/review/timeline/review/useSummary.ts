@@ -8,6 +8,9 @@ import { reviewQuery } from '../../../../core/api/review.ts';
 import { useZone } from '../../../../core/url/display.tsx';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 
+/** The history of the visible range. Changes and events before `completeFromMs` may be missing. */
+export type ReviewHistory = Omit<RangeHistory, 'notes'> & { completeFromMs: number };
+
 /** How often the proxy recounts a range that follows the current time. */
 const RECOUNT_MS = 5 * MINUTE_MS;
 
@@ -17,7 +20,7 @@ const RECOUNT_MS = 5 * MINUTE_MS;
  */
 export function useSummary(
   cluster: string,
-  history: Omit<RangeHistory, 'notes'> & { completeFromMs: number },
+  history: ReviewHistory,
   notes: readonly Note[],
   range: Bounds,
   nowMs: number,
@@ -32,7 +35,9 @@ export function useSummary(
   });
   const counted = isTruncated ? data?.summary : undefined;
   const lines = useMemo(
-    () => counted ?? summarize({ ...history, notes }, fromMs, toMs),
+    () =>
+      counted?.filter(({ redundant }) => redundant !== true) ??
+      summarize({ ...history, notes }, fromMs, toMs),
     [counted, history, notes, fromMs, toMs],
   );
   return { lines, completeFromMs: counted === undefined ? history.completeFromMs : -Infinity };

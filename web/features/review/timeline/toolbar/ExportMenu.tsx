@@ -16,8 +16,8 @@ type ExportMenuProps = {
   /** Permalink to this view, with an absolute time range. */
   link: string;
   nowMs: number;
-  /** The entry that copies the summary, or null until the history has loaded. */
-  copySummary: ReactNode;
+  /** The entries that print the report and copy the summary, or null until the history has loaded. */
+  menuItems: ReactNode;
 };
 
 const FORMATS = {
@@ -27,7 +27,7 @@ const FORMATS = {
 } as const;
 
 /** Exports the selection, or the visible range if there is no selection. */
-export function ExportMenu({ cluster, bounds, selection, link, nowMs, copySummary }: ExportMenuProps) {
+export function ExportMenu({ cluster, bounds, selection, link, nowMs, menuItems }: ExportMenuProps) {
   const zone = useZone();
   const [isOpen, setOpen] = useState(false);
   const range = selection ?? bounds;
@@ -67,22 +67,14 @@ export function ExportMenu({ cluster, bounds, selection, link, nowMs, copySummar
             <span className="ml-auto text-sm text-soft">{FORMATS[format].hint}</span>
           </ButtonAnchor>
         ))}
-        <Button
-          look="menu"
-          disabled={copySummary === null}
-          className="disabled:text-faint"
-          onClick={(event) => {
-            closePopover(event);
-            window.print();
-          }}
-        >
-          Print report
-          {copySummary === null && <span className="ml-auto text-sm">History not loaded</span>}
-        </Button>
         {/* Mounted only while open, so that the summary is computed on demand and "Copied" is reset. */}
         {isOpen && (
           <div className="mt-1 border-t border-line pt-1">
-            {copySummary}
+            {menuItems ?? (
+              <p className="px-2.5 py-1 text-sm text-soft">
+                To print or copy the summary, wait until the history has loaded.
+              </p>
+            )}
             <CopyMenuItem label="Copy link to this view" text={link} />
           </div>
         )}

@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest';
+import type { InstanceSpan } from '../../wire/instance-history.ts';
+import { problemInterval } from '../testing/problem-intervals.ts';
+import { formatDowntime, instanceDowntime, memberDowntime } from './downtime.ts';
+
+const seconds = (from: number, to: number) => ({ fromMs: from * 1000, toMs: to * 1000 });
+
+const downtime = { startedAfterMs: 5000, startedAtMs: 50_000, witnessed: false, endedAtMs: 54_000 };
+const SPANS: InstanceSpan[] = [
+  { ...seconds(5, 50), condition: 'unknown', member: 'a' },
+  { ...seconds(50, 54), condition: 'down', member: 'a', downtime },
+  { ...seconds(54, 100), condition: 'up', member: 'a' },
+];
+
+it.each([
+  [0, 100, '4 s to 49 s'],
+  [0, 52, 'at least 2 s'],
+  [60, 100, ''],
+])('gives an instance that stopped unseen, from %i s to %i s, the downtime "%s"', (from, to, expected) => {
+  expect(formatDowntime(instanceDowntime(SPANS, seconds(from, to)))).toBe(expected);
+});
+
+it('counts only the time within the range, and does not assume that an outage lasted through a data gap', () => {
+  const own = [problemInterval('offline', 'a', 10_000, 60_000)];
+  expect(formatDowntime(memberDowntime(own, [], seconds(30, 100)))).toBe('30 s');
+  expect(formatDowntime(memberDowntime(own, [seconds(20, 50)], seconds(0, 100)))).toBe('20 s to 50 s');
+});

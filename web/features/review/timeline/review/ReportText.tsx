@@ -1,0 +1,64 @@
+import { type MarkedToken, type Tokens, lexer } from 'marked';
+import type { ReactNode } from 'react';
+import { type MarkdownRules, MarkdownTokens } from '../../../../ui/MarkdownTokens.tsx';
+import { Markdown } from '../../../notes/Markdown.tsx';
+
+/** Limits the length of the printed report. */
+const MAX_ROWS = 1000;
+
+/** Renders the server's Markdown report. Its quotes are notes, which look as they do on the timeline. */
+export const ReportText = ({ markdown }: { markdown: string }): ReactNode =>
+  markdown.split('\n\n').map((block, index) =>
+    block.startsWith('>') ? (
+      <blockquote key={index} className="border-l-2 border-edge pl-3">
+        <Markdown text={block.replaceAll(/^> ?/gm, '').replaceAll('&lt;', '<')} />
+      </blockquote>
+    ) : (
+      <MarkdownTokens key={index} tokens={lexer(block)} rules={RULES} />
+    ),
+  );
+
+const RULES: MarkdownRules = { classNames: {}, renderOther };
+
+function renderOther(token: MarkedToken, children: ReactNode): ReactNode {
+  switch (token.type) {
+    case 'heading':
+      return token.depth === 1 ? <h1>{children}</h1> : <h2>{children}</h2>;
+    case 'table':
+      return <Table {...token} />;
+    case 'codespan':
+      return token.text;
+    case 'link':
+      return (
+        <>
+          {children}: {token.href}
+        </>
+      );
+    default:
+      return token.raw;
+  }
+}
+
+const row = (Cell: 'th' | 'td', cells: readonly Tokens.TableCell[], key = 0): ReactNode => (
+  <tr key={key}>
+    {cells.map(({ tokens }, column) => (
+      <Cell key={column}>
+        <MarkdownTokens tokens={tokens} rules={RULES} />
+      </Cell>
+    ))}
+  </tr>
+);
+
+const Table = ({ header, rows }: Tokens.Table) => (
+  <>
+    <table>
+      <thead>{row('th', header)}</thead>
+      <tbody>{rows.slice(0, MAX_ROWS).map((cells, index) => row('td', cells, index))}</tbody>
+    </table>
+    {rows.length > MAX_ROWS && (
+      <p>
+        Showing the first {MAX_ROWS} of {rows.length} rows. Download the report for the full list.
+      </p>
+    )}
+  </>
+);
