@@ -16,7 +16,7 @@ async function play(steps: Scenario['steps'], setup: Partial<Scenario['setup']> 
   const result = await runner.run({ ...base, setup: { ...base.setup, ...setup }, steps, transcribe: true });
   const chat = result.transcript?.split(/^## /m).find((section) => section.startsWith('Chat\n')) ?? '';
   const titles = Array.from(chat.matchAll(/^- `.+?` \*\*lab: (.+)\*\*$/gm), ([, title]) => title);
-  return { titles, violations: allViolations(base.seed, result) };
+  return { titles, chat, violations: allViolations(base.seed, result) };
 }
 
 const upgrade = (pauseS: number) =>
@@ -60,7 +60,11 @@ test('does not call a member shut down once it has rejoined the cluster', async 
 });
 
 test('calls a reboot a reboot if a partition follows it before it is resolved', async () => {
-  const { titles } = await play([reboot(40), { kind: 'partition', atS: 90, member: 'node-3', forS: 60 }]);
+  const { titles, chat } = await play([
+    reboot(40),
+    { kind: 'partition', atS: 90, member: 'node-3', forS: 60 },
+  ]);
+  expect(chat).toContain('node-3 was unreachable for');
   expect(titles).toEqual(
     ['is shutting down', 'node-3 rebooted'].map((text) => expect.stringContaining(text)),
   );
@@ -69,4 +73,31 @@ test('calls a reboot a reboot if a partition follows it before it is resolved', 
 test('does not call it a reboot if a power cut follows', async () => {
   const { titles } = await play([reboot(40), { kind: 'power-loss', atS: 90, members: ['node-3'], forS: 60 }]);
   expect(titles.at(-1)).toBe('resolved, node-3 and its 4 instances are back');
+});
+
+test('recognizes a shutdown just after Rollcall has regained its own network', async () => {
+  const { titles } = await play(
+    [
+      { kind: 'lose-network', atS: 10, forS: 30 },
+      { ...reboot(60), atS: 44 },
+    ],
+    { runsOn: undefined },
+  );
+  expect(titles.at(-1)).toContain('its 4 instances are back');
+});
+
+test('does not report a few seconds without a route to a member that waits for the upgrade', async () => {
+  const { titles } = await play([upgrade(60), { kind: 'block', atS: 60, member: 'node-3', forS: 5 }]);
+  expect(titles).toHaveLength(2);
+});
+
+test('leads with a failed host, not with one that shuts down', async () => {
+  const { titles } = await play(
+    [
+      { kind: 'power-loss', atS: 10, members: ['node-1'], forS: 60 },
+      { ...reboot(30), atS: 22 },
+    ],
+    { members: 5, runsOn: undefined },
+  );
+  expect(titles[0]).toMatch(/^node-1 /);
 });

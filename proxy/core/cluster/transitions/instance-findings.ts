@@ -89,8 +89,8 @@ function workloadsOf(
       isHidden(record) {
         const observed = observe(record);
         const { instance } = observed;
-        // A daemon that is exiting lists running instances as Error.
-        const isInDoubt = instance?.status === 'Error' && !isByHost(record);
+        // Around a daemon's restart, only the status Stopped shows that an instance is down.
+        const isInDoubt = instance?.status !== 'Stopped' && !isByHost(record);
         return instance === undefined || isInDoubt || (isHidden(observed) && !isShutDown(record));
       },
       awaitsStop: (record) => awaitsStop(record, observe(record)),

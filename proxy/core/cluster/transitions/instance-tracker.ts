@@ -1,6 +1,7 @@
 /** Feeds lists, events and operations to the instance reducer, and requests the readings that it waits for. */
 
 import { isFinal } from '../../domain/activity/operation.ts';
+import { isDatabaseFailing } from '../../domain/database/reachability.ts';
 import { isGivenUp } from '../../domain/disruptions/disruption.ts';
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import type { Startup } from '../../domain/disruptions/observation.ts';
@@ -297,7 +298,11 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
     advance(snapshot) {
       hasAccess = snapshot.rings.instances.status !== 'refused';
       const { failingSinceMs: fromMs } = snapshot.parts.members;
-      if (fromMs !== null && snapshot.observedAtMs - fromMs >= GRACE_MS.lateEvent)
+      if (
+        fromMs !== null &&
+        snapshot.observedAtMs - fromMs >= GRACE_MS.lateEvent &&
+        isDatabaseFailing(snapshot, snapshot.observedAtMs)
+      )
         databaseGap = { fromMs, toMs: snapshot.observedAtMs };
       const list = instances.list();
       if (list === null || !hasAccess || !deps.isListed() || snapshot.parts.members.status === 'pending')

@@ -130,7 +130,7 @@ function describeHosts(problems: Alike, affected: readonly InstanceGroup[], cont
 
 function describeAffected(groups: readonly InstanceGroup[], hosts: readonly Alike[]): string[] {
   const away = membersOf(hosts.flat());
-  return [...Map.groupBy(groups, ({ state }) => state)].map(([state, same]) => {
+  return [...Map.groupBy(groups, ({ state }) => state)].map(([state, same], index) => {
     const { names, total } = tally(same);
     const members = membersOf(same);
     if (same.some(({ member }) => member === null))
@@ -138,7 +138,11 @@ function describeAffected(groups: readonly InstanceGroup[], hosts: readonly Alik
     if (state === 'probably-running' && away.length === 0)
       return sentence(instanceClause(same, is('probably still running'), MAX_GROUPS));
     const subject =
-      members.join() === away.join() ? (members.length === 1 ? 'It' : 'They') : nameList(members);
+      index === 0 && members.join() === away.join()
+        ? members.length === 1
+          ? 'It'
+          : 'They'
+        : nameList(members);
     const list = `${subject} ${members.length === 1 ? 'was' : 'were'} running ${longList(names, total)}`;
     if (state === 'probably-running')
       return `${list}, which ${total === 1 ? 'is' : 'are'} probably still running.`;
@@ -286,6 +290,8 @@ export function describeEnded(account: Account, { time, title }: MessageContext)
     title?.keys.has(each.key) === true &&
     isHostOutage(each) &&
     isReboot &&
+    // Another outage has followed the shutdown.
+    !(isMemberOutage(each) && each.witnessed && !isShutdown(each)) &&
     each.params.isUnclean !== true &&
     account.instances.some(({ member }) => member === each.subject.member);
   const ends = account.ended.filter(

@@ -161,9 +161,8 @@ function openParts(account: Account, { news, maxInstanceNames = MAX_NAMES }: Tit
   const { awaited = [], lost = [] } = Object.groupBy(down, ({ member, problem }) =>
     problem === undefined && returned.includes(member ?? '') ? 'awaited' : 'lost',
   );
-  // A member that shuts down hands over its vote, so a failure is the likelier cause of the cluster's outage.
-  const [leading, following] =
-    cluster.length > 0 && shutdowns.length > 0 ? [[...failures, ...shutdowns], []] : [shutdowns, failures];
+  // A failure needs the operator more than a shutdown does.
+  const [leading, following] = shutdowns.length > 0 ? [[...failures, ...shutdowns], []] : [[], failures];
   const stopped = lost.length > 0 ? [downPart(lost, account, maxNames)] : [];
   return [
     ...[...cluster, ...returning].map((each) => problemPart(each)),

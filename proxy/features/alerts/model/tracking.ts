@@ -292,7 +292,10 @@ export function track(
     .toSorted((a, b) => a.key.localeCompare(b.key, 'en', { numeric: true }))
     .map((record) => keepingDelay(fromRecord(record, nowMs), superseded));
   // When a cluster returns, its members appear one by one. Each gets the delay, as if it had just failed.
-  const hasClusterOutage = before.some((each) => each.isOpen && isClusterOutage(each));
+  // An upgrade hides its members in the same way.
+  const hasClusterOutage = before.some(
+    (each) => each.isOpen && (isClusterOutage(each) || each.key === UPGRADE_KEY),
+  );
   const updated = before
     // A recurrence must not inherit the delay of a problem that turned out to be none.
     .filter(
