@@ -43,7 +43,7 @@ test(
       expect(await readClipboard(page)).toMatch(/^\*\*demo \(DEMO\), /);
       await page.keyboard.press('Escape');
       await page.emulateMedia({ media: 'print' });
-      await expect(page.getByRole('article')).toContainText('Incident report: demo (DEMO)');
+      await expect(page.getByRole('article')).toContainText('This cluster is simulated.');
       await page.emulateMedia({ media: 'screen' });
 
       await openExportMenu(page);

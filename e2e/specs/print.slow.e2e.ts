@@ -11,7 +11,7 @@ test('the timeline is printed as a report', async ({ board, page, sim }) => {
     .fill('Somebody pulled the **wrong** cable.');
   await page.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByRole('list', { name: 'Summary of events' })).toContainText(
-    /node-3 was (?:offline|unreachable) for/,
+    /node-3 (?:is|was) (?:offline|unreachable)/,
   );
   const report = page.getByRole('article');
   await expect(report).toBeHidden();
@@ -21,11 +21,11 @@ test('the timeline is printed as a report', async ({ board, page, sim }) => {
   await expect(page.getByRole('banner')).toBeHidden();
   await expect(page.getByRole('main')).toBeHidden();
   await expect(report.getByRole('button')).toHaveCount(0);
-  await expect(report).toContainText('Incident report: prod');
-  await expect(report).toContainText('Times in Europe/Berlin');
-  await expect(report).toContainText(/node-3 was (?:offline|unreachable) for/);
+  await expect(report).toContainText('prod: ');
+  await expect(report).toContainText('Time zone: UTC, and Europe/Berlin');
+  await expect(report).toContainText(/node-3 was (?:offline|unreachable)/);
   await expect(report).toContainText('Somebody pulled the wrong cable.');
-  await expect(report.getByRole('table').last()).toContainText('Online → Offline');
+  await expect(report.getByRole('cell', { name: 'Online → Offline' })).toBeVisible();
   // Printing always uses the light theme.
   await expect(report).toHaveCSS('color', 'rgb(19, 28, 37)');
   await expect(page.locator('html')).toHaveCSS('background-color', 'rgb(255, 255, 255)');
@@ -35,6 +35,23 @@ test('the timeline is printed as a report', async ({ board, page, sim }) => {
   await page.emulateMedia({ media: 'screen' });
   await expect(report).toBeHidden();
   await expect(page.getByRole('main')).toBeVisible();
+});
+
+test('the report is complete when the browser starts to print', async ({ board, page }) => {
+  await board.open();
+  await page.goto('/clusters/prod/timeline');
+  await page.getByRole('region', { name: 'Summary' }).waitFor();
+  await page.evaluate(`void (window.print = () => {
+    dispatchEvent(new Event('beforeprint'));
+    (window.printed ??= []).push(document.querySelector('article')?.textContent);
+    dispatchEvent(new Event('afterprint'));
+  })`);
+  const complete = expect.stringMatching(/^prod: .*Lanes.*Data collection/);
+  await page.keyboard.press('Control+p');
+  await expect.poll(() => page.evaluate('window.printed')).toEqual([complete]);
+  await page.getByRole('button', { name: 'Export' }).click();
+  await page.getByRole('button', { name: 'Print report' }).click();
+  await expect.poll(() => page.evaluate('window.printed')).toEqual([complete, complete]);
 });
 
 test('no overview list is cut off in print', async ({ board, page, sim }) => {

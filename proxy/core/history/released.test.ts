@@ -7,6 +7,8 @@ import { makeApp } from '../../testing/app.ts';
 import { RELEASES, type Release, readReleased, readReleasedJson } from '../../testing/released.ts';
 import { openTokens } from '../auth/tokens.ts';
 import { firstSnapshot } from '../cluster/state/snapshot.ts';
+import { IncidentsResponse } from '../wire/incident.ts';
+import { ReviewResponse } from '../wire/review.ts';
 import { createHistoryReader } from './read/reader.ts';
 import { headerLine } from './sql/exported.ts';
 import { SCHEMA_VERSION } from './sql/migrations.ts';
@@ -387,6 +389,21 @@ describe('9c907bd6', () => {
     // The release counted the Ceph outage against the database.
     const ranges = response.ranges.map((range) => ({ ...range, cluster: { ...range.cluster, up: 1 } }));
     await expectResponses(await open('9c907bd6'), { [`${API}/uptime?at=${at}`]: { ranges } });
+  });
+
+  it("does not count a frozen instance as an outage of Ceph's incident", async () => {
+    const [path, list] = [await copyStore('9c907bd6'), `/api/incidents?${RANGES['9c907bd6']}`];
+    const { items } = IncidentsResponse.parse((await responsesFrom(path, [list]))[list]);
+    const url = `${API}/review?incident=${items.find(({ title }) => title.includes('Ceph'))?.id}`;
+    const { facts, lanes } = ReviewResponse.parse((await responsesFrom(path, [url]))[url]);
+    console.log(
+      JSON.stringify(facts),
+      lanes.map((l) => l.subject.name + ' ' + l.label),
+    );
+    expect(facts?.longestOutage?.value).toBe('The cluster');
+    expect(lanes.find(({ subject }) => subject.name === 'queue-1')).toMatchObject({
+      bars: [{ state: 'degraded' }],
+    });
   });
 });
 
