@@ -28,6 +28,8 @@ export type IncidentQueries = {
   /** Fails with `not-found` if the cursor is invalid. */
   list(query: IncidentsQuery): StoreResult<IncidentsResponse>;
   get(id: string): StoreResult<IncidentResponse | null>;
+  /** Returns the latest end of any incident, or null if none has been resolved. */
+  lastEnd(cluster: string): StoreResult<number | null>;
 };
 
 type Deps = { buffer: RecordBuffer; parse: RecordParser; openIncidents(): Incident[] };
@@ -66,6 +68,18 @@ export function createIncidentQueries({ buffer, parse, openIncidents }: Deps): I
       }
       const last = items.length > limit ? items[limit - 1] : undefined;
       return ok({ items: items.slice(0, limit), next: last === undefined ? null : formatCursor(last) });
+    },
+    async lastEnd(cluster) {
+      const endFrom = async (fromMs: number | undefined, limit: number): StoreResult<number | null> => {
+        const filter = { clusters: [cluster], severities: [], fromMs, toMs: undefined };
+        const found = await listResolvedIncidents(buffer, filter, { afterId: undefined, limit }, parse);
+        if (!found.ok) return found;
+        const ends = found.value.flatMap(({ endedAtMs }) => endedAtMs ?? []);
+        return ok(ends.length === 0 ? null : Math.max(...ends));
+      };
+      // The store sorts by start, and an incident that started earlier can have ended later.
+      const newest = await endFrom(undefined, 1);
+      return newest.ok && newest.value !== null ? endFrom(Math.floor(newest.value), Infinity) : newest;
     },
     async get(id) {
       const open = openIncidents().find((each) => each.id === id);

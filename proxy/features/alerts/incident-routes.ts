@@ -121,10 +121,9 @@ export function registerIncidents(
     async (request, reply) => {
       const cluster = resolveCluster(request, clusters);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
-      const filter = { clusters: [cluster.value.key], severities: [], fromMs: undefined, toMs: undefined };
-      const page = await incidents.list({ ...filter, state: 'resolved', limit: 1, cursor: undefined });
-      if (!page.ok) return sendReadError(reply, page.error);
-      return sendWithEtag(request, reply, jsonBody({ endedAtMs: page.value.items[0]?.endedAtMs ?? null }));
+      const last = await incidents.lastEnd(cluster.value.key);
+      if (!last.ok) return sendReadError(reply, last.error);
+      return sendWithEtag(request, reply, jsonBody({ endedAtMs: last.value }));
     },
   );
 

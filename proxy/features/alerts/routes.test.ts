@@ -154,6 +154,14 @@ describe('GET /api/incidents', () => {
   });
 });
 
+it('returns the latest end of an incident, even if another one started later', async () => {
+  const { app, store } = await start();
+  const last = async (): Promise<unknown> => (await app.inject('/api/clusters/prod/last-incident')).json();
+  expect(await last()).toEqual({ endedAtMs: pastIncident(0).endedAtMs });
+  await store.putRecords(incidentRecords({ ...pastIncident(8), endedAtMs: NOW_MS }), NOW_MS);
+  expect(await last()).toEqual({ endedAtMs: NOW_MS });
+});
+
 describe('acknowledging', () => {
   it('records the user and the comment, and is audited', async () => {
     const { write, openId, audited } = await start();
