@@ -11,6 +11,7 @@ import {
   evacuated,
   failed,
   offline,
+  shuttingDownFor,
   silent,
   snapshotOf,
   vitals,
@@ -128,4 +129,19 @@ it('stores the removal of a member as a bound if the member list was unreadable'
     atMs: NOW_MS,
     outcome: 'removed',
   });
+});
+
+it.each([
+  ['no', undefined],
+  ['an', { lastSeenAtMs: NOW_MS - DAY, backAtMs: NOW_MS - DAY + MINUTE }],
+])('bounds an outage by the data gap before the first probe, with %s earlier outage', (_title, earlier) => {
+  const since = { atMs: NOW_MS, witnessed: false };
+  const { outage, ...old } = shuttingDownFor(DAY);
+  const member = offline('node-3', 0, {
+    statusSince: since,
+    probe: { ...answering({ ageMs: MINUTE }), since },
+    ...(earlier && outage && { disruption: { ...old, phase: 'over', outage: { ...outage, ...earlier } } }),
+  });
+  const snapshot = track([0, { ...third(member), watchedSinceMs: NOW_MS - SECOND }]);
+  expect(recordOf(snapshot, 'member-down/node-3')?.since).toEqual({ ...since, afterMs: NOW_MS - MINUTE });
 });

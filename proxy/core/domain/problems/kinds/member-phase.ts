@@ -103,12 +103,21 @@ export function outageOf(member: Member, more: Partial<Finding>): Finding {
   );
 }
 
+/** The member list can show a failure before the first probe ends. The disruption is then still the stored one. */
+function lastSeenAtOf({ probe, disruption }: Member, watchedSinceMs: number): number | undefined {
+  const outage = disruption?.outage;
+  const probedAtMs = probe.observedAtMs ?? Infinity;
+  if (probedAtMs >= watchedSinceMs || outage?.backAtMs === null) return outage?.lastSeenAtMs;
+  return probe.state === 'answering' ? probedAtMs : undefined;
+}
+
 /** An outage that is found after a data gap began after the member's last response before it. */
 export const withBound =
   ({ memberNamed, snapshot: { watchedSinceMs } }: Situation) =>
   (finding: Finding): Finding => {
     const { since, subject } = finding;
-    const afterMs = memberNamed(subject.member)?.disruption?.outage?.lastSeenAtMs ?? Infinity;
+    const member = memberNamed(subject.member);
+    const afterMs = (member && lastSeenAtOf(member, watchedSinceMs)) ?? Infinity;
     const isInGap = since?.witnessed === false && afterMs < watchedSinceMs && watchedSinceMs <= since.atMs;
     return isInGap ? { ...finding, since: { ...since, afterMs } } : finding;
   };
