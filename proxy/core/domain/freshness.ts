@@ -5,7 +5,7 @@ import type { PartState, Probe, SlowPollState, SlowPolls, SnapshotFrame } from '
 /**
  * A probe of a hung member takes 2 s to time out. Two such probes in a row must not make the result stale.
  */
-export const MIN_PROBE_STALE_MS = 6000;
+const MIN_PROBE_STALE_MS = 6000;
 
 /** Data becomes stale after this many missed polls. */
 export const MAX_MISSED_POLLS = 3;

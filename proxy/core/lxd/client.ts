@@ -17,6 +17,7 @@ import {
   Exchange,
 } from './exchange.ts';
 import { toFailure } from './failure.ts';
+import { watchForPause } from './pauses.ts';
 import {
   type PinnedConnectorOptions,
   type PinnedIdentity,
@@ -45,7 +46,8 @@ export type LxdClient = {
   /**
    * Sends `GET origin + path`, where `path` starts with a slash. Any HTTP status is a successful result.
    * Always settles by the deadline. Retries once after a connection reset, because LXD closes idle
-   * connections.
+   * connections. A read that spans a pause of this process is repeated with a new deadline, because its result
+   * can be as old as the pause.
    */
   get(origin: string, path: string, options: GetOptions): Promise<Result<LxdResponse, Failure>>;
   /**
@@ -131,6 +133,16 @@ export function createLxdClient(
     requests.set(result, (requests.get(result) ?? 0) + 1);
     return response;
   };
+  const get = async (origin: string, path: string, options: GetOptions): ReturnType<LxdClient['get']> => {
+    const [wasPaused, startedMs] = [watchForPause(), performance.now()];
+    let result = await request(origin, { method: 'GET', path }, options);
+    const leftMs = options.deadlineMs - (performance.now() - startedMs);
+    if (!result.ok && result.error.kind === 'reset' && leftMs > 0 && options.signal?.aborted !== true)
+      result = await request(origin, { method: 'GET', path }, { ...options, deadlineMs: leftMs });
+    // A timeout is current, because its deadline started again after the pause.
+    const isCurrent = !wasPaused() || (!result.ok && result.error.kind === 'timeout');
+    return isCurrent ? result : get(origin, path, options);
+  };
   return {
     openEvents(origin, path) {
       const opened = openEventSocket(connectorOptions, origin, path);
@@ -163,14 +175,7 @@ export function createLxdClient(
       anonymousConnector.destroy();
       for (const opened of eventSockets) opened.end();
     },
-    async get(origin, path, options) {
-      const startedMs = performance.now();
-      const first = await request(origin, { method: 'GET', path }, options);
-      const leftMs = options.deadlineMs - (performance.now() - startedMs);
-      if (first.ok || first.error.kind !== 'reset' || leftMs <= 0 || options.signal?.aborted === true)
-        return first;
-      return request(origin, { method: 'GET', path }, { ...options, deadlineMs: leftMs });
-    },
+    get,
     send: (origin, method, path, json = null, etag = null, timeoutMs = SEND_DEADLINE_MS) =>
       request(
         origin,

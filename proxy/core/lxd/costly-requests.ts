@@ -143,14 +143,11 @@ export function createCostlyRequests({ clock, mayStall = () => false }: CostlyRe
         [budget.costMs, budget.lastMs] = [Math.min(budget.lastMs, workMs), workMs];
         if (result.value.status === 200) budget.permitted.add(client);
         else budget.permitted.delete(client);
-        // A late response is only known to be newer than its request. It can be read before the deadline's
-        // timer runs, if this process was suspended.
-        const isLate = request.late !== null || result.value.ms > options.deadlineMs;
-        const atMs = isLate ? sentAtMs : clock.nowMs();
+        // A late response is only known to be newer than its request.
+        const atMs = request.late === null ? clock.nowMs() : sentAtMs;
         // A shortener has consumed the body.
         if (options.shortener === undefined) budget.kept = { response: result.value, atMs, sender: client };
         if (request.late !== null) options.onLateResponse?.();
-        if (isLate) return ok({ ...result.value, ageMs: Math.round(result.value.ms) });
       }
       return result;
     });

@@ -173,3 +173,31 @@ it('accepts a response that arrived in time while the event loop was blocked', a
   while (performance.now() < startedMs + deadlineMs + 100);
   expect(await answer).toMatchObject({ ok: true, value: { status: 200 } });
 });
+
+describe('a read that spans a pause of this process', () => {
+  /** The pause occurs while the server has the first request. */
+  async function read(deadlineMs: number, respond: (request: number) => string | null) {
+    const certificate = await serverCertificate();
+    const now = performance.now.bind(performance);
+    const { origin, received } = await startTlsServer(certificate, (socket, request) => {
+      if (request === 1) vi.spyOn(performance, 'now').mockImplementation(() => now() + 8000);
+      const body = respond(request);
+      if (body !== null) socket.write(httpResponse(body));
+    });
+    onTestFinished(() => void vi.restoreAllMocks());
+    const own = connectAs({ ...identityFor(sim), serverFingerprint: certificate.fingerprint });
+    return { result: await own.get(origin, '/1.0', { deadlineMs }), received };
+  }
+
+  it('is repeated, and the pause does not count as latency', async () => {
+    const { result } = await read(LONG_MS, String);
+    expect(result).toMatchObject({ value: { body: Buffer.from('2') } });
+    expect(result.ok && result.value.ms).toBeLessThan(8000);
+  });
+
+  it('times out without a second request if the server hangs', { tags: 'slow' }, async () => {
+    const { result, received } = await read(1000, () => null);
+    expect(result).toMatchObject({ error: { kind: 'timeout' } });
+    expect(received).toHaveLength(1);
+  });
+});

@@ -53,7 +53,7 @@ type ResponseHead = {
 export type LxdResponse = ResponseHead & {
   body: Buffer;
   ms: number;
-  /** Set if this is a response to a costly request that is used again, or that was read after its deadline. */
+  /** Set if this is a response to a costly request that is used again. */
   ageMs?: number;
 };
 

@@ -1,7 +1,9 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { performance } from 'node:perf_hooks';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type Result, err, ok } from '../util/result.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 import { type HedgeOptions, hedge } from './hedge.ts';
+import { watchForPause } from './pauses.ts';
 
 const OPTIONS: HedgeOptions = { hedgeAfterMs: 1000, deadlineMs: 10_000, maxInFlight: 3 };
 
@@ -227,7 +229,7 @@ describe('an aborted hedged request', () => {
   });
 });
 
-describe('after the process was paused beyond both timers', () => {
+describe('after the event loop was blocked beyond both timers', () => {
   async function resume() {
     const onWaiting = vi.fn<() => void>();
     const request = question(['a'], { onWaiting, deadlineMs: 1010 });
@@ -250,4 +252,16 @@ describe('after the process was paused beyond both timers', () => {
     expect(onWaiting).toHaveBeenCalledOnce();
     expect(settled()).toMatchObject({ error: { kind: 'blocked' } });
   });
+});
+
+it('starts its deadline again after a pause of the process', async () => {
+  const { pass, settled } = question(['a'], { deadlineMs: 500 });
+  const wasPaused = watchForPause();
+  const paused = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 8000);
+  onTestFinished(() => paused.mockRestore());
+  expect(wasPaused()).toBe(true);
+  await pass(999);
+  expect(settled()).toBeFalsy();
+  await pass(1);
+  expect(settled()).toMatchObject({ error: { kind: 'blocked' } });
 });

@@ -30,39 +30,3 @@ it.each([
   await during(sim.control.start(name));
   await expectShown('Online');
 });
-
-it('does not take responses that were read after a suspension for current ones', async () => {
-  const { watch, until, pass } = await startCluster({ who: 'restricted' });
-  let suspendedMs = 0;
-  const watching = watch({ slowMs: () => suspendedMs });
-  await watching.settled();
-  const observedAtMs = () => [
-    watching.latest().parts.members.observedAtMs,
-    watching.member('node-2').probe.observedAtMs,
-  ];
-
-  suspendedMs = 60_000;
-  await pass(1000);
-  const before = observedAtMs();
-  await pass(4000);
-  expect(observedAtMs()).toEqual(before);
-
-  suspendedMs = 0;
-  await until(() => {
-    for (const [index, atMs] of observedAtMs().entries()) expect(atMs).toBeGreaterThan(before[index] ?? 0);
-  }, DEADLINE_MS);
-});
-
-it('dates an uptime that was read after a suspension by its request', async () => {
-  const { watch, until } = await startCluster({ who: 'restricted' });
-  let suspendedMs = 0;
-  const watching = watch({ slowMs: (path) => (path.endsWith('/state') ? suspendedMs : 0) });
-  await watching.settled();
-  const stateAtMs = () => watching.member('node-2').vitals.stateAtMs;
-  await until(() => expect(stateAtMs()).not.toBeNull());
-  const before = stateAtMs();
-
-  suspendedMs = 600_000;
-  await until(() => expect(stateAtMs()).not.toBe(before), 15_000);
-  expect(watching.latest().observedAtMs - (stateAtMs() ?? Infinity)).toBeGreaterThanOrEqual(suspendedMs);
-});

@@ -341,8 +341,6 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
         // A stale list is usually corrected within seconds, so retry soon.
         return list.error.kind === 'stale-view' ? 'doubtful' : 'done';
       }
-      // Only a response that waited while this process was suspended is read after the deadline.
-      if (list.value.ms > LIST_HEDGE_OPTIONS.deadlineMs) return 'doubtful';
       endpoints.markResponding(list.value.origin);
       applyMembers(list.value.value, list.value.origin);
       update((before) => withLeftOut(before, 'members', list.value.leftOut));

@@ -3,7 +3,6 @@
  * flight.
  */
 
-import { MIN_PROBE_STALE_MS } from '../../domain/freshness.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
 import type { ServerInfo } from '../../lxd/read/cluster.ts';
@@ -117,8 +116,6 @@ export function createProber(deps: ProberDeps): Prober {
     state.sent = null;
     // Discard the result if the member's address changed during the probe.
     if (signal.aborted || endpoints.originFor(member) !== origin) return;
-    // The response waited while this process was suspended, and the member may have failed since.
-    if (response.ok && response.value.ms > MIN_PROBE_STALE_MS) return;
     state.isConnected = response.ok;
     state.wasSlow = response.ok ? response.value.ms > PROBE_DEADLINE_MS / 4 : anonymousLatencyMs !== null;
     if (!response.ok) {

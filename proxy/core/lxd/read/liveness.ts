@@ -6,6 +6,7 @@ import type { Clock } from '../../util/clock.ts';
 import { err } from '../../util/result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
+import { atDeadline } from '../deadline.ts';
 import type { Semaphore } from '../semaphore.ts';
 import { type ServerInfo, fetchServer } from './cluster.ts';
 import { type ReadResult, read } from './read.ts';
@@ -46,9 +47,10 @@ export function fetchServerWithLiveness(
 ): ReadResult<ServerInfo> {
   const pending = fetchServer(client, origin, options);
   return new Promise((resolve) => {
-    const cancel = options.clock.setTimeout(
-      () => resolve(checkLiveness(client, origin, options, pending)),
+    const cancel = atDeadline(
       BLOCKED_AFTER_MS,
+      () => resolve(checkLiveness(client, origin, options, pending)),
+      options.clock,
     );
     void pending.then((response) => {
       if (!isSettled(response, options)) return;
