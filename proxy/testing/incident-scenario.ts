@@ -88,6 +88,13 @@ export class Scenario {
     return this;
   }
 
+  /** Pauses Rollcall, which evaluates its stale data before the next responses arrive. */
+  pause(seconds: number): ReturnType<Scenario['apply']> {
+    this.nowMs += seconds * 1000;
+    this.#tracked = trackProblems(this.#tracked, { ...this.#tracked, observedAtMs: this.nowMs });
+    return this.apply(step(this.state, this.#tracked, this.context));
+  }
+
   #member(name: string, index: number): Member {
     const { nowMs } = this;
     const { isDown, atMs } = this.#changes.get(name) ?? { isDown: false, atMs: 0 };

@@ -1,6 +1,7 @@
 /** Records every problem as an interval. No later step decides whether something is wrong. */
 
 import { isDeepStrictEqual } from 'node:util';
+import { isFresh } from '../../domain/freshness.ts';
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { detectPastProblems, detectProblems } from '../../domain/problems/detect.ts';
 import type { Detected } from '../../domain/problems/finding.ts';
@@ -8,6 +9,7 @@ import {
   isRetrospective,
   LEVEL_RANK,
   STABLE_MS,
+  WITHDRAWN,
   asUnobserved,
   atWorst,
   isMemberOutage,
@@ -73,6 +75,19 @@ function advance(problem: ProblemRecord, { planned, ...found }: Detected, lastMs
   };
 }
 
+/** Whether the data became stale although no request failed, as when Rollcall itself was paused. */
+function wasOnlyStale({ code, since }: ProblemRecord, before: ClusterSnapshot): boolean {
+  if (code !== 'unreachable' && code !== 'list-failing') return false;
+  const list = before.parts.members;
+  const listedAtMs = list.observedAtMs ?? Infinity;
+  return (
+    list.status === 'ok' &&
+    !isFresh(list, before, before.observedAtMs) &&
+    since.atMs >= listedAtMs &&
+    before.members.every(({ probe }) => probe.failure === null || probe.since.atMs < listedAtMs)
+  );
+}
+
 /** Ends a problem that is no longer detected, but only on evidence of its recovery. */
 function conclude(problem: ProblemRecord, situation: Situation, before: ClusterSnapshot): ProblemRecord {
   const { observedAtMs: lastMs, parts } = before;
@@ -98,7 +113,7 @@ function conclude(problem: ProblemRecord, situation: Situation, before: ClusterS
   const isBound = !witnessed && afterMs !== undefined && atMs - afterMs > MIN_GAP_MS;
   return {
     ...rest,
-    params: recovery.params ?? rest.params,
+    params: wasOnlyStale(problem, before) ? WITHDRAWN : (recovery.params ?? rest.params),
     // History describes a problem by its most serious phase.
     ...(rest.worst?.code === rest.code && {
       worst: { ...rest.worst, params: { ...rest.worst.params, ...recovery.params } },

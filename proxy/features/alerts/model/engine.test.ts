@@ -31,6 +31,21 @@ describe('problems', () => {
     ]);
   });
 
+  it.each([2, 12])('does not blame the cluster for pauses of Rollcall that are %i s apart', (seconds) => {
+    const cluster = new Scenario();
+    const messages = [8, 8, 8, 60].flatMap((pause) => [...cluster.run(seconds), ...cluster.pause(pause)]);
+    expect([...messages, ...cluster.run(30)]).toEqual([]);
+    expect(cluster.snapshot().problems).toMatchObject([{ params: { isWithdrawn: true } }]);
+  });
+
+  it('reports a cluster that fails during a pause of Rollcall', () => {
+    const cluster = new Scenario();
+    cluster.run(1);
+    cluster.stop(...ALL).pause(8);
+    expect(kinds([...cluster.run(20), ...cluster.start(...ALL).run(20)])).toEqual(['began', 'ended']);
+    expect(cluster.snapshot().problems?.filter(({ params }) => params.isWithdrawn)).toEqual([]);
+  });
+
   it('ignores a short fault and a short recovery', () => {
     const cluster = new Scenario();
     expect([...cluster.stop('node-2').run(10), ...cluster.start('node-2').run(60)]).toEqual([]);

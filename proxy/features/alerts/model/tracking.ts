@@ -273,12 +273,16 @@ export const findReplacedWorkloads = (
     .map((each) => asEnded(each, nowMs));
 
 export function track(
-  before: readonly TrackedProblem[],
+  known: readonly TrackedProblem[],
   records: RecordsByKey,
   moment: Moment,
 ): Changes & { problems: TrackedProblem[] } {
   const { afterMs, nowMs } = moment;
   const { watchedSinceMs } = moment.situation.snapshot;
+  // This precedes the update, so that a recurrence after a pause of Rollcall does not inherit an expired delay.
+  const before = known.filter(
+    ({ isOpen, clearSeenMs }) => isOpen || nowMs - (clearSeenMs ?? nowMs) <= afterMs,
+  );
   const revisions = new Map(before.map(({ key, revision }) => [key, revision]));
   const isChanged = ({ key, revision, follows }: TrackedProblem): boolean =>
     revision > (revisions.get(key) ?? 0) && follows === null;
@@ -300,7 +304,7 @@ export function track(
     // A recurrence must not inherit the delay of a problem that turned out to be none.
     .filter(
       ({ key, isOpen, subject }) =>
-        isOpen || subject.kind !== 'instance' || !records.get(key)?.params.isWithdrawn,
+        isOpen || subject.kind === 'member' || !records.get(key)?.params.isWithdrawn,
     )
     .map((each) =>
       hasClusterOutage && !each.isOpen && each.status === 'unobserved'
@@ -308,8 +312,7 @@ export function track(
         : each,
     )
     .map((problem) => update(problem, records.get(problem.key), nowMs, orphans.has(problem.key)))
-    .map((problem) => settle(clampTimes(problem, nowMs), moment))
-    .filter(({ isOpen, clearSeenMs }) => isOpen || clearSeenMs === null || nowMs - clearSeenMs < afterMs);
+    .map((problem) => settle(clampTimes(problem, nowMs), moment));
   const all = withConsequences(openDue([...updated, ...added], moment), records, nowMs);
 
   // The first snapshots after Rollcall's start can be incomplete.
