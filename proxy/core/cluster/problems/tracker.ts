@@ -12,9 +12,11 @@ import {
   WITHDRAWN,
   asUnobserved,
   atWorst,
+  isFlapping,
   isMemberOutage,
   isOpenProblem,
   isWithdrawn,
+  withDoubt,
 } from '../../domain/problems/record.ts';
 import { KINDS } from '../../domain/problems/registry.ts';
 import { type Situation, situationOf } from '../../domain/problems/situation.ts';
@@ -123,7 +125,13 @@ function conclude(problem: ProblemRecord, situation: Situation, before: ClusterS
 }
 
 function amend(problem: ProblemRecord, situation: Situation): ProblemRecord {
-  const params = KINDS[problem.code].amend?.(problem, situation);
+  const kind = KINDS[problem.code];
+  // Its incident is still open, and would wait for a subject that no longer exists to become stable.
+  const recovery = isFlapping(problem) ? kind.recovery(problem, situation) : undefined;
+  const params =
+    typeof recovery === 'object' && recovery.outcome === 'removed'
+      ? { ...withDoubt(problem.params, false), isRemoved: true }
+      : kind.amend?.(problem, situation);
   return params === undefined || isDeepStrictEqual(params, problem.params) ? problem : { ...problem, params };
 }
 

@@ -36,8 +36,42 @@ export const withDoubt = (
   isInDoubt: boolean,
 ): ProblemRecord['params'] => (isInDoubt ? { ...params, isInDoubt } : params);
 
-/** Two occurrences would be too few, because a failure followed by a restart causes two. */
-export const isFlapping = ({ earlierStarts = [] }: ProblemRecord): boolean => earlierStarts.length >= 2;
+type Recurring = Pick<ProblemRecord, 'key' | 'subject' | 'code' | 'params'>;
+
+const UNFINISHED_WORK: ReadonlySet<ProblemRecord['code']> = new Set([
+  'evacuation-incomplete',
+  'maintenance-failed',
+  'evacuated-at-shutdown',
+  'evacuated-too-long',
+]);
+
+/**
+ * Whether the problem keeps returning by itself, unlike work that an operator retries. Two occurrences would be too
+ * few, because a failure followed by a restart causes two.
+ */
+export const keepsRecurring = (
+  { code, params: { cause } }: Pick<Recurring, 'code' | 'params'>,
+  recurrences: number,
+): boolean => recurrences >= 2 && !UNFINISHED_WORK.has(code) && cause !== 'evacuation' && cause !== 'restore';
+
+export const isFlapping = (record: ProblemRecord): boolean =>
+  keepsRecurring(record, record.earlierStarts?.length ?? 0);
+
+const OUTAGES: ReadonlySet<ProblemRecord['code']> = new Set([
+  'unreachable',
+  'instance-stopped',
+  'instance-not-restarted',
+  'instance-error',
+  'pool-unavailable',
+  'network-unavailable',
+  'check-failing',
+]);
+
+/** Every problem that keeps recurring is damped, but texts reserve the word for outages of a subject that exists. */
+export const isCalledFlapping = (problem: Recurring & { state: string }): boolean =>
+  problem.state !== 'removed' &&
+  problem.params.isRemoved !== true &&
+  (isMemberOutage(problem) || problem.key === DATABASE_KEY || OUTAGES.has(problem.code));
 
 /** Returns the problem in its most serious phase, which names it in incidents and reports. */
 export const atWorst = <T extends Pick<ProblemRecord, 'worst'>>(problem: T): T =>

@@ -11,13 +11,14 @@ import {
   LEVEL_RANK,
   UNREACHABLE_KEY,
   isMemberOutage,
+  keepsRecurring,
 } from '../problems/record.ts';
 import { CODES } from '../problems/registry.ts';
 import { indexByTime } from '../time-index.ts';
 import { MINUTE_MS } from '../time.ts';
 
 /** If `isRepeated` is set, the subject was healthy for parts of the interval. */
-export type EpisodeProblem = ProblemRecord & { isRepeated?: boolean };
+export type EpisodeProblem = ProblemRecord & { isRepeated?: boolean; isFlapping?: boolean };
 
 /** Problems that overlap, oldest first: an incident, or an outage that was too short to open one. */
 export type Episode = Timed & { problems: EpisodeProblem[]; worst: EpisodeProblem };
@@ -120,6 +121,7 @@ export function episodeOfIncident(
         ...timesOf(problem, witnessed, record),
         seenAtMs: startedAtMs,
         isRepeated: flaps !== undefined,
+        isFlapping: keepsRecurring({ code, params }, flaps ?? 0),
         ...(problem.causedBy !== undefined && { causedBy: problem.causedBy }),
       };
       return [{ key, subject, code, level, params, members: [], state: 'present', ...times }];

@@ -8,6 +8,7 @@ import type { Situation } from '../../../core/domain/problems/situation.ts';
 import { MINUTE_MS } from '../../../core/domain/time.ts';
 import type { LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import { accountOfTracked, asObserved, isSideEffect, toAccountProblem } from './tracked-account.ts';
+import { isDamped } from './tracked-problem.ts';
 import type { EndedProblem } from './tracking.ts';
 
 /** What one channel knows of. `revised` has the problems that have escalated, or begun or ceased to flap. */
@@ -51,8 +52,8 @@ const confirmsDoubt = (
 
 /** A recovery that is being confirmed will change the message, or resolve the incident. */
 const isSettling = (open: readonly TrackedProblem[]): boolean =>
-  open.some(({ status, isFlapping, follows }) => status === 'clear' && !isFlapping && follows === null) ||
-  open.every(({ status, isFlapping }) => (status === 'clear' || status === 'recovering') && !isFlapping);
+  open.some((each) => each.status === 'clear' && !isDamped(each) && each.follows === null) ||
+  open.every((each) => (each.status === 'clear' || each.status === 'recovering') && !isDamped(each));
 
 /** `before` is undefined for the first message. */
 export function decideNews(before: LastSent | undefined, view: ChannelView, moment: Moment): NewsDecision {

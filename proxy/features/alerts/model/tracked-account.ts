@@ -5,7 +5,7 @@ import type { Situation } from '../../../core/domain/problems/situation.ts';
 import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { Account, AccountProblem } from '../../../core/wire/account.ts';
 import type { Span } from '../../../core/wire/span.ts';
-import { hasKind } from './tracked-problem.ts';
+import { hasKind, isDamped } from './tracked-problem.ts';
 
 type Tracked = TrackedProblem & { endedAtMs?: number };
 
@@ -49,7 +49,7 @@ export function toAccountProblem(problem: Tracked): AccountProblem[] {
 
 /** A text states a recovery as soon as it is observed. Only the decision to notify waits until it has lasted. */
 export const asObserved = (problem: Tracked): Tracked =>
-  problem.endedAtMs === undefined && problem.status === 'clear' && !problem.isFlapping
+  problem.endedAtMs === undefined && problem.status === 'clear' && !isDamped(problem)
     ? {
         ...problem,
         endedAtMs: Math.max(problem.startedAtMs, problem.clearSinceMs ?? problem.clearSeenMs ?? 0),

@@ -53,3 +53,7 @@ export function createProblem(
     isAcknowledged: false,
   };
 }
+
+/** A subject that was removed, or that an operator has dealt with, has no recovery that must last. */
+export const isDamped = ({ isFlapping, outcome }: TrackedProblem): boolean =>
+  isFlapping && (outcome === null || outcome === 'superseded');

@@ -17,7 +17,7 @@ import type { Situation } from '../../../core/domain/problems/situation.ts';
 import { HOUR_MS, SECOND_MS } from '../../../core/domain/time.ts';
 import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { ProblemRecord } from '../../../core/wire/problem.ts';
-import { createProblem, descriptionOf, hasKind, severityOf } from './tracked-problem.ts';
+import { createProblem, descriptionOf, hasKind, isDamped, severityOf } from './tracked-problem.ts';
 
 export type EndedProblem = TrackedProblem & { endedAtMs: number };
 
@@ -98,6 +98,7 @@ function update(
     clearSeenMs: end === undefined ? null : (problem.clearSeenMs ?? nowMs),
     outcome: end === undefined || end.outcome === 'recovered' ? null : end.outcome,
   };
+  if (record.params.isRemoved === true) next.outcome = 'removed';
   if (problem.isOpen && isMemberOutage(problem))
     next.params = { ...next.params, notifiedAs: problem.params.notifiedAs ?? problem.code };
   if (next.status !== 'present') return next;
@@ -210,7 +211,7 @@ function findEnded(
   const overdueMs = (problem: TrackedProblem): number =>
     records.get(problem.key)?.params.isInDoubt === true
       ? -Infinity
-      : nowMs - (problem.clearSeenMs ?? nowMs) - (problem.isFlapping ? dampingOf(afterMs) : afterMs);
+      : nowMs - (problem.clearSeenMs ?? nowMs) - (isDamped(problem) ? dampingOf(afterMs) : afterMs);
   const batchMs = Math.min(afterMs, MAX_BATCH_MS);
   const clear = [...open.values()].filter(({ status }) => status === 'clear');
   // A problem and its consequences share one notification if they recover together.

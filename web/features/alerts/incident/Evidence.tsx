@@ -20,7 +20,7 @@ export function Evidence({ incident, summary, nowMs }: EvidenceProps) {
     const facts = [
       formatSpan(problem, nowMs),
       severity,
-      flaps && (flaps > 1 ? 'flapping' : 'with a short recovery'),
+      flaps && (flaps > 1 ? 'recurred several times' : 'with a short recovery'),
       silenced && 'silenced',
     ];
     return `${time(problem.startedAtMs)}: ${problem.endedAtMs === null ? text : pastText} (${facts.filter(Boolean).join(', ')})`;
