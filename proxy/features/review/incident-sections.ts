@@ -55,7 +55,7 @@ export function problemTable(
   const rows = problems.map((problem) => {
     const { level, since, end, isRepeated } = problem;
     return [
-      markdownText(`${pastClause(problem)}${isRepeated === true ? ' (flapping)' : ''}`),
+      markdownText(`${pastClause(problem)}${isRepeated === true ? ' (more than once)' : ''}`),
       level,
       `${clock.both(since.atMs)}${since.witnessed ? '' : ' or earlier'}`,
       end === undefined

@@ -7,7 +7,7 @@ import { failureWordOf } from '../problems/kinds/member-phase.ts';
 import { workloadKey } from '../problems/kinds/workload.ts';
 import { describeOutcome } from '../problems/outcomes.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
-import { isMemberOutage } from '../problems/record.ts';
+import { isCalledFlapping, isMemberOutage } from '../problems/record.ts';
 import { type Length, formatBounds, lengthOf } from '../summary/incident-span.ts';
 import { type Clause, named, words } from '../text/clause.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
@@ -49,10 +49,11 @@ export const membersOf = (items: readonly (AccountProblem | InstanceGroup)[]): s
 /** What is true of the problem now, or how it ended. */
 export function currentPredicate(problem: AccountProblem): Predicate {
   const { state, flapping, params } = problem;
-  if (state === 'recovered') return flapping ? is('stable again') : predicateOf(problem, 'resolved');
+  if (state === 'recovered')
+    return flapping && isCalledFlapping(problem) ? is('stable again') : predicateOf(problem, 'resolved');
   if (state !== 'present' && state !== 'recovering' && state !== 'unobserved')
     return describeOutcome(state, problem);
-  if (flapping) return is('flapping');
+  if (flapping) return isCalledFlapping(problem) ? is('flapping') : pastPredicate(problem);
   if (problem.starting) return is('starting');
   if (state === 'recovering') return predicateOf(problem, 'recovering');
   if (state === 'present')
@@ -63,8 +64,11 @@ export function currentPredicate(problem: AccountProblem): Predicate {
   return [`${one} when last observed`, `${many} when last observed`];
 }
 
-export const pastPredicate = (problem: AccountProblem): Predicate =>
-  problem.flapping ? was('flapping') : predicateOf(problem, 'past');
+export function pastPredicate(problem: AccountProblem): Predicate {
+  const past = predicateOf(problem, 'past');
+  if (!problem.flapping) return past;
+  return isCalledFlapping(problem) ? was('flapping') : [`${past[0]} repeatedly`, `${past[1]} repeatedly`];
+}
 
 export function groupAlike(
   problems: readonly AccountProblem[],
