@@ -16,7 +16,8 @@ async function play(steps: Scenario['steps'], setup: Partial<Scenario['setup']> 
   const result = await runner.run({ ...base, setup: { ...base.setup, ...setup }, steps, transcribe: true });
   const chat = result.transcript?.split(/^## /m).find((section) => section.startsWith('Chat\n')) ?? '';
   const titles = Array.from(chat.matchAll(/^- `.+?` \*\*lab: (.+)\*\*$/gm), ([, title]) => title);
-  return { titles, chat, violations: allViolations(base.seed, result) };
+
+  return { titles, chat, transcript: result.transcript, violations: allViolations(base.seed, result) };
 }
 
 const upgrade = (pauseS: number) =>
@@ -101,3 +102,31 @@ test('leads with a failed host, not with one that shuts down', async () => {
   );
   expect(titles[0]).toMatch(/^node-1 /);
 });
+
+test('does not call retried evacuations flapping', { tags: 'slow' }, async () => {
+  const { transcript, violations } = await play(
+    [10, 160, 310].map((atS) => ({ kind: 'evacuate', atS, member: 'node-3', forS: 80, fails: 'evacuation' })),
+  );
+  expect(transcript).not.toMatch(/flapping|stable/);
+  expect(violations).toEqual([]);
+});
+
+test.each([
+  ['down', 240],
+  ['running', 320],
+])(
+  'ends the flapping of an instance that is deleted while it is %s',
+  { tags: 'slow' },
+  async (_state, deletedAtS) => {
+    const { titles, transcript, violations } = await play([
+      ...[10, 110, 210].map((atS) => ({ kind: 'instance-dies', atS, instance: 'redis', forS: 50 }) as const),
+      { kind: 'delete', atS: deletedAtS, instance: 'redis' },
+    ]);
+    expect(titles.slice(-2)).toEqual([
+      expect.stringContaining('flapping'),
+      expect.stringMatching(/resolved.*removed/),
+    ]);
+    expect(transcript).not.toContain('was flapping');
+    expect(violations).toEqual([]);
+  },
+);

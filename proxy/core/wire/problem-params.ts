@@ -27,8 +27,8 @@ const INSTANCE = {
   unresponsive: flag,
   /** Set on an ended problem while a new stop of its instance is being judged. */
   isInDoubt: flag,
-  /** Set on a flapping problem if its instance or member was removed after the last recovery. */
-  isRemoved: flag,
+  /** Set on a flapping problem if its instance or member was removed or renamed after the last recovery. */
+  isUnlisted: flag,
   /** Who started the instance, or restored the member. */
   by: text,
 };

@@ -1,7 +1,7 @@
 /** Records every problem as an interval. No later step decides whether something is wrong. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { isFresh } from '../../domain/freshness.ts';
+import { areInstancesLive, isFresh } from '../../domain/freshness.ts';
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { detectPastProblems, detectProblems } from '../../domain/problems/detect.ts';
 import type { Detected } from '../../domain/problems/finding.ts';
@@ -16,8 +16,8 @@ import {
   isMemberOutage,
   isOpenProblem,
   isWithdrawn,
-  withDoubt,
 } from '../../domain/problems/record.ts';
+import { isListReadable } from '../../domain/problems/recovery.ts';
 import { KINDS } from '../../domain/problems/registry.ts';
 import { type Situation, situationOf } from '../../domain/problems/situation.ts';
 import { detectUnrecorded, startKeysOf } from '../../domain/problems/unrecorded.ts';
@@ -124,15 +124,30 @@ function conclude(problem: ProblemRecord, situation: Situation, before: ClusterS
   };
 }
 
+/** Whether a current list lacks the subject, because it was deleted or renamed. */
+function isUnlisted({ subject }: ProblemRecord, situation: Situation): boolean {
+  const { kind, name, project = 'default' } = subject;
+  const { findInstance, rings } = situation.snapshot;
+  if (name === null || !isListReadable(situation)) return false;
+  if (kind === 'member') return situation.memberNamed(name) === undefined;
+  return (
+    kind === 'instance' &&
+    areInstancesLive(rings.instances, situation.nowMs) &&
+    findInstance !== undefined &&
+    findInstance({ project, name }) === undefined
+  );
+}
+
 function amend(problem: ProblemRecord, situation: Situation): ProblemRecord {
-  const kind = KINDS[problem.code];
+  const amended = KINDS[problem.code].amend?.(problem, situation);
+  // A snapshot that is published again has no new evidence.
+  if (amended === undefined && !(isFlapping(problem) && situation.snapshot.findInstance)) return problem;
+  const { isUnlisted: _before, ...own } = amended ?? problem.params;
   // Its incident is still open, and would wait for a subject that no longer exists to become stable.
-  const recovery = isFlapping(problem) ? kind.recovery(problem, situation) : undefined;
-  const params =
-    typeof recovery === 'object' && recovery.outcome === 'removed'
-      ? { ...withDoubt(problem.params, false), isRemoved: true }
-      : kind.amend?.(problem, situation);
-  return params === undefined || isDeepStrictEqual(params, problem.params) ? problem : { ...problem, params };
+  const isGone =
+    isFlapping(problem) && problem.end?.outcome === 'recovered' && isUnlisted(problem, situation);
+  const params = isGone ? { ...own, isUnlisted: true } : own;
+  return isDeepStrictEqual(params, problem.params) ? problem : { ...problem, params };
 }
 
 function withCause(

@@ -16,6 +16,7 @@ export function describeOutcome(
   outcome: keyof typeof OUTCOMES,
   { params }: Pick<Described, 'params'>,
 ): Predicate {
+  if (params.isUnlisted === true) return was('removed or renamed');
   const [one, many] = OUTCOMES[outcome];
   return outcome === 'dismissed' && params.by
     ? [`${one} by ${params.by}`, `${many} by ${params.by}`]

@@ -52,7 +52,7 @@ const UNFINISHED_WORK: ReadonlySet<ProblemRecord['code']> = new Set([
 export const keepsRecurring = (
   { code, params: { cause } }: Pick<Recurring, 'code' | 'params'>,
   recurrences: number,
-): boolean => recurrences >= 2 && !UNFINISHED_WORK.has(code) && cause !== 'evacuation' && cause !== 'restore';
+): boolean => recurrences >= 2 && !UNFINISHED_WORK.has(code) && cause !== 'evacuate' && cause !== 'restore';
 
 export const isFlapping = (record: ProblemRecord): boolean =>
   keepsRecurring(record, record.earlierStarts?.length ?? 0);
@@ -70,7 +70,7 @@ const OUTAGES: ReadonlySet<ProblemRecord['code']> = new Set([
 /** Every problem that keeps recurring is damped, but texts reserve the word for outages of a subject that exists. */
 export const isCalledFlapping = (problem: Recurring & { state: string }): boolean =>
   problem.state !== 'removed' &&
-  problem.params.isRemoved !== true &&
+  problem.params.isUnlisted !== true &&
   (isMemberOutage(problem) || problem.key === DATABASE_KEY || OUTAGES.has(problem.code));
 
 /** Returns the problem in its most serious phase, which names it in incidents and reports. */

@@ -275,3 +275,14 @@ it('names an instance with many full disks instead of counting them as instances
   cluster.overrides = overrides;
   expect(cluster.run(20)).toMatchObject([{ title: 'prod: instance nas is almost out of disk space' }]);
 });
+
+it('damps a pool that keeps filling up, but does not call it flapping', () => {
+  const cluster = new Scenario();
+  const titles = [1, 2, 3, 4].flatMap(() => {
+    cluster.fullPools.add('data/node-4');
+    const messages = cluster.run(65);
+    cluster.fullPools.clear();
+    return [...messages, ...cluster.run(20)].map(({ title }) => title);
+  });
+  expect(titles.slice(4)).toEqual([expect.stringContaining('almost full repeatedly')]);
+});

@@ -32,7 +32,7 @@ type Moment = { afterMs: number; nowMs: number; situation: Situation };
 const MAX_BATCH_MS = 10 * SECOND_MS;
 
 /** How long a flapping problem must keep its state before that is reported. It is 10 minutes by default. */
-const dampingOf = (afterMs: number): number => Math.max(Math.min(40 * afterMs, HOUR_MS), 2 * afterMs);
+export const dampingOf = (afterMs: number): number => Math.max(Math.min(40 * afterMs, HOUR_MS), 2 * afterMs);
 
 const delayOf = (problem: TrackedProblem, afterMs: number): number =>
   Math.max(afterMs, hasKind(problem) ? (KINDS[problem.code].delayMs ?? 0) : 0);
@@ -98,7 +98,11 @@ function update(
     clearSeenMs: end === undefined ? null : (problem.clearSeenMs ?? nowMs),
     outcome: end === undefined || end.outcome === 'recovered' ? null : end.outcome,
   };
-  if (record.params.isRemoved === true) next.outcome = 'removed';
+  if (record.params.isUnlisted === true && problem.isFlapping) {
+    next.outcome = 'removed';
+    // A list can omit an instance for a moment, so its absence gets the delay of any other end.
+    if (problem.outcome === null) next.clearSeenMs = nowMs;
+  }
   if (problem.isOpen && isMemberOutage(problem))
     next.params = { ...next.params, notifiedAs: problem.params.notifiedAs ?? problem.code };
   if (next.status !== 'present') return next;
