@@ -8,7 +8,7 @@ import type { RequestResult } from '../lxd/client.ts';
 import type { UserKeys } from '../lxd/user-keys.ts';
 import type { ActionRun } from '../wire/action.ts';
 import type { ClusterView } from '../wire/delta.ts';
-import type { IncidentSummary } from '../wire/incident.ts';
+import type { LiveIncident } from '../wire/incident.ts';
 import type { MaintenanceSummary } from '../wire/maintenance-summary.ts';
 import type { OutOfServiceMembers } from '../wire/maintenance.ts';
 import type { ActionCalls, ClusterCalls } from './calls.ts';
@@ -29,7 +29,7 @@ export type Cluster = Pick<ClusterCalls, 'get'> & {
   /** Publishes these action runs in the cluster's snapshot. */
   showActions(runs: readonly ActionRun[]): void;
   /** Publishes the open incident, or null for none, and the out-of-service members in the cluster's snapshot. */
-  showIncident(incident: IncidentSummary | null, outOfService?: OutOfServiceMembers): void;
+  showIncident(incident: LiveIncident | null, outOfService?: OutOfServiceMembers): void;
   /** Publishes the active rolling maintenance run in the cluster's snapshot. Null removes it. */
   showMaintenance(run: MaintenanceSummary | null): void;
   /**

@@ -31,7 +31,7 @@ import type { NetworkIdentity } from '../util/network-identity.ts';
 import type { ActionRun } from '../wire/action.ts';
 import type { ClusterView } from '../wire/delta.ts';
 import type { LifecycleEvent } from '../wire/event.ts';
-import type { IncidentSummary } from '../wire/incident.ts';
+import type { LiveIncident } from '../wire/incident.ts';
 import type { EndedMaintenanceRun, MaintenanceSummary } from '../wire/maintenance-summary.ts';
 import type { OutOfServiceMembers } from '../wire/maintenance.ts';
 import type { ClusterSnapshot } from '../wire/snapshot.ts';
@@ -109,7 +109,7 @@ export async function openCluster(
   const actor = createActionClient(configured, costly, routing);
   const metrics = createMetricsClient(configured, costly);
   let actions: ActionRun[] = [];
-  let incident: IncidentSummary | null = null;
+  let incident: LiveIncident | null = null;
   let outOfService: OutOfServiceMembers | undefined;
   let maintenanceRun: MaintenanceSummary | null = null;
   let endedRun: EndedMaintenanceRun | null = null;

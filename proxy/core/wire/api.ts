@@ -4,7 +4,7 @@ import * as z from 'zod/mini';
 import { Assessment } from './briefing.ts';
 import { ClusterView, Delta } from './delta.ts';
 import { HistoryPoint } from './history-point.ts';
-import { IncidentSummary } from './incident.ts';
+import { LiveIncident } from './incident.ts';
 import { MaintenanceSummary } from './maintenance-summary.ts';
 import { OwnHost } from './own-host.ts';
 import { SessionViewer } from './session.ts';
@@ -44,7 +44,7 @@ export const ClusterSummary = z.object({
    */
   lastChangeId: z.optional(z.number()),
   /** The open incident. Omitted if there is none or the data is historical. */
-  incident: z.exactOptional(IncidentSummary),
+  incident: z.exactOptional(LiveIncident),
   /** The member that Rollcall runs on, if it is one of this cluster. */
   ownHost: z.exactOptional(OwnHost),
   /** The active rolling maintenance run. */

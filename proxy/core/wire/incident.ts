@@ -86,6 +86,13 @@ export const IncidentSummary = z.object({
 });
 export type IncidentSummary = z.infer<typeof IncidentSummary>;
 
+/** The incident in a live snapshot. */
+export const LiveIncident = z.extend(IncidentSummary, {
+  /** What must happen before it is resolved. A clause with a `problem` applies only while that problem is open. */
+  waitsFor: z.exactOptional(z.array(z.object({ problem: z.nullable(z.string()), clause: z.string() }))),
+});
+export type LiveIncident = z.infer<typeof LiveIncident>;
+
 export const IncidentEntry = z.object({
   atMs: z.number(),
   kind: z.enum(['opened', 'updated', 'flapping', 'acknowledged', 'resolved']),

@@ -9,7 +9,7 @@ import type { ActionRun } from './action.ts';
 import { Disruption } from './disruption.ts';
 import { Recording } from './history-point.ts';
 import { HostIdentity, PendingReboot } from './host.ts';
-import { IncidentSummary } from './incident.ts';
+import { LiveIncident } from './incident.ts';
 import { InstanceProblem } from './instance-problem.ts';
 import { EndedMaintenanceRun, MaintenanceSummary } from './maintenance-summary.ts';
 import { Maintenance, OutOfServiceMembers } from './maintenance.ts';
@@ -284,7 +284,7 @@ export const SnapshotFrame = z.object({
   /** Omitted if the defaults apply. */
   thresholds: z.exactOptional(Thresholds),
   /** The open incident. It is set only in live snapshots. */
-  incident: z.exactOptional(IncidentSummary),
+  incident: z.exactOptional(LiveIncident),
   /** Set only in live snapshots, and only if a member is out of service. The name is part of the API. */
   parked: z.exactOptional(OutOfServiceMembers),
   /** The active rolling maintenance run. */

@@ -14,7 +14,7 @@ import type { HistoryStore, StoreResult } from '../../core/history/store.ts';
 import { ok } from '../../core/util/result.ts';
 import type { Account } from '../../core/wire/account.ts';
 import type { AlertsResponse, AlertTestResponse, ChannelState, Silence } from '../../core/wire/alerts.ts';
-import type { Acknowledgment, Incident, IncidentSummary } from '../../core/wire/incident.ts';
+import type { Acknowledgment, Incident, LiveIncident } from '../../core/wire/incident.ts';
 import type { OutOfServiceMembers } from '../../core/wire/maintenance.ts';
 import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
 import { createAcknowledgments } from './acknowledgments.ts';
@@ -31,6 +31,7 @@ import { findOutOfService } from './model/out-of-service.ts';
 import { withSilence } from './model/routing.ts';
 import { type NewSilence, silenceId, silencesAt } from './model/silences.ts';
 import { accountOfState } from './model/tracked-account.ts';
+import { waitsFor } from './model/waits-for.ts';
 import { attemptsOf } from './recipients.ts';
 import { createRecordBuffer } from './record-buffer.ts';
 import { deleted, loadRecords, silenceRecord } from './records.ts';
@@ -59,7 +60,7 @@ export type Alerting = {
 };
 
 type WatchedCluster = NamedCluster & {
-  showIncident(incident: IncidentSummary | null, outOfService?: OutOfServiceMembers): void;
+  showIncident(incident: LiveIncident | null, outOfService?: OutOfServiceMembers): void;
 };
 
 export type AlertingDeps = Pick<TrackerDeps, 'clockJumpMs' | 'timeZone'> & {
@@ -134,6 +135,10 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
     tracker
       .openIncidents()
       .map((incident) => withSilence(acknowledgments.overlay(incident), silences, now()));
+  const liveOf = (incident: Incident): LiveIncident => ({
+    ...summaryOf(incident),
+    waitsFor: waitsFor(tracker.stateOf(incident.id)?.problems ?? [], settings.afterMs),
+  });
   const publish = (): void => {
     // A proxy that neither evaluates nor reads the store cannot know whether an incident is still open.
     const open = isStale && !isActive ? [] : openIncidents();
@@ -141,7 +146,7 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
     for (const cluster of clusters.all()) {
       const incident = byCluster.get(cluster.key);
       const outOfService = findOutOfService(cluster.view().snapshot, silences, incident, now());
-      cluster.showIncident(incident === undefined ? null : summaryOf(incident), outOfService);
+      cluster.showIncident(incident === undefined ? null : liveOf(incident), outOfService);
     }
   };
   const applyAcknowledgments = (): void => {

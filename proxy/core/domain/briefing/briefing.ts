@@ -15,7 +15,7 @@ import { diagnoseUnreachable } from '../members/unreachable.ts';
 import type { Detected } from '../problems/finding.ts';
 import { earliest, instanceCount, nameList } from '../problems/phrases.ts';
 import { type ReasonGroup, currentRecords, openProblems, reasonGroups } from '../problems/reasons.ts';
-import { isMemberOutage } from '../problems/record.ts';
+import { isMemberOutage, isOpenProblem } from '../problems/record.ts';
 import { KINDS } from '../problems/registry.ts';
 import type { Situation } from '../problems/situation.ts';
 import { leading, paragraph } from '../text/clause.ts';
@@ -23,6 +23,7 @@ import { leadingReason } from '../verdict/assess.ts';
 import { causesOf, splitByPhase } from './causes.ts';
 import { describeWhyDown, detailOf } from './detail.ts';
 import { healthyItem } from './healthy.ts';
+import { isFaultItem } from './statement.ts';
 
 /** This fits one line of the overview on a laptop. */
 const MAX_TITLE_LENGTH = 64;
@@ -162,6 +163,19 @@ function ownItem(
 const urgencyOf = ({ first }: ReasonGroup): number =>
   Number(first.level !== 'notice' || first.planned === true);
 
+/** Explains why an incident is open although the cluster is OK. */
+function withOpenIncident(
+  item: BriefingItem,
+  { snapshot: { incident, problems = [] } }: Situation,
+): BriefingItem {
+  const awaited = incident?.waitsFor?.find(
+    ({ problem }) => problem === null || problems.some((each) => each.key === problem && isOpenProblem(each)),
+  );
+  return awaited === undefined || isFaultItem(item)
+    ? item
+    : { ...item, detail: paragraph(item.detail, `The incident stays open until ${awaited.clause}.`) };
+}
+
 export function briefingOf(situation: Situation): BriefingItem[] {
   const records = currentRecords(situation);
   const byKey = new Map(records.map((each) => [each.key, each]));
@@ -204,5 +218,6 @@ export function briefingOf(situation: Situation): BriefingItem[] {
   const items = [...byCause]
     .flatMap(([cause, problems]) => itemsOf(cause, problems))
     .toSorted((a, b) => rankOf(a) - rankOf(b));
-  return headline === undefined ? [healthyItem(situation), ...items] : items;
+  const all = headline === undefined ? [healthyItem(situation), ...items] : items;
+  return all.map((item, index) => (index === 0 ? withOpenIncident(item, situation) : item));
 }
