@@ -61,11 +61,12 @@ test('does not call a member shut down once it has rejoined the cluster', async 
 });
 
 test('calls a reboot a reboot if a partition follows it before it is resolved', async () => {
-  const { titles, chat } = await play([
+  const { titles, chat, transcript } = await play([
     reboot(40),
     { kind: 'partition', atS: 90, member: 'node-3', forS: 60 },
   ]);
   expect(chat).toContain('node-3 was unreachable for');
+  expect(transcript).toContain('a short recovery');
   expect(titles).toEqual(
     ['is shutting down', 'node-3 rebooted'].map((text) => expect.stringContaining(text)),
   );

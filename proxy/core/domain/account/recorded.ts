@@ -11,7 +11,7 @@ import { spanBetween } from '../summary/incident-span.ts';
 import { accountOf } from './account.ts';
 
 export function fromRecord(record: EpisodeProblem): AccountProblem {
-  const { key, code, subject, params, level, state, since, end, causedBy, isFlapping } = record;
+  const { key, code, subject, params, level, state, since, end, causedBy, isRepeated, isFlapping } = record;
   return {
     key,
     code,
@@ -21,6 +21,7 @@ export function fromRecord(record: EpisodeProblem): AccountProblem {
     state: end?.outcome ?? state,
     ...spanBetween(since, end),
     ...(causedBy !== undefined && { causedBy }),
+    ...(isRepeated === true && { recurred: true }),
     ...(isFlapping === true && { flapping: true }),
   };
 }

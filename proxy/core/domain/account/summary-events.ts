@@ -147,7 +147,7 @@ function describeStop(problems: Alike, time: FormatTime): string {
 
 /** Problems share a sentence if its template states the same facts about each. */
 function templateOf(problem: AccountProblem, account: Account): string {
-  const { key, subject, params, witnessed, state, flapping } = problem;
+  const { key, subject, params, witnessed, state, flapping, recurred } = problem;
   const [predicate] = pastPredicate(problem);
   if (subject.kind === 'cluster') return key;
   return JSON.stringify(
@@ -158,8 +158,9 @@ function templateOf(problem: AccountProblem, account: Account): string {
           state === 'recovered',
           witnessed,
           flapping,
+          recurred,
         ]
-      : [subject.kind, predicate, witnessed, params.outOfMemory, params.error, params.requestor],
+      : [subject.kind, predicate, witnessed, params.outOfMemory, params.error, params.requestor, recurred],
   );
 }
 
@@ -187,6 +188,8 @@ export function eventsOf(account: Account): Alike[] {
 /** `isFirst` is set for the event with which the incident began. */
 export function describeEvent(problems: Alike, isFirst: boolean, account: Account, time: FormatTime): string {
   const [first] = problems;
+  if (first.recurred && !first.flapping)
+    return `${describeState(problems, time)} That time includes a short recovery.`;
   if (isHostOutage(first)) return describeHosts(problems, account, time);
   if (first.code === 'instance-stopped' && first.params.cause === undefined && !first.flapping)
     return describeStop(problems, time);

@@ -3,6 +3,7 @@
 import type { ProblemRecord } from '../../wire/problem.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { indexByKey } from './interval.ts';
+import { workloadKey } from './kinds/workload.ts';
 import {
   DATABASE_KEY,
   UNREACHABLE_KEY,
@@ -11,6 +12,8 @@ import {
   isRetrospective,
   memberDownKey,
 } from './record.ts';
+
+const CLUSTER_KEYS = [UNREACHABLE_KEY, DATABASE_KEY, 'cluster/electing'];
 
 /** Every member is checked after failed probes, and the cluster can report an outage after its end. */
 const isAftermath = (record: ProblemRecord): boolean =>
@@ -24,20 +27,21 @@ export function withoutRepeats(records: readonly ProblemRecord[]): ProblemRecord
   for (const past of all.filter(isRetrospective)) {
     const { causedBy, ...uncaused } = past;
     const { member } = past.subject;
-    const keys =
-      member === null ? [UNREACHABLE_KEY, DATABASE_KEY, 'cluster/electing'] : [memberDownKey(member)];
-    const seen = keys.flatMap((key) => recordsOf(key, past));
-    const cause = seen.find(({ key }) => key === causedBy);
+    const [cause] = causedBy === memberDownKey(member) ? recordsOf(causedBy, past) : [];
     if (cause && (cause.since.witnessed || cause.since.atMs <= past.since.atMs)) {
       replaced.set(past, []);
       continue;
     }
-    // A fault that precedes the reboot, or long outlasts it, is more than its last seconds.
-    const tails = seen.filter(
-      (each) => each.since.atMs >= past.since.atMs && endOf(each) <= endOf(past) + GRACE_MS.start,
-    );
+    // Rollcall saw only the last seconds. A fault that begins afterward, or lasts much longer, is one of its own.
+    const untilMs = endOf(past) + GRACE_MS.start;
+    const keys = member === null ? CLUSTER_KEYS : [memberDownKey(member), workloadKey(member)];
+    const tails = keys
+      .flatMap((key) => recordsOf(key, { since: past.since, end: { atMs: untilMs, outcome: 'recovered' } }))
+      .filter(({ since }) => since.atMs >= past.since.atMs && (since.atMs < endOf(past) || !since.witnessed))
+      .filter((each) => endOf(each) <= untilMs);
     for (const tail of tails) replaced.set(tail, []);
-    if (cause && tails.includes(cause)) replaced.set(past, [uncaused]);
+    if (causedBy === memberDownKey(member) && (cause === undefined || tails.includes(cause)))
+      replaced.set(past, [uncaused]);
   }
   return all.flatMap((each) => replaced.get(each) ?? each);
 }

@@ -7,9 +7,9 @@ const seconds = (from: number, to: number) => ({ fromMs: from * 1000, toMs: to *
 
 const downtime = { startedAfterMs: 5000, startedAtMs: 50_000, witnessed: false, endedAtMs: 54_000 };
 const SPANS: InstanceSpan[] = [
-  { ...seconds(5, 50), condition: 'unknown', member: 'a' },
-  { ...seconds(50, 54), condition: 'down', member: 'a', downtime },
-  { ...seconds(54, 100), condition: 'up', member: 'a' },
+  { ...seconds(5, 50), state: 'unknown', status: null, condition: 'unknown', member: 'a' },
+  { ...seconds(50, 54), state: 'observed', status: 'Stopped', condition: 'down', member: 'a', downtime },
+  { ...seconds(54, 100), state: 'observed', status: 'Running', condition: 'up', member: 'a' },
 ];
 
 it.each([

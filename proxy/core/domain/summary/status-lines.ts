@@ -25,7 +25,8 @@ export function dataGapLines(statusHistory: StatusHistory, fromMs: number, toMs:
     .filter((gap) => gap.fromMs < endMs && (gap.toMs ?? Infinity) > startMs);
   if (ms > beforeMs && touched.length > 0) {
     const causes = uniqueOf(touched.map(({ cause }) => DATA_GAP_LABELS[cause])).join('; ');
-    const text = `no data for ${formatPreciseDuration(ms - beforeMs)}: ${causes}`;
+    const part = touched.some((gap) => gap.fromMs < fromMs - MIN_REPORTED_MS) ? ' of this range' : '';
+    const text = `no data for ${formatPreciseDuration(ms - beforeMs)}${part}: ${causes}`;
     lines.push({ kind: 'blind', text, members: [], count: touched.length, ms: ms - beforeMs });
   }
   if (beforeMs >= MIN_REPORTED_MS) {

@@ -148,6 +148,18 @@ it.each([
   expect(summary({ problems })).toHaveLength(count);
 });
 
+it('lists only the reboot if the member and its instances were first read as they came back', () => {
+  const since = { atMs: 2 * MINUTE, witnessed: false };
+  const problems = [
+    problemInterval('rebooted', 'a', MINUTE, since.atMs, { causedBy: 'member-down/a' }),
+    problemInterval('offline-yet-answering', 'a', since.atMs, since.atMs, { since }),
+    problemInterval('workload-down', 'a', since.atMs, since.atMs + SECOND, { since }),
+  ];
+  expect(summary({ problems }).map(({ text, minor }) => [text, minor])).toEqual([
+    ['a rebooted and was down for 1 min', undefined],
+  ]);
+});
+
 describe('data gaps', () => {
   it('are reported with their causes, counting overlaps once', () => {
     const dataGaps: StatusHistory['blind'] = [

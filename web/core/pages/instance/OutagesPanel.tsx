@@ -7,7 +7,8 @@ import {
   outagesOf,
   timeIn,
 } from '~domain/instances/spans.ts';
-import { formatDuration, formatPreciseDuration } from '~domain/text/duration.ts';
+import { formatDowntime, instanceDowntime } from '~domain/summary/downtime.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import { formatShare } from '~domain/text/share.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import { Panel } from '../../../ui/Panel.tsx';
@@ -23,9 +24,9 @@ export function OutagesPanel({ cluster, history, nowMs, tools }: OutagesPanelPro
   // A history that is shorter than the range fills the strip.
   const bounds = { fromMs: spans[0]?.fromMs ?? history.fromMs, toMs };
   const outages = outagesOf(spans);
-  const [availability, downMs, unknownMs] = [
+  const [availability, downtime, unknownMs] = [
     availabilityOf(spans),
-    timeIn(spans, 'down'),
+    formatDowntime(instanceDowntime(spans, history)),
     timeIn(spans, 'unknown'),
   ];
   const rows = outages.map((outage) => ({
@@ -42,7 +43,7 @@ export function OutagesPanel({ cluster, history, nowMs, tools }: OutagesPanelPro
     unknownMs >= 1000 && `The state was unknown for ${formatDuration(unknownMs)}, which is not counted.`,
     history.unreadable > 0 && 'Some stored records could not be read.',
   ].filter((note) => note !== false);
-  const down = downMs > 0 ? `, ${formatPreciseDuration(downMs)} down` : '';
+  const down = downtime && `, ${downtime} down`;
   return (
     <Panel
       title="Outages"

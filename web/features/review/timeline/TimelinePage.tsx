@@ -77,7 +77,10 @@ export function TimelinePage() {
 
   const step = (ms: number): number =>
     view.period.kind === 'last' ? Math.floor(ms / REVIEW_STEP_MS) * REVIEW_STEP_MS : ms;
-  const [reviewFromMs, reviewToMs] = [step(bounds.fromMs), step(bounds.toMs)];
+  const reviewToMs = step(bounds.toMs);
+  // Rounding the start of the history down would add a data gap.
+  const reviewFromMs =
+    bounds.fromMs === extent.firstMs && bounds.fromMs < reviewToMs ? bounds.fromMs : step(bounds.fromMs);
   const reviewBounds = useMemo(
     () => ({ fromMs: reviewFromMs, toMs: reviewToMs }),
     [reviewFromMs, reviewToMs],

@@ -242,9 +242,10 @@ export function Lanes({
                 </div>
                 <p
                   style={{ width: DOWNTIME_PX }}
-                  className="absolute inset-y-0 left-full flex cursor-default items-center justify-end pr-5 text-sm whitespace-nowrap text-soft max-md:hidden"
+                  className="absolute inset-y-0 left-full flex cursor-default items-center justify-end pr-5 text-right text-sm leading-none text-soft max-md:hidden"
                 >
-                  {row.downtime && formatDowntime(row.downtime)}
+                  {row.downtime &&
+                    formatDowntime(row.downtime).replaceAll(/(?<=\d) |(?<=\d \w+) /g, '\u00a0')}
                 </p>
               </div>
             );

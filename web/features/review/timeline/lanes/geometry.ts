@@ -1,7 +1,7 @@
 export const AXIS_PX = 24;
 export const HEAD_ROW_PX = 28;
 /** The width of the column with each lane's downtime. */
-export const DOWNTIME_PX = 176;
+export const DOWNTIME_PX = 112;
 
 /** The cluster-wide rows of the sticky header, in display order. */
 export const HEAD_ROWS = ['incidents', 'verdict', 'events', 'warnings', 'notes'] as const;
