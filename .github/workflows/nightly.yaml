@@ -33,6 +33,7 @@ jobs:
       fail-fast: false
       matrix:
         # The percentage of runs that may fail: the measured rate, plus three standard deviations of 200 seeds.
+        # The limit for class (a) follows from the rate in docs/problems.md.
         include:
           - { profile: main, allow: 16 }
           - { profile: clock, allow: 32 }

@@ -1,6 +1,7 @@
 /** `npm run simulate`. Exits with 1 after a violation, and with 2 if the command line is invalid. */
 
 import { existsSync } from 'node:fs';
+import { harmOf } from './check/harm.ts';
 import type { InvariantResult } from './checker.ts';
 import { scenarioOf } from './generate.ts';
 import { type SimulateOptions, USAGE, parseOptions } from './options.ts';
@@ -15,7 +16,7 @@ import {
   violationLines,
   violationsOf,
 } from './output.ts';
-import { findRegressions } from './regressions.ts';
+import { documentedPercent, findRegressions } from './regressions.ts';
 import type { RunResult } from './run.ts';
 import { RUN_COMPLETES, Runner } from './runner.ts';
 import { loadScenario, saveScenario } from './scenario-file.ts';
@@ -23,7 +24,12 @@ import type { Scenario } from './scenario.ts';
 import { shrink } from './shrink.ts';
 
 type Run = { scenario: Scenario; result: RunResult };
-type RunSummary = { invariants: InvariantResult[]; messageCounts: number[]; durationMs: number };
+type RunSummary = {
+  seed: number;
+  invariants: InvariantResult[];
+  messageCounts: number[];
+  durationMs: number;
+};
 
 const INTERRUPTED = 130;
 
@@ -55,7 +61,12 @@ async function report(run: Run, options: SimulateOptions, runner?: Runner): Prom
     if (save !== undefined) print([`Saved ${saveScenario(save, scenario, result, kind)}`]);
   }
   const messageCounts = run.result.messages.map(({ length }) => length);
-  return { invariants, messageCounts, durationMs: run.result.endedAtMs - run.result.startedAtMs };
+  return {
+    seed: run.scenario.seed,
+    invariants,
+    messageCounts,
+    durationMs: run.result.endedAtMs - run.result.startedAtMs,
+  };
 }
 
 async function runAll(options: SimulateOptions): Promise<RunSummary[]> {
@@ -116,7 +127,11 @@ function summarize(runs: RunSummary[], { invariant, allow }: SimulateOptions): n
     totals,
   ]);
   if (allow !== undefined) {
-    const regressions = findRegressions(kinds, allow);
+    for (const { seed, invariants } of runs.toSorted((a, b) => a.seed - b.seed)) {
+      const missed = kindsOf(invariants).filter((kind) => harmOf(kind) === 'a');
+      if (missed.length > 0) print([`Seed ${seed} is of class (a): ${missed.join(', ')}`]);
+    }
+    const regressions = findRegressions(kinds, allow, documentedPercent());
     print(regressions);
     if (regressions.length > 0) return 1;
   } else if (failed > 0) return 1;

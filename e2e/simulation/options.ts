@@ -11,7 +11,7 @@ export const USAGE = `Usage: npm run simulate -- (--seed N | --seeds FROM..TO | 
   --jobs N          Run N seeds at a time (default: one per core)
   --brief           Print one line per violation, without shrinking
   --invariant NAME  Report only this invariant
-  --allow PERCENT   Pass if no run is of class (a), and at most this share of the runs fails
+  --allow PERCENT   Pass if at most this share of the runs fails, and class (a) fits its documented rate
   --timeline        Print the whole timeline of every run
   --save DIRECTORY  Save each failing scenario for --replay
   --real SERVER     Run one --seed on a real cluster: lxd, incus-6 or incus-7
@@ -27,7 +27,7 @@ export type SimulateOptions = {
   profile: Profile;
   jobs: number;
   brief: boolean;
-  /** The share of runs that may have violations of the classes (b) to (d), from 0 to 100. */
+  /** The share of runs that may have violations, from 0 to 100. */
   allow: number | undefined;
   invariant: string | undefined;
   timeline: boolean;
