@@ -1,6 +1,6 @@
 /** Reads instances in a way that survives a hung one, which blocks every list that includes its state. */
 
-import { instanceId } from '../../domain/instances/instance.ts';
+import { instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
 import { asUnknown, unreachableSinceMs } from '../../domain/instances/unknown-instances.ts';
 import { withLocation } from '../../domain/members/standalone.ts';
 import type { GetOptions, LxdClient } from '../../lxd/client.ts';
@@ -121,6 +121,21 @@ export function createInstanceReads(deps: InstanceReadsDeps): InstanceReads {
     return hasRead && isNeeded() && names.value.value.length <= MAX_SINGLE_READS ? ok(result) : null;
   };
 
+  /** A list also stops waiting for a hung instance if that leaves its member, so only its own response ends the hang. */
+  const withHangs = async (listed: Instance[]): Promise<Instance[]> => {
+    let result = listed;
+    for (const hung of instances.lastKnown().filter(({ unresponsive }) => unresponsive)) {
+      const index = listed.findIndex(({ name, project }) => name === hung.name && project === hung.project);
+      const instance = listed[index];
+      if (!instance || !isRunningStatus(instance.status) || instance.lastUsedAtMs !== hung.lastUsedAtMs)
+        continue;
+      const response = await one(instance);
+      if (!response.ok || response.value.value.unresponsive)
+        result = result.with(index, { ...instance, status: 'Error', unresponsive: true });
+    }
+    return result;
+  };
+
   return {
     one,
     async all() {
@@ -129,9 +144,10 @@ export function createInstanceReads(deps: InstanceReadsDeps): InstanceReads {
       let isListed = false;
       const listing = request((origin, options) =>
         fetchAllInstances(client, origin, options, deps.userKeys?.()),
-      ).then((response) => {
-        if (response.ok) [isListed, listMs] = [true, Math.min(response.value.ms, 2 * listMs + STALL_MS / 5)];
-        return response;
+      ).then(async (response) => {
+        if (!response.ok) return response;
+        [isListed, listMs] = [true, Math.min(response.value.ms, 2 * listMs + STALL_MS / 5)];
+        return ok({ ...response.value, value: await withHangs(response.value.value) });
       });
       const early = await Promise.race([listing, stall.promise]);
       cancel();
