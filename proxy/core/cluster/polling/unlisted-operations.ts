@@ -36,11 +36,17 @@ export function followUnlisted({
   fetch,
   clock,
 }: UnlistedDeps): (listed: readonly Operation[]) => Promise<Operation[]> {
+  /** The member of each evacuation or restore that ran when Rollcall stopped. The snapshot is still from history. */
+  const savedWork = new Map<string, string>();
+  for (const { maintenance, server_name } of snapshot().members)
+    if (maintenance?.state === 'running' && maintenance.operation !== null)
+      savedWork.set(maintenance.operation, server_name);
   /** Since when each operation has been neither listed nor read. */
   let unreadSinceMs = new Map(
-    saved.flatMap(({ reason }) =>
-      reason?.kind === 'operation' ? [[reason.id, clock.nowMs()] as const] : [],
-    ),
+    [
+      ...saved.flatMap(({ reason }) => (reason?.kind === 'operation' ? reason.id : [])),
+      ...savedWork.keys(),
+    ].map((id) => [id, clock.nowMs()]),
   );
 
   const read = async (id: string, location: string | undefined): Promise<Operation | 'gone' | 'unread'> => {
@@ -64,7 +70,7 @@ export function followUnlisted({
     const unread = new Map<string, number>();
     for (const id of wanted) {
       const last = running.get(id);
-      const result = await read(id, last?.location);
+      const result = await read(id, last?.location ?? savedWork.get(id));
       const sinceMs = unreadSinceMs.get(id) ?? clock.nowMs();
       if (typeof result === 'object') found.push(result);
       else if (result === 'unread' && isWithin(clock, sinceMs, GRACE_MS.unread)) {
