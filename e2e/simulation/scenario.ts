@@ -49,6 +49,8 @@ export type Setup = {
   gateway?: 'port' | 'balancer' | undefined;
   /** If omitted, everything arrives at once and in order. */
   disorder?: Disorder;
+  /** How long an evacuation or restore takes. The default is 3 s. */
+  workS?: number;
 };
 
 /**

@@ -29,6 +29,8 @@ import { updateHeartbeatWarning, raiseStartupWarnings, Warnings } from './warnin
 import { World } from './world.ts';
 
 export type SimOptions = {
+  /** Overrides the timings of the version. */
+  timings?: Parameters<typeof timingsAt>[1];
   /** The cluster name. Only the control API exposes it. */
   name?: string;
   /** Defaults to the length of `memberNames`, or 5. */
@@ -94,7 +96,7 @@ export async function startSim(options: SimOptions = {}) {
     throw new RangeError('instances must be an integer of at least 0');
   if (!(speed > 0)) throw new RangeError('speed must be above 0');
   const version = chooseVersion(options.product, options.version);
-  const timings = timingsAt(speed, version.timings);
+  const timings = timingsAt(speed, { ...version.timings, ...options.timings });
   const clock = closableClock(options.clock ?? systemClock);
   const random = seededRandom(seed);
 

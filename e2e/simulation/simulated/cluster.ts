@@ -12,6 +12,7 @@ export const simOptionsOf = ({ seed, setup }: Scenario): SimOptions => ({
   version: setup.version,
   members: setup.members,
   instances: 0,
+  ...(setup.workS !== undefined && { timings: { evacuationMs: setup.workS * 1000 } }),
 });
 
 export async function prepareCluster({ control }: Sim, setup: Setup): Promise<TestedCluster> {

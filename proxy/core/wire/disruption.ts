@@ -53,7 +53,10 @@ export const Disruption = z.object({
   phase: z.enum(['working', 'stopping', 'away', 'starting', 'evacuated', 'over']),
   since: Since,
   phaseAtMs: z.number(),
-  /** While `starting`: since when the member could have started an instance and has not. */
+  /**
+   * While `starting`: since when the member could have started an instance and has not. While `evacuated` without a
+   * known success: since when the same number of instances has been running there.
+   */
   quietAtMs: z.nullable(z.number()),
   /** Whether the cluster evacuated the member. Unlike `cause`, it lasts through a restore that fails. */
   healed: z.boolean(),

@@ -158,7 +158,8 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const maintenance = createMaintenanceTracker({
     members: deps.first.members,
     refreshMembers: () => scheduler.refreshSoon(),
-    refreshInstances: () => clusterPolls.refreshInstancesNow(),
+    refreshInstances: (when) =>
+      when === 'now' ? clusterPolls.refreshInstancesNow() : clusterPolls.refreshUnknown(),
   });
 
   const publisher: SnapshotPublisher = createSnapshotPublisher({

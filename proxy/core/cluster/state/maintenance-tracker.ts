@@ -4,6 +4,7 @@
  */
 
 import { actorOf } from '../../domain/activity/operator.ts';
+import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { instanceKey, instanceOf } from '../../domain/instances/instance-events.ts';
 import { UNKNOWN } from '../../domain/instances/instance.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
@@ -50,7 +51,8 @@ export type MaintenanceTrackerDeps = {
   /** The members as history last recorded them. */
   members: readonly Member[];
   refreshMembers(): void;
-  refreshInstances(): void;
+  /** `soon` respects the limit on the cost of lists. */
+  refreshInstances(when: 'now' | 'soon'): void;
 };
 
 type Tracked = {
@@ -63,6 +65,8 @@ type Tracked = {
    */
   idleSinceMs?: number | undefined;
   leftRunning?: number | undefined;
+  /** When `leftRunning` last changed. */
+  changedAtMs?: number;
   /** Whether the server showed the work in the member's status, as Incus 7 does. */
   hasOwnStatus?: boolean;
 };
@@ -133,11 +137,14 @@ export function createMaintenanceTracker(deps: MaintenanceTrackerDeps): Maintena
     // Wait for a member list that was fetched after the operation ended. A failed evacuation may have set the
     // member Online again.
     if ((parts.members.observedAtMs ?? 0) <= entry.idleSinceMs) return next;
-    deps.refreshInstances();
+    deps.refreshInstances('now');
     const result = own.find(({ state }) => state !== 'unknown');
     const endedAtMs = entry.idleSinceMs;
     entry.idleSinceMs = undefined;
-    const state = result?.state ?? (entry.hasOwnStatus ? resultOfStatus(record.kind, member) : 'unknown');
+    // An operation that has disappeared with its member did not report a success, whatever the status has become.
+    const isLost = next.operation !== null && member.probe.state === 'silent' && member.probe.since.witnessed;
+    const state =
+      result?.state ?? (entry.hasOwnStatus && !isLost ? resultOfStatus(record.kind, member) : 'unknown');
     return { ...next, state, error: result?.error ?? null, endedAtMs };
   };
 
@@ -159,7 +166,14 @@ export function createMaintenanceTracker(deps: MaintenanceTrackerDeps): Maintena
     ) {
       entry.record = undefined;
     }
-    entry.leftRunning = countLeftRunning(entry, member, input);
+    const { observedAtMs: nowMs } = snapshot;
+    const leftRunning = countLeftRunning(entry, member, input);
+    if (leftRunning !== entry.leftRunning) entry.changedAtMs = nowMs;
+    entry.leftRunning = leftRunning;
+    // Without an operation, this count is the only sign of progress, and the events that update it can be lost.
+    const mayBeWorking = entry.record === undefined && nowMs - (entry.changedAtMs ?? 0) < GRACE_MS.start;
+    if (leftRunning && mayBeWorking && nowMs - (input.instancesRequestedAtMs ?? nowMs) > GRACE_MS.lateEvent)
+      deps.refreshInstances('soon');
   };
 
   return {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { Disruption } from '../../wire/disruption.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import { NOW_MS, SECOND, answering, online, silent } from '../testing/snapshots.ts';
-import { nextDisruption } from './disruption.ts';
+import { isWorkInDoubt, nextDisruption } from './disruption.ts';
 import type { MemberObservation } from './observation.ts';
 import { isReturning } from './phase.ts';
 
@@ -59,6 +59,8 @@ function changeOf(
 ): Partial<Member> {
   if (/^[A-Z]/.test(word)) return { status: word, statusSince: since };
   if (word === 'occupied') return { leftRunning: 1 };
+  if (word === 'full') return { leftRunning: 2 };
+  if (word === 'empty') return { leftRunning: 0 };
   if (word === 'up') return { probe: { ...answering(), since } };
   if (word === 'accepted')
     return { probe: { ...probe, failure: { kind: 'timeout', message: '', wasSent: true } } };
@@ -141,6 +143,18 @@ it.each([
   [`${EVACUATED} Online booted`, { planned: false }],
 ])('%s: the outage has %j', (inputs, outage) => {
   expect(after(inputs)?.outage).toMatchObject(outage);
+});
+
+it.each([
+  ['Evacuated+full - -', true],
+  ['Evacuated+full? - -', true],
+  ['Evacuated+full occupied -', false],
+  ['Evacuated+full - - empty', false],
+  ['evacuate+Evacuated - -', false],
+  [`${EVACUATED} occupied - -`, false],
+])('%s: doubt about the work is %s', (inputs, expected) => {
+  const disruption = after(inputs);
+  expect(disruption && isWorkInDoubt(disruption, NOW_MS + inputs.split(' ').length * STEP_MS)).toBe(expected);
 });
 
 it('finds no disruption in a data gap without evidence', () => {

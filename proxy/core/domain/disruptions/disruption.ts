@@ -184,7 +184,7 @@ const isBackUnreported = (outage: Outage | undefined, { status, probe }: Member,
 function phaseOf(
   { phase, work, quietAtMs, outage }: Disruption,
   isDue: boolean,
-  { member, startup, nowMs }: MemberObservation,
+  { member, previous, startup, nowMs }: MemberObservation,
 ): Pick<Disruption, 'phase' | 'quietAtMs'> {
   if (isStopping(outage, member.probe, nowMs)) return { phase: 'stopping', quietAtMs: null };
   if (isAway(member))
@@ -197,8 +197,17 @@ function phaseOf(
     const fromMs = Math.min(nowMs, Math.max(quietAtMs ?? nowMs, startup.lastStartAtMs));
     if (nowMs < fromMs + GRACE_MS.start + startup.delayMs) return { phase, quietAtMs: fromMs };
   }
-  return { phase: isEvacuated(member) ? 'evacuated' : 'over', quietAtMs: null };
+  if (!isEvacuated(member)) return { phase: 'over', quietAtMs: null };
+  // LXD shows Evacuated from the start of the work and after a failure, so the status alone proves nothing.
+  if (!member.leftRunning || evacuationBehind(member)?.state === 'done')
+    return { phase: 'evacuated', quietAtMs: null };
+  const hasProgressed = member.leftRunning !== previous?.leftRunning;
+  return { phase: 'evacuated', quietAtMs: hasProgressed ? nowMs : Math.min(nowMs, quietAtMs ?? nowMs) };
 }
+
+/** Whether nothing shows that the work on an evacuated member is going on, or how it has ended. */
+export const isWorkInDoubt = ({ phase, quietAtMs, work }: Disruption, nowMs: number): boolean =>
+  phase === 'evacuated' && !work?.failed && nowMs >= (quietAtMs ?? Infinity) + GRACE_MS.start;
 
 /** Whether an outage that begins with this observation is covered by an operator's evacuation. */
 function allowsOutage(

@@ -183,6 +183,9 @@ export function attribute(record: InstanceRecord, observed: InstanceObservation)
   if (origin !== undefined && by === undefined && isStoppedByRestore(record, observed.disruptionOf(origin)))
     return { kind: 'restore', member: origin, planned: false };
   const home = observed.disruptionOf(member);
+  // Without its operation, a failed restore looks like another evacuation, so remember that a start was due.
+  if (by?.kind === 'evacuation' && home?.cause === 'restore' && home.work?.result === 'unknown')
+    return { ...by, kind: 'restore' };
   return home !== undefined && isStoppedByEvacuation(record, home, observed)
     ? {
         kind: 'evacuation',

@@ -63,6 +63,7 @@ const HOSTS = {
   healed: disruption('healing', 'away', { outage: lost }),
   unexplained: disruption('unknown', 'evacuated', { outage: rebooted }),
   evacuated: disruption('evacuation', 'evacuated', work(false)),
+  'evacuated without progress': disruption('evacuation', 'evacuated', { ...work(false), quietAtMs: NOW_MS }),
   'half evacuated': disruption('evacuation', 'evacuated', work(true)),
   'back in service just before the stop event': disruption('evacuation', 'over', {
     ...work(true),
@@ -103,6 +104,8 @@ it.each<[keyof typeof READINGS, keyof typeof EVIDENCE, keyof typeof HOSTS, numbe
   ['elsewhere', 'none', 'healed', 1, 'healed'],
   ['marked', 'none', 'unexplained', 1, 'down: stopped'],
   ['marked', 'exit', 'evacuated', 900, 'excused'],
+  ['marked', 'exit', 'evacuated without progress', 29, 'excused'],
+  ['marked', 'exit', 'evacuated without progress', 30, 'down: evacuate'],
   ['stranded', 'exit', 'evacuated', 1, 'down: evacuate'],
   ['stopped', 'exit', 'evacuated', 2, 'down: stopped'],
   ['marked', 'exit', 'half evacuated', 1, 'down: evacuate'],

@@ -6,7 +6,9 @@
 import type { Disruption } from '../../wire/disruption.ts';
 import type { InstanceReason } from '../../wire/instance-reason.ts';
 import type { Instance } from '../../wire/instance.ts';
+import { isWorkInDoubt } from '../disruptions/disruption.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
+import { evacuationBehind } from '../maintenance/maintenance.ts';
 import { attribute, awaitsRestore, isHidden, stoppedSince } from './attribution.ts';
 import { missingResource } from './instance-problems.ts';
 import { isRunningStatus } from './instance.ts';
@@ -74,11 +76,23 @@ const isActive = ({ phase }: Disruption): boolean => phase !== 'evacuated' && ph
 const isMovedFrom = (member: string, { instance }: Listed): boolean =>
   instance.evacuatedFrom === member && instance.location !== member;
 
+/** Whether a restore has not started the instance, and no known evacuation explains why its member is Evacuated again. */
+const isLeftByRestore = (
+  { by, lastUsedAtMs }: InstanceRecord,
+  { phase }: Disruption,
+  { instance, host }: Listed,
+): boolean =>
+  by?.kind === 'restore' &&
+  phase === 'evacuated' &&
+  instance.lastUsedAtMs === lastUsedAtMs &&
+  (host && evacuationBehind(host))?.state !== 'done';
+
 /**
  * An evacuation stops instances until the restore, but starts those that it moves. Work that has failed starts nothing
  * any more. See `evacuateInstances` in lxd/api_cluster_member.go.
  */
 function isPlannedDowntime(disruption: Disruption, member: string, observed: Listed): boolean {
+  if (isWorkInDoubt(disruption, observed.nowMs)) return false;
   // The member's outage does not keep an instance elsewhere from running.
   const { phase, work } = disruption;
   if (
@@ -119,7 +133,13 @@ function runningOperation(record: InstanceRecord, { nowMs }: Listed): InstanceRe
 function excuseOf(record: InstanceRecord, observed: Listed): InstanceState | undefined {
   const { by, lastRunningAtMs } = record;
   const disruption = observed.disruptionOf(by?.member);
-  if (by && disruption && isByWork(record) && isPlannedDowntime(disruption, by.member, observed))
+  if (
+    by &&
+    disruption &&
+    isByWork(record) &&
+    !isLeftByRestore(record, disruption, observed) &&
+    isPlannedDowntime(disruption, by.member, observed)
+  )
     return { is: 'excused', reason: { kind: 'planned-work', member: by.member } };
   const cannotBeJudged =
     isHidden(observed) ||
@@ -220,11 +240,22 @@ function diagnose(record: InstanceRecord, observed: Listed): Diagnosis {
   }
   if (kind === 'error') return own;
   const { cause, work } = disruption;
+  const isOfRestore = cause === 'restore' || by.kind === 'restore';
+  if (!isOfRestore && isWorkInDoubt(disruption, observed.nowMs)) {
+    // Instances that run on a member that was empty are the only trace of a restore.
+    return work?.result === 'done'
+      ? {
+          kind,
+          since: { atMs: disruption.quietAtMs ?? observed.nowMs, witnessed: false },
+          cause: { kind: 'restore', member },
+        }
+      : { ...own, cause: { kind: 'evacuate', member } };
+  }
   return {
     kind,
     // The time until the restore was planned downtime.
     since: (by.planned && !isMovedFrom(member, observed) ? work?.end : null) ?? own.since,
-    cause: { kind: cause === 'restore' ? cause : 'evacuate', member, ...(work?.failed && { failed: true }) },
+    cause: { kind: isOfRestore ? 'restore' : 'evacuate', member, ...(work?.failed && { failed: true }) },
   };
 }
 
@@ -271,10 +302,18 @@ function isOverturned(before: InstanceRecord, record: InstanceRecord): boolean {
   );
 }
 
+/** Whether the evacuation that was in doubt when the instance was reported has emptied its member after all. */
+function hasSucceededLate({ by, state }: InstanceRecord, { host, instance }: Listed): boolean {
+  if (by?.kind !== 'evacuation' || state.is !== 'down' || instance.status !== 'Stopped') return false;
+  if (host?.server_name !== by.member || host.leftRunning !== 0 || !host.disruption) return false;
+  return awaitsRestore(host.disruption) && host.disruption.phaseAtMs < state.atMs;
+}
+
 /** Whether a decision still holds. `before` is the record without the latest reading. */
 function isSettled(before: InstanceRecord, record: InstanceRecord, observed: Listed): boolean {
   const { state, lastRunningAtMs } = record;
   if (state.is === 'idle') return outcomeOf(state.reason) !== 'stopped' || !isOverturned(before, record);
+  if (hasSucceededLate(record, observed)) return false;
   const diagnosis = diagnosisOf(record);
   if (diagnosis === undefined || (isMarkedLate(before, record) && diagnosis.cause === undefined))
     return false;

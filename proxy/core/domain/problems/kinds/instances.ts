@@ -162,11 +162,16 @@ function bootParamsOf(problem: InstanceProblem, { snapshot }: Situation): Proble
 
 /** A failed evacuation leaves its member evacuated only on LXD 6. */
 function workParamsOf(
-  { cause }: InstanceProblem,
+  { cause, member: location }: InstanceProblem,
   { memberNamed, snapshot }: Situation,
 ): ProblemRecord['params'] {
-  if (cause?.failed !== true) return {};
+  if (cause?.kind !== 'evacuate' && cause?.kind !== 'restore') return {};
   const member = memberNamed(cause.member);
+  if (cause.failed !== true) {
+    const isInDoubt =
+      member?.status === 'Evacuated' && (member.maintenance?.state ?? 'unknown') === 'unknown';
+    return isInDoubt && location === cause.member ? { status: member.status } : {};
+  }
   return {
     ...workErrorOf(member, snapshot),
     ...(member?.status === 'Evacuated' && { status: member.status }),
@@ -246,6 +251,8 @@ function stepForCause(problem: Described): string | undefined {
     return problem.params.error !== undefined ? `Fix that error, then start ${name}.` : `Start ${name}.`;
   if (cause === 'healing') return `Restore ${member}, then start ${name} if it is still stopped.`;
   if (cause !== 'evacuate' && cause !== 'restore') return undefined;
+  if (failed !== true && problem.params.status === 'Evacuated')
+    return `Check the operations on ${member}, because Rollcall cannot tell whether the work there has failed. If none is running, restore ${member} and start any instance that stays stopped.`;
   if (failed !== true) return `Start ${name}. If it should stay stopped, dismiss the problem on its page.`;
   if (problem.params.status === 'Evacuated')
     return cause === 'evacuate'
