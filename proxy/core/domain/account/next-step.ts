@@ -67,6 +67,7 @@ function restoreStep(member: string, { instances }: Account): NextStep {
 const isStartable = ({ code, params }: AccountProblem): boolean =>
   (code === 'instance-stopped' || code === 'instance-not-restarted') &&
   params.needs === undefined &&
+  params.status === undefined &&
   params.failed !== true;
 
 function startStep(problem: AccountProblem, startable: readonly AccountProblem[]): NextStep {
