@@ -63,17 +63,21 @@ test('does not call a member shut down once it has rejoined the cluster', async 
 test('calls a reboot a reboot if a partition follows it before it is resolved', async () => {
   const { titles, chat, transcript } = await play([
     reboot(40),
-    { kind: 'partition', atS: 90, member: 'node-3', forS: 60 },
+    { kind: 'partition', atS: 96, member: 'node-3', forS: 60 },
   ]);
   expect(chat).toContain('node-3 was unreachable for');
-  expect(transcript).toContain('a short recovery');
+  expect(transcript).toContain('node-3 had more than one outage');
   expect(titles).toEqual(
     ['is shutting down', 'node-3 rebooted'].map((text) => expect.stringContaining(text)),
   );
 });
 
 test('does not call it a reboot if a power cut follows', async () => {
-  const { titles } = await play([reboot(40), { kind: 'power-loss', atS: 90, members: ['node-3'], forS: 60 }]);
+  const { titles, chat } = await play([
+    reboot(40),
+    { kind: 'power-loss', atS: 90, members: ['node-3'], forS: 60 },
+  ]);
+  expect(chat).toMatch(/were down for .* at a time/);
   expect(titles.at(-1)).toBe('resolved, node-3 and its 4 instances are back');
 });
 
@@ -131,3 +135,11 @@ test.each([
     expect(violations).toEqual([]);
   },
 );
+
+test('does not count the short recoveries of a crash loop as certain downtime', async () => {
+  const { chat, violations } = await play(
+    [10, 70].map((atS) => ({ kind: 'instance-dies', atS, instance: 'redis', forS: 45 })),
+  );
+  expect(chat).toContain('was down for up to');
+  expect(violations).toEqual([]);
+});

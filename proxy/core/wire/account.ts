@@ -15,7 +15,7 @@ export const AccountProblem = z.extend(Span, {
   /** The state of an open problem, or how the problem ended. */
   state: z.enum([...ProblemRecord.shape.state.options, ...ProblemEnd.shape.outcome.options]),
   causedBy: z.exactOptional(z.string()),
-  /** Set in a review if the subject was healthy for parts of the time. */
+  /** Set if the subject was healthy for parts of the time. */
   recurred: z.exactOptional(z.literal(true)),
   /** Set from the third occurrence. */
   flapping: z.exactOptional(z.literal(true)),

@@ -27,6 +27,7 @@ import { createParagraphClock } from '../../core/domain/text/local-time.ts';
 import { isUnrecordedGap } from '../../core/domain/verdict/recording-gap.ts';
 import type { IncidentSummary } from '../../core/wire/incident.ts';
 import type { Passage } from '../../core/wire/review.ts';
+import type { Since } from '../../core/wire/since.ts';
 import { describeActions } from './actions.ts';
 import { MAX_DESCRIBED } from './findings.ts';
 import type { Report } from './report-data.ts';
@@ -94,6 +95,8 @@ function describeRange(report: Report, time: FormatTime): Passage[] {
   const isPartial =
     worst !== undefined && (worst.since.atMs < fromMs || Math.min(endOf(worst), madeAtMs) > toMs);
   const which = others.length > MAX_DESCRIBED ? `, of which these ${MAX_DESCRIBED} were the worst` : '';
+  const startOf = ({ atMs, witnessed }: Since = { atMs: fromMs, witnessed: false }): string =>
+    `${time(atMs)}${witnessed ? '' : ' or earlier'}`;
   const sentences = (...texts: (string | false)[]): Passage[] =>
     texts.flatMap((text) => (text === false ? [] : { text }));
   return [
@@ -103,13 +106,13 @@ function describeRange(report: Report, time: FormatTime): Passage[] {
     ),
     ...findings.accounts.slice(1).map((_account, index) => ({
       lead: headlineOf(report, index + 1),
-      text: `, from ${time(others[index]?.since.atMs ?? fromMs)}.`,
+      text: `, from ${startOf(others[index]?.since)}.`,
     })),
     ...sentences(
       ...unwatched
         .slice(0, MAX_DESCRIBED)
         .map(
-          (each) => `${pastClause(each)} for ${formatLength(each, madeAtMs)}, from ${time(each.since.atMs)}.`,
+          (each) => `${pastClause(each)} for ${formatLength(each, madeAtMs)}, from ${startOf(each.since)}.`,
         ),
       unwatched.length > MAX_DESCRIBED &&
         `The table lists ${counted(unwatched.length - MAX_DESCRIBED, 'more problem')}.`,

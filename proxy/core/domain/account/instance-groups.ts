@@ -33,7 +33,15 @@ export function groupOfProblem(problem: AccountProblem): InstanceGroup[] {
   const state = STATE_BY_PROBLEM[problem.state];
   if (state === null || name === null) return [];
   return [
-    { state, member, instances: [{ project, name }], count: 1, problem: problem.key, ...spanOf(problem) },
+    {
+      state,
+      member,
+      instances: [{ project, name }],
+      count: 1,
+      problem: problem.key,
+      ...spanOf(problem),
+      ...(problem.recurred && { shortestMs: 0 }),
+    },
   ];
 }
 

@@ -105,9 +105,16 @@ function describeHosts(problems: Alike, account: Account, time: FormatTime): str
   const [first] = problems;
   if (problems.every(({ code, params }) => code === 'rebooted' && typeof params.bootAtMs === 'number'))
     return describeFoundReboot(problems, time);
-  if (first.flapping && hasRebooted(first, account))
-    return `${describeState(problems, time)} ${membersOf(problems).length === 1 ? 'It' : 'They'} rebooted during that time.`;
-  if (first.flapping || !(isNotResponding(first) || hasRebooted(first, account) || isShutdown(first)))
+  if (first.flapping ?? first.recurred) {
+    // The record describes only the last outage, and the others can have had another cause.
+    const outages = first.flapping
+      ? describeState(problems, time)
+      : `${longList(membersOf(problems))} had more than one outage ${periodOf(problems, time)}.`;
+    return hasRebooted(first, account)
+      ? `${outages} ${membersOf(problems).length === 1 ? 'It' : 'They'} rebooted during that time.`
+      : outages;
+  }
+  if (!(isNotResponding(first) || hasRebooted(first, account) || isShutdown(first)))
     return describeState(problems, time);
   const names = longList(membersOf(problems));
   const isBack = problems.every(({ state }) => state === 'recovered');
@@ -188,7 +195,7 @@ export function eventsOf(account: Account): Alike[] {
 /** `isFirst` is set for the event with which the incident began. */
 export function describeEvent(problems: Alike, isFirst: boolean, account: Account, time: FormatTime): string {
   const [first] = problems;
-  if (first.recurred && !first.flapping)
+  if (first.recurred && !first.flapping && !isHostOutage(first))
     return `${describeState(problems, time)} That time includes a short recovery.`;
   if (isHostOutage(first)) return describeHosts(problems, account, time);
   if (first.code === 'instance-stopped' && first.params.cause === undefined && !first.flapping)

@@ -91,7 +91,7 @@ function describeRepair(account: Account, problems: readonly AccountProblem[], t
   const { names, total } = tally(groups);
   const [actor, other] = new Set(problems.map((each) => textParam(each, 'by')));
   const [restore] = actorClauses({ ...account, ended: account.ended.filter(needsRestore) });
-  const end = `${endOf(groups, time)}, after ${formatLongest(groups)} of downtime`;
+  const end = `${endOf(groups, time)}, after a downtime of ${formatLongest(groups)}`;
   const running = instanceClause(groups, was(`running again ${end}`));
   if (restore) return sentenceOf([restore, running], ', and ');
   return sentenceOf(

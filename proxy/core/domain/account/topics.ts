@@ -1,6 +1,7 @@
 /** Splits an account into the topics that titles and messages state, and words them as clauses. */
 
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
 import { innerClauseOf, predicateOf } from '../problems/describe.ts';
 import { type Predicate, is, was } from '../problems/kind.ts';
 import { failureWordOf } from '../problems/kinds/member-phase.ts';
@@ -53,7 +54,11 @@ export function currentPredicate(problem: AccountProblem): Predicate {
     return flapping && isCalledFlapping(problem) ? is('stable again') : predicateOf(problem, 'resolved');
   if (state !== 'present' && state !== 'recovering' && state !== 'unobserved')
     return describeOutcome(state, problem);
-  if (flapping) return isCalledFlapping(problem) ? is('flapping') : pastPredicate(problem);
+  if (flapping && isCalledFlapping(problem)) return is('flapping');
+  if (flapping) {
+    const [one, many] = predicateOf(problem, 'present');
+    return state === 'present' ? [`${one} again`, `${many} again`] : pastPredicate(problem);
+  }
   if (problem.starting) return is('starting');
   if (state === 'recovering') return predicateOf(problem, 'recovering');
   if (state === 'present')
@@ -151,10 +156,24 @@ export function instanceClause(
 /** Without `shortestMs`, a member's instances were lost at some time after its outage began. */
 function boundsOf(span: AccountProblem | InstanceGroup): Length {
   const length = lengthOf(span);
-  if ('subject' in span || span.problem !== undefined) return length;
+  // The span of a problem that has recurred includes its recoveries.
+  if ('subject' in span)
+    return span.recurred && !span.flapping && length.maxMs !== null ? { ...length, minMs: 0 } : length;
+  if (span.problem !== undefined) return { ...length, minMs: span.shortestMs ?? length.minMs };
   const firstMs =
     span.witnessed && span.state !== 'moved' ? 0 : (span.firstEndedAtMs ?? Infinity) - span.startedAtMs;
   return { ...length, minMs: Math.min(length.minMs, span.shortestMs ?? firstMs) };
+}
+
+/** The longest outage is then no limit of the instance's downtime. */
+function wasDownTwice(spans: readonly (AccountProblem | InstanceGroup)[]): boolean {
+  const endsAtMs = new Map<string, number>();
+  for (const span of spans.toSorted((a, b) => a.startedAtMs - b.startedAtMs))
+    for (const name of 'instances' in span ? span.instances.map(qualifiedName) : []) {
+      if ((endsAtMs.get(name) ?? Infinity) < (span.startedAfterMs ?? span.startedAtMs)) return true;
+      endsAtMs.set(name, span.endedAtMs ?? Infinity);
+    }
+  return false;
 }
 
 /** Returns one length that is true of each span, such as `4 min 2 s`, `up to 1 min 40 s` or `21 s to 1 min`. */
@@ -167,7 +186,7 @@ export function formatLongest(spans: readonly (AccountProblem | InstanceGroup)[]
   // A range would suggest a doubt, where the lengths merely differ.
   const areExact = spans.every(({ witnessed, endedAfterMs }) => witnessed && endedAfterMs === undefined);
   const areDifferent = formatPreciseDuration(minMs) !== formatPreciseDuration(maxMs);
-  return formatBounds({ minMs: areExact && areDifferent ? 0 : minMs, maxMs });
+  return `${formatBounds({ minMs: areExact && areDifferent ? 0 : minMs, maxMs })}${wasDownTwice(spans) ? ' at a time' : ''}`;
 }
 
 /** Returns the latest end of each subject that has no open problem of the same kind. */

@@ -284,5 +284,5 @@ it('damps a pool that keeps filling up, but does not call it flapping', () => {
     cluster.fullPools.clear();
     return [...messages, ...cluster.run(20)].map(({ title }) => title);
   });
-  expect(titles.slice(4)).toEqual([expect.stringContaining('almost full repeatedly')]);
+  expect(titles.slice(4)).toEqual([expect.stringContaining('is almost full again')]);
 });

@@ -17,7 +17,7 @@ import type {
 import { UNMATCHED } from './adoption.ts';
 import { idOf, revisionsOf } from './ids.ts';
 import { accountOfTracked, spanOf } from './tracked-account.ts';
-import { hasKind } from './tracked-problem.ts';
+import { hasKind, hasRecurred } from './tracked-problem.ts';
 import type { Changes, EndedProblem } from './tracking.ts';
 import { describeChanges } from './wording.ts';
 
@@ -79,8 +79,7 @@ function textOf(problem: TrackedProblem, tense: 'present' | 'past'): string {
 
 function toProblem(problem: TrackedProblem, endedAtMs: number | null): Problem {
   const { key, subject, cause, severity, causedBy, isSilenced, isFlapping, change, recurrences } = problem;
-  const hasRecurred = recurrences > 0 && problem.presentSinceMs > problem.startedAtMs;
-  const flaps = isFlapping || change === 'settled' || hasRecurred ? { flaps: recurrences } : {};
+  const flaps = isFlapping || change === 'settled' || hasRecurred(problem) ? { flaps: recurrences } : {};
   return {
     key,
     subject,

@@ -5,7 +5,7 @@ import type { Situation } from '../../../core/domain/problems/situation.ts';
 import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { Account, AccountProblem } from '../../../core/wire/account.ts';
 import type { Span } from '../../../core/wire/span.ts';
-import { hasKind, isDamped } from './tracked-problem.ts';
+import { hasKind, hasRecurred, isDamped } from './tracked-problem.ts';
 
 type Tracked = TrackedProblem & { endedAtMs?: number };
 
@@ -42,6 +42,7 @@ export function toAccountProblem(problem: Tracked): AccountProblem[] {
       // The subject has been healthy since the problem first began.
       ...(endedAtMs === null && recurrences > 0 && !isFlapping && { startedAtMs: presentSinceMs }),
       ...(causedBy !== undefined && { causedBy }),
+      ...(endedAtMs !== null && hasRecurred(problem) && { recurred: true }),
       ...(isFlapping && { flapping: true }),
     },
   ];

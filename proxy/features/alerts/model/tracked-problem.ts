@@ -57,3 +57,7 @@ export function createProblem(
 /** A subject that was removed, or that an operator has dealt with, has no recovery that must last. */
 export const isDamped = ({ isFlapping, outcome }: TrackedProblem): boolean =>
   isFlapping && (outcome === null || outcome === 'superseded');
+
+/** Whether the subject was healthy for a part of the problem's time. */
+export const hasRecurred = ({ recurrences, presentSinceMs, startedAtMs }: TrackedProblem): boolean =>
+  recurrences > 0 && presentSinceMs > startedAtMs;
