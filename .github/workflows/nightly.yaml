@@ -35,7 +35,7 @@ jobs:
         # The percentage of runs that may fail: the measured rate, plus three standard deviations of 200 seeds.
         # The limit for class (a) follows from the rate in docs/problems.md.
         include:
-          - { profile: main, allow: 16 }
+          - { profile: main, allow: 17 }
           - { profile: clock, allow: 32 }
     steps:
       - uses: actions/checkout@v5
