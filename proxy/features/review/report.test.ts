@@ -194,7 +194,7 @@ Details:
 
 The database was available for 100% of the time with a known status. There is no data for 3 min (10.00%) of 30 min.
 
-| Member | Reachable | No data for | Reported online |
+| Member | Reachable while observed | No data for | Reported online |
 | --- | --- | --- | --- |
 | node-3 | 74.07% | 3 min (10.00%) | 74.07% |
 

@@ -194,7 +194,7 @@ function availabilitySection({ members, cluster, allMs }: Availability): string 
     formatDurationShare(probe.unknown, presentMs),
     formatShare(onlineShare),
   ]);
-  const titles = ['Member', 'Reachable', 'No data for', 'Reported online'];
+  const titles = ['Member', 'Reachable while observed', 'No data for', 'Reported online'];
   const { levels, unrecordedMs, availableShare } = cluster;
   const whole = [
     `The database was available for ${formatShare(availableShare)} of the time with a known status.`,
