@@ -73,7 +73,14 @@ const WORKLOAD = {
 };
 
 /** `cut-off`, `quorum-lost` and `failure-domain`. */
-const DATABASE = { host: text, gateway: text, hidden: names, wasRefused: flag, domain: text };
+const DATABASE = {
+  host: text,
+  gateway: text,
+  hidden: names,
+  wasRefused: flag,
+  hasOneMember: flag,
+  domain: text,
+};
 
 /** Capacity, certificates, recording and the kinds that sensors report. */
 const READINGS = {

@@ -148,7 +148,8 @@ const joined = (...parts: (string | null)[]): string => parts.filter(Boolean).jo
 
 /** An instance that has recovered is described by who started it. */
 function wordOf({ key, code, params, end }: ProblemRecord): string {
-  if (areAllDaemonsDown({ key, params })) return 'all daemons down';
+  if (areAllDaemonsDown({ key, params }))
+    return params.hasOneMember === true ? 'daemon down' : 'all daemons down';
   if (['offline', 'silent', 'evacuated-silent'].includes(code)) return failureWordOf({ code, params });
   if (!isInstanceOutage({ code }) || end?.outcome !== 'recovered') return KINDS[code].label;
   if (typeof params.by === 'string') return `started by ${params.by}`;

@@ -79,7 +79,7 @@ function listFailingText(snapshot: ClusterSnapshot, nowMs: number): string {
 function unreachableText(snapshot: ClusterSnapshot, lastResponseMs: number | null, nowMs: number): string {
   if (lastResponseMs === null) return 'No member of the cluster is responding.';
   const age = formatDuration(nowMs - lastResponseMs);
-  if (isStandalone(snapshot)) return `No data from the server for ${age}.`;
+  if (isStandalone(snapshot) || snapshot.members.length === 1) return `No data from the server for ${age}.`;
   // A stale snapshot only shows that no data arrived, not that the members failed to respond.
   if (isFresh(snapshot, snapshot, nowMs) && lastResponseMs < snapshot.watchedSinceMs)
     return 'No member of the cluster has responded since Rollcall started.';
@@ -175,21 +175,22 @@ export const areAllDaemonsDown = ({ key, params }: Pick<Detected, 'key' | 'param
   key === UNREACHABLE_KEY && params.wasRefused === true;
 
 const wordedAs =
-  (refused: string, other: Predicate) =>
+  (refused: Predicate, other: Predicate) =>
   ({ params }: Described): Predicate =>
-    params.wasRefused === true ? did(refused) : other;
+    params.wasRefused === true ? did(refused[params.hasOneMember === true ? 0 : 1]) : other;
 
 function refusedText({ params }: Described, { snapshot }: Situation): string {
   const { refusing = [], starting = [] } = Object.groupBy(snapshot.members, (each) =>
     refusesConnections(each) ? 'refusing' : 'starting',
   );
-  const outlook = params.isDaemonOnly === true ? ', and their instances are probably still running' : '';
+  const [hosts, their] = params.hasOneMember === true ? ['host is', 'its'] : ['hosts are', 'their'];
+  const outlook = params.isDaemonOnly === true ? `, and ${their} instances are probably still running` : '';
   return paragraph(
     refusing.length === 0
       ? ''
       : `${namesOf(refusing)} ${singularOrPlural(refusing, 'refuses', 'refuse')} connections.`,
     starting.length === 0 ? '' : `The daemon on ${namesOf(starting)} is starting.`,
-    `The hosts are up${outlook}.`,
+    `The ${hosts} up${outlook}.`,
   );
 }
 
@@ -203,7 +204,11 @@ export const unreachable: ProblemKind = {
       {
         subject: CLUSTER,
         level: 'unknown',
-        params: { ...refusalOf(situation), ...gatewayOf(situation) },
+        params: {
+          ...refusalOf(situation),
+          ...gatewayOf(situation),
+          ...(situation.snapshot.members.length === 1 && { hasOneMember: true }),
+        },
         since: sinceResponse(lastResponseTime(situation.snapshot), situation.snapshot),
       },
     ];
@@ -217,12 +222,13 @@ export const unreachable: ProblemKind = {
   cause: ({ subject: { member } }) => (member === null ? 'cluster-unreachable' : 'member-down'),
   notifies: 'faults',
   label: 'unreachable',
-  name: ({ params }) => (params.wasRefused === true ? 'all daemons' : undefined),
+  name: ({ params }) =>
+    params.wasRefused === true ? (params.hasOneMember === true ? 'the daemon' : 'all daemons') : undefined,
   wording: {
-    present: wordedAs('are down', is('unreachable')),
-    past: wordedAs('were down', was('unreachable')),
-    recovering: wordedAs('are back', is('recovering')),
-    resolved: wordedAs('are back', is('reachable again')),
+    present: wordedAs(is('down'), is('unreachable')),
+    past: wordedAs(was('down'), was('unreachable')),
+    recovering: wordedAs(is('back'), is('recovering')),
+    resolved: wordedAs(is('back'), is('reachable again')),
   },
   sentence(group, situation) {
     const { snapshot, nowMs } = situation;
@@ -236,10 +242,14 @@ export const unreachable: ProblemKind = {
   },
   nextStep({ params }) {
     if (typeof params.gateway === 'string') return `Check ${params.gateway} and the network path to it.`;
-    if (params.isDaemonOnly === true) return 'Start the daemons. A reboot would stop the instances.';
+    const [daemons, servers, stayDown] =
+      params.hasOneMember === true
+        ? ['daemon', 'server', 'it does not start by itself']
+        : ['daemons', 'servers', 'they do not start by themselves'];
+    if (params.isDaemonOnly === true) return `Start the ${daemons}. A reboot would stop the instances.`;
     return params.wasRefused === true
-      ? 'Start the daemons if they do not start by themselves.'
-      : "Check the network from Rollcall's host, then the power and the daemons of the servers.";
+      ? `Start the ${daemons} if ${stayDown}.`
+      : `Check the network from Rollcall's host, then the power and the ${daemons} of the ${servers}.`;
   },
 };
 

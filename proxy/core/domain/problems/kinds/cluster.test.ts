@@ -53,6 +53,12 @@ testReasons(
         'unknown',
         'No member of the cluster is responding.',
       ],
+      [
+        'with one member',
+        { ...cutOff, members: cutOff.members.slice(0, 1) },
+        'unknown',
+        'No data from the server for 5 s.',
+      ],
       ['as soon as nothing answers', cutOff, 'unknown', 'No member of the cluster has responded for 5 s.'],
       [
         'counted from the last answer of any kind',
