@@ -274,8 +274,8 @@ test('high contrast reaches 7:1, set by URL on the wall and by the system elsewh
     await expectValidLayout(page, WIDE, `high contrast, ${theme}`);
     const high = await lowestContrast(page);
     await openProdWall(page, `${boards.url}/wall/prod${wall}`);
-    // Verify that the parameter has an effect. The dark wall reaches 7:1 even without it.
-    expect(await lowestContrast(page), theme).toBeLessThan(theme === 'dark' ? high : HIGH_CONTRAST);
+    // Verify that the parameter has an effect. The wall reaches 7:1 even without it.
+    expect(await lowestContrast(page), theme).toBeLessThan(high);
   }
   await page.emulateMedia({ contrast: 'more' });
   await page.goto(boards.url);

@@ -33,6 +33,8 @@ test(
     const shares = await Promise.all((await tiles.all()).map(areaShareOf));
     expect(shares.reduce((sum, each) => sum + each)).toBeGreaterThan(0.65);
 
+    await expect(verdict).toContainText("Ceph's health is not monitored.");
+
     await sim.control.evacuate('node-3');
     await expect(title).toHaveText('node-3 is evacuated');
     await expect(tiles.filter({ hasText: 'node-3' })).toContainText('Evacuated');
@@ -78,7 +80,7 @@ test.describe('with access to instances', () => {
     await page.goto('/wall/prod?shift=off');
     await resizeWall(page, WIDE);
     await expect(tiles.nth(1)).toHaveText(
-      /^node-22 runningdb-1jobLoadload, last \d+ smemory \d+% · storage \d+%$/,
+      /^node-22 runningdb-1jobLoadload \d+%last \d+ smemory \d+% · storage \d+%$/,
     );
 
     await sim.control.cutPower('node-2');

@@ -1,5 +1,4 @@
 import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
-import { keepUnits } from '../../../lib/text/keep-units.ts';
 import { WallMaintenance } from '../dashboard/WallMaintenance.tsx';
 import { FittingText } from '../text/FittingText.tsx';
 import { WallSentence } from '../text/WallSentence.tsx';
@@ -45,7 +44,7 @@ export function WallCluster({ summary, namesMembers = false }: WallClusterProps)
       </header>
       {/* The reason for missing data is often long, and must not outweigh the known problems. */}
       <p style={summary.level === 'unknown' ? smallText : undefined} className="leading-[1.15] text-pretty">
-        <WallSentence text={keepUnits(summary.sentence)} />
+        <WallSentence text={summary.sentence} />
       </p>
       {responder !== null && <FittingText texts={[responder]} className="leading-[1.3] font-semibold" />}
       {summary.maintenanceRun !== undefined && (

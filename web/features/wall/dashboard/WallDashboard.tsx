@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { isFaultItem } from '~domain/briefing/statement.ts';
+import { counted } from '~domain/summary/phrases.ts';
 import type { ActionRun } from '~wire/action.ts';
 import { clustersQuery } from '../../../core/api/queries.ts';
 import { useLevelTitle } from '../../../core/components/frame/useLevelIcon.ts';
@@ -24,7 +25,6 @@ export function WallDashboard({ cluster }: { cluster: string }) {
   const { view, verdict, briefing, stale } = board;
   const [headline] = briefing;
   const isBroken = headline !== undefined && isFaultItem(headline);
-  const isCritical = verdict.level === 'critical';
   const portrait = isPortrait(useWallDisplay());
   const { name } = view.snapshot.cluster;
   const { maintenanceRun: run, actions = [] } = view.snapshot;
@@ -37,7 +37,8 @@ export function WallDashboard({ cluster }: { cluster: string }) {
       <main
         data-stale={stale || undefined}
         style={{ container: 'board / size' }}
-        className={`absolute inset-0 ${isCritical ? 'wall-critical-screen' : ''}`}
+        data-wall-level={verdict.level}
+        className="absolute inset-0"
       >
         <p role="status" className="sr-only">
           {`Cluster ${name}: ${LEVEL_STYLES[verdict.level].label}`}
@@ -47,7 +48,9 @@ export function WallDashboard({ cluster }: { cluster: string }) {
             {isBroken ? <WallProblems board={board} /> : headline && <WallVerdict {...{ board, headline }} />}
             <WallMembers board={board} isBesideProblems={isBroken} />
           </div>
-          <div className={`flex shrink-0 flex-col gap-[inherit] ${isCritical ? 'loud' : ''}`}>
+          <div
+            className={`flex shrink-0 flex-col gap-[inherit] ${verdict.level === 'critical' ? 'loud' : ''}`}
+          >
             {run !== undefined && <WallMaintenance run={run} />}
             <WallActions runs={wallRuns(otherActions, board.nowMs)} />
             <WallFooter board={board} />
@@ -69,8 +72,7 @@ function WallActions({ runs }: { runs: readonly ActionRun[] }) {
   const sentence = textOf(runPieces(latest));
   const text = `${sentence}${textOf(progressPieces(latest))}`;
   const shorter = `${sentence}${textOf(progressPieces({ ...latest, moving: null }))}`;
-  const more =
-    others.length === 0 ? '' : `, and ${others.length} more ${others.length === 1 ? 'action' : 'actions'}`;
+  const more = others.length === 0 ? '' : `, and ${counted(others.length, 'more action')}`;
   return (
     <section aria-label="Actions" className="wall-label flex shrink-0 px-[0.2em] font-semibold">
       <FittingText texts={[`${text}${more}`, text, shorter]} />

@@ -5,7 +5,6 @@ import { SilencedBy } from '../../../core/components/incidents/SilencedBy.tsx';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
 import { useZone } from '../../../core/url/display.tsx';
-import { withoutReferences } from '../../../lib/manual.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { keepUnits } from '../../../lib/text/keep-units.ts';
 import { formatClock, formatDay, zoneName } from '../../../lib/time/instant.ts';
@@ -19,11 +18,12 @@ import { WallAffected } from './WallAffected.tsx';
 /** Further problems are counted, so that the worst one stays large. */
 const MAX_PROBLEMS = 4;
 /** A longer title is set smaller. */
-const MAX_LARGE_TITLE = 44;
+const MAX_LARGE_TITLE = { critical: 72, other: 44 } as const;
 /** A longer next step would make all text too small. */
 const MAX_STEP = 110;
 /** The number of characters for the instance names of a problem. */
 const NAME_BUDGET = { only: 220, first: 110, other: 45 } as const;
+const CRITICAL_LABEL = 'rounded-md bg-loud-ink px-[0.45em] py-[0.1em] font-semibold text-loud';
 
 /** Shows what is broken, worst first, and who is working on it. */
 export function WallProblems({ board }: { board: ClusterDashboard }) {
@@ -35,7 +35,7 @@ export function WallProblems({ board }: { board: ClusterDashboard }) {
     <section
       aria-label="Verdict"
       style={{ container: 'problems / size' }}
-      className={`min-w-0 flex-[63] overflow-hidden rounded-md ${verdict.level === 'unknown' ? 'border-2 border-dashed border-unknown bg-surface' : 'loud'} ${verdict.level === 'critical' ? 'wall-critical-frame' : ''} ${verdict.level === 'unknown' && !stale ? 'hatched' : ''}`}
+      className={`min-w-0 overflow-hidden rounded-md ${verdict.level === 'unknown' ? 'border-2 border-dashed border-unknown bg-surface' : 'loud'} ${verdict.level === 'critical' ? 'wall-critical-frame flex-[100]' : 'flex-[63]'} ${verdict.level === 'unknown' && !stale ? 'hatched' : ''}`}
     >
       <div className="wall-problems flex h-full flex-col">
         <p className="wall-label flex shrink-0 items-center gap-[0.5em]">
@@ -43,7 +43,7 @@ export function WallProblems({ board }: { board: ClusterDashboard }) {
           <span aria-hidden="true">·</span>
           <span className="flex shrink-0 items-center gap-[0.3em]">
             <StatusShape shape={shape} className="size-[0.8em]" />
-            <span className={verdict.level === 'critical' ? 'wall-critical' : undefined}>
+            <span className={verdict.level === 'critical' ? CRITICAL_LABEL : undefined}>
               {stale ? 'No fresh data' : label}
             </span>
           </span>
@@ -107,15 +107,13 @@ type HeadlineProps = { board: ClusterDashboard; item: BriefingItem; isAlone: boo
 function Headline({ board: { view, stale, nowMs }, item, isAlone }: HeadlineProps) {
   const { cluster, parts } = view.snapshot;
   const title = `${cluster.demo ? 'DEMO: ' : ''}${item.title}`;
+  const isLong = title.length > MAX_LARGE_TITLE[item.level === 'critical' ? 'critical' : 'other'];
   const lastListMs = parts.members.observedAtMs;
-  const whole = withoutReferences(item.nextStep?.text ?? '');
+  const whole = item.nextStep?.text ?? '';
   const step = [whole, ...whole.split(/(?<=\.) /, 1)].find((each) => each.length <= MAX_STEP);
   return (
     <>
-      {item.level === 'critical' && (
-        <StatusShape shape="offline" className="float-right size-[min(26cqw,34cqh)]" />
-      )}
-      <h1 className={`wall-title font-semibold ${title.length > MAX_LARGE_TITLE ? 'wall-title-long' : ''}`}>
+      <h1 className={`wall-title font-semibold ${isLong ? 'wall-title-long' : ''}`}>
         <WallSentence text={keepCounts(title)} />
       </h1>
       <div className="text-[1.25em]">
@@ -129,13 +127,13 @@ function Headline({ board: { view, stale, nowMs }, item, isAlone }: HeadlineProp
       {/* The affected instances say more about a degraded cluster than the detail does. */}
       {item.detail !== '' && (item.level !== 'degraded' || item.instances.length === 0) && (
         <p className="mt-[1em] text-pretty">
-          <WallSentence text={keepUnits(item.detail)} />
+          <WallSentence text={item.detail} />
         </p>
       )}
       <WallAffected groups={item.instances} budget={isAlone ? NAME_BUDGET.only : NAME_BUDGET.first} />
       {step && (
-        <p aria-label="Next step" role="note" className="clear-both mt-[0.8em] font-semibold text-pretty">
-          <WallSentence text={keepUnits(step)} />
+        <p aria-label="Next step" role="note" className="mt-[0.8em] font-semibold text-pretty">
+          <WallSentence text={step} />
         </p>
       )}
     </>

@@ -3,15 +3,13 @@ import { shapeOf } from '~domain/members/member-status.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
 import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
-import { withoutReferences } from '../../../lib/manual.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { keepUnits } from '../../../lib/text/keep-units.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import { WallSentence } from '../text/WallSentence.tsx';
 
 type WallVerdictProps = { board: ClusterDashboard; headline: BriefingItem };
 
-/** States the verdict in a compact line while nothing is broken. Planned maintenance has its own color. */
+/** States the verdict while nothing is broken. Planned maintenance has its own color. */
 export function WallVerdict({ board: { view, verdict, briefing }, headline }: WallVerdictProps) {
   const { name, demo } = view.snapshot.cluster;
   const { label, shape } = LEVEL_STYLES[verdict.level];
@@ -26,8 +24,8 @@ export function WallVerdict({ board: { view, verdict, briefing }, headline }: Wa
       className={`wall-small shrink-0 rounded-md px-[0.7em] py-[0.4em] ${isPlanned ? 'tone-evacuated tint-tone border-2 border-(--glow) [--tint:14%]' : `${TONES[shape]} border border-l-[0.5em] border-line border-l-(--glow) bg-surface`}`}
     >
       <div className="flex flex-wrap items-baseline justify-between gap-x-[1em]">
-        <h1 className="text-[length:clamp(1.4em,6.4cqw,2.6em)] wrap-anywhere leading-[1.25] font-semibold">
-          <WallSentence text={keepUnits(`${demo ? 'DEMO: ' : ''}${headline.title}`)} />
+        <h1 className="text-[length:clamp(1.4em,min(6.4cqw,8.2cqh),3.6em)] wrap-anywhere leading-[1.25] font-semibold">
+          <WallSentence text={`${demo ? 'DEMO: ' : ''}${headline.title}`} />
         </h1>
         <p
           className={`flex min-w-0 items-baseline gap-[0.35em] text-[length:clamp(1em,4cqw,1.5em)] ${TONES[shape]}`}
@@ -38,7 +36,7 @@ export function WallVerdict({ board: { view, verdict, briefing }, headline }: Wa
         </p>
       </div>
       <p className="line-clamp-4 text-[length:clamp(1em,2cqw,1.15em)] text-soft empty:hidden">
-        <WallSentence text={keepUnits([...faults, withoutReferences(headline.detail)].join(' ').trim())} />
+        <WallSentence text={[...faults, headline.detail].join(' ').trim()} />
       </p>
     </section>
   );

@@ -1,6 +1,7 @@
 import type { CSSProperties } from 'react';
 import { Sparkline } from '../../../core/components/charts/Sparkline.tsx';
 import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
+import { formatShare } from '../../../lib/text/units.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import type { TileGrid } from './wall-grid.ts';
 import type { MemberShape, WallMember } from './wall-members.ts';
@@ -41,8 +42,18 @@ export function WallTile({ member, shortName, form, style }: WallTileProps) {
       )}
       {hasTrend === true && trend !== undefined && (
         <div style={secondary} className="mt-auto flex max-h-[7em] min-h-0 flex-[9] flex-col text-soft">
-          <Sparkline {...trend} label="Load" className="min-h-0 w-full flex-1 *:stroke-3" />
-          <FittingText plain texts={[`load, last ${trend.period}`]} className="shrink-0" />
+          <Sparkline
+            values={trend.values}
+            atLeast={trend.top}
+            label="Load"
+            className="min-h-0 w-full flex-1 *:stroke-3"
+          />
+          <p className="flex shrink-0 justify-between gap-[0.6em]">
+            <span className="shrink-0 font-semibold text-ink">
+              load {trend.current === null ? 'unknown' : formatShare(trend.current)}
+            </span>
+            <FittingText plain texts={[`last ${trend.period}`, '']} />
+          </p>
         </div>
       )}
       {shows !== 'name' && (

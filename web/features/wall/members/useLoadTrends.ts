@@ -12,7 +12,8 @@ import type { LoadTrends } from '~wire/trends.ts';
 import { get } from '../../../core/api/client.ts';
 import { apiPaths } from '../../../core/url/paths.ts';
 
-export type LoadTrend = { values: readonly (number | null)[]; atLeast: number; period: string };
+/** Load per CPU thread. All members share `top`, the end of the scale. */
+export type LoadTrend = { values: (number | null)[]; current: number | null; top: number; period: string };
 
 /** Returns the load over time by member. It is empty without history, or if the server reports no load. */
 export function useLoadTrends(
@@ -35,12 +36,14 @@ export function useLoadTrends(
   const recorded = new Map(Object.entries(data?.members ?? {}));
   const { firstMs } = recording;
   // The tiles keep their room for the trend while it loads.
-  return new Map(
-    (enabled ? members : []).map(({ server_name: name, vitals: { load, cpuThreads, stateAtMs } }) => {
-      const current = isReadingFresh(stateAtMs, slowPolls.state, nowMs) ? (load?.[0] ?? null) : null;
-      const values = data ? trendLine(data, recorded.get(name) ?? [], { current, firstMs, nowMs }) : [];
-      const atLeast = MIN_LOAD_SCALE * (cpuThreads ?? 1);
-      return [name, { values, atLeast, period: describeTrendPeriod(firstMs, nowMs) }];
-    }),
-  );
+  const lines = (enabled ? members : []).map(({ server_name: name, vitals }) => {
+    const { load, cpuThreads, stateAtMs } = vitals;
+    const current = isReadingFresh(stateAtMs, slowPolls.state, nowMs) ? (load?.[0] ?? null) : null;
+    const shareOf = (value: number | null) => (value === null || !cpuThreads ? null : value / cpuThreads);
+    const values = data ? trendLine(data, recorded.get(name) ?? [], { current, firstMs, nowMs }) : [];
+    return { name, values: values.map(shareOf), current: shareOf(current) };
+  });
+  const top = Math.max(MIN_LOAD_SCALE, ...lines.flatMap(({ values }) => values.map((each) => each ?? 0)));
+  const period = describeTrendPeriod(firstMs, nowMs);
+  return new Map(lines.map(({ name, ...line }) => [name, { ...line, top, period }]));
 }

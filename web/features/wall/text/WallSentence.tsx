@@ -1,15 +1,16 @@
+import { keepUnits } from '../../../lib/text/keep-units.ts';
 import { findRtlTokens } from '../../../lib/text/rtl-tokens.ts';
 import { splitAtNames } from '../../../lib/text/untrusted-text.ts';
 
 /** Matches the end of a name such as "prod-node-4", which some browsers break before the digit. */
 const NUMBERED = /([^\s-]+(?:-\d[^\s-]*)+-?)/;
+/** Matches a reference to the manual, which nobody can follow on a wall. */
+const REFERENCE = / \(docs\/\S+\)| See docs\/\S+/g;
 
-/**
- * Renders a sentence without links. Right-to-left names are isolated so that they do not reorder the
- * surrounding text.
- */
+/** Renders a sentence without links. Right-to-left names are isolated, so that they do not reorder it. */
 export function WallSentence({ text }: { text: string }) {
-  return splitAtNames(text, findRtlTokens(text)).map((piece, index) =>
+  const shown = keepUnits(text.replaceAll(REFERENCE, ''));
+  return splitAtNames(shown, findRtlTokens(shown)).map((piece, index) =>
     piece.name ? <bdi key={index}>{piece.text}</bdi> : <Plain key={index} text={piece.text} />,
   );
 }
