@@ -1,8 +1,10 @@
-import type { QueryClient } from '@tanstack/react-query';
+import { type QueryClient, queryOptions, useQuery } from '@tanstack/react-query';
 import { lazy, useMemo, useState } from 'react';
 import { type LoaderFunction, useParams } from 'react-router';
 import { statusSourceName } from '~domain/members/member-status.ts';
 import { formatDuration } from '~domain/text/duration.ts';
+import { DAY_MS } from '~domain/time.ts';
+import { rangeIncidentsQuery } from '../../../core/api/incidents.ts';
 import { clusterQuery } from '../../../core/api/queries.ts';
 import { useLevelTitle } from '../../../core/components/frame/useLevelIcon.ts';
 import { TrackTextures } from '../../../core/components/lanes/Track.tsx';
@@ -17,6 +19,7 @@ import { Panel } from '../../../ui/Panel.tsx';
 import { Suspense } from '../../../ui/Suspense.tsx';
 import { useStableValue } from '../../../ui/useStableValue.ts';
 import { useTimelineView } from '../url/period.ts';
+import { presetIncluding } from './bounds.ts';
 import { HistoryNote } from './HistoryNote.tsx';
 import { laneHeightPx } from './lanes/geometry.ts';
 import { Lanes } from './lanes/Lanes.tsx';
@@ -34,10 +37,28 @@ import { SelectionBar } from './toolbar/SelectionBar.tsx';
 import { ViewTools } from './toolbar/ViewTools.tsx';
 import { coversRange } from './useTimelineHistory.ts';
 
+/** The range for a URL without one. It is kept while the page is open, so that a new incident does not zoom it. */
+const defaultRangeQuery = (cluster: string) =>
+  queryOptions({
+    queryKey: ['timeline-range', cluster],
+    async queryFn({ client }) {
+      const { observedAtMs } = (await client.ensureQueryData(clusterQuery(cluster))).snapshot;
+      const week = rangeIncidentsQuery(cluster, observedAtMs - 7 * DAY_MS, null);
+      const starts = (await client.fetchQuery({ ...week, retry: false })).items.map(
+        (each) => each.startedAtMs,
+      );
+      return starts.length === 0 ? '1h' : presetIncluding(observedAtMs - Math.max(...starts));
+    },
+    staleTime: 'static',
+    gcTime: 5000,
+    retry: false,
+  });
+
 export const loadTimeline =
   (queryClient: QueryClient): LoaderFunction =>
-  async ({ params: { cluster = '' } }) => {
+  async ({ params: { cluster = '' }, request }) => {
     await queryClient.ensureQueryData(clusterQuery(cluster));
+    if (!/[?&](?:range|from)=/.test(request.url)) await queryClient.prefetchQuery(defaultRangeQuery(cluster));
     return null;
   };
 
@@ -59,7 +80,7 @@ export function TimelinePage() {
   const { view: clusterView, verdict, nowMs } = dashboard;
   const { snapshot } = clusterView;
   useLevelTitle(verdict.level, 'Timeline', snapshot.cluster.name);
-  const view = useTimelineView();
+  const view = useTimelineView(useQuery({ ...defaultRangeQuery(cluster), enabled: false }).data);
   const [dragMode, setDragMode] = useState<DragMode>('mark');
   const [showsOptions, setShowsOptions] = useState(false);
 
@@ -81,10 +102,7 @@ export function TimelinePage() {
   // Rounding the start of the history down would add a data gap.
   const reviewFromMs =
     bounds.fromMs === extent.firstMs && bounds.fromMs < reviewToMs ? bounds.fromMs : step(bounds.fromMs);
-  const reviewBounds = useMemo(
-    () => ({ fromMs: reviewFromMs, toMs: reviewToMs }),
-    [reviewFromMs, reviewToMs],
-  );
+  const reviewBounds = useStableValue({ fromMs: reviewFromMs, toMs: reviewToMs });
   const reviewHistory = useMemo(
     () =>
       statusHistory && {
@@ -123,18 +141,7 @@ export function TimelinePage() {
       link,
       nowMs: reviewNowMs,
     };
-    return {
-      review: (
-        <Suspense>
-          <Review {...props} />
-        </Suspense>
-      ),
-      menuItems: (
-        <Suspense>
-          <ReviewMenuItems {...props} />
-        </Suspense>
-      ),
-    };
+    return { review: <Review {...props} />, menuItems: <ReviewMenuItems {...props} /> };
   }, [cluster, name, product, reviewHistory, reviewBounds, selection, selectedMs, link, reviewNowMs]);
   const filterCount = [
     filter.member !== '',
@@ -186,7 +193,7 @@ export function TimelinePage() {
             selection={selection}
             link={link}
             nowMs={nowMs}
-            menuItems={menuItems}
+            menuItems={<Suspense>{menuItems}</Suspense>}
           />
         </PeriodTools>
       </header>
@@ -229,7 +236,7 @@ export function TimelinePage() {
           />
         </footer>
       </Panel>
-      {review}
+      <Suspense>{review}</Suspense>
     </main>
   );
 }

@@ -13,6 +13,10 @@ const RANGE_MS: Readonly<Record<Exclude<Range, 'all'>, number>> = {
   '30d': 30 * DAY_MS,
 };
 
+/** Returns the shortest preset, up to 7 days, that reaches back further than `ageMs`. */
+export const presetIncluding = (ageMs: number): Range =>
+  (['15m', '1h', '6h', '24h'] as const).find((range) => RANGE_MS[range] > ageMs) ?? '7d';
+
 const MIN_PRESET_MS = MINUTE_MS;
 /** Zoom limit. Members are polled every two seconds, so a shorter range would add no detail. */
 const MIN_RANGE_MS = 10_000;

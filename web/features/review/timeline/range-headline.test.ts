@@ -24,10 +24,11 @@ it('counts the incidents that overlap the range, and claims no total for a list 
   expect(countIncidents([], false, BOUNDS)).toBe('Incidents');
 });
 
-it('keeps the bounds of the longest downtime, and states what is unknown', () => {
+it('keeps the bounds of the longest downtime, and states a gap of a minute or more', () => {
   const lanes = [downFor(30_000, 30_000), downFor(2000, 47_000), downFor(0, 0)];
-  const levels = [{ fromMs: 180_000, toMs: 300_000, value: 'unknown' as const }];
+  const levels = [{ fromMs: 140_000, toMs: 300_000, value: 'unknown' as const }];
   expect(describeImpact({ lanes, levels }, BOUNDS)).toBe(
-    "2 instances were down, the longest for 30 s to 47 s in total. The cluster's status is unknown for 20 s.",
+    "2 instances were down, the longest for 30 s to 47 s in total. The cluster's status is unknown for 1 min.",
   );
+  expect(describeImpact({ lanes: [], levels }, { ...BOUNDS, toMs: 199_000 })).toBe('');
 });

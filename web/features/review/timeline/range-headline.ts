@@ -3,6 +3,7 @@
 import { formatBounds } from '~domain/summary/incident-span.ts';
 import { counted } from '~domain/summary/phrases.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
+import { MINUTE_MS } from '~domain/time.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
 import type { Level } from '~wire/verdict.ts';
 import { type Bounds, within } from '../../../lib/time/intervals.ts';
@@ -43,7 +44,7 @@ export function describeImpact(
     downtimes.length > 1 && `${downtimes.length} instances were down, the longest for ${longest} in total.`,
     criticalMs > 0 &&
       `The cluster was critical for ${unknownMs >= 1000 ? 'at least ' : ''}${formatPreciseDuration(criticalMs)}.`,
-    unknownMs >= 1000 && `The cluster's status is unknown for ${formatPreciseDuration(unknownMs)}.`,
+    unknownMs >= MINUTE_MS && `The cluster's status is unknown for ${formatPreciseDuration(unknownMs)}.`,
   ]
     .filter((sentence) => sentence !== false)
     .join(' ');

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { withParam } from '../../../core/url/param.ts';
-import { FORM, LANES, PERIOD, type Period, RANGES, SELECTION } from './period.ts';
+import { FORM, LANES, type Period, RANGES, SELECTION, periodParam } from './period.ts';
 
 const throughAddressBar = (params: URLSearchParams): URLSearchParams =>
   new URL(`https://rollcall.example/?${params.toString()}`).searchParams;
@@ -17,6 +17,7 @@ const periods: fc.Arbitrary<Period> = fc.oneof(
     .map(([fromMs, lengthMs]) => ({ kind: 'between' as const, fromMs, toMs: fromMs + lengthMs })),
 );
 
+const PERIOD = periodParam();
 const DEFAULT: Period = { kind: 'last', range: '1h' };
 const period = (query: string): Period => PERIOD.read(throughAddressBar(new URLSearchParams(query)));
 
@@ -32,9 +33,9 @@ describe('a period in the URL', () => {
     );
   });
 
-  it('is omitted if it is the default', () => {
+  it('is written even if it is the default, which depends on the incidents', () => {
     const dirty = new URLSearchParams('range=6h&from=2026-11-25T14:00:00Z&to=2026-11-25T15:00:00Z');
-    expect(withParam(dirty, PERIOD, DEFAULT).toString()).toBe('');
+    expect(withParam(dirty, PERIOD, DEFAULT).toString()).toBe('range=1h');
   });
 
   it.each([

@@ -1,9 +1,10 @@
 /** URL state of the timeline: time range, selection and view. */
 
+import { useMemo } from 'react';
 import { formatRfc3339, parseRfc3339 } from '~domain/text/rfc3339.ts';
-import { AT, type At } from '../../../core/url/at.tsx';
+import { AT } from '../../../core/url/at.tsx';
 import { type Param, enumParam, useParam } from '../../../core/url/param.ts';
-import { TIMELINE_FILTER, type TimelineFilter } from './timeline-filter.ts';
+import { TIMELINE_FILTER } from './timeline-filter.ts';
 
 /** Relative ranges that end at the current time. */
 export const RANGES = ['15m', '1h', '6h', '24h', '7d', '30d', 'all'] as const;
@@ -12,21 +13,19 @@ export type Range = (typeof RANGES)[number];
 /** `last` is a rolling range. `between` is fixed, so a shared link always shows the same range. */
 export type Period = { kind: 'last'; range: Range } | { kind: 'between'; fromMs: number; toMs: number };
 
-const DEFAULT_RANGE: Range = '1h';
-
 /** The timeline's time range, given either as `?range=24h` or as `?from=` and `?to=`. */
-export const PERIOD: Param<Period> = {
+export const periodParam = (defaultRange: Range = '1h'): Param<Period> => ({
   read(params) {
     const [fromMs, toMs] = [parseRfc3339(params.get('from')), parseRfc3339(params.get('to'))];
     if (fromMs !== null && toMs !== null && fromMs < toMs) return { kind: 'between', fromMs, toMs };
     const range = params.get('range');
-    return { kind: 'last', range: RANGES.find((candidate) => candidate === range) ?? DEFAULT_RANGE };
+    return { kind: 'last', range: RANGES.find((candidate) => candidate === range) ?? defaultRange };
   },
   write: (period) =>
     period.kind === 'between'
       ? { range: '', from: formatRfc3339(period.fromMs), to: formatRfc3339(period.toMs) }
-      : { range: period.range === DEFAULT_RANGE ? '' : period.range, from: '', to: '' },
-};
+      : { range: period.range, from: '', to: '' },
+});
 
 /** The time range that the user selected for a summary. Null if there is no selection. */
 export type Selection = { fromMs: number; toMs: number } | null;
@@ -57,38 +56,22 @@ export const LANES = enumParam('lanes', LANE_CHOICES);
 /** `?ticks=on` also draws the events and the changes of the leader. */
 const TICKS = enumParam('ticks', ['off', 'on'] as const);
 
-/** A member's name cannot contain a slash. */
+/** The members whose server status and probe are shown. A member's name cannot contain a slash. */
 const EVIDENCE: Param<readonly string[]> = {
   read: (params) => params.get('evidence')?.split('/') ?? [],
   write: (members) => ({ evidence: members.join('/') }),
 };
 
-export type TimelineView = {
-  period: Period;
-  selection: Selection;
-  form: (typeof FORMS)[number];
-  lanes: (typeof LANE_CHOICES)[number];
-  ticks: 'off' | 'on';
-  setTicks(ticks: 'off' | 'on'): void;
-  filter: TimelineFilter;
-  /** The members whose server status and probe are shown. */
-  expanded: readonly string[];
-  toggleEvidence(member: string): void;
-  setPeriod(period: Period): void;
-  setAt(at: At): void;
-  setSelection(selection: Selection): void;
-  setForm(form: TimelineView['form']): void;
-  setLanes(lanes: TimelineView['lanes']): void;
-  setFilter(change: (current: TimelineFilter) => TimelineFilter): void;
-};
+export type TimelineView = ReturnType<typeof useTimelineView>;
 
 /** `flushSync` is not used here, because the timeline is slow to render and should not block input. */
 const REPLACE_OPTIONS = { replace: true, preventScrollReset: true };
 /** Filters need no new data, and a running loader would delay the URL update. */
 const FILTER_OPTIONS = { ...REPLACE_OPTIONS, defaultShouldRevalidate: false };
 
-export function useTimelineView(): TimelineView {
-  const [period, setPeriod] = useParam(PERIOD, REPLACE_OPTIONS);
+export function useTimelineView(defaultRange?: Range) {
+  const param = useMemo(() => periodParam(defaultRange), [defaultRange]);
+  const [period, setPeriod] = useParam(param, REPLACE_OPTIONS);
   const [selection, setSelection] = useParam(SELECTION, REPLACE_OPTIONS);
   const [form, setForm] = useParam(FORM, REPLACE_OPTIONS);
   const [lanes, setLanes] = useParam(LANES, REPLACE_OPTIONS);
@@ -105,7 +88,7 @@ export function useTimelineView(): TimelineView {
     setTicks,
     filter,
     expanded,
-    toggleEvidence: (member) =>
+    toggleEvidence: (member: string) =>
       setExpanded((all) => (all.includes(member) ? all.filter((each) => each !== member) : [...all, member])),
     setPeriod,
     setAt,

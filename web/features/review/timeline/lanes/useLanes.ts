@@ -20,12 +20,8 @@ export function useLanes(cluster: string, view: TimelineView, dashboard: Cluster
   const { snapshot } = clusterView;
   const firstMs = snapshot.recording.firstMs ?? snapshot.watchedSinceMs;
   const extent: HistoryExtent = { firstMs, nowMs };
-  const requested = boundsOf(view.period, extent);
   // Keep the object identity stable so that memoized children do not re-render.
-  const bounds = useMemo(
-    () => ({ fromMs: requested.fromMs, toMs: requested.toMs }),
-    [requested.fromMs, requested.toMs],
-  );
+  const bounds = useStableValue(boundsOf(view.period, extent));
   const loaded = useTimelineHistory(cluster, fetchRangeOf(bounds, extent), clusterView, nowMs);
   const { sources, statusHistory, live } = loaded;
   const filter = useStableValue(view.filter);

@@ -49,7 +49,7 @@ export function ReviewMenuItems(props: ReviewProps) {
  * selection.
  */
 export function Review(props: ReviewProps) {
-  const { cluster, product, history, bounds, selection, selectedMs, nowMs } = props;
+  const { cluster, product, history, selection, nowMs } = props;
   const { range, lines, completeFromMs } = useReviewData(props);
   return (
     <>
@@ -62,13 +62,7 @@ export function Review(props: ReviewProps) {
           completeFromMs={completeFromMs}
           nowMs={nowMs}
         />
-        <NotesPanel
-          cluster={cluster}
-          bounds={bounds}
-          selection={selection}
-          selectedMs={selectedMs}
-          nowMs={nowMs}
-        />
+        <NotesPanel {...props} />
       </div>
       <AvailabilityPanel
         cluster={cluster}

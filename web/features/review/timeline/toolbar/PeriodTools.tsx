@@ -3,7 +3,7 @@ import { ParamLinks } from '../../../../core/components/ParamLinks.tsx';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Icon } from '../../../../ui/Icon.tsx';
-import { PERIOD, type Period, type Range, type TimelineView } from '../../url/period.ts';
+import { type Period, type Range, type TimelineView, periodParam } from '../../url/period.ts';
 import { type HistoryExtent, zoomIn, shiftPeriod, zoomOut } from '../bounds.ts';
 import { CustomRange } from './CustomRange.tsx';
 
@@ -36,7 +36,7 @@ export function PeriodTools({ view: { period, setPeriod }, bounds, extent, child
   ];
   return (
     <div className="flex flex-wrap items-center gap-2 max-sm:w-full max-sm:[&>nav]:w-full max-sm:[&>nav>a]:grow max-sm:[&>nav>a]:justify-center">
-      <ParamLinks label="Time range" param={PERIOD} choices={PRESETS} />
+      <ParamLinks label="Time range" param={{ ...periodParam(), read: () => period }} choices={PRESETS} />
       <CustomRange bounds={bounds} extent={extent} onApply={setPeriod} />
       <div
         role="group"
