@@ -32,6 +32,22 @@ test(
       }
     });
 
+    await checkedStep(page, 'instances are watched, and have a plausible CPU usage at once', async () => {
+      await page.goto('/clusters/demo/members/rowan');
+      const row = page.getByRole('row', { name: /batch\/runner-1/ });
+      await expect(row).toContainText(/Running\s*\d\d?(\.\d)?%/);
+      await expect(row).not.toContainText('not watched');
+    });
+
+    await checkedStep(page, 'the timeline opens on the last incident, and keeps a chosen range', async () => {
+      await page.goto('/clusters/demo/timeline');
+      const ranges = page.getByRole('navigation', { name: 'Time range' });
+      await expect(ranges.locator('[aria-current]')).toHaveText('6 h');
+      await ranges.getByRole('link', { name: '1 h', exact: true }).click();
+      await expect(page).toHaveURL(/range=1h$/);
+      await expect(ranges.locator('[aria-current]')).toHaveText('1 h');
+    });
+
     await checkedStep(page, 'exports contain sample events and the DEMO label', async () => {
       await page.context().grantPermissions(['clipboard-write']);
       await page.goto('/clusters/demo/timeline?range=all');

@@ -32,7 +32,14 @@ export async function startDemo(
 ): Promise<DemoSim> {
   const demoOptions = { seed: demoSeed, ...options };
   const memberNames = demoMembers.map(({ name }) => name);
-  const sim = await startSim({ ...demoOptions, name: 'demo', memberNames, instances: 36 });
+  // A pool on Ceph would need a manager that reports its health.
+  const sim = await startSim({
+    ...demoOptions,
+    name: 'demo',
+    memberNames,
+    instances: 36,
+    sharedDriver: 'powerflex',
+  });
   const { control } = sim;
   await control.setGroupDescription('general', 'General purpose');
   await control.setGroupDescription('gpu', 'With graphics cards');
@@ -45,10 +52,6 @@ export async function startDemo(
     if (status === 'Running' && project !== 'batch')
       await control.configureInstance({ name, project, config: { 'boot.autostart': 'true' } });
   }
-  const unwatched = (await control.instances()).find(
-    ({ project, status }) => project === 'batch' && status === 'Running',
-  );
-  if (unwatched) await control.failSnapshots({ name: unwatched.name, project: unwatched.project, days: 3 });
   await control.fillPool('elm', 'local', 0.87);
   await control.clearRequests();
   const stories = [startScenario(control, demoOptions), startActivity(control, demoOptions)];

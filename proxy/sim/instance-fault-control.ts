@@ -133,6 +133,15 @@ export function instanceFaults(cluster: Cluster) {
       z.strictObject({ ...InstanceRef.shape, error: Text }),
       ({ error, ...ref }) => void instances.update(instanceNamed(instances, ref), { startError: error }),
     ),
+    setLastStart: faultWith(
+      "Sets the time of an instance's last start, without a restart.",
+      { ...shop, atMs: 1_790_000_000_000 },
+      z.strictObject({ ...InstanceRef.shape, atMs: z.number().min(0) }),
+      ({ atMs, ...ref }) => {
+        const instance = instanceNamed(instances, ref);
+        instances.update(instance, { lastUsedAtMs: atMs, createdAtMs: Math.min(instance.createdAtMs, atMs) });
+      },
+    ),
     failSnapshots: faultWith(
       'Makes the scheduled snapshots of an instance fail. `days` backdates the failure and the last start.',
       { ...shop, days: 3 },

@@ -18,7 +18,7 @@ import { seededRandom } from './random.ts';
 import type { Services, Cluster } from './request.ts';
 import { SharedServer } from './shared-server.ts';
 import type { SharedServerOptions, LoggedRequest } from './shared-server.ts';
-import { Pools } from './storage/pools.ts';
+import { Pools, type SharedDriver } from './storage/pools.ts';
 import { Volumes } from './storage/volumes.ts';
 import { timingsAt } from './timings.ts';
 import { TrustStore, viewers } from './trust.ts';
@@ -37,6 +37,8 @@ export type SimOptions = {
   members?: number;
   /** Runs one server that is not clustered. Its host name is the first of `memberNames`, or `node-1`. */
   standalone?: boolean;
+  /** The driver of the pool `remote`. Defaults to `ceph`. */
+  sharedDriver?: SharedDriver;
   product?: Product;
   /** Defaults to `lxd-5.21`, or `incus-6` if `product` is Incus. */
   version?: VersionName;
@@ -173,7 +175,7 @@ export async function startSim(options: SimOptions = {}) {
     ]),
   );
   const log: LoggedRequest[] = [];
-  const pools = new Pools({ clock, seed, memberCount: members });
+  const pools = new Pools({ clock, seed, memberCount: members }, options.sharedDriver);
   const projects = new Projects(events, version.product);
   const cluster: Cluster = {
     name: options.name ?? 'sim',

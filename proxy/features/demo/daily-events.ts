@@ -1,4 +1,4 @@
-/** Generates the demo's routine events: instance restarts, backups and member evacuations. */
+/** Generates the demo's routine events: instance updates, backups and member evacuations. */
 
 import { DAY_MS, MINUTE_MS } from '../../core/domain/time.ts';
 import type { NewOccurrence } from '../../core/history/store.ts';
@@ -9,7 +9,7 @@ import { type Random, pick, seededRandom, seededUuid } from '../../sim/random.ts
 import { ABSENCES, UNEXPECTED_STOP } from './story.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 
-const RESTARTS_A_DAY = 5;
+const UPDATES_A_DAY = 5;
 const BACKUPS_A_DAY = 4;
 /** Backups fail when the pool is at least this full. */
 const FULL_POOL_FRACTION = 0.95;
@@ -40,14 +40,11 @@ export function dailyEvents(now: DemoClusterState, past: DemoTimeline, endMs: nu
     );
 
   for (let dayMs = past.firstMs; dayMs < endMs; dayMs += DAY_MS) {
-    for (let count = 0; count < RESTARTS_A_DAY; count += 1) {
+    for (let count = 0; count < UPDATES_A_DAY; count += 1) {
       const atMs = Math.round(dayMs + random() * DAY_MS);
       const instance = pickInstance(atMs);
       if (instance === undefined) continue;
-      events.push(
-        occurrenceOf(eventOf('instance-stopped', instance, atMs)),
-        occurrenceOf(eventOf('instance-started', instance, atMs + MINUTE_MS / 2)),
-      );
+      events.push(occurrenceOf(eventOf('instance-updated', instance, atMs)));
     }
     for (let count = 0; count < BACKUPS_A_DAY; count += 1) {
       const atMs = Math.round(dayMs + (0.1 + count * 0.01) * DAY_MS);

@@ -139,10 +139,18 @@ describe('the demo history', () => {
     expect(reboots.map(({ member }) => member)).toEqual(['rowan', 'elm', 'cedar', 'birch']);
   });
 
-  test('ends with the uptimes of the live cluster', async () => {
+  test('ends with the uptimes and last starts of the live cluster', async () => {
     const live = await readOnce(demo.cluster, { key: 'demo', name: 'demo', demo: true, ...BEATS });
     const days = live?.snapshot.members.map(({ vitals }) => ((vitals.uptimeS ?? 0) / 86_400).toFixed(1));
     expect(days?.slice(1)).toEqual(['25.3', '10.2', '4.2', '0.2']);
+    const onRowan = live?.instances.filter(
+      ({ location, status }) => location === 'rowan' && status === 'Running',
+    );
+    expect(onRowan?.map(({ lastUsedAtMs }) => ((endMs - (lastUsedAtMs ?? 0)) / DAY_MS).toFixed(1))).toEqual([
+      '0.2',
+      '0.2',
+      '0.2',
+    ]);
   });
 
   test.each([

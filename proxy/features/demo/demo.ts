@@ -3,10 +3,13 @@
 import type { ClusterConfig } from '../../core/config/config.ts';
 import type { HistoryStore } from '../../core/history/store.ts';
 import type { Feature } from '../../core/http/feature.ts';
+import type { Instance } from '../../core/wire/instance.ts';
 import { startDemo as startSimulatedCluster } from '../../sim/demo.ts';
 import { createActionSupport } from './action-support.ts';
+import { createInstanceStory } from './instance-story.ts';
+import { seedReadings } from './instance-usage.ts';
 import { readOnce } from './read-once.ts';
-import { ABSENCES, BOOT_MS, periodOf } from './story.ts';
+import { ABSENCES, BOOT_MS, FIRST_BOOT_AGO_MS, WATCH_ALL, periodOf } from './story.ts';
 import { writeDemoHistory } from './write-history.ts';
 
 export type Demo = {
@@ -27,6 +30,9 @@ export type Demo = {
  */
 export async function startDemo(now: () => number): Promise<Demo> {
   const sim = await startSimulatedCluster();
+  for (const { name } of await sim.control.members()) await sim.control.setUptime(name, FIRST_BOOT_AGO_MS);
+  for (const { project, name } of await sim.control.instances())
+    await sim.control.setLastStart({ project, name, atMs: now() - FIRST_BOOT_AGO_MS + BOOT_MS });
   // The live hosts have been up since their last reboot in the generated history.
   for (const absence of ABSENCES.filter(({ kind }) => kind === 'rebooted'))
     await sim.control.setUptime(absence.member, BOOT_MS - periodOf(absence, 0).toMs);
@@ -46,18 +52,34 @@ export async function startDemo(now: () => number): Promise<Demo> {
       // Actions affect only the simulation, so they are safe on any listen address.
       withoutLogIn: true,
     },
+    monitoring: { watch: WATCH_ALL },
     from: 'demo',
     serverCertNotAfterMs: null,
   };
+  /** The instances as the generated history leaves them. */
+  let instances: Instance[] = [];
   return {
     cluster,
-    feature: createActionSupport(sim, cluster.key),
+    feature(app, deps) {
+      const usage = deps.clusters.get(cluster.key)?.members.usage;
+      if (usage) seedReadings(usage, instances, now());
+      return createActionSupport(sim, cluster.key)(app, deps);
+    },
     async writeHistory(store, { rollCallIntervalMs, probeIntervalMs }) {
       const { key, name } = cluster;
       const watched = { key, name, demo: true, rollCallIntervalMs, probeIntervalMs };
       const state = await readOnce(cluster, watched);
       if (state === null) return 'the simulated cluster took too long to respond';
-      return writeDemoHistory(store, state, now());
+      const endMs = now();
+      const story = createInstanceStory(state.instances, endMs);
+      instances = state.instances.map((instance) => story.instanceAt(instance, endMs));
+      for (const each of instances)
+        await sim.control.setLastStart({
+          project: each.project,
+          name: each.name,
+          atMs: each.lastUsedAtMs ?? 0,
+        });
+      return writeDemoHistory(store, state, endMs);
     },
     close: () => sim.close(),
   };

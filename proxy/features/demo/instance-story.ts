@@ -2,19 +2,10 @@
 
 import { isRunningStatus } from '../../core/domain/instances/instance.ts';
 import { asUnknown } from '../../core/domain/instances/unknown-instances.ts';
-import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
+import { MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
 import type { Instance } from '../../core/wire/instance.ts';
 import type { Member } from '../../core/wire/snapshot.ts';
-import {
-  ABSENCES,
-  HEALING,
-  LOST_POOL,
-  STORY_MS,
-  UNEXPECTED_STOP,
-  healingOf,
-  isIn,
-  periodOf,
-} from './story.ts';
+import { ABSENCES, HEALING, LOST_POOL, UNEXPECTED_STOP, healingOf, isIn, periodOf } from './story.ts';
 
 /** A state of an instance, which lasts until the next one. */
 type Phase = { atMs: number; instance: Instance };
@@ -39,8 +30,7 @@ export function createInstanceStory(instances: readonly Instance[], endMs: numbe
   const running = instances.filter(({ status }) => isRunningStatus(status));
 
   const phasesOf = (live: Instance): Phase[] => {
-    const lastUsedAtMs = live.lastUsedAtMs && Math.min(live.lastUsedAtMs, endMs - STORY_MS - DAY_MS);
-    let current: Instance = { ...live, lastUsedAtMs };
+    let current = live;
     const phases = [{ atMs: -Infinity, instance: current }];
     const turn = running.filter(({ location }) => location === live.location).indexOf(live);
     const delayMs = (turn + 1) * START_INTERVAL_MS;

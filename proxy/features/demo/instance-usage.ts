@@ -1,7 +1,10 @@
 /** Generates the CPU and memory history of the demo's instances, so that it continues in the live values. */
 
+import { type InstanceUsageState, WITH_PROCESSES } from '../../core/cluster/state/instance-usage.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../core/domain/time.ts';
 import type { UsageSample } from '../../core/history/store.ts';
+import type { InstanceCounters } from '../../core/lxd/read/metrics.ts';
+import { ok } from '../../core/util/result.ts';
 import type { Instance } from '../../core/wire/instance.ts';
 import { demoSeed } from '../../sim/demo.ts';
 import { seededUsage } from '../../sim/instances/usage.ts';
@@ -36,6 +39,30 @@ export function* usageBatches(
     yield batch(dayMs, Math.min(dayMs + DAY_MS, hoursToMs), HOUR_MS);
 }
 
+/** A CPU rate needs two readings, so the live ones continue from two earlier ones. */
+export function seedReadings(usage: InstanceUsageState, instances: readonly Instance[], nowMs: number): void {
+  const running = instances.filter(({ status }) => WITH_PROCESSES.has(status));
+  for (const [member, own] of Map.groupBy(running, ({ location }) => location))
+    for (const atMs of [nowMs - MINUTE_MS, nowMs - MINUTE_MS / 4])
+      usage.update(member, ok(own.map((instance) => countersAt(instance, atMs))), MINUTE_MS, atMs);
+}
+
+function countersAt(instance: Instance, atMs: number): InstanceCounters {
+  const startedAtMs = instance.lastUsedAtMs ?? 0;
+  const { cpuCores, memoryBytes } = seededUsage(instance, demoSeed, startedAtMs, atMs);
+  return {
+    project: instance.project,
+    name: instance.name,
+    cpuSeconds: (cpuCores * (atMs - startedAtMs)) / 1000,
+    memoryTotalBytes: memoryLimitOf(instance),
+    memoryAvailableBytes: memoryLimitOf(instance) - memoryBytes,
+    oomKills: 0,
+  };
+}
+
+/** The simulator's limits are whole gibibytes. */
+const memoryLimitOf = ({ limits }: Instance): number => Number.parseInt(limits?.memory ?? '1', 10) * 2 ** 30;
+
 function sampleOf(
   instance: Instance,
   atMs: number,
@@ -43,10 +70,9 @@ function sampleOf(
   past: DemoTimeline,
   endMs: number,
 ): UsageSample {
-  const { project, name, location, limits } = instance;
+  const { project, name, location } = instance;
   const usage = seededUsage(instance, demoSeed, atMs, atMs + stepMs);
-  // The simulator's limits are whole gibibytes.
-  const memoryTotalBytes = Number.parseInt(limits?.memory ?? '1', 10) * 2 ** 30;
+  const memoryTotalBytes = memoryLimitOf(instance);
   // The daily cycle is zero at the end, where the live values take over.
   const cycle = Math.sin((2 * Math.PI * (atMs - endMs)) / DAY_MS);
   const usual = usage.memoryBytes * (1 + 0.1 * cycle);

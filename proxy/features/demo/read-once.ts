@@ -10,6 +10,7 @@ import { createLxdClient } from '../../core/lxd/client.ts';
 import { createCostlyRequests } from '../../core/lxd/costly-requests.ts';
 import { createEndpoints } from '../../core/lxd/endpoints.ts';
 import { type Clock, systemClock } from '../../core/util/clock.ts';
+import { err } from '../../core/util/result.ts';
 import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
 import type { DemoClusterState } from './timeline.ts';
 
@@ -56,6 +57,12 @@ export async function readOnce(
     },
     recording: () => ({ state: 'recording', sinceMs: null, reason: null, firstMs: null }),
     details,
+    // The simulator would cache CPU counters from before the story's restarts.
+    metricsClient: () => ({
+      ...client,
+      get: async () => err({ kind: 'unreachable', message: 'not requested' }),
+    }),
+    monitoring: () => config.monitoring,
     onFrame() {},
     onMismatch() {},
     clock: fastClock,

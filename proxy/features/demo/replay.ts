@@ -7,7 +7,7 @@ import { trackInstanceStates } from '../../core/cluster/transitions/instance-tra
 import type { ObservedSnapshot } from '../../core/domain/instances/instance-evidence.ts';
 import type { InstanceRecord } from '../../core/domain/instances/interruption.ts';
 import type { LifecycleEvent } from '../../core/wire/event.ts';
-import { UNEXPECTED_STOP } from './story.ts';
+import { UNEXPECTED_STOP, WATCH_ALL } from './story.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 
 export type Replay = {
@@ -49,7 +49,7 @@ export function createReplay(past: DemoTimeline): Replay {
     states,
     serverOf: (url) =>
       current.detail(names.get(url) ?? '')?.server ?? { part: first.parts.server, value: null },
-    watch: () => undefined,
+    watch: () => WATCH_ALL,
     dismissed: () => new Map(),
     lastOomKillAtMs: ({ name }) => (name === UNEXPECTED_STOP.name ? past.unexpectedStop.fromMs : null),
     // The story states the conditions and has no sensors.

@@ -1,8 +1,12 @@
 /** The fictional incidents in the 30 days before the demo starts. */
 
+import type { WatchRules } from '../../core/domain/instances/instance-watch.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
 
 export const STORY_MS = 30 * DAY_MS;
+/** All hosts and instances started this long ago, before the story. */
+export const FIRST_BOOT_AGO_MS = STORY_MS + DAY_MS;
+export const WATCH_ALL: WatchRules = { include: ['*/*'], exclude: [] };
 /** The time from a boot to the daemon's first response. */
 export const BOOT_MS = 25 * SECOND_MS;
 
@@ -124,7 +128,7 @@ export const NOTES: readonly (StoryPeriod & { text: string })[] = [
   {
     daysAgo: LOST_POOL.daysAgo,
     minutes: LOST_POOL.rebootMinutes + LOST_POOL.minutes,
-    text: 'cedar rebooted without its Ceph keyring, so the pool **remote** did not mount. Restored the keyring.',
+    text: 'cedar rebooted without its storage VLAN, so the pool **remote** did not mount. Restored the VLAN.',
   },
   { daysAgo: 6.3, minutes: 4, text: 'Rollcall updated.' },
 ];

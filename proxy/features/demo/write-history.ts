@@ -39,13 +39,15 @@ export async function writeDemoHistory(
   const past = createDemoTimeline(now, endMs);
   const upkeep = await store.upkeep({ ...DEFAULT_RETENTION, ...DEMO_RETENTION }, endMs);
   if (!upkeep.ok) return upkeep.error.message;
+  const { facts, changes, occurrences, incidents } = recordsOf(now, past, endMs);
+  // The replay takes seconds on a slow machine.
+  const liveAtMs = Date.now() + UNTIL_LIVE_MS;
   let seq = 0;
   const write = (records: Partial<Records> & { samples?: Sample[]; usage?: UsageSample[] }) => {
     seq += 1;
     const empty = { facts: [], changes: [], occurrences: [], samples: [] };
-    return store.write({ cluster: key, run: RUN_ID, seq, atMs: endMs + UNTIL_LIVE_MS, ...empty, ...records });
+    return store.write({ cluster: key, run: RUN_ID, seq, atMs: liveAtMs, ...empty, ...records });
   };
-  const { facts, changes, occurrences, incidents } = recordsOf(now, past, endMs);
   const written = await write({
     facts: [...facts, ...watchFacts(past)].toSorted((a, b) => a.fromMs - b.fromMs),
     changes,
@@ -103,7 +105,8 @@ function recordsOf(
     const recorded = writer.recordView(view, delta);
     const names = hasDetails ? snapshot.members.map(({ server_name }) => server_name) : [];
     records.facts.push(...recorded.facts, ...writer.recordDetails(names, view.snapshot));
-    records.changes.push(...delta.changes.toReversed());
+    // The replay skips the polls in which nothing changes, which is not a data gap.
+    records.changes.push(...delta.changes.map((change) => ({ ...change, sinceMs: null })).toReversed());
     records.occurrences.push(...recorded.occurrences);
     incidents.add(view.snapshot);
   };
@@ -123,8 +126,7 @@ function recordsOf(
       if (isWaiting && atMs < (changeTimes[index + 1] ?? endMs) - BASELINE_MS) replayAt(atMs);
     }
   }
-  // Live recording continues from here, and must not take the story's start times for restarts.
-  state = { ...past.at(endMs), instances: now.instances };
+  state = past.at(endMs);
   record(state.snapshot, [], true);
   views.remove(key);
   return { ...records, incidents };

@@ -4,9 +4,11 @@ import { drift, wholePages } from '../hardware/metrics.ts';
 import type { Member } from '../member.ts';
 import { hashOf, seededRandom } from '../random.ts';
 
+export type SharedDriver = 'ceph' | 'powerflex';
+
 export type Pool = {
   name: string;
-  driver: 'dir' | 'ceph';
+  driver: 'dir' | SharedDriver;
   description: string;
   /** The pool's cluster-wide configuration, without member-specific keys. */
   config: Record<string, string>;
@@ -30,6 +32,13 @@ const remote: Pool = {
   isShared: true,
 };
 
+const powerflex: Pool = {
+  ...remote,
+  driver: 'powerflex',
+  description: 'Storage array',
+  config: { 'powerflex.pool': 'instances' },
+};
+
 /** Space is in bytes. Inode counts are 0 if the driver has no inodes. */
 type Usage = { space: { used: number; total: number }; inodes: { used: number; total: number } };
 
@@ -51,9 +60,9 @@ export class Pools {
   /** The number of programs that wait for a hung pool, by member ID. */
   readonly #work = new Map<Member['id'], number>();
 
-  constructor(options: Options) {
+  constructor(options: Options, sharedDriver: SharedDriver = 'ceph') {
     this.#options = options;
-    this.#pools = options.memberCount >= 3 ? [local, remote] : [local];
+    this.#pools = options.memberCount >= 3 ? [local, sharedDriver === 'ceph' ? remote : powerflex] : [local];
   }
 
   list(): readonly Pool[] {
