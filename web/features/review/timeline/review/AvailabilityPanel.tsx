@@ -66,7 +66,7 @@ export function AvailabilityPanel({ cluster, statusHistory, range, product, nowM
 const LEVELS = ['degraded', 'critical', 'unknown'] as const;
 
 /** Shows the availability of the whole cluster, computed from its recorded health levels. */
-export function ClusterAvailabilityLine({ stats }: { stats: ClusterAvailability }) {
+function ClusterAvailabilityLine({ stats }: { stats: ClusterAvailability }) {
   const { levels, unrecordedMs, availableShare } = stats;
   const allMs = Object.values(levels).reduce((sum, ms) => sum + ms, unrecordedMs);
   if (availableShare === null) return null;
