@@ -119,7 +119,7 @@ describe('the demo history', () => {
         .map(({ startedAtMs, endedAtMs }) => Math.round(((endedAtMs ?? 0) - startedAtMs) / 60_000));
     expect(minutesOf(/quorum/i)).toEqual([7]);
     expect(minutesOf(/^elm is unreachable/)).toEqual([38]);
-    expect(minutesOf(/git-4/)).toEqual([23]);
+    expect(minutesOf(/backup-2/)).toEqual([23]);
   });
 
   test('has outages, evacuations, a full pool and changes of the leader', async () => {
@@ -154,7 +154,7 @@ describe('the demo history', () => {
   });
 
   test.each([
-    ['instance-problem', 'ash', 'instance-stopped', /git-4 stopped .*without a request.*out of memory/],
+    ['instance-problem', 'ash', 'instance-stopped', /backup-2 stopped .*without a request.*out of memory/],
     ['pool', 'cedar', 'pool-unavailable', /remote is unavailable on cedar\. 4 instances depend on it/],
   ])(
     'has one change of the kind %s on %s that degrades the cluster',
@@ -182,7 +182,7 @@ describe('the demo history', () => {
 
   test.each([0.01, 0.5, 29])('has instance usage %d days ago', async (days) => {
     const fromMs = Math.round(endMs - days * DAY_MS);
-    const instance = { project: 'default', name: 'git-4' };
+    const instance = { project: 'default', name: 'backup-2' };
     await expect
       .poll(() => store.usage({ cluster: 'demo', fromMs, toMs: fromMs + 1, instance }), { timeout: 60_000 })
       .toMatchObject({ value: { items: [{ member: 'ash', cpuCores: expect.any(Number) }] } });

@@ -40,7 +40,7 @@ export const NO_QUORUM: StoryPeriod = { daysAgo: 11.6, minutes: 7 };
 export const LOST_POOL = { member: 'cedar', pool: 'remote', daysAgo: 10.2, rebootMinutes: 3, minutes: 41 };
 
 /** The instance runs out of memory and stays stopped for `minutes`. It is in the default project. */
-export const UNEXPECTED_STOP = { name: 'git-4', daysAgo: 0.7, minutes: 23 };
+export const UNEXPECTED_STOP = { name: 'backup-2', daysAgo: 0.7, minutes: 23 };
 
 /** The member loses power for `minutes`. The cluster restarts its instances on `targets`, except the local ones. */
 export const HEALING = { member: 'rowan', targets: ['ash', 'birch'], daysAgo: 0.2, minutes: 3.25 };

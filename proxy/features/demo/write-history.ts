@@ -40,13 +40,11 @@ export async function writeDemoHistory(
   const upkeep = await store.upkeep({ ...DEFAULT_RETENTION, ...DEMO_RETENTION }, endMs);
   if (!upkeep.ok) return upkeep.error.message;
   const { facts, changes, occurrences, incidents } = recordsOf(now, past, endMs);
-  // The replay takes seconds on a slow machine.
-  const liveAtMs = Date.now() + UNTIL_LIVE_MS;
   let seq = 0;
   const write = (records: Partial<Records> & { samples?: Sample[]; usage?: UsageSample[] }) => {
     seq += 1;
     const empty = { facts: [], changes: [], occurrences: [], samples: [] };
-    return store.write({ cluster: key, run: RUN_ID, seq, atMs: liveAtMs, ...empty, ...records });
+    return store.write({ cluster: key, run: RUN_ID, seq, atMs: endMs + UNTIL_LIVE_MS, ...empty, ...records });
   };
   const written = await write({
     facts: [...facts, ...watchFacts(past)].toSorted((a, b) => a.fromMs - b.fromMs),
