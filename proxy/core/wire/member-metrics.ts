@@ -14,8 +14,10 @@ export const InstanceCounts = z.object({
   other: z.number(),
   /** Set while the member is unreachable. Its instances are then counted here and not by status. */
   unknown: z.exactOptional(z.number()),
-  /** How many of the `unknown` instances were running when last observed, and when that was. */
-  lastKnown: z.exactOptional(z.object({ running: z.number(), atMs: z.number() })),
+  /** How many of the `unknown` instances were running and stopped when last observed, and when that was. */
+  lastKnown: z.exactOptional(
+    z.object({ running: z.number(), stopped: z.exactOptional(z.number()), atMs: z.number() }),
+  ),
   containers: z.number(),
   virtualMachines: z.number(),
 });

@@ -38,6 +38,7 @@ export function countByMember(instances: Iterable<Instance>): Map<string, Instan
     if (lastKnown !== undefined)
       count.lastKnown = {
         running: (count.lastKnown?.running ?? 0) + Number(lastKnown.status === 'Running'),
+        stopped: (count.lastKnown?.stopped ?? 0) + Number(lastKnown.status === 'Stopped'),
         atMs: Math.min(count.lastKnown?.atMs ?? Infinity, lastKnown.atMs),
       };
     count[type === 'virtual-machine' ? 'virtualMachines' : 'containers'] += 1;

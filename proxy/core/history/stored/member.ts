@@ -150,7 +150,7 @@ export const CountsFact = z.object({
   error: number,
   other: number,
   unknown: z.exactOptional(number),
-  lastKnown: z.exactOptional(z.object({ running: number, atMs: number })),
+  lastKnown: z.exactOptional(z.object({ running: number, stopped: z.exactOptional(number), atMs: number })),
   containers: number,
   virtualMachines: number,
 });

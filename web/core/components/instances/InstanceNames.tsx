@@ -49,9 +49,10 @@ export function InstanceNames({
   widthRem = Infinity,
 }: InstanceNamesProps) {
   const paths = usePaths();
+  const isCurrent = isFresh(snapshot, snapshot, nowMs);
   // The list still says Running in the first seconds of an outage.
   const isLive =
-    isFresh(snapshot, snapshot, nowMs) &&
+    isCurrent &&
     areInstancesLive(snapshot.rings.instances, nowMs) &&
     memberState(member, snapshot, nowMs, false) !== 'offline';
   const { briefing } = useDashboard(snapshot.cluster.key);
@@ -66,7 +67,8 @@ export function InstanceNames({
   return (
     <ShortNamesContext value={shortenNames(names, widthRem - BESIDE_NAME_REM - MORE_LINK_REM)}>
       {sorted.slice(0, shown).map((each) => {
-        const status = isLive || (each.down?.since && !each.problem) ? shownStatus(each) : 'Unknown';
+        const isKnown = (isCurrent && each.staysStopped) || (each.down?.since && !each.problem);
+        const status = isLive || isKnown ? shownStatus(each) : 'Unknown';
         return (
           <span
             key={qualifiedName(each)}

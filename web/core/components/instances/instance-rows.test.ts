@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { offline } from '~domain/testing/snapshots.ts';
 import { instance as running } from '~domain/testing/snapshots.ts';
 import type { Instance } from '~wire/instance.ts';
 import { countStatuses, filterInstances, isUp, shownStatus, sortInstances, toRows } from './instance-rows.ts';
@@ -94,4 +95,13 @@ it('shows a crash as Down, and a requested stop as Stopped', () => {
   expect(rows.map(shownStatus)).toEqual(['Down', 'Stopped']);
   expect(rows[0]?.down).toEqual({ since, cause: 'stopped unexpectedly' });
   expect(names(filterInstances(rows, { text: '', statuses: ['Stopped'] }))).toEqual(['a', 'b']);
+});
+
+it('keeps a stopped instance Stopped only while its member is unreachable', () => {
+  const lastKnown = { status: 'Stopped', atMs: 0 };
+  const idle = instance('a', { status: 'Unknown', lastKnown, reason: { kind: 'never-seen-running' } });
+  const rows = toRows([idle, { ...idle, reason: null }, { ...idle, location: 'up' }], [], {
+    members: [offline(idle.location)],
+  });
+  expect(rows.map(shownStatus)).toEqual(['Stopped', 'Unknown', 'Unknown']);
 });

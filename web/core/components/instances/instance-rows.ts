@@ -1,5 +1,7 @@
+import { isUnwantedStop } from '~domain/briefing/missing-instances.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { addressesOf, instanceId } from '~domain/instances/instance.ts';
+import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
 import { briefCause } from '~domain/instances/why-stopped.ts';
 import type { InstanceGroup } from '~wire/account.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
@@ -7,7 +9,7 @@ import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
-import type { Since } from '~wire/since.ts';
+import type { Member, Since } from '~wire/snapshot.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../../lib/rows.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import type { InstanceColumn } from '../../url/instances.ts';
@@ -19,6 +21,8 @@ export type InstanceRow = Instance & {
   quiet?: ProblemRecord[] | undefined;
   /** Set if the instance should run and does not. `since` is null if the start is not known. */
   down?: { since: Since | null; cause: string } | undefined;
+  /** True if it was stopped, without a fault, before its member became unreachable. */
+  staysStopped?: boolean;
 };
 
 /** The value of the status filter that matches instances with an open problem. */
@@ -28,7 +32,8 @@ export const HAS_PROBLEM = 'problem';
 export const UNWATCHED = 'unwatched';
 
 /** The server reports a crash as Stopped, and nothing about an instance whose host it has given up. */
-export const shownStatus = ({ status, down }: InstanceRow): string => (down ? 'Down' : status);
+export const shownStatus = ({ status, down, staysStopped }: InstanceRow): string =>
+  down ? 'Down' : staysStopped ? 'Stopped' : status;
 
 const hasProblem = ({ problem, quiet }: InstanceRow): boolean => (problem ?? quiet) !== undefined;
 
@@ -38,6 +43,7 @@ export const usageApplies = ({ status, location }: Instance, usage: InstanceUsag
 
 /** What the cluster's snapshot and briefing say about its instances. */
 export type Findings = {
+  members?: readonly Member[];
   instanceProblems?: readonly InstanceProblem[] | undefined;
   problems?: readonly ProblemRecord[] | undefined;
   briefing?: readonly Pick<BriefingItem, 'instances'>[] | undefined;
@@ -45,7 +51,7 @@ export type Findings = {
 
 function downOf(instance: Instance, problem?: InstanceProblem, group?: InstanceGroup): InstanceRow['down'] {
   const { status, location, downWithHost } = instance;
-  if (status === 'Stopped' && (problem?.kind === 'stopped' || problem?.kind === 'not-restarted'))
+  if (status === 'Stopped' && problem && isUnwantedStop(problem))
     return { since: problem.since, cause: briefCause(problem) };
   // An instance that is down with its member has no problem of its own.
   if (!downWithHost && (group === undefined || (status !== 'Stopped' && status !== 'Unknown')))
@@ -57,7 +63,7 @@ function downOf(instance: Instance, problem?: InstanceProblem, group?: InstanceG
 export function toRows(
   instances: readonly Instance[],
   readings: readonly InstanceUsage[],
-  { instanceProblems: problems = [], problems: records, briefing = [] }: Findings,
+  { instanceProblems: problems = [], problems: records, briefing = [], members = [] }: Findings,
 ): InstanceRow[] {
   const groupByKey = new Map(
     briefing
@@ -68,7 +74,9 @@ export function toRows(
   const usageByKey = new Map(readings.map((usage) => [instanceId(usage), usage]));
   const quietByKey = quietFailuresOf(records);
   const problemByKey = new Map(problems.map((problem) => [instanceId(problem), problem]));
+  const away = members.flatMap((each) => (unreachableSinceMs(each) === null ? [] : each.server_name));
   return instances.map((instance) => {
+    const { lastKnown, reason, location } = instance;
     const key = instanceId(instance);
     const usage = usageByKey.get(key);
     return {
@@ -77,6 +85,7 @@ export function toRows(
       problem: problemByKey.get(key),
       quiet: quietByKey.get(key),
       down: downOf(instance, problemByKey.get(key), groupByKey.get(key)),
+      staysStopped: lastKnown?.status === 'Stopped' && Boolean(reason) && away.includes(location),
     };
   });
 }
@@ -145,11 +154,11 @@ const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>>
 };
 
 /** Stopped and Frozen are normal states, so they rank with Running. */
-function severityRank({ problem, quiet, status, down }: InstanceRow): number {
+function severityRank({ problem, quiet, status, down, staysStopped }: InstanceRow): number {
   if (problem ? problem.watched : down) return 0;
   if (quiet?.some(({ level }) => level !== 'notice') === true) return 1;
   if ((problem ?? quiet) !== undefined || status === 'Error') return 2;
-  return status === 'Unknown' ? 3 : 4;
+  return status === 'Unknown' && !staysStopped ? 3 : 4;
 }
 
 /** Without a column, sorts worst first and then by name. Ties are ordered by project and name. */

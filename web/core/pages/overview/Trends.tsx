@@ -7,14 +7,15 @@ import { Suspense } from '../../../ui/Suspense.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { TrendCard } from '../../components/charts/TrendCard.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import { type ClusterTotals, NO_TOTALS, totalsOf } from './totals.ts';
+import { type ClusterTotals, NO_TOTALS, describeMissing, totalsOf } from './totals.ts';
 import type { TrendLineProps } from './TrendLine.tsx';
 
 const TrendLine = lazy(async () => ({ default: (await import('./TrendLine.tsx')).TrendLine }));
 const AccessNotice = lazy(async () => ({ default: (await import('./AccessNotice.tsx')).AccessNotice }));
 
 /** Four cluster-wide figures and their recent history. A figure that excludes members says how many it covers. */
-export function Trends({ board: { view, stale, nowMs } }: { board: ClusterDashboard }) {
+export function Trends({ board }: { board: ClusterDashboard }) {
+  const { view, stale, nowMs } = board;
   const { snapshot } = view;
   const { cluster, members, rings: slowPolls } = snapshot;
   const { load, memory, pool, instances } = stale ? NO_TOTALS : totalsOf(snapshot, nowMs);
@@ -63,7 +64,11 @@ export function Trends({ board: { view, stale, nowMs } }: { board: ClusterDashbo
             </Suspense>
           </TrendCard>
         ) : (
-          card('Instances running', 'runningInstances', instances && instancesFigure(instances))
+          card(
+            'Instances running',
+            'runningInstances',
+            instances && instancesFigure(instances, describeMissing(members, board)),
+          )
         )}
       </dl>
     </section>
@@ -78,8 +83,11 @@ function shareFigure({ used, total, of }: NonNullable<ClusterTotals['load']>, de
   return { value, text: formatShare(value), detail, of };
 }
 
-function instancesFigure({ running, unknown, total, of }: NonNullable<ClusterTotals['instances']>): Figure {
-  const detail = `of ${formatCount(total)}${unknown > 0 ? `, ${formatCount(unknown)} unknown` : ''}`;
+function instancesFigure(
+  { running, total, of }: NonNullable<ClusterTotals['instances']>,
+  missing: string,
+): Figure {
+  const detail = `of ${formatCount(total)}${missing && `, ${missing}`}`;
   return { value: running, text: formatCount(running), detail, of };
 }
 

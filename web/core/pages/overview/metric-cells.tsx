@@ -5,7 +5,6 @@ import { areInstancesLive } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
 import { isNearlyFull, memoryLimits, poolLimits } from '~domain/resources/thresholds.ts';
 import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
-import { formatDuration } from '~domain/text/duration.ts';
 import type { InstanceCounts } from '~wire/member-metrics.ts';
 import type { SlowPolls } from '~wire/snapshot.ts';
 import type { UsageLimits } from '~wire/thresholds.ts';
@@ -15,7 +14,9 @@ import { Meter } from '../../../ui/Meter.tsx';
 import { Suspense } from '../../../ui/Suspense.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { DatedValue } from '../../components/time/DatedValue.tsx';
+import { useDashboard } from '../../components/useDashboard.ts';
 import type { MemberRow } from './member-rows.ts';
+import { describeMissing } from './totals.ts';
 
 const MemberInstances = lazy(async () => ({
   default: (await import('./MemberInstances.tsx')).MemberInstances,
@@ -140,16 +141,13 @@ export function instancesCell(row: MemberRow, nowMs: number): ReactNode {
   );
 }
 
+function UnreadCounts({ row }: { row: MemberRow }) {
+  const missing = describeMissing([row.member], useDashboard(row.snapshot.cluster.key));
+  return <span className="text-soft">{missing || `${row.member.vitals.instances?.unknown} stopped`}</span>;
+}
+
 function countsCell(row: MemberRow, counts: InstanceCounts, nowMs: number): ReactNode {
-  if (counts.unknown !== undefined && counts.unknown > 0) {
-    const { lastKnown } = counts;
-    const title = lastKnown && `${lastKnown.running} running ${formatDuration(nowMs - lastKnown.atMs)} ago`;
-    return (
-      <span title={title} className="text-soft">
-        {counts.unknown} unknown
-      </span>
-    );
-  }
+  if (counts.unknown) return <UnreadCounts row={row} />;
   return (
     <MetricCell
       row={row}

@@ -28,7 +28,7 @@ describe('cluster totals', () => {
       load: { used: 3, total: 16, of: 2 },
       memory: { used: 32 * GIB, total: 128 * GIB, of: 2 },
       pool: { name: 'data', member: 'node-2', used: 90, total: 100, of: 2 },
-      instances: { running: 6, unknown: 0, total: 8, of: 2 },
+      instances: { running: 6, total: 8, of: 2 },
     });
   });
 

@@ -3,10 +3,13 @@
  * complete one.
  */
 
+import { missingInstances } from '~domain/briefing/missing-instances.ts';
 import { areInstancesLive, isReadingFresh } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
 import { share } from '~domain/resources/usage.ts';
-import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import { formatCount } from '../../../lib/text/units.ts';
+import type { ClusterDashboard } from '../../components/useDashboard.ts';
 import { isUnreachable } from './member-rows.ts';
 
 /** `of` is the number of members with recent data that the sum includes. */
@@ -21,7 +24,7 @@ export type ClusterTotals = {
   memory: Usage | null;
   /** The fullest pool. `member` is null for a remote pool, which all members share. */
   pool: (Usage & { name: string; member: string | null }) | null;
-  instances: Sum<{ running: number; unknown: number; total: number }> | null;
+  instances: Sum<{ running: number; total: number }> | null;
 };
 
 export const NO_TOTALS: ClusterTotals = { load: null, memory: null, pool: null, instances: null };
@@ -93,8 +96,18 @@ function instancesOf(
   if (reported.length === 0) return null;
   return {
     running: sum(reported, ({ running }) => running),
-    unknown: sum(reported, ({ unknown = 0 }) => unknown),
     total: sum(reported, totalInstances),
     of: reported.length,
   };
+}
+
+/** For example "3 down, 1 unknown". Empty if no instance of the members is either. */
+export function describeMissing(members: readonly Member[], { briefing, view }: ClusterDashboard): string {
+  const counts = members.map((member) => missingInstances(member, briefing, view.snapshot.instanceProblems));
+  return (['down', 'unknown'] as const)
+    .flatMap((state) => {
+      const count = sum(counts, (each) => each[state]);
+      return count === 0 ? [] : `${formatCount(count)} ${state}`;
+    })
+    .join(', ');
 }
