@@ -206,7 +206,8 @@ warnedTest(
     await page.keyboard.press('Escape');
     await expect(operation.getByRole('button', { name: 'Revoke' })).toHaveCount(0);
 
-    const warning = page.getByRole('region', { name: 'Warnings' }).getByRole('listitem');
+    await page.getByText('Low-severity warnings').click();
+    const warning = page.getByRole('list', { name: 'Warnings' }).getByRole('listitem');
     await warning.filter({ hasText: 'No network' }).getByRole('button', { name: 'Details' }).click();
     await warning.filter({ hasText: 'No network' }).getByRole('button', { name: 'Acknowledge' }).click();
     await confirmAction('Acknowledge No network');

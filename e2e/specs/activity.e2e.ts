@@ -149,7 +149,12 @@ warnedTest('lists cluster warnings by severity, with details', { tag: '@slow' },
   await warning.getByRole('button', { name: 'Details' }).click();
   await expect(warning).toContainText('once');
   await expect(panel.getByRole('listitem').first()).toContainText('high');
-  const offline = panel.getByRole('listitem').filter({ hasText: 'Offline cluster member' });
+  const offline = board.page
+    .getByRole('list', { name: 'Warnings' })
+    .getByRole('listitem')
+    .filter({ hasText: 'Offline cluster member' });
+  await expect(offline).toBeHidden();
+  await board.page.getByText('Low-severity warnings').click();
   await expect(offline.getByRole('paragraph').first()).toContainText('Offline cluster membernode-3');
   await offline.getByRole('button', { name: 'Details' }).click();
   await expect(offline).toContainText('reported by node-1');
@@ -185,6 +190,7 @@ preparedTest.describe('with actions', () => {
     async ({ board, page, sim }) => {
       await board.open();
       await board.started();
+      await page.getByText('Low-severity warnings').click();
       const warnings = page.getByRole('list', { name: 'Warnings' }).getByRole('listitem');
       await expect(warnings.filter({ hasText: 'Missing swap' })).toHaveText([/all members/]);
       const rows = board.activity.getByRole('listitem').filter({ hasText: 'db-1' });

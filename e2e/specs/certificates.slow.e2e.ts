@@ -7,7 +7,7 @@ test('the overview and Settings show how to let a restricted certificate read in
   const command = 'lxc auth identity create tls/rollcall --group viewers';
   await board.open();
   await expect(page.getByRole('note', { name: 'Limited access' })).toContainText(command);
-  await expect(page.getByRole('region', { name: 'Warnings' })).toHaveCount(0);
+  await expect(page.getByRole('list', { name: 'Warnings', includeHidden: true })).toHaveCount(0);
 
   await page.goto('/settings');
   const monitoring = page.getByRole('row', { name: /^Monitoring/ });

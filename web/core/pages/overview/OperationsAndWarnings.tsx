@@ -1,3 +1,4 @@
+import type { ComponentProps } from 'react';
 import { countRunningOperations, isFinal } from '~domain/activity/operation.ts';
 import { groupWarnings } from '~domain/activity/warning.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
@@ -6,44 +7,49 @@ import { hideCutRow } from '../../../ui/whole-rows.ts';
 import { OperationList } from '../../components/activity/OperationList.tsx';
 import { WarningList } from '../../components/activity/WarningList.tsx';
 
+const ListPanel = ({ children, ...panel }: ComponentProps<typeof Panel>) => (
+  <Panel {...panel}>
+    <div
+      ref={hideCutRow}
+      className="max-h-96 min-h-0 overflow-y-auto"
+      tabIndex={0}
+      role="group"
+      aria-label={panel.title}
+    >
+      {children}
+    </div>
+  </Panel>
+);
+
 /** Shows the current operations and warnings. Each panel is hidden when empty. */
 export function OperationsAndWarnings({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
-  const { operations, warnings, cluster } = snapshot;
+  const { warnings, members, actions } = snapshot;
+  const shared = { cluster: snapshot.cluster.key, nowMs };
+  // The activity already shows what succeeded.
+  const operations = snapshot.operations.filter(({ status_code }) => status_code !== 200);
   const running = countRunningOperations(operations);
   const ended = operations.filter(isFinal).length;
   const counts = [running === 0 ? '' : `${running} running`, ended === 0 ? '' : `${ended} just ended`];
+  const { low, other } = Object.groupBy(warnings, ({ severity }) => (severity === 'low' ? 'low' : 'other'));
   return (
     <>
       {operations.length > 0 && (
-        <Panel title="Operations" count={counts.filter(Boolean).join(', ')}>
-          <div
-            ref={hideCutRow}
-            className="max-h-96 min-h-0 overflow-y-auto"
-            tabIndex={0}
-            role="group"
-            aria-label="Operations"
-          >
-            <OperationList
-              operations={operations}
-              runs={snapshot.actions}
-              cluster={cluster.key}
-              nowMs={nowMs}
-            />
-          </div>
-        </Panel>
+        <ListPanel title="Operations" count={counts.filter(Boolean).join(', ')}>
+          <OperationList operations={operations} runs={actions} {...shared} />
+        </ListPanel>
       )}
-      {warnings.length > 0 && (
-        <Panel title="Warnings" count={String(groupWarnings(warnings).length)}>
-          <div
-            ref={hideCutRow}
-            className="max-h-96 min-h-0 overflow-y-auto"
-            tabIndex={0}
-            role="group"
-            aria-label="Warnings"
-          >
-            <WarningList warnings={warnings} members={snapshot.members} cluster={cluster.key} nowMs={nowMs} />
-          </div>
-        </Panel>
+      {other && (
+        <ListPanel title="Warnings" count={String(groupWarnings(other).length)}>
+          <WarningList warnings={other} members={members} {...shared} />
+        </ListPanel>
+      )}
+      {low && (
+        <details className="col-span-full rounded-md border border-line bg-surface">
+          <summary className="px-5 py-2 text-soft">
+            Low-severity warnings: {groupWarnings(low).length}
+          </summary>
+          <WarningList warnings={low} members={members} {...shared} />
+        </details>
       )}
     </>
   );

@@ -40,7 +40,6 @@ export function OverviewPage() {
   const { snapshot, changes, moment } = view;
   useLevelTitle(verdict.level, snapshot.cluster.name);
   const hasNoMembers = snapshot.members.length === 0;
-  const hasOperationsOrWarnings = snapshot.operations.length > 0 || snapshot.warnings.length > 0;
   const hasFault = verdict.level === 'degraded' || verdict.level === 'critical';
   const outlook = verdict.level === 'ok' && !isStandalone(snapshot) && (
     <Link to={paths.resilience(cluster)} className="text-accent hover:underline">
@@ -77,16 +76,14 @@ export function OverviewPage() {
               </Suspense>
             )}
             <ActivityPanel view={view} nowMs={nowMs} />
-            {hasOperationsOrWarnings && (
-              <Suspense>
-                <OperationsAndWarnings snapshot={snapshot} nowMs={nowMs} />
-              </Suspense>
-            )}
             {moment === null && parseInt(snapshot.cluster.serverVersion ?? '') >= MIN_SERVICES_VERSION && (
               <Suspense>
                 <ServicesPanel snapshot={snapshot} nowMs={nowMs} />
               </Suspense>
             )}
+            <Suspense>
+              <OperationsAndWarnings snapshot={snapshot} nowMs={nowMs} />
+            </Suspense>
           </div>
         </>
       )}
