@@ -14,7 +14,7 @@ const proxyAddress = process.env['ROLLCALL_DEV_PROXY'] ?? 'http://127.0.0.1:8484
 const proxyPaths = ['/api', '/1.0', '/lxd', '/healthz', '/readyz', '/metrics'];
 
 /** Parts of the frame that a live page rarely shows, and that are useless without the proxy. */
-const ON_DEMAND = /\/(?:HistoryBanner|NoHistory|ReloadBanner|ActionRuns|SilenceNote)\.tsx$/;
+const ON_DEMAND = /\/(?:HistoryBanner|NoHistory|ReloadBanner|ActionRuns|SilenceNote|MemberOutlook)\.tsx$/;
 
 export default defineConfig({
   plugins: [

@@ -40,7 +40,7 @@ test.describe('a healthy member', () => {
         await page.goto(member('node-2'));
         const facts = page.getByRole('region', { name: 'Details' });
         await expect(facts).toContainText('gpu: With graphics cards');
-        await expect(board.verdict).toContainText(/node-2 is online.*If node-2 stops/);
+        await expect(board.verdict).toContainText(/node-2 is online.*If node-2 fails/);
 
         const { snapshot } = await rollcall.cluster('prod');
         const listed = snapshot.members.find(({ server_name }) => server_name === 'node-2');

@@ -25,6 +25,7 @@ const HeaderSilence = onDemand(async () => (await alerts()).HeaderSilence);
 export const SLOTS: Slots = {
   BandStep: onDemand(async () => (await actions()).StepAction),
   BandIncident: onDemand(async () => (await alerts()).BandAcknowledge),
+  BandOutlook: onDemand(async () => (await import('../features/resilience/MemberOutlook.tsx')).MemberOutlook),
   HeaderTools: (props) => (
     <>
       <HeaderSilence {...props} />

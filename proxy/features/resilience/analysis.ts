@@ -47,5 +47,5 @@ export const findUnknownMember = ({ input }: Analysis, names: readonly string[])
 export const scenarioOf = (
   { analysis: { input }, coverage: { observedAtMs } }: CoveredAnalysis,
   members: readonly string[],
-): ScenarioDetail | undefined =>
+): Omit<ScenarioDetail, 'outlook'> | undefined =>
   input === null ? undefined : { ...predictFailure(input, members), observedAtMs };

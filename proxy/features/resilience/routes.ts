@@ -12,6 +12,7 @@ import { ok } from '../../core/util/result.ts';
 import { ApiError } from '../../core/wire/api.ts';
 import type { AnalysisCache } from './analysis-cache.ts';
 import { type CoveredAnalysis, findUnknownMember, resilienceOf, scenarioOf } from './analysis.ts';
+import { describeOutlook } from './rules/outlook.ts';
 import { Resilience, ResilienceSummary, ScenarioDetail } from './wire/resilience.ts';
 
 /** Enough for a failure domain of a large cluster, which `MultiParam` would reject. */
@@ -114,7 +115,8 @@ export function registerResilience(
         reply,
         (covered) => {
           missing = findUnknownMember(covered.analysis, members);
-          return missing === undefined ? scenarioOf(covered, members) : undefined;
+          const scenario = missing === undefined ? scenarioOf(covered, members) : undefined;
+          return scenario && { ...scenario, outlook: describeOutlook(scenario) };
         },
         ({ key }) => unknownMember(missing ?? '', key),
       );

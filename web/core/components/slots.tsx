@@ -39,6 +39,7 @@ export type RowProps =
 export type Slots = {
   BandStep: ComponentType<StepProps>;
   BandIncident: ComponentType<{ incident: IncidentSummary }>;
+  BandOutlook: ComponentType<{ cluster: string; member: string }>;
   HeaderTools: ComponentType<HeaderProps>;
   HeaderNote: ComponentType<{ cluster: string; member: string | null; instance?: InstanceRef }>;
   RowTools: ComponentType<RowProps>;
@@ -49,6 +50,7 @@ const Empty = () => null;
 export const SlotsContext = createContext<Slots>({
   BandStep: ({ children }) => children,
   BandIncident: Empty,
+  BandOutlook: Empty,
   HeaderTools: Empty,
   HeaderNote: Empty,
   RowTools: Empty,
@@ -63,6 +65,7 @@ function slot<Name extends keyof Slots>(name: Name): (props: ComponentProps<Slot
 
 export const BandStep = slot('BandStep');
 export const BandIncident = slot('BandIncident');
+export const BandOutlook = slot('BandOutlook');
 export const HeaderTools = slot('HeaderTools');
 export const HeaderNote = slot('HeaderNote');
 export const RowTools = slot('RowTools');

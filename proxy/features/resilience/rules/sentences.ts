@@ -26,7 +26,7 @@ const describeQuorum = ({ state, doubtful }: FailureScenario['quorum']): string 
     ? QUORUM_LABELS[state]
     : `quorum is at risk because ${nameList(doubtful)} may be down`;
 
-const conjugate = (count: number, verb: string): string => (count === 1 ? `${verb}s` : verb);
+export const conjugate = (count: number, verb: string): string => (count === 1 ? `${verb}s` : verb);
 
 /** Rounds up, so that an overload never reads as 100%. */
 export const describeOverload = ({ member, share, isCertain, hugePages }: Overload): string =>
@@ -60,7 +60,7 @@ export function describeOutcome(outcome: Omit<FailureOutcome, 'summary'>): strin
 
 type Scenario = Omit<FailureScenario, 'summary'>;
 
-function conditionOf({ kind, name, members }: Scenario): string {
+export function conditionOf({ kind, name, members }: Scenario): string {
   if (kind === 'domain') return `If failure domain ${name} fails`;
   return members.length === 0
     ? 'If no member fails'
@@ -81,7 +81,7 @@ export function describeScenario(scenario: Scenario, isStandalone: boolean): str
   return `${conditionOf(scenario)}: ${[...quorum, effect].join(', ')}.`;
 }
 
-const downCount = ({ staysDown }: FailureOutcome): number =>
+export const downCount = ({ staysDown }: FailureOutcome): number =>
   staysDown.reduce((total, { count }) => total + count, 0);
 
 /** Describes the worst failure of a single member: lost quorum, a crash of the leader, downtime, then an overload. */

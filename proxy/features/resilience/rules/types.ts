@@ -39,4 +39,4 @@ export type ResilienceInput = Omit<PlacementState, 'members'> & {
 
 export type Assessment = Omit<Resilience, 'observedAtMs'>;
 
-export type Prediction = Omit<ScenarioDetail, 'observedAtMs'>;
+export type Prediction = Omit<ScenarioDetail, 'observedAtMs' | 'outlook'>;

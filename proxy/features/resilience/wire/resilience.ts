@@ -157,6 +157,8 @@ export type Resilience = z.infer<typeof Resilience>;
 
 /** Response to `GET .../resilience/scenario?member=A&member=B`. */
 export const ScenarioDetail = z.extend(FailureScenario, {
+  /** Names the instances that stay down, such as "If node-2 fails, db stays down." */
+  outlook: z.string(),
   observedAtMs: z.nullable(z.number()),
   outcomes: z.array(z.extend(FailureOutcome, { instances: z.array(InstanceImpact) })),
 });

@@ -19,6 +19,8 @@ type BandProps = ProblemsProps & {
   level: Level;
   /** Shown beside the headline. */
   tools?: ReactNode;
+  /** Continues the line below the headline. */
+  outlook?: ReactNode;
 };
 
 /** States what is down and what to do about it, at the top of the overview and of a member's page. */
@@ -62,6 +64,7 @@ export function Band(props: BandProps) {
                 </DocLink>
               ),
             )}
+            {props.outlook}
           </p>
         </div>
         <div className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-2 empty:hidden md:pt-1">

@@ -1,7 +1,8 @@
+import { isStandalone } from '~domain/members/standalone.ts';
 import { splitAtNames } from '../../../lib/text/untrusted-text.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Band } from '../../components/band/Band.tsx';
-import { HeaderNote, HeaderTools } from '../../components/slots.tsx';
+import { BandOutlook, HeaderNote, HeaderTools } from '../../components/slots.tsx';
 import { memberBriefing } from './member-briefing.ts';
 import { useMember } from './member-context.tsx';
 import { NeighborLinks } from './NeighborLinks.tsx';
@@ -14,6 +15,10 @@ export function MemberHeader() {
   const name = member.server_name;
   const { level, items } = memberBriefing(member, board);
   const isNamed = splitAtNames(items[0]?.title ?? '', [name]).some((part) => part.name);
+  const isInService = level === 'ok' && member.status === 'Online' && items[0]?.problems.length === 0;
+  const outlook = isInService && !isStandalone(view.snapshot) && (
+    <BandOutlook cluster={cluster} member={name} />
+  );
   const tools = (
     <>
       <NeighborLinks members={view.snapshot.members} current={name} cluster={cluster} />
@@ -26,7 +31,7 @@ export function MemberHeader() {
       <h1 className={isNamed ? 'sr-only' : 'line-clamp-3 text-xl font-semibold'}>
         <UntrustedText text={name} />
       </h1>
-      <Band {...{ board, level, items, tools }} member={name} evidence={<StatusSources />} />
+      <Band {...{ board, level, items, tools, outlook }} member={name} evidence={<StatusSources />} />
       <HeaderNote cluster={cluster} member={name} />
     </>
   );

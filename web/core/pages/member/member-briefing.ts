@@ -3,12 +3,10 @@
 import { isFaultItem, statementOf } from '~domain/briefing/statement.ts';
 import { conclusionOf } from '~domain/members/conclusion.ts';
 import { hasNoRoute, probeStatusOf } from '~domain/members/member-status.ts';
-import { isStandalone } from '~domain/members/standalone.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import type { Member } from '~wire/snapshot.ts';
 import type { Level } from '~wire/verdict.ts';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import { describeLossImpact } from './loss-impact.ts';
 
 type MemberBriefing = { level: Level; items: BriefingItem[] };
 
@@ -39,12 +37,9 @@ export function memberBriefing(
   if (own.length > 0 && (shape === 'evacuated' || own[0] === headline)) return { level: 'ok', items: own };
   const isUnprobed =
     probeStatusOf(member.probe, snapshot, nowMs).state === 'pending' && !hasNoRoute(member.probe);
-  const detail = [
-    ...(isUnprobed ? ['It has not been probed yet.'] : []),
-    ...(isStandalone(snapshot) ? [] : [describeLossImpact(member, snapshot, nowMs)]),
-  ];
+  const detail = isUnprobed ? 'It has not been probed yet.' : '';
   // A status without a problem, such as a silence during an election, is not known to be healthy.
   const level = shape === 'offline' ? 'unknown' : 'ok';
-  const statement = statementOf(level, `${name} is ${word.toLowerCase()}`, detail.join(' '));
+  const statement = statementOf(level, `${name} is ${word.toLowerCase()}`, detail);
   return { level, items: [{ ...statement, sinceMs: since?.witnessed ? since.atMs : null }, ...own] };
 }
