@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import { HOUR_MS } from '~domain/time.ts';
+import { keepUnits } from '../../lib/text/keep-units.ts';
 import { formatCount } from '../../lib/text/units.ts';
 import type { Bounds } from '../../lib/time/intervals.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -68,10 +69,10 @@ export function OutageTable({ cluster, heads, rows, nowMs }: OutageTableProps) {
                 shape={row.isPlanned ? 'evacuated' : 'offline'}
                 className="size-3 translate-y-px"
               />
-              {row.length}
+              {keepUnits(row.length)}
             </span>,
             ...row.texts.map((text, index) =>
-              text === '' ? null : <UntrustedText key={index} text={text} />,
+              text === '' ? null : <UntrustedText key={index} text={keepUnits(text)} />,
             ),
             incidentLink(row) || null,
           ],

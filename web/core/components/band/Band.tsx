@@ -51,7 +51,8 @@ export function Band(props: BandProps) {
             {sinceMs !== null && sinceMs <= board.nowMs && headline.level !== 'notice' && (
               <>
                 {' · '}
-                <SinceWhen of={headline} nowMs={board.nowMs} /> ({formatDuration(board.nowMs - sinceMs)})
+                <SinceWhen of={headline} nowMs={board.nowMs} />{' '}
+                <span className="whitespace-nowrap">({formatDuration(board.nowMs - sinceMs)})</span>
               </>
             )}
             {detail !== '' && ' · '}

@@ -8,6 +8,7 @@ import { formatSpan } from '~domain/summary/incident-span.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { formatShare } from '~domain/text/share.ts';
 import { MINUTE_MS } from '~domain/time.ts';
+import { keepUnits } from '../../../../lib/text/keep-units.ts';
 import { within } from '../../../../lib/time/intervals.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
 import { statusHistoryQuery } from '../../../api/member-queries.ts';
@@ -90,7 +91,7 @@ export function MemberOutages({ query, problems, outages }: ReturnType<typeof us
         </Link>
       }
     >
-      <Ribbon states={states} bounds={bounds} note={notes.join(' ')} />
+      <Ribbon states={states} bounds={bounds} note={keepUnits(notes.join(' '))} />
       {rows.length > 0 && (
         <OutageTable cluster={cluster} heads={['What happened', 'Instances']} rows={rows} nowMs={nowMs} />
       )}
