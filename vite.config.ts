@@ -14,7 +14,8 @@ const proxyAddress = process.env['ROLLCALL_DEV_PROXY'] ?? 'http://127.0.0.1:8484
 const proxyPaths = ['/api', '/1.0', '/lxd', '/healthz', '/readyz', '/metrics'];
 
 /** Parts of the frame that a live page rarely shows, and that are useless without the proxy. */
-const ON_DEMAND = /\/(?:HistoryBanner|NoHistory|ReloadBanner|ActionRuns|SilenceNote|MemberOutlook)\.tsx$/;
+const ON_DEMAND =
+  /\/(?:HistoryBanner|NoHistory|ReloadBanner|ActionRuns|SilenceNote|MemberOutlook|ActionItems|ChangedCertificate|actions\/slots)\.tsx$/;
 
 export default defineConfig({
   plugins: [

@@ -19,11 +19,12 @@ function onDemand<Props extends object>(
 const actions = () => import('../features/actions/slots.tsx');
 const alerts = () => import('../features/alerts/slots.tsx');
 
+const StepAction = onDemand(async () => (await actions()).StepAction);
 const HeaderActions = onDemand(async () => (await actions()).HeaderActions);
 const HeaderSilence = onDemand(async () => (await alerts()).HeaderSilence);
 
 export const SLOTS: Slots = {
-  BandStep: onDemand(async () => (await actions()).StepAction),
+  BandStep: (props) => (props.item.nextStep?.action ? <StepAction {...props} /> : props.children),
   BandIncident: onDemand(async () => (await alerts()).BandAcknowledge),
   BandOutlook: onDemand(async () => (await import('../features/resilience/MemberOutlook.tsx')).MemberOutlook),
   HeaderTools: (props) => (
@@ -36,5 +37,5 @@ export const SLOTS: Slots = {
     async () => (await import('../features/alerts/components/SilenceNote.tsx')).SilenceNote,
   ),
   // An error would be repeated in every row.
-  RowTools: onDemand(async () => (await actions()).RowActions, null),
+  RowTools: onDemand(async () => (await import('../features/actions/RowActions.tsx')).RowActions, null),
 };

@@ -1,25 +1,26 @@
-import { type ReactNode, useId, useRef, useState } from 'react';
+import { lazy, useId, useRef, useState } from 'react';
 import { useParams } from 'react-router';
-import { useDashboard } from '../../core/components/useDashboard.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Popover } from '../../ui/Popover.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { Suspense } from '../../ui/Suspense.tsx';
+import type { MenuSubject } from './ActionItems.tsx';
 import { LazyActionDialog } from './LazyActionDialog.tsx';
-import type { Offer, OfferContext } from './offers.ts';
+import type { Offer } from './offers.ts';
+
+const ActionItems = lazy(async () => ({ default: (await import('./ActionItems.tsx')).ActionItems }));
 
 type ActionsMenuProps = {
   /**
    * The name of the object that the actions apply to, such as `node-3`. Used in the menu's accessible name.
    */
   about: string;
-  getOffers(context: OfferContext): readonly Offer[];
-  footer?: ReactNode;
+  subject: MenuSubject;
   /** Shows only the icon, for table rows. */
   small?: boolean;
 };
 
 /** A menu of actions. Render it only if `useCanAct` returns true. */
-export function ActionsMenu({ about, getOffers, footer, small = false }: ActionsMenuProps) {
+export function ActionsMenu({ about, subject, small = false }: ActionsMenuProps) {
   const { cluster = '' } = useParams();
   const id = useId();
   const menu = useRef<HTMLDivElement>(null);
@@ -51,46 +52,20 @@ export function ActionsMenu({ about, getOffers, footer, small = false }: Actions
         className="w-64 text-left font-normal whitespace-normal"
       >
         {open && (
-          <MenuItems
-            cluster={cluster}
-            getOffers={getOffers}
-            onSelect={(offer) => {
-              // Hiding the menu moves focus to its button, so the dialog returns focus there when it closes.
-              menu.current?.hidePopover();
-              setSelected(offer);
-            }}
-          />
+          <Suspense>
+            <ActionItems
+              cluster={cluster}
+              subject={subject}
+              onSelect={(offer) => {
+                // Hiding the menu moves focus to its button, so the dialog returns focus there when it closes.
+                menu.current?.hidePopover();
+                setSelected(offer);
+              }}
+            />
+          </Suspense>
         )}
-        {open && footer}
       </Popover>
       {selected !== null && <LazyActionDialog offer={selected} onClose={() => setSelected(null)} />}
     </>
   );
-}
-
-type MenuItemsProps = Pick<ActionsMenuProps, 'getOffers'> & { cluster: string; onSelect(offer: Offer): void };
-
-/** Unavailable actions are listed as text with their reason. */
-function MenuItems({ cluster, getOffers, onSelect }: MenuItemsProps) {
-  const { view, verdict, nowMs } = useDashboard(cluster);
-  const offers = getOffers({ snapshot: view.snapshot, verdict, nowMs });
-  return offers.map((offer, index) => {
-    const { label, disabledReason } = offer;
-    if (disabledReason === null) {
-      return (
-        <Button key={label} look="menu" onClick={() => onSelect(offer)}>
-          {label} …
-        </Button>
-      );
-    }
-    // Actions that are unavailable for the same reason share one menu entry.
-    const sameReason = offers.filter((each) => each.disabledReason === disabledReason);
-    if (sameReason.at(-1) !== offers[index]) return null;
-    return (
-      <p key={label} className="px-2.5 py-1.5 text-soft">
-        {sameReason.map((each) => each.label).join(', ')}
-        <UntrustedText text={disabledReason} className="block text-sm text-faint" />
-      </p>
-    );
-  });
 }

@@ -1,12 +1,10 @@
 /** The buttons and menus that actions add to the core's pages. */
 
 import { useCanAct } from '../../core/api/useCanAct.ts';
-import type { HeaderProps, RowProps, StepProps } from '../../core/components/slots.tsx';
+import type { HeaderProps, StepProps } from '../../core/components/slots.tsx';
 import { useDashboard } from '../../core/components/useDashboard.ts';
 import { ActionButton } from './ActionButton.tsx';
 import { ActionsMenu } from './ActionsMenu.tsx';
-import { ClusterActions, GroupActions, MemberActions } from './MemberActions.tsx';
-import { cancelOffer, warningOffers } from './offers/cluster.ts';
 import { instanceOffers, startOffer } from './offers/instances.ts';
 import { evacuateOrRestoreOffer } from './offers/maintenance.ts';
 import type { Offer } from './offers/offer.ts';
@@ -33,7 +31,8 @@ export function StepAction(props: StepProps) {
 export function HeaderActions(props: HeaderProps) {
   const { view, verdict, nowMs } = useDashboard(props.cluster);
   const canAct = useCanAct(props.cluster);
-  if (props.instance === undefined) return <MemberActions member={props.member} />;
+  if (props.instance === undefined)
+    return canAct && <ActionsMenu about={props.member} subject={{ kind: 'member', name: props.member }} />;
   const { value, stale } = props;
   if (!canAct || value === null) return null;
   const offers = stale ? [] : instanceOffers([value], { snapshot: view.snapshot, verdict, nowMs });
@@ -45,30 +44,7 @@ export function HeaderActions(props: HeaderProps) {
           <ActionButton offer={start} look="primary" />
         </div>
       )}
-      <ActionsMenu about={value.name} getOffers={(context) => instanceOffers([value], context)} />
+      <ActionsMenu about={value.name} subject={{ kind: 'instances', selected: [value], all: [value] }} />
     </>
   );
-}
-
-/** For instances, operations and warnings, the caller checks `useCanAct`. */
-export function RowActions(row: RowProps) {
-  switch (row.kind) {
-    case 'cluster':
-      return <ClusterActions />;
-    case 'member':
-      return <MemberActions member={row.name} inRow />;
-    case 'group':
-      return <GroupActions group={row.name} />;
-    case 'instances':
-      return (
-        <ActionsMenu
-          about="selected instances"
-          getOffers={(context) => instanceOffers(row.selected, context, row.all)}
-        />
-      );
-    case 'operation':
-      return <ActionButton offer={cancelOffer(row.operation)} />;
-    case 'warning':
-      return warningOffers(row.warning).map((offer) => <ActionButton key={offer.label} offer={offer} />);
-  }
 }

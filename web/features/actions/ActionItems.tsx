@@ -4,43 +4,64 @@ import { memberOfAction } from '~domain/activity/action.ts';
 import { productName } from '~domain/members/member-status.ts';
 import { actionsQuery } from '../../core/api/cluster-actions.ts';
 import { useNow } from '../../core/api/live-context.tsx';
-import { useCanAct } from '../../core/api/useCanAct.ts';
+import type { RowProps } from '../../core/components/slots.tsx';
 import { RelativeTime } from '../../core/components/time/RelativeTime.tsx';
 import { useDashboard } from '../../core/components/useDashboard.ts';
 import { runPieces } from '../../lib/activity/action-run.ts';
+import { Button } from '../../ui/Button.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { ActionsMenu } from './ActionsMenu.tsx';
-import { clusterOffers, groupOffers, memberOffers } from './offers.ts';
+import {
+  type Offer,
+  type OfferContext,
+  clusterOffers,
+  groupOffers,
+  instanceOffers,
+  memberOffers,
+} from './offers.ts';
 
-/**
- * The actions menu for a member. It is hidden if the user may not start actions, and the member's Commands
- * panel explains why.
- */
-export function MemberActions({ member: name, inRow = false }: { member: string; inRow?: boolean }) {
-  const { cluster = '' } = useParams();
-  if (!useCanAct(cluster)) return null;
-  const menu = (
-    <ActionsMenu
-      about={name}
-      small={inRow}
-      getOffers={(context) => {
-        const member = context.snapshot.members.find(({ server_name }) => server_name === name);
-        return member === undefined ? [] : memberOffers(member, context);
-      }}
-      footer={<LastRun member={name} />}
-    />
-  );
-  // The menu button stays at the visible end of the row when the table scrolls sideways. Clicks outside the
-  // button reach the row's link.
-  return inRow ? (
-    <td role="cell" className="pointer-events-none absolute inset-0 flex justify-end">
-      <div className="pointer-events-auto sticky right-0 mt-1.5 pr-1 h-6 max-md:mt-7 rounded-sm bg-surface min-[88rem]:bg-transparent">
-        {menu}
-      </div>
-    </td>
-  ) : (
-    menu
-  );
+export type MenuSubject = Exclude<RowProps, { kind: 'operation' | 'warning' }>;
+type MenuItemsProps = { cluster: string; subject: MenuSubject; onSelect(offer: Offer): void };
+
+export const ActionItems = (props: MenuItemsProps) => (
+  <>
+    <Offers {...props} />
+    {props.subject.kind === 'member' && <LastRun member={props.subject.name} />}
+    {props.subject.kind === 'cluster' && <ServerUiLink />}
+  </>
+);
+
+function offersFor(subject: MenuSubject, context: OfferContext): readonly Offer[] {
+  const { members, groups } = context.snapshot;
+  if (subject.kind === 'cluster') return clusterOffers(context);
+  if (subject.kind === 'instances') return instanceOffers(subject.selected, context, subject.all);
+  return subject.kind === 'member'
+    ? members.flatMap((each) => (each.server_name === subject.name ? memberOffers(each, context) : []))
+    : groups.flatMap((each) => (each.name === subject.name ? groupOffers(each, context) : []));
+}
+
+/** Unavailable actions are listed as text with their reason. */
+function Offers({ cluster, subject, onSelect }: MenuItemsProps) {
+  const { view, verdict, nowMs } = useDashboard(cluster);
+  const offers = offersFor(subject, { snapshot: view.snapshot, verdict, nowMs });
+  return offers.map((offer, index) => {
+    const { label, disabledReason } = offer;
+    if (disabledReason === null) {
+      return (
+        <Button key={label} look="menu" onClick={() => onSelect(offer)}>
+          {label} …
+        </Button>
+      );
+    }
+    // Actions that are unavailable for the same reason share one menu entry.
+    const sameReason = offers.filter((each) => each.disabledReason === disabledReason);
+    if (sameReason.at(-1) !== offers[index]) return null;
+    return (
+      <p key={label} className="px-2.5 py-1.5 text-soft">
+        {sameReason.map((each) => each.label).join(', ')}
+        <UntrustedText text={disabledReason} className="block text-sm text-faint" />
+      </p>
+    );
+  });
 }
 
 /** The member's last action in the past day, with its error if it failed. */
@@ -67,15 +88,6 @@ function LastRun({ member }: { member: string }) {
   );
 }
 
-export function ClusterActions() {
-  const { cluster = '' } = useParams();
-  return (
-    useCanAct(cluster) && (
-      <ActionsMenu about="the cluster" getOffers={clusterOffers} footer={<ServerUiLink />} />
-    )
-  );
-}
-
 /** Links to the server's own web UI, for tasks that Rollcall does not cover. */
 function ServerUiLink() {
   const { cluster = '' } = useParams();
@@ -92,20 +104,5 @@ function ServerUiLink() {
       Open the {productName(identity)} UI
       <span className="block text-sm text-faint">Instances, networks and storage, if the UI is enabled</span>
     </a>
-  );
-}
-
-export function GroupActions({ group: name }: { group: string }) {
-  const { cluster = '' } = useParams();
-  if (!useCanAct(cluster)) return null;
-  return (
-    <ActionsMenu
-      about={name}
-      small
-      getOffers={(context) => {
-        const group = context.snapshot.groups.find((each) => each.name === name);
-        return group === undefined ? [] : groupOffers(group, context);
-      }}
-    />
   );
 }
