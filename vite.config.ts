@@ -15,7 +15,7 @@ const proxyPaths = ['/api', '/1.0', '/lxd', '/healthz', '/readyz', '/metrics'];
 
 /** Parts of the frame that a live page rarely shows, and that are useless without the proxy. */
 const ON_DEMAND =
-  /\/(?:HistoryBanner|NoHistory|ReloadBanner|ActionRuns|SilenceNote|MemberOutlook|ActionItems|ChangedCertificate|actions\/slots)\.tsx$/;
+  /\/(?:HistoryBanner|NoHistory|ReloadBanner|ActionRuns|SilenceNote|MemberOutlook|ActionItems|ChangedCertificate|AccessNotice|NoMembersNotice|actions\/slots)\.tsx$/;
 
 export default defineConfig({
   plugins: [
