@@ -69,11 +69,11 @@ export type ClusterPolls = {
   /** A restart that fails to start its instance sends no event, so the instance is read when the operation fails. */
   onOperationEnd(operation: Operation): void;
   /**
-   * Call when membership or a member's status changes. LXD lists the instances of an Offline member as Error
+   * Call when a member's status changes. LXD lists the instances of an Offline member as Error
    * but sends no event.
    */
   refreshInstances(): void;
-  /** Call when a reachable member has Unknown instances. The other instances stay current. */
+  /** Call when a reachable member is new or has Unknown instances. The other instances stay current. */
   refreshUnknown(): void;
   /** Ignores the load limit of the list. Call it only after rare changes that affect many instances. */
   refreshInstancesNow(): void;

@@ -75,3 +75,13 @@ it('reads each change of the healing setting despite slow responses', async () =
     );
   }
 });
+
+it('keeps the instances current while a member joins', async () => {
+  const { control, during, pass, watching, isOutdated } = await startWithDelayedList();
+  while (isOutdated()) await pass(1000);
+  const seen = watching.snapshots.length;
+  await during(control.add('node-9'));
+  await pass(10_000);
+  expect(watching.latest().members.map(({ server_name }) => server_name)).toContain('node-9');
+  expect(watching.snapshots.slice(seen).some(({ rings }) => rings.instances.outdated)).toBe(false);
+});

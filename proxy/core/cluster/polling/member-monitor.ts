@@ -163,7 +163,9 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
       if (before.length > 0) {
         // Until the list is read, the instances of all members are shown as outdated, so an outage cannot wait.
         if (changed.some(({ status }) => status === 'Offline')) clusterPolls.refreshInstancesNow();
-        else clusterPolls.refreshInstances();
+        else if (changed.some(({ url }) => previousStatus.has(url))) clusterPolls.refreshInstances();
+        // A member joins without instances, so those of the others stay current.
+        else clusterPolls.refreshUnknown();
         // Refresh operations, because only they show whether the evacuation is still running and an event may
         // have been missed.
         if (changed.some(({ status }) => status === 'Evacuated')) clusterPolls.refreshOperations();
