@@ -127,6 +127,12 @@ function unreadOf({ instances, states }: InstanceFindingsDeps, snapshot: Cluster
   });
 }
 
+const leftStoppedOn = ({ instances, watch }: InstanceFindingsDeps, member: string): string[] =>
+  instances
+    .on(member)
+    .filter((each) => each.reason?.kind === 'planned-work' && isWatched(each, watch()))
+    .map(qualifiedName);
+
 /** Returns the evidence that concerns problems which have already ended. */
 function lateEvidenceOf({
   states,
@@ -249,6 +255,7 @@ export function deriveInstanceFindings(
         hidden,
         ...lateEvidenceOf(deps),
         workloads: observe && workloadsOf(deps, awaited, observe, snapshot),
+        leftStopped: (member) => leftStoppedOn(deps, member),
         unread: watched.map(qualifiedName).toSorted(),
         unwatched: new Set([...unwatched, ...stillDown].map(qualifiedName)),
       },

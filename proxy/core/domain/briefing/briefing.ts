@@ -22,7 +22,7 @@ import { leading, paragraph } from '../text/clause.ts';
 import { leadingReason } from '../verdict/assess.ts';
 import { causesOf, splitByPhase } from './causes.ts';
 import { describeWhyDown, detailOf } from './detail.ts';
-import { healthyItem } from './healthy.ts';
+import { healthyItem, leftStoppedSuffix } from './healthy.ts';
 import { isFaultItem } from './statement.ts';
 
 /** This fits one line of the overview on a laptop. */
@@ -141,7 +141,8 @@ function ownItem(
   const clause =
     (down.length > 0 ? titleOf(account, { maxInstanceNames: 1 }) : null) ??
     clauseOfAlike([problem, ...others], undefined, nameList);
-  const title = figure ?? leading(clause);
+  const suffix = first.code === 'down-for-maintenance' ? leftStoppedSuffix(group.members, situation) : '';
+  const title = figure ?? leading(clause) + suffix;
   if (reason.level === 'notice' || reason.level === 'unknown' || first.subject.kind === 'cluster') {
     const voters = reason.level === 'notice' && spareVotersOf(situation) === 0 ? NO_SPARE_VOTER : '';
     return {

@@ -1,9 +1,12 @@
 import type { BriefingItem } from '../../wire/briefing.ts';
+import type { Member } from '../../wire/snapshot.ts';
 import { NO_SPARE_VOTER, spareVotersOf } from '../account/spare-voters.ts';
 import { hasRestarted } from '../disruptions/phase.ts';
 import { areInstancesLive } from '../freshness.ts';
+import { countOf, namesIn } from '../instances/instance-lists.ts';
 import { isStandalone } from '../members/standalone.ts';
-import { instanceCount, namesWithBe } from '../problems/phrases.ts';
+import { instanceCount, nameList, namesWithBe } from '../problems/phrases.ts';
+import { isOpenProblem } from '../problems/record.ts';
 import { type Situation, membersWhere } from '../problems/situation.ts';
 import { describeCephCoverage } from '../resources/ceph.ts';
 import { paragraph } from '../text/clause.ts';
@@ -24,13 +27,35 @@ function describeHeadroom(situation: Situation): string {
   return `The cluster database survives the loss of ${headroom} ${headroom === 1 ? 'member' : 'members'}.`;
 }
 
+/** Continues a title about evacuated members with the watched instances that wait for their restore. */
+export function leftStoppedSuffix(
+  members: readonly Member[],
+  { snapshot: { problems = [] } }: Situation,
+): string {
+  const own = problems.filter(
+    (each) => isOpenProblem(each) && members.some(({ server_name }) => server_name === each.subject.member),
+  );
+  // A member's evacuation and its downtime can be open together, with the same list.
+  const lists = [
+    ...new Map(
+      own.filter((each) => countOf(each, 'leftStopped') > 0).map((each) => [each.subject.member, each]),
+    ).values(),
+  ];
+  const total = lists.reduce((sum, each) => sum + countOf(each, 'leftStopped'), 0);
+  const names = nameList(
+    lists.flatMap((each) => namesIn(each, 'leftStopped')),
+    { max: 2, total },
+  );
+  return total === 0 ? '' : `, ${names} ${total === 1 ? 'stays' : 'stay'} stopped`;
+}
+
 function titleOf(situation: Situation): string {
   const { length } = situation.snapshot.members;
   if (isStandalone(situation.snapshot)) return 'The server is online';
   const evacuated = membersWhere(situation, ({ shape }) => shape === 'evacuated');
   if (evacuated.length === 0) return onlineClause(length, length);
   const areBack = evacuated.every((each) => each.disruption?.outage?.planned === true && hasRestarted(each));
-  return `${namesWithBe(evacuated)} ${areBack ? 'back and can be restored' : 'evacuated'}`;
+  return `${namesWithBe(evacuated)} ${areBack ? 'back and can be restored' : 'evacuated'}${leftStoppedSuffix(evacuated, situation)}`;
 }
 
 /** The headline of a cluster in which every member is online or evacuated. */

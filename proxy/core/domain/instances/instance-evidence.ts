@@ -31,6 +31,8 @@ export type InstanceEvidence = {
   unread: readonly string[];
   /** The names of the instances that would be unread, or awaited after an outage, if they were watched. */
   unwatched?: ReadonlySet<string>;
+  /** Returns the names of the watched instances that the member's evacuation has stopped. */
+  leftStopped?(member: string): string[];
   /** By member. Null until the instances have been listed. */
   workloads: ReadonlyMap<string, Workload> | null;
 };

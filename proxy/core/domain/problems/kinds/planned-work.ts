@@ -4,6 +4,7 @@ import type { Maintenance } from '../../../wire/maintenance.ts';
 import type { Since } from '../../../wire/since.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { memberCondition } from '../../conditions.ts';
+import { listParams } from '../../instances/instance-lists.ts';
 import {
   evacuationBehind,
   isEvacuatedByOperator,
@@ -25,6 +26,11 @@ const plannedWork = (member: Member, since: Since): Finding => ({
   since,
   isPlanned: member.evacuatedBy === undefined && member.disruption?.cause !== 'unknown',
 });
+
+function withLeftStopped(finding: Finding, { snapshot }: Situation): Finding {
+  const names = snapshot.instanceEvidence?.leftStopped?.(finding.subject.member ?? '') ?? [];
+  return names.length === 0 ? finding : { ...finding, params: listParams('leftStopped', names) };
+}
 
 const notice: Pick<ProblemKind, 'recovery' | 'notifies' | 'nextStep'> = {
   recovery: byMemberList,
@@ -106,7 +112,9 @@ export const downForMaintenance: ProblemKind = {
   detect: (situation) =>
     membersWhere(situation, ({ shape }) => shape === 'evacuated')
       .filter((member) => memberCondition(member, situation.snapshot, situation.nowMs) === 'planned')
-      .map((member) => plannedWork(member, (member.probe.database ?? member.probe).since)),
+      .map((member) =>
+        withLeftStopped(plannedWork(member, (member.probe.database ?? member.probe).since), situation),
+      ),
   recovery: byMember(({ probe }, situation) => {
     if (probe.state === 'answering' && !isPartitioned({ probe }))
       return { outcome: 'recovered', at: (probe.database ?? probe).since };
@@ -130,7 +138,7 @@ export const evacuated: ProblemKind = {
           !isEvacuationIncomplete(member) &&
           isEvacuatedByOperator(member),
       )
-      .map((member) => plannedWork(member, member.statusSince)),
+      .map((member) => withLeftStopped(plannedWork(member, member.statusSince), situation)),
   recovery: byRestore,
   label: 'evacuated',
   wording: { present: is('evacuated'), past: was('evacuated'), resolved: is('restored') },
