@@ -18,7 +18,7 @@ import type { Fact, HistoryStore, StoreFailure, UsagePoint, UsageQuery } from '.
 import type { UnreadableRow } from '../stored/read.ts';
 import { decodeFacts } from './decode.ts';
 import { type NamedPeriod, namedPeriods } from './instance-names.ts';
-import { instanceSpans } from './instance-spans.ts';
+import { instanceSpans, readabilityOf } from './instance-spans.ts';
 import { INSTANCE_RANGES, instanceSeriesOf, usageResponseOf } from './past-usage.ts';
 import { instancesAt } from './rehydrate.ts';
 import { dataGapsOf } from './status-history.ts';
@@ -137,6 +137,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
     ]);
     const tail = last === null ? [] : trailingGap(last.atMs);
     const gaps = [...dataGapsOf(context, unreadable), ...tail].filter((gap) => gap.fromMs <= atMs);
+    const readability = readabilityOf(context, unreadable);
     const readPeriod = async (period: NamedPeriod) => {
       const states = store.over(
         cluster,
@@ -147,7 +148,8 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
       );
       const interruptions = interruptionsOf(await unwrap(states), unreadable);
       const spans = instanceSpans({
-        facts: [...context, ...period.facts],
+        facts: period.facts,
+        readability,
         interruptions,
         gaps,
         fromMs: Math.max(period.fromMs, last?.firstMs ?? atMs),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DataGap } from '../../wire/history-point.ts';
 import type { Fact } from '../store.ts';
-import { instanceSpans } from './instance-spans.ts';
+import { instanceSpans, readabilityOf } from './instance-spans.ts';
 
 function list(fromMs: number, isFresh = true): Fact {
   const poll = { status: 'ok', failure: null, failingSinceMs: null, observed: 'fresh', everyMs: 1 };
@@ -37,9 +37,15 @@ const on = (location: string, fromMs: number, status: string | null, fields = {}
 });
 
 const spansOf = (facts: Fact[], gaps: DataGap[] = []) =>
-  instanceSpans({ interruptions: [], facts, gaps, fromMs: 10, toMs: 100, unreadable: [] }).map(
-    ({ fromMs, toMs, state, status, member }) => `${fromMs}-${toMs} ${status ?? state} ${member}`,
-  );
+  instanceSpans({
+    interruptions: [],
+    facts,
+    readability: readabilityOf(facts, []),
+    gaps,
+    fromMs: 10,
+    toMs: 100,
+    unreadable: [],
+  }).map(({ fromMs, toMs, state, status, member }) => `${fromMs}-${toMs} ${status ?? state} ${member}`);
 
 test('tracks an instance through creation, a move and deletion', () => {
   const facts = [on('a', 20, 'Running'), on('b', 40, 'Running'), on('a', 40, null), on('b', 50, 'Stopped')];
@@ -84,7 +90,15 @@ test.each([
 ])('finds the host-related downtime of an instance that %s', (_, next, expected) => {
   const lost = on('a', 30, 'Unknown', { lastKnown: { status: 'Running', atMs: 29 } });
   const facts = [list(0), on('a', 0, 'Running'), lost, next];
-  const spans = instanceSpans({ interruptions: [], facts, gaps: [], fromMs: 10, toMs: 100, unreadable: [] });
+  const spans = instanceSpans({
+    interruptions: [],
+    facts,
+    readability: readabilityOf(facts, []),
+    gaps: [],
+    fromMs: 10,
+    toMs: 100,
+    unreadable: [],
+  });
   expect(spans.filter((span) => span.downWithHost).map(({ fromMs, toMs }) => [fromMs, toMs])).toEqual(
     expected,
   );

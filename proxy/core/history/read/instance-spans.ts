@@ -8,13 +8,14 @@ import type { Fact } from '../store.ts';
 import { SlowPollsFact } from '../stored/cluster.ts';
 import { InstanceFact } from '../stored/instance.ts';
 import { MemberLane } from '../stored/lanes.ts';
-import { type UnreadableRow, readRow } from '../stored/read.ts';
+import { type UnreadableRow, lazilyCompiled, readRow } from '../stored/read.ts';
 import { type ObservedSpan, turningPointsOf, withConditions } from './span-conditions.ts';
 import { type Interruption, type Period, doubtsOf, hostDowntimeOf } from './transitions.ts';
 
 export type SpanInputs = {
-  /** The instance's records on any member, the `rings` records and the member lanes. */
+  /** The instance's records on any member. */
   facts: readonly Fact[];
+  readability: readonly Readability[];
   interruptions: readonly Interruption[];
   gaps: readonly DataGap[];
   fromMs: number;
@@ -24,6 +25,27 @@ export type SpanInputs = {
 
 const UNKNOWN = 'Unknown';
 
+const CompiledInstance = lazilyCompiled(InstanceFact);
+const CompiledPolls = lazilyCompiled(SlowPollsFact);
+
+/** Whether the instances of a member could be read from `atMs` on. A null member stands for the whole list. */
+type Readability = { atMs: number; member: string | null; isReadable: boolean };
+
+/** Parses the `rings` records and the member lanes, which all instances share. */
+export const readabilityOf = (facts: readonly Fact[], unreadable: UnreadableRow[]): Readability[] =>
+  facts.flatMap((fact): Readability[] => {
+    const atMs = fact.fromMs;
+    if (fact.kind === 'rings') {
+      const isReadable = readRow(CompiledPolls, fact, unreadable)?.instances.observed === 'fresh';
+      return [{ atMs, member: null, isReadable }];
+    }
+    const member = fact.kind === 'lane' ? memberOfLane(fact.name) : null;
+    if (member === null) return [];
+    // Earlier versions stored the server's status for the instances of an offline member, which is Error.
+    const lane = fact.value === null ? undefined : readRow(MemberLane, fact, unreadable);
+    return [{ atMs, member, isReadable: lane?.status !== 'Offline' || lane.ours === 'answering' }];
+  });
+
 /** Before store format 6, only the instance's next reading shows that it did not survive an outage of its host. */
 function unrecordedDowntimes(facts: readonly Fact[]): Period[] {
   const own = facts.filter(({ kind, value }) => memberOfInstanceKind(kind) !== null && value !== null);
@@ -31,7 +53,7 @@ function unrecordedDowntimes(facts: readonly Fact[]): Period[] {
   return own
     .toSorted((a, b) => a.fromMs - b.fromMs)
     .flatMap((fact) => {
-      const instance = readRow(InstanceFact, fact, []);
+      const instance = readRow(CompiledInstance, fact, []);
       if (instance === undefined) return [];
       const { status, lastKnown, lastUsedAtMs, stoppedWithMember } = instance;
       if (lastKnown !== undefined || (status === 'Error' && lastUsedAtMs !== null))
@@ -47,6 +69,7 @@ function unrecordedDowntimes(facts: readonly Fact[]): Period[] {
 
 export function instanceSpans({
   facts,
+  readability,
   interruptions,
   gaps,
   fromMs,
@@ -54,31 +77,21 @@ export function instanceSpans({
   unreadable,
 }: SpanInputs): InstanceSpan[] {
   const statusByMember = new Map<string, Pick<Instance, 'status' | 'reason' | 'downWithHost'>>();
-  const unreachable = new Set<string>();
-  let isListFresh = false;
+  const readable = new Map<Readability['member'], boolean>();
   /** The number of periods of each kind that contain the current time. */
   const open = { gap: 0, doubt: 0, down: 0, unrecordedDown: 0 };
 
   const apply = (fact: Fact): void => {
     const host = memberOfInstanceKind(fact.kind);
-    const laneMember = fact.kind === 'lane' ? memberOfLane(fact.name) : null;
-    if (host !== null) {
-      if (fact.value === null) statusByMember.delete(host);
-      else statusByMember.set(host, readRow(InstanceFact, fact, unreadable) ?? { status: UNKNOWN });
-    } else if (laneMember !== null) {
-      // Earlier versions stored the server's status for the instances of an offline member, which is Error.
-      const lane = fact.value === null ? undefined : readRow(MemberLane, fact, unreadable);
-      if (lane?.status === 'Offline' && lane.ours !== 'answering') unreachable.add(laneMember);
-      else unreachable.delete(laneMember);
-    } else if (fact.kind === 'rings') {
-      isListFresh = readRow(SlowPollsFact, fact, unreadable)?.instances.observed === 'fresh';
-    }
+    if (host === null) return;
+    if (fact.value === null) statusByMember.delete(host);
+    else statusByMember.set(host, readRow(CompiledInstance, fact, unreadable) ?? { status: UNKNOWN });
   };
   const current = (): Omit<ObservedSpan, 'fromMs' | 'toMs'> => {
     const [member = null, stored] = [...statusByMember].at(-1) ?? [];
     const status = stored?.status ?? null;
     const isUnread =
-      open.gap + open.doubt > 0 || !isListFresh || (member !== null && unreachable.has(member));
+      open.gap + open.doubt > 0 || readable.get(null) !== true || readable.get(member) === false;
     const isHostDown =
       open.down > 0 || ((open.unrecordedDown > 0 || stored?.downWithHost === true) && open.gap === 0);
     if (isUnread || status === UNKNOWN || (open.down > 0 && status === 'Running'))
@@ -103,6 +116,10 @@ export function instanceSpans({
   const steps = [
     ...[...turns].map((atMs) => ({ atMs, run: () => {} })),
     { atMs: fromMs, run: () => {} },
+    ...readability.map(({ atMs, member, isReadable }) => ({
+      atMs,
+      run: () => void readable.set(member, isReadable),
+    })),
     ...facts.map((fact) => ({ atMs: fact.fromMs, run: () => apply(fact) })),
     ...during(
       'gap',
