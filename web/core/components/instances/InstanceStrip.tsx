@@ -6,7 +6,7 @@ import { useParams } from 'react-router';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { MAX_SPAN_INSTANCES, availabilityOf } from '~domain/instances/spans.ts';
 import { formatShare } from '~domain/text/share.ts';
-import { MINUTE_MS } from '~domain/time.ts';
+import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
 import type { Instance } from '~wire/instance.ts';
 import { toSegments } from '../../../lib/time/intervals.ts';
@@ -60,10 +60,12 @@ export function useStrips(nowMs: number, rangeMs: number): Strips {
     };
   });
   const toMs = at === 'live' ? null : at;
+  // Long ranges are expensive to read, and a change of status reloads them anyway.
+  const stepMs = rangeMs > DAY_MS ? 5 * MINUTE_MS : MINUTE_MS;
   const range = {
-    fromMs: Math.ceil(((toMs ?? nowMs) - rangeMs) / MINUTE_MS) * MINUTE_MS,
+    fromMs: Math.ceil(((toMs ?? nowMs) - rangeMs) / stepMs) * stepMs,
     toMs,
-    revision: [Math.floor(nowMs / MINUTE_MS), wanted],
+    revision: [Math.floor(nowMs / stepMs), wanted],
   };
   const { data: spans, isError } = useQuery({
     ...instanceSpansQuery(
