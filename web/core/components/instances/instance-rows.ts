@@ -127,7 +127,7 @@ const searchableFields = (instance: Instance): string[] => [
 ];
 
 export const statusesOf = (row: InstanceRow): string[] => [
-  row.status,
+  ...(row.staysStopped ? [] : [row.status]),
   shownStatus(row),
   ...(hasProblem(row) ? [HAS_PROBLEM] : []),
   ...(row.watched === false ? [UNWATCHED] : []),
