@@ -30,6 +30,7 @@ const notIsolated = (page: Page): Promise<string[]> =>
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     for (let text = walker.nextNode(); text !== null; text = walker.nextNode()) {
       if (!/[\\u202a-\\u202e\\u2066-\\u2069]/.test(text.data)) continue;
+      if (/\\u202e\\S*\\s+\\S/.test(text.data) && !text.parentElement.closest('pre, code, script')) found.push(text.data.slice(0, 120));
       let element = text.parentElement;
       let apart = false;
       for (;;) {

@@ -1,5 +1,6 @@
 import { splitReferences } from '../lib/manual.ts';
 import { DocLink } from './DocLink.tsx';
+import { isolateOverrides } from './UntrustedText.tsx';
 
 type MessageProps = { text: string | null | undefined; prefix?: string; className?: string };
 
@@ -15,7 +16,7 @@ export function Message({ text, prefix = '', className }: MessageProps) {
       <bdi className={className}>
         {splitReferences(text).map((part, index) =>
           typeof part === 'string' ? (
-            part
+            isolateOverrides(part)
           ) : (
             <DocLink key={index} page={part.target}>
               Manual: {part.title}

@@ -1,4 +1,4 @@
-import { createContext, use } from 'react';
+import { type ReactNode, createContext, use } from 'react';
 import type { ShortNames } from '../lib/text/short-names.ts';
 import { clip } from '../lib/text/untrusted-text.ts';
 
@@ -9,6 +9,15 @@ const MAX_LENGTH = 300;
 
 /** The names that `UntrustedText` shortens. */
 export const ShortNamesContext = createContext<ShortNames | undefined>(undefined);
+
+const BIDI_CONTROL = /[\u202a-\u202e\u2066-\u2069]/;
+
+/** Ends a directional override with its word, so that a name cannot reverse the rest of a sentence. */
+export function isolateOverrides(text: string): ReactNode {
+  if (!BIDI_CONTROL.test(text)) return text;
+  const words = text.split(/([.,:;]?\s|\.$)/);
+  return words.map((word, index) => (BIDI_CONTROL.test(word) ? <bdi key={index}>{word}</bdi> : word));
+}
 
 type UntrustedTextProps = {
   text: string | null;
@@ -34,7 +43,7 @@ export function UntrustedText({ text, prefix = '', className, full = false }: Un
           <span key={index} className={part.isHidden ? 'elided' : undefined}>
             {part.text}
           </span>
-        )) ?? whole}
+        )) ?? isolateOverrides(whole)}
       </bdi>
     </>
   );

@@ -31,7 +31,7 @@ export function ClusterCard({ summary, nowMs, heading: Heading }: ClusterCardPro
         <span className="text-sm font-medium text-tone">{look.label}</span>
       </header>
       <p className="line-clamp-4 text-lg leading-snug">
-        <bdi>{keepUnits(summary.sentence)}</bdi>
+        <UntrustedText text={keepUnits(summary.sentence)} full />
       </p>
       {!statesQuorum && <p className="line-clamp-2 text-soft">{summary.quorumSentence}</p>}
       {run !== undefined && (

@@ -2,6 +2,7 @@ import { Link, useParams } from 'react-router';
 import type { ReasonSubject } from '~wire/verdict.ts';
 import { keepUnits } from '../../lib/text/keep-units.ts';
 import { splitAtNames } from '../../lib/text/untrusted-text.ts';
+import { isolateOverrides } from '../../ui/UntrustedText.tsx';
 import { usePaths } from '../url/paths.ts';
 
 type SentenceProps = {
@@ -37,7 +38,7 @@ export function Sentence({ text, members, subjects = [], unlinked, cluster: give
     return followsName ? (PUNCTUATION.exec(piece.text)?.[0] ?? '') : '';
   };
   return pieces.map((piece, index) => {
-    if (!piece.name) return keepUnits(piece.text.slice(punctuationAt(index).length));
+    if (!piece.name) return isolateOverrides(keepUnits(piece.text.slice(punctuationAt(index).length)));
     const path = links.get(piece.text) ?? null;
     return (
       // Avoids a line break at a hyphen in the name, or before the punctuation that follows it.
