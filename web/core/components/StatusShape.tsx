@@ -17,6 +17,7 @@ const ICONS: Readonly<Record<StatusShapeKind, ReactNode>> = {
     <path
       d="M8 3.2 13.6 12.8H2.4Z"
       fill="currentColor"
+      className="fill-(--glow)"
       stroke="currentColor"
       strokeWidth="1.6"
       strokeLinejoin="round"

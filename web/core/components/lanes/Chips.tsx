@@ -24,12 +24,13 @@ export function Chips<T>({ intervals, bounds, widthPx, bands, labelOf }: ChipsPr
     const roomPx = Math.min(widthPx, toPx(toMs, bounds, widthPx)) - x;
     const chip = roomPx < MIN_WIDTH_PX ? null : labelOf(interval);
     if (chip === null) return null;
+    const isLight = chip.shape === 'evacuated' || chip.shape === 'attention';
     const { top, height } = bands.offline;
     return (
       <span
         key={fromMs}
         style={{ left: x, top, height, width: roomPx }}
-        className={`${TONES[chip.shape]} absolute flex items-center gap-1 bg-(--mark) strong:bg-(--tone) px-1.5 text-xs font-medium text-surface forced-color-adjust-none [&>svg]:text-surface`}
+        className={`${TONES[chip.shape]} absolute flex items-center gap-1 bg-(--bar) strong:bg-(--tone) px-1.5 text-xs font-medium ${isLight ? 'text-[#000] strong:text-surface forced-colors:text-surface' : 'text-surface'} forced-color-adjust-none [&>svg]:text-current`}
       >
         <StatusShape shape={chip.shape} className="size-2.5" />
         <UntrustedText text={chip.label} className="one-line" />

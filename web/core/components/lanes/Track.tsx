@@ -30,7 +30,7 @@ export function Track({ pieces, bands }: TrackProps) {
         key={shape}
         d={pathOf(own, bands[shape])}
         fill={`url(#${scope}-unknown)`}
-        className={`${TONES[shape]} ${shape === 'unknown' ? '' : 'fill-(--mark)'}`}
+        className={`${TONES[shape]} ${shape === 'unknown' ? '' : 'fill-(--bar)'}`}
       />
     );
   });
