@@ -15,8 +15,8 @@ const HEIGHT_PX = 14;
 const BANDS: readonly { shape: StatusShapeKind; heightPx: number; fill: string }[] = [
   { shape: 'online', heightPx: 4, fill: 'fill-online-mark' },
   { shape: 'unknown', heightPx: 4, fill: 'fill-surface' },
-  { shape: 'evacuated', heightPx: 7, fill: 'fill-evacuated-mark' },
-  { shape: 'attention', heightPx: 10, fill: 'fill-attention-mark' },
+  { shape: 'evacuated', heightPx: 7, fill: 'fill-evacuated-bar' },
+  { shape: 'attention', heightPx: 10, fill: 'fill-attention-bar' },
   { shape: 'offline', heightPx: HEIGHT_PX, fill: 'fill-offline-mark' },
 ];
 

@@ -11,6 +11,7 @@ import { formatFull } from '../../../lib/time/instant.ts';
 import { formatRelative } from '../../../lib/time/relative.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 
 type ComparisonSideProps = {
   title: string;
@@ -57,7 +58,7 @@ export function ComparisonSide({ title, cluster, at, onGo }: ComparisonSideProps
               <strong className="font-semibold text-tone">{look.label}</strong>
             </span>
             <span className="min-w-0 text-soft">
-              <bdi>{verdict.sentence}</bdi>
+              <UntrustedText text={verdict.sentence} full />
             </span>
           </p>
         )}

@@ -15,8 +15,8 @@ const BAR_PX = 6;
 /** In paint order, so that no number of harmless bars can cover a severe one. */
 const BAR_STYLES = [
   { shape: null, className: 'fill-soft opacity-70' },
-  { shape: 'evacuated', className: 'fill-evacuated-mark/30 stroke-evacuated-mark' },
-  { shape: 'attention', className: 'fill-attention-mark' },
+  { shape: 'evacuated', className: 'fill-evacuated-bar/30 stroke-evacuated-bar' },
+  { shape: 'attention', className: 'fill-attention-bar' },
   { shape: 'offline', className: 'fill-offline-mark' },
 ] as const;
 

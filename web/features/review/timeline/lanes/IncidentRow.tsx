@@ -26,7 +26,7 @@ export function IncidentRow({ events, bounds, widthPx, endMs }: IncidentRowProps
         )}
         <span
           style={{ width: Math.max(3, xOf(event.endMs ?? endMs) - left) }}
-          className="absolute bottom-1 h-1 rounded-full bg-(--mark)"
+          className="absolute bottom-1 h-1 rounded-full bg-(--bar)"
         />
       </div>
     );
