@@ -35,10 +35,10 @@ export function Band(props: BandProps) {
   return (
     <section
       aria-label="Verdict"
-      className={`${TONES[shape]} ${level === 'unknown' ? 'hatched' : ''} ${level === 'critical' ? 'tint-tone [--tint:12%]' : 'bg-surface'} min-w-0 rounded-md border border-line border-l-4 border-l-(--glow)`}
+      className={`${TONES[shape]} ${level === 'unknown' ? 'hatched' : ''} ${level === 'critical' ? 'tint-tone [--tint:12%]' : 'bg-surface'} flex min-w-0 flex-col rounded-md border border-line border-l-4 border-l-(--glow)`}
     >
-      <div className="flex flex-wrap items-start justify-between gap-x-6 gap-y-2 py-3.5 pr-5 pl-4">
-        <div className="min-w-0 flex-[1_1_32rem]">
+      <div className="flex flex-wrap items-start justify-between gap-x-6 gap-y-2 py-3.5 pr-5 pl-4 max-md:contents">
+        <div className="min-w-0 max-md:px-4 max-md:py-3 md:flex-[1_1_32rem]">
           <Heading className="line-clamp-4 text-verdict font-medium tracking-[-0.012em] text-pretty">
             <Sentence text={title} {...names} />
           </Heading>
@@ -68,7 +68,7 @@ export function Band(props: BandProps) {
             {props.outlook}
           </p>
         </div>
-        <div className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-2 empty:hidden md:pt-1">
+        <div className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-2 empty:hidden max-md:order-1 max-md:px-4 max-md:pb-3 md:pt-1">
           {tools}
           {(problems.length > 0 || board.view.snapshot.incident !== undefined) && (
             <Suspense>

@@ -99,13 +99,13 @@ export function Problems({ board, items: [headline, ...others], member, evidence
           {evidence}
         </Consequences>
       </div>
-      <ol aria-label="Problems" className="empty:hidden">
+      <ol aria-label="Problems" className="order-2 empty:hidden">
         {others.slice(0, showsAll ? undefined : kept).map((item) => (
           <ProblemRow key={item.key} board={board} item={item} member={member} />
         ))}
       </ol>
       {more > 0 && (
-        <p className="border-t border-line py-1 pl-4 text-sm">
+        <p className="order-2 border-t border-line py-1 pl-4 text-sm">
           <Button
             look="link"
             aria-expanded={showsAll}
