@@ -69,7 +69,7 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
   await test.step('the table scrolls to the last instance', async () => {
     // Instances in Error soon become problems. Their rows then grow, which moves the end of the list.
     await expect(state.getByRole('button', { name: /^With a problem/ })).toContainText('100');
-    await table.hover();
+    await rows.first().hover();
     await page.mouse.wheel(0, 10_000_000);
     await expect(rows.last()).toHaveAttribute('aria-rowindex', String(INSTANCES + 1));
     await expect(rows.last()).toBeInViewport();

@@ -193,8 +193,13 @@ test.describe('with full read access', () => {
       const scroller = page.getByRole('group', { name: 'Instances' });
       await scroller.focus();
       await page.keyboard.press('End');
-      await expect.poll(() => scrollTopOf(scroller)).toBeGreaterThan(10_000);
+      await expect.poll(() => scrollTopOf(page.locator('html'))).toBeGreaterThan(10_000);
       await expect(table.locator('[aria-rowindex="1001"]')).toBeInViewport();
+      const last = table.locator('[aria-rowindex="1001"]').getByRole('link').first();
+      await last.click();
+      await expect(table).toBeHidden();
+      await page.goBack();
+      await expect(last).toBeInViewport();
       await expectAccessible(page, 'a thousand instances');
     });
   });

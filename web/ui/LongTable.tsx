@@ -10,7 +10,7 @@ import {
 import type { Sort } from '../lib/rows.ts';
 import { Button } from './Button.tsx';
 import { Icon } from './Icon.tsx';
-import { fitNameColumns } from './name-columns.ts';
+import { fitNameColumns, minWidthRem } from './name-columns.ts';
 import { Suspense, useHydrating } from './Suspense.tsx';
 import { type RowConfig, type TableColumn, TableRow } from './TableRow.tsx';
 import { useWidthRem } from './useWidthRem.ts';
@@ -41,6 +41,8 @@ type LongTableProps<Row, Name extends string> = {
   linked?: boolean;
   /** Shows the column headers on narrow screens too, for tables with no other sort control. */
   alwaysShowHeader?: boolean;
+  /** Gives the table its full height, so that the page scrolls instead of a box. */
+  scrollsPage?: boolean;
   className?: string;
 };
 
@@ -96,10 +98,11 @@ export function LongTable<Row, Name extends string>({
   estimateHeightPx,
   linked = false,
   alwaysShowHeader = false,
+  scrollsPage = false,
   className = '',
 }: LongTableProps<Row, Name>) {
   const scroller = useRef<HTMLDivElement>(null);
-  useEffect(() => hideCutRow(scroller.current), []);
+  useEffect(() => (scrollsPage ? undefined : hideCutRow(scroller.current)), [scrollsPage]);
   // Deferred, so that the initial rows stay until the virtualized rows are ready.
   const hydrating = useDeferredValue(useHydrating());
   const widthRem = useWidthRem(scroller, USUAL_WIDTH_REM);
@@ -114,6 +117,8 @@ export function LongTable<Row, Name extends string>({
   );
   const tracks = fitted.map(({ track }) => track).join(' ');
   const style: CSSProperties & { '--tracks': string } = { '--tracks': tracks };
+  // The header cannot stick to the page from inside a box that scrolls sideways.
+  const sticksToPage = scrollsPage && !hydrating && minWidthRem(fitted) < widthRem + 0.1;
   const first = (
     <tbody ref={keepFocus} role="rowgroup" className="rows-drawn block">
       {rows.slice(0, MAX_STATIC_ROWS).map((row, index) => (
@@ -125,7 +130,7 @@ export function LongTable<Row, Name extends string>({
     <div
       ref={scroller}
       {...(linked ? { 'data-shortcut': 'rows' } : { tabIndex: 0, role: 'group', 'aria-label': label })}
-      className={`max-h-[75dvh] min-h-0 scroll-pt-8 overflow-auto overscroll-x-contain outline-offset-[-2px] ${className}`}
+      className={`${scrollsPage ? 'page-rows' : 'max-h-[75dvh]'} ${sticksToPage ? 'overflow-clip' : 'overflow-auto'} min-h-0 scroll-pt-8 overscroll-x-contain outline-offset-[-2px] ${className}`}
     >
       <table
         role="table"
@@ -136,7 +141,7 @@ export function LongTable<Row, Name extends string>({
       >
         <thead
           role="rowgroup"
-          className={`sticky top-0 z-10 block ${alwaysShowHeader ? '' : 'max-md:sr-only'}`}
+          className={`sticky ${sticksToPage ? 'top-12' : 'top-0'} z-10 block ${alwaysShowHeader ? '' : 'max-md:sr-only'}`}
         >
           <tr
             role="row"
@@ -161,7 +166,7 @@ export function LongTable<Row, Name extends string>({
         ) : (
           <Suspense fallback={first}>
             {!hydrating ? (
-              <VirtualRows {...{ rows, keyOf, rowConfig, estimateHeightPx, scroller }} />
+              <VirtualRows {...{ rows, keyOf, rowConfig, estimateHeightPx, scroller, scrollsPage }} />
             ) : inBrowser ? (
               SERVER_RENDERED_BODY
             ) : (

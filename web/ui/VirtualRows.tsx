@@ -8,6 +8,7 @@ type VirtualRowsProps<Row> = Pick<TableRowProps<Row>, 'rowConfig'> & {
   keyOf(row: Row): string;
   estimateHeightPx(row: Row, stacked: boolean): number;
   scroller: RefObject<HTMLElement | null>;
+  scrollsPage: boolean;
 };
 
 /** Must match the breakpoint in styles.css. */
@@ -25,13 +26,8 @@ const INITIAL_RANGE: RowRange = { first: 0, end: 100 };
  * The virtualized body of a long table. During fast scrolling, rows show their header cell first and the
  * other cells in later frames.
  */
-export function VirtualRows<Row>({
-  rows,
-  keyOf,
-  rowConfig,
-  estimateHeightPx,
-  scroller,
-}: VirtualRowsProps<Row>) {
+export function VirtualRows<Row>(props: VirtualRowsProps<Row>) {
+  const { rows, keyOf, rowConfig, estimateHeightPx, scroller, scrollsPage } = props;
   // Both callbacks must be stable during scrolling, or the offsets of all rows would be recomputed.
   const keyAt = useCallback(
     (index: number) => (rows[index] === undefined ? '' : keyOf(rows[index])),
@@ -44,6 +40,7 @@ export function VirtualRows<Row>({
   const virtual = useVirtualRows({
     count: rows.length,
     scroller,
+    scrollsPage,
     keyOf: keyAt,
     estimateHeightPx: estimateAt,
   });

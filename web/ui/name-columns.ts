@@ -17,6 +17,9 @@ const MIN_NAME_REM = 9.25;
 const MINIMUM = /[\d.]+(?:rem)?/;
 const minRemOf = (track: string): number => parseFloat(MINIMUM.exec(track)?.[0] ?? '0');
 
+export const minWidthRem = (columns: readonly { track: string }[]): number =>
+  columns.reduce((sum, { track }) => sum + minRemOf(track) + GAP_REM, PADDING_REM - GAP_REM);
+
 /** Name columns share the width that the minimums of all columns leave, from left to right. */
 export function fitNameColumns<Row>(
   columns: readonly RowColumn<Row>[],

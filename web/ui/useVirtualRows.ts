@@ -1,10 +1,17 @@
-import { observeElementOffset, useVirtualizer } from '@tanstack/react-virtual';
+import {
+  type VirtualItem,
+  type VirtualizerOptions,
+  observeElementOffset,
+  useVirtualizer,
+} from '@tanstack/react-virtual';
 import { type RefObject, useCallback, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 
 type VirtualRowsOptions = {
   count: number;
   scroller: RefObject<HTMLElement | null>;
+  /** Set if `scroller` has its full height and moves with the page. */
+  scrollsPage?: boolean;
   /** A stable row key, used to cache measured heights. The function must be memoized. */
   keyOf(index: number): string;
   /** The estimated row height. The function must be memoized. */
@@ -45,6 +52,33 @@ const observeScrollAndFocus: typeof observeElementOffset = (virtualizer, onOffse
   };
 };
 
+const pageOffsetOf = (list: HTMLElement | null): number => -(list?.getBoundingClientRect().top ?? 0);
+
+/** Calls `listener` now and on each of the window's events. */
+function observeWindow(types: readonly string[], listener: (event?: Event) => void): () => void {
+  const listeners = new AbortController();
+  for (const type of types) addEventListener(type, listener, { signal: listeners.signal });
+  listener();
+  return () => listeners.abort();
+}
+
+/** Unlike `useWindowVirtualizer`, this needs no fixed margin, so notes above the list can come and go. */
+const PAGE_SCROLLING: Partial<VirtualizerOptions<HTMLElement, HTMLElement>> = {
+  observeElementRect: (_, onRect) =>
+    observeWindow(['resize'], () => onRect({ width: 0, height: innerHeight })),
+  observeElementOffset: ({ scrollElement }, onOffset) =>
+    observeWindow(['scroll', 'scrollend', 'focusin'], (event) =>
+      onOffset(pageOffsetOf(scrollElement), event?.type === 'scroll'),
+    ),
+  // The router sets the initial position. This only makes up for rows above the window that change height.
+  scrollToFn(offset, { adjustments }, { scrollElement }) {
+    if (adjustments) scrollBy(0, offset + adjustments - pageOffsetOf(scrollElement));
+  },
+};
+
+/** Back restores an offset in pixels, which shows the same rows only if those above keep their heights. */
+let lastPageRows: VirtualItem[] = [];
+
 /**
  * Returns the offset at which the virtualized list shows the rows that are in view now. The rows above them
  * change from their rendered height to the estimate, so the current offset would show other rows.
@@ -64,6 +98,7 @@ function equivalentOffset(list: HTMLElement, estimateHeightPx: (index: number) =
 export function useVirtualRows({
   count,
   scroller,
+  scrollsPage = false,
   keyOf,
   estimateHeightPx,
 }: VirtualRowsOptions): VirtualRowsState {
@@ -82,7 +117,13 @@ export function useVirtualRows({
     initialRect: INITIAL_RECT,
     // The user may have scrolled while this code was loading. The default would scroll back to the top.
     initialOffset: () => (scroller.current ? equivalentOffset(scroller.current, estimateHeightPx) : 0),
+    ...(scrollsPage && { ...PAGE_SCROLLING, initialMeasurementsCache: lastPageRows }),
   });
+  useEffect(() => {
+    return () => {
+      if (scrollsPage) lastPageRows = virtualizer.takeSnapshot();
+    };
+  }, [scrollsPage, virtualizer]);
   const rows = virtualizer.getVirtualItems().map(({ index, start }) => ({ index, topPx: start }));
   return {
     heightPx: virtualizer.getTotalSize(),

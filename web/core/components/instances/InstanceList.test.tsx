@@ -68,6 +68,7 @@ function render({
       cluster={snapshotOf({}).cluster}
       nowMs={NOW_MS}
       columns={INSTANCE_COLUMNS}
+      page={{ stale: false }}
       emptyMessage="None."
     />
   );
@@ -110,6 +111,12 @@ it('omits the usage of an instance that has since stopped or moved', () => {
   const { rows } = render({ instances, usage });
   expect(rows.map((row) => row.includes('GiB'))).toEqual([false, false, true]);
   expect(rows[2]).toContain('150%');
+});
+
+it('leads with the worst state, and marks an outdated headline', () => {
+  const instances = [...three, instance('d', 'node-1', { status: 'Unknown' })];
+  expect(render({ instances, usage }).html).toContain('>1 of 4 instances is unknown');
+  expect(render({ instances: three, usage, isOutdated: true }).html).toContain('Last known: 3 of 3');
 });
 
 it('shows the age of a stale reading', () => {

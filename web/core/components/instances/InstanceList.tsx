@@ -30,7 +30,9 @@ import {
   type InstanceRow,
   UNWATCHED,
   countStatuses,
+  headlineOf,
   kindOf,
+  pluralize,
   rowFromUsage,
   sortInstances,
   statusesOf,
@@ -52,12 +54,14 @@ type InstanceListProps = {
   cluster: ClusterIdentity;
   nowMs: number;
   columns: readonly InstanceColumn[];
-  title?: string;
+  /** Adds the page's headline. `stale` means that the page has no current data about the cluster. */
+  page?: { stale: boolean };
   emptyMessage: string;
   /** Shown above the table. */
   note?: ReactNode;
 };
 
+const NOTE = 'border-b border-line px-5 py-2.5 text-sm text-soft';
 const NONE: readonly never[] = [];
 
 /** The columns that the metrics provide. */
@@ -72,7 +76,7 @@ export function InstanceList({
   cluster,
   nowMs,
   columns,
-  title = 'Instances',
+  page,
   emptyMessage,
   note,
 }: InstanceListProps) {
@@ -153,10 +157,16 @@ export function InstanceList({
       <InstanceColumnsMenu available={available} />
     </>
   );
-  return (
-    <Panel title={title} count={hasData && !isDenied ? count : ''} tools={hasData && all.length > 0 && tools}>
+  const headline = useMemo(() => headlineOf(all), [all]);
+  const isCurrent = page?.stale === false && part?.status === 'ok' && !isOutdated && query.error === null;
+  const panel = (
+    <Panel
+      title={page ? 'On all members' : 'Instances'}
+      count={hasData && !isDenied ? count : ''}
+      tools={hasData && all.length > 0 && tools}
+    >
       {metricsOnly && (
-        <p className="border-b border-line px-5 py-2.5 text-sm text-soft">
+        <p className={NOTE}>
           Rollcall's certificate can read metrics but cannot list instances. Only running instances are shown,
           and unexpected stops are not detected.{' '}
           <DocLink page="enrollment#which-token">Compare the access levels</DocLink>
@@ -167,7 +177,7 @@ export function InstanceList({
         <QueryStatusNote query={query} part={part} topic="instances" cluster={cluster} nowMs={nowMs} />
       )}
       {part?.status === 'ok' && (isOutdated || query.error !== null) && (
-        <p role="status" className="border-b border-line px-5 py-2.5 text-sm text-soft">
+        <p role="status" className={`${NOTE} in-data-stale:hidden`}>
           This list may be out of date.{' '}
           {query.error === null
             ? 'Rollcall has not read the latest changes yet.'
@@ -175,16 +185,14 @@ export function InstanceList({
         </p>
       )}
       {coverage !== null && (
-        <p className="border-b border-line px-5 py-2.5 text-sm text-soft">
+        <p className={NOTE}>
           {coverage} <DocLink page="instances#reduced-coverage">About coverage</DocLink>
         </p>
       )}
       {all.length > 0 && note}
-      {all.length > 0 && (
-        <UsageNote query={usage} className="border-b border-line px-5 py-2.5 text-sm text-soft" />
-      )}
+      {all.length > 0 && <UsageNote query={usage} className={NOTE} />}
       {all.length > 0 && caveat !== '' && (
-        <p role="status" className="border-b border-line px-5 py-2.5 text-sm text-soft">
+        <p role="status" className={NOTE}>
           {caveat}
         </p>
       )}
@@ -212,6 +220,16 @@ export function InstanceList({
       )}
     </Panel>
   );
+  if (page === undefined) return panel;
+  return (
+    <main className="flex flex-col gap-3">
+      <h1 className="sr-only">Instances</h1>
+      <p className="text-verdict font-medium tracking-[-0.012em]">
+        {instances.length === 0 ? 'Instances' : `${isCurrent ? '' : 'Last known: '}${headline}`}
+      </p>
+      {panel}
+    </main>
+  );
 }
 
 /** Hides uninformative columns: most clusters have one architecture, and history has only static addresses. */
@@ -230,17 +248,13 @@ const TRAITS = new Map([
 type InstanceFiltersProps = { all: readonly InstanceRow[]; filter: Filter; onFilter(filter: Filter): void };
 
 function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
-  const counts = countStatuses(all);
-  const absentStatuses = filter.statuses.filter(
-    (status) => !TRAITS.has(status) && !counts.some(([counted]) => counted === status),
-  );
-  const traits = [...TRAITS]
-    .map(([trait, label]) => ({
-      trait,
-      label,
-      count: all.filter((row) => statusesOf(row).includes(trait)).length,
-    }))
-    .filter(({ trait, count }) => count > 0 || filter.statuses.includes(trait));
+  const counts = new Map(countStatuses(all));
+  const absent = filter.statuses.filter((status) => !TRAITS.has(status) && !counts.has(status));
+  for (const status of absent) counts.set(status, 0);
+  for (const trait of TRAITS.keys()) {
+    const { length } = all.filter((row) => statusesOf(row).includes(trait));
+    if (length > 0 || filter.statuses.includes(trait)) counts.set(trait, length);
+  }
   return (
     <>
       <TextFilter
@@ -250,7 +264,7 @@ function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
         onChange={(text) => onFilter({ ...filter, text })}
       />
       <div role="group" aria-label="Filter by status" className="flex min-w-0 flex-wrap items-center gap-1.5">
-        {[...counts, ...absentStatuses.map((status) => [status, 0] as const)].map(([status, count]) => (
+        {[...counts].map(([status, count]) => (
           <Button
             look="tool"
             key={status}
@@ -258,20 +272,10 @@ function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
             onClick={() => onFilter(toggleStatus(filter, status))}
             className="max-w-56"
           >
-            <InstanceShape status={status} />
-            <UntrustedText text={status} className="one-line" />
+            {status === HAS_PROBLEM && <StatusShape shape="attention" className="size-3" />}
+            {!TRAITS.has(status) && <InstanceShape status={status} />}
+            <UntrustedText text={TRAITS.get(status) ?? status} className="one-line" />
             <span className="text-faint">{formatCount(count)}</span>
-          </Button>
-        ))}
-        {traits.map(({ trait, label, count }) => (
-          <Button
-            look="tool"
-            key={trait}
-            aria-pressed={filter.statuses.includes(trait)}
-            onClick={() => onFilter(toggleStatus(filter, trait))}
-          >
-            {trait === HAS_PROBLEM && <StatusShape shape="attention" className="size-3" />}
-            {label} <span className="text-faint">{formatCount(count)}</span>
           </Button>
         ))}
       </div>
@@ -283,6 +287,3 @@ const describeKinds = (all: readonly InstanceRow[]): string =>
   [...Map.groupBy(all, kindOf)]
     .flatMap(([kind, group]) => (kind === '' ? [] : pluralize(group.length, kind)))
     .join(', ');
-
-const pluralize = (count: number, kind: string): string =>
-  `${formatCount(count)} ${kind}${count === 1 ? '' : 's'}`;

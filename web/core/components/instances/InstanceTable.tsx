@@ -15,6 +15,7 @@ import { StripsContext, useStrips } from './InstanceStrip.tsx';
 const AGE_REFRESH_MS = 10_000;
 const CHECKBOX_REM = 1.625;
 const VM_REM = 1.5;
+const UNWATCHED_REM = 5.5;
 
 type InstanceTableProps = {
   instances: readonly InstanceRow[];
@@ -32,6 +33,7 @@ type InstanceTableProps = {
 export function InstanceTable(props: InstanceTableProps) {
   const { instances, columns, sort, onSort, nowMs, selected, onSelect, range = 'month' } = props;
   const wideStatus = useMemo(() => instances.some(hasStatusDetail), [instances]);
+  const hasUnwatched = useMemo(() => instances.some(({ watched }) => watched === false), [instances]);
   const isDescribed = useMemo(() => instances.some(hasDescription), [instances]);
   const filled = useMemo(
     () => columns.filter((column) => column !== 'description' || isDescribed),
@@ -46,11 +48,12 @@ export function InstanceTable(props: InstanceTableProps) {
   const looks = useMemo(
     () => ({
       ...INSTANCE_COLUMN_DEFS,
-      status: { ...INSTANCE_COLUMN_DEFS.status, ...(wideStatus && { track: '20rem' }) },
+      status: { ...INSTANCE_COLUMN_DEFS.status, ...(wideStatus && { track: '17rem' }) },
       history: { ...INSTANCE_COLUMN_DEFS.history, label: period },
       name: {
         ...INSTANCE_COLUMN_DEFS.name,
-        besideNameRem: VM_REM + (selected === undefined ? 0 : CHECKBOX_REM),
+        besideNameRem:
+          VM_REM + (hasUnwatched ? UNWATCHED_REM : 0) + (selected === undefined ? 0 : CHECKBOX_REM),
         cell: (instance: InstanceRow) =>
           selected === undefined ? (
             INSTANCE_COLUMN_DEFS.name.cell(instance, 0)
@@ -66,7 +69,7 @@ export function InstanceTable(props: InstanceTableProps) {
           ),
       },
     }),
-    [selected, onSelect, wideStatus, period],
+    [selected, onSelect, wideStatus, hasUnwatched, period],
   );
   return (
     <StripsContext value={strips}>
@@ -84,8 +87,7 @@ export function InstanceTable(props: InstanceTableProps) {
         sort={sort}
         onSort={(column) => onSort(INSTANCE_SORT.next(sort, column))}
         estimateHeightPx={guessPx}
-        // Leaves room for the page header and a note, so that the last row can scroll into the window.
-        className="md:max-h-[max(20rem,100dvh-15rem)]"
+        scrollsPage
       />
     </StripsContext>
   );

@@ -12,6 +12,7 @@ import type { ProblemRecord } from '~wire/problem.ts';
 import type { Member, Since } from '~wire/snapshot.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../../lib/rows.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
+import { formatCount } from '../../../lib/text/units.ts';
 import type { InstanceColumn } from '../../url/instances.ts';
 import { quietFailuresOf } from './quiet-failures.ts';
 
@@ -175,6 +176,21 @@ export function sortInstances(
     );
   return sortRows(byName, KEYS[column], descending);
 }
+
+/** Leads with the worst state, so that "running" is the headline only if nothing is wrong or unknown. */
+export function headlineOf(all: readonly InstanceRow[]): string {
+  const counts = new Map(countStatuses(all));
+  const worst = ['Down', 'Error', 'Unknown'].find((status) => counts.has(status));
+  const count = counts.get(worst ?? 'Running') ?? 0;
+  const state = worst === 'Error' ? 'in error' : (worst ?? 'Running').toLowerCase();
+  const problems = worst === undefined ? all.filter(hasProblem).length : 0;
+  const rest =
+    problems === 0 ? '' : `, ${formatCount(problems)} ${problems === 1 ? 'has' : 'have'} a problem`;
+  return `${formatCount(count)} of ${pluralize(all.length, 'instance')} ${count === 1 ? 'is' : 'are'} ${state}${rest}`;
+}
+
+export const pluralize = (count: number, kind: string): string =>
+  `${formatCount(count)} ${kind}${count === 1 ? '' : 's'}`;
 
 /** Counts the instances per status, with the most frequent status first. */
 export function countStatuses(instances: readonly InstanceRow[]): [status: string, count: number][] {

@@ -17,24 +17,21 @@ export const loadClusterInstances = prefetchLoader(({ queryClient, cluster, at }
 /** Lists the instances on all members at the selected time. */
 export function InstancesPage() {
   const { cluster = '' } = useParams();
-  const { view, verdict, briefing, nowMs } = useDashboard(cluster);
+  const { view, verdict, briefing, stale, nowMs } = useDashboard(cluster);
   const at = useAt();
   const identity = view.snapshot.cluster;
   useLevelTitle(verdict.level, 'Instances', identity.name);
   return (
-    <main className="flex flex-col gap-4">
-      <h1 className="-mb-3 text-sm text-soft">Instances</h1>
-      <InstanceList
-        query={useQuery(clusterInstancesQuery(cluster, at))}
-        usage={useQuery(usageQuery(cluster, null, at))}
-        findings={{ ...view.snapshot, briefing }}
-        polls={view.snapshot.rings}
-        cluster={identity}
-        nowMs={nowMs}
-        columns={INSTANCE_COLUMNS}
-        title="On all members"
-        emptyMessage="There are no instances in this cluster."
-      />
-    </main>
+    <InstanceList
+      query={useQuery(clusterInstancesQuery(cluster, at))}
+      usage={useQuery(usageQuery(cluster, null, at))}
+      findings={{ ...view.snapshot, briefing }}
+      polls={view.snapshot.rings}
+      cluster={identity}
+      nowMs={nowMs}
+      columns={INSTANCE_COLUMNS}
+      page={{ stale }}
+      emptyMessage="There are no instances in this cluster."
+    />
   );
 }
