@@ -65,7 +65,8 @@ test('follows an incident from its start to its report', async ({ board, page, r
     /node-3 was unreachable from .* to .*, because its daemon was down/,
   );
   await expect(downNow).toHaveCount(0);
-  await expect(facts).toContainText([/(?:is|are) (?:back|running again)/, /^Acknowledged after/]);
+  await expect(facts).toContainText([/^Acknowledged after/]);
+  await expect(panel('Summary')).not.toContainText('Resolution');
   await page.context().grantPermissions(['clipboard-write']);
   await page.getByRole('button', { name: 'Copy summary' }).click();
   await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();

@@ -126,6 +126,8 @@ export const IncidentFacts = z.object({
   trigger: z.nullable(IncidentFact),
   longestOutage: z.nullable(IncidentFact),
   resolution: z.nullable(z.string()),
+  /** Whether `resolution` says who ended the incident. */
+  resolutionHasActor: z.optional(z.boolean()),
 });
 export type IncidentFacts = z.infer<typeof IncidentFacts>;
 

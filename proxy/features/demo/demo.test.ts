@@ -83,6 +83,7 @@ describe('an incident of the demo', () => {
       trigger: { value: 'rowan stopped responding', detail: 'Its host rebooted' },
       longestOutage: { value: expect.stringContaining(lanes[1]?.subject.name ?? '?') },
       resolution: 'ana restored rowan',
+      resolutionHasActor: true,
     });
     expect(lanes.at(-1)?.label).toMatch(/^1 min \d+ s, restarted on /);
     expect(incident.acknowledgment?.by).toBe('ana');

@@ -89,17 +89,18 @@ function longestOutageOf(
 }
 
 /** Describes the last problems to end, and the restore that ended them. */
-function resolutionOf(account: Account): string | null {
+function resolutionOf(account: Account): Pick<IncidentFacts, 'resolution' | 'resolutionHasActor'> {
   const spans = [...account.open, ...account.ended, ...account.instances];
-  if (spans.some(isOpenSpan)) return null;
+  if (spans.some(isOpenSpan)) return { resolution: null };
   const fromMs = Math.max(...account.ended.map(({ endedAtMs }) => endedAtMs ?? 0)) - SAME_EVENT_MS;
   const last = account.ended.filter(({ endedAtMs }) => (endedAtMs ?? 0) >= fromMs);
   const causes = new Set(last.map((each) => textParam(each, 'causeMember')));
   const ended = account.ended.filter(
     (each) => last.includes(each) || (needsRestore(each) && causes.has(each.subject.member ?? '')),
   );
-  const clause = actorClauses({ ...account, ended })[0] ?? titleOf({ ...account, ended });
-  return clause && leading(clause);
+  const [action] = actorClauses({ ...account, ended });
+  const clause = action ?? titleOf({ ...account, ended });
+  return { resolution: clause && leading(clause), resolutionHasActor: action !== undefined };
 }
 
 export const factsOf = (
@@ -110,5 +111,5 @@ export const factsOf = (
 ): IncidentFacts => ({
   trigger: triggerOf(account, context),
   longestOutage: longestOutageOf(account, lanes, context, nowMs),
-  resolution: resolutionOf(account),
+  ...resolutionOf(account),
 });

@@ -156,6 +156,7 @@ describe('the review of an incident', () => {
       trigger: { value: 'node-2 stopped responding', detail: 'Its host rebooted' },
       longestOutage: { value: 'node-2', detail: '2 min 30 s, unknown for instances' },
       resolution: 'node-2 is back',
+      resolutionHasActor: false,
     });
     expect(log?.at(-1)).toMatchObject({
       text: 'node-2 is back after a reboot',

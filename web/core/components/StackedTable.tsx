@@ -14,14 +14,18 @@ type StackedTableProps = {
   /** The first cell is the heading of its row. On a phone, a null cell takes no space. */
   rows: readonly { key: string; cells: readonly ReactNode[] }[];
   isDense?: boolean;
+  /** On a phone, the cells share lines and have no labels. */
+  isInline?: boolean;
 };
 
+const ROW = 'gap-x-3 align-baseline max-md:flex max-md:px-5 max-md:py-3';
 const CELL = 'md:px-3 md:py-(--row) md:first:pl-5 md:last:pr-5';
 const PHONE_LABEL =
   'max-md:grid max-md:grid-cols-[5.5rem_minmax(0,1fr)] max-md:items-baseline max-md:before:text-sm max-md:before:text-faint max-md:before:content-[attr(data-label)]';
 
 /** A short table whose rows become labeled blocks on a phone, so that no text or button scrolls out of view. */
-export function StackedTable({ label, columns, rows, isDense = false }: StackedTableProps) {
+export function StackedTable({ label, columns, rows, isDense, isInline }: StackedTableProps) {
+  const phoneCell = isInline ? 'max-md:text-sm max-md:text-soft' : PHONE_LABEL;
   return (
     <table
       aria-label={label}
@@ -38,16 +42,16 @@ export function StackedTable({ label, columns, rows, isDense = false }: StackedT
       </thead>
       <tbody className="divide-y divide-line max-md:block">
         {rows.map(({ key, cells }) => (
-          <tr key={key} className="flex-col gap-1 align-baseline max-md:flex max-md:px-5 max-md:py-3">
+          <tr key={key} className={`${ROW} ${isInline ? 'flex-wrap items-baseline' : 'flex-col gap-y-1'}`}>
             {columns.map(({ head, isAction }, index) => {
               const cell = cells[index] ?? null;
               if (index === 0)
                 return (
-                  <th key={head} scope="row" className={`${CELL} font-medium`}>
+                  <th key={head} scope="row" className={`${CELL} font-medium max-md:w-full`}>
                     {cell}
                   </th>
                 );
-              const onPhone = cell === null ? 'max-md:hidden' : isAction === true ? '' : PHONE_LABEL;
+              const onPhone = cell === null ? 'max-md:hidden' : isAction === true ? '' : phoneCell;
               return (
                 <td key={head} data-label={head} className={`${CELL} ${onPhone}`}>
                   <div className={isAction === true ? 'flex md:justify-end' : ''}>{cell}</div>

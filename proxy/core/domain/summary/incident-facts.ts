@@ -36,6 +36,9 @@ export function factsShown(
         ? `${start} to ${bound(endedAtMs, endedAfterMs !== undefined)}`
         : `Between ${time(startedAfterMs)} and ${time(endedAtMs)}`;
   const unknown = { value: missing, detail: '' };
+  const detail = describeAcknowledgment(incident);
+  // Without an actor, the resolution only says that what the title names is over.
+  const repeatsTitle = endedAtMs !== null && facts?.resolutionHasActor === false;
   return {
     Duration: {
       value: capitalize(formatSpan(incident, nowMs)),
@@ -43,10 +46,11 @@ export function factsShown(
     },
     Trigger: facts?.trigger ?? unknown,
     'Longest outage': facts?.longestOutage ?? unknown,
-    Resolution: {
-      value: endedAtMs === null ? 'Still open' : (facts?.resolution ?? missing),
-      detail: describeAcknowledgment(incident),
-    },
+    ...(repeatsTitle
+      ? incident.acknowledgment && { Response: { value: detail, detail: '' } }
+      : {
+          Resolution: { value: endedAtMs === null ? 'Still open' : (facts?.resolution ?? missing), detail },
+        }),
   };
 }
 

@@ -15,7 +15,7 @@ import { Rows } from './Rows.tsx';
 
 const BARS: Readonly<Record<ReviewBar['state'], { label: string; look: string }>> = {
   down: { label: 'Down', look: 'z-2 h-3 bg-offline-mark' },
-  degraded: { label: 'Degraded', look: 'z-1 h-1.5 bg-attention-mark' },
+  degraded: { label: 'Degraded', look: 'z-1 h-1.5 bg-attention-bar' },
   unknown: { label: 'Unknown', look: 'h-3 border border-dashed border-unknown-mark bg-sunken' },
 };
 const MAX_LANES = 12;

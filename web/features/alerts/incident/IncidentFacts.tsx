@@ -16,7 +16,7 @@ export function IncidentFacts({ incident, review: { data, error }, nowMs }: Inci
     missing: data === undefined && error === null ? '…' : 'Unknown',
   });
   return (
-    <dl className="grid grid-cols-2 gap-x-6 gap-y-4 px-5 py-3.5 wrap-anywhere md:grid-cols-4">
+    <dl className="grid grid-cols-2 gap-x-6 gap-y-4 px-5 py-3.5 wrap-anywhere md:auto-cols-fr md:grid-flow-col">
       {Object.entries(facts).map(([term, { value, detail }]) => (
         <div key={term}>
           <dt className="text-faint">{term}</dt>

@@ -38,9 +38,9 @@ export function IncidentHeader({ incident, summary }: { incident: Incident; summ
   const { shape, label } = LEVEL_STYLES[currentSeverity ?? severity];
   const worst = LEVEL_STYLES[severity].label.toLowerCase();
   return (
-    <header>
-      <div className="flex flex-wrap items-center justify-between gap-x-6 gap-y-3">
-        <div className="min-w-0 flex-[1_1_28rem]">
+    <header className="max-md:contents">
+      <div className="flex flex-wrap items-center justify-between gap-x-6 gap-y-3 max-md:contents">
+        <div className="min-w-0 max-md:order-first md:flex-[1_1_28rem]">
           <p className="text-soft">
             <StatusShape shape={isOpen ? shape : 'online'} className="mr-1.5 inline size-3 align-[-0.06em]" />
             <span role="status">

@@ -7,7 +7,6 @@ import { useNow } from '../../../core/api/live-context.tsx';
 import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import { usePaths } from '../../../core/url/paths.ts';
 import { keepUnits } from '../../../lib/text/keep-units.ts';
-import { stripBidiControls } from '../../../lib/text/untrusted-text.ts';
 import { Prose } from '../../../ui/Prose.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
@@ -78,11 +77,17 @@ function IncidentReview({ incident, staleSinceMs }: IncidentReviewProps) {
     >
       <IncidentHeader incident={incident} summary={summary} />
       {isStale && (
-        <p role="alert" className="rounded-md border-2 border-unknown bg-surface px-5 py-2.5 font-semibold">
+        <p
+          role="alert"
+          className="rounded-md border-2 border-unknown bg-surface px-5 py-2.5 font-semibold max-md:order-first"
+        >
           Stale data: last update <Timestamp atMs={staleSinceMs} nowMs={nowMs} />. Retrying automatically.
         </p>
       )}
-      <section aria-label="Summary" className="panel rounded-md border border-line bg-surface">
+      <section
+        aria-label="Summary"
+        className="panel rounded-md border border-line bg-surface max-md:order-first"
+      >
         <IncidentFacts incident={incident} review={review} nowMs={seenMs} />
         {isOpen && !isStale && <IncidentSteps cluster={incident.cluster} />}
         <div className="flex flex-col gap-2 border-t border-line px-5 py-3.5 *:max-w-[100ch]">
@@ -93,10 +98,7 @@ function IncidentReview({ incident, staleSinceMs }: IncidentReviewProps) {
             </p>
           )}
           <p className="text-[0.9375rem] leading-6 text-pretty wrap-anywhere empty:hidden">
-            <UntrustedText
-              text={keepUnits(stripBidiControls(summary ?? (review.error === null ? 'Loading …' : '')))}
-              full
-            />
+            <UntrustedText text={keepUnits(summary ?? (review.error === null ? 'Loading …' : ''))} full />
           </p>
         </div>
       </section>

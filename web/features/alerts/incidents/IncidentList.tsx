@@ -24,12 +24,8 @@ type IncidentListProps = {
 };
 
 /** Lists the open incidents, worst first, and then the resolved ones, newest first. */
-export function IncidentList({
-  incidents,
-  staleness: { stale, asOfMs },
-  namesCluster,
-  isSearch,
-}: IncidentListProps) {
+export function IncidentList({ incidents, staleness, namesCluster, isSearch }: IncidentListProps) {
+  const { stale, asOfMs } = staleness;
   const nowMs = useNow('live');
   const nameOf = useClusterName();
   const rankOf = ({ currentSeverity }: ListedIncident): number => LEVEL_RANK[currentSeverity ?? 'ok'];
@@ -49,5 +45,5 @@ export function IncidentList({
         <Handling key="handling" incident={incident} nowMs={nowMs} />,
       ],
     }));
-  return <StackedTable label="Incidents" columns={COLUMNS} rows={rows} />;
+  return <StackedTable isInline label="Incidents" columns={COLUMNS} rows={rows} />;
 }

@@ -131,7 +131,7 @@ describe('the incident list', () => {
       row,
     } as const;
     expect(textOf({ resolved: [resolved] })).toMatch(
-      /No incident is open1 was resolved.*h3 failed03:07:07 UTC5 mina, b, c \+2No action recorded/,
+      /No incident is open1 was resolved.*h3 failed03:07:07 UTC5 mina, b, c \+2$/,
     );
   });
 

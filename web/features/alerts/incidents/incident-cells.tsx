@@ -49,11 +49,11 @@ export function Instances({ incident: { row, impact } }: CellProps) {
   const { down, downCount, otherInstances } = row;
   const more = downCount - down.length;
   return (
-    <p title={impact}>
+    <p title={impact} className={downCount > 0 ? "max-md:before:content-['Down:_']" : ''}>
       <UntrustedText text={down.join(', ')} />
       <span className="text-faint">
         {more > 0 && ` +${more}`}
-        {downCount === 0 && (otherInstances || '–')}
+        {downCount === 0 && (otherInstances || <span className="max-md:hidden">–</span>)}
       </span>
     </p>
   );
@@ -63,29 +63,22 @@ export function Instances({ incident: { row, impact } }: CellProps) {
 export function Handling({ incident, nowMs }: CellProps & { nowMs: number }) {
   const { cluster, endedAtMs, acknowledgment, silence, row } = incident;
   const isOpen = endedAtMs === null;
+  const acknowledged = acknowledgment && `${acknowledgment.by ?? 'An operator'} acknowledged it`;
   return (
     <div className="flex flex-wrap items-baseline gap-x-2 gap-y-1">
       {isOpen && <AcknowledgeButton incident={incident} look="tool" />}
       {isOpen && <SilenceButton cluster={cluster} look="tool" />}
-      {!isOpen &&
-        (row?.action ? (
-          <UntrustedText text={row.action} />
-        ) : (
-          acknowledgment === null && <span className="text-faint">No action recorded</span>
-        ))}
+      {!isOpen && <UntrustedText text={row?.action ?? acknowledged} className="max-md:sr-only" />}
       {silence && (
         <p className="w-full font-medium">
           <SilencedBy silence={silence} until={<Timestamp atMs={silence.toMs} nowMs={nowMs} />} />
         </p>
       )}
-      {acknowledgment !== null &&
-        (isOpen ? (
-          <p className="w-full text-soft">
-            <AcknowledgedBy acknowledgment={acknowledgment} nowMs={nowMs} />
-          </p>
-        ) : (
-          !row?.action && <UntrustedText text={`${acknowledgment.by ?? 'An operator'} acknowledged it`} />
-        ))}
+      {isOpen && acknowledgment !== null && (
+        <p className="w-full text-soft">
+          <AcknowledgedBy acknowledgment={acknowledgment} nowMs={nowMs} />
+        </p>
+      )}
     </div>
   );
 }
