@@ -1,12 +1,11 @@
 import { useMemo } from 'react';
 import type { MemberCapacity } from '~features/resilience/wire/resilience.ts';
-import { InstanceLink } from '../../core/components/instances/InstanceLink.tsx';
 import { MemberLink } from '../../core/components/MemberLink.tsx';
 import { formatBytes } from '../../lib/text/units.ts';
 import { type DataColumn, DataTable } from '../../ui/DataTable.tsx';
 import { LongTable } from '../../ui/LongTable.tsx';
 import type { TableColumn } from '../../ui/TableRow.tsx';
-import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { INSTANCE_NAME_COLUMNS } from './ScenarioImpact.tsx';
 
 type Row = MemberCapacity['instances'][number] & { member: string };
 
@@ -27,15 +26,8 @@ const column = (label: string, cell: TableColumn<Row>['cell']): TableColumn<Row>
   narrow: 'max-md:col-span-3',
   cell,
 });
-const nameColumn = (
-  label: string,
-  field: 'name' | 'project' | 'member',
-  cell: TableColumn<Row>['cell'] = (row) => <UntrustedText text={row[field]} />,
-): TableColumn<Row> => ({ ...column(label, cell), nameOf: (row) => row[field] });
 const COLUMN_DEFS = {
-  name: nameColumn('Instance', 'name', (row) => <InstanceLink instance={row} label={row.name} />),
-  project: nameColumn('Project', 'project'),
-  member: nameColumn('Member', 'member'),
+  ...INSTANCE_NAME_COLUMNS,
   memory: column('Committed', ({ bytes }) => bytesOrUnknown(bytes)),
   basis: column('Basis', ({ basis }) => BASES[basis]),
 };

@@ -1,5 +1,4 @@
 import { useQuery } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
 import { useParams } from 'react-router';
 import type { Resilience } from '~features/resilience/wire/resilience.ts';
 import { prefetchLoader } from '../../core/api/prefetch-loader.ts';
@@ -10,6 +9,7 @@ import { useDashboard } from '../../core/components/useDashboard.ts';
 import { useAt } from '../../core/url/at.tsx';
 import { usePaths } from '../../core/url/paths.ts';
 import { ButtonLink } from '../../ui/Button.tsx';
+import { Collapsible } from '../../ui/Collapsible.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Message } from '../../ui/Message.tsx';
 import { Notice } from '../actions/dialog/Notice.tsx';
@@ -34,7 +34,7 @@ export function FailuresPage() {
   if (moment?.state === 'before')
     return <NoHistory firstMs={moment.firstMs} cluster={snapshot.cluster.name} />;
   return (
-    <ResilienceFrame title="Resilience" hasHeadline>
+    <ResilienceFrame title="Resilience">
       {query.data === undefined ? (
         <Pending query={query} subject="the prediction" />
       ) : (
@@ -81,21 +81,16 @@ function Prediction({ resilience, error }: { resilience: Resilience; error: Erro
       </section>
       <ScenariosPanel scenarios={scenarios} instancesReadable={resilience.instancesReadable} />
       <FindingsPanel findings={findings} />
-      {capacity.length > 0 && (
-        <Collapsed title="Memory per member">
-          <CapacityPanel capacity={capacity} />
-        </Collapsed>
-      )}
-      <Collapsed title="Assumptions">
-        <AssumptionsPanel healing={resilience.healing} limits={resilience.limits} />
-      </Collapsed>
+      <div className="rounded-md border border-line bg-surface *:first:border-0 [&_section]:border-0">
+        {capacity.length > 0 && (
+          <Collapsible title="Memory per member">
+            <CapacityPanel capacity={capacity} />
+          </Collapsible>
+        )}
+        <Collapsible title="Assumptions">
+          <AssumptionsPanel healing={resilience.healing} limits={resilience.limits} />
+        </Collapsible>
+      </div>
     </div>
   );
 }
-
-const Collapsed = ({ title, children }: { title: string; children: ReactNode }) => (
-  <details className="rounded-md border border-line bg-surface [&>section]:border-0">
-    <summary className="cursor-pointer px-5 py-2.5 text-soft">{title}</summary>
-    {children}
-  </details>
-);

@@ -24,7 +24,7 @@ const OUTCOMES = {
 const COLUMNS = ['name', 'project', 'member', 'outcome', 'reason'] as const;
 const SINGLE_MEMBER_COLUMNS = COLUMNS.filter((name) => name !== 'member');
 
-const COLUMN_DEFS: Readonly<Record<(typeof COLUMNS)[number], TableColumn<InstanceImpact>>> = {
+export const INSTANCE_NAME_COLUMNS = {
   name: {
     label: 'Instance',
     track: 'minmax(7rem,1fr)',
@@ -46,6 +46,10 @@ const COLUMN_DEFS: Readonly<Record<(typeof COLUMNS)[number], TableColumn<Instanc
     nameOf: ({ member }) => member,
     cell: ({ member }) => <UntrustedText text={member} className="text-soft" />,
   },
+} satisfies Record<string, TableColumn<Pick<InstanceImpact, 'name' | 'project' | 'member'>>>;
+
+const COLUMN_DEFS: Readonly<Record<(typeof COLUMNS)[number], TableColumn<InstanceImpact>>> = {
+  ...INSTANCE_NAME_COLUMNS,
   outcome: {
     label: 'Outcome',
     track: '6.5rem',

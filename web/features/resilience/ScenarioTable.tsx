@@ -20,7 +20,7 @@ type ScenarioTableProps = {
   hidesHead?: boolean;
 };
 
-/** One row for each failure. If healing is unknown, a row shows the outcome with healing. */
+/** One row for each failure. If healing is unknown, a row shows the outcome without it. */
 export const ScenarioTable = ({ label, scenarios, control, hidesHead = false }: ScenarioTableProps) => (
   <div role="table" aria-label={label}>
     <div role="row" className={`${ROW} text-sm text-faint ${hidesHead ? 'sr-only' : 'max-md:sr-only'}`}>
@@ -50,13 +50,8 @@ function databaseOf({ quorum, outcomes: [outcome] }: FailureScenario): [StatusSh
 
 function ScenarioRow({ scenario, children }: { scenario: FailureScenario; children: ReactNode }) {
   const [isOpen, setIsOpen] = useState(false);
-  const {
-    kind,
-    name,
-    members,
-    summary,
-    outcomes: [outcome],
-  } = scenario;
+  const { kind, name, members, summary, outcomes } = scenario;
+  const outcome = outcomes.at(-1);
   const [shape, database] = databaseOf(scenario);
   const overload = outcome?.overloads[0];
   return (

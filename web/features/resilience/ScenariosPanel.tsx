@@ -50,8 +50,8 @@ export function ScenariosPanel({ scenarios, instancesReadable }: ScenariosPanelP
         )}
         {scenarios.some(({ outcomes }) => outcomes.length > 1) && (
           <p className="border-b border-line px-5 py-2 text-soft">
-            Rollcall cannot tell whether healing is on. The table assumes that it is. Without it, no instance
-            restarts elsewhere. <DocLink page="resilience#healing">Set it in the configuration</DocLink>
+            Rollcall cannot tell whether healing is on. The table assumes that it is off.{' '}
+            <DocLink page="resilience#healing">Set it in the configuration</DocLink>
           </p>
         )}
         {members.length === 0 && (

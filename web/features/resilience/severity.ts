@@ -23,8 +23,8 @@ export function shapeOfScenario({ quorum, outcomes }: FailureScenario): (typeof 
 const rankOf = (scenario: FailureScenario): number => SHAPES.indexOf(shapeOfScenario(scenario));
 
 /** For the outcome that the table and the headline show. */
-export const downCountOf = ({ outcomes: [outcome] }: FailureScenario): number | undefined =>
-  outcome?.staysDown.reduce((sum, { count }) => sum + count, 0);
+export const downCountOf = ({ outcomes }: FailureScenario): number | undefined =>
+  outcomes.at(-1)?.staysDown.reduce((sum, { count }) => sum + count, 0);
 
 export const worstFirst = (scenarios: readonly FailureScenario[]): FailureScenario[] =>
   scenarios.toSorted((a, b) => rankOf(a) - rankOf(b) || (downCountOf(b) ?? 0) - (downCountOf(a) ?? 0));

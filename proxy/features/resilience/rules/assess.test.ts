@@ -39,7 +39,7 @@ it.each<[string, ResilienceInput]>([
     inputOf([instance('a', { location: 'node-1' }), instance('b'), instance('c')]),
   ],
   [
-    'The cluster survives the loss of any one member. If healing is on, no instance stays down.',
+    'If node-3 fails and healing is off (the default), 1 instance stays down.',
     inputOf([remote('web')], healing('unknown')),
   ],
   ['If node-3 fails, node-1 may reach 125% of its memory.', inputOf([large])],

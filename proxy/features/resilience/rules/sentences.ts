@@ -96,18 +96,24 @@ export function describeWorstFailure(scenarios: readonly FailureScenario[], isSt
     const subject = names.length > 2 ? `any of ${nameList(names)}` : names.join(' or ');
     return `If ${subject} fails, ${describeQuorum(critical[0].quorum)}.`;
   }
-  // If healing is unknown, the first outcome assumes that it is on, as the table of the page does.
-  const outcomes = scenarios.flatMap(({ name, outcomes: [outcome, alternative] }) =>
-    outcome === undefined ? [] : { name, outcome, isConditional: alternative !== undefined },
-  );
-  const ifFails = ({ name, isConditional }: { name: string; isConditional: boolean }): string =>
-    `If ${name} fails${isConditional ? ' and healing is on' : ''}`;
-  const [crash] = outcomes
-    .flatMap(({ outcome: { leaderCrash }, ...rest }) =>
-      leaderCrash === undefined ? [] : { ...rest, ...leaderCrash },
+  const [crash] = scenarios
+    .flatMap(({ name, outcomes: [outcome, alternative] }) =>
+      outcome?.leaderCrash ? { name, ...outcome.leaderCrash, isConditional: alternative !== undefined } : [],
     )
     .toSorted((a, b) => Number(b.losesQuorum) - Number(a.losesQuorum));
-  if (crash !== undefined) return `${ifFails(crash)}, ${describeLeaderCrash(crash)}.`;
+  if (crash === undefined) return describeWorstOutcome(scenarios, isStandalone);
+  return crash.isConditional
+    ? `${describeWorstOutcome(scenarios, isStandalone)} If ${crash.name} fails and healing is on, ${describeLeaderCrash(crash)}.`
+    : `If ${crash.name} fails, ${describeLeaderCrash(crash)}.`;
+}
+
+function describeWorstOutcome(scenarios: readonly FailureScenario[], isStandalone: boolean): string {
+  // If healing is unknown, the second outcome is that of the server's default, which the page's table shows too.
+  const outcomes = scenarios.flatMap(({ name, outcomes: [first, unhealed] }) =>
+    first === undefined ? [] : { name, outcome: unhealed ?? first, isConditional: unhealed !== undefined },
+  );
+  const ifFails = ({ name, isConditional }: { name: string; isConditional: boolean }): string =>
+    `If ${name} fails${isConditional ? ' and healing is off (the default)' : ''}`;
   const [worst] = outcomes.toSorted((a, b) => downCount(b.outcome) - downCount(a.outcome));
   const down = worst === undefined ? 0 : downCount(worst.outcome);
   if (worst !== undefined && down > 0)
@@ -123,7 +129,7 @@ export function describeWorstFailure(scenarios: readonly FailureScenario[], isSt
   if (scenarios.some(({ quorum }) => quorum.state === 'unknown'))
     return 'It is unknown whether quorum holds if a member fails.';
   if (isEffectKnown && outcomes.some(({ isConditional }) => isConditional))
-    return 'The cluster survives the loss of any one member. If healing is on, no instance stays down.';
+    return 'If healing is off (the default), the cluster survives the loss of any one member.';
   return isEffectKnown
     ? 'The cluster survives the loss of any one member, and no instance stays down.'
     : 'The cluster survives the loss of any one member. The effect on instances is unknown.';

@@ -7,6 +7,8 @@ import { useNow } from '../../../core/api/live-context.tsx';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import { formatCount } from '../../../lib/text/units.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { Icon } from '../../../ui/Icon.tsx';
 import { Message } from '../../../ui/Message.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { ErrorNotice, Notice, RefusalNotice } from '../../actions/dialog/Notice.tsx';
@@ -15,7 +17,6 @@ import { Preview } from '../../actions/dialog/Preview.tsx';
 import { Pending } from '../../resilience/Pending.tsx';
 import { planQuery } from '../api/maintenance.ts';
 import { GateList, isBlocking } from '../GateList.tsx';
-import { Disclosure } from './Disclosure.tsx';
 import { StartRun } from './StartRun.tsx';
 
 /** The order of a run, with the gates and the evacuation preview of each member. */
@@ -83,7 +84,12 @@ function PlannedMember({
   return (
     <li>
       <div className="flex px-3.5">
-        <Disclosure isOpen={isOpen} onToggle={() => setIsOpen(!isOpen)}>
+        <Button
+          look="ghost"
+          aria-expanded={isOpen}
+          onClick={() => setIsOpen(!isOpen)}
+          className="flex-1 items-start gap-2.5 py-2 text-left -outline-offset-2"
+        >
           <span className="min-w-4 shrink-0 text-faint">{position} </span>
           <span className="grid min-w-0 flex-1 gap-x-4 gap-y-0.5 xl:grid-cols-[10rem_14rem_minmax(0,1fr)]">
             <span>
@@ -115,7 +121,8 @@ function PlannedMember({
               ))}
             </span>
           </span>
-        </Disclosure>
+          <Icon name="chevron" className={`mt-0.5 ml-auto text-faint ${isOpen ? 'rotate-180' : ''}`} />
+        </Button>
       </div>
       {isOpen && (
         <div className="flex flex-col gap-4 px-5 pt-2 pb-4 [&_thead]:static">

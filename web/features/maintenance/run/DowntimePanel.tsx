@@ -1,5 +1,4 @@
 import type { InstanceDowntime, MaintenanceReport } from '~wire/maintenance-run.ts';
-import { InstanceLink } from '../../../core/components/instances/InstanceLink.tsx';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { formatCount } from '../../../lib/text/units.ts';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
@@ -7,6 +6,7 @@ import { LongTable } from '../../../ui/LongTable.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import type { TableColumn } from '../../../ui/TableRow.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { INSTANCE_NAME_COLUMNS } from '../../resilience/ScenarioImpact.tsx';
 import { formatDowntime } from './format-downtime.ts';
 
 const isBack = ({ status, location, member }: InstanceDowntime): boolean =>
@@ -15,26 +15,8 @@ const isBack = ({ status, location, member }: InstanceDowntime): boolean =>
 const COLUMNS = ['name', 'project', 'member', 'downtime', 'interruptions', 'status'] as const;
 
 const COLUMN_DEFS: Readonly<Record<(typeof COLUMNS)[number], TableColumn<InstanceDowntime>>> = {
-  name: {
-    label: 'Instance',
-    track: 'minmax(7rem,1.3fr)',
-    narrow: 'max-md:col-span-3',
-    nameOf: ({ name }) => name,
-    cell: (row) => <InstanceLink instance={row} label={row.name} />,
-  },
-  project: {
-    label: 'Project',
-    track: 'minmax(4rem,0.8fr)',
-    narrow: 'max-md:order-1 max-md:col-span-3 max-md:text-sm',
-    nameOf: ({ project }) => project,
-    cell: ({ project }) => <UntrustedText text={project} className="text-soft" />,
-  },
-  member: {
-    label: 'Member',
-    track: 'minmax(4rem,0.8fr)',
-    nameOf: ({ member }) => member,
-    cell: ({ member }) => <UntrustedText text={member} className="text-soft" />,
-  },
+  ...INSTANCE_NAME_COLUMNS,
+  member: { ...INSTANCE_NAME_COLUMNS.member, narrow: 'max-md:hidden' },
   downtime: { label: 'Downtime', track: '9rem', narrow: 'max-md:col-span-3', cell: formatDowntime },
   interruptions: { label: 'Interruptions', track: '5.5rem', cell: ({ interruptions }) => interruptions },
   status: {
