@@ -91,10 +91,9 @@ test.describe('while the proxy is unreachable', { tag: '@slow' }, () => {
     }
     expect(requests.map(({ length }) => length)).toEqual(counts);
 
-    await expect(board.staleBanner).toBeVisible();
     await menuLink(page, 'Timeline').hover();
     await rollcall.start();
-    await expect(board.staleBanner).toBeHidden();
+    await expect(board.verdict).not.toContainText('cannot reach Rollcall');
     await menuLink(page, 'Timeline').click();
     await expect(board.title).toHaveText('Timeline');
   });

@@ -137,7 +137,7 @@ test.describe('metrics', () => {
 
       await checkedStep(page, 'have no current totals while Rollcall is unreachable', async () => {
         rollcall.freeze();
-        await expect(board.staleBanner).toBeVisible();
+        await expect(board.verdict).toContainText('cannot reach Rollcall');
         await expect(board.totals.getByText('– no data')).toHaveCount(4);
       });
     },

@@ -39,12 +39,11 @@ test(
     await awaitKeyboard(board.page);
     rollcall.freeze();
 
-    await expect(board.staleBanner).toContainText('Stale data: last update');
-    await expect(board.staleBanner).toContainText('cannot reach Rollcall');
-    await expect(board.header).toContainText('Rollcall unreachable');
+    await expect(board.header).toContainText('disconnected');
     await expect(board.page).toHaveTitle('? Unknown · prod · Rollcall');
     await expect(board.title).toHaveText(/^No data for \d+\ss$/);
     await expect(board.verdict).toContainText('This page cannot reach Rollcall.');
+    await expect(board.page.getByText('cannot reach Rollcall')).toHaveCount(1);
     await expectNothingOnline(board, well);
     await expectAccessible(board.page, 'the proxy hangs');
 
@@ -90,7 +89,7 @@ test(
     const requests = recordRequests(board.page);
     await rollcall.kill();
 
-    await expect(board.staleBanner).toContainText('cannot reach Rollcall');
+    await expect(board.verdict).toContainText('cannot reach Rollcall');
     await expectNothingOnline(board, well);
     await expect(staleWarning).toBeVisible();
     await searching.keyboard.press('Control+k');

@@ -73,7 +73,7 @@ export function AppHeader() {
           />
           {level !== undefined && !coversAll && (
             <span
-              className={`flex shrink-0 items-center gap-1.5 text-sm text-soft ${isLive ? 'max-[22rem]:sr-only' : 'max-sm:sr-only'}`}
+              className={`flex shrink-0 items-center gap-1.5 text-sm text-soft md:min-w-20 ${isLive ? 'max-[22rem]:sr-only' : 'max-sm:sr-only'}`}
             >
               {at !== 'live' && 'now '}
               <StatusShape shape={LEVEL_STYLES[level].shape} />

@@ -1,7 +1,7 @@
 import { formatDuration } from '~domain/text/duration.ts';
 import { useConnection } from '../../core/api/live-context.tsx';
 import { StatusShape } from '../../core/components/StatusShape.tsx';
-import { Timestamp, SinceWhen } from '../../core/components/time/Timestamp.tsx';
+import { Timestamp } from '../../core/components/time/Timestamp.tsx';
 
 type ConnectionNoteProps = {
   observedAtMs: number | null;
@@ -29,13 +29,7 @@ export function ConnectionNote({ observedAtMs, freshness, nowMs }: ConnectionNot
     return (
       <p className={`${NOTE} font-medium`}>
         <StatusShape shape="attention" />
-        <span aria-hidden="true" className="md:hidden">
-          disconnected
-        </span>
-        <span className="max-md:sr-only">
-          Rollcall unreachable <SinceWhen of={{ sinceMs: connection.sinceMs }} nowMs={nowMs} />
-          {' · retrying'}
-        </span>
+        disconnected
       </p>
     );
   }
@@ -58,7 +52,7 @@ export function ConnectionNote({ observedAtMs, freshness, nowMs }: ConnectionNot
       <span>
         {connection.state === 'opening' ? 'connecting' : FRESHNESS_LABELS[freshness]}
         {age !== null && (
-          <span className="max-md:sr-only">
+          <span className={freshness === 'probes' ? 'max-[110rem]:sr-only' : 'max-md:sr-only'}>
             {freshness === 'probes' ? ` · member list ${age}` : ` · ${age}`}
           </span>
         )}

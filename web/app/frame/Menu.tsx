@@ -29,7 +29,7 @@ export function HeaderMenu() {
             to={to}
             title={isIcon ? label : undefined}
             aria-current={name === current ? 'page' : undefined}
-            className={`nav-item ${name === 'incidents' ? 'mr-auto' : ''}`}
+            className={`nav-item ${name === 'incidents' ? 'min-w-24' : ''}`}
           >
             {isIcon && <Icon name={icon} />}
             <span className={isIcon ? 'sr-only' : undefined}>{label}</span>
@@ -107,7 +107,7 @@ function OpenCount() {
   const isCritical = open.some(({ currentSeverity }) => currentSeverity !== 'degraded');
   return (
     <span
-      className={`min-w-4 rounded-full border border-transparent px-1 text-center text-xs leading-3.5 font-semibold text-surface max-md:absolute max-md:top-0.5 max-md:left-1/2 max-md:ml-1 ${stale ? 'bg-unknown' : isCritical ? 'bg-offline' : 'bg-attention'}`}
+      className={`min-w-4 rounded-full border border-transparent px-1 text-center text-xs leading-3.5 font-semibold forced-colors:bg-transparent max-md:absolute max-md:top-0.5 max-md:left-1/2 max-md:ml-1 ${stale ? 'bg-unknown text-surface' : isCritical ? 'bg-offline text-surface' : 'bg-attention-glow text-[#000]'}`}
     >
       <span className="sr-only">, </span>
       {open.length}

@@ -1,3 +1,4 @@
+import { useMatch, useParams } from 'react-router';
 import { ownHostInMaintenance } from '~domain/maintenance/maintenance-run.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { useConnection } from '../../core/api/live-context.tsx';
@@ -8,16 +9,19 @@ import { cannotReach } from '../../lib/status/page-assessment.ts';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 
 /** Warns that the data is stale, with the time of the last update and the connection that failed. */
-export function StaleBanner({
-  board: { view, verdict, stale, nowMs, proxyLost },
-}: {
-  board: ClusterDashboard;
-}) {
+export function StaleBanner({ board }: { board: ClusterDashboard }) {
+  const { view, verdict, stale, nowMs, proxyLost } = board;
+  const { member } = useParams();
+  const hasBand =
+    useMatch('/clusters/:cluster') !== null ||
+    view.snapshot.members.some((each) => each.server_name === member);
   const connection = useConnection();
   const code = verdict.reasons[0]?.code;
   const sinceMs = view.snapshot.parts.members.observedAtMs;
   if (!stale || code === 'waiting' || (code === 'not-clustered' && sinceMs === null)) return null;
   const cause = connection.state === 'lost' ? connection.cause : null;
+  // Once the page has replaced the expired verdict, the band says the same.
+  if (hasBand && proxyLost && code === undefined && cause !== 'garbled') return null;
   const host = ownHostInMaintenance(view.snapshot.maintenanceRun, nowMs - view.snapshot.observedAtMs);
   return (
     <section
