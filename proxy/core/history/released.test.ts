@@ -396,10 +396,6 @@ describe('9c907bd6', () => {
     const { items } = IncidentsResponse.parse((await responsesFrom(path, [list]))[list]);
     const url = `${API}/review?incident=${items.find(({ title }) => title.includes('Ceph'))?.id}`;
     const { facts, lanes } = ReviewResponse.parse((await responsesFrom(path, [url]))[url]);
-    console.log(
-      JSON.stringify(facts),
-      lanes.map((l) => l.subject.name + ' ' + l.label),
-    );
     expect(facts?.longestOutage?.value).toBe('The cluster');
     expect(lanes.find(({ subject }) => subject.name === 'queue-1')).toMatchObject({
       bars: [{ state: 'degraded' }],
