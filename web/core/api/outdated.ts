@@ -53,8 +53,10 @@ export function markOutdated(queryClient: QueryClient, before: ClusterView, afte
   const membersChanged = statusHistoryGrew(before, after);
   if (hasNewUsage) invalidate('usage');
   if (membersChanged) invalidate('statusHistory');
+  // The scenario of a member that has left no longer exists.
+  for (const { server_name } of after.snapshot.members) previousMembers.delete(server_name);
   if (instancesChanged || membersChanged || hasNewUsage || stateChanged || resourcesChanged)
-    invalidate('resilience');
+    invalidateKey(queryClient, ['cluster', key, 'resilience'], (last) => !previousMembers.has(last));
   if (maintenanceStepOf(before) !== maintenanceStepOf(after)) invalidate('maintenance');
 }
 
@@ -86,9 +88,15 @@ const outdatedRequests = new WeakSet<Promise<unknown>>();
  * An in-flight response may predate the invalidation, so the query is invalidated again when it arrives. The
  * request is not restarted, because a large response would never arrive while the cluster keeps changing.
  */
-function invalidateKey(queryClient: QueryClient, queryKey: QueryKey): void {
-  const inFlight = queryClient.getQueryCache().findAll({ queryKey, fetchStatus: 'fetching' });
-  void queryClient.invalidateQueries({ queryKey }, { cancelRefetch: false });
+function invalidateKey(
+  queryClient: QueryClient,
+  queryKey: QueryKey,
+  exists?: (last: string) => boolean,
+): void {
+  const predicate = (query: { queryKey: QueryKey }): boolean =>
+    exists?.(String(query.queryKey.at(-1))) ?? true;
+  const inFlight = queryClient.getQueryCache().findAll({ queryKey, predicate, fetchStatus: 'fetching' });
+  void queryClient.invalidateQueries({ queryKey, predicate }, { cancelRefetch: false });
   for (const { promise, queryKey: key } of inFlight) {
     if (promise === undefined || outdatedRequests.has(promise)) continue;
     outdatedRequests.add(promise);
