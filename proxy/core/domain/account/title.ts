@@ -100,10 +100,7 @@ function hostPart(problems: Alike, isOld: boolean): Part {
   const part = problemPart(problems, isOld ? is(`still ${state}`) : isInState(state));
   if (!problems.every(isDaemonDown)) return part;
   const [names, stopped] = [membersOf(problems), `${isOld ? 'still ' : ''}not running`];
-  if (names.length === 1) {
-    const clause = words(`the daemon of ${names[0]} is ${stopped}`);
-    return { ...part, full: clause, brief: clause };
-  }
+  if (names.length === 1) return { ...part, full: words(`the daemon of ${names[0]} is ${stopped}`) };
   const brief = words(`${names.length} daemons are ${stopped}`);
   return {
     ...part,

@@ -8,6 +8,7 @@ it.each([
   ['a shutdown whose stops were seen', offline('a'), 4, 'down', { down: 3, unknown: 0 }],
   ['a shutdown whose stops were missed', offline('a'), 1, 'down', { down: 3, unknown: 0 }],
   ['an outage that the band does not list', offline('a'), 1, 'dependent', { down: 0, unknown: 3 }],
+  ['a dead daemon', offline('a'), 1, 'probably-running', { down: 0, unknown: 0, 'probably running': 3 }],
   ['a member that responds', online('a'), 1, 'dependent', { down: 0, unknown: 4 }],
 ] as const)(
   'counts three running instances and a stopped one for %s',

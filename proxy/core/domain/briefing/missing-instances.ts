@@ -7,7 +7,7 @@ import type { Member } from '../../wire/snapshot.ts';
 import { instanceId } from '../instances/instance.ts';
 import { unreachableSinceMs } from '../instances/unknown-instances.ts';
 
-export type MissingInstances = { down: number; unknown: number };
+export type MissingInstances = { down: number; unknown: number; 'probably running'?: number };
 
 export const isUnwantedStop = ({ kind }: InstanceProblem): boolean =>
   kind === 'stopped' || kind === 'not-restarted';
@@ -34,5 +34,7 @@ export function missingInstances(
   const down = countOf(['down']);
   // A member that responds may have started an instance since it was read.
   const stopped = unreachableSinceMs(member) === null ? 0 : (lastKnown?.stopped ?? 0);
-  return { down, unknown: Math.max(countOf(['unknown', 'probably-running']), unread - stopped - down) };
+  const likely = countOf(['probably-running']);
+  const unknown = Math.max(countOf(['unknown']), unread - stopped - down - likely);
+  return { down, unknown, ...(likely > 0 && { 'probably running': likely }) };
 }

@@ -91,7 +91,7 @@ export function ChangeDescription({
         {instance !== null && <InstanceLink instance={instance} label={before ?? ''} {...link} />}
         {instance === null && hasMember && <MemberLink name={member} {...link} />}{' '}
         <UntrustedText text={instance === null ? phrase : instancePhrase(after, sinceMs)} />
-        {instance !== null && hasMember && (
+        {instance !== null && hasMember && !after?.endsWith(` ${member}`) && (
           <span className="text-faint">
             {' '}
             on <MemberLink name={member} cluster={cluster} />

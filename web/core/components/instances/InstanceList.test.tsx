@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { MemoryRouter, Route, Routes } from 'react-router';
 import { expect, it } from 'vitest';
 import { identify } from '~domain/problems/detect.ts';
-import { GIB, MINUTE, NOW_MS, instance, snapshotOf } from '~domain/testing/snapshots.ts';
+import { GIB, MINUTE, NOW_MS, instance, offline, snapshotOf } from '~domain/testing/snapshots.ts';
 import type { InstanceMatches } from '~wire/instance-matches.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
@@ -63,7 +63,7 @@ function render({
     <InstanceList
       query={{ error, data: { part: instances === null ? REFUSED : OK, value: instances } }}
       usage={{ error: null, data: { part: usage === null ? REFUSED : OK, value: usage } }}
-      findings={{ instanceProblems: problems, problems: records }}
+      findings={{ instanceProblems: problems, problems: records, members: [offline('away')] }}
       polls={{ ...snapshotOf().rings, instances: { ...OK, everyMs, ...(isOutdated && { outdated: true }) } }}
       cluster={snapshotOf({}).cluster}
       nowMs={NOW_MS}
@@ -199,4 +199,10 @@ it('lists an instance with quiet failures first, and labels the open ones', () =
   expect(names).toEqual(['c', 'a', 'b']);
   expect(rows[0]).toMatch(/OOM kills.*low disk space/);
   expect(rows[0]).not.toContain('low memory');
+});
+
+it('shows an unwatched instance that its member has shut down as Stopped, as the band does not count it', () => {
+  const gone = { status: 'Unknown', lastKnown: { status: 'Stopped', atMs: 0 }, downWithHost: true } as const;
+  const instances = [true, false].map((watched) => instance(`${watched}`, 'away', { ...gone, watched }));
+  expect(render({ instances, usage: null }).rows.join()).toMatch(/trueDown.*falseStopped/);
 });

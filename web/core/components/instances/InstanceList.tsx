@@ -37,6 +37,7 @@ import {
   sortInstances,
   statusesOf,
   toRows,
+  awayOf,
 } from './instance-rows.ts';
 import { InstanceColumnsMenu } from './InstanceColumnsMenu.tsx';
 import { InstanceShape } from './InstanceStatus.tsx';
@@ -71,7 +72,7 @@ const METRICS_COLUMNS: ReadonlySet<InstanceColumn> = new Set(['name', 'member', 
 export function InstanceList({
   query,
   usage,
-  findings: { instanceProblems, problems, briefing },
+  findings: { instanceProblems, problems, briefing, members },
   polls,
   cluster,
   nowMs,
@@ -88,12 +89,13 @@ export function InstanceList({
   const metricsOnly = part?.status === 'refused' && instances.length === 0 && readings.length > 0;
   // The sentences of the briefing contain durations, which would rebuild all rows with every poll.
   const groups = useStableValue(briefing?.map((item) => ({ instances: item.instances })));
+  const away = useStableValue(awayOf(members));
   const all = useMemo(
     () =>
       metricsOnly
         ? readings.map(rowFromUsage)
-        : toRows(instances, readings, { instanceProblems, problems, briefing: groups }),
-    [metricsOnly, instances, readings, instanceProblems, problems, groups],
+        : toRows(instances, readings, { instanceProblems, problems, briefing: groups }, away),
+    [metricsOnly, instances, readings, instanceProblems, problems, groups, away],
   );
   const { rows, isSettled, caveat } = useInstanceFilter(cluster.key, all, filter);
   const shown = useMemo(() => sortInstances(rows, sort), [rows, sort]);

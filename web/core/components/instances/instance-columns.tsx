@@ -156,8 +156,9 @@ function Addresses({ instance, nowMs }: { instance: Instance; nowMs: number }) {
 }
 
 function Status({ instance, nowMs }: { instance: InstanceRow; nowMs: number }) {
-  const { reason, down, quiet } = instance;
-  const { lastKnown, problem } = down ? { lastKnown: undefined, problem: undefined } : instance;
+  const { reason, down, quiet, staysStopped } = instance;
+  const { lastKnown, problem } =
+    down || staysStopped ? { lastKnown: undefined, problem: undefined } : instance;
   return (
     <div className="flex flex-wrap items-center gap-x-2 max-md:contents">
       <InstanceStatus status={shownStatus(instance)} />

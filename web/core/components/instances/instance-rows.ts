@@ -50,6 +50,9 @@ export type Findings = {
   briefing?: readonly Pick<BriefingItem, 'instances'>[] | undefined;
 };
 
+export const awayOf = (members: readonly Member[] = []): string[] =>
+  members.flatMap((each) => (unreachableSinceMs(each) === null ? [] : each.server_name));
+
 function downOf(instance: Instance, problem?: InstanceProblem, group?: InstanceGroup): InstanceRow['down'] {
   const { status, location, downWithHost } = instance;
   if (status === 'Stopped' && problem && isUnwantedStop(problem))
@@ -64,7 +67,8 @@ function downOf(instance: Instance, problem?: InstanceProblem, group?: InstanceG
 export function toRows(
   instances: readonly Instance[],
   readings: readonly InstanceUsage[],
-  { instanceProblems: problems = [], problems: records, briefing = [], members = [] }: Findings,
+  { instanceProblems: problems = [], problems: records, briefing = [], members }: Findings,
+  away = awayOf(members),
 ): InstanceRow[] {
   const groupByKey = new Map(
     briefing
@@ -75,18 +79,26 @@ export function toRows(
   const usageByKey = new Map(readings.map((usage) => [instanceId(usage), usage]));
   const quietByKey = quietFailuresOf(records);
   const problemByKey = new Map(problems.map((problem) => [instanceId(problem), problem]));
-  const away = members.flatMap((each) => (unreachableSinceMs(each) === null ? [] : each.server_name));
+  const namesAll = briefing.every((item) =>
+    item.instances.every((each) => each.count === each.instances.length),
+  );
   return instances.map((instance) => {
-    const { lastKnown, reason, location } = instance;
+    const { lastKnown, reason, location, watched } = instance;
     const key = instanceId(instance);
     const usage = usageByKey.get(key);
+    // The band does not count an instance that is excluded from watching.
+    const isNoFault = Boolean(reason) || (watched === false && namesAll && !groupByKey.has(key));
+    const staysStopped = lastKnown?.status === 'Stopped' && isNoFault && away.includes(location);
     return {
       ...instance,
       usage: usage !== undefined && usageApplies(instance, usage) ? usage : undefined,
       problem: problemByKey.get(key),
       quiet: quietByKey.get(key),
-      down: downOf(instance, problemByKey.get(key), groupByKey.get(key)),
-      staysStopped: lastKnown?.status === 'Stopped' && Boolean(reason) && away.includes(location),
+      down:
+        staysStopped && !groupByKey.has(key)
+          ? undefined
+          : downOf(instance, problemByKey.get(key), groupByKey.get(key)),
+      staysStopped,
     };
   });
 }

@@ -38,8 +38,7 @@ export function InstanceState({ history, down, usage, stale, nowMs }: InstanceSt
   if (down) {
     return (
       <>
-        Its host <MemberLink name={value.location} className={LINK} /> went down
-        {value.downWithHost && ', and the cluster has evacuated it'}.
+        Its host <MemberLink name={value.location} className={LINK} /> went down.
         <LastKnown state={value.lastKnown} nowMs={nowMs} />
       </>
     );

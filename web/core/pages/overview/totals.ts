@@ -104,9 +104,9 @@ function instancesOf(
 /** For example "3 down, 1 unknown". Empty if no instance of the members is either. */
 export function describeMissing(members: readonly Member[], { briefing, view }: ClusterDashboard): string {
   const counts = members.map((member) => missingInstances(member, briefing, view.snapshot.instanceProblems));
-  return (['down', 'unknown'] as const)
+  return (['down', 'unknown', 'probably running'] as const)
     .flatMap((state) => {
-      const count = sum(counts, (each) => each[state]);
+      const count = sum(counts, (each) => each[state] ?? 0);
       return count === 0 ? [] : `${formatCount(count)} ${state}`;
     })
     .join(', ');
