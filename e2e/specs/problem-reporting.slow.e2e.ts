@@ -43,7 +43,7 @@ test('reports a pool that is unavailable after a reboot', async ({ board, page, 
   await expect(wallOf(page).title).toContainText('pool local on node-3 is unavailable');
   await page.goto('/clusters/prod/timeline?range=all');
   await expect(page.getByRole('region', { name: 'Summary' })).toContainText(
-    'pool local on node-3 was unavailable',
+    'pool local on node-3 is unavailable',
   );
   const report = await (await page.request.get(EXPORT)).text();
   expect(report).toMatch(

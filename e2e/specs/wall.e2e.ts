@@ -152,6 +152,9 @@ test.describe('the browser tab', () => {
 });
 
 test.describe('sound', () => {
+  // With faster polls, opening a second page on a busy machine can make the data stale, which has its own chime.
+  test.use({ beatMs: 2000 });
+
   /** Records the frequency of each tone, in Hz. */
   const RECORDER = `{
     window.tones = [];
