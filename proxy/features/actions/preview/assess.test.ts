@@ -258,6 +258,15 @@ describe('removing a member', () => {
     expect(lossesIn({ ...REMOVE, force: true }, scene)).toContain('uploads (pool local)');
   });
 
+  it.each([false, true])('refers to microcloud remove on LXD, but not on Incus (force: %s)', (force) => {
+    const textOn = (server: ServerName): string =>
+      previewIn({ ...REMOVE, force }, { server })
+        .effects.map(({ text }) => text)
+        .join(' ');
+    expect(textOn('LXD 5.21')).toContain('microcloud remove');
+    expect(textOn('Incus 7')).not.toContain('microcloud');
+  });
+
   it('without force is refused while it has custom volumes', () => {
     expect(previewIn(REMOVE, { volumes: ['uploads (pool local)'] }).refusal).toContain('uploads');
   });

@@ -8,6 +8,7 @@ import {
   listNames,
   loss,
   noSuchMember,
+  plain,
   visibilityEffects,
 } from './findings.ts';
 import { removalQuorum } from './quorum.ts';
@@ -35,6 +36,13 @@ export function previewRemoval(
   }
 
   const effects = [loss('removal', `${name} leaves the cluster. It can only rejoin as an empty server.`)];
+  // Rollcall does not detect MicroCloud, which is always based on LXD.
+  if (context.server.product === 'lxd')
+    effects.push(
+      plain(
+        `If this is a MicroCloud, use "microcloud remove" instead. Rollcall does not remove ${name} from MicroCloud, MicroCeph or MicroOVN.`,
+      ),
+    );
   if (force) {
     if (member.status === 'Online')
       effects.push(
