@@ -20,6 +20,7 @@ import { createQuota } from '../core/http/quota.ts';
 import type { TlsServer } from '../core/http/tls/server.ts';
 import { createActions } from '../features/actions/actions.ts';
 import { FEATURES } from './features.ts';
+import { FIELD_DESCRIPTIONS } from './field-descriptions.ts';
 
 export type AppDeps = Omit<FeatureDeps, 'audit' | 'gauges' | 'acceptUpgrades'> & { demoFeature?: Feature };
 
@@ -150,7 +151,10 @@ async function registerOpenApi(app: FastifyInstance, { access: { root }, version
       info: { title: 'Rollcall', description: DESCRIPTION, version, license: LICENSE },
       ...(root === '' ? {} : { servers: [{ url: root }] }),
     },
-    transform: createJsonSchemaTransform({ zodToJsonConfig: { override: allowAdditionalProperties } }),
+    transform: createJsonSchemaTransform({
+      schemaRegistry: FIELD_DESCRIPTIONS,
+      zodToJsonConfig: { override: allowAdditionalProperties },
+    }),
   });
   app.get('/api/openapi.json', { config: { access: 'viewer' }, schema: { hide: true } }, async () =>
     app.swagger(),

@@ -220,6 +220,19 @@ describe('the OpenAPI document', () => {
     }
   });
 
+  it.each([
+    ['/api/incidents/{id}', 'account.properties.spareVoters', 'voters may fail'],
+    ['/api/incidents/{id}', 'account.properties.open.items.properties.endedAfterMs', 'did not observe'],
+    ['/api/clusters/{cluster}/maintenance/{id}', 'hold', 'must not be rebooted'],
+    ['/api/clusters/{cluster}/trends', 'load', 'per logical CPU'],
+    ['/api/clusters/{cluster}/trends', 'memory', 'all memory'],
+  ])('describes the fields of %s, such as %s', (path, field, text) => {
+    expect(document.paths[path]?.get?.responses[200]?.content?.['application/json']?.schema).toHaveProperty(
+      `properties.${field}.description`,
+      expect.stringContaining(text),
+    );
+  });
+
   it('states its version', () => {
     expect(document.info).toMatchObject({ title: 'Rollcall', version: '1.2.3' });
   });

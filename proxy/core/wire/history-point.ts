@@ -15,11 +15,7 @@ export type DataGapCause = z.infer<typeof DataGapCause>;
 export const DataGap = z.object({ fromMs: z.number(), toMs: z.nullable(z.number()), cause: DataGapCause });
 export type DataGap = z.infer<typeof DataGap>;
 
-/**
- * The point in time that a historical response describes. The state `blind` means that it falls in a data
- * gap, so the response contains the last data before the gap. `before` means that recording had not started
- * yet.
- */
+/** The point in time that a historical response describes. */
 export const HistoryPoint = z.object({
   atMs: z.number(),
   state: z.enum(['recorded', 'blind', 'before']),

@@ -120,9 +120,7 @@ export const Delivery = z.object({
   finishedAtMs: z.nullable(z.number()),
   /** For an email that was `delivered`, this names the recipients that do not have it. */
   error: z.nullable(z.string()),
-  /** The kind of the message, such as `began` or `reminder`. Deliveries of older versions lack it. */
   kind: z.exactOptional(z.string()),
-  /** The keys of the problems whose changes the message reported. */
   problems: z.exactOptional(z.array(z.string())),
 });
 export type Delivery = z.infer<typeof Delivery>;

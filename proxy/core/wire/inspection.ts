@@ -11,7 +11,6 @@ export const SnapshotSummary = z.object({
   /** When the newest snapshot was created. Null if there is none, or if `observedAtMs` is null. */
   lastAtMs: z.nullable(z.number()),
   observedAtMs: z.nullable(z.number()),
-  /** An estimate, because the server reports neither its time zone nor the times of aliases. */
   nextAtMs: z.nullable(z.number()),
   /** Why the schedule is not monitored. Null if it is. */
   unmonitored: z.nullable(

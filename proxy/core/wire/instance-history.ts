@@ -45,30 +45,13 @@ export type SpanEnding = z.infer<typeof SpanEnding>;
 export const InstanceSpan = z.object({
   fromMs: z.number(),
   toMs: z.number(),
-  /**
-   * - `observed`: `status` and `member` are set.
-   * - `unknown`: the status was not observed, because of a data gap, an unreachable member or a failing
-   *   instance list. It counts as neither up nor down. `member` is the last known member, if any.
-   * - `absent`: the instance did not exist.
-   */
   state: z.enum(['observed', 'unknown', 'absent']),
   status: z.nullable(z.string()),
   member: z.nullable(z.string()),
-  /**
-   * Set on an `unknown` span of an unreachable member if the instance was afterwards found stopped with its host,
-   * or started again. The span then counts as downtime.
-   */
   downWithHost: z.exactOptional(z.literal(true)),
-  /**
-   * What Rollcall concludes. The instance is `down` if it should have run, `planned` during maintenance or an
-   * operation, and `stopped` if it was not expected to run.
-   */
   condition: z.enum(['up', 'down', 'planned', 'stopped', 'unknown', 'absent']),
-  /** Set if the condition is `down` or `planned`. */
   cause: z.exactOptional(SpanCause),
-  /** Set on the last such span of an interruption that is over. */
   ending: z.exactOptional(SpanEnding),
-  /** Set on the last such span of an interruption: its whole time, as incidents and messages state it. */
   downtime: z.exactOptional(Span),
 });
 export type InstanceSpan = z.infer<typeof InstanceSpan>;
@@ -92,26 +75,17 @@ export const InstanceHistory = z.object({
   name: z.string(),
   /** The state of the instance list. */
   part: PartState,
-  /** Null if the instance did not exist at `toMs`, or if the instance list is not available. */
   value: z.nullable(Instance),
-  /**
-   * Whether and why the instance is watched, under the current configuration and choices of operators. Omitted
-   * if `value` is null.
-   */
   watched: z.exactOptional(z.boolean()),
   decidedBy: z.exactOptional(WatchDecision.shape.decidedBy),
   choice: WatchDecision.shape.choice,
-  /** The values of the keys in the cluster's `visibleUserKeys`. Omitted at earlier times, and if none is set. */
   userConfig: z.exactOptional(z.record(z.string(), z.string())),
-  /** Omitted at earlier times, and if the instance has no `snapshots.schedule`. */
   snapshots: z.exactOptional(SnapshotSummary),
   fromMs: z.number(),
   toMs: z.number(),
-  /** Oldest first, without holes, from `fromMs` or the start of the history to `toMs`. */
   spans: z.array(InstanceSpan),
   /** The data gaps in the range, oldest first. */
   gaps: z.array(DataGap),
-  /** Lifecycle events in the range, newest first. The events of a move are one `instance-migrated` event. */
   events: z.array(RecordedEvent),
   /** True if the range has older events than the `MAX_INSTANCE_EVENTS` that are listed. */
   hasMoreEvents: z.boolean(),

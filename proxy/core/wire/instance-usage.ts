@@ -7,13 +7,10 @@ import { PartState } from './snapshot.ts';
 export const InstanceUsage = z.extend(InstanceRef, {
   member: z.string(),
   observedAtMs: z.number(),
-  /** The mean number of busy CPU cores since the previous reading. Null for the first reading and without a VM's agent. */
   cpuCores: z.nullable(z.number()),
-  /** Includes tmpfs and shared memory, and excludes the caches that the kernel can reclaim. */
   memoryBytes: z.nullable(z.number()),
   /** The memory available to the instance: its limit, or the host's memory if it has none. */
   memoryTotalBytes: z.nullable(z.number()),
-  /** The writable file systems, starting with the root disk. Set only on the live readings of one member. */
   disks: z.exactOptional(
     z.array(z.object({ path: z.string(), totalBytes: z.number(), availableBytes: z.number() })),
   ),
@@ -22,10 +19,7 @@ export const InstanceUsage = z.extend(InstanceRef, {
 });
 export type InstanceUsage = z.infer<typeof InstanceUsage>;
 
-/**
- * Response to `GET /api/clusters/:cluster/instance-usage`. It lists the running instances that have a recent
- * reading. `value` is null if no member has one. If only some members lack one, `part.failure` is set.
- */
+/** Response to `GET /api/clusters/:cluster/instance-usage`. If only some members lack a reading, `part.failure` is set. */
 export const InstanceUsageResponse = z.object({ part: PartState, value: z.nullable(z.array(InstanceUsage)) });
 export type InstanceUsageResponse = z.infer<typeof InstanceUsageResponse>;
 

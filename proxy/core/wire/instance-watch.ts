@@ -6,7 +6,6 @@ const MAX_WATCH_INSTANCES = 500;
 
 export const WatchDecision = z.object({
   watched: z.boolean(),
-  /** The first of these settings that applies to the instance. */
   decidedBy: z.enum([
     'operator',
     'user.rollcall.watch',
@@ -15,7 +14,6 @@ export const WatchDecision = z.object({
     'boot.autostart',
     'default',
   ]),
-  /** Set if an operator decided. `by` is null without login. */
   choice: z.exactOptional(z.object({ by: z.nullable(z.string()), atMs: z.number() })),
 });
 export type WatchDecision = z.infer<typeof WatchDecision>;
@@ -25,7 +23,6 @@ const instanceRef = { project: z.string(), name: z.string() };
 /** Body of `PUT /api/clusters/:cluster/instance-watch`. */
 export const WatchRequest = z.object({
   instances: z.array(z.object(instanceRef)).check(z.minLength(1), z.maxLength(MAX_WATCH_INSTANCES)),
-  /** Null removes the choice, so that the other settings decide again. */
   watched: z.nullable(z.boolean()),
 });
 

@@ -30,7 +30,6 @@ export const Instance = z.object({
   lastUsedAtMs: z.nullable(z.number()),
   /** Addresses configured on the instance's devices. Dynamically assigned addresses are not included. */
   addresses: z.exactOptional(z.array(z.string())),
-  /** Omitted at earlier times, and until the addresses of the running instance have been read. */
   currentAddresses: z.exactOptional(CurrentAddresses),
   /**
    * The member that the instance was evacuated from and returns to on restore (`volatile.evacuate.origin`).
@@ -43,7 +42,6 @@ export const Instance = z.object({
    * in history from before version 1.2.0.
    */
   reason: z.exactOptional(z.nullable(InstanceReason)),
-  /** Set with the status Unknown if the cluster has given up the instance's silent host, and has not restarted it. */
   downWithHost: z.exactOptional(z.literal(true)),
   /** The name before the latest rename or move to another project, and when Rollcall saw that change. */
   formerly: z.exactOptional(z.object({ project: z.string(), name: z.string(), atMs: z.number() })),
@@ -60,7 +58,6 @@ export const Instance = z.object({
   autostartDelayS: z.exactOptional(z.number()),
   /** The value of `user.rollcall.watch`, if it is set. */
   watch: z.exactOptional(z.boolean()),
-  /** Whether the instance is watched, by any setting. Set only in live lists. */
   watched: z.exactOptional(z.boolean()),
   /** `limits.cpu` and `limits.memory` as configured, such as `2` and `4GiB`. */
   limits: z.exactOptional(

@@ -14,7 +14,6 @@ export const Gate = z.object({
   label: z.string(),
   state: z.enum(['passed', 'failed', 'unknown', 'overridden']),
   message: z.string(),
-  /** Opaque keys of the failures behind a gate that did not pass. An override covers only these. */
   causes: z.exactOptional(z.array(z.string())),
 });
 export type Gate = z.infer<typeof Gate>;
@@ -68,7 +67,6 @@ export const MaintenanceCommand = z.object({
   member: z.exactOptional(name),
   /** The IDs of the gates that `override` applies to. */
   gates: z.exactOptional(names),
-  /** The `causes` that the operator saw. `override` is rejected if the gates have others by now. */
   causes: z.exactOptional(z.array(z.string())),
 });
 export type MaintenanceCommand = z.infer<typeof MaintenanceCommand>;
@@ -115,12 +113,10 @@ export const MaintenanceRun = z.object({
   pause: z.nullable(MaintenancePause),
   hold: z.exactOptional(MaintenanceHold),
   host: z.exactOptional(HostDowntime),
-  /** Present if this state is not stored yet, or could not be compared with the store. */
   storeWarning: z.exactOptional(z.string()),
   /** The member whose turn it is. Null after the run has ended. */
   current: z.nullable(z.string()),
   members: z.array(RunMember),
-  /** The commands that the run accepts now. */
   commands: z.array(MaintenanceCommandName),
   /** Oldest first. `by` is set for the commands of a named user. */
   log: z.array(
@@ -142,7 +138,6 @@ export type MaintenanceReport = z.infer<typeof MaintenanceReport>;
 export const MaintenanceRuns = z.object({
   refusal: z.nullable(z.string()),
   runs: z.array(MaintenanceRun),
-  /** The cursor of the next page, or null on the last page. Present only if `limit` or `cursor` is set. */
   next: z.optional(z.nullable(z.string())),
 });
 export type MaintenanceRuns = z.infer<typeof MaintenanceRuns>;

@@ -24,23 +24,14 @@ export const MaintenancePause = z.object({
   kind: z.enum(['operator', 'gate', 'failure', 'blocked']),
   message: z.string(),
   atMs: z.number(),
-  /** Set with the kind `operator` if Rollcall paused the run to have an operator confirm it again. */
   needsConsent: z.exactOptional(z.literal(true)),
   /** The error of a failed evacuation or restore. `message` includes it. */
   error: z.exactOptional(z.string()),
 });
 export type MaintenancePause = z.infer<typeof MaintenancePause>;
 
-/**
- * Present while the current member is evacuated but must not be rebooted. Unless the run is paused, the member's
- * step is then `gates`. `reason` is null while the result of the gates is not known yet.
- */
 export const MaintenanceHold = z.object({ reason: z.nullable(z.string()), sinceMs: z.number() });
 
-/**
- * What has happened to the host of a member in the step `ready`. `overdue` means that it has been down for longer
- * than a reboot takes, and `back` that it has just returned.
- */
 export const HostDowntime = z.enum(['down', 'overdue', 'back']);
 export type HostDowntime = z.infer<typeof HostDowntime>;
 

@@ -12,9 +12,7 @@ export const InstanceCounts = z.object({
   frozen: z.number(),
   error: z.number(),
   other: z.number(),
-  /** Set while the member is unreachable. Its instances are then counted here and not by status. */
   unknown: z.exactOptional(z.number()),
-  /** How many of the `unknown` instances were running and stopped when last observed, and when that was. */
   lastKnown: z.exactOptional(
     z.object({ running: z.number(), stopped: z.exactOptional(z.number()), atMs: z.number() }),
   ),

@@ -15,12 +15,7 @@ const Diagnosis = z.object({
 
 export const ProblemEnd = z.object({
   atMs: z.number(),
-  /** Set if Rollcall did not observe the end, which lies between this time and `atMs`. */
   afterMs: z.exactOptional(z.number()),
-  /**
-   * Only `recovered` means that the subject was seen healthy. `stopped` means that a user stopped it, and
-   * `superseded` that another problem describes it now.
-   */
   outcome: z.enum([
     'recovered',
     'removed',
@@ -33,7 +28,7 @@ export const ProblemEnd = z.object({
 });
 export type ProblemEnd = z.infer<typeof ProblemEnd>;
 
-/** One occurrence of a problem. `key` and `seenAtMs` identify it, while its `code` can change. */
+/** One occurrence of a problem. */
 export const ProblemRecord = z.extend(Diagnosis, {
   key: z.string(),
   subject: ProblemSubject,
@@ -49,9 +44,7 @@ export const ProblemRecord = z.extend(Diagnosis, {
   lastPresentAtMs: z.exactOptional(z.number()),
   /** The most serious phase, if the problem has since become milder or started to recover. */
   worst: z.exactOptional(Diagnosis),
-  /** Set if an operator's work explains the problem. */
   planned: z.exactOptional(z.literal(true)),
-  /** The key of the problem that caused this one. */
   causedBy: z.exactOptional(z.string()),
   /** The starts of the preceding occurrences without a stable period in between, oldest first. */
   earlierStarts: z.exactOptional(z.array(z.number())),

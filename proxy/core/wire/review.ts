@@ -135,7 +135,6 @@ export const ReviewResponse = z.object({
   fromMs: z.number(),
   toMs: z.number(),
   opening: z.array(Passage),
-  /** That of the incident, or of the worst one in the range. */
   account: z.exactOptional(Account),
   /** Most important first. Counts cover the whole range, however many events it has. */
   summary: z.array(SummaryEntry),
@@ -144,7 +143,6 @@ export const ReviewResponse = z.object({
   instanceAccess: z.enum(['all', 'some-projects', 'none']),
   /** The cluster first, then each member with what it hosts, longest downtime first. */
   lanes: z.array(ReviewLane),
-  /** Both are set for an incident, and not for a time range. The log is sorted oldest first. */
   facts: z.exactOptional(IncidentFacts),
   log: z.exactOptional(z.array(ReviewLogEntry)),
   /** Oldest first. */

@@ -1,9 +1,6 @@
 import * as z from 'zod/mini';
 
-/**
- * When a state started. If `witnessed` is false, Rollcall first observed the state at `atMs`, and it may have
- * started earlier. `afterMs` is then the last time at which it had not started, if that is known.
- */
+/** When a state started. */
 export const Since = z.object({
   atMs: z.number(),
   witnessed: z.boolean(),

@@ -162,7 +162,6 @@ export const Member = z.extend(LxdMember, {
   evacuatedAtShutdown: z.exactOptional(z.literal(true)),
   /** The pools and networks that were unavailable when the member was last checked. Omitted if none were. */
   unavailable: z.exactOptional(z.array(UnavailableResource)),
-  /** Set from the member's return until its pools and networks have been checked. */
   awaitsCheck: z.exactOptional(z.literal(true)),
 });
 export type Member = z.infer<typeof Member>;
@@ -192,7 +191,6 @@ export const SlowPolls = z.object({
   resources: SlowPollState,
   pools: SlowPollState,
   instances: z.extend(SlowPollState, {
-    /** Set while instances are known or likely to have changed, and Rollcall has not read them yet. */
     outdated: z.optional(z.literal(true)),
   }),
   operations: SlowPollState,

@@ -24,7 +24,7 @@ export type Token = z.infer<typeof Token>;
 export const TokensResponse = z.object({ tokens: z.array(Token) });
 export type TokensResponse = z.infer<typeof TokensResponse>;
 
-/** Body of `POST /api/tokens`. `forMs` is the lifetime, from 1 s to 3650 days, or null for no expiry. */
+/** Body of `POST /api/tokens`. */
 export const TokenDraft = z.object({ ...DisplayDraft.shape, role: Role, forMs: z.nullable(z.number()) });
 export type TokenDraft = z.infer<typeof TokenDraft>;
 

@@ -2,7 +2,9 @@
 
 import * as z from 'zod/mini';
 
-const Column = z.array(z.nullable(z.number()));
+/** Each column needs its own schema object to have its own OpenAPI description. */
+const column = (): z.ZodMiniArray<z.ZodMiniNullable<z.ZodMiniNumber<number>>> =>
+  z.array(z.nullable(z.number()));
 
 /**
  * Response to `GET /api/clusters/:cluster/trends`. Index `i` is the mean of the completed step that starts at
@@ -11,12 +13,10 @@ const Column = z.array(z.nullable(z.number()));
 export const Trends = z.object({
   fromMs: z.number(),
   stepMs: z.number(),
-  /** The one-minute load average per logical CPU. */
-  load: Column,
-  /** The used fractions of all memory and of the fullest pool. */
-  memory: Column,
-  fullestPool: Column,
-  runningInstances: Column,
+  load: column(),
+  memory: column(),
+  fullestPool: column(),
+  runningInstances: column(),
 });
 export type Trends = z.infer<typeof Trends>;
 
@@ -24,6 +24,6 @@ export type Trends = z.infer<typeof Trends>;
 export const LoadTrends = z.object({
   fromMs: z.number(),
   stepMs: z.number(),
-  members: z.record(z.string(), Column),
+  members: z.record(z.string(), column()),
 });
 export type LoadTrends = z.infer<typeof LoadTrends>;

@@ -90,7 +90,6 @@ export const Reason = z.object({
   level: z.enum(['notice', 'degraded', 'critical', 'unknown']),
   /** The affected members, in list order. Empty for a cluster-wide reason. */
   members: z.array(z.string()),
-  /** Set if the reason is about pools, networks or instances on those members, not the members themselves. */
   subjects: z.exactOptional(z.array(ReasonSubject)),
   /** A complete sentence for display. */
   text: z.string(),
