@@ -20,7 +20,7 @@ import { createQuota } from '../core/http/quota.ts';
 import type { TlsServer } from '../core/http/tls/server.ts';
 import { createActions } from '../features/actions/actions.ts';
 import { FEATURES } from './features.ts';
-import { FIELD_DESCRIPTIONS } from './field-descriptions.ts';
+import { registerFieldDescriptions } from './field-descriptions.ts';
 
 export type AppDeps = Omit<FeatureDeps, 'audit' | 'gauges' | 'acceptUpgrades'> & { demoFeature?: Feature };
 
@@ -145,16 +145,14 @@ function tlsServerOptions(tls: TlsServer, options: ServerOptions) {
 }
 
 async function registerOpenApi(app: FastifyInstance, { access: { root }, version }: AppDeps): Promise<void> {
+  registerFieldDescriptions();
   await app.register(swagger, {
     openapi: {
       openapi: '3.1.0',
       info: { title: 'Rollcall', description: DESCRIPTION, version, license: LICENSE },
       ...(root === '' ? {} : { servers: [{ url: root }] }),
     },
-    transform: createJsonSchemaTransform({
-      schemaRegistry: FIELD_DESCRIPTIONS,
-      zodToJsonConfig: { override: allowAdditionalProperties },
-    }),
+    transform: createJsonSchemaTransform({ zodToJsonConfig: { override: allowAdditionalProperties } }),
   });
   app.get('/api/openapi.json', { config: { access: 'viewer' }, schema: { hide: true } }, async () =>
     app.swagger(),

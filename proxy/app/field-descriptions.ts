@@ -27,8 +27,6 @@ import { TokenDraft } from '../core/wire/token.ts';
 import { Trends } from '../core/wire/trends.ts';
 import { Reason } from '../core/wire/verdict.ts';
 
-export const FIELD_DESCRIPTIONS = z.registry<{ id?: string; description: string }>();
-
 /** A description belongs to the field's schema object, so it appears wherever that object is reused. */
 function describeFields<Field extends string>(
   { shape }: { shape: Record<Field, z.core.$ZodType> },
@@ -36,209 +34,213 @@ function describeFields<Field extends string>(
 ): void {
   for (const field in shape) {
     const description = descriptions[field];
-    if (description !== undefined) FIELD_DESCRIPTIONS.add(shape[field], { description });
+    if (description !== undefined)
+      z.globalRegistry.add(shape[field], { ...z.globalRegistry.get(shape[field]), description });
   }
 }
 
-describeFields(Span, {
-  startedAtMs: 'If `witnessed` is false, the start may have been earlier.',
-  startedAfterMs:
-    'Set if the start was not observed, but is known to lie between this time and `startedAtMs`.',
-  endedAfterMs: 'Set if Rollcall did not observe the end, which lies between this time and `endedAtMs`.',
-});
-describeFields(Since, {
-  witnessed: 'If false, Rollcall first observed the state at `atMs`, and it may have started earlier.',
-  afterMs: 'The last time at which an unwitnessed state had not started, if that is known.',
-});
-describeFields(ProblemRecord, {
-  key: 'With `seenAtMs`, it identifies one occurrence, whose `code` can change.',
-  planned: "Set if an operator's work explains the problem. Healing is never planned.",
-  causedBy: 'The key of the problem that caused this one.',
-});
-describeFields(ProblemEnd, {
-  afterMs: 'Set if Rollcall did not observe the end, which lies between this time and `atMs`.',
-  outcome:
-    'Only `recovered` means that the subject was seen healthy. `stopped` means that a user stopped it, ' +
-    'and `superseded` that another problem describes it now.',
-});
-describeFields(Member, {
-  pendingReboot: 'A reboot that is not yet in `problems`, for up to 90 s while instances start.',
-  awaitsCheck: "Set from the member's return until its pools and networks have been checked.",
-});
-describeFields(SlowPolls.shape.instances, {
-  outdated: 'Set while instances are known or likely to have changed, and Rollcall has not read them yet.',
-});
-describeFields(InstanceCounts, {
-  unknown: 'Set while the member is unreachable. Its instances are then counted here and not by status.',
-  lastKnown:
-    'How many of the `unknown` instances were running and stopped when last observed, and when that was.',
-});
-describeFields(Reason, {
-  subjects: 'The pools, networks or instances concerned. `members` then host them, and may be healthy.',
-});
-describeFields(Assessment, {
-  briefing: 'One item per cause, worst first, or the summary of a healthy cluster.',
-});
-describeFields(BriefingItem, {
-  key: 'Stays the same while the cause does.',
-  title: 'One line without a time.',
-  detail: 'What the title omits. It can be empty.',
-  instances: 'The instances that the cause affects. An instance that the title names is omitted.',
-  evidence: 'The observations behind the title, as sentences.',
-  problems: 'The keys of the first few problems, worst first.',
-});
-describeFields(HistoryPoint, {
-  state:
-    '`blind`: the time is in a data gap, and the response has the last state before it. `before`: ' +
-    'recording had not started, and the cluster is empty.',
-  blind: 'The range and cause of the data gap.',
-});
-describeFields(Account, {
-  open: 'The open problems, worst first, without elections and other side effects of a failure.',
-  instances:
-    'Groups of instances of one member: those that are down first, then the longest outages. A group has ' +
-    'the times of the instance that was down longest.',
-  rebooted: 'The members whose hosts are known to have rebooted.',
-  shutDown: 'The members that lost instances only by shutting down in order.',
-  trigger: 'The key of the problem with which the incident began.',
-  spareVoters:
-    'While members are down or evacuated: how many more voters may fail. It is negative if that many must' +
-    ' return.',
-  nextStep: 'What to do now, or null.',
-});
-describeFields(AccountProblem, {
-  state: 'The state of an open problem, or how the problem ended.',
-  causedBy: 'The key of the problem that caused this one.',
-  recurred: 'Set if the subject was healthy for parts of the time.',
-  flapping: 'Set from the third occurrence.',
-  starting: "Set while a member's host or daemon starts, as opposed to a member that was only out of reach.",
-  host: 'What the probe shows about the host of a member that is unreachable now.',
-});
-describeFields(InstanceGroup, {
-  state:
-    '- `down`: they are not running.\n' +
-    '- `unknown`: they were running when their member went down, or can no longer be observed.\n' +
-    '- `stopping`: their member is shutting down, and has not stopped them yet.\n' +
-    '- `probably-running`: only the daemon of their member is down.\n' +
-    '- `kept-running`, `restarted`: they are running, without or after an interruption.\n' +
-    '- `moved`: healing restarted them on the member in `to`.\n' +
-    '- `stopped`, `removed`: they are no longer expected to run, or no longer exist.\n' +
-    '- `dependent`: they use a pool or network that failed.',
-  instances: 'Can be shorter than `count`.',
-  problem: "The key of the instance's own problem, if it has one.",
-  firstEndedAtMs: 'When the first of the instances was back, if that was earlier than the last.',
-  shortestMs: 'The least time for which each of the instances was down.',
-  to: 'The member that runs a moved instance.',
-  local: 'Set if the instances are on local storage, so that no other member can start them.',
-});
-describeFields(NextStep, {
-  action: 'Null if the step is outside Rollcall.',
-});
-describeFields(Delivery, {
-  kind: 'The kind of the message, such as `began` or `reminder`. Deliveries of older versions lack it.',
-  problems: 'The keys of the problems whose changes the message reported.',
-});
-describeFields(ReviewResponse, {
-  account: 'The account of the incident, or of the worst one in the range.',
-  facts: 'The trigger, longest outage and resolution. Set only for an incident.',
-  log: 'The changes, oldest first. Set only for an incident.',
-});
-describeFields(Instance, {
-  downWithHost:
-    "Set with the status Unknown if the cluster has given up the instance's silent host, and has not " +
-    'restarted it.',
-  currentAddresses:
-    'Omitted at earlier times, and until the addresses of the running instance have been read.',
-  watched: 'Whether the instance is watched, by any setting. Set only in live lists.',
-});
-describeFields(InstanceHistory, {
-  value: 'Null if the instance did not exist at `toMs`, or if `part` shows that the list is unavailable.',
-  watched: 'Reflects the current settings, also with `at`. Omitted if `value` is null.',
-  userConfig:
-    "The values of the keys in the cluster's `visibleUserKeys`. Omitted at earlier times, and if none is " +
-    'set.',
-  snapshots: 'Omitted at earlier times, and if the instance has no `snapshots.schedule`.',
-  spans: 'Oldest first, without holes, from `fromMs` or the start of the history to `toMs`.',
-  events: 'The latest 200 lifecycle events, newest first. A move is one `instance-migrated` event.',
-});
-describeFields(InstanceSpan, {
-  state:
-    '- `observed`: `status` and `member` are set.\n' +
-    '- `unknown`: the status was not observed, because of a data gap, an unreachable member or a failing ' +
-    'instance list. It counts as neither up nor down. `member` is the last known member, if any.\n' +
-    '- `absent`: the instance did not exist.',
-  downWithHost:
-    'Set on an `unknown` span of an unreachable member if the instance was afterwards found stopped with ' +
-    'its host, or started again. The span then counts as downtime.',
-  condition:
-    'What Rollcall concludes. The instance is `down` if it should have run, `planned` during maintenance ' +
-    'or an operation, and `stopped` if it was not expected to run.',
-  cause: 'Set if the condition is `down` or `planned`.',
-  ending: 'Set on the last span of an interruption that is over.',
-  downtime: 'Set on the last span of an interruption: its whole time, as incidents state it.',
-});
-describeFields(SnapshotSummary, {
-  nextAtMs: 'An estimate, because the server reports neither its time zone nor the times of aliases.',
-});
-describeFields(WatchDecision, {
-  decidedBy: 'The first of these settings that applies to the instance.',
-  choice: 'Set if an operator decided. `by` is null without login.',
-});
-describeFields(WatchRequest, {
-  instances: 'If one is unknown, the response is 404 and nothing is stored.',
-  watched: 'Null removes the choice, so that the other settings decide again.',
-});
-describeFields(InstanceMatches, {
-  matches: 'The instances that match every `filter`, as `PROJECT/NAME`.',
-  unknown: 'The instances whose `user.*` keys this process does not know. They may match too.',
-});
-describeFields(InstanceUsage, {
-  cpuCores:
-    'The mean number of busy cores since the previous reading. Null for the first reading after a start ' +
-    "or move, and if the server reports none, as without a VM's agent or on Incus 7 with cgroup v1.",
-  memoryBytes: 'Includes tmpfs and shared memory, but no reclaimable caches. Null if not reported.',
-  disks: 'The writable file systems, root disk first. Set only on live readings, with `member`.',
-});
-describeFields(InstanceUsageResponse, {
-  value:
-    'The running instances that have a recent reading. Null if no member has one: `part.status` is then ' +
-    '`refused` (no permission) or `pending` (nothing read or recorded).',
-});
-describeFields(InstanceSeries, {
-  stepMs: '1 min for `hour`, 5 min for `day`, otherwise 1 h. It can be longer for older usage.',
-});
-describeFields(Series, {
-  stepMs: '10 s for `hour`, 3 min for `day`, 15 min for `week` and 1 h for `month`. Gaps are null.',
-});
-describeFields(Trends, {
-  stepMs: '15 min over 24 hours, and less for a shorter `range`. Values are means, and gaps are null.',
-  load: 'The one-minute load average per logical CPU.',
-  memory: 'The used fraction of all memory.',
-  fullestPool: 'The used fraction of the fullest pool.',
-});
-describeFields(MaintenanceRun, {
-  hold:
-    'Set while the current member is evacuated but must not be rebooted. Its step is then `gates`, unless' +
-    ' the run is paused. `reason` is null until the gates are checked.',
-  host:
-    "The ready member's host, after it has stopped responding. `overdue` means down for longer than a " +
-    'reboot takes, and `back` that it has just returned.',
-  storeWarning: 'Present if this state is not stored yet, or could not be compared with the store.',
-  commands: 'The commands that the run accepts now.',
-});
-describeFields(MaintenanceRuns, {
-  next: 'The cursor of the next page, or null on the last page. Present only if `limit` or `cursor` is set.',
-});
-describeFields(MaintenancePause, {
-  needsConsent:
-    'Set with the kind `operator` if Rollcall paused the run to have an operator confirm it again.',
-});
-describeFields(Gate, {
-  causes: 'Opaque keys of the failures behind a gate that did not pass. An override covers only these.',
-});
-describeFields(MaintenanceCommand, {
-  causes: 'The `causes` that the operator saw. `override` returns 409 if the gates have others by now.',
-});
-describeFields(TokenDraft, {
-  forMs: 'The lifetime, from 1 s to 3650 days, or null for no expiry.',
-});
+export function registerFieldDescriptions(): void {
+  describeFields(Span, {
+    startedAtMs: 'If `witnessed` is false, the start may have been earlier.',
+    startedAfterMs:
+      'Set if the start was not observed, but is known to lie between this time and `startedAtMs`.',
+    endedAfterMs: 'Set if Rollcall did not observe the end, which lies between this time and `endedAtMs`.',
+  });
+  describeFields(Since, {
+    witnessed: 'If false, Rollcall first observed the state at `atMs`, and it may have started earlier.',
+    afterMs: 'The last time at which an unwitnessed state had not started, if that is known.',
+  });
+  describeFields(ProblemRecord, {
+    key: 'With `seenAtMs`, it identifies one occurrence, whose `code` can change.',
+    planned: "Set if an operator's work explains the problem. Healing is never planned.",
+    causedBy: 'The key of the problem that caused this one.',
+  });
+  describeFields(ProblemEnd, {
+    afterMs: 'Set if Rollcall did not observe the end, which lies between this time and `atMs`.',
+    outcome:
+      'Only `recovered` means that the subject was seen healthy. `stopped` means that a user stopped it, ' +
+      'and `superseded` that another problem describes it now.',
+  });
+  describeFields(Member, {
+    pendingReboot: 'A reboot that is not yet in `problems`, for up to 90 s while instances start.',
+    awaitsCheck: "Set from the member's return until its pools and networks have been checked.",
+  });
+  describeFields(SlowPolls.shape.instances, {
+    outdated: 'Set while instances are known or likely to have changed, and Rollcall has not read them yet.',
+  });
+  describeFields(InstanceCounts, {
+    unknown: 'Set while the member is unreachable. Its instances are then counted here and not by status.',
+    lastKnown:
+      'How many of the `unknown` instances were running and stopped when last observed, and when that was.',
+  });
+  describeFields(Reason, {
+    subjects: 'The pools, networks or instances concerned. `members` then host them, and may be healthy.',
+  });
+  describeFields(Assessment, {
+    briefing: 'One item per cause, worst first, or the summary of a healthy cluster.',
+  });
+  describeFields(BriefingItem, {
+    key: 'Stays the same while the cause does.',
+    title: 'One line without a time.',
+    detail: 'What the title omits. It can be empty.',
+    instances: 'The instances that the cause affects. An instance that the title names is omitted.',
+    evidence: 'The observations behind the title, as sentences.',
+    problems: 'The keys of the first few problems, worst first.',
+  });
+  describeFields(HistoryPoint, {
+    state:
+      '`blind`: the time is in a data gap, and the response has the last state before it. `before`: ' +
+      'recording had not started, and the cluster is empty.',
+    blind: 'The range and cause of the data gap.',
+  });
+  describeFields(Account, {
+    open: 'The open problems, worst first, without elections and other side effects of a failure.',
+    instances:
+      'Groups of instances of one member: those that are down first, then the longest outages. A group has ' +
+      'the times of the instance that was down longest.',
+    rebooted: 'The members whose hosts are known to have rebooted.',
+    shutDown: 'The members that lost instances only by shutting down in order.',
+    trigger: 'The key of the problem with which the incident began.',
+    spareVoters:
+      'While members are down or evacuated: how many more voters may fail. It is negative if that many must' +
+      ' return.',
+    nextStep: 'What to do now, or null.',
+  });
+  describeFields(AccountProblem, {
+    state: 'The state of an open problem, or how the problem ended.',
+    causedBy: 'The key of the problem that caused this one.',
+    recurred: 'Set if the subject was healthy for parts of the time.',
+    flapping: 'Set from the third occurrence.',
+    starting:
+      "Set while a member's host or daemon starts, as opposed to a member that was only out of reach.",
+    host: 'What the probe shows about the host of a member that is unreachable now.',
+  });
+  describeFields(InstanceGroup, {
+    state:
+      '- `down`: they are not running.\n' +
+      '- `unknown`: they were running when their member went down, or can no longer be observed.\n' +
+      '- `stopping`: their member is shutting down, and has not stopped them yet.\n' +
+      '- `probably-running`: only the daemon of their member is down.\n' +
+      '- `kept-running`, `restarted`: they are running, without or after an interruption.\n' +
+      '- `moved`: healing restarted them on the member in `to`.\n' +
+      '- `stopped`, `removed`: they are no longer expected to run, or no longer exist.\n' +
+      '- `dependent`: they use a pool or network that failed.',
+    instances: 'Can be shorter than `count`.',
+    problem: "The key of the instance's own problem, if it has one.",
+    firstEndedAtMs: 'When the first of the instances was back, if that was earlier than the last.',
+    shortestMs: 'The least time for which each of the instances was down.',
+    to: 'The member that runs a moved instance.',
+    local: 'Set if the instances are on local storage, so that no other member can start them.',
+  });
+  describeFields(NextStep, {
+    action: 'Null if the step is outside Rollcall.',
+  });
+  describeFields(Delivery, {
+    kind: 'The kind of the message, such as `began` or `reminder`. Deliveries of older versions lack it.',
+    problems: 'The keys of the problems whose changes the message reported.',
+  });
+  describeFields(ReviewResponse, {
+    account: 'The account of the incident, or of the worst one in the range.',
+    facts: 'The trigger, longest outage and resolution. Set only for an incident.',
+    log: 'The changes, oldest first. Set only for an incident.',
+  });
+  describeFields(Instance, {
+    downWithHost:
+      "Set with the status Unknown if the cluster has given up the instance's silent host, and has not " +
+      'restarted it.',
+    currentAddresses:
+      'Omitted at earlier times, and until the addresses of the running instance have been read.',
+    watched: 'Whether the instance is watched, by any setting. Set only in live lists.',
+  });
+  describeFields(InstanceHistory, {
+    value: 'Null if the instance did not exist at `toMs`, or if `part` shows that the list is unavailable.',
+    watched: 'Reflects the current settings, also with `at`. Omitted if `value` is null.',
+    userConfig:
+      "The values of the keys in the cluster's `visibleUserKeys`. Omitted at earlier times, and if none is " +
+      'set.',
+    snapshots: 'Omitted at earlier times, and if the instance has no `snapshots.schedule`.',
+    spans: 'Oldest first, without holes, from `fromMs` or the start of the history to `toMs`.',
+    events: 'The latest 200 lifecycle events, newest first. A move is one `instance-migrated` event.',
+  });
+  describeFields(InstanceSpan, {
+    state:
+      '- `observed`: `status` and `member` are set.\n' +
+      '- `unknown`: the status was not observed, because of a data gap, an unreachable member or a failing ' +
+      'instance list. It counts as neither up nor down. `member` is the last known member, if any.\n' +
+      '- `absent`: the instance did not exist.',
+    downWithHost:
+      'Set on an `unknown` span of an unreachable member if the instance was afterwards found stopped with ' +
+      'its host, or started again. The span then counts as downtime.',
+    condition:
+      'What Rollcall concludes. The instance is `down` if it should have run, `planned` during maintenance ' +
+      'or an operation, and `stopped` if it was not expected to run.',
+    cause: 'Set if the condition is `down` or `planned`.',
+    ending: 'Set on the last span of an interruption that is over.',
+    downtime: 'Set on the last span of an interruption: its whole time, as incidents state it.',
+  });
+  describeFields(SnapshotSummary, {
+    nextAtMs: 'An estimate, because the server reports neither its time zone nor the times of aliases.',
+  });
+  describeFields(WatchDecision, {
+    decidedBy: 'The first of these settings that applies to the instance.',
+    choice: 'Set if an operator decided. `by` is null without login.',
+  });
+  describeFields(WatchRequest, {
+    instances: 'If one is unknown, the response is 404 and nothing is stored.',
+    watched: 'Null removes the choice, so that the other settings decide again.',
+  });
+  describeFields(InstanceMatches, {
+    matches: 'The instances that match every `filter`, as `PROJECT/NAME`.',
+    unknown: 'The instances whose `user.*` keys this process does not know. They may match too.',
+  });
+  describeFields(InstanceUsage, {
+    cpuCores:
+      'The mean number of busy cores since the previous reading. Null for the first reading after a start ' +
+      "or move, and if the server reports none, as without a VM's agent or on Incus 7 with cgroup v1.",
+    memoryBytes: 'Includes tmpfs and shared memory, but no reclaimable caches. Null if not reported.',
+    disks: 'The writable file systems, root disk first. Set only on live readings, with `member`.',
+  });
+  describeFields(InstanceUsageResponse, {
+    value:
+      'The running instances that have a recent reading. Null if no member has one: `part.status` is then ' +
+      '`refused` (no permission) or `pending` (nothing read or recorded).',
+  });
+  describeFields(InstanceSeries, {
+    stepMs: '1 min for `hour`, 5 min for `day`, otherwise 1 h. It can be longer for older usage.',
+  });
+  describeFields(Series, {
+    stepMs: '10 s for `hour`, 3 min for `day`, 15 min for `week` and 1 h for `month`. Gaps are null.',
+  });
+  describeFields(Trends, {
+    stepMs: '15 min over 24 hours, and less for a shorter `range`. Values are means, and gaps are null.',
+    load: 'The one-minute load average per logical CPU.',
+    memory: 'The used fraction of all memory.',
+    fullestPool: 'The used fraction of the fullest pool.',
+  });
+  describeFields(MaintenanceRun, {
+    hold:
+      'Set while the current member is evacuated but must not be rebooted. Its step is then `gates`, unless' +
+      ' the run is paused. `reason` is null until the gates are checked.',
+    host:
+      "The ready member's host, after it has stopped responding. `overdue` means down for longer than a " +
+      'reboot takes, and `back` that it has just returned.',
+    storeWarning: 'Present if this state is not stored yet, or could not be compared with the store.',
+    commands: 'The commands that the run accepts now.',
+  });
+  describeFields(MaintenanceRuns, {
+    next: 'The cursor of the next page, or null on the last page. Present only if `limit` or `cursor` is set.',
+  });
+  describeFields(MaintenancePause, {
+    needsConsent:
+      'Set with the kind `operator` if Rollcall paused the run to have an operator confirm it again.',
+  });
+  describeFields(Gate, {
+    causes: 'Opaque keys of the failures behind a gate that did not pass. An override covers only these.',
+  });
+  describeFields(MaintenanceCommand, {
+    causes: 'The `causes` that the operator saw. `override` returns 409 if the gates have others by now.',
+  });
+  describeFields(TokenDraft, {
+    forMs: 'The lifetime, from 1 s to 3650 days, or null for no expiry.',
+  });
+}
