@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { Link, NavLink, useParams, Navigate } from 'react-router';
+import { Link, NavLink, useLocation, useParams, Navigate } from 'react-router';
 import { useInvocation } from '../../core/api/installation.ts';
 import { type ManualPage, isManualPage, manualTitle } from '../../lib/manual.ts';
 import { Panel } from '../../ui/Panel.tsx';
@@ -7,16 +7,18 @@ import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { adaptCommands } from './adapt-commands.ts';
 import { Article } from './Article.tsx';
-import { MANUAL_SECTIONS, ManualIndex } from './components/ManualIndex.tsx';
+import { GUIDE, type ManualEntry, ManualIndex, REFERENCE } from './components/ManualIndex.tsx';
 import { type ParsedPage, parsePage, plainText } from './parse-page.ts';
+import { MOVED } from './sources.ts';
 
 /** A page of the manual, or its index. */
 export function DocsPage() {
   const { page } = useParams();
+  const { hash } = useLocation();
   // The proxy never renders the manual. This check keeps its text out of the server bundle.
   if (import.meta.env.SSR) return null;
-  // This was a page of its own in version 1.2.0.
-  if (page === 'standalone') return <Navigate to="/docs/enrollment#standalone-servers" replace />;
+  const moved = page && (MOVED.get(page + hash) ?? MOVED.get(page));
+  if (moved) return <Navigate to={`/docs/${moved}`} replace />;
   return page !== undefined && isManualPage(page) ? (
     <Page key={page} page={page} />
   ) : (
@@ -52,6 +54,7 @@ function Page({ page }: { page: ManualPage }) {
   const parsed = useMemo(() => parsePage(page), [page]);
   const rollcall = useInvocation();
   const [titleAnchor] = parsed.anchors.values();
+  const position = GUIDE.findIndex(([name]) => name === page);
   return (
     <div className="mx-auto flex w-full max-w-[84rem] items-start gap-10 px-4 py-5 md:px-6 md:py-7">
       <PageList />
@@ -63,6 +66,9 @@ function Page({ page }: { page: ManualPage }) {
           >
             Manual
           </Link>
+          <span className="text-sm text-soft">
+            {position === -1 ? ' / Reference' : ` / Guide, page ${position + 1} of ${GUIDE.length}`}
+          </span>
           <h1 id={titleAnchor} className="scroll-mt-36 text-verdict font-medium">
             {manualTitle(page)}
           </h1>
@@ -80,21 +86,28 @@ function Page({ page }: { page: ManualPage }) {
 
 const PageList = () => (
   <nav aria-label="Manual" className={`${SIDEBAR} w-48 space-y-3 max-md:hidden`}>
-    {MANUAL_SECTIONS.map(({ title, pages }) => (
+    <div>
+      <p className="px-2 py-1 font-semibold">Guide</p>
+      {GUIDE.map(renderPageLink)}
+    </div>
+    <p className="border-t border-line px-2 pt-4 font-semibold">Reference</p>
+    {REFERENCE.map(({ title, pages }) => (
       <div key={title}>
-        <p className="px-2 py-1 font-semibold">{title}</p>
-        {pages.map(([page]) => (
-          <NavLink
-            key={page}
-            to={`/docs/${page}`}
-            className={`${ENTRY} aria-[current]:bg-accent-tint aria-[current]:font-medium aria-[current]:text-ink`}
-          >
-            {manualTitle(page)}
-          </NavLink>
-        ))}
+        <p className="px-2 py-1 font-medium">{title}</p>
+        <div className="pl-2">{pages.map(renderPageLink)}</div>
       </div>
     ))}
   </nav>
+);
+
+const renderPageLink = ([page]: ManualEntry) => (
+  <NavLink
+    key={page}
+    to={`/docs/${page}`}
+    className={`${ENTRY} aria-[current]:bg-accent-tint aria-[current]:font-medium aria-[current]:text-ink`}
+  >
+    {manualTitle(page)}
+  </NavLink>
 );
 
 function HeadingList({ parsed: { anchors, files } }: { parsed: ParsedPage }) {

@@ -6,10 +6,12 @@ import { type ManualPage, isManualPage, manualTitle, withoutReferences } from '.
 import { Message } from '../../ui/Message.tsx';
 import { adaptCommands } from './adapt-commands.ts';
 import { Article } from './Article.tsx';
-import { MANUAL_SECTIONS } from './components/ManualIndex.tsx';
+import { GUIDE, REFERENCE } from './components/ManualIndex.tsx';
 import { parsePage, plainText } from './parse-page.ts';
+import releasedLinks from './released-links.txt?raw';
+import { MOVED } from './sources.ts';
 
-const PAGES = MANUAL_SECTIONS.flatMap(({ pages }) => pages.map(([page]) => page));
+const PAGES = [...GUIDE, ...REFERENCE.flatMap(({ pages }) => pages)].map(([page]) => page);
 const PARSED = new Map(PAGES.map((page) => [page, parsePage(page)]));
 
 /** `target` is a page name with an optional anchor. */
@@ -29,6 +31,12 @@ const html = (page: ManualPage): string =>
   );
 
 describe('links to the manual', () => {
+  test('every page and anchor that a released version links to is still served', () => {
+    const targets = releasedLinks.match(/^[a-z]\S*/gm) ?? [];
+    expect(targets).toContain('enrollment#which-token');
+    expect(targets.filter((target) => !isServed(MOVED.get(target) ?? target))).toEqual([]);
+  });
+
   test.each(PAGES)('every link on the page %s leads to a served page and anchor', (page) => {
     const internal = [...parsePage(page).links.values()].filter((link) => !link.startsWith('https:'));
     expect(internal.filter((link) => !isServed(link.replace('/docs/', '')))).toEqual([]);
@@ -44,6 +52,11 @@ describe('pages', () => {
   test.each(PAGES)('%s has the title of its file', (page) => {
     const [title] = parsePage(page).anchors.keys();
     expect(title && plainText(title)).toBe(manualTitle(page));
+  });
+
+  test('each page of the guide ends with a link to the next', () => {
+    const lastLinks = GUIDE.map(([page]) => [...(PARSED.get(page)?.links.values() ?? [])].at(-1));
+    expect(lastLinks.slice(0, -1)).toEqual(GUIDE.slice(1).map(([page]) => `/docs/${page}`));
   });
 
   test('anchors match those of GitHub', () => {

@@ -1,35 +1,41 @@
 import { Link } from 'react-router';
 import { type ManualPage, manualTitle } from '../../../lib/manual.ts';
 
-type ManualSection = { title: string; pages: readonly (readonly [page: ManualPage, summary: string])[] };
+export type ManualEntry = readonly [page: ManualPage, summary: string];
 
-export const MANUAL_SECTIONS: readonly ManualSection[] = [
+/** In reading order. Each page ends with a link to the next. */
+export const GUIDE: readonly ManualEntry[] = [
+  ['install', 'Packages, containers and upgrades'],
+  ['setup', 'One command for cluster, login and alerts'],
+  ['tutorial', 'Follow an outage in the demo'],
+  ['dashboard', 'Statuses, quorum and members'],
+  ['instances', 'Which instance problems are reported'],
+  ['alerts', 'Get notified of failures'],
+  ['incidents', 'Messages, planned downtime and silences'],
+  ['wall', 'An unattended status screen'],
+  ['maintenance', 'Reboot members one at a time'],
+  ['history', 'Backups, upgrades and retention'],
+  ['runbooks', 'Restart a daemon, or recover from quorum loss'],
+];
+
+export const REFERENCE: readonly { title: string; pages: readonly ManualEntry[] }[] = [
   {
-    title: 'Daily use',
+    title: 'Monitoring',
     pages: [
-      ['tutorial', 'Follow an outage in the demo'],
-      ['dashboard', 'Statuses, quorum and members'],
       ['problems', 'What each status message means'],
-      ['runbooks', 'Restart a daemon, or recover from quorum loss'],
-      ['instances', 'Which instance problems are reported'],
-      ['incidents', 'Acknowledging and silences'],
       ['incident-review', 'From the timeline to a report'],
       ['actions', 'Evacuate, restore and edit members'],
       ['resilience', 'What happens if a member fails'],
-      ['maintenance', 'Reboot members one at a time'],
       ['ceph', 'Monitor the health of Ceph'],
-      ['wall', 'An unattended status screen'],
       ['glossary', 'Terms on pages and in alerts'],
     ],
   },
   {
-    title: 'Setup',
+    title: 'Settings',
     pages: [
-      ['install', 'Packages, containers and upgrades'],
-      ['setup', 'One command for cluster, login and alerts'],
       ['enrollment', 'Tokens, certificates and permissions'],
       ['configuration', 'Every option of rollcall.yaml'],
-      ['alerts', 'Email, chat and paging channels'],
+      ['channels', 'Options of each type, and webhooks'],
       ['compatibility', 'Supported LXD and Incus versions'],
     ],
   },
@@ -38,7 +44,7 @@ export const MANUAL_SECTIONS: readonly ManualSection[] = [
     pages: [
       ['troubleshooting', 'Common problems and their fixes'],
       ['cli', 'Commands and exit codes'],
-      ['history', 'Retention, backup and PostgreSQL'],
+      ['store', 'PostgreSQL, exports and failures'],
       ['scale', 'Several processes on one database'],
       ['performance', 'Load times, memory and CPU'],
     ],
@@ -61,23 +67,34 @@ export const MANUAL_SECTIONS: readonly ManualSection[] = [
   },
 ];
 
-/** Lists every page of the manual by section. */
+/** Lists every page of the manual. */
 export const ManualIndex = () => (
-  <div className="grid gap-x-8 gap-y-6 px-5 py-4 sm:grid-cols-2 md:grid-cols-3">
-    {MANUAL_SECTIONS.map(({ title, pages }) => (
-      <div key={title}>
-        <h3 className="mb-2 text-sm font-medium text-soft">{title}</h3>
-        <ul className="flex flex-col gap-2">
-          {pages.map(([page, summary]) => (
-            <li key={page}>
-              <Link to={`/docs/${page}`} className="text-accent underline-offset-3 hover:underline">
-                {manualTitle(page)}
-              </Link>
-              <p className="text-sm text-soft">{summary}</p>
-            </li>
-          ))}
-        </ul>
+  <div className="grid md:grid-cols-3">
+    <div className="border-line px-5 py-4 max-md:border-b md:border-r">
+      <h3 className="text-lg font-semibold">Guide</h3>
+      <p className="mb-4 text-sm text-soft">Read these pages in order.</p>
+      <ol className="list-decimal space-y-2 pl-7 marker:text-soft">{GUIDE.map(renderEntry)}</ol>
+    </div>
+    <div className="px-5 py-4 md:col-span-2">
+      <h3 className="text-lg font-semibold">Reference</h3>
+      <p className="mb-4 text-sm text-soft">Look up options, formats and limits.</p>
+      <div className="gap-x-8 space-y-6 sm:columns-2">
+        {REFERENCE.map(({ title, pages }) => (
+          <div key={title} className="break-inside-avoid">
+            <h4 className="mb-2 text-sm font-medium text-soft">{title}</h4>
+            <ul className="space-y-2">{pages.map(renderEntry)}</ul>
+          </div>
+        ))}
       </div>
-    ))}
+    </div>
   </div>
+);
+
+const renderEntry = ([page, summary]: ManualEntry) => (
+  <li key={page}>
+    <Link to={`/docs/${page}`} className="text-accent underline-offset-3 hover:underline">
+      {manualTitle(page)}
+    </Link>
+    <p className="text-sm text-soft">{summary}</p>
+  </li>
 );
