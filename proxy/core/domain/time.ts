@@ -6,6 +6,3 @@ export const DAY_MS = 24 * HOUR_MS;
 
 /** The longest time range that the API accepts in one request. */
 export const MAX_RANGE_MS = 400 * DAY_MS;
-
-/** The threshold at which LXD itself warns about skew between members. */
-export const MAX_CLOCK_SKEW_MS = 5000;

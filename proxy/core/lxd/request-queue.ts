@@ -5,6 +5,7 @@
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type * as Undici from 'undici';
+import { IDLE_TIMEOUT_MS } from '../domain/server-timings.ts';
 import { err } from '../util/result.ts';
 import { loadUndici } from '../util/undici.ts';
 import type { Failure } from '../wire/snapshot.ts';
@@ -17,11 +18,6 @@ import type { PinnedConnector } from './pinned-connector.ts';
  * for the probe. Costly requests have their own limits.
  */
 const MAX_CONNECTIONS = 9;
-/**
- * Servers close idle connections after 30 s. Closing first avoids sending a request on a connection that the
- * server is closing.
- */
-const IDLE_TIMEOUT_MS = 25_000;
 
 const POOL_OPTIONS: Undici.Pool.Options = {
   allowH2: false,

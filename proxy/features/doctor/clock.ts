@@ -4,8 +4,8 @@
  */
 
 import { setTimeout as pause } from 'node:timers/promises';
+import { SKEW_WARNING_MS } from '../../core/domain/server-timings.ts';
 import { formatPreciseDuration } from '../../core/domain/text/duration.ts';
-import { MAX_CLOCK_SKEW_MS } from '../../core/domain/time.ts';
 import type { LxdClient } from '../../core/lxd/client.ts';
 import type { DoctorContext } from './context.ts';
 import type { Finding, FindingReporter } from './finding.ts';
@@ -75,7 +75,7 @@ export function checkClock(reporter: FindingReporter, samples: readonly ClockSam
   if (apart <= uncertaintyMs) return reporter.ok('clock', `clock in sync (${within})`, figures);
   const far = apart < 1000 ? `${(apart / 1000).toFixed(1)} s` : formatPreciseDuration(apart);
   const what = `its clock is ${far} ${skewMs > 0 ? 'ahead of' : 'behind'} this machine's (${within})`;
-  return apart - uncertaintyMs < MAX_CLOCK_SKEW_MS
+  return apart - uncertaintyMs < SKEW_WARNING_MS
     ? reporter.ok('clock', what, figures)
     : reporter.warning('clock', what, 'correct the clock: compare timedatectl on both machines', figures);
 }

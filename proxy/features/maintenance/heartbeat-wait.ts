@@ -6,10 +6,10 @@
 
 import { z } from 'zod';
 import type { Cluster } from '../../core/cluster/cluster.ts';
+import { DEFAULT_OFFLINE_THRESHOLD_S } from '../../core/domain/server-timings.ts';
 import { SECOND_MS } from '../../core/domain/time.ts';
 import { readerOf } from './checks/member-reads.ts';
 
-const DEFAULT_THRESHOLD_S = 20;
 const Server = z.object({ config: z.object({ 'cluster.offline_threshold': z.coerce.number().positive() }) });
 
 /** Not stored: a proxy that takes over the run starts the wait again. */
@@ -36,5 +36,7 @@ export function createHeartbeatWait(): HeartbeatWait {
 /** Assumes the default if the setting is unset or unreadable. */
 async function readThresholdMs(cluster: Cluster): Promise<number> {
   const server = await readerOf(cluster).read('/1.0', Server);
-  return (server.ok ? server.value.config['cluster.offline_threshold'] : DEFAULT_THRESHOLD_S) * SECOND_MS;
+  return (
+    (server.ok ? server.value.config['cluster.offline_threshold'] : DEFAULT_OFFLINE_THRESHOLD_S) * SECOND_MS
+  );
 }

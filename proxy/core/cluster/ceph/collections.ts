@@ -5,12 +5,11 @@
 
 import * as z from 'zod/mini';
 import { worstOf } from '../../domain/resources/ceph.ts';
-import { MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
+import { CEPH_INTERVAL_MS } from '../../domain/server-timings.ts';
+import { MINUTE_MS } from '../../domain/time.ts';
 import { CephReading } from '../../wire/ceph-reading.ts';
 import type { CephRound, ManagerResponse } from './managers.ts';
 
-/** A manager collects this often by default. */
-export const CEPH_INTERVAL_MS = 15 * SECOND_MS;
 /** Applies until the interval has been measured. It is the longest that is in common use. */
 const ASSUMED_INTERVAL_MS = MINUTE_MS;
 /** A standby manager takes over after 30 s, and then starts its modules. */

@@ -8,6 +8,7 @@ import { parseQualifiedName, qualifiedName } from '../../domain/instances/instan
 import { isWatched } from '../../domain/instances/instance-watch.ts';
 import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
 import { cronParserOf } from '../../domain/schedule.ts';
+import { INSPECTION_DEADLINE_MS } from '../../domain/server-timings.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
 import { fetchAddresses, fetchNewestSnapshotName, fetchSnapshotTime } from '../../lxd/read/inspection.ts';
@@ -35,8 +36,6 @@ import {
   knownSnapshot,
 } from './target.ts';
 
-/** The server allows 10 s for measuring a Ceph volume, and then responds without its size. */
-const DEADLINE_MS = 20_000;
 /** A response that takes this long has probably waited for a measurement. */
 const SLOW_MS = 5000;
 /** The fraction of one core per member, which is a tenth of Rollcall's budget. */
@@ -80,7 +79,7 @@ const hasTimedOut = (result: Result<unknown, Failure>): boolean =>
 export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
   const { client, endpoints, details, clock, signal } = deps;
   const now = clock.nowMs;
-  const options = { deadlineMs: DEADLINE_MS, signal };
+  const options = { deadlineMs: INSPECTION_DEADLINE_MS, signal };
   const targets = new Map<string, Target>();
   /** The server is still measuring after a timeout, so the pool's other instances wait until this time. */
   const poolsBusyUntilMs = new Map<string, number>();

@@ -2,12 +2,10 @@
 
 import type { CronParser } from '../../domain/cron.ts';
 import { parseSnapshotSchedule } from '../../domain/schedule.ts';
+import { SCHEDULE_SLACK_MS } from '../../domain/server-timings.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
 import type { Inspection, SnapshotSummary } from '../../wire/inspection.ts';
 import type { MonitoredInstance, SnapshotPolicy } from '../../wire/placement.ts';
-
-/** The server checks its schedules once a minute. */
-export const SLACK_MS = 2 * MINUTE_MS;
 
 /** Months and years have their shortest length. */
 const UNITS_MS: Readonly<Record<string, number>> = {
@@ -33,7 +31,7 @@ export const gapMsOf = ({ snapshotPolicy }: MonitoredInstance, parser: CronParse
   (snapshotPolicy && parseSnapshotSchedule(snapshotPolicy.schedule, parser)?.longestGapMs) ?? null;
 
 /** Tolerates one missed run for up to a day, which also covers a change to or from daylight saving time. */
-export const allowedAgeMs = (gapMs: number): number => gapMs + Math.min(gapMs, DAY_MS) + SLACK_MS;
+export const allowedAgeMs = (gapMs: number): number => gapMs + Math.min(gapMs, DAY_MS) + SCHEDULE_SLACK_MS;
 
 export function whyUnmonitorable(
   policy: SnapshotPolicy,
@@ -41,7 +39,7 @@ export function whyUnmonitorable(
 ): SnapshotSummary['unmonitored'] {
   if (gapMs === null) return 'unparsable';
   if (gapMs === Infinity) return 'untimed';
-  return expiryMsOf(policy) < SLACK_MS ? 'expiry' : null;
+  return expiryMsOf(policy) < SCHEDULE_SLACK_MS ? 'expiry' : null;
 }
 
 export const isStarted = ({ status }: MonitoredInstance): boolean =>

@@ -1,18 +1,12 @@
 /** Tracks what has been read about one instance, and when to read it again. */
 
 import type { CronParser } from '../../domain/cron.ts';
+import { SCHEDULE_SLACK_MS } from '../../domain/server-timings.ts';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
 import type { AddressReading } from '../../lxd/read/inspection.ts';
 import type { Inspection } from '../../wire/inspection.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
-import {
-  SLACK_MS,
-  allowedAgeMs,
-  expiryMsOf,
-  gapMsOf,
-  isScheduleActive,
-  isStarted,
-} from './snapshot-policy.ts';
+import { allowedAgeMs, expiryMsOf, gapMsOf, isScheduleActive, isStarted } from './snapshot-policy.ts';
 
 /** Leaves time for a DHCP lease or a quick snapshot. */
 export const SETTLE_MS = 5 * SECOND_MS;
@@ -95,7 +89,7 @@ export function applyInstance(
   const hasResumed =
     isActive &&
     pausedSinceMs !== null &&
-    (pausedSinceMs === target.knownSinceMs || nowMs - pausedSinceMs > SLACK_MS);
+    (pausedSinceMs === target.knownSinceMs || nowMs - pausedSinceMs > SCHEDULE_SLACK_MS);
   target.pausedSinceMs = isActive ? null : (pausedSinceMs ?? nowMs);
   if (!isNewPolicy && !hasResumed) return;
   target.expectedSinceMs = nowMs;

@@ -6,6 +6,7 @@
 import { maintenanceOf } from '../../domain/activity/operation.ts';
 import { usesVoterRole } from '../../domain/database/roles.ts';
 import { shapeOf } from '../../domain/members/member-status.ts';
+import { DATABASE_DEADLINE_MS, HEARTBEAT_INTERVAL_MS } from '../../domain/server-timings.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
 import { fetchMembers } from '../../lxd/read/cluster.ts';
@@ -14,10 +15,6 @@ import type { ClusterSnapshot, DatabaseReading, Member } from '../../wire/snapsh
 
 /** A member that can reach the database returns the list within milliseconds. */
 const FAILED_AFTER_MS = 5000;
-/** The server gives up after at most 30 s. It would keep waiting if Rollcall hung up before. */
-const DEADLINE_MS = 35_000;
-/** The pause between two requests to a member, which is the usual interval of heartbeats. */
-const PAUSE_MS = 10_000;
 /** With many evacuated members, the pause grows so that together they get one request in this time. */
 const SPACING_MS = 2000;
 
@@ -74,9 +71,9 @@ export function checkDatabaseAccess(
     if (check.unservedSinceMs === null || check.unservedSinceMs < listedSinceMs)
       check.unservedSinceMs = clock.nowMs();
     open.add(member.url);
-    const response = await fetchMembers(client, origin, { deadlineMs: DEADLINE_MS, signal });
+    const response = await fetchMembers(client, origin, { deadlineMs: DATABASE_DEADLINE_MS, signal });
     open.delete(member.url);
-    check.nextAtMs = clock.nowMs() + Math.max(PAUSE_MS, checks.size * SPACING_MS);
+    check.nextAtMs = clock.nowMs() + Math.max(HEARTBEAT_INTERVAL_MS, checks.size * SPACING_MS);
     if (!response.ok) {
       // One error proves no partition, so the request is repeated before it counts.
       if (check.reading.state !== 'failed') check.nextAtMs = clock.nowMs() + FAILED_AFTER_MS / 5;
@@ -102,7 +99,7 @@ export function checkDatabaseAccess(
     if (listedSinceMs === Infinity) return;
     if (cluster.answeringMember === member.server_name && listedAtMs > reading.observedAtMs) {
       check.reading = served(reading, member, listedAtMs);
-      [check.unservedSinceMs, check.nextAtMs] = [null, listedAtMs + PAUSE_MS];
+      [check.unservedSinceMs, check.nextAtMs] = [null, listedAtMs + HEARTBEAT_INTERVAL_MS];
     } else if (hasFailed(check, member.url, listedAtMs)) {
       const start = { atMs: unservedSinceMs ?? nowMs, witnessed: reading.state === 'served' };
       const since = reading.state === 'failed' ? reading.since : start;
@@ -126,7 +123,7 @@ export function checkDatabaseAccess(
       const check = before.get(member.url) ?? {
         reading: { state: 'unknown', since: member.probe.since, observedAtMs: nowMs },
         unservedSinceMs: null,
-        nextAtMs: nowMs + (isLosingVote(member, snapshot) ? PAUSE_MS : 0),
+        nextAtMs: nowMs + (isLosingVote(member, snapshot) ? HEARTBEAT_INTERVAL_MS : 0),
       };
       checks.set(member.url, check);
       advance(member, check, snapshot);

@@ -8,11 +8,6 @@ import { isLeader, isVoter, quorumOf } from '../../domain/database/roles.ts';
 import { hasNoRoute } from '../../domain/members/member-status.ts';
 import type { Failure, LxdMember, Member } from '../../wire/snapshot.ts';
 
-/**
- * Member lists stop being stale with the new leader's first heartbeats, 3 to 6 s after the election. A list
- * that still looks stale after this long is accepted as correct.
- */
-export const STALE_VIEW_LIMIT_MS = 30_000;
 /** For this long after a member list request blocked or failed, the following lists may be stale. */
 export const UNSETTLED_MS = 20_000;
 

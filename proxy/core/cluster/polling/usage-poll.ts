@@ -1,5 +1,6 @@
 /** Polls each member for the CPU and memory usage of its instances. */
 
+import { FIRST_METRICS_MS } from '../../domain/server-timings.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import { type CostlyRequests, MAX_OPEN_MS } from '../../lxd/costly-requests.ts';
 import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
@@ -17,8 +18,6 @@ import type { PollFailures } from './poll-failures.ts';
 const INTERVAL_MS = 60_000;
 /** A rate limit across all clusters. It lengthens the interval above 600 members. */
 const MAX_PER_SECOND = 10;
-/** An instance that started more recently may be missing from the metrics, which the server caches. */
-const STARTUP_MS = 30_000;
 const EXTENSION = 'metrics';
 
 const NOT_PERMITTED: Failure = {
@@ -80,7 +79,7 @@ export function withUsagePoll(others: PollEach<ListedMember>, deps: UsagePollDep
       .on(member)
       .some(
         ({ status, lastUsedAtMs }) =>
-          status === 'Running' && clock.nowMs() - (lastUsedAtMs ?? 0) > STARTUP_MS,
+          status === 'Running' && clock.nowMs() - (lastUsedAtMs ?? 0) > FIRST_METRICS_MS,
       );
 
   const run = async (member: ListedMember): Promise<boolean> => {

@@ -9,16 +9,11 @@ import { RECOVERED } from '../../domain/problems/recovery.ts';
 import type { SensorReading, Symptom } from '../../domain/problems/sensor-reading.ts';
 import { type CephFault, cephFaultsOf, isBlocking, poolsAffectedBy } from '../../domain/resources/ceph.ts';
 import { poolUserParams } from '../../domain/resources/pool-users.ts';
+import { CEPH_INTERVAL_MS } from '../../domain/server-timings.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
-import {
-  CEPH_INTERVAL_MS,
-  type CephState,
-  type Collection,
-  isOverdue,
-  nextCephState,
-} from '../ceph/collections.ts';
+import { type CephState, type Collection, isOverdue, nextCephState } from '../ceph/collections.ts';
 import type { CephRound } from '../ceph/managers.ts';
 import type { Sensor } from './sensor.ts';
 

@@ -3,7 +3,8 @@
 import { subjectOf } from '../../domain/problems/kind.ts';
 import { RECOVERED } from '../../domain/problems/recovery.ts';
 import type { SensorReading, Symptom } from '../../domain/problems/sensor-reading.ts';
-import { MAX_CLOCK_SKEW_MS, MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
+import { SKEW_WARNING_MS } from '../../domain/server-timings.ts';
+import { MINUTE_MS, SECOND_MS } from '../../domain/time.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Sensor } from './sensor.ts';
 import { type Streak, extendStreak, hasLasted } from './streak.ts';
@@ -42,7 +43,7 @@ export function createClockSensor(sampleOf: (url: string) => DateHeader | undefi
     for (const { member, offsetMs } of clocks.length > 1 ? clocks : []) {
       const before = previous.get(member.server_name);
       const measuredMs = offsetMs - referenceMs;
-      const streak = extendStreak(before, Math.abs(measuredMs) > MAX_CLOCK_SKEW_MS, nowMs, maxAgeMs);
+      const streak = extendStreak(before, Math.abs(measuredMs) > SKEW_WARNING_MS, nowMs, maxAgeMs);
       // Every change of the figure is stored.
       const skewMs = before && Math.abs(before.skewMs - measuredMs) <= NOISE_MS ? before.skewMs : measuredMs;
       skews.set(member.server_name, { ...streak, skewMs });

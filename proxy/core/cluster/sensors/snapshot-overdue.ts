@@ -5,10 +5,11 @@ import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
 import type { Recovery } from '../../domain/problems/finding.ts';
 import { RECOVERED } from '../../domain/problems/recovery.ts';
 import type { Symptom } from '../../domain/problems/sensor-reading.ts';
+import { SCHEDULE_SLACK_MS } from '../../domain/server-timings.ts';
 import { HOUR_MS } from '../../domain/time.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { InspectionPoll } from '../inspection/inspection-poll.ts';
-import { SLACK_MS, whyUnmonitorable } from '../inspection/snapshot-policy.ts';
+import { whyUnmonitorable } from '../inspection/snapshot-policy.ts';
 import type { Target } from '../inspection/target.ts';
 import type { Sensor } from './sensor.ts';
 
@@ -38,7 +39,9 @@ function recoveryOf(
   if (target.instance.status === UNKNOWN) return wait(target.pausedSinceMs);
   if (!isMonitorable(target)) return UNMONITORED;
   if (target.snapshots !== undefined && target.progress === 'current') return RECOVERED;
-  return target.pausedSinceMs === null ? wait(target.unreadSinceMs) : wait(target.pausedSinceMs, SLACK_MS);
+  return target.pausedSinceMs === null
+    ? wait(target.unreadSinceMs)
+    : wait(target.pausedSinceMs, SCHEDULE_SLACK_MS);
 }
 
 export function createSnapshotSensor({

@@ -2,6 +2,7 @@
 
 import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
 import { type Disk, usableBytesOf } from '../../domain/resources/file-systems.ts';
+import { DISTINCT_METRICS_MS } from '../../domain/server-timings.ts';
 import type { InstanceCounters } from '../../lxd/read/metrics.ts';
 import type { Result } from '../../util/result.ts';
 import type { StoragePool } from '../../wire/detail.ts';
@@ -17,8 +18,6 @@ import { PENDING, failedAt, succeededAt } from './part.ts';
 const FRESH_INTERVALS = 1.5;
 /** A CPU rate over more poll intervals than this would not describe the present. */
 const MAX_RATE_INTERVALS = 3;
-/** The server caches its metrics for 8 s, so two closer readings may be the same. */
-const MIN_RATE_MS = 10_000;
 export const WITH_PROCESSES: ReadonlySet<string> = new Set(['Running', 'Frozen', 'Ready']);
 
 export type SharedUsage = { kind: 'usage'; member: string; value: MemberUsage };
@@ -99,7 +98,7 @@ export function createInstanceUsage(
     if (before !== undefined) return before.oomKills !== null && before.oomKills !== now.oomKills;
     // Only a container that has just started is known to count from 0.
     const instance = listed()?.find(({ project, name }) => project === now.project && name === now.name);
-    return instance?.type === 'container' && (instance.lastUsedAtMs ?? 0) >= beforeMs - MIN_RATE_MS;
+    return instance?.type === 'container' && (instance.lastUsedAtMs ?? 0) >= beforeMs - DISTINCT_METRICS_MS;
   };
 
   const toReadings = (
@@ -110,7 +109,7 @@ export function createInstanceUsage(
   ): InstanceUsage[] => {
     const baseline = baselines.get(member);
     const elapsedMs = nowMs - (baseline?.atMs ?? 0);
-    const hasRate = elapsedMs >= MIN_RATE_MS && elapsedMs <= MAX_RATE_INTERVALS * everyMs;
+    const hasRate = elapsedMs >= DISTINCT_METRICS_MS && elapsedMs <= MAX_RATE_INTERVALS * everyMs;
     const recent = elapsedMs <= MAX_RATE_INTERVALS * everyMs ? baseline : undefined;
     const counters = new Map<string, InstanceCounters>();
     baselines.set(member, { atMs: nowMs, sinceMs: recent?.sinceMs ?? nowMs, counters });

@@ -8,6 +8,7 @@ import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { instanceKey, instanceOf } from '../../domain/instances/instance-events.ts';
 import { UNKNOWN } from '../../domain/instances/instance.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
+import { CLOCK_SKEW_MS } from '../../domain/server-timings.ts';
 import type { ActionRun } from '../../wire/action.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
@@ -22,11 +23,6 @@ import {
   resultOfStatus,
 } from './maintenance-sources.ts';
 
-/**
- * Allowed clock difference. An operation's start time comes from the member's clock, but an action's comes
- * from this host's clock.
- */
-const CLOCK_SKEW_MS = 60_000;
 /** How long a finished evacuation or restore is still shown on a member that is Online. */
 const RETENTION_MS = 10_000;
 

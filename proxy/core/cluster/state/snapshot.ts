@@ -3,6 +3,7 @@
 import { isLeader } from '../../domain/database/roles.ts';
 import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
 import { predecessorsOf } from '../../domain/members/predecessors.ts';
+import { ELECTION_LIMIT_MS } from '../../domain/server-timings.ts';
 import type { ServerInfo } from '../../lxd/read/cluster.ts';
 import { IDENTITIES_EXTENSION } from '../../lxd/read/grant.ts';
 import { NO_METRICS } from '../../wire/member-metrics.ts';
@@ -155,13 +156,9 @@ export function withMembers(
   };
 }
 
-/**
- * The member list is unavailable during an election. If it returns within this time with a new leader, the
- * time of the leader change counts as known.
- */
-const LONGEST_ELECTION_MS = 60_000;
+/** An election blocks the member list. If that returns in time, the time of the leader change counts as known. */
 const sawElection = ({ status, observedAtMs }: PartState, nowMs: number): boolean =>
-  status !== 'pending' && observedAtMs !== null && nowMs - observedAtMs <= LONGEST_ELECTION_MS;
+  status !== 'pending' && observedAtMs !== null && nowMs - observedAtMs <= ELECTION_LIMIT_MS;
 
 /**
  * No leader is listed during an election, so the previous one is retained until a new one appears. A rename

@@ -6,7 +6,7 @@ import { STOP_EVENTS, isMoveCopy } from '../../domain/instances/instance-events.
 import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
 import { type InstanceRecord, isFinished, outcomeOf } from '../../domain/instances/interruption.ts';
 import { withEvent } from '../../domain/instances/stop-evidence.ts';
-import { MINUTE_MS } from '../../domain/time.ts';
+import { CLOCK_SKEW_MS } from '../../domain/server-timings.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
@@ -17,9 +17,6 @@ export type Records = Map<string, InstanceRecord>;
 
 /** The instances by `instanceId`, and when each was read. */
 export type Readings = { byId: ReadonlyMap<string, Instance>; readAtMs(id: string): number };
-
-/** The source and the target of a move have different clocks. */
-const CLOCK_TOLERANCE_MS = MINUTE_MS;
 
 /** `last` is the instance before the interruption. */
 export const openRecord = (
@@ -55,7 +52,7 @@ const isReplaced = (old: Instance, instance: Instance): boolean =>
  */
 export function findMoveCopy(record: InstanceRecord, { byId }: Readings): Instance | undefined {
   if (record.by === undefined || record.by.kind === 'outage') return undefined;
-  const earliestMs = (record.lastRunningAtMs ?? record.noticedAtMs) - CLOCK_TOLERANCE_MS;
+  const earliestMs = (record.lastRunningAtMs ?? record.noticedAtMs) - CLOCK_SKEW_MS;
   const copy = [...byId.values()].find(
     ({ project, name, createdAtMs }) =>
       project === record.project && isMoveCopy(name) && (createdAtMs ?? Infinity) >= earliestMs,

@@ -5,12 +5,10 @@ import type { Quorum } from '../../wire/verdict.ts';
 import { quorumWithout, votersOf } from '../conditions.ts';
 import { hasNoRoute } from '../members/member-status.ts';
 import { isStandalone } from '../members/standalone.ts';
+import { ELECTION_LIMIT_MS } from '../server-timings.ts';
 import { databaseRecord, hiddenMembers, namesHiddenBy } from './cut-off.ts';
 import { isDatabaseFailing, isMemberListCurrent } from './reachability.ts';
 import { isVoter, quorumOf } from './roles.ts';
-
-/** An election takes seconds. A database outage that lasts longer than this has another cause. */
-export const ELECTION_LIMIT_MS = 60_000;
 
 /** How long requests for the member list have been failing, or 0 if they succeed. */
 export function listFailingMs(snapshot: ClusterSnapshot, nowMs: number): number {

@@ -3,6 +3,7 @@
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
+import { FORCED_STOP_MS } from '../server-timings.ts';
 import { MINUTE_MS } from '../time.ts';
 
 type InstanceName = Pick<Instance, 'project' | 'name'>;
@@ -34,9 +35,8 @@ export function instancesIn(events: readonly LifecycleEvent[]): InstanceName[] {
 /** The maximum time between two events that belong to the same instance move. */
 const SAME_MOVE_MS = MINUTE_MS;
 
-/** A forced stop freezes a container first, so that it cannot fork. The server gives that 5 s, and the stop follows. */
+/** A forced stop freezes a container first, so that it cannot fork. */
 const FREEZE_EVENTS: ReadonlySet<string> = new Set(['instance-paused', 'instance-resumed']);
-const FORCED_STOP_MS = 10_000;
 
 /**
  * Replaces the events of each move with one `instance-migrated` event whose `location` is the source and whose `movedTo` is

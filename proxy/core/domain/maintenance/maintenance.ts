@@ -4,14 +4,8 @@ import type { Maintenance } from '../../wire/maintenance.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { MaintenanceKind } from '../activity/operation.ts';
 import { isPartitioned, shapeOf } from '../members/member-status.ts';
+import { CLOCK_SKEW_MS, EARLIEST_HEALING_MS } from '../server-timings.ts';
 import { type RunState, unplannedDowntime } from './maintenance-run.ts';
-
-/**
- * The minimum time a member must be unreachable before the cluster evacuates it automatically. This is the
- * lowest allowed `cluster.offline_threshold`.
- */
-const EARLIEST_HEALING_MS = 10_000;
-const CLOCK_SKEW_MS = 60_000;
 
 export function runningMaintenance({ maintenance, status }: Member): MaintenanceKind | null {
   if (maintenance?.state === 'running') return maintenance.kind;

@@ -11,6 +11,7 @@ import type {
   SnapshotFrame,
 } from '../../wire/snapshot.ts';
 import { isFresh, isProbeFresh } from '../freshness.ts';
+import { NEXT_HEARTBEAT_MS } from '../server-timings.ts';
 import { isStandalone, isStandaloneMember } from './standalone.ts';
 
 /** Defaults to LXD while the product is unknown. */
@@ -129,12 +130,6 @@ export function formatLatency(ms: number | null): string {
   if (ms < 9.95) return `${ms.toFixed(1)} ms`;
   return ms < 999.5 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(1)} s`;
 }
-
-/**
- * How long a recovered member may still be reported as Offline. The leader sends a heartbeat every 10 s and
- * records the result a few seconds later.
- */
-const NEXT_HEARTBEAT_MS = 30_000;
 
 /**
  * Whether the member has responded since it got its current status. An earlier response says nothing about a

@@ -1,13 +1,10 @@
 /** Explains the elections and vacant votes that follow when a member leaves or returns. */
 
 import { isWorkingOnMember } from '../maintenance/maintenance-run.ts';
-import { MINUTE_MS } from '../time.ts';
+import { HANDOVER_MS } from '../server-timings.ts';
 import type { ProblemKind } from './kind.ts';
 import { DATABASE_KEY, UNREACHABLE_KEY, isMemberOutage } from './record.ts';
 import type { Situation } from './situation.ts';
-
-/** The cluster needs up to this long to elect a leader, record heartbeats and assign roles. */
-const HANDOVER_MS = MINUTE_MS;
 
 /** Whether a maintenance run has just changed its member. */
 export function isHandoverOfRun({ snapshot, memberNamed, nowMs }: Situation): boolean {

@@ -1,6 +1,7 @@
 /** Reads recorded problems as intervals of time, for summaries, reports and the timeline. */
 
 import type { ProblemRecord } from '../../wire/problem.ts';
+import { ROUTINE_ELECTION_MS } from '../server-timings.ts';
 import {
   type Length,
   formatBounds,
@@ -40,9 +41,6 @@ export const problemsWithin = (
 /** Whether the problem belongs in an incident, as opposed to planned work or a mere notice. */
 const isAdverse = ({ code, level, planned }: ProblemRecord): boolean =>
   !planned && (level !== 'notice' || KINDS[code].notifies === 'all');
-
-/** Most elections end within this time, and are then no more than a side effect in a report. */
-const ROUTINE_ELECTION_MS = 15_000;
 
 const wasRoutine = (problem: ProblemRecord): boolean =>
   problem.code === 'electing' && endOf(problem) - problem.since.atMs < ROUTINE_ELECTION_MS;

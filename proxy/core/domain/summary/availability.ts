@@ -18,6 +18,7 @@ import {
   atWorst,
   isMemberOutage,
 } from '../problems/record.ts';
+import { OFFLINE_WITHIN_MS } from '../server-timings.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { formatShare } from '../text/share.ts';
 import { bisect } from '../time-index.ts';
@@ -172,9 +173,6 @@ function withoutHidden(
     return isUnproven ? { ...interval, value: 'unknown' } : interval;
   });
 }
-
-/** With the default threshold, the cluster reports a dead member as Offline within this time. */
-const OFFLINE_WITHIN_MS = 32_000;
 
 /** Combines the two sources, which disagree if only one of them has lost the member. */
 function reachability(

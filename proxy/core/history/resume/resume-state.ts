@@ -1,3 +1,4 @@
+import { OPERATION_LISTED_MS } from '../../domain/server-timings.ts';
 import { type Result, ok } from '../../util/result.ts';
 import { MAX_OPERATIONS } from '../../wire/operation.ts';
 import { memberOfLane, VIEW_KINDS, instanceKind } from '../facts.ts';
@@ -9,12 +10,6 @@ import type { Fact, HistoryStore, RecordedRange, StoreFailure } from '../store.t
  * `ended` has the IDs of recently finished operations and actions that may still be listed.
  */
 export type ResumeState = { last: RecordedRange; latestMs: number; facts: Fact[]; ended: string[] } | null;
-
-/**
- * LXD 6 lists bulk operations for a day after they end. The extra hour allows for clock skew and delayed
- * writes.
- */
-const LISTED_WITHIN_MS = 25 * 3_600_000;
 
 const KINDS = [
   ...VIEW_KINDS,
@@ -50,7 +45,7 @@ export async function readResumeState(
   const ahead = await store.over(cluster, ['watch'], atMs, Number.MAX_SAFE_INTEGER);
   if (!ahead.ok) return ahead;
   const latestMs = Math.max(atMs, ...ahead.value.map(({ fromMs }) => fromMs));
-  const recent = { fromMs: atMs - LISTED_WITHIN_MS, toMs: Number.MAX_SAFE_INTEGER };
+  const recent = { fromMs: atMs - OPERATION_LISTED_MS, toMs: Number.MAX_SAFE_INTEGER };
   const ends = await store.occurrences({ cluster, ...recent, kinds: ['operation'], limit: MAX_OPERATIONS });
   if (!ends.ok) return ends;
   const actions = await store.occurrences({ cluster, ...recent, kinds: ['action'], limit: MAX_OPERATIONS });

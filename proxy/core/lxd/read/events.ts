@@ -4,6 +4,7 @@
  */
 
 import { z } from 'zod';
+import { CLOCK_SKEW_MS } from '../../domain/server-timings.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { Operation } from '../../wire/operation.ts';
 import { parseLenient } from '../parse-lenient.ts';
@@ -40,13 +41,9 @@ const OperationFrame = z.object({
 });
 const Frame = z.discriminatedUnion('type', [LifecycleFrame, OperationFrame]);
 
-/**
- * Events arrive immediately, so a timestamp that differs from the local time by more than this is replaced
- * with the local time.
- */
-const MAX_SKEW_MS = 60_000;
+/** Events arrive immediately, so a timestamp that is far from the local time is replaced with it. */
 const skewOf = (timestamp: number | null, nowMs: number): number =>
-  timestamp === null || Math.abs(timestamp - nowMs) <= MAX_SKEW_MS ? 0 : timestamp - nowMs;
+  timestamp === null || Math.abs(timestamp - nowMs) <= CLOCK_SKEW_MS ? 0 : timestamp - nowMs;
 
 const orNull = (value: string | null | undefined): string | null => (value === '' ? null : (value ?? null));
 

@@ -9,6 +9,7 @@ import type { Authenticator } from '../../auth/authenticator.ts';
 import { type Viewer, allows, findVisibleCluster } from '../../auth/viewer.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import type { EventFrames } from '../../cluster/event-frames.ts';
+import { EVENT_PING_INTERVAL_MS } from '../../domain/server-timings.ts';
 import { NOT_ALLOWED, unauthenticatedError } from '../../http/plugins/authorize.ts';
 import { respondOnSocket } from '../../http/plugins/errors.ts';
 import { MISDIRECTED, unknownHostMessage, isAllowedHost, hasSingleHost } from '../../http/plugins/host.ts';
@@ -30,8 +31,6 @@ export type EventsEndpoint = {
 
 const MAX_SOCKETS = 200;
 const MAX_SOCKETS_PER_ADDRESS = 50;
-/** LXD pings its clients at the same interval. */
-const PING_INTERVAL_MS = 10_000;
 /** The send buffer limit per client, enough for a few hundred events. */
 const MAX_BUFFERED_BYTES = 1024 * 1024;
 /** LXD's response to a request without a WebSocket upgrade. */
@@ -49,7 +48,7 @@ export type EventsEndpointDeps = {
 export function createEventsEndpoint({ clusters, hosts, access }: EventsEndpointDeps): EventsEndpoint {
   const sockets = createEventSockets({
     maxSockets: MAX_SOCKETS,
-    pingIntervalMs: PING_INTERVAL_MS,
+    pingIntervalMs: EVENT_PING_INTERVAL_MS,
     maxBufferedBytes: MAX_BUFFERED_BYTES,
     onBadHandshake: (socket) =>
       respondOnSocket(socket, BAD_REQUEST.status, errorEnvelope(BAD_REQUEST.status, BAD_REQUEST.error)),

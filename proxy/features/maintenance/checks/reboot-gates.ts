@@ -4,10 +4,11 @@
  */
 
 import { allReportedOffline, quorumWithout, votersOf } from '../../../core/domain/conditions.ts';
-import { ELECTION_LIMIT_MS, assessQuorum, mayBeElecting } from '../../../core/domain/database/quorum.ts';
+import { assessQuorum, mayBeElecting } from '../../../core/domain/database/quorum.ts';
 import { isLeader, isVoter } from '../../../core/domain/database/roles.ts';
 import { isOutOfService } from '../../../core/domain/maintenance/maintenance.ts';
 import { hasNoRoute, shapeOf } from '../../../core/domain/members/member-status.ts';
+import { ELECTION_LIMIT_MS } from '../../../core/domain/server-timings.ts';
 import type { Gate } from '../../../core/wire/maintenance-run.ts';
 import type { ClusterSnapshot, Member } from '../../../core/wire/snapshot.ts';
 import { absenceOf, quorumCauses } from './causes.ts';

@@ -12,7 +12,6 @@ import {
   rulesOutPartition,
 } from '../../database/cut-off.ts';
 import {
-  ELECTION_LIMIT_MS,
   LIST_OUTDATED,
   electingMs,
   isCutOff,
@@ -26,6 +25,7 @@ import {
 import { isDatabaseFailing } from '../../database/reachability.ts';
 import { usesVoterRole } from '../../database/roles.ts';
 import { countOf, listParams, namesIn } from '../../instances/instance-lists.ts';
+import { ELECTION_LIMIT_MS } from '../../server-timings.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Described, Finding } from '../finding.ts';
 import { isHandoverOfRun, precedingOutage } from '../handover.ts';

@@ -9,6 +9,7 @@ import { failsProbe } from '../../disruptions/outage.ts';
 import { isEvacuatedByOperator } from '../../maintenance/maintenance.ts';
 import { awaitsHeartbeat, hasRespondedSinceStatus, shapeOf } from '../../members/member-status.ts';
 import { isStandalone } from '../../members/standalone.ts';
+import { VOTE_GRACE_MS } from '../../server-timings.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Described, Finding } from '../finding.ts';
 import { isHandoverOfRun, precedingOutage } from '../handover.ts';
@@ -28,9 +29,6 @@ import { namesWithBe, namesWithHave, singularOrPlural } from '../phrases.ts';
 import { isOpenProblem, memberDownKey } from '../record.ts';
 import { atOnce, byMemberList } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
-
-/** The leader assigns votes after a heartbeat round, which runs every 10 s by default. */
-const VOTE_GRACE_MS = 60_000;
 
 /** Whether the member was restarted, restored or added so recently that it may not have its vote yet. */
 function hasJustReturned(member: Member, nowMs: number): boolean {
