@@ -2,10 +2,16 @@
 
 import { isFinal } from '../../domain/activity/operation.ts';
 import { isDatabaseFailing } from '../../domain/database/reachability.ts';
-import { isGivenUp } from '../../domain/disruptions/disruption.ts';
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
-import type { Startup } from '../../domain/disruptions/observation.ts';
 import { isFresh } from '../../domain/freshness.ts';
+import {
+  isHiddenByLateReport,
+  isLost,
+  isObsolete,
+  isOwnStop,
+  outageAtOf,
+  wantedFromMs,
+} from '../../domain/instances/follow-up.ts';
 import { STOP_EVENTS, instanceOf, isMoveCopy } from '../../domain/instances/instance-events.ts';
 import {
   type OperationsOf,
@@ -13,7 +19,7 @@ import {
   indexOperations,
   mayStop,
 } from '../../domain/instances/instance-requests.ts';
-import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
+import { instanceId } from '../../domain/instances/instance.ts';
 import {
   type DatabaseGap,
   type InstanceObservation,
@@ -22,19 +28,10 @@ import {
   isFinished,
 } from '../../domain/instances/interruption.ts';
 import { nextRecord } from '../../domain/instances/reducer.ts';
-import {
-  awaitsStop,
-  isMarkVoid,
-  isShutDown,
-  shutdownOf,
-  stoppingSince,
-} from '../../domain/instances/shutdown.ts';
-import { isRequested, readableFromMs, withOperations } from '../../domain/instances/stop-evidence.ts';
-import { awaitsHeartbeat } from '../../domain/members/member-status.ts';
+import { withOperations } from '../../domain/instances/stop-evidence.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
 import { hidesGuestReboots } from '../../domain/server-behavior.ts';
 import { withMovedTimes } from '../../util/moved-times.ts';
-import type { Outage } from '../../wire/disruption.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
@@ -45,6 +42,7 @@ import { upgradeRecords } from './compat/format-5.ts';
 import { type Freezes, trackFreezes } from './freezes.ts';
 import { keepNotes } from './instance-notes.ts';
 import { trackRenames, underNewNames } from './instance-renames.ts';
+import { type MemberEvidence, createMemberEvidence } from './member-evidence.ts';
 import {
   type Readings,
   type Records,
@@ -73,7 +71,7 @@ export type WantedReading = { instance: InstanceRef; fromMs: number };
 /** Returns what is known about an instance in the current snapshot. */
 export type Observe = (instance: InstanceRef) => InstanceObservation;
 
-export type InstanceStates = {
+export type InstanceStates = MemberEvidence & {
   records: Records;
   loops: RestartLoops;
   freezes: Pick<Freezes, 'explain'>;
@@ -84,71 +82,10 @@ export type InstanceStates = {
   onEvent(event: LifecycleEvent, nowMs: number): void;
   /** Advances every record. Returns null if there is no instance list to compare them with. */
   advance(snapshot: ClusterSnapshot): Observe | null;
-  startupOf(member: string, snapshot: ClusterSnapshot): Startup | null;
-  stoppingSince(member: string, afterMs: number, snapshot: ClusterSnapshot): number | null;
-  shutdownOf(member: string, outage: Outage): number | null;
 };
 
 const byId = <T extends InstanceRef>(items: readonly T[]): Map<string, T> =>
   new Map(items.map((item) => [instanceId(item), item]));
-
-/** Returns the time from which a reading would advance the record. */
-function wantedFromMs(record: InstanceRecord, observed: InstanceObservation): number | undefined {
-  const { state, evidence, noticedAtMs } = record;
-  const { instance, previousReadAtMs, readAtMs, host } = observed;
-  if (state.is === 'running' || state.is === 'idle') return undefined;
-  if (instance === undefined) return Math.max(previousReadAtMs, noticedAtMs) + GRACE_MS.stop;
-  // The cluster relays no events of a member that it lists as Offline, but the member itself can be read.
-  if (awaitsStop(record, observed))
-    return host?.status === 'Offline' ? readAtMs + GRACE_MS.lateEvent : undefined;
-  if (isRunningStatus(instance.status)) return readableFromMs(evidence);
-  // Only a reading after the stop has ended confirms the mark of a shutdown.
-  if (state.is === 'due')
-    return readAtMs < readableFromMs(evidence)
-      ? Math.min(state.atMs + GRACE_MS.stop, state.dueAtMs)
-      : state.dueAtMs;
-  if (state.is !== 'excused' || host?.disruption?.phase !== 'starting') return undefined;
-  if (instance.status === UNKNOWN && host.status === 'Offline') return host.disruption.phaseAtMs;
-  // A host that has just booted starts its instances before Rollcall receives its events again.
-  return instance.status === 'Stopped' ? readAtMs + GRACE_MS.lateEvent : undefined;
-}
-
-const outageAtOf = (record: InstanceRecord | undefined): number | undefined =>
-  record?.by?.kind === 'outage' ? record.by.outageAtMs : undefined;
-
-/** A member that returns without quorum is listed as Offline until its next heartbeat, which hides its instances. */
-const isHiddenByLateReport = (
-  result: InstanceRecord,
-  { instance, host, nowMs }: InstanceObservation,
-): boolean =>
-  instance?.status === UNKNOWN &&
-  host !== undefined &&
-  awaitsHeartbeat(host.probe, nowMs) &&
-  host.disruption?.outage?.since.atMs === outageAtOf(result);
-
-/** The instances of a member that is in one of these states are down, although they cannot be read. */
-const isLost = (record: InstanceRecord, { host }: InstanceObservation): boolean =>
-  isGivenUp(host?.disruption) || isShutDown(record);
-
-/** A closed record is kept while late evidence can change it, and while its member's outage is summed up. */
-function isObsolete(record: InstanceRecord, observed: InstanceObservation): boolean {
-  const { state, by, evidence } = record;
-  if (state.is !== 'running' && state.is !== 'idle') return false;
-  const { instance, readAtMs, nowMs } = observed;
-  const isUnread = instance?.status === UNKNOWN || readAtMs < (evidence.stop?.seenAtMs ?? 0);
-  if (!isFinished(record) && (isUnread || isRunningStatus(instance?.status ?? ''))) return false;
-  const { phase, phaseAtMs = 0 } =
-    (by?.kind === 'outage' ? observed.disruptionOf(by.member) : undefined) ?? {};
-  return phase !== 'away' && phase !== 'starting' && nowMs - Math.max(state.atMs, phaseAtMs) > GRACE_MS.start;
-}
-
-/** Whether the instance stopped by itself, without a request or a disruption of its member. */
-const isOwnStop = (record: InstanceRecord | undefined): boolean =>
-  record !== undefined &&
-  record.by === undefined &&
-  !record.evidence.withMember &&
-  !isRequested(record.evidence) &&
-  (record.evidence.stop?.isExit ?? diagnosisOf(record)?.kind === 'stopped');
 
 const seesOperations = ({ rings: slowPolls }: ClusterSnapshot): boolean =>
   slowPolls.operations.status !== 'refused' && slowPolls.operations.status !== 'unsupported';
@@ -257,6 +194,13 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
   };
 
   return {
+    ...createMemberEvidence({
+      records,
+      instances,
+      hasAccess: () => hasAccess,
+      isCompared: () => compared !== null,
+      databaseGap: () => databaseGap,
+    }),
     records,
     loops,
     freezes,
@@ -338,49 +282,6 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       lost = [];
       if (records.size > 0) advanceRecords(snapshot, observe, operationsOf);
       return observe;
-    },
-    stoppingSince(member, afterMs, { parts, members, observedAtMs: nowMs }) {
-      if (records.size === 0) return null;
-      const listedAtMs = parts.members.status === 'ok' ? (parts.members.observedAtMs ?? 0) : nowMs;
-      return stoppingSince(
-        [...records.values()].filter((each) => each.member === member),
-        (record, stoppedAtMs) => {
-          const host = members.find(({ server_name }) => server_name === member);
-          if (isMarkVoid(stoppedAtMs, host, databaseGap)) return false;
-          // A reading in the middle of any stop can still have the old power state.
-          const { status, stoppedWithMember = false } = instances.lastReading(record) ?? {};
-          const isDecisive =
-            status === 'Stopped' && instances.readAtMs(record) >= stoppedAtMs + GRACE_MS.stop;
-          return isDecisive ? stoppedWithMember : undefined;
-        },
-        { afterMs, judgedUpToMs: listedAtMs, nowMs },
-      );
-    },
-    shutdownOf: (member, outage) =>
-      shutdownOf(
-        [...records.values()].filter((each) => each.member === member),
-        instances.byMember().get(member) ?? [],
-        outage,
-      ),
-    startupOf(member, snapshot) {
-      if (hasAccess && compared === null) return null;
-      const startup = {
-        isPossible: isFresh(snapshot.parts.members, snapshot, snapshot.observedAtMs),
-        lastStartAtMs: 0,
-        delayMs: 0,
-        hasMarkedStop: [...records.values()].some((record) => {
-          const { location, stoppedWithMember } = instances.lastReading(record) ?? {};
-          return location === member && stoppedWithMember === true && !isFinished(record);
-        }),
-      };
-      for (const { by, state } of records.values())
-        if (by?.member === member && state.is === 'running')
-          startup.lastStartAtMs = Math.max(startup.lastStartAtMs, state.since.atMs);
-      for (const { status, autostartDelayS = 0 } of (hasAccess && instances.byMember().get(member)) || []) {
-        if (status === UNKNOWN) startup.isPossible = false;
-        if (isRunningStatus(status)) startup.delayMs = Math.max(startup.delayMs, autostartDelayS * 1000);
-      }
-      return startup;
     },
   };
 }
