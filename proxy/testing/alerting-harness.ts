@@ -10,8 +10,8 @@ import { err, ok } from '../core/util/result.ts';
 import type { AlertMessage } from '../core/wire/alerts.ts';
 import type { IncidentSummary } from '../core/wire/incident.ts';
 import { type Alerting, type AlertingDeps, startAlerting } from '../features/alerts/alerting.ts';
+import type { DeliveryError } from '../features/alerts/delivery/errors.ts';
 import type { IncidentsQuery } from '../features/alerts/incident-queries.ts';
-import type { DeliveryError } from '../features/alerts/send.ts';
 import { Scenario, channel } from './incident-scenario.ts';
 
 export const STORE_DOWN = { kind: 'failed', message: 'disk I/O error' } as const;

@@ -21,8 +21,6 @@ import { teams } from './formats/teams.ts';
 import { telegram } from './formats/telegram.ts';
 import { webhook } from './formats/webhook.ts';
 
-export type { DeliveryError } from './delivery/errors.ts';
-
 /** By default, all recipients of the channel get the message. */
 type SendOptions = { recipients?: readonly string[]; timeoutMs?: number };
 

@@ -2,12 +2,11 @@
  * Escapes untrusted text for Markdown, so it cannot add formatting or break out of its line or table cell.
  */
 
+import { toCodePointLabel } from '../../core/util/escape-control-characters.ts';
+
 /** Invisible characters and bidirectional controls, which reorder the surrounding text. */
 const INVISIBLE =
   /[\u00ad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb]|[\u{e0000}-\u{e007f}]/gu;
-
-const codePointLabel = (character: string): string =>
-  `[U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}]`;
 
 /**
  * URLs are rendered as inline code, so they can be copied but are not clickable. The pattern excludes
@@ -39,12 +38,12 @@ const escapeInline = (text: string): string =>
   text
     .replaceAll(ESCAPE_AS_ENTITY, (character) => `&#${character.codePointAt(0)};`)
     .replaceAll(ESCAPE_WITH_BACKSLASH, String.raw`\$&`)
-    .replaceAll(INVISIBLE, (character) => codePointLabel(character).replaceAll(/[[\]]/g, String.raw`\$&`));
+    .replaceAll(INVISIBLE, (character) => toCodePointLabel(character).replaceAll(/[[\]]/g, String.raw`\$&`));
 
 /** Wraps user-written Markdown in a block quote that its content cannot end. HTML is escaped. */
 export const markdownQuote = (markdown: string): string =>
   markdown
-    .replaceAll(INVISIBLE, codePointLabel)
+    .replaceAll(INVISIBLE, toCodePointLabel)
     .replaceAll(/<(?=[a-z/!?])/giu, '&lt;')
     .split(/\r\n|[\r\n]/)
     .map((line) =>

@@ -1,4 +1,5 @@
 import { type RankTarget, rankOf, toRankTarget } from '~domain/activity/rank.ts';
+import { capitalize } from '~domain/text/clause.ts';
 import type { InstanceMatch } from '~wire/search.ts';
 import type { Theme } from '../../core/url/display.tsx';
 import { MEMBER_TABS, type PagePaths } from '../../core/url/paths.ts';
@@ -134,8 +135,6 @@ function pageEntries({
   );
   return pages;
 }
-
-const capitalize = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
 const clusterEntries = ({ clusters, paths }: PaletteSources): PaletteEntry[] =>
   clusters

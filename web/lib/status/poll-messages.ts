@@ -2,6 +2,7 @@
 
 import { readOnlyMethod, scriptletCommand } from '~domain/access/grant.ts';
 import { failureLabel } from '~domain/members/member-status.ts';
+import { capitalize } from '~domain/text/clause.ts';
 import type { ClusterIdentity, Failure, PartState, SlowPolls } from '~wire/snapshot.ts';
 
 export type PollTopic = keyof SlowPolls | 'groups';
@@ -81,5 +82,3 @@ export function pollStatusMessage(
 /** Includes the server's error message, which often names the cause, such as a hung storage pool. */
 const describeFailure = ({ kind, message }: Failure): string =>
   kind === 'lxd-error' || kind === 'garbage' ? `${failureLabel(kind)} (${message})` : failureLabel(kind);
-
-const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { RecordedChange } from '../../wire/change.ts';
-import type { Flapping } from '../../wire/flapping.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import { NOW_MS, SECOND, MINUTE, snapshotOf } from '../testing/snapshots.ts';
-import { flapCount, flappingOf } from './flapping.ts';
+import { flappingOf } from './flapping.ts';
 
 let lastId = 0;
 const change = (
@@ -79,19 +78,4 @@ it('reports three leader changes in 10 minutes', () => {
   expect(flappingOf(snapshot, moves, NOW_MS)).toEqual([
     { member: null, times: 3, atLeast: false, lastAtMs: NOW_MS - MINUTE },
   ]);
-});
-
-describe('flapCount', () => {
-  const flapping = (times: number, atLeast = false): Flapping => ({
-    member: 'a',
-    times,
-    atLeast,
-    lastAtMs: NOW_MS,
-  });
-
-  it('formats a count, a range or a lower bound', () => {
-    expect(flapCount(flapping(4))).toBe('4x in 10 min');
-    expect(flapCount(flapping(6), flapping(3), flapping(4))).toBe('3 to 6x in 10 min');
-    expect(flapCount(flapping(6), flapping(3, true))).toBe('at least 3x in 10 min');
-  });
 });

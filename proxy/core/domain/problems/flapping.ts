@@ -43,12 +43,3 @@ export function flappingOf(
   );
   return [...recorded, ...counted].filter(({ times }) => times >= MIN_TIMES);
 }
-
-/** Formats the number of outages, such as `6x in 10 min`, or `3 to 6x in 10 min` for several members. */
-export function flapCount(...flapping: readonly Flapping[]): string {
-  const times = flapping.map((each) => each.times);
-  const [min, max] = [Math.min(...times), Math.max(...times)];
-  const atLeast = flapping.some((each) => each.atLeast);
-  const count = atLeast ? `at least ${min}` : min === max ? String(min) : `${min} to ${max}`;
-  return `${count}x in ${STABLE_MS / 60_000} min`;
-}

@@ -1,3 +1,4 @@
+import { escapeHtml } from '../../../core/http/page/fallback-html.ts';
 import type { AlertMessage } from '../../../core/wire/alerts.ts';
 import type { Mail } from '../delivery/smtp.ts';
 import { incidentIdOf } from './format.ts';
@@ -22,9 +23,6 @@ export function toMail(message: AlertMessage): Mail {
     headers: { 'Auto-Submitted': 'auto-generated' },
   };
 }
-
-const escapeHtml = (text: string): string =>
-  text.replaceAll(/[&<>"']/g, (character) => `&#${character.codePointAt(0)};`);
 
 /**
  * Uses a table and inline styles, because many mail clients drop other layout. Text and background colors

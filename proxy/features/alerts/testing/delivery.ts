@@ -4,7 +4,8 @@ import type { AlertChannel } from '../../../core/config/config.ts';
 import { type Pair, makePair } from '../../../core/config/testing/certificates.ts';
 import { DAY_MS } from '../../../core/domain/time.ts';
 import type { Alert, AlertMessage } from '../../../core/wire/alerts.ts';
-import { type DeliveryError, send } from '../send.ts';
+import type { DeliveryError } from '../delivery/errors.ts';
+import { send } from '../send.ts';
 
 /** Returns a message about the incident `one`, which started at 1 s. */
 export const messageOf = (

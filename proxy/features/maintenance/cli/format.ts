@@ -4,7 +4,7 @@ import { toColumns } from '../../../core/cli/history/columns.ts';
 import { HOST_LABELS, holdReason } from '../../../core/domain/maintenance/maintenance-run.ts';
 import { formatPreciseDuration } from '../../../core/domain/text/duration.ts';
 import { formatUtcTimestamp } from '../../../core/domain/text/utc.ts';
-import { escapeControlCharacters } from '../../../core/util/escape-control-characters.ts';
+import { escapeControlCharacters, formatLines } from '../../../core/util/escape-control-characters.ts';
 import type {
   Gate,
   InstanceDowntime,
@@ -25,9 +25,6 @@ const STEPS: Record<MaintenanceStep, string> = {
   done: 'done',
   skipped: 'skipped',
 };
-
-export const formatLines = (lines: readonly string[]): string =>
-  lines.map((line) => `${escapeControlCharacters(line)}\n`).join('');
 
 /** Writes unsafe characters as JSON escapes, so that the output is safe and still parses to the same value. */
 export const formatJson = (value: unknown): string =>

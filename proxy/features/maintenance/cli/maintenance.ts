@@ -7,6 +7,7 @@ import type { CommandName } from '../../../core/cli/commands.ts';
 import { EXIT, type Output, errorOutput, successOutput } from '../../../core/cli/output.ts';
 import { isLoopback, parseDuration } from '../../../core/config/values.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../../core/domain/time.ts';
+import { formatLines } from '../../../core/util/escape-control-characters.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';
 import type { Result } from '../../../core/util/result.ts';
 import {
@@ -17,7 +18,7 @@ import {
 import type { MaintenanceStep } from '../../../core/wire/maintenance-summary.ts';
 import { type ApiClient, type ApiFailure, createApiClient } from './api-client.ts';
 import { type Connection, type ConnectionSources, resolveConnection } from './connection.ts';
-import { formatJson, formatLines, formatRun } from './format.ts';
+import { formatJson, formatRun } from './format.ts';
 import { findRun, readRun } from './runs-client.ts';
 import { startRun } from './start.ts';
 import { type WaitOptions, waitForRun } from './wait.ts';

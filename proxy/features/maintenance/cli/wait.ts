@@ -4,11 +4,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { CommandArgs } from '../../../core/cli/command-line.ts';
 import { EXIT, type Output, errorOutput } from '../../../core/cli/output.ts';
 import { formatDuration } from '../../../core/config/values.ts';
+import { formatLines } from '../../../core/util/escape-control-characters.ts';
 import { withManualPaths } from '../../../core/util/manual.ts';
 import type { MaintenanceReport, MaintenanceRun } from '../../../core/wire/maintenance-run.ts';
 import { createApiClient } from './api-client.ts';
 import type { Connection } from './connection.ts';
-import { describeWait, formatJson, formatLines, formatRun } from './format.ts';
+import { describeWait, formatJson, formatRun } from './format.ts';
 import { findRun, readRun } from './runs-client.ts';
 
 /** Only `ready` is 0, so that `while member=$(rollcall maintenance wait)` ends with the run. */

@@ -9,7 +9,7 @@ import type { Environment } from '../../../core/config/environment.ts';
 import { type Files, systemFiles } from '../../../core/config/files.ts';
 import { type ConfigResult, DEFAULT_FILE } from '../../../core/config/parse-config.ts';
 import { formatProblem } from '../../../core/config/problems.ts';
-import { escapeControlCharacters } from '../../../core/util/escape-control-characters.ts';
+import { formatLines } from '../../../core/util/escape-control-characters.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';
 import { SNAP_DIRECTORIES, findAdminClient } from '../enroll/admin/client.ts';
 import { systemFileSystem } from '../enroll/system-file-system.ts';
@@ -92,9 +92,6 @@ export async function unenrollCommand({
     formatLines([`Removed ${plan.name}. Its history was not deleted.${demo}`, ...plan.followUp]),
   );
 }
-
-const formatLines = (lines: readonly string[]): string =>
-  lines.map((line) => `${escapeControlCharacters(line)}\n`).join('');
 
 function formatPlan({ name, removals, config, files, kept }: UnenrollPlan, configPath: string): string {
   const section = (title: string, items: readonly string[]): string[] =>
