@@ -1,6 +1,11 @@
 name: CI
 
-on: [push, pull_request]
+on:
+  push:
+    # For a tag, the release workflow calls this one.
+    branches: ['**']
+  pull_request:
+  workflow_call:
 
 permissions:
   contents: read

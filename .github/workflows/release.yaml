@@ -8,6 +8,9 @@ permissions:
   contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/ci.yaml
+
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
@@ -19,6 +22,13 @@ jobs:
           persist-credentials: false
       # Git and npm expect the checkout to belong to the current user.
       - run: chown --recursive root .
+      - name: Check that the tag matches the version
+        run: |
+          version=$(node --print 'require("./package.json").version')
+          if [ "$GITHUB_REF_NAME" != "v$version" ]; then
+            echo "::error::The tag $GITHUB_REF_NAME does not match the version $version in package.json."
+            exit 1
+          fi
       - run: npm run release
         env:
           DEBFULLNAME: ${{ vars.DEBFULLNAME }}
@@ -33,7 +43,7 @@ jobs:
 
   # Only this job can write to the repository, and it runs none of the project's code.
   publish:
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
