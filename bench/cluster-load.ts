@@ -16,6 +16,7 @@ import { compared } from './harness/budget.ts';
 import { runBenchmark } from './harness/command.ts';
 import { figure } from './harness/format.ts';
 import type { BenchmarkResults } from './harness/report.ts';
+import { runRounds } from './harness/rounds.ts';
 import type { Scope } from './harness/scope.ts';
 import { meanOf } from './harness/statistics.ts';
 
@@ -67,16 +68,18 @@ await runBenchmark({
         return { version, running, samples: [] as number[] };
       }),
     );
-    progress(`warming up for a minute, then measuring for ${rounds} minutes`);
+    progress('warming up for a minute');
     await sleep(MINUTE_MS);
-    for (let round = 0; round < rounds; round += 1)
+    const samplesOf = (version: Version | null): number[] =>
+      sides.find((side) => side.version === version)?.samples ?? [];
+    const budgets = await runRounds(rounds, progress, async () => {
       await Promise.all(
         sides.map(async ({ running, samples }) => samples.push(await cpuPerMember(running, MINUTE_MS))),
       );
-    const samplesOf = (version: Version | null): number[] =>
-      sides.find((side) => side.version === version)?.samples ?? [];
+      return [compared('CPU of each monitored daemon', '% of a core', samplesOf)];
+    });
     return {
-      budgets: [compared('CPU of each monitored daemon', '% of a core', samplesOf)],
+      budgets,
       notes: [
         `${software.label} with 3 members, each running ${CONTAINERS_PER_MEMBER} containers on dir storage.`,
         `A daemon uses ${figure(meanOf(samplesOf(null)))}% of a core without Rollcall.`,

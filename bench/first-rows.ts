@@ -4,11 +4,11 @@ import type { Browser } from 'playwright';
 import { newVisitor, openUntilRows, startBrowser } from './actors/browser.ts';
 import { CLUSTER_KEY, startRollcall } from './actors/rollcall.ts';
 import { startSimulated } from './actors/upstream.ts';
-import { VERSIONS, prepareCheckouts } from './harness/baseline.ts';
+import { VERSIONS, type Version, prepareCheckouts } from './harness/baseline.ts';
 import { compared } from './harness/budget.ts';
 import { runBenchmark } from './harness/command.ts';
 import type { BenchmarkResults, BudgetCheck } from './harness/report.ts';
-import { interleaveAfterWarmUp } from './harness/rounds.ts';
+import { runRounds } from './harness/rounds.ts';
 import { inScope } from './harness/scope.ts';
 
 const OVERVIEW = `/clusters/${CLUSTER_KEY}`;
@@ -43,10 +43,15 @@ await runBenchmark({
             return { name, measure: () => firstVisitMs(browser, url + path) };
           }),
         );
-        const samples = await interleaveAfterWarmUp(contenders, rounds, (text) =>
-          progress(`${label}: ${text}`),
-        );
-        budgets.push(compared(`${label}: time to first row`, 'ms', (version) => samples.get(version) ?? []));
+        progress(label);
+        // The first visit is discarded, to exclude JIT compilation.
+        for (const { measure } of contenders) await measure();
+        const samples: Record<Version, number[]> = { baseline: [], current: [] };
+        const comparisons = await runRounds(rounds, progress, async () => {
+          for (const { name, measure } of contenders) samples[name].push(await measure());
+          return [compared(`${label}: time to first row`, 'ms', (version) => samples[version])];
+        });
+        budgets.push(...comparisons);
       });
     return {
       budgets,

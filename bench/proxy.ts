@@ -4,15 +4,17 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { MINUTE_MS } from '../proxy/core/domain/time.ts';
 import { requestsSent, startRollcall } from './actors/rollcall.ts';
 import { startSimulated } from './actors/upstream.ts';
-import { VERSIONS, prepareCheckouts } from './harness/baseline.ts';
+import { VERSIONS, type Version, prepareCheckouts } from './harness/baseline.ts';
 import { compared } from './harness/budget.ts';
 import { runBenchmark } from './harness/command.ts';
-import type { BenchmarkResults } from './harness/report.ts';
+import type { BenchmarkResults, BudgetCheck } from './harness/report.ts';
+import { runRounds } from './harness/rounds.ts';
 import { type Scope, inScope } from './harness/scope.ts';
 import { meanOf } from './harness/statistics.ts';
 
+/** `maxRatio` caps memory and CPU more strictly, because small clusters often run Rollcall on a member. */
 const SIZES = [
-  { label: '3 members', members: 3, instances: 15 },
+  { label: '3 members', members: 3, instances: 15, maxRatio: 1.05 },
   { label: '200 members, 4,000 instances', members: 200, instances: 4000 },
 ];
 type Size = (typeof SIZES)[number];
@@ -41,29 +43,35 @@ await runBenchmark({
   summary: 'Memory, CPU and requests in the second minute after a start, without viewers.',
   option: ['rounds', 3],
   async measure(rounds, _scope, progress): Promise<BenchmarkResults> {
+    const only = process.env['MEMBERS'];
+    const sizes = SIZES.filter(({ members }) => !only || String(members) === only);
+    if (sizes.length === 0)
+      throw new RangeError(`MEMBERS=${only}: expected ${SIZES.map(({ members }) => members).join(' or ')}`);
     const checkouts = prepareCheckouts();
-    const sides = SIZES.flatMap((size) =>
-      VERSIONS.map((version) => ({ size, version, costs: [] as Costs[] })),
-    );
-    for (let round = 1; round <= rounds; round += 1) {
-      progress(`round ${round} of ${rounds}`);
-      await inScope((scope) =>
-        Promise.all(
-          sides.map(async ({ size, version, costs }) =>
-            costs.push(await measureCosts(scope, size, checkouts[version])),
+    const budgets: BudgetCheck[] = [];
+    // One size at a time, because the large cluster would add noise to the small one.
+    for (const size of sizes) {
+      progress(size.label);
+      const samples: Record<Version, Costs[]> = { baseline: [], current: [] };
+      const comparisons = await runRounds(rounds, progress, async () => {
+        await inScope((scope) =>
+          Promise.all(
+            VERSIONS.map(async (version) =>
+              samples[version].push(await measureCosts(scope, size, checkouts[version])),
+            ),
           ),
-        ),
-      );
+        );
+        return (['memory', 'CPU', 'requests'] as const).map((cost) =>
+          compared(
+            `${size.label}: ${cost}`,
+            UNITS[cost],
+            (version) => samples[version].map((each) => each[cost]),
+            cost === 'requests' ? undefined : size.maxRatio,
+          ),
+        );
+      });
+      budgets.push(...comparisons);
     }
-    const budgets = SIZES.flatMap((size) =>
-      (['memory', 'CPU', 'requests'] as const).map((cost) =>
-        compared(`${size.label}: ${cost}`, UNITS[cost], (version) =>
-          sides.flatMap((side) =>
-            side.size === size && side.version === version ? side.costs.map((each) => each[cost]) : [],
-          ),
-        ),
-      ),
-    );
     return { budgets, notes: ['Memory is the mean resident size, after one page has been rendered.'] };
   },
 });

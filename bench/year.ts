@@ -5,11 +5,11 @@ import { DAY_MS } from '../proxy/core/domain/time.ts';
 import { writeIncidents } from './actors/incident-history.ts';
 import { CLUSTER_KEY, type RollcallActor, startRollcall } from './actors/rollcall.ts';
 import { startSimulated } from './actors/upstream.ts';
-import { VERSIONS, prepareCheckouts } from './harness/baseline.ts';
-import { compared } from './harness/budget.ts';
+import { VERSIONS, type Version, prepareCheckouts } from './harness/baseline.ts';
+import { type Comparison, compared } from './harness/budget.ts';
 import { runBenchmark } from './harness/command.ts';
-import type { BenchmarkResults, BudgetCheck } from './harness/report.ts';
-import { interleave } from './harness/rounds.ts';
+import type { BenchmarkResults } from './harness/report.ts';
+import { runRounds } from './harness/rounds.ts';
 import { inScope } from './harness/scope.ts';
 
 const INCIDENTS = 2000;
@@ -17,6 +17,7 @@ const INCIDENTS = 2000;
 const SEARCH = '/api/incidents?q=no-such-name';
 
 type RequestCost = { seconds: number; cpuS: number; peakMib: number; stallS: number };
+type Sample = Record<'search' | 'report', RequestCost>;
 
 async function secondsFor(url: string): Promise<number> {
   const startMs = performance.now();
@@ -46,7 +47,7 @@ await runBenchmark({
     const upstream = await startSimulated(scope, 5);
     const [from, to] = [366, 0].map((days) => new Date(Date.now() - days * DAY_MS).toISOString());
     const report = `/api/clusters/${CLUSTER_KEY}/review?from=${from}&to=${to}`;
-    const contenders = [];
+    const contenders: { name: Version; measure(): Promise<Sample> }[] = [];
     for (const name of VERSIONS) {
       const dataDir = await scope.directory();
       const afterRestart = (path: string): Promise<RequestCost> =>
@@ -62,22 +63,18 @@ await runBenchmark({
         measure: async () => ({ search: await afterRestart(SEARCH), report: await afterRestart(report) }),
       });
     }
-    const samples = await interleave(contenders, rounds, progress);
-    const check = (
-      label: string,
-      unit: string,
-      request: 'search' | 'report',
-      cost: keyof RequestCost,
-    ): BudgetCheck =>
-      compared(label, unit, (version) => samples.get(version)?.map((each) => each[request][cost]) ?? []);
-    return {
-      budgets: [
+    const samples: Record<Version, Sample[]> = { baseline: [], current: [] };
+    const check = (label: string, unit: string, request: keyof Sample, cost: keyof RequestCost): Comparison =>
+      compared(label, unit, (version) => samples[version].map((each) => each[request][cost]));
+    const budgets = await runRounds(rounds, progress, async () => {
+      for (const { name, measure } of contenders) samples[name].push(await measure());
+      return [
         check('time of a search without a match', 's', 'search', 'seconds'),
         check('CPU time of the report', 's', 'report', 'cpuS'),
         check('peak memory during the report', 'MiB', 'report', 'peakMib'),
         check('slowest /healthz during the report', 's', 'report', 'stallS'),
-      ],
-      notes: [],
-    };
+      ];
+    });
+    return { budgets, notes: [] };
   },
 });

@@ -1,21 +1,22 @@
 import { expect, it } from 'vitest';
-import { interleaveAfterWarmUp } from './rounds.ts';
+import { runRounds } from './rounds.ts';
 
-it('interleaves measurements and discards the first round', async () => {
-  const order: string[] = [];
-  let clock = 0;
-  const contender = (name: 'a' | 'b') => ({
-    name,
-    measure: async () => {
-      order.push(name);
-      clock += 1;
-      return clock;
-    },
-  });
-  const samples = await interleaveAfterWarmUp([contender('a'), contender('b')], 2, () => {});
-  expect(order.join('')).toBe('ababab');
-  expect([...samples]).toEqual([
-    ['a', [3, 5]],
-    ['b', [4, 6]],
-  ]);
+it.each([
+  ['runs the requested rounds if the results are clear earlier', 1, 3],
+  ['adds rounds until every result is clear', 5, 5],
+  ['stops at four times the requested rounds', Infinity, 12],
+])('%s', async (_title, clearFrom, expected) => {
+  let count = 0;
+  const measureRound = async () => {
+    count += 1;
+    return [true, count >= clearFrom].map((isClear) => ({
+      metric: '',
+      budget: '',
+      measured: '',
+      met: true,
+      isClear,
+    }));
+  };
+  await runRounds(3, () => {}, measureRound);
+  expect(count).toBe(expected);
 });

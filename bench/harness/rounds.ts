@@ -1,29 +1,21 @@
-/** Interleaves measurements (A B C A B C), so that changes in machine speed affect all contenders equally. */
+import type { Comparison } from './budget.ts';
 
-export type Contender<Name extends string, Sample> = { name: Name; measure(): Promise<Sample> };
+/** Four times the rounds halve the noise. */
+const MAX_ROUNDS_FACTOR = 4;
 
-/** Returns each contender's samples in round order. */
-export async function interleave<Name extends string, Sample>(
-  contenders: readonly Contender<Name, Sample>[],
+/**
+ * Runs at least `rounds` rounds, and more while noise could decide a result. `measureRound` measures every version
+ * once, so that changes in machine speed affect them equally, and compares all samples so far.
+ */
+export async function runRounds(
   rounds: number,
   progress: (text: string) => void,
-): Promise<Map<Name, Sample[]>> {
-  const samples = new Map<Name, Sample[]>(contenders.map(({ name }) => [name, []]));
-  for (let round = 1; round <= rounds; round += 1) {
-    for (const { name, measure } of contenders) {
-      progress(`round ${round} of ${rounds}: ${name}`);
-      samples.get(name)?.push(await measure());
-    }
+  measureRound: () => Promise<Comparison[]>,
+): Promise<Comparison[]> {
+  const maxRounds = rounds * MAX_ROUNDS_FACTOR;
+  for (let round = 1; ; round += 1) {
+    progress(`round ${round} of ${rounds} to ${maxRounds}`);
+    const comparisons = await measureRound();
+    if (round >= (comparisons.every(({ isClear }) => isClear) ? rounds : maxRounds)) return comparisons;
   }
-  return samples;
-}
-
-/** Runs one discarded warm-up round first, to exclude JIT compilation. */
-export async function interleaveAfterWarmUp<Name extends string, Sample>(
-  contenders: readonly Contender<Name, Sample>[],
-  rounds: number,
-  progress: (text: string) => void,
-): Promise<Map<Name, Sample[]>> {
-  await interleave(contenders, 1, (text) => progress(`warming up: ${text}`));
-  return interleave(contenders, rounds, progress);
 }
