@@ -45,6 +45,7 @@ const FULL = [...GROUPS, ['system']];
 const INTEGRATION_FILES = [
   'e2e/contract/lxd.contract.ts',
   'e2e/simulation/simulation.test.ts',
+  'e2e/transcripts/released-webhooks.test.ts',
   'e2e/transcripts/second-faults.test.ts',
   'e2e/transcripts/servers.test.ts',
 ];

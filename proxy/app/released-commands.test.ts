@@ -4,7 +4,7 @@ import { parseCommandLine } from '../core/cli/command-line.ts';
 import { VALUES } from '../core/cli/commands.ts';
 import type { ConfigResult } from '../core/config/parse-config.ts';
 import { parse, problemsOf } from '../core/config/testing/settings.ts';
-import { readReleased, readReleasedJson } from '../testing/released.ts';
+import { LATER_RELEASES, type LaterRelease, readReleased, readReleasedJson } from '../testing/released.ts';
 
 const Commands = z.record(
   z.string(),
@@ -25,12 +25,11 @@ function commandsInHelp(help: string): z.infer<typeof Commands> {
   );
 }
 
-const helpOf = (release: '7a671a7c' | 'd0e21adf'): string => readReleased('cli-help.txt', release).toString();
+const helpOf = (release: LaterRelease): string => readReleased('cli-help.txt', release).toString();
 
 it.each([
-  ['2bff5bf', Commands.parse(readReleasedJson('commands.json', '2bff5bf'))],
-  ['7a671a7c', commandsInHelp(helpOf('7a671a7c'))],
-  ['d0e21adf', commandsInHelp(helpOf('d0e21adf'))],
+  ['2bff5bf', Commands.parse(readReleasedJson('commands.json', '2bff5bf'))] as const,
+  ...LATER_RELEASES.map((release) => [release, commandsInHelp(helpOf(release))] as const),
 ])('accepts every command and option of %s', (_release, released) => {
   expect(released['start']?.options).toContain('config');
   expect(Object.keys(released)).toContain('history export');
@@ -70,7 +69,7 @@ function unknownNameMessage(result: ConfigResult, name: string): string {
 it('recognizes every released option and environment variable', () => {
   const misspelled = parse('nothing: 1\n', { LXD_ENDPOINT: 'x' });
   const messages = ['nothing', 'LXD_ENDPOINT'].map((name) => unknownNameMessage(misspelled, name));
-  const help = helpOf('7a671a7c') + helpOf('d0e21adf');
+  const help = LATER_RELEASES.map(helpOf).join('');
   const names = [...VARIABLES, ...(help.match(/\b(?:LXD|ROLLCALL)_[A-Z_]+/g) ?? [])];
   const file = readReleased('settings.yaml').toString();
   const problems = problemsOf(parse(file, Object.fromEntries(names.map((name) => [name, 'x']))));

@@ -12,7 +12,7 @@ import { startSim } from '../sim/sim.ts';
 import { testChannel } from '../testing/alert-channel.ts';
 import { startReceiver } from '../testing/http-receiver.ts';
 import { Scenario, channel } from '../testing/incident-scenario.ts';
-import { readReleased, readReleasedJson } from '../testing/released.ts';
+import { LATER_RELEASES, readReleased, readReleasedWebhooks } from '../testing/released.ts';
 import { clusterOf, startService } from '../testing/service.ts';
 
 /** Lists each metric as `name type label,label`, like `metrics-names.txt`. */
@@ -33,7 +33,7 @@ const CONDITIONAL_METRICS = [
   .map(({ name, labels }) => `${name} gauge ${[...labels].toSorted().join(',')}`);
 
 it('exposes every released metric with the same type and labels', async () => {
-  const released = (['7a671a7c', 'd0e21adf'] as const).flatMap((release) =>
+  const released = LATER_RELEASES.flatMap((release) =>
     readReleased('metrics-names.txt', release).toString().trim().split('\n'),
   );
   const dataDir = await mkdtemp(join(tmpdir(), 'rollcall-released-'));
@@ -53,17 +53,16 @@ it('exposes every released metric with the same type and labels', async () => {
 });
 
 /** Returns the request that a webhook receives for a message. */
-async function receive(message: AlertMessage): Promise<{ headers: unknown; body: string }> {
+async function receive(
+  message: AlertMessage,
+  secret: string | null = null,
+): Promise<{ headers: unknown; body: string }> {
   const { url, requests } = await startReceiver();
-  await deliver(testChannel('webhook', url, { secret: 'throw-away-secret' }), message);
+  await deliver(testChannel('webhook', url, { secret }), message);
   return requests[0] ?? expect.unreachable('the webhook received no request');
 }
 
-const Requests = z.array(
-  z.object({ headers: z.record(z.string(), z.string()), body: z.custom<AlertMessage>() }),
-);
-const REQUESTS = Requests.parse(readReleasedJson('webhook-example.json', '7a671a7c'));
-const INCIDENT_REQUESTS = Requests.parse(readReleasedJson('webhook-example.json', 'd0e21adf'));
+const REQUESTS = readReleasedWebhooks('7a671a7c');
 
 it.each(REQUESTS)('sends the webhook fields of 7a671a7c for an alert that $body.kind', async ({ body }) => {
   // Parsing drops the undocumented field `keys`.
@@ -106,15 +105,14 @@ it('sends the webhook fields of d0e21adf for each kind of message', () => {
     maintenanceRun: { ...run, step: 'gates', pause: { kind: 'gate', message: '', atMs: nowMs } },
   };
   messages.push(...cluster.run(1));
-  for (const { body } of INCIDENT_REQUESTS)
+  for (const { body } of readReleasedWebhooks('d0e21adf'))
     expect(fieldsOf(messages.find(({ kind }) => kind === body.kind))).toEqual(
       expect.arrayContaining(fieldsOf(body)),
     );
 });
 
-it.each([...REQUESTS, ...INCIDENT_REQUESTS])(
-  'keeps the signature of the released webhook $body.id',
-  async ({ headers, body }) => {
-    expect((await receive(body)).headers).toMatchObject(headers);
-  },
-);
+it.each(LATER_RELEASES)('keeps the signatures of the webhooks of %s', async (release) => {
+  const secret = ['7a671a7c', 'd0e21adf'].includes(release) ? 'throw-away-secret' : 'example';
+  for (const { headers, body } of readReleasedWebhooks(release))
+    expect((await receive(body, secret)).headers).toMatchObject(headers);
+});

@@ -2,19 +2,26 @@
 
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
+import { z } from 'zod';
+import type { AlertMessage } from '../core/wire/alerts.ts';
 
-export const RELEASES = ['2bff5bf', '7a671a7c', 'd0e21adf', 'f3474e7a', '311a6a95', '9c907bd6'] as const;
+/** The data of these releases includes their help, metrics and webhooks. */
+export const LATER_RELEASES = [
+  '7a671a7c',
+  'd0e21adf',
+  'f3474e7a',
+  '311a6a95',
+  '9c907bd6',
+  '9add86ba',
+] as const;
+export type LaterRelease = (typeof LATER_RELEASES)[number];
+export const RELEASES = ['2bff5bf', ...LATER_RELEASES] as const;
 export type Release = (typeof RELEASES)[number];
 
 type CommonFile = 'rollcall.db' | 'history.jsonl' | 'expected.json' | 'openapi.json';
 type ReleasedFiles = {
   '2bff5bf': CommonFile | 'answers.json' | 'commands.json' | 'settings.yaml';
-  '7a671a7c': CommonFile | 'cli-help.txt' | 'metrics-names.txt' | 'webhook-example.json';
-  d0e21adf: ReleasedFiles['7a671a7c'];
-  f3474e7a: ReleasedFiles['7a671a7c'];
-  '311a6a95': ReleasedFiles['7a671a7c'];
-  '9c907bd6': ReleasedFiles['7a671a7c'];
-};
+} & Record<LaterRelease, CommonFile | 'cli-help.txt' | 'metrics-names.txt' | 'webhook-example.json'>;
 
 /** Reads from the oldest release by default. */
 export const readReleased = <R extends Release = '2bff5bf'>(name: ReleasedFiles[R], release?: R): Buffer =>
@@ -24,3 +31,10 @@ export const readReleased = <R extends Release = '2bff5bf'>(name: ReleasedFiles[
 
 export const readReleasedJson = <R extends Release>(name: ReleasedFiles[R], release: R): unknown =>
   JSON.parse(readReleased(name, release).toString());
+
+const WebhookRequests = z.array(
+  z.object({ headers: z.record(z.string(), z.string()), body: z.custom<AlertMessage>() }),
+);
+
+export const readReleasedWebhooks = (release: LaterRelease): z.infer<typeof WebhookRequests> =>
+  WebhookRequests.parse(readReleasedJson('webhook-example.json', release));

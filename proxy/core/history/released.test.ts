@@ -31,6 +31,7 @@ const RANGES: Record<Release, string> = {
   f3474e7a: 'from=2026-12-28T06:50:55.064Z&to=2026-12-28T06:54:50.197Z',
   '311a6a95': 'from=2026-12-29T17:47:18.021Z&to=2026-12-29T17:51:13.919Z',
   '9c907bd6': 'from=2026-12-30T09:39:59.022Z&to=2026-12-30T09:48:09.364Z',
+  '9add86ba': 'from=2026-12-31T11:49:41.377Z&to=2026-12-31T11:58:26.285Z',
 };
 
 const text = z.string();
@@ -325,28 +326,28 @@ it.each(SOURCES)('finds the incidents of f3474e7a in the %s by what they affecte
   await expectResponses(await open('f3474e7a'), searchResponses(incidentSearch));
 });
 
+const RecordedOutages = z.object({
+  range: z.object({ from: text }),
+  incidents: z.array(
+    z.object({
+      id: text,
+      severity: text,
+      startedAtMs: z.number(),
+      endedAtMs: z.number().nullable(),
+      acknowledgment: row.nullable(),
+      problems: rows,
+      history: rows,
+    }),
+  ),
+  instanceSpans: z.object({ to: text, response: row }),
+  availability: z.object({
+    at: text,
+    response: z.object({ ranges: z.array(z.looseObject({ cluster: row, members: z.record(text, row) })) }),
+  }),
+});
+
 describe('9c907bd6', () => {
-  const expected = z
-    .object({
-      range: z.object({ from: text }),
-      incidents: z.array(
-        z.object({
-          id: text,
-          severity: text,
-          startedAtMs: z.number(),
-          endedAtMs: z.number().nullable(),
-          acknowledgment: row.nullable(),
-          problems: rows,
-          history: rows,
-        }),
-      ),
-      instanceSpans: z.object({ to: text, response: row }),
-      availability: z.object({
-        at: text,
-        response: z.object({ ranges: z.array(z.looseObject({ cluster: row })) }),
-      }),
-    })
-    .parse(readReleasedJson('expected.json', '9c907bd6'));
+  const expected = RecordedOutages.parse(readReleasedJson('expected.json', '9c907bd6'));
 
   it.each(SOURCES)('reads the incidents, including the open one, from the %s', async (_source, open) => {
     const responses = expected.incidents.map(
@@ -399,6 +400,66 @@ describe('9c907bd6', () => {
     expect(facts?.longestOutage?.value).toBe('The cluster');
     expect(lanes.find(({ subject }) => subject.name === 'queue-1')).toMatchObject({
       bars: [{ state: 'degraded' }],
+    });
+  });
+});
+
+describe('9add86ba', () => {
+  const range = RANGES['9add86ba'];
+  const expected = z
+    .object({
+      ...RecordedOutages.shape,
+      ...IncidentSearch.shape,
+      problemDetails: z.record(text, row),
+      maintenance: z.array(z.looseObject({ id: text })),
+      noteRevisions: rows,
+      audit: rows,
+      alerts: rows,
+      silences: rows,
+      tokens: rows,
+      displays: rows,
+    })
+    .parse(readReleasedJson('expected.json', '9add86ba'));
+
+  it.each(SOURCES)('reads and finds the incidents in the %s', async (_source, open) => {
+    await expectResponses(await open('9add86ba'), {
+      ...Object.fromEntries(expected.incidents.map((each) => [`/api/incidents/${each.id}`, each])),
+      ...searchResponses(expected.incidentSearch),
+    });
+  });
+
+  it.each(SOURCES)('reads the spans and the availability from the %s', async (_source, open) => {
+    const { instanceSpans: spans, availability } = expected;
+    // The release counted node-3 as up for the 1,997 ms in which it was shutting down and still responded.
+    const up = expect.closeTo((397_370 - 1997) / 413_183, 10);
+    const ranges = availability.response.ranges.map(({ members, ...rest }) => ({
+      ...rest,
+      members: { ...members, 'node-3': { ...members['node-3'], up } },
+    }));
+    await expectResponses(await open('9add86ba'), {
+      [`${API}/instance-spans?from=${expected.range.from}&to=${spans.to}`]: spans.response,
+      [`${API}/uptime?at=${availability.at}`]: { ranges },
+    });
+  });
+
+  it('reads the parameters and bounds of problems', async () => {
+    const View = z.object({ snapshot: z.object({ problems: z.array(z.looseObject({ key: text })) }) });
+    const urls = Object.keys(expected.problemDetails).map((at) => `${API}?at=${at}`);
+    const problems = Object.values(await responsesFrom(await copyStore('9add86ba'), urls)).map((view) =>
+      Object.fromEntries(View.parse(view).snapshot.problems.map((each) => [each.key, each])),
+    );
+    expect(problems).toMatchObject(Object.values(expected.problemDetails));
+  });
+
+  it('reads the alerts and what operators did', async () => {
+    const { maintenance, noteRevisions, audit, alerts, silences, tokens, displays } = expected;
+    await expectResponses(await copyStore('9add86ba'), {
+      ...Object.fromEntries(maintenance.map((run) => [`${API}/maintenance/${run.id}`, run])),
+      [`${API}/notes/1/revisions`]: { revisions: noteRevisions },
+      [`/api/audit?${range}`]: { entries: audit },
+      '/api/alerts': { alerts, silences },
+      '/api/tokens': { tokens },
+      '/api/displays': { displays },
     });
   });
 });

@@ -10,6 +10,7 @@ import type { HistoryStore } from '../../core/history/store.ts';
 import { makeScratch } from '../../core/history/testing/scratch.ts';
 import { valueOf } from '../../core/history/testing/store-suite.ts';
 import { DEFAULT_RETENTION } from '../../core/history/upkeep/retention.ts';
+import { ok } from '../../core/util/result.ts';
 import { Alert, AlertMessage, Silence } from '../../core/wire/alerts.ts';
 import { Incident } from '../../core/wire/incident.ts';
 import { AlertingHarness, listIncidents } from '../../testing/alerting-harness.ts';
@@ -108,6 +109,46 @@ it('continues the open incident of d0e21adf with the same ID, without notifying 
     incidents.map(({ id }) => ({ id, endedAtMs: expect.any(Number) })),
   );
   expect(test.logged).toEqual([]);
+});
+
+it('sends the queued messages of 9add86ba once, to the recipients that lack them', async () => {
+  const { incidents, undelivered, undeliveredMail } = z
+    .object({
+      incidents: z.tuple([Incident], Incident),
+      undelivered: z.object({ message: AlertMessage }),
+      undeliveredMail: z.array(z.unknown()),
+    })
+    .parse(readReleasedJson('expected.json', '9add86ba'));
+  const [{ id, startedAtMs, acknowledgment }] = incidents;
+  const test = new AlertingHarness();
+  test.cluster.nowMs = startedAtMs;
+  test.cluster.stop('node-2').nowMs += 60_000;
+  const cluster = {
+    key: 'lxd',
+    view: () => ({ snapshot: test.cluster.snapshot() }),
+    members: { instances: { annotated: () => null } },
+    showIncident: () => {},
+  };
+  const to = ['oncall', 'archive', 'former'].map((name) => `${name}@example.org`);
+  const sent: Record<string, unknown[]> = { hook: [], mail: [] };
+  const alerting = await test.start(
+    [
+      channel('webhook', { name: 'hook', extraKinds: ['acknowledged'] }),
+      channel('email', { name: 'mail', to }),
+    ],
+    {
+      store: await openReleased('9add86ba'),
+      clusters: { all: () => [cluster] },
+      send: async ({ name }, message, _signal, options) =>
+        ok(void sent[name]?.push(name === 'mail' ? [options?.recipients, message.title] : message)),
+    },
+  );
+  await test.pass(60);
+  await expect.poll(() => alerting.state().channels.map(({ waiting }) => waiting)).toEqual([0, 0]);
+  expect(sent).toEqual({ hook: [undelivered.message], mail: undeliveredMail });
+  expect(await listIncidents(alerting, { clusters: ['lxd'], state: 'open' })).toMatchObject([
+    { id, startedAtMs, acknowledgment },
+  ]);
 });
 
 it('logs and counts each unreadable row once, and reads the others', async () => {
