@@ -5,6 +5,7 @@
 
 import * as z from 'zod/mini';
 import { Account, AccountProblem, InstanceGroup, NextStep } from '../core/wire/account.ts';
+import { Silence } from '../core/wire/alerts.ts';
 import { Assessment, BriefingItem } from '../core/wire/briefing.ts';
 import { HistoryPoint } from '../core/wire/history-point.ts';
 import { Delivery } from '../core/wire/incident.ts';
@@ -14,14 +15,20 @@ import { InstanceMatches } from '../core/wire/instance-matches.ts';
 import { InstanceSeries, InstanceUsage, InstanceUsageResponse } from '../core/wire/instance-usage.ts';
 import { WatchDecision, WatchRequest } from '../core/wire/instance-watch.ts';
 import { Instance } from '../core/wire/instance.ts';
-import { Gate, MaintenanceCommand, MaintenanceRun, MaintenanceRuns } from '../core/wire/maintenance-run.ts';
+import {
+  Gate,
+  MaintenanceCommand,
+  MaintenanceRun,
+  MaintenanceRuns,
+  RunMember,
+} from '../core/wire/maintenance-run.ts';
 import { MaintenancePause } from '../core/wire/maintenance-summary.ts';
 import { InstanceCounts } from '../core/wire/member-metrics.ts';
 import { ProblemEnd, ProblemRecord } from '../core/wire/problem.ts';
 import { ReviewResponse } from '../core/wire/review.ts';
 import { Series } from '../core/wire/series.ts';
 import { Since } from '../core/wire/since.ts';
-import { Member, SlowPolls } from '../core/wire/snapshot.ts';
+import { Member, PoolTotal, SlowPolls } from '../core/wire/snapshot.ts';
 import { Span } from '../core/wire/span.ts';
 import { TokenDraft } from '../core/wire/token.ts';
 import { Trends } from '../core/wire/trends.ts';
@@ -72,6 +79,9 @@ export function registerFieldDescriptions(): void {
     unknown: 'Set while the member is unreachable. Its instances are then counted here and not by status.',
     lastKnown:
       'How many of the `unknown` instances were running and stopped when last observed, and when that was.',
+  });
+  describeFields(PoolTotal, {
+    lastReadAtMs: 'Set while the pool cannot be read. The total then includes figures from this time.',
   });
   describeFields(Reason, {
     subjects: 'The pools, networks or instances concerned. `members` then host them, and may be healthy.',
@@ -139,15 +149,32 @@ export function registerFieldDescriptions(): void {
     kind: 'The kind of the message, such as `began` or `reminder`. Deliveries of older versions lack it.',
     problems: 'The keys of the problems whose changes the message reported.',
   });
+  describeFields(Silence, {
+    repeat:
+      'Set if the silence recurs. In a response, `fromMs` and `toMs` are then its current or next window.',
+  });
   describeFields(ReviewResponse, {
     account: 'The account of the incident, or of the worst one in the range.',
     facts: 'The trigger, longest outage and resolution. Set only for an incident.',
     log: 'The changes, oldest first. Set only for an incident.',
   });
   describeFields(Instance, {
+    lastKnown: 'The last observed status and its time. Set only if `status` is `Unknown` and there is one.',
+    reason:
+      'Why a stopped or frozen instance is not running. Null if nothing explains it, and omitted for other ' +
+      'statuses and in history from before version 1.2.0. Its `kind` is one of:\n' +
+      '- `requested`: a stop or freeze succeeded. `assumed` means that Rollcall could not see the request.\n' +
+      '- `operation`: another operation, such as a restart or move, is still running.\n' +
+      '- `planned-work`: the evacuation or restore of `member`, but not healing.\n' +
+      '- `dismissed`: an operator dismissed its problem.\n' +
+      '- `ephemeral`: the server deletes it when it stops.\n' +
+      '- `unwatched`: it failed while it was not watched, and the notice has expired.\n' +
+      '- `never-seen-running`: it was already in this state when Rollcall first saw it.\n' +
+      '- `unrecorded`: a version before 1.2.0 saw it stop, and kept no reason.',
+    unresponsive: 'Requests for the instance hang, although its member responds. Its status is then Error.',
     downWithHost:
-      "Set with the status Unknown if the cluster has given up the instance's silent host, and has not " +
-      'restarted it.',
+      "Set with the status Unknown if the instance's host has shut down, or if the cluster has given up " +
+      'that silent host and has not restarted the instance.',
     currentAddresses:
       'Omitted at earlier times, and until the addresses of the running instance have been read.',
     watched: 'Whether the instance is watched, by any setting. Set only in live lists.',
@@ -226,6 +253,12 @@ export function registerFieldDescriptions(): void {
       'reboot takes, and `back` that it has just returned.',
     storeWarning: 'Present if this state is not stored yet, or could not be compared with the store.',
     commands: 'The commands that the run accepts now.',
+  });
+  describeFields(RunMember, {
+    step:
+      'A member goes through `waiting`, `gates`, `evacuating`, `ready`, `returning`, `restoring` and ' +
+      '`verifying`, and ends as `done` or `skipped`. `ready` lasts until a reboot is detected or an operator ' +
+      'continues, and `returning` until the member can be restored.',
   });
   describeFields(MaintenanceRuns, {
     next: 'The cursor of the next page, or null on the last page. Present only if `limit` or `cursor` is set.',

@@ -85,7 +85,6 @@ export const Silence = z.object({
   instance: z.exactOptional(InstanceRef),
   fromMs: z.number(),
   toMs: z.number(),
-  /** Set if the silence recurs until it is ended. `fromMs` and `toMs` are then its current or next window. */
   repeat: z.exactOptional(Recurrence),
   why: z.string(),
   /** The user who created the silence, or null if anonymous. */

@@ -35,12 +35,7 @@ export const Instance = z.object({
    * The member that the instance was evacuated from and returns to on restore (`volatile.evacuate.origin`).
    */
   evacuatedFrom: z.exactOptional(z.string()),
-  /** The last observed status and its time. Set only if `status` is `Unknown` and there is one. */
   lastKnown: z.exactOptional(z.object({ status: z.string(), atMs: z.number() })),
-  /**
-   * Why a stopped or frozen instance is not running. Null if nothing explains it, and omitted for other statuses and
-   * in history from before version 1.2.0.
-   */
   reason: z.exactOptional(z.nullable(InstanceReason)),
   downWithHost: z.exactOptional(z.literal(true)),
   /** The name before the latest rename or move to another project, and when Rollcall saw that change. */
@@ -50,7 +45,6 @@ export const Instance = z.object({
    * failure and an evacuation leave it in this state.
    */
   stoppedWithMember: z.exactOptional(z.literal(true)),
-  /** Requests for the instance hang, although its member responds. Its status is then Error. */
   unresponsive: z.exactOptional(z.literal(true)),
   /** `boot.autostart` is true, directly or through a profile. */
   autostart: z.exactOptional(z.literal(true)),

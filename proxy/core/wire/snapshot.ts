@@ -210,7 +210,6 @@ export const PoolTotal = z.object({
   usedBytes: z.number(),
   totalBytes: z.number(),
   members: z.number(),
-  /** Set while the pool cannot be read. The total then includes figures from this time. */
   lastReadAtMs: z.exactOptional(z.number()),
 });
 export type PoolTotal = z.infer<typeof PoolTotal>;
