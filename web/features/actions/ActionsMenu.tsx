@@ -1,5 +1,6 @@
-import { lazy, useId, useRef, useState } from 'react';
+import { type ReactNode, lazy, useId, useRef, useState } from 'react';
 import { useParams } from 'react-router';
+import { useDashboard } from '../../core/components/useDashboard.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Popover } from '../../ui/Popover.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';
@@ -52,7 +53,7 @@ export function ActionsMenu({ about, subject, small = false }: ActionsMenuProps)
         className="w-64 text-left font-normal whitespace-normal"
       >
         {open && (
-          <Suspense>
+          <WhileConnected cluster={cluster}>
             <ActionItems
               cluster={cluster}
               subject={subject}
@@ -62,10 +63,20 @@ export function ActionsMenu({ about, subject, small = false }: ActionsMenuProps)
                 setSelected(offer);
               }}
             />
-          </Suspense>
+          </WhileConnected>
         )}
       </Popover>
       {selected !== null && <LazyActionDialog offer={selected} onClose={() => setSelected(null)} />}
     </>
+  );
+}
+
+/** A browser does not repeat a failed import, so one click while Rollcall restarts would break every menu. */
+function WhileConnected({ cluster, children }: { cluster: string; children: ReactNode }) {
+  const { proxyLost } = useDashboard(cluster);
+  return proxyLost ? (
+    <p className="p-2 text-soft">Actions need a connection to Rollcall.</p>
+  ) : (
+    <Suspense>{children}</Suspense>
   );
 }
