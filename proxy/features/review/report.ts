@@ -54,6 +54,7 @@ export async function incidentReport(report: Report): Promise<string> {
       'Availability',
       availabilitySection(
         await inTurn(() => availability(rangeHistory.statusHistory, fromMs, incident?.endedAtMs ?? toMs)),
+        incident === null,
       ),
     ),
     section('Data collection', dataCollection(report, clock)),
@@ -186,7 +187,7 @@ function notes({ notes: all }: RangeHistory, clock: Clock): string {
     .join('\n\n');
 }
 
-function availabilitySection({ members, cluster, allMs }: Availability): string {
+function availabilitySection({ members, cluster, allMs }: Availability, isRange: boolean): string {
   if (cluster.unrecordedMs >= allMs) return 'No data for this time range.';
   const rows = members.map(({ member, presentMs, probe, upShare, onlineShare }) => [
     markdownText(member),
@@ -200,6 +201,9 @@ function availabilitySection({ members, cluster, allMs }: Availability): string 
     `The database was available for ${formatShare(availableShare)} of the time with a known status.`,
     levels.critical > 0 &&
       `The cluster was critical for ${unrecordedMs + levels.unknown > 0 ? 'at least ' : ''}${formatPreciseDuration(levels.critical)}.`,
+    isRange &&
+      levels.degraded > 0 &&
+      `The dashboard showed Degraded for ${formatPreciseDuration(levels.degraded)}, counted from each detection to the checks after the recovery.`,
     levels.unknown > 0 && `The status was unknown for ${formatPreciseDuration(levels.unknown)}.`,
     unrecordedMs > 0 &&
       `There is no data for ${formatDurationShare(unrecordedMs, allMs)} of ${formatPreciseDuration(allMs)}.`,
