@@ -143,3 +143,15 @@ test('does not count the short recoveries of a crash loop as certain downtime', 
   expect(chat).toContain('was down for up to');
   expect(violations).toEqual([]);
 });
+
+test.each([
+  { kind: 'reboot', atS: 10, member: 'node-1', forS: 40 },
+  { kind: 'power-loss', atS: 10, members: ['node-1'], forS: 43 },
+] satisfies Scenario['steps'])(
+  "keeps the downtime of a $kind of Rollcall's host whose daemon then fails",
+  async (step) => {
+    const { chat } = await play([step, { kind: 'crash', atS: 60, member: 'node-1', forS: 60 }]);
+    expect(chat).toContain('were down for');
+    expect(chat).not.toContain('kept running');
+  },
+);

@@ -35,7 +35,9 @@ function pendingOf({ server_name, disruption }: Member, first: ClusterSnapshot):
 function withInstances(member: string, reboot: PendingReboot, records: readonly InstanceRecord[]): Reboot {
   const own = records.filter(({ by }) => by?.kind === 'outage' && by.member === member);
   const [restarted = [], healed = []] = ['restarted', 'healed'].map((result) =>
-    own.filter(({ state }) => state.is === 'running' && state.result === result),
+    own.filter(
+      ({ state }) => state.is === 'running' && state.result === result && state.atMs >= reboot.lastSeenAtMs,
+    ),
   );
   return {
     ...reboot,
@@ -83,6 +85,8 @@ export function batchReboots(
   /** The reboots that the previous process did not get to report are due at once. */
   let dueAtMs = pending.size > 0 ? 0 : Infinity;
   let heldUntilMs = 0;
+  /** The instances that have started again. Another outage can replace their records before the report is due. */
+  const started = new Map<string, InstanceRecord>();
 
   return (snapshot) => {
     const { members, parts, observedAtMs: nowMs } = snapshot;
@@ -99,15 +103,23 @@ export function batchReboots(
       else if (dueAtMs > 0) pending.set(member.server_name, reboot);
     }
     const added = found.filter(({ isNew }) => isNew);
+    for (const record of pending.size + added.length > 0 ? records() : [])
+      if (
+        record.by?.kind === 'outage' &&
+        record.state.is === 'running' &&
+        record.state.result !== 'keptRunning'
+      )
+        started.set(qualifiedName(record), record);
     const isDue =
       pending.size > 0 && (nowMs >= dueAtMs || (nowMs >= heldUntilMs && added.length === 0 && isComplete()));
     const reboots = isDue
       ? [...pending].map(([name, reboot]) =>
-          withOwnGap(withInstances(name, reboot, records()), first, snapshot),
+          withOwnGap(withInstances(name, reboot, [...started.values()]), first, snapshot),
         )
       : [];
     if (isDue) {
       pending.clear();
+      started.clear();
       [dueAtMs, heldUntilMs] = [Infinity, nowMs + HOLD_MS];
     }
     for (const { member, reboot } of added) {

@@ -11,6 +11,7 @@ import {
   STABLE_MS,
   isOpenProblem,
   isMemberOutage,
+  memberDownKey,
 } from '../../../core/domain/problems/record.ts';
 import { MINUTE_MS } from '../../../core/domain/time.ts';
 import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
@@ -51,8 +52,23 @@ export function findPastOutages(
     // Only the stored state says whether the previous process has reported it.
     .filter(({ seenAtMs }) => !isStateUnread || seenAtMs >= watchedSinceMs)
     .filter(({ seenAtMs }) => nowMs - seenAtMs >= MAX_WAIT_MS || !problems.some(isPending));
+  // A daemon that fails just after the boot continues the outage, whose message then omits the instances' downtime.
+  const isOmitted = ({ subject }: ProblemRecord): boolean =>
+    records.some(
+      (each) =>
+        each.key === memberDownKey(subject.member) &&
+        !each.since.witnessed &&
+        isOpenProblem(each) &&
+        each.params.isDaemonOnly,
+    );
   const due = added
-    .filter(({ subject, since }) => !reported.some((each) => coversReboot(each, subject.member, since.atMs)))
+    .flatMap((record) => {
+      const { causedBy: _causedBy, ...uncaused } = record;
+      if (isOmitted(record)) return uncaused;
+      return reported.some((each) => coversReboot(each, record.subject.member, record.since.atMs))
+        ? []
+        : record;
+    })
     .map((record) => ({ ...fromRecord(record, nowMs), endedAtMs: endOf(record) }));
   // A slow store can restore the records of the previous process at any time before they expire.
   const restorable = nowMs - watchedSinceMs < STABLE_MS ? before : [];
