@@ -10,8 +10,6 @@ export type QueryStatusNoteProps = {
   query: Pick<UseQueryResult, 'error' | 'data'>;
   part: PartState | undefined;
   topic: PollTopic;
-  /** Replaces the default name of the missing data in the message. */
-  subject?: string;
   cluster: ClusterIdentity;
   nowMs: number;
   className?: string;

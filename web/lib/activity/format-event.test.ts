@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { actorOf, requestorLabel } from '~domain/activity/operator.ts';
 import { lifecycle } from '~domain/testing/snapshots.ts';
 import { type LifecycleEvent } from '~wire/event.ts';
-import { describeEvents, eventWording } from './format-event.ts';
+import { describeEvents } from './format-event.ts';
 
 const FINGERPRINT = '5aefa2e81b155f8e295575b16611e111895db2c96d12f831e165d62a3391ad7c';
 
@@ -92,9 +92,4 @@ describe('actorOf', () => {
 it('labels a fingerprint as a certificate and leaves a user name unchanged', () => {
   expect(requestorLabel(FINGERPRINT)).toBe('certificate 5aefa2e81b15');
   expect(requestorLabel('root')).toBe('root');
-});
-
-it('describes an event and its operator for the printed timeline', () => {
-  const event = { ...at('instance-shutdown', '/1.0/instances/db'), operator: 'ana' };
-  expect(eventWording(event, [])).toEqual({ text: 'db shut down', evidence: 'by ana' });
 });

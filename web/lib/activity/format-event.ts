@@ -1,7 +1,7 @@
 /** Describes LXD lifecycle events. */
 
 import { shortFingerprint } from '~domain/access/trust.ts';
-import { actorOf, isFingerprint } from '~domain/activity/operator.ts';
+import { isFingerprint } from '~domain/activity/operator.ts';
 import { MIGRATED, describeMove } from '~domain/instances/instance-events.ts';
 import { instanceLabel } from '~domain/instances/instance.ts';
 import type { LifecycleEvent } from '~wire/event.ts';
@@ -131,11 +131,3 @@ export function describeEvents(
 }
 
 const times = (count: number): string => (count === 1 ? '' : `${count} times`);
-
-type EventWording = { text: string; evidence: string | null };
-
-export function eventWording(event: LifecycleEvent, nearby: NearbyInstances): EventWording {
-  const { before, name, after } = describeEvents([event], nearby);
-  const actor = actorOf(event);
-  return { text: [before, name, after].filter(Boolean).join(' '), evidence: actor && `by ${actor}` };
-}

@@ -48,9 +48,3 @@ it('includes an ongoing data gap in every later range', () => {
   const statusHistory = statusHistoryOf({ blind: [{ fromMs: 10, toMs: null, cause: 'unanswered' }] });
   expect(told({ statusHistory, changes: [], occurrences: [], notes: [] }, 500, 600)).toHaveLength(1);
 });
-
-it('uses the given wording for lifecycle events', () => {
-  const history = { statusHistory: statusHistoryOf({}), changes: [], occurrences: [happened(5)], notes: [] };
-  const wording = { text: 'started db', evidence: 'by ana' };
-  expect(chronicle(history, 0, 10, () => wording)).toMatchObject([wording]);
-});

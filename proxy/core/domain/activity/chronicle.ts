@@ -50,7 +50,6 @@ export function chronicle(
   { statusHistory, changes, occurrences, notes }: RangeHistory,
   fromMs: number,
   toMs: number,
-  wordingOf: typeof rawWording = rawWording,
 ): ChronicleEntry[] {
   const instances = instancesIn(occurrences.flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])));
   const problemOf = problemOfChange(statusHistory.problems ?? []);
@@ -58,7 +57,7 @@ export function chronicle(
     ...statusHistory.blind.map(gapEntry),
     ...changes.map((item) => changeEntry(item, problemOf(item)?.end?.atMs ?? null)),
     ...foldMoveOccurrences(occurrences).map((item) =>
-      eventEntry(item, (event) => wordingOf(event, instances)),
+      eventEntry(item, (event) => rawWording(event, instances)),
     ),
     ...notes.filter((note) => !note.deleted).map(noteEntry),
   ];

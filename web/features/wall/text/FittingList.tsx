@@ -1,4 +1,4 @@
-import { type CSSProperties, type ReactElement, useLayoutEffect, useRef, useState } from 'react';
+import { type ReactElement, useLayoutEffect, useRef, useState } from 'react';
 import { useHydrating } from '../../../ui/Suspense.tsx';
 import { contentFits, largestFitting } from './fit.ts';
 import { RefitContext, FittingText } from './FittingText.tsx';
@@ -15,7 +15,6 @@ type FittingListProps = {
   overflowSuffix?(shown: number): string;
   /** Maximum font size, as a percentage of the inherited size. */
   maxFontPercent?: number;
-  style?: CSSProperties;
   className: string;
 };
 
@@ -36,7 +35,6 @@ export function FittingList({
   pinnedIndex = 0,
   overflowSuffix = () => '',
   maxFontPercent = 100,
-  style,
   className,
 }: FittingListProps) {
   const ref = useRef<HTMLUListElement>(null);
@@ -67,7 +65,7 @@ export function FittingList({
   }, [measured, entries, count, pinnedIndex, maxFontPercent, hydrating]);
   const rest = measured || hydrating ? count - shown : count - 1;
   return (
-    <ul ref={ref} aria-label={label} style={style} className={`overflow-hidden ${className}`}>
+    <ul ref={ref} aria-label={label} className={`overflow-hidden ${className}`}>
       <RefitContext value={fitted}>
         {entries.filter((_, index) => isShown(index, shown, pinnedIndex))}
         {(rest > 0 || !(measured || hydrating)) && (

@@ -12,7 +12,7 @@ import type { LifecycleEvent } from '~wire/event.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { levelShape } from '../../../../core/components/lanes/member-lanes.ts';
-import { type NearbyInstances, eventWording } from '../../../../lib/activity/format-event.ts';
+import { type NearbyInstances, describeEvents } from '../../../../lib/activity/format-event.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
 import type { EventSources } from './event-sources.ts';
 import { foldRuns } from './maintenance-runs.ts';
@@ -83,12 +83,13 @@ const eventKey = ({ atMs, action, source, project }: LifecycleEvent): string =>
   `event-${atMs} ${action} ${project} ${source}`;
 
 function fromEvent(event: LifecycleEvent, nearby: NearbyInstances): TimelineEvent {
+  const { before, name, after } = describeEvents([event], nearby);
   return createTimelineEvent({
     key: eventKey(event),
     kind: 'events',
     atMs: event.atMs,
     member: event.source.startsWith(MEMBERS_PATH) ? event.subject : (event.location ?? event.movedTo ?? null),
-    text: eventWording(event, nearby).text,
+    text: [before, name, after].filter(Boolean).join(' '),
     by: actorOf(event),
   });
 }
