@@ -226,8 +226,10 @@ async function checkFile(found: ExportData, pieces: readonly Piece[], { start, e
   if (pieces.some(({ level }) => level !== null))
     for (const level of ['degraded', 'critical', 'unknown', null]) {
       const ms = msOf(pieces, (piece) => piece.level === level);
-      const label = `${level ?? 'no data'} for `;
-      if (ms > 0) expect(section).toContain(label + formatPreciseDuration(ms));
+      const label = `${level === 'degraded' ? 'Degraded' : (level ?? 'no data')} for `;
+      const bound =
+        level === 'critical' && msOf(pieces, (piece) => (piece.level ?? 'unknown') === 'unknown') > 0;
+      if (ms > 0) expect(section).toContain(label + (bound ? 'at least ' : '') + formatPreciseDuration(ms));
       else expect(section).not.toContain(label);
     }
   else expect(section).toBe('No data for this time range.');
