@@ -61,6 +61,8 @@ test('a slow member shows its latency, and an open tab reports its removal', asy
 
   await page.goto(member('node-3', '/hardware'));
   await expect(page.getByRole('region', { name: 'Processors' })).toBeVisible();
+  // The band requests this after the page has started, which must not coincide with the removal.
+  await expect(board.verdict).toContainText('If node-3 fails');
   await sim.control.remove('node-3');
   await expect(board.title).toHaveText('This member has left the cluster');
   await expect(board.activity).toContainText('left the cluster');
