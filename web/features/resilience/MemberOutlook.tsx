@@ -3,7 +3,7 @@ import { Sentence } from '../../core/components/Sentence.tsx';
 import { useAt } from '../../core/url/at.tsx';
 import { scenarioQuery } from './api/resilience.ts';
 
-/** Says what would stay down if the member failed. */
+/** Names the instances that would stay down if the member failed. */
 export function MemberOutlook({ cluster, member }: { cluster: string; member: string }) {
   const { data, isSuccess } = useQuery(scenarioQuery(cluster, [member], useAt()));
   return isSuccess && <Sentence text={` · ${data.outlook}`} members={[member]} unlinked={member} />;

@@ -1,4 +1,4 @@
-/** One outage can have two records: what the probes saw, and what the uptimes revealed afterward. */
+/** Removes duplicate records of an outage. Failed probes create one record, and a changed uptime creates another. */
 
 import type { ProblemRecord } from '../../wire/problem.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
@@ -19,7 +19,7 @@ const CLUSTER_KEYS = [UNREACHABLE_KEY, DATABASE_KEY, 'cluster/electing'];
 const isAftermath = (record: ProblemRecord): boolean =>
   isMemberOutage(record) && (record.code === 'checking-resources' || endOf(record) <= record.since.atMs);
 
-/** Keeps the record of each outage that knows more about its start. `records` must be in their most serious phase. */
+/** Keeps the record of each outage that has the more accurate start. `records` must be in their most serious phase. */
 export function withoutRepeats(records: readonly ProblemRecord[]): ProblemRecord[] {
   const all = records.filter((each) => !isAftermath(each));
   const recordsOf = indexByKey(all);

@@ -37,7 +37,7 @@ export function factsShown(
         : `Between ${time(startedAfterMs)} and ${time(endedAtMs)}`;
   const unknown = { value: missing, detail: '' };
   const detail = describeAcknowledgment(incident);
-  // Without an actor, the resolution only says that what the title names is over.
+  // Without an actor, the resolution only repeats the title.
   const repeatsTitle = endedAtMs !== null && facts?.resolutionHasActor === false;
   return {
     Duration: {
