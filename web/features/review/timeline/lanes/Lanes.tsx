@@ -5,6 +5,7 @@ import { intervalAt } from '../../../../core/components/lanes/member-lanes.ts';
 import { BrushMark, Crosshair, SelectedTimeMark } from '../../../../core/components/lanes/Overlays.tsx';
 import type { At } from '../../../../core/url/at.tsx';
 import { usePaths } from '../../../../core/url/paths.ts';
+import { keepUnits } from '../../../../lib/text/keep-units.ts';
 import { type Bounds, toMs, toPx } from '../../../../lib/time/intervals.ts';
 import { useSize } from '../../../../ui/useSize.ts';
 import { useVirtualRows } from '../../../../ui/useVirtualRows.ts';
@@ -244,8 +245,7 @@ export function Lanes({
                   style={{ width: DOWNTIME_PX }}
                   className="absolute inset-y-0 left-full flex cursor-default items-center justify-end pr-5 text-right text-sm leading-none text-soft max-md:hidden"
                 >
-                  {row.downtime &&
-                    formatDowntime(row.downtime).replaceAll(/(?<=\d) |(?<=\d \w+) /g, '\u00a0')}
+                  {row.downtime && keepUnits(formatDowntime(row.downtime))}
                 </p>
               </div>
             );
