@@ -43,9 +43,16 @@ it('a killed leader is replaced while probes continue', async () => {
 it('a transient all-Offline member list is not shown', async () => {
   const { sim, until, watching, list } = await begin();
   const { members } = watching.latest();
-  await sim.control.staleView();
-  await until(() => expect(list().failure?.kind).toBe('stale-view'), 5000);
+  await until(() => {
+    // Each heartbeat round would end the stale view.
+    void sim.control.staleView();
+    expect(list().failure?.kind).toBe('stale-view');
+  }, 6000);
   const failing = watching.latest();
+  // A shorter lapse leaves the last valid list in place, and a longer one is reported before that list expires.
+  const { failingSinceMs, observedAtMs } = failing.parts.members;
+  expect(Number(failingSinceMs) - Number(observedAtMs)).toBeGreaterThan(5000);
+  expect(Number(failingSinceMs) - Number(observedAtMs)).toBeLessThan(6000);
   expect(failing.members.map(({ status }) => status)).toEqual(members.map(({ status }) => status));
   expect(failing.parts.members.observedAtMs).toBeLessThanOrEqual(failing.parts.members.failingSinceMs ?? 0);
   await until(() => expect(list().status).toBe('ok'), 15_000);

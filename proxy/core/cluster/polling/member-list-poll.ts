@@ -22,6 +22,7 @@ import {
 import { mayBeStandalone, withStandaloneServer } from '../state/standalone.ts';
 import { createListScreening } from './list-screening.ts';
 import type { PollFailures } from './poll-failures.ts';
+import { MIN_REFRESH_GAP_MS } from './poll-scheduler.ts';
 import { UNSETTLED_MS } from './stale-view.ts';
 
 /** `/1.0` needs no database and normally responds within milliseconds, so the next server is tried soon. */
@@ -320,14 +321,13 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
       });
       screening.endPoll();
       if (!list.ok) {
-        // Heartbeats from before an election can expire just after the first valid member list arrives. That
-        // list remains valid, even if the next one looks stale.
+        // Heartbeats can expire for a moment after a member has left, even if no request blocked. The last valid
+        // list then stands, unless it would expire before a retry can replace it.
         const { members } = snapshot().parts;
-        const isElectionAftermath =
+        const hasValidList =
           list.error.kind === 'stale-view' &&
-          now() - lastFailureAtMs < UNSETTLED_MS &&
           members.status === 'ok' &&
-          isFresh(members, snapshot(), now());
+          isFresh(members, snapshot(), now() + 2 * MIN_REFRESH_GAP_MS);
         // A stale list proves quorum only until the next member fails. The request then stays reported as blocked.
         const isOvertaken =
           list.error.kind === 'stale-view' &&
@@ -336,7 +336,7 @@ export function createMemberListPoll(deps: MemberListPollDeps): MemberListPoll {
             ({ probe }) => probe.state === 'silent' && probe.since.atMs >= receivedAtMs,
           );
         lastFailureAtMs = now();
-        if (!isElectionAftermath && !isOvertaken)
+        if (!hasValidList && !isOvertaken)
           update((before) => withFailure(before, 'members', list.error, now()));
         // A stale list is usually corrected within seconds, so retry soon.
         return list.error.kind === 'stale-view' ? 'doubtful' : 'done';

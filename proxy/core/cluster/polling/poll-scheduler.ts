@@ -12,7 +12,7 @@ import type { Spacing } from './spacing.ts';
  * Minimum time between early polls, so that a burst of events, as during an evacuation, does not cause a
  * burst of polls.
  */
-const MIN_REFRESH_GAP_MS = 500;
+export const MIN_REFRESH_GAP_MS = 500;
 /**
  * Once this fraction of the probe interval has passed, probes start together with the next poll, so that both
  * results are published in one snapshot.
