@@ -155,3 +155,35 @@ test.each([
     expect(chat).not.toContain('kept running');
   },
 );
+
+const crash = (member: string) => ({ kind: 'crash', atS: 10, member, forS: 150 }) as const;
+
+test.each([
+  { daemons: ['node-3'], title: 'node-3 is unreachable' },
+  { daemons: ['node-1', 'node-2', 'node-3'], title: 'the cluster is unreachable' },
+])('reports a host that loses power while the daemons of $daemons are down', async ({ daemons, title }) => {
+  const { titles } = await play([
+    ...daemons.map(crash),
+    { kind: 'power-loss', atS: 60, members: ['node-3'], forS: 60 },
+  ]);
+  expect(titles).toEqual(['daemon', title, 'resolved'].map((text) => expect.stringContaining(text)));
+});
+
+test('sends nothing if a host whose daemon is down is silent for a few seconds', async () => {
+  const { titles } = await play([crash('node-3'), { kind: 'block', atS: 60, member: 'node-3', forS: 10 }]);
+  expect(titles).toEqual(['daemon', 'resolved'].map((text) => expect.stringContaining(text)));
+});
+
+test.each([
+  { laterS: 2, headline: 'node-2 and node-3 are starting' },
+  { laterS: 6, headline: 'node-3 is starting' },
+])('says "$headline" if node-3 gets its power back $laterS s after node-2', async ({ laterS, headline }) => {
+  const { transcript } = await play(
+    [
+      { kind: 'power-loss', atS: 10, members: ['node-2'], forS: 30 },
+      { kind: 'power-loss', atS: 10, members: ['node-3'], forS: 30 + laterS },
+    ],
+    { version: 'lxd-5.21' },
+  );
+  expect(transcript?.match(/\*\*(node.+? starting)/)?.[1]).toBe(headline);
+});

@@ -121,6 +121,7 @@ export function registerFieldDescriptions(): void {
     causedBy: 'The key of the problem that caused this one.',
     recurred: 'Set if the subject was healthy for parts of the time.',
     flapping: 'Set from the third occurrence.',
+    startedEarlier: 'Set with `starting` if the daemon was running before another host began to boot.',
     starting:
       "Set while a member's host or daemon starts, as opposed to a member that was only out of reach.",
     host: 'What the probe shows about the host of a member that is unreachable now.',

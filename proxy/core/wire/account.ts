@@ -17,6 +17,7 @@ export const AccountProblem = z.extend(Span, {
   recurred: z.exactOptional(z.literal(true)),
   flapping: z.exactOptional(z.literal(true)),
   starting: z.exactOptional(z.literal(true)),
+  startedEarlier: z.exactOptional(z.literal(true)),
   host: z.exactOptional(
     z.enum([
       'daemon-down',

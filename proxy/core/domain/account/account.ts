@@ -2,6 +2,7 @@
 
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
+import type { Member } from '../../wire/snapshot.ts';
 import type { Span } from '../../wire/span.ts';
 import { SAME_CHANGE_MS } from '../database/cut-off.ts';
 import { hasRestarted, isReturning } from '../disruptions/phase.ts';
@@ -39,6 +40,12 @@ export const longestFirst = (a: Span, b: Span): number => {
   return lengthOf(b) - lengthOf(a);
 };
 
+/** Whether the member's daemon was already running while the other host was still silent. */
+function startedBefore({ disruption }: Member, other: Member): boolean {
+  const atMs = disruption?.outage?.acceptingAtMs ?? disruption?.outage?.backAtMs ?? Infinity;
+  return atMs < (other.disruption?.outage?.bootingAtMs ?? -Infinity);
+}
+
 /** Adds what the probe and the disruption of an unreachable member show. */
 function withHost(problem: AccountProblem, situation: Situation | null): AccountProblem {
   const member = situation?.memberNamed(problem.subject.member);
@@ -50,7 +57,13 @@ function withHost(problem: AccountProblem, situation: Situation | null): Account
     problem.state === 'present' && member.probe.state === 'silent'
       ? diagnoseUnreachable([member], snapshot, nowMs)[0]?.cause
       : undefined;
-  return { ...problem, ...(host && { host }), ...(starting && { starting }) };
+  const startedEarlier = starting && snapshot.members.some((other) => startedBefore(member, other));
+  return {
+    ...problem,
+    ...(host && { host }),
+    ...(starting && { starting }),
+    ...(startedEarlier && { startedEarlier }),
+  };
 }
 
 /** A workload lists only the instances that must come back. The outage also affects the others that were running. */

@@ -24,6 +24,7 @@ import {
   groupAlike,
   inState,
   instanceClause,
+  isDaemonDown,
   isNotResponding,
   keyOfGroup,
   membersOf,
@@ -91,9 +92,6 @@ function downPart(groups: readonly InstanceGroup[], account: Account, maxNames: 
   return instancePart(groups, others.every(([one]) => one === first[0]) ? first : is('down'), maxNames);
 }
 
-const isDaemonDown = (problem: AccountProblem): boolean =>
-  problem.host?.startsWith('daemon-down') === true && isNotResponding(problem) && !isShutdown(problem);
-
 function hostPart(problems: Alike, isOld: boolean): Part {
   if (!isNotResponding(problems[0])) return problemPart(problems);
   const state = sharedWordOf(problems);
@@ -150,11 +148,14 @@ function openParts(account: Account, { news, maxInstanceNames = MAX_NAMES }: Tit
   });
   // The return of a member does not change the title while another one is away.
   const isAnyAway = cluster.length + shutdowns.length + failures.length > 0;
-  const returning = isAnyAway ? [] : groupAlike([...starting, ...back].flat());
+  const onTheirWay = [...starting, ...back].flat();
+  // Nor is it named again when that one starts too.
+  const latest = onTheirWay.filter(({ startedEarlier }) => !startedEarlier);
+  const returning = isAnyAway ? [] : groupAlike(latest.length > 0 ? latest : onTheirWay);
   // Count the instances of a shutdown to keep the title short. The message body names them.
   const maxNames = shutdowns.length > 0 ? Math.min(1, maxInstanceNames) : maxInstanceNames;
   const stopping = inState(account, 'stopping').filter(isOpenSpan);
-  const returned = failures.length > 0 ? membersOf([...starting, ...back].flat()) : [];
+  const returned = failures.length > 0 ? membersOf(onTheirWay) : [];
   const { awaited = [], lost = [] } = Object.groupBy(down, ({ member, problem }) =>
     problem === undefined && returned.includes(member ?? '') ? 'awaited' : 'lost',
   );

@@ -91,6 +91,9 @@ export const isNotResponding = ({ code, params, flapping }: AccountProblem): boo
   params.isUnexplained === undefined &&
   !flapping;
 
+export const isDaemonDown = (problem: AccountProblem): boolean =>
+  problem.host?.startsWith('daemon-down') === true && isNotResponding(problem) && !isShutdown(problem);
+
 /** Returns one word for members that do not respond. */
 export function sharedWordOf(problems: readonly AccountProblem[]): string {
   const [word = '', other] = new Set(problems.map(failureWordOf));

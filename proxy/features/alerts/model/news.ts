@@ -2,11 +2,22 @@
 
 import { isInstanceOutage } from '../../../core/domain/account/instance-groups.ts';
 import { stepsOf } from '../../../core/domain/account/next-step.ts';
+import { isDaemonDown } from '../../../core/domain/account/topics.ts';
 import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
-import { DATABASE_KEY, UPGRADE_KEY, isMemberOutage } from '../../../core/domain/problems/record.ts';
+import { isHostSilent } from '../../../core/domain/disruptions/outage.ts';
+import { areAllDaemonsDown } from '../../../core/domain/problems/kinds/access.ts';
+import {
+  DATABASE_KEY,
+  UNREACHABLE_KEY,
+  UPGRADE_KEY,
+  isMemberOutage,
+  memberDownKey,
+} from '../../../core/domain/problems/record.ts';
 import type { Situation } from '../../../core/domain/problems/situation.ts';
 import { MINUTE_MS } from '../../../core/domain/time.ts';
 import type { LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
+import type { AccountProblem } from '../../../core/wire/account.ts';
+import type { Member } from '../../../core/wire/snapshot.ts';
 import { accountOfTracked, asObserved, isSideEffect, toAccountProblem } from './tracked-account.ts';
 import { isDamped } from './tracked-problem.ts';
 import type { EndedProblem } from './tracking.ts';
@@ -50,6 +61,18 @@ const confirmsDoubt = (
   situation?.snapshot.cluster.ownHost !== undefined &&
   (situation.snapshot.problems ?? []).some((record) => beganWithDatabase(problem.startedAtMs, record));
 
+/** A message that asks to start a member's daemon says that its host is up. */
+const daemonStepOf = ({ server_name }: Member): string => `daemon/${server_name}`;
+
+const membersBehind = ({ key }: AccountProblem, situation: Situation | null): Member[] =>
+  (situation?.snapshot.members ?? []).filter(
+    ({ server_name }) => key === UNREACHABLE_KEY || key === memberDownKey(server_name),
+  );
+
+/** The loss of a host gets the delay of a new problem, because a single probe can time out. */
+const isHostLost = (member: Member, { nowMs, afterMs }: Moment): boolean =>
+  isHostSilent(member) && nowMs - (member.disruption?.outage?.silentSince?.atMs ?? nowMs) >= afterMs;
+
 /** A recovery that is being confirmed will change the message, or resolve the incident. */
 const isSettling = (open: readonly TrackedProblem[]): boolean =>
   open.some((each) => each.status === 'clear' && !isDamped(each) && each.follows === null) ||
@@ -68,10 +91,14 @@ export function decideNews(before: LastSent | undefined, view: ChannelView, mome
   // A message says that a problem is over as soon as that is observed, so its return is news.
   const present = open.filter((each) => asObserved(each).endedAtMs === undefined);
   const keys = open.map(({ key }) => key);
+  const outages = account.open.filter((each) => isMemberOutage(each) || each.key === UNREACHABLE_KEY);
+  const withoutDaemon = outages
+    .filter((each) => isDaemonDown(each) || (areAllDaemonsDown(each) && each.params.isDaemonOnly))
+    .flatMap((each) => membersBehind(each, situation));
   const current: LastSent = {
     channel: view.channel,
     keys: present.map(({ key }) => key),
-    steps: steps.map(({ id }) => id),
+    steps: [...steps.map(({ id }) => id), ...withoutDaemon.map(daemonStepOf)],
     pendingSinceMs: null,
   };
   if (before === undefined) return { lastSent: current, news: new Set(keys) };
@@ -85,11 +112,19 @@ export function decideNews(before: LastSent | undefined, view: ChannelView, mome
       : 'added',
   );
   const isConfirmed = (key: string): boolean => confirmed.some((each) => each.key === key);
+  const withLostHost = outages
+    .filter(({ key, state }) => audible.has(key) && state === 'present')
+    .filter((each) =>
+      membersBehind(each, situation).some(
+        (member) => sentSteps.has(daemonStepOf(member)) && isHostLost(member, moment),
+      ),
+    );
   const urgent = [
     ...added.filter(
       ({ causedBy, code }) => causedBy === undefined || code === 'workload-down' || code === 'electing',
     ),
     ...view.revised,
+    ...withLostHost,
     ...steps.filter(
       ({ id, key, isDue }) => isDue && !sentSteps.has(id) && audible.has(key) && !isConfirmed(key),
     ),
