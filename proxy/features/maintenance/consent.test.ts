@@ -1,4 +1,4 @@
-import { cpSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
 import type { IssuedToken } from '../../core/auth/tokens.ts';
 import type { AccessConfig } from '../../core/config/config.ts';
@@ -79,7 +79,7 @@ it.each([100, null])('consent outlasts a reboot but not a long absence (drivenAt
   expect(describeAbsence(latest, 100 + 9 * DAY_MS)).toMatch(/9\sd/);
 });
 
-it('distinguishes a restart from an older or moved store and a copied data directory', async () => {
+async function marksInScratch() {
   const scratch = await makeScratch();
   onTestFinished(() => scratch.dispose());
   const open = (name: string) =>
@@ -88,6 +88,11 @@ it('distinguishes a restart from an older or moved store and a copied data direc
       storeLocation: 'rollcall.db',
       log: { warn: () => {} },
     });
+  return { scratch, open };
+}
+
+it('distinguishes a restart from an older or moved store and a copied data directory', async () => {
+  const { scratch, open } = await marksInScratch();
   const stored = { run: RUN, revision: 5 };
   open('data').note('prod', stored);
   expect(open('data').isRestored('prod', stored)).toBe(false);
@@ -106,4 +111,29 @@ it('distinguishes a restart from an older or moved store and a copied data direc
   cpSync(scratch.path('data'), scratch.path('migrated'), { recursive: true });
   expect(open('migrated').isRestored('prod', stored)).toBe(false);
   expect(open('migrated').isRestored('prod', { ...stored, revision: 4 })).toBe(true);
+});
+
+it.each([1, 2])('keeps mark %i if the write of the next one is interrupted', async (last) => {
+  const { scratch, open } = await marksInScratch();
+  for (let revision = 1; revision <= last; revision++) open('data').note('prod', { run: RUN, revision });
+  // This makes the write fail between the stamp and the mark.
+  mkdirSync(scratch.path('data/maintenance/prod.new'));
+  open('data').note('prod', { run: RUN, revision: last + 1 });
+  expect(open('data').isRestored('prod', { run: RUN, revision: last })).toBe(false);
+  expect(open('data').isRestored('prod', { run: RUN, revision: last - 1 })).toBe(true);
+});
+
+it('detects an older mark that is restored in place', async () => {
+  const { scratch, open } = await marksInScratch();
+  const [file, stored] = [scratch.path('data/maintenance/prod.revision'), { run: RUN, revision: 5 }];
+  open('data').note('prod', stored);
+  const backup = readFileSync(file);
+  // File times advance in steps of a few milliseconds.
+  await expect
+    .poll(() => {
+      open('data').note('prod', { ...stored, revision: 6 });
+      writeFileSync(file, backup);
+      return open('data').isRestored('prod', stored);
+    })
+    .toBe(true);
 });

@@ -4,7 +4,7 @@
  * copy preserves.
  */
 
-import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FastifyBaseLogger } from 'fastify';
 import type { StoreLocation } from '../../core/history/location/location.ts';
@@ -23,7 +23,30 @@ type RevisionMarksDeps = {
 };
 
 const ANY_STAMP = 'any';
-const stampOf = (path: string): string => String(statSync(`${path}.stamp`, { bigint: true }).ctimeNs);
+const stampOf = (file: string): string | null =>
+  statSync(file, { bigint: true, throwIfNoEntry: false })?.ctimeNs.toString() ?? null;
+/** The two files take turns, so that the old mark stays valid if Rollcall is killed while it writes a new one. */
+const stampFilesOf = (path: string): [string, string] => [`${path}.stamp`, `${path}.stamp2`];
+
+/** Returns null if the mark is missing or is a copy. */
+function readMark(path: string): { revision: number; stampFile: string | undefined } | null {
+  try {
+    const [revision, stamp] = readFileSync(`${path}.revision`, 'utf8').split(' ');
+    const stampFile = stampFilesOf(path).find((file) => stampOf(file) === stamp);
+    return stamp === ANY_STAMP || stampFile !== undefined ? { revision: Number(revision), stampFile } : null;
+  } catch {
+    return null;
+  }
+}
+
+function writeMark(path: string, revision: number, expectsCopy: boolean): void {
+  const [first, second] = stampFilesOf(path);
+  const [previous, next] = readMark(path)?.stampFile === first ? [first, second] : [second, first];
+  writeFileSync(next, String(revision), { mode: 0o600 });
+  writeFileSync(`${path}.new`, `${revision} ${expectsCopy ? ANY_STAMP : stampOf(next)}`, { mode: 0o600 });
+  renameSync(`${path}.new`, `${path}.revision`);
+  rmSync(previous, { force: true });
+}
 
 export function createRevisionMarks({ config, storeLocation, log }: RevisionMarksDeps): RevisionMarks {
   const directory = join(config.dataDir, 'maintenance');
@@ -31,20 +54,11 @@ export function createRevisionMarks({ config, storeLocation, log }: RevisionMark
   const known = new Map<string, number>();
   let hasWarned = false;
 
-  /** Returns null if the mark is missing or is a copy. */
-  const read = (cluster: string): number | null => {
-    try {
-      const [revision, stamp] = readFileSync(`${pathOf(cluster)}.revision`, 'utf8').split(' ');
-      return stamp === ANY_STAMP || stamp === stampOf(pathOf(cluster)) ? Number(revision) : null;
-    } catch {
-      return null;
-    }
-  };
-
   return {
     isRestored(cluster, { run, revision }) {
       if (run === null || typeof revision !== 'number') return false;
-      const mark = known.get(cluster) ?? (storeLocation === null ? null : read(cluster));
+      const mark =
+        known.get(cluster) ?? (storeLocation === null ? null : (readMark(pathOf(cluster))?.revision ?? null));
       // Earlier versions wrote no mark, and a new proxy of a shared database has none.
       return mark === null ? typeof storeLocation === 'string' && run.drivenAtMs !== null : revision < mark;
     },
@@ -52,13 +66,9 @@ export function createRevisionMarks({ config, storeLocation, log }: RevisionMark
       if (typeof revision !== 'number' || known.get(cluster) === revision) return;
       known.set(cluster, revision);
       if (storeLocation === null) return;
-      const path = pathOf(cluster);
       try {
         mkdirSync(directory, { recursive: true, mode: 0o700 });
-        writeFileSync(`${path}.stamp`, String(revision), { mode: 0o600 });
-        writeFileSync(`${path}.revision`, `${revision} ${expectsCopy ? ANY_STAMP : stampOf(path)}`, {
-          mode: 0o600,
-        });
+        writeMark(pathOf(cluster), revision, expectsCopy);
       } catch (error) {
         if (!hasWarned)
           log.warn({ err: error, directory }, 'the revision of a maintenance run could not be saved');
