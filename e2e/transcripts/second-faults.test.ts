@@ -150,11 +150,20 @@ test.each([
 ] satisfies Scenario['steps'])(
   "keeps the downtime of a $kind of Rollcall's host whose daemon then fails",
   async (step) => {
-    const { chat } = await play([step, { kind: 'crash', atS: 60, member: 'node-1', forS: 60 }]);
+    const { chat, titles } = await play([step, { kind: 'crash', atS: 60, member: 'node-1', forS: 60 }]);
+    expect(titles).toHaveLength(2);
     expect(chat).toContain('were down for');
     expect(chat).not.toContain('kept running');
   },
 );
+
+test("keeps the downtime of a reboot of Rollcall's host that then loses power", async () => {
+  const { chat } = await play([
+    { kind: 'reboot', atS: 10, member: 'node-1', forS: 300 },
+    { kind: 'power-loss', atS: 320, members: ['node-1'], forS: 40 },
+  ]);
+  expect(chat).toMatch(/were down for [^.]*5 min/);
+});
 
 const crash = (member: string) => ({ kind: 'crash', atS: 10, member, forS: 150 }) as const;
 
@@ -169,8 +178,12 @@ test.each([
   expect(titles).toEqual(['daemon', title, 'resolved'].map((text) => expect.stringContaining(text)));
 });
 
-test('sends nothing if a host whose daemon is down is silent for a few seconds', async () => {
-  const { titles } = await play([crash('node-3'), { kind: 'block', atS: 60, member: 'node-3', forS: 10 }]);
+test('sends nothing if a host whose daemon is down is twice silent for a few seconds', async () => {
+  const { titles } = await play([
+    crash('node-3'),
+    { kind: 'block', atS: 60, member: 'node-3', forS: 10 },
+    { kind: 'block', atS: 120, member: 'node-3', forS: 10 },
+  ]);
   expect(titles).toEqual(['daemon', 'resolved'].map((text) => expect.stringContaining(text)));
 });
 

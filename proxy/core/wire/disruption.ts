@@ -18,6 +18,8 @@ export const Outage = z.object({
   contact: z.enum(['responding', 'refusing', 'silent', 'booting', 'unknown']),
   /** Since when the host has given no sign of life. */
   silentSince: z.nullable(Since),
+  /** Set if the host has refused a connection since then: when it last fell silent. */
+  silentAgainAtMs: z.exactOptional(z.number()),
   /** Set while `contact` is `booting`, unless only a daemon that hung has ended: when that was first seen. */
   bootingAtMs: z.exactOptional(z.number()),
   /** Since when a new daemon has accepted connections without responding. */

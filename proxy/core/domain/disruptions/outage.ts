@@ -80,6 +80,7 @@ function withFailedProbe(outage: Outage, observed: MemberObservation): Outage {
     // The kernel accepts connections for a daemon that hangs, so its host was still up.
     if (previous?.probe.failure?.kind === 'tls-timeout' && failure?.kind !== 'tls-timeout')
       next.silentSince = { atMs: nowMs, witnessed: !followsGap };
+    if (outage.contact === 'booting' && outage.silentSince !== null) next.silentAgainAtMs = nowMs;
     next.silentSince ??= wasRefusing ? { atMs: nowMs, witnessed: !followsGap } : since;
     next.contact = 'silent';
   } else if (failure?.kind === 'refused') {

@@ -30,6 +30,7 @@ export const StoredDisruption = z.object({
       lastSeenAtMs: time,
       contact: z.enum(['responding', 'refusing', 'silent', 'booting', 'unknown']),
       silentSince: z.nullable(StoredSince),
+      silentAgainAtMs: z.exactOptional(time),
       bootingAtMs: z.exactOptional(time),
       acceptingAtMs: z.exactOptional(time),
       backAtMs: z.nullable(time),

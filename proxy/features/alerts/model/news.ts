@@ -70,8 +70,10 @@ const membersBehind = ({ key }: AccountProblem, situation: Situation | null): Me
   );
 
 /** The loss of a host gets the delay of a new problem, because a single probe can time out. */
-const isHostLost = (member: Member, { nowMs, afterMs }: Moment): boolean =>
-  isHostSilent(member) && nowMs - (member.disruption?.outage?.silentSince?.atMs ?? nowMs) >= afterMs;
+function isHostLost(member: Member, { nowMs, afterMs }: Moment): boolean {
+  const { silentSince, silentAgainAtMs } = member.disruption?.outage ?? {};
+  return isHostSilent(member) && nowMs - (silentAgainAtMs ?? silentSince?.atMs ?? nowMs) >= afterMs;
+}
 
 /** A recovery that is being confirmed will change the message, or resolve the incident. */
 const isSettling = (open: readonly TrackedProblem[]): boolean =>

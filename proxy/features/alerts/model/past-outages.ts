@@ -52,14 +52,10 @@ export function findPastOutages(
     // Only the stored state says whether the previous process has reported it.
     .filter(({ seenAtMs }) => !isStateUnread || seenAtMs >= watchedSinceMs)
     .filter(({ seenAtMs }) => nowMs - seenAtMs >= MAX_WAIT_MS || !problems.some(isPending));
-  // A daemon that fails just after the boot continues the outage, whose message then omits the instances' downtime.
+  // A failure just after the boot continues the outage, whose message then omits the instances' downtime.
   const isOmitted = ({ subject }: ProblemRecord): boolean =>
     records.some(
-      (each) =>
-        each.key === memberDownKey(subject.member) &&
-        !each.since.witnessed &&
-        isOpenProblem(each) &&
-        each.params.isDaemonOnly,
+      (each) => each.key === memberDownKey(subject.member) && !each.since.witnessed && isOpenProblem(each),
     );
   const due = added
     .flatMap((record) => {
@@ -118,8 +114,10 @@ export function notifyPastOutages(
     since: { atMs: startedAtMs },
   }));
   const outages = all.filter(
-    ({ isSilenced, startedAtMs }) =>
-      !isSilenced && !known.some((each) => beganWithDatabase(startedAtMs, each)),
+    ({ isSilenced, startedAtMs, subject }) =>
+      !isSilenced &&
+      !dispatch.open.some(({ key }) => key === memberDownKey(subject.member)) &&
+      !known.some((each) => beganWithDatabase(startedAtMs, each)),
   );
   if (outages.length === 0) return { alerts: [], messages: [] };
   const alert: Alert = {
