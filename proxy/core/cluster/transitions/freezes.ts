@@ -146,7 +146,8 @@ export function trackFreezes(
         const instance = current.get(id);
         if (freezes.has(id)) continue;
         // A later reading shows that the instance has resumed, even if that event was lost.
-        if (observed.readAtMs(id) > pause.atMs + GRACE_MS.lateEvent) pauses.delete(id);
+        const isRead = instance?.status !== UNKNOWN;
+        if (isRead && observed.readAtMs(id) > pause.atMs + GRACE_MS.lateEvent) pauses.delete(id);
         else if (instance !== undefined)
           pause.reason ??= requestedReason(observed.operationsOf(instance), pause.atMs, pause.by);
       }

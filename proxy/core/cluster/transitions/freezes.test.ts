@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { UNKNOWN } from '../../domain/instances/instance.ts';
+import { trackFreezes } from './freezes.ts';
+
+it.each([
+  { status: UNKNOWN, reason: 'requested' },
+  { status: 'Running', reason: undefined },
+])('gives a freeze the reason $reason if a list showed $status after the pause', ({ status, reason }) => {
+  const freezes = trackFreezes([], [], 0);
+  const read = (listed, nowMs, operations = []) => {
+    const list = new Map([['db', { project: 'default', name: 'db', location: 'node-1', status: listed }]]);
+    freezes.applyList(list, list, nowMs);
+    freezes.advance(list, {
+      nowMs,
+      readAtMs: () => nowMs,
+      operations,
+      operationsOf: () => operations,
+      seesOperations: true,
+      hasOperations: true,
+    });
+  };
+  freezes.onEvent('db', { action: 'instance-paused', requestor: null }, 1000);
+  read('Running', 1000, [
+    { description: 'Freezing instance', status_code: 200, createdAtMs: 1000, requestor: null },
+  ]);
+  read(status, 20_000);
+  read('Frozen', 60_000);
+  expect(new Map(freezes.reasons()).get('db')?.kind).toBe(reason);
+});
