@@ -163,6 +163,7 @@ test("keeps the downtime of a reboot of Rollcall's host that then loses power", 
     { kind: 'power-loss', atS: 320, members: ['node-1'], forS: 40 },
   ]);
   expect(chat).toMatch(/were down for [^.]*5 min/);
+  expect(chat).not.toContain('booted at');
 });
 
 const crash = (member: string) => ({ kind: 'crash', atS: 10, member, forS: 150 }) as const;

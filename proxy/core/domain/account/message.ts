@@ -33,6 +33,7 @@ import {
   longList,
   membersOf,
   topicsOf,
+  wasDownTwice,
 } from './topics.ts';
 import { describeWorkErrors, downPredicate } from './why-down.ts';
 
@@ -270,13 +271,15 @@ function describeOpen(account: Account, context: MessageContext): string[] {
 }
 
 /** Explains why the length of a reboot is a range. */
-function describeUnseenReboot({ ended }: Account, time: FormatTime): string {
+function describeUnseenReboot({ ended, instances }: Account, time: FormatTime): string {
   const own = ended.find(isOwnReboot);
   if (own !== undefined) {
     const [fromMs, toMs] = [Number(own.params.gapFromMs), Number(own.params.gapToMs)];
     return `Rollcall runs on ${own.subject.member}, and was not running for ${formatPreciseDuration(toMs - fromMs)} from ${time(fromMs)}.`;
   }
   const reboot = ended.find(({ code, witnessed }) => code === 'rebooted' && !witnessed);
+  // The times of one boot would read as the end of both outages.
+  if (wasDownTwice(instances.filter(({ member }) => member === reboot?.subject.member))) return '';
   const { lastSeenAtMs, bootAtMs } = reboot?.params ?? {};
   return typeof lastSeenAtMs === 'number' && typeof bootAtMs === 'number'
     ? `${reboot?.subject.member} was last seen at ${time(lastSeenAtMs)} and booted at ${time(bootAtMs)}.`

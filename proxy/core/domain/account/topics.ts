@@ -169,7 +169,7 @@ function boundsOf(span: AccountProblem | InstanceGroup): Length {
 }
 
 /** The longest outage is then no limit of the instance's downtime. */
-function wasDownTwice(spans: readonly (AccountProblem | InstanceGroup)[]): boolean {
+export function wasDownTwice(spans: readonly (AccountProblem | InstanceGroup)[]): boolean {
   const endsAtMs = new Map<string, number>();
   for (const span of spans.toSorted((a, b) => a.startedAtMs - b.startedAtMs))
     for (const name of 'instances' in span ? span.instances.map(qualifiedName) : []) {
