@@ -43,7 +43,9 @@ export const longestFirst = (a: Span, b: Span): number => {
 /** Whether the member's daemon was already running while the other host was still silent. */
 function startedBefore({ disruption }: Member, other: Member): boolean {
   const atMs = disruption?.outage?.acceptingAtMs ?? disruption?.outage?.backAtMs ?? Infinity;
-  return atMs < (other.disruption?.outage?.bootingAtMs ?? -Infinity);
+  const { bootingAtMs, silentSince, backAtMs } = other.disruption?.outage ?? {};
+  // A host can boot between two probes.
+  return atMs < (bootingAtMs ?? (silentSince && backAtMs) ?? -Infinity);
 }
 
 /** Adds what the probe and the disruption of an unreachable member show. */
@@ -57,7 +59,11 @@ function withHost(problem: AccountProblem, situation: Situation | null): Account
     problem.state === 'present' && member.probe.state === 'silent'
       ? diagnoseUnreachable([member], snapshot, nowMs)[0]?.cause
       : undefined;
-  const startedEarlier = starting && snapshot.members.some((other) => startedBefore(member, other));
+  const startedEarlier =
+    starting &&
+    snapshot.members.some(
+      (other) => other.server_name !== member.server_name && startedBefore(member, other),
+    );
   return {
     ...problem,
     ...(host && { host }),
