@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import { UNKNOWN } from '../../domain/instances/instance.ts';
+import { instance, lifecycle, operation } from '../../domain/testing/snapshots.ts';
+import type { Operation } from '../../wire/operation.ts';
 import { trackFreezes } from './freezes.ts';
 
 it.each([
@@ -7,8 +9,8 @@ it.each([
   { status: 'Running', reason: undefined },
 ])('gives a freeze the reason $reason if a list showed $status after the pause', ({ status, reason }) => {
   const freezes = trackFreezes([], [], 0);
-  const read = (listed, nowMs, operations = []) => {
-    const list = new Map([['db', { project: 'default', name: 'db', location: 'node-1', status: listed }]]);
+  const read = (listed: string, nowMs: number, operations: Operation[] = []) => {
+    const list = new Map([['db', instance('db', 'node-1', { status: listed })]]);
     freezes.applyList(list, list, nowMs);
     freezes.advance(list, {
       nowMs,
@@ -19,9 +21,9 @@ it.each([
       hasOperations: true,
     });
   };
-  freezes.onEvent('db', { action: 'instance-paused', requestor: null }, 1000);
+  freezes.onEvent('db', lifecycle(1, { action: 'instance-paused' }), 1000);
   read('Running', 1000, [
-    { description: 'Freezing instance', status_code: 200, createdAtMs: 1000, requestor: null },
+    operation('pause', { description: 'Freezing instance', status_code: 200, createdAtMs: 1000 }),
   ]);
   read(status, 20_000);
   read('Frozen', 60_000);

@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
+import type { AccountProblem } from '../../wire/account.ts';
 import { memberDownKey } from '../problems/record.ts';
 import { situationOf } from '../problems/situation.ts';
 import { MINUTE, NOW_MS, SECOND, member, shuttingDownFor, snapshotOf } from '../testing/snapshots.ts';
@@ -7,7 +8,14 @@ import { titleOf } from './title.ts';
 
 function back(name: string, backAtMs: number, bootingAtMs?: number) {
   const { outage, ...disruption } = shuttingDownFor(MINUTE);
-  const returned = { ...outage, silentSince: outage.since, restarted: true, backAtMs, bootingAtMs };
+  assert(outage);
+  const returned = {
+    ...outage,
+    silentSince: outage.since,
+    restarted: true,
+    backAtMs,
+    ...(bootingAtMs !== undefined && { bootingAtMs }),
+  };
   return member(name, { disruption: { ...disruption, phase: 'starting', outage: returned } });
 }
 
@@ -17,7 +25,7 @@ it.each([
   { boot: 'between two later probes', bootingAtMs: undefined, title: 'h3 is starting' },
 ])('says "$title" if h3 booted $boot', ({ bootingAtMs, title }) => {
   const members = [back('h2', NOW_MS - 7 * SECOND), back('h3', NOW_MS, bootingAtMs)];
-  const problems = ['h2', 'h3'].map((name) => ({
+  const problems = ['h2', 'h3'].map((name): AccountProblem => ({
     key: memberDownKey(name),
     code: 'offline',
     subject: { kind: 'member', name, member: name },
