@@ -201,3 +201,14 @@ test.each([
   );
   expect(transcript?.match(/\*\*(node.+? starting)/)?.[1]).toBe(headline);
 });
+
+test('keeps a starting member in the headline when the partition of another one ends', async () => {
+  const { transcript } = await play(
+    [
+      { kind: 'power-loss', atS: 10, members: ['node-2'], forS: 30 },
+      { kind: 'partition', atS: 10, member: 'node-3', forS: 36 },
+    ],
+    { version: 'lxd-5.21' },
+  );
+  expect(transcript).toContain('**node-2 is starting, node-3 is back');
+});

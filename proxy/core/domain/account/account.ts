@@ -45,7 +45,8 @@ function startedBefore({ disruption }: Member, other: Member): boolean {
   const atMs = disruption?.outage?.acceptingAtMs ?? disruption?.outage?.backAtMs ?? Infinity;
   const { bootingAtMs, silentSince, backAtMs } = other.disruption?.outage ?? {};
   // A host can boot between two probes.
-  return atMs < (bootingAtMs ?? (silentSince && backAtMs) ?? -Infinity);
+  const bootedAtMs = silentSince && hasRestarted(other) ? backAtMs : null;
+  return atMs < (bootingAtMs ?? bootedAtMs ?? -Infinity);
 }
 
 /** Adds what the probe and the disruption of an unreachable member show. */
