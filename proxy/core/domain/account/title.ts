@@ -149,7 +149,7 @@ function openParts(account: Account, { news, maxInstanceNames = MAX_NAMES }: Tit
   // The return of a member does not change the title while another one is away.
   const isAnyAway = cluster.length + shutdowns.length + failures.length > 0;
   const onTheirWay = [...starting, ...back].flat();
-  // Nor is it named again when that one starts too.
+  // A member that has left the title must not reappear when a later member starts.
   const latest = onTheirWay.filter(({ startedEarlier }) => !startedEarlier);
   const returning = isAnyAway ? [] : groupAlike(latest.length > 0 ? latest : onTheirWay);
   // Count the instances of a shutdown to keep the title short. The message body names them.

@@ -61,7 +61,7 @@ const confirmsDoubt = (
   situation?.snapshot.cluster.ownHost !== undefined &&
   (situation.snapshot.problems ?? []).some((record) => beganWithDatabase(problem.startedAtMs, record));
 
-/** A message that asks to start a member's daemon says that its host is up. */
+/** Records that a message reported the member's host as up, so that its later loss is notified. */
 const daemonStepOf = ({ server_name }: Member): string => `daemon/${server_name}`;
 
 const membersBehind = ({ key }: AccountProblem, situation: Situation | null): Member[] =>
