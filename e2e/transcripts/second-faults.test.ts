@@ -166,6 +166,20 @@ test("keeps the downtime of a reboot of Rollcall's host that then loses power", 
   expect(chat).not.toContain('booted at');
 });
 
+test.each([
+  { members: ['node-1'], count: 1 },
+  { members: ['node-2'], count: 0 },
+])(
+  "points to the previous boot's log $count times after a slow boot of $members",
+  async ({ members, count }) => {
+    const { chat, titles } = await play([{ kind: 'power-loss', atS: 10, members, forS: 30 }], {
+      disorder: { maxDelayMs: 0, bootS: 30 },
+    });
+    expect(titles).toHaveLength(2);
+    expect(chat.match(/log of the previous boot/g) ?? []).toHaveLength(count);
+  },
+);
+
 const crash = (member: string) => ({ kind: 'crash', atS: 10, member, forS: 150 }) as const;
 
 test.each([

@@ -124,8 +124,11 @@ export function stepsOf(account: Account, situation: Situation | null): Step[] {
       return restoreStep(subject.member ?? '', account);
     return (start ??= startStep(problem, startable));
   };
-  // An outage that was over when it was found leaves only the search for its cause.
-  const past = ended.every(({ code }) => 'detectPast' in KINDS[code]) ? ended : [];
+  // An outage that was over when it was found leaves only the search for its cause. So does a crash of Rollcall's
+  // host, even if Rollcall was back before the daemon.
+  const past = ended.every(({ code }) => 'detectPast' in KINDS[code])
+    ? ended
+    : ended.filter(({ params, causedBy }) => params.isUnclean === true && causedBy === undefined);
   return (open.length > 0 ? open : past).flatMap((problem): Step[] => {
     const { key, code, subject, state } = problem;
     const member = subject.member ?? '';
