@@ -180,6 +180,19 @@ test.each([
   },
 );
 
+test.each([
+  { step: { kind: 'start-fails', atS: 5, instance: 'redis', forS: 150 }, count: 1 },
+  { step: { kind: 'reboot', atS: 112, member: 'node-1', forS: 30 }, count: 0 },
+] as const)(
+  "omits the previous boot's log from the resolution after a crash and $step.kind",
+  async ({ step, count }) => {
+    const { chat } = await play([step, { kind: 'power-loss', atS: 10, members: ['node-1'], forS: 30 }], {
+      disorder: { maxDelayMs: 0, bootS: 60 },
+    });
+    expect(chat.match(/log of the previous boot/g) ?? []).toHaveLength(count);
+  },
+);
+
 const crash = (member: string) => ({ kind: 'crash', atS: 10, member, forS: 150 }) as const;
 
 test.each([

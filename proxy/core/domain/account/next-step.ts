@@ -87,9 +87,21 @@ function startStep(problem: AccountProblem, startable: readonly AccountProblem[]
   return { text, action: { kind: 'start', instances } };
 }
 
+/** An outage that was over when it was found leaves only the search for its cause. */
+function toInvestigate({ ended, instances }: Account): readonly AccountProblem[] {
+  const observed = ended.filter(({ code }) => !('detectPast' in KINDS[code]));
+  if (observed.length === 0) return ended;
+  // After a crash of its own host, Rollcall can be back before the daemon, and observe the end of the same outage.
+  const crash = ended.find(({ params, causedBy }) => params.isUnclean === true && causedBy === undefined);
+  if (crash === undefined || instances.some(({ endedAtMs }) => endedAtMs === null)) return [];
+  const isSameOutage = (each: AccountProblem): boolean =>
+    isMemberOutage(each) && each.subject.member === crash.subject.member && !each.recurred;
+  return observed.every(isSameOutage) ? [crash] : [];
+}
+
 /** Returns a step for each problem that has one, most urgent first. */
 export function stepsOf(account: Account, situation: Situation | null): Step[] {
-  const { open, ended } = account;
+  const { open } = account;
   const outages = open.filter(isMemberOutage);
   const hosts = outages.filter(({ state }) => state === 'present');
   const away = new Set(membersOf(outages));
@@ -124,12 +136,7 @@ export function stepsOf(account: Account, situation: Situation | null): Step[] {
       return restoreStep(subject.member ?? '', account);
     return (start ??= startStep(problem, startable));
   };
-  // An outage that was over when it was found leaves only the search for its cause. So does a crash of Rollcall's
-  // host, even if Rollcall was back before the daemon.
-  const past = ended.every(({ code }) => 'detectPast' in KINDS[code])
-    ? ended
-    : ended.filter(({ params, causedBy }) => params.isUnclean === true && causedBy === undefined);
-  return (open.length > 0 ? open : past).flatMap((problem): Step[] => {
+  return (open.length > 0 ? open : toInvestigate(account)).flatMap((problem): Step[] => {
     const { key, code, subject, state } = problem;
     const member = subject.member ?? '';
     if (awaitsMember(problem) || (needsRestore(problem) && away.has(member))) return [];
