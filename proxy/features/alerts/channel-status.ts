@@ -1,5 +1,6 @@
 /** Tracks the last delivery and the last error of each channel. */
 
+import { isDeepStrictEqual } from 'node:util';
 import type { AlertChannel } from '../../core/config/config.ts';
 import type { StoredChannelStatus } from '../../core/history/stored/alert-records.ts';
 import {
@@ -21,6 +22,8 @@ export type ChannelStatuses = {
   /** The recipients whose last attempt is being retried, or whose address was rejected. */
   failuresOf(channel: AlertChannel): FailedAttempt[];
   record(channel: AlertChannel, attempts: readonly Attempt[]): void;
+  /** Keeps the recipients whose failure the other channels have been told of. */
+  setReported(name: string, recipients: readonly string[]): void;
   /** Moves the status of each renamed channel to its new name, and maps the old names to the new ones. */
   applyRenames(channels: readonly AlertChannel[]): Map<string, string>;
   /** The new name of a channel that `applyRenames` recognized. */
@@ -60,6 +63,11 @@ export function createChannelStatuses(buffer: RecordBuffer, now: () => number): 
         ...(failed.length < attempts.length && { lastDeliveredAtMs: atMs }),
         ...(message !== null && { lastError: { atMs, message } }),
       });
+    },
+    setReported(name, recipients) {
+      const status = statuses.get(name);
+      if (status !== undefined && !isDeepStrictEqual(status.reported ?? [], recipients))
+        save({ ...status, reported: [...recipients] });
     },
     applyRenames(channels) {
       const renames = findRenames([...statuses.values()], channels);

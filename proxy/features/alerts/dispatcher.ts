@@ -7,10 +7,18 @@ import { destinationOf } from '../../core/outbound/destination.ts';
 import type { AlertMessage, ChannelState } from '../../core/wire/alerts.ts';
 import type { ChannelStatuses } from './channel-status.ts';
 import { type DeliveryLog, QUEUED } from './delivery-log.ts';
-import { deliveryStateOf, pendingRecipients, shortfallsOf, withAttempts } from './message-progress.ts';
-import { buildDiscardedMessage, buildUndeliveredMessage } from './messages.ts';
-import { type Outbox, type OutboxDeps, createOutbox } from './outbox.ts';
-import { describeFailures, isFailure, recipientsOf } from './recipients.ts';
+import { decideFailureReport } from './failure-reports.ts';
+import {
+  deliveryStateOf,
+  pendingRecipients,
+  progressOf,
+  shortfallsOf,
+  withAttempts,
+  withRepeat,
+} from './message-progress.ts';
+import { buildDiscardedMessage } from './messages.ts';
+import { type Outbox, type OutboxDeps, createOutbox } from './queue/outbox.ts';
+import { type Attempt, describeFailures, isFailure, recipientsOf } from './recipients.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 import { deleted, messageKey, messageRecord } from './records.ts';
 import type { Resender } from './resender.ts';
@@ -50,13 +58,14 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
 
   const channelNamed = (name: string): AlertChannel | undefined =>
     channels.find((each) => each.name === name);
-  const waitingFor = ({ name }: AlertChannel): number =>
-    [...waiting.values()].filter(({ channel }) => channel === name).length;
+  const queueOf = ({ name }: AlertChannel): StoredMessage[] =>
+    [...waiting.values()].filter(({ channel }) => channel === name);
   const submit = (channel: AlertChannel, queued: StoredMessage, stored?: Promise<unknown>): void => {
     const recipients = pendingRecipients(queued, channel);
     // The recipients that it was waiting for can have been removed from the configuration.
     if (recipients.length === 0) update(channel, queued);
-    else outbox?.add(channel, queued.message, recipients, stored, queued.repeatTo);
+    else
+      outbox?.add(channel, queued.message, recipients, stored, (recipient) => progressOf(queued, recipient));
   };
   const enqueue = (queued: StoredMessage): void => {
     const channel = channelNamed(queued.channel);
@@ -84,6 +93,19 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     const error = describeFailures(shortfallsOf(queued, channel), channel);
     deliveries.record(queued, deliveryStateOf(queued, error, isFinished ? now() : null));
   };
+  const reportFailure = (
+    channel: AlertChannel,
+    message: AlertMessage,
+    attempts: readonly Attempt[],
+  ): void => {
+    const { name } = channel;
+    const outcome = { channel, message, attempts, queue: queueOf(channel), nowMs: now() };
+    const { reported, report } = decideFailureReport(statuses.get(name)?.reported ?? [], outcome);
+    statuses.setReported(name, reported);
+    if (report === null) return;
+    log.error({ channel: name, reason: report.text }, 'alerts cannot be delivered to a channel');
+    reportToOthers(name, report);
+  };
   const onAttempt: OutboxDeps['onAttempt'] = (channel, message, attempts) => {
     const queued = waiting.get(messageKey({ channel: channel.name, message }));
     if (queued !== undefined) update(channel, withAttempts(queued, attempts, now()));
@@ -91,27 +113,23 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     const discarded = attempts.filter(isFailure).filter(({ state }) => state === 'failed');
     const reason = describeFailures(discarded, channel);
     if (reason !== null) log.error({ channel: channel.name, reason }, 'a notification was not delivered');
-    statuses.record(channel, attempts);
+    // A repeat does not end the failure of the earlier message that it follows.
+    const isCorrection = (each: Attempt): boolean =>
+      !isFailure(each) && each.isAhead === true && queued?.repeatTo?.includes(each.recipient) === true;
+    statuses.record(
+      channel,
+      attempts.filter((each) => !isCorrection(each)),
+    );
+    reportFailure(channel, message, attempts);
     void save();
   };
-  const onReleased = (channel: AlertChannel, message: AlertMessage, recipient: string): void => {
+  const onRepeat: OutboxDeps['onRepeat'] = (channel, recipient, message, change) => {
     const queued = waiting.get(messageKey({ channel: channel.name, message }));
-    if (queued?.repeatTo !== undefined)
-      update(channel, { ...queued, repeatTo: queued.repeatTo.filter((each) => each !== recipient) });
+    if (queued !== undefined) update(channel, withRepeat(queued, recipient, change));
   };
   const onOutdated = ({ name }: AlertChannel, message: AlertMessage): void => {
     dequeue({ channel: name, message });
     void save();
-  };
-  const onStuck: OutboxDeps['onStuck'] = (channel, message, failures) => {
-    const { name } = channel;
-    const isRetried = failures.every(({ state }) => state === 'retry');
-    const reason = describeFailures(failures, channel) ?? '';
-    if (isRetried) log.error({ channel: name, reason }, 'alerts cannot be delivered to a channel');
-    // Two failing channels would otherwise report each other's reports.
-    if (message.kind === 'undelivered') return;
-    const build = isRetried ? buildUndeliveredMessage : buildDiscardedMessage;
-    reportToOthers(name, build(message, name, reason, now()));
   };
 
   const reassign = (name: string, orphans: readonly StoredMessage[]): void => {
@@ -153,7 +171,7 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     setSending(isSending) {
       if (isSending === (outbox !== null)) return;
       outbox?.stop();
-      outbox = isSending ? createOutbox({ ...deps, onAttempt, onStuck, onOutdated, onReleased }) : null;
+      outbox = isSending ? createOutbox({ ...deps, onAttempt, onOutdated, onRepeat }) : null;
       if (isSending) deliver([...waiting.values()]);
     },
     resendOpenAlerts() {
@@ -161,8 +179,13 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     },
     stateOf(channel) {
       const { name, type } = channel;
-      const { fingerprint: _fingerprint, failures, ...status } = statuses.get(name) ?? { problem: null };
-      const count = waitingFor(channel);
+      const {
+        fingerprint: _fingerprint,
+        reported: _reported,
+        failures,
+        ...status
+      } = statuses.get(name) ?? { problem: null };
+      const count = queueOf(channel).length;
       const current = statuses.failuresOf(channel).filter(({ state }) => count > 0 || state === 'failed');
       // A status from an older release has only the text.
       const problem =

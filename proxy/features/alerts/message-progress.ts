@@ -3,6 +3,7 @@
 import type { AlertChannel } from '../../core/config/config.ts';
 import type { StoredMessage } from '../../core/history/stored/alert-records.ts';
 import type { DeliveryState } from './delivery-log.ts';
+import type { Progress } from './queue/backlog.ts';
 import { type Attempt, type FailedAttempt, isFailure, recipientsOf, updateFailures } from './recipients.ts';
 
 /** Follows the configuration, so a corrected address gets the messages that waited for the wrong one. */
@@ -14,6 +15,26 @@ export function pendingRecipients(
   return recipientsOf(channel).filter(
     (each) => repeatTo.includes(each) || finished.every(({ recipient }) => recipient !== each),
   );
+}
+
+export function progressOf({ failures, repeatTo, repeatDueTo }: StoredMessage, recipient: string): Progress {
+  if (repeatTo?.includes(recipient)) return repeatDueTo?.includes(recipient) ? 'repeat' : 'ahead';
+  return failures?.some((each) => each.recipient === recipient) ? 'waiting' : 'new';
+}
+
+export function withRepeat(
+  queued: StoredMessage,
+  recipient: string,
+  change: 'due' | 'released',
+): StoredMessage {
+  const { repeatTo = [], repeatDueTo = [], failures = [] } = queued;
+  if (change === 'due') return { ...queued, repeatDueTo: [...repeatDueTo, recipient] };
+  return {
+    ...queued,
+    repeatTo: repeatTo.filter((each) => each !== recipient),
+    repeatDueTo: repeatDueTo.filter((each) => each !== recipient),
+    failures: failures.filter((each) => each.recipient !== recipient),
+  };
 }
 
 /** Says why each recipient lacks the message, including those whose turn has not come. */
@@ -29,15 +50,18 @@ export function withAttempts(
   attempts: readonly Attempt[],
   atMs: number,
 ): StoredMessage {
-  const { deliveredTo = [], failures = [], repeatTo = [] } = queued;
+  const { deliveredTo = [], failures = [], repeatTo = [], repeatDueTo = [] } = queued;
   const settled = new Set(attempts.flatMap(({ recipient, state }) => (state === 'retry' ? [] : recipient)));
   const ahead = attempts.flatMap((each) => (!isFailure(each) && each.isAhead ? each.recipient : []));
-  const delivered = attempts.filter((each) => !isFailure(each)).map(({ recipient }) => ({ recipient, atMs }));
+  const delivered = attempts
+    .filter((each) => !isFailure(each) && !repeatTo.includes(each.recipient))
+    .map(({ recipient }) => ({ recipient, atMs }));
   return {
     ...queued,
     deliveredTo: [...deliveredTo, ...delivered],
     failures: updateFailures(failures, attempts),
     repeatTo: [...repeatTo.filter((each) => !settled.has(each)), ...ahead],
+    repeatDueTo: repeatDueTo.filter((each) => !settled.has(each)),
   };
 }
 

@@ -4,7 +4,7 @@ import type { AlertChannel } from '../../core/config/config.ts';
 import type { StoredMessage } from '../../core/history/stored/alert-records.ts';
 import type { AlertMessage } from '../../core/wire/alerts.ts';
 import type { ChannelStatuses } from './channel-status.ts';
-import type { Outbox } from './outbox.ts';
+import type { Outbox } from './queue/outbox.ts';
 import { attemptsOf } from './recipients.ts';
 import type { RecordBuffer } from './record-buffer.ts';
 import { deleted, firingRecord } from './records.ts';
@@ -40,14 +40,14 @@ export function createResender({ channels, buffer, statuses, isOpen, resend, now
     firing.set(record.id, sent);
     buffer.put([record]);
   };
-  const resendTo = async (channel: AlertChannel, signal: AbortSignal): Promise<void> => {
+  const resendTo = async (channel: AlertChannel, signal: AbortSignal): Promise<boolean> => {
     for (const sent of [...firing.values()])
       if (!isOpen(sent.message.incident?.id ?? sent.message.alert?.id ?? '')) forget(sent);
     const open = [...firing.values()].flatMap((sent) => (sent.channel === channel.name ? sent.message : []));
-    if (open.length === 0) return;
+    if (open.length === 0) return true;
     const sent = await resend(channel, open, signal);
-    if (signal.aborted) return;
-    statuses.record(channel, attemptsOf(channel, sent));
+    if (!signal.aborted) statuses.record(channel, attemptsOf(channel, sent));
+    return sent.ok;
   };
 
   return {

@@ -101,6 +101,8 @@ export const StoredMessage = z.object({
   failures: z.exactOptional(z.array(z.object(failedAttempt))),
   /** The recipients that got it before an earlier message, and get it again after that one. */
   repeatTo: z.exactOptional(z.array(text)),
+  /** Those of `repeatTo` for whom the repeat is due now. Older releases repeat it after the earlier message. */
+  repeatDueTo: z.exactOptional(z.array(text)),
   message: z.object({
     id: text,
     kind: z.enum([
@@ -143,6 +145,8 @@ export const StoredChannelStatus = z.object({
   problem: textOrNull,
   /** The recipients whose last attempt is being retried, or whose address was rejected. */
   failures: z.exactOptional(z.array(z.object(failedAttempt))),
+  /** The recipients whose failure the other channels have been told of. Older releases tell them again. */
+  reported: z.exactOptional(z.array(text)),
   lastDeliveredAtMs: z.exactOptional(z.number()),
   lastError: z.exactOptional(z.object({ atMs: z.number(), message: text })),
 });

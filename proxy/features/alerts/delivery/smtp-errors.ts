@@ -89,5 +89,9 @@ export function explainSmtpError(error: unknown, { url, from }: AlertChannel): D
       `${host} sent no SMTP greeting; if this port uses TLS, as 465 does, start the URL with smtps://`,
     );
   const cause = code === 'ESOCKET' || code === 'ETLS' ? fieldOf(error, 'originalCode') || code : code;
-  return retryable(explainConnectionError(cause, host, protocol));
+  const isUnanswered = error instanceof Error && 'isContentSent' in error;
+  return {
+    ...retryable(explainConnectionError(cause, host, protocol)),
+    ...(isUnanswered && { suspect: 'message', isUnanswered }),
+  };
 }

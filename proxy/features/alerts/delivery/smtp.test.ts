@@ -236,3 +236,14 @@ it('names the wrong TLS mode', async () => {
   const silent = await deliver(testChannel('email', `smtp://127.0.0.1:${tlsPort}`), undefined, 1000);
   expect(silent?.reason).toContain('with smtps://');
 });
+
+it.each([
+  ['onData', { suspect: 'message', isUnanswered: true }],
+  ['onMailFrom', {}],
+])('suspects the message only if the server hangs after its content (%s)', async (handler, expected) => {
+  const hang = (stream: { resume?(): void }) => stream.resume?.();
+  const { host } = await startServer({ ...PLAIN, [handler]: hang });
+  const error = await deliver(testChannel('email', `smtp://${host}`), messageOf('began'), 1000);
+  const [{ suspect, isUnanswered } = expect.unreachable()] = error?.byRecipient?.values() ?? [];
+  expect({ suspect, isUnanswered }).toEqual(expected);
+});

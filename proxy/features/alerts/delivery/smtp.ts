@@ -65,6 +65,7 @@ async function transmit(
 ): Promise<Map<string, unknown>> {
   // Load nodemailer on demand, because only email channels need it.
   const { createTransport } = await import('nodemailer');
+  let isContentSent = false;
   try {
     const transport = createTransport({
       url,
@@ -78,12 +79,18 @@ async function transmit(
       disableFileAccess: true,
       disableUrlAccess: true,
     });
+    // The library reads the content only when the server has asked for it.
+    transport.use('stream', ({ message }, done) => {
+      message.processFunc((content) => content.once('end', () => (isContentSent = true)));
+      done();
+    });
     const envelope = { from: from?.address ?? '', to: [...recipients] };
     const { rejectedErrors = [] } = await transport
       .sendMail({ ...mail, to: [...to], from: from ?? '', envelope })
       .finally(() => transport.close());
     return byAddress(rejectedErrors, recipients);
   } catch (error) {
+    if (isContentSent && error instanceof Error) Object.assign(error, { isContentSent });
     const rejections: unknown = error instanceof Error && Reflect.get(error, 'rejectedErrors');
     const own = byAddress(Array.isArray(rejections) ? rejections : [], recipients);
     return new Map(recipients.map((address) => [address, own.get(address) ?? error]));

@@ -1,12 +1,12 @@
 import { describe, expect, it, onTestFinished as afterTest, vi } from 'vitest';
-import { DAY_MS } from '../../core/domain/time.ts';
-import { err, ok } from '../../core/util/result.ts';
-import type { AlertMessage } from '../../core/wire/alerts.ts';
-import { testChannel } from '../../testing/alert-channel.ts';
-import { type DeliveryError, explainStatus } from './delivery/errors.ts';
-import { explainSmtpError } from './delivery/smtp-errors.ts';
+import { DAY_MS } from '../../../core/domain/time.ts';
+import { err, ok } from '../../../core/util/result.ts';
+import type { AlertMessage } from '../../../core/wire/alerts.ts';
+import { testChannel } from '../../../testing/alert-channel.ts';
+import { type DeliveryError, explainStatus } from '../delivery/errors.ts';
+import { explainSmtpError } from '../delivery/smtp-errors.ts';
+import { messageOf } from '../testing/delivery.ts';
 import { createOutbox } from './outbox.ts';
-import { messageOf } from './testing/delivery.ts';
 
 const CHANNEL = testChannel('webhook', 'http://127.0.0.1:1/');
 
@@ -23,7 +23,6 @@ it('keeps retrying a message after the clock jumps forward', async ({ onTestFini
       return ok(undefined);
     },
     onAttempt: () => {},
-    onStuck: () => {},
     validityOf: () => 'valid',
     onOutdated: () => {},
     now: () => nowMs,
@@ -58,7 +57,6 @@ it('drops an outdated message, and defers an unconfirmed one without blocking ot
     },
     onOutdated: (_channel, { id }) => void handled.push(`dropped ${id}`),
     onAttempt: (_channel, { id }) => void handled.push(`sent ${id}`),
-    onStuck: () => {},
     now: () => 0,
     retryDelayMs: 1,
   });
@@ -71,24 +69,24 @@ it('drops an outdated message, and defers an unconfirmed one without blocking ot
 });
 
 it('does not let a new message wait for the retry of one that is refused', async ({ onTestFinished }) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
   const tried: string[] = [];
   const outbox = createOutbox({
-    async send(_channel, { id }) {
-      const waitMs = tried.push(id) < 6 ? 1 : DAY_MS;
-      return id === 'refused' ? err({ ...explainStatus(500, ''), waitMs }) : ok(undefined);
-    },
+    send: async (_channel, { id }) =>
+      tried.push(id) && id === 'new' ? ok(undefined) : err(explainStatus(500, '')),
     validityOf: () => 'valid',
     onOutdated: () => {},
     onAttempt: () => {},
-    onStuck: () => {},
     now: () => 0,
-    retryDelayMs: 1,
+    retryDelayMs: 1000,
   });
-  onTestFinished(() => outbox.stop());
   outbox.add(CHANNEL, messageOf('began', { id: 'refused' }), ['']);
-  await expect.poll(() => tried).toHaveLength(6);
+  await vi.advanceTimersByTimeAsync(600_000);
   outbox.add(CHANNEL, messageOf('began', { id: 'new' }), ['']);
-  await expect.poll(() => tried).toContain('new');
+  await vi.advanceTimersByTimeAsync(0);
+  outbox.stop();
+  expect(tried).toContain('new');
 });
 
 describe('the retries of a mail', () => {
@@ -117,7 +115,6 @@ describe('the retries of a mail', () => {
       validityOf: () => 'valid',
       onOutdated: () => {},
       onAttempt: () => {},
-      onStuck: () => {},
       now: () => 0,
       retryDelayMs: 1000,
     });
@@ -137,6 +134,6 @@ describe('the retries of a mail', () => {
     ['DATA', '452'],
   ])('are separate only while a mailbox is deferred at %s with %s', async (command, code) => {
     const full = reply('EENVELOPE', command, `${code} Mailbox is full`);
-    expect(await requestsAfter(full)).toBe('abc a b c abc abc abc abc');
+    expect(await requestsAfter(full)).toBe('abc a abc abc abc abc');
   });
 });
