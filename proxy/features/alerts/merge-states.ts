@@ -1,6 +1,12 @@
 /** Reconciles a cluster's state in memory with the stored one, after a store outage or a takeover. */
 
 import type { StoredClusterState } from '../../core/history/stored/alert-records.ts';
+import type { IncidentState } from '../../core/history/stored/incident-state.ts';
+
+function withReported(state: IncidentState, added: readonly string[]): IncidentState {
+  if (added.length === 0) return state;
+  return { ...state, reported: [...new Set([...(state.reported ?? []), ...added])].toSorted() };
+}
 
 /**
  * `own` has changes of this process that `stored` lacks. `isRelated` is false if `own` was built without
@@ -28,13 +34,14 @@ export function mergeStates(
   const duplicates = isRelated ? kept.duplicates : stored.duplicates;
   return {
     ...kept,
-    state: reported.length === 0 ? kept.state : { ...kept.state, reported },
+    state: withReported(kept.state, reported),
     revision: Math.max(stored.revision, own.revision) + 1,
     writer: own.writer,
     duplicates: isDuplicate
       ? [
           ...duplicates.filter(({ state }) => state.incident?.id !== otherId),
-          { state: other.state, alertIds },
+          // A duplicate reads the same records until it ends, and would take a reported outage for its own.
+          { state: withReported(other.state, reported), alertIds },
         ]
       : duplicates,
   };

@@ -20,6 +20,7 @@ import {
 import type { ClusterSnapshot } from '../../../core/wire/snapshot.ts';
 import { Scenario, channel } from '../../../testing/incident-scenario.ts';
 import { serverFacts } from '../../../testing/server-facts.ts';
+import { mergeStates } from '../merge-states.ts';
 import { initialState, step } from './engine.ts';
 
 const NAMES = ['node-1', 'node-2', 'node-3'];
@@ -141,6 +142,25 @@ describe('a reboot that Rollcall observes', () => {
     hosts.reboot('node-2', 8);
     const context = { ...hosts.context, isStateUnread: true };
     expect(step(initialState('prod'), hosts.restart().snapshot(), context).messages).toEqual([]);
+  });
+
+  test('is not counted in a duplicate incident that began without the store', () => {
+    const hosts = new Hosts('webhook');
+    hosts.reboot('node-2', 8);
+    hosts.stop('node-3').run(30);
+    const stored = { cluster: 'prod', revision: 1, writer: 'first', state: hosts.state, duplicates: [] };
+    const restored = hosts.restart().snapshot();
+    const unread = {
+      ...restored,
+      problems: (restored.problems ?? [])
+        .filter(({ subject }) => subject.member === 'node-3')
+        .map((each) => ({ ...each, since: { atMs: hosts.nowMs, witnessed: false } })),
+    };
+    const context = { ...hosts.context, settings: { ...hosts.context.settings, afterMs: 0 } };
+    const own = step(initialState('prod'), unread, { ...context, isStateUnread: true }).state;
+
+    const { duplicates } = mergeStates(stored, { ...stored, writer: 'second', state: own }, false);
+    expect(duplicates.map(({ state }) => step(state, restored, context).state.ended)).toEqual([[]]);
   });
 
   test('is not counted again in an outage that follows within seconds', () => {
