@@ -42,6 +42,14 @@ test('keeps written data after the file is reopened', async () => {
   await second.close();
 });
 
+test('creates a file that can shrink', async () => {
+  await valueOf(await openSqlite(file)).close();
+  const database = new Database(file);
+  const INCREMENTAL = 2;
+  expect(database.pragma('auto_vacuum', { simple: true })).toBe(INCREMENTAL);
+  database.close();
+});
+
 test('rejects a newer file format without modifying the file', async () => {
   const database = new Database(file);
   database.pragma('user_version = 1000');
@@ -49,6 +57,18 @@ test('rejects a newer file format without modifying the file', async () => {
   const before = await readFile(file);
   expect(await openSqlite(file)).toMatchObject({ ok: false, error: { kind: 'newer' } });
   expect(await readFile(file)).toEqual(before);
+});
+
+test('opens and reads a file on which another program holds the write lock', async () => {
+  const first = valueOf(await openSqlite(file));
+  valueOf(await first.write(batch(1, DAY_0, { changes: [change(7, DAY_0)] })));
+  await first.close();
+  const other = new Database(file).exec('BEGIN IMMEDIATE');
+  const store = valueOf(await openSqlite(file));
+  expect(valueOf(await store.lastChangeId())).toBe(7);
+  other.close();
+  valueOf(await store.write(batch(2, DAY_0 + 1, { changes: [change(8, DAY_0 + 1)] })));
+  await store.close();
 });
 
 test('copies a file in an older format before migrating it', async () => {
@@ -67,6 +87,14 @@ test('copies a file in an older format before migrating it', async () => {
   expect(copy.prepare('SELECT id FROM changes').all()).toEqual([{ id: 7 }]);
   copy.close();
   expect((await stat(`${file}.format-2`)).mode & 0o777).toBe(0o600);
+});
+
+test('neither copies nor migrates a locked file in an older format', async () => {
+  await valueOf(await openSqlite(file)).close();
+  const other = new Database(file).exec('PRAGMA user_version = 8; BEGIN IMMEDIATE');
+  expect(await openSqlite(file, { waitsForLock: false })).toMatchObject({ error: { kind: 'busy' } });
+  other.close();
+  await expect(stat(`${file}.format-8`)).rejects.toMatchObject({ code: 'ENOENT' });
 });
 
 test('keeps display links when migrating from format 3', async () => {

@@ -5,15 +5,15 @@
 
 import Database from 'better-sqlite3';
 import { bytesOnDisk } from './location/location.ts';
-import { type Connection, MEMORY, connect } from './sql/connect.ts';
+import { type Connection, type ConnectOptions, MEMORY, connect } from './sql/connect.ts';
 import { attempt } from './sql/store-error.ts';
 import { createSqlStore, type StoreBackend } from './sql/store.ts';
 import type { HistoryStore, StoreResult } from './store.ts';
 
 /** Creates the file and its directory if necessary. `:memory:` opens an in-memory database. */
-export const openSqlite = (path: string): StoreResult<HistoryStore> =>
+export const openSqlite = (path: string, options?: ConnectOptions): StoreResult<HistoryStore> =>
   attempt(() => {
-    const connection = connect(path);
+    const connection = connect(path, options);
     return createSqlStore(connection.sql, createBackend(connection, path));
   });
 

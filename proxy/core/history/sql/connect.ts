@@ -4,8 +4,9 @@ import Database from 'better-sqlite3';
 import { Kysely, SqliteDialect, type SqliteDatabase, type SqliteStatement } from 'kysely';
 import { makeDirectory } from '../../util/ownership.ts';
 import { createPrivateFile } from '../location/create-file.ts';
-import { migrate, olderVersionOf, requireSupported, requireReadable } from './migrations.ts';
+import { migrate, olderVersionOf, requireSupported, requireReadable, versionOf } from './migrations.ts';
 import { rowSearchText } from './search-text.ts';
+import { toStoreFailure } from './store-error.ts';
 import type { Sql, Tables } from './tables.ts';
 
 export const MEMORY = ':memory:';
@@ -18,19 +19,23 @@ const MAX_WAL_BYTES = 64 * 1024 * 1024;
 
 export type Connection = { sql: Sql; database: Database.Database };
 
-export function connect(path: string): Connection {
+/** `waitsForLock` applies only to opening the file. Later statements always wait. */
+export type ConnectOptions = { waitsForLock?: boolean };
+
+export function connect(path: string, { waitsForLock = true }: ConnectOptions = {}): Connection {
   if (path !== MEMORY) {
     makeDirectory(dirname(path));
     createPrivateFile(path);
   }
-  const database = new Database(path, { timeout: BUSY_TIMEOUT_MS });
+  const database = new Database(path, { timeout: waitsForLock ? BUSY_TIMEOUT_MS : 0 });
   try {
     requireSupported(database);
     backUpBeforeMigration(database, path);
     prepare(database);
     migrate(database);
-    // Detect a read-only file now rather than at the first write.
-    database.exec('BEGIN IMMEDIATE; ROLLBACK');
+    database.pragma('busy_timeout = 0');
+    requireWritable(database);
+    database.pragma(`busy_timeout = ${BUSY_TIMEOUT_MS}`);
   } catch (error) {
     database.close();
     throw error;
@@ -38,10 +43,25 @@ export function connect(path: string): Connection {
   return connectionOf(database);
 }
 
+function tryWriteLock(database: Database.Database): void {
+  database.exec('BEGIN IMMEDIATE; ROLLBACK');
+}
+
+/** Detects a read-only file now rather than at the first write. Another writer is no obstacle to reading. */
+function requireWritable(database: Database.Database): void {
+  try {
+    tryWriteLock(database);
+  } catch (error) {
+    if (toStoreFailure(error).kind !== 'busy') throw error;
+  }
+}
+
 /** Copies a file in an older format before migrating it, so that the user can downgrade. */
 function backUpBeforeMigration(database: Database.Database, path: string): void {
   const version = olderVersionOf(database);
   if (version === null) return;
+  // Fail before the copy, which would otherwise be repeated for as long as a lock prevents the migration.
+  tryWriteLock(database);
   const copy = `${path}.format-${version}`;
   // Overwrite an existing backup, which is either incomplete or identical to the new one.
   rmSync(copy, { force: true });
@@ -73,8 +93,8 @@ function connectionOf(database: Database.Database): Connection {
 }
 
 function prepare(database: Database.Database): void {
-  // This setting takes effect only if it is applied before the first table is created.
-  database.pragma('auto_vacuum = INCREMENTAL');
+  // This setting takes effect only before the first table is created, and it needs the write lock.
+  if (versionOf(database) === 0) database.pragma('auto_vacuum = INCREMENTAL');
   database.pragma('journal_mode = WAL');
   // Committed transactions must survive a power failure.
   database.pragma('synchronous = FULL');

@@ -53,7 +53,7 @@ const DESCRIPTIONS: Partial<Record<StoreFailureKind, string>> = {
   busy: 'another program is using the history',
 };
 
-function toStoreFailure(error: unknown): StoreFailure {
+export function toStoreFailure(error: unknown): StoreFailure {
   if (error instanceof StoreError) return { kind: error.kind, message: error.message };
   if (!(error instanceof Error)) return { kind: 'failed', message: String(error) };
   const kind = kindOf(error);

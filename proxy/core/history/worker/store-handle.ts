@@ -17,10 +17,13 @@ export type StoreHandle = {
   close(): Promise<void>;
 };
 
-export function createStoreHandle(path: string): StoreHandle {
+/** Tests pass `openFile` to control the attempts. */
+export function createStoreHandle(path: string, openFile = openSqlite): StoreHandle {
   let store: HistoryStore | undefined;
   let identity: string | undefined;
   let needsReopen = false;
+  /** Each wait blocks the thread, so waiting for the same lock in every call would delay the start by their sum. */
+  let wasLocked = false;
   /** Concurrent calls share one attempt to open the file. */
   let opening: Promise<Result<HistoryStore, StoreFailure>> | undefined;
 
@@ -30,7 +33,8 @@ export function createStoreHandle(path: string): StoreHandle {
       await store.close();
       store = undefined;
     }
-    const opened = await openSqlite(path);
+    const opened = await openFile(path, { waitsForLock: !wasLocked });
+    wasLocked = !opened.ok && opened.error.kind === 'busy';
     // Keep the old connection if reopening fails, because it may still serve reads.
     if (!opened.ok) return store === undefined ? opened : { ok: true, value: store };
     const before = store;

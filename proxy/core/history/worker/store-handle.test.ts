@@ -1,0 +1,24 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { err } from '../../util/result.ts';
+import { MEMORY } from '../sql/connect.ts';
+import { openSqlite } from '../sqlite.ts';
+import { createStoreHandle } from './store-handle.ts';
+
+test('waits only once for a lock that prevents opening, and opens the file after its release', async () => {
+  const waits: (boolean | undefined)[] = [];
+  let isLocked = true;
+  const handle = createStoreHandle(MEMORY, async (path, options) => {
+    waits.push(options?.waitsForLock);
+    return isLocked ? err({ kind: 'busy', message: 'locked' }) : openSqlite(path, options);
+  });
+  onTestFinished(() => handle.close());
+  const read = () => handle.use('lastChangeId', (store) => store.lastChangeId());
+
+  expect([await read(), await read()]).toMatchObject([
+    { error: { kind: 'busy' } },
+    { error: { kind: 'busy' } },
+  ]);
+  isLocked = false;
+  expect(await read()).toEqual({ ok: true, value: 0 });
+  expect(waits).toEqual([true, false, false]);
+});
