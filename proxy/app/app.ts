@@ -14,6 +14,7 @@ import { limitConnections } from '../core/http/plugins/connections.ts';
 import { apiError, sendError, rejectConnection, registerErrors } from '../core/http/plugins/errors.ts';
 import { registerHeaders } from '../core/http/plugins/headers.ts';
 import { registerHost } from '../core/http/plugins/host.ts';
+import { registerOtherOriginReport } from '../core/http/plugins/other-origin.ts';
 import { registerRouteDefaults } from '../core/http/plugins/rules.ts';
 import { registerStatic } from '../core/http/plugins/static.ts';
 import { createQuota } from '../core/http/quota.ts';
@@ -45,6 +46,7 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
   registerErrors(app);
   registerHost(app, new Set(config.hosts));
   registerRouteDefaults(app);
+  registerOtherOriginReport(app);
   registerAuthorization(app, { access, clusters: clusters.keys });
   await registerOpenApi(app, deps);
 

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import type { FastifyBaseLogger } from 'fastify';
 import { createOpenAuthenticator } from '../core/auth/authenticator.ts';
-import { basePathOf } from '../core/auth/base-path.ts';
 import { startAuthenticator } from '../core/auth/login-authenticator.ts';
 import { KEY_ROTATION_MS, openSessionKeys } from '../core/auth/session-keys.ts';
 import { openTokens, DISPLAY_LIMITS } from '../core/auth/tokens.ts';
@@ -39,7 +38,7 @@ export async function startAuth({
   const { access, publicUrl, trustedProxies } = config;
   if (access === null)
     return {
-      access: createOpenAuthenticator(trustedProxies, basePathOf(publicUrl)),
+      access: createOpenAuthenticator(trustedProxies, publicUrl),
       passwords: null,
       oidc: null,
       tokens: null,

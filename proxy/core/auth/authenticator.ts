@@ -2,6 +2,7 @@
 
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import type { LoginMethod, HeaderAuthRejection } from '../wire/login.ts';
+import { basePathOf, originOf } from './base-path.ts';
 import { type ClientOf, createClientOf } from './client-address.ts';
 import { clearCookie } from './cookie.ts';
 import type { Identity } from './session.ts';
@@ -13,6 +14,8 @@ export type Authenticator = {
   clientOf: ClientOf;
   /** The base path of the public URL, usually empty. */
   root: string;
+  /** The origin of the public URL, or null if none is configured. */
+  publicOrigin: string | null;
   /**
    * Returns null for an unauthenticated request. Synchronous, because it runs on every request and WebSocket
    * upgrade.
@@ -53,12 +56,17 @@ export const readApiToken = ({ authorization = '' }: IncomingHttpHeaders): strin
   new RegExp(`^Bearer +(${API_TOKEN_PREFIX}.*)$`, 'i').exec(authorization)?.[1] ?? null;
 
 /** The authenticator used when login is disabled. */
-export const createOpenAuthenticator = (trustedProxies: readonly string[] = [], root = ''): Authenticator => {
-  const clientOf = createClientOf(trustedProxies, null);
+export const createOpenAuthenticator = (
+  trustedProxies: readonly string[] = [],
+  publicUrl: string | null = null,
+): Authenticator => {
+  const clientOf = createClientOf(trustedProxies, publicUrl);
+  const root = basePathOf(publicUrl);
   return {
     loginMethods: [],
     clientOf,
     root,
+    publicOrigin: originOf(publicUrl),
     viewerOf: () => OPEN_VIEWER,
     headerAuthError: () => null,
     renewal: () => null,

@@ -8,3 +8,6 @@ export function stripBasePath(root: string, url: string): string {
   if (root === '' || !url.startsWith(root) || !/^(?:[/?]|$)/.test(rest)) return url;
   return rest.startsWith('/') ? rest : `/${rest}`;
 }
+
+export const originOf = (publicUrl: string | null): string | null =>
+  publicUrl === null ? null : new URL(publicUrl).origin;

@@ -6,7 +6,7 @@ import type { IncomingMessage } from 'node:http';
 import type { SessionRevocation } from '../history/store.ts';
 import type { Account } from './account.ts';
 import { type Authenticator, readApiToken } from './authenticator.ts';
-import { basePathOf } from './base-path.ts';
+import { basePathOf, originOf } from './base-path.ts';
 import { createClientOf } from './client-address.ts';
 import { type CookieScope, clearCookie, readCookie, writeCookie } from './cookie.ts';
 import type { Oidc } from './oidc/login.ts';
@@ -67,6 +67,7 @@ export function startAuthenticator(deps: AuthenticatorDeps): LoginServices {
   const { accounts, tokens, headerAuth, oidc, limits, keys, saveRevocation, now } = deps;
   const clientOf = createClientOf(deps.trustedProxies, deps.publicUrl);
   const root = basePathOf(deps.publicUrl);
+  const publicOrigin = originOf(deps.publicUrl);
   const cookieScopeOf = (request: IncomingMessage): CookieScope => ({
     secure: clientOf(request).secure,
     root,
@@ -111,6 +112,7 @@ export function startAuthenticator(deps: AuthenticatorDeps): LoginServices {
     ],
     clientOf,
     root,
+    publicOrigin,
     viewerOf(request) {
       const secret = readApiToken(request.headers);
       if (secret !== null) {

@@ -203,7 +203,7 @@ function fileName(cluster: string, { fromMs, toMs }: Range, format: Format): str
   return `rollcall-${name}-${formatTime(fromMs)}-${formatTime(toMs)}.${format}`;
 }
 
-/** Links to the dashboard pages for the range, based on the request's host. */
+/** Links to the dashboard pages for the range, at `publicUrl` if it is set, because a reverse proxy may rewrite the host. */
 function linksTo(
   request: FastifyRequest,
   root: string,
@@ -212,7 +212,7 @@ function linksTo(
   incident: IncidentResponse | null,
 ): Report['links'] {
   const secure = request.headers['x-forwarded-proto'] === 'https' || request.protocol === 'https';
-  const origin = `${secure ? 'https' : 'http'}://${request.host}${root}`;
+  const origin = (request.server.publicOrigin ?? `${secure ? 'https' : 'http'}://${request.host}`) + root;
   const base = `${origin}/clusters/${encodeURIComponent(cluster)}`;
   const second = (atMs: number, round: (seconds: number) => number): string =>
     formatRfc3339(round(atMs / SECOND_MS) * SECOND_MS);

@@ -13,6 +13,10 @@ declare module 'fastify' {
   interface FastifyContextConfig {
     access?: RouteAccess;
   }
+  interface FastifyInstance {
+    /** The origin of `publicUrl`, or null if none is configured. */
+    publicOrigin: string | null;
+  }
   interface FastifyRequest {
     /** Null for an unauthenticated request, which can only reach public routes. */
     viewer: Viewer | null;
@@ -105,6 +109,7 @@ export function registerAuthorization(
   { access, clusters }: { access: Authenticator; clusters(): readonly string[] },
 ): void {
   const routes: RouteOptions[] = [];
+  app.decorate('publicOrigin', access.publicOrigin);
   app.decorateRequest('viewer', null);
   app.decorateRequest('secure', false);
   app.addHook('onRoute', (route) => {

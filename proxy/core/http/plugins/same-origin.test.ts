@@ -16,7 +16,7 @@ it.each([
   ['ws://127.0.0.1:8484', '127.0.0.1:8484'],
   ['wss://board.example', 'board.example'],
 ])('accepts the origin %s for the host %s', (origin, host) => {
-  expect(isSameOrigin(origin, host, false)).toBe(true);
+  expect(isSameOrigin({ origin, host }, false, null)).toBe(true);
 });
 
 it.each([
@@ -26,7 +26,7 @@ it.each([
   ['wss://board.example', true],
   [undefined, true],
 ])('accepts the origin %s over HTTPS: %s', (origin, may) => {
-  expect(isSameOrigin(origin, 'board.example', true)).toBe(may);
+  expect(isSameOrigin({ origin, host: 'board.example' }, true, null)).toBe(may);
 });
 
 it.each([
@@ -50,7 +50,28 @@ it.each([
   ['http://localhost:8484', ''],
   ['http://localhost:8484', 'evil.example/@localhost:8484'],
 ])('rejects the origin %s for the host %s', (origin, host) => {
-  expect(isSameOrigin(origin, host, false)).toBe(false);
+  expect(isSameOrigin({ origin, host }, false, null)).toBe(false);
+});
+
+describe('with a public URL', () => {
+  it('accepts its origin with a WebSocket scheme', () => {
+    const headers = { origin: 'wss://board.example', host: '127.0.0.1:8484' };
+    expect(isSameOrigin(headers, false, 'https://board.example')).toBe(true);
+  });
+
+  it('rejects its HTTP origin for an HTTPS request', () => {
+    const headers = { origin: 'http://board.example', host: 'board.example' };
+    expect(isSameOrigin(headers, true, 'http://board.example')).toBe(false);
+  });
+
+  it.each([
+    ['same-origin', true],
+    ['same-site', false],
+    [undefined, false],
+  ])('on another port, accepts the default port with Sec-Fetch-Site %s: %s', (site, may) => {
+    const headers = { origin: 'https://board.example', host: 'board.example', 'sec-fetch-site': site };
+    expect(isSameOrigin(headers, true, 'https://board.example:8443')).toBe(may);
+  });
 });
 
 describe('passesCsrfCheck', () => {
@@ -65,12 +86,15 @@ describe('passesCsrfCheck', () => {
     [{ host, 'x-rollcall': '1', 'sec-fetch-site': 'none' }],
     [{ host: 'board.example', origin: 'https://board.example' }],
   ])('accepts %j', (headers) => {
-    expect(passesCsrfCheck(headers, false)).toBe(true);
+    expect(passesCsrfCheck(headers, false, null)).toBe(true);
   });
 
   it('rejects an HTTP origin on an HTTPS server', () => {
     const headers = { host, origin, 'x-rollcall': '1' };
-    expect([passesCsrfCheck(headers, false), passesCsrfCheck(headers, true)]).toEqual([true, false]);
+    expect([passesCsrfCheck(headers, false, null), passesCsrfCheck(headers, true, null)]).toEqual([
+      true,
+      false,
+    ]);
   });
 
   it.each([
@@ -95,6 +119,6 @@ describe('passesCsrfCheck', () => {
     [{ host, referer: `${origin}/clusters/prod` }],
     [{ host, cookie: 'origin=http://localhost:8484' }],
   ])('rejects %j', (headers) => {
-    expect(passesCsrfCheck(headers, false)).toBe(false);
+    expect(passesCsrfCheck(headers, false, null)).toBe(false);
   });
 });

@@ -4,7 +4,7 @@
  */
 
 import type { IncomingMessage } from 'node:http';
-import type { FastifyInstance } from 'fastify';
+import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type { Authenticator } from '../../auth/authenticator.ts';
 import { type Viewer, allows, findVisibleCluster } from '../../auth/viewer.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
@@ -24,7 +24,7 @@ export type EventsEndpoint = {
   /** The HTTP server's `shouldUpgradeCallback`. A request that is not upgraded is routed normally. */
   shouldUpgrade(request: IncomingMessage): boolean;
   /** Returns the error for an events request that was not upgraded. */
-  rejectionFor(request: IncomingMessage): ForwardRejection;
+  rejectionFor(request: FastifyRequest): ForwardRejection;
   register(app: FastifyInstance): void;
   close(): void;
 };
@@ -35,6 +35,10 @@ const MAX_SOCKETS_PER_ADDRESS = 50;
 const MAX_BUFFERED_BYTES = 1024 * 1024;
 /** LXD's response to a request without a WebSocket upgrade. */
 const BAD_REQUEST: ForwardRejection = { status: 400, error: 'Bad Request' };
+const OTHER_ORIGIN: ForwardRejection = {
+  status: 403,
+  error: 'cross-origin requests for events are not allowed',
+};
 
 export type EventsEndpointDeps = {
   clusters: Clusters;
@@ -63,7 +67,7 @@ export function createEventsEndpoint({ clusters, hosts, access }: EventsEndpoint
     if (!parsed.ok) return err(parsed.rejection);
     if (parsed.request.kind !== 'listen' || request.method !== 'GET') return err(BAD_REQUEST);
     const { cluster, filter } = parsed.request;
-    const { origin, host } = request.headers;
+    const { host } = request.headers;
     if (host !== undefined && !isAllowedHost(host, hosts))
       return err({ status: MISDIRECTED, error: unknownHostMessage(host) });
     const viewer = access.viewerOf(request);
@@ -74,8 +78,8 @@ export function createEventsEndpoint({ clusters, hosts, access }: EventsEndpoint
     if (!allows('viewer', viewer)) return err({ status: 403, error: NOT_ALLOWED.message });
     const target = findVisibleCluster(clusters, cluster, viewer.clusters);
     if (target === undefined) return err({ status: 404, error: 'not found' });
-    if (!isSameOrigin(origin, host, access.clientOf(request).secure))
-      return err({ status: 403, error: 'cross-origin requests for events are not allowed' });
+    if (!isSameOrigin(request.headers, access.clientOf(request).secure, access.publicOrigin))
+      return err(OTHER_ORIGIN);
     if (quota.isFull(access.clientOf(request).address))
       return err({ status: 429, error: `${quota.limit} sockets are already open from your address` });
     if (sockets.isFull()) return err({ status: 503, error: `${MAX_SOCKETS} sockets are already open` });
@@ -86,8 +90,10 @@ export function createEventsEndpoint({ clusters, hosts, access }: EventsEndpoint
     shouldUpgrade: (request) =>
       request.headers.upgrade?.toLowerCase() === 'websocket' && hasSingleHost(request) && admit(request).ok,
     rejectionFor(request) {
-      const admission = admit(request);
-      return admission.ok ? BAD_REQUEST : admission.error;
+      const admission = admit(request.raw);
+      if (admission.ok) return BAD_REQUEST;
+      if (admission.error !== OTHER_ORIGIN) return admission.error;
+      return { ...OTHER_ORIGIN, error: request.server.reportOtherOrigin(request) };
     },
     register(app) {
       app.server.on('upgrade', (request, socket, head) => {

@@ -47,7 +47,7 @@ export function registerForward(app: FastifyInstance, { clusters, events, now }:
     const parsed = parseForward(request.raw.url ?? '');
     if (!parsed.ok) return send(reply, envelope(parsed.rejection.status, parsed.rejection.error));
     if (parsed.request.kind === 'listen') {
-      const { status, error } = events.rejectionFor(request.raw);
+      const { status, error } = events.rejectionFor(request);
       return send(reply, envelope(status, error));
     }
     const forwarder = forwarderOf(parsed.request.cluster, request);
