@@ -34,7 +34,7 @@ test('logs in through the provider, returns to the original page and logs out', 
   await expect(board.header).toContainText('live');
   const cookies = await page.context().cookies(publicUrl);
   expect(cookies.map((cookie) => [cookie.name, cookie.sameSite, cookie.httpOnly])).toEqual([
-    ['rollcall', 'Strict', true],
+    [expect.stringMatching(/^rollcall_/), 'Strict', true],
   ]);
 
   await page.getByRole('banner').getByRole('button', { name: 'Logged in' }).click();

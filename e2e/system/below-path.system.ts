@@ -110,7 +110,7 @@ describe.each(KINDS)('Rollcall under a base path behind $title', (kind) => {
       expect(new URL(page.url()).pathname).toBe(`${ROOT}/clusters/lxd`);
       await expect.poll(() => page.getByRole('banner').textContent(), POLL_OPTIONS).toContain('live');
       expect(await page.context().cookies()).toMatchObject([
-        { name: '__Secure-rollcall', path: ROOT, httpOnly: true, secure: true },
+        { name: expect.stringMatching(/^__Secure-rollcall_/), path: ROOT, httpOnly: true, secure: true },
       ]);
 
       const file = await page.evaluate(

@@ -74,7 +74,7 @@ it('sessions and logouts survive restarts', async () => {
   expect([await ask(second, one), await ask(second, other)]).toEqual([401, 200]);
   expect(await ask(second, other, 'DELETE', '/api/sessions')).toBe(200);
   expect(await ask(await start(), other)).toBe(401);
-  for (const secret of ['correct horse', one.slice('rollcall='.length), cheapHash('correct horse')])
+  for (const secret of ['correct horse', one.slice(one.indexOf('=') + 1), cheapHash('correct horse')])
     expect(logged).not.toContain(secret);
 });
 
@@ -123,7 +123,7 @@ describe('display links', () => {
     expect((await enter(url, token)).status).toBe(401);
     expect(await ask(url, cookie)).toBe(401);
     expect(logged).toContain('"level":');
-    for (const secret of [token, cookie.slice('rollcall='.length)]) expect(logged).not.toContain(secret);
+    for (const secret of [token, cookie.slice(cookie.indexOf('=') + 1)]) expect(logged).not.toContain(secret);
   });
 
   it('survive restarts, as do revocations', async () => {

@@ -4,7 +4,6 @@ import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import type { LoginMethod, HeaderAuthRejection } from '../wire/login.ts';
 import { basePathOf, originOf } from './base-path.ts';
 import { type ClientOf, createClientOf } from './client-address.ts';
-import { clearCookie } from './cookie.ts';
 import type { Identity } from './session.ts';
 import { OPEN_VIEWER, type Viewer } from './viewer.ts';
 
@@ -26,8 +25,8 @@ export type Authenticator = {
    * accepted.
    */
   headerAuthError(request: IncomingMessage): HeaderAuthRejection | null;
-  /** Returns a `Set-Cookie` value that extends the session, or null if renewal is not due yet. */
-  renewal(request: IncomingMessage, viewer: Viewer): string | null;
+  /** Returns the `Set-Cookie` values that extend the session. Empty if renewal is not due yet. */
+  renewal(request: IncomingMessage, viewer: Viewer): string[];
   /**
    * Calls the listener once when the viewer's session or token becomes invalid. Returns an unsubscribe
    * function.
@@ -40,10 +39,10 @@ export type Authenticator = {
   tokenError(request: IncomingMessage): 'revoked' | 'unreadable' | null;
   /** Display name of the OIDC provider, or null if none is configured. */
   provider: string | null;
-  /** Starts a session. `cookie` is the `Set-Cookie` value. */
-  startSession(request: IncomingMessage, identity: Identity): { viewer: Viewer; cookie: string };
-  /** Ends this session or all of the user's sessions. Returns a `Set-Cookie` value that clears the cookie. */
-  endSession(request: IncomingMessage, viewer: Viewer | null, which: 'this' | 'all'): string;
+  /** Starts a session. `cookies` has the `Set-Cookie` values. */
+  startSession(request: IncomingMessage, identity: Identity): { viewer: Viewer; cookies: string[] };
+  /** Ends this session or all of the user's sessions. Returns the `Set-Cookie` values that clear it. */
+  endSession(request: IncomingMessage, viewer: Viewer | null, which: 'this' | 'all'): string[];
   /** Checks for ended sessions now, without waiting for the periodic check. */
   checkSessions(): void;
   close(): void;
@@ -69,14 +68,14 @@ export const createOpenAuthenticator = (
     publicOrigin: originOf(publicUrl),
     viewerOf: () => OPEN_VIEWER,
     headerAuthError: () => null,
-    renewal: () => null,
+    renewal: () => [],
     onSessionEnd: () => () => {},
     tokenError: () => null,
     provider: null,
     startSession() {
       throw new Error('cannot start a session: login is disabled');
     },
-    endSession: (request) => clearCookie({ secure: clientOf(request).secure, root }),
+    endSession: () => [],
     checkSessions: () => {},
     close: () => {},
   };

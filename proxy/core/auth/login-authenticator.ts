@@ -8,9 +8,9 @@ import type { Account } from './account.ts';
 import { type Authenticator, readApiToken } from './authenticator.ts';
 import { basePathOf, originOf } from './base-path.ts';
 import { createClientOf } from './client-address.ts';
-import { type CookieScope, clearCookie, readCookie, writeCookie } from './cookie.ts';
 import type { Oidc } from './oidc/login.ts';
 import { type Passwords, createPasswords } from './password-login.ts';
+import { createSessionCookies } from './session-cookies.ts';
 import type { SessionKeys } from './session-keys.ts';
 import type { SessionLimits } from './session.ts';
 import type { SessionClaims, Identity, SessionGrant } from './session.ts';
@@ -68,10 +68,6 @@ export function startAuthenticator(deps: AuthenticatorDeps): LoginServices {
   const clientOf = createClientOf(deps.trustedProxies, deps.publicUrl);
   const root = basePathOf(deps.publicUrl);
   const publicOrigin = originOf(deps.publicUrl);
-  const cookieScopeOf = (request: IncomingMessage): CookieScope => ({
-    secure: clientOf(request).secure,
-    root,
-  });
   const passwords = accounts.length === 0 ? null : createPasswords(accounts, limits, now);
   const startedAtMs = now();
   /** If the revocations could not be read, reject every session that predates this start. */
@@ -99,11 +95,16 @@ export function startAuthenticator(deps: AuthenticatorDeps): LoginServices {
     tokens.reload();
     sessions.check();
   }, deps.checkIntervalMs);
-  const sealedIn = (request: IncomingMessage): string | null =>
-    readCookie(request.headers, cookieScopeOf(request));
+  const cookies = createSessionCookies({
+    sessions,
+    clientOf,
+    root,
+    publicOrigin,
+    currentKeyId: () => keys.current(now()).id,
+  });
   const sessionIn = (request: IncomingMessage): Viewer | null => {
-    const sealed = sealedIn(request);
-    return sealed === null ? null : sessions.find(sealed);
+    const cookie = cookies.find(request);
+    return cookie && sessions.find(cookie.sealed);
   };
   const access: Authenticator = {
     loginMethods: [
@@ -130,27 +131,23 @@ export function startAuthenticator(deps: AuthenticatorDeps): LoginServices {
       const headerResult = headerAuth?.(request) ?? null;
       return headerResult === null || headerResult.ok ? null : headerResult.error;
     },
-    renewal(request, viewer) {
-      const renewed = sessions.renew(viewer);
-      return renewed && writeCookie(renewed.sealed, renewed.forMs, cookieScopeOf(request));
-    },
+    renewal: (request, viewer) => cookies.renew(request, viewer, sessions.renew(viewer)),
     onSessionEnd: sessions.onSessionEnd,
     tokenError(request) {
       const secret = readApiToken(request.headers);
       if (secret !== null) return tokens.isUnverifiable(secret) ? 'unreadable' : null;
-      const sealed = sealedIn(request);
-      const claims = sealed === null ? null : sessions.read(sealed);
+      const claims = cookies.find(request)?.claims;
       return claims?.by === 'display' ? tokens.whyEnded(claims) : null;
     },
     provider: oidc?.label ?? null,
     startSession(request, identity) {
       const { viewer, sealed } = sessions.begin(identity);
       const forMs = (viewer.session?.endsAtMs ?? 0) - now();
-      return { viewer, cookie: writeCookie(sealed, forMs, cookieScopeOf(request)) };
+      return { viewer, cookies: cookies.start(request, identity, { sealed, forMs }) };
     },
     endSession(request, viewer, which) {
       if (viewer !== null) sessions[which === 'this' ? 'end' : 'endAll'](viewer);
-      return clearCookie(cookieScopeOf(request));
+      return cookies.clear(request);
     },
     checkSessions: sessions.check,
     close: () => clearInterval(checkTimer),

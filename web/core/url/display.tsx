@@ -4,6 +4,7 @@
  */
 
 import { type ReactNode, createContext, use, useMemo, useSyncExternalStore } from 'react';
+import { appearanceCookieName } from '~domain/access/appearance-cookie.ts';
 import { type Zone, toZone } from '../../lib/time/instant.ts';
 import { BASE_PATH, pagePath } from './base-path.ts';
 import { type Param, withParam } from './param.ts';
@@ -73,7 +74,7 @@ export function syncAppearanceCookie(): void {
     );
     const maxAgeS = params.size === 0 ? 0 : 31_536_000;
     params.set('here', new Intl.DateTimeFormat().resolvedOptions().timeZone);
-    document.cookie = `rollcall-appearance=${params}; path=${BASE_PATH || '/'}; samesite=strict; max-age=${maxAgeS}`;
+    document.cookie = `${appearanceCookieName(location.port)}=${params}; path=${BASE_PATH || '/'}; samesite=strict; max-age=${maxAgeS}`;
   } catch {
     // Without the cookie, the server renders the defaults and the client corrects them.
   }

@@ -135,8 +135,16 @@ describe('rendering per viewer', () => {
     expect(new Set(times)).toEqual(new Set(['1|/clusters/prod|prod,lab|prod|']));
     clusters.publish(cluster('prod'));
     expect(await shownAt('/clusters/prod')).toMatch(/^2\|/);
-    expect(await shownAt('/clusters/prod', { cookie: 'a=b; rollcall-appearance=zone=local' })).toMatch(
-      /^3\|/,
-    );
+    expect(
+      await shownAt('/clusters/prod', { cookie: 'a=b; rollcall-appearance_default=zone=local' }),
+    ).toMatch(/^3\|/);
+  });
+
+  it('ignores the appearance of an installation on another port', async () => {
+    await start();
+    const cookie = 'rollcall-appearance_9001=zone=local';
+    const plain = await shownAt('/clusters/prod');
+    expect(await shownAt('/clusters/prod', { host: 'localhost:9002', cookie })).toBe(plain);
+    expect(await shownAt('/clusters/prod', { host: 'localhost:9001', cookie })).not.toBe(plain);
   });
 });

@@ -6,8 +6,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { FastifyRequest } from 'fastify';
+import { listCookies } from '../../auth/cookie.ts';
 import { type Viewer, listVisibleClusters, toSessionViewer } from '../../auth/viewer.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
+import { appearanceCookieName } from '../../domain/access/appearance-cookie.ts';
 import { assessmentAtTime, assessmentOf } from '../../domain/briefing/assessment.ts';
 import { knownProblemsFirst } from '../../domain/verdict/cluster-order.ts';
 import { summariesOf } from '../../domain/verdict/cluster-summary.ts';
@@ -23,7 +25,6 @@ type Renderer<Result> = (request: FastifyRequest) => Promise<Result | null>;
  * Matches the server-rendered pages: the cluster list, cluster overviews, member pages and wall dashboards.
  */
 const RENDERED_PATHS = /^\/(?:clusters\/([^/]+)(?:\/members\/[^/]+)?|wall(?:\/([^/]+))?)?$/;
-const APPEARANCE_COOKIE = /(?:^|; ?)rollcall-appearance=([^;]*)/;
 
 /** Identical requests share a response for this long, unless a cluster changes. */
 const CACHE_TTL_MS = 1000;
@@ -86,8 +87,14 @@ export function createRenderer<Result>(deps: RendererDeps<Result>): Renderer<Res
   };
 }
 
-const appearanceOf = ({ headers }: FastifyRequest): string =>
-  APPEARANCE_COOKIE.exec(headers.cookie ?? '')?.[1] ?? '';
+/** If a reverse proxy rewrites the Host header, the browser's port is that of the public URL. */
+function appearanceOf({ headers, server }: FastifyRequest): string {
+  const [cookie] = [`http://${headers.host}`, server.publicOrigin].flatMap((origin) => {
+    const url = URL.parse(origin ?? '');
+    return url === null ? [] : listCookies(headers, `${appearanceCookieName(url.port)}=`);
+  });
+  return cookie?.value ?? '';
+}
 
 const isSame = (a: readonly unknown[], b: readonly unknown[]): boolean =>
   a.length === b.length && a.every((view, index) => view === b[index]);

@@ -152,8 +152,7 @@ export function registerAuthorization(
       Object.keys(new Object(request.query)).some((each) => !DISPLAY_QUERY_PARAMS.has(each))
     )
       return sendError(request, reply, 403, LIVE_DATA_ONLY);
-    const renewed = access.renewal(request.raw, viewer);
-    if (renewed !== null) void reply.header('set-cookie', renewed);
+    for (const cookie of access.renewal(request.raw, viewer)) void reply.header('set-cookie', cookie);
     return rejectHiddenCluster(request, reply, viewer, clusters());
   });
 }

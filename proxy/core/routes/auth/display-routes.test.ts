@@ -221,7 +221,7 @@ describe('a display link', () => {
       by: 'display',
     });
     expect(answer.headers['set-cookie']).toMatch(
-      /^rollcall=[^;]+; Max-Age=34560000; Path=\/; HttpOnly; SameSite=Strict$/,
+      /^rollcall_k=[^;]+; Max-Age=34560000; Path=\/; HttpOnly; SameSite=Strict$/,
     );
     expect((await get('/api/clusters/lab', cookieOf(answer))).statusCode).toBe(200);
   });

@@ -16,7 +16,7 @@ import {
   DisplaysResponse,
 } from '../../wire/display.ts';
 import { SessionResponse } from '../../wire/login.ts';
-import { sendSession, setCookie } from './session-response.ts';
+import { sendSession, setCookies } from './session-response.ts';
 import {
   BODY_LIMIT,
   type TokenKind,
@@ -109,9 +109,9 @@ export function registerDisplays(app: FastifyInstance, deps: TokenRoutesDeps): v
       if (request.viewer !== null && request.viewer.by !== 'display') {
         access.endSession(request.raw, request.viewer, 'this');
       }
-      const { viewer, cookie } = access.startSession(request.raw, result.value.identity);
+      const { viewer, cookies } = access.startSession(request.raw, result.value.identity);
       if (result.value.first) audit.add('display-link-used', viewer, request.raw);
-      setCookie(reply, cookie);
+      setCookies(reply, cookies);
       return sendSession(reply, access, viewer);
     },
   );

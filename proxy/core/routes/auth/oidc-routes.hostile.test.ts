@@ -8,9 +8,11 @@ import {
   KEY,
   type LogInApp,
   createBrowser,
+  HOME,
   makeLogInApp,
   settingsFor,
 } from '../../../testing/login-app.ts';
+import { pendingCookieOf } from '../../auth/cookie.ts';
 import { OIDC_CALLBACK_PATH, OIDC_PATH } from '../../auth/oidc/settings.ts';
 import { type HostileProvider, startHostileProvider } from '../../auth/oidc/testing/hostile-provider.ts';
 import { seal } from '../../auth/seal.ts';
@@ -131,7 +133,7 @@ describe('an invalid callback', () => {
       [seal(pending, KEY), null],
     ] as const) {
       const browser = createBrowser(app.app);
-      browser.cookies.set('rollcall-log-in', cookie);
+      browser.cookies.set(pendingCookieOf(HOME).name, cookie);
       const back = await comeBack(
         browser,
         new URLSearchParams({ code: 'c', state: 's', iss: provider.issuer }),

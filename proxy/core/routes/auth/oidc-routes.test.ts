@@ -11,6 +11,7 @@ import {
   makeLogInApp,
   settingsFor,
 } from '../../../testing/login-app.ts';
+import { pendingCookieOf } from '../../auth/cookie.ts';
 import { OIDC_CALLBACK_PATH, OIDC_PATH } from '../../auth/oidc/settings.ts';
 import { type RealProvider, startRealProvider } from '../../auth/oidc/testing/real-provider.ts';
 import { createVisitor } from '../../auth/oidc/testing/visitor.ts';
@@ -110,7 +111,7 @@ it('redirects to the provider with parameters that bind the login to the browser
     code_challenge_method: 'S256',
   });
   const cookie = String(answer.headers['set-cookie']);
-  expect(cookie).toMatch(/^rollcall-log-in=[\w.-]+; Max-Age=600; Path=\/; HttpOnly; SameSite=Lax$/);
+  expect(cookie).toMatch(/^rollcall-log-in_\w{8}=[\w.-]+; Max-Age=600; Path=\/; HttpOnly; SameSite=Lax$/);
   for (const text of [url.searchParams.get('state'), url.searchParams.get('nonce'), 'wall'])
     expect(cookie).not.toContain(text);
 });
@@ -158,8 +159,19 @@ it('sets a Secure __Host- login cookie for HTTPS', async () => {
   const browser = createBrowser(at.app);
   const answer = await browser.go(OIDC_PATH);
   expect(answer.headers['set-cookie']).toMatch(
-    /^__Host-rollcall-log-in=[\w.-]+; Max-Age=600; Path=\/; HttpOnly; SameSite=Lax; Secure$/,
+    /^__Host-rollcall-log-in_\w{8}=[\w.-]+; Max-Age=600; Path=\/; HttpOnly; SameSite=Lax; Secure$/,
   );
+});
+
+it('keeps the pending logins of two installations on one host apart', async () => {
+  const other = await start({ redirectUri: CALLBACK.replace('.org', '.org:8485') });
+  const names = new Set<string>();
+  for (const at of [app, other]) {
+    const browser = createBrowser(at.app);
+    await browser.go(`${OIDC_PATH}?moved=1`);
+    for (const name of browser.cookies.keys()) names.add(name);
+  }
+  expect(names.size).toBe(2);
 });
 
 describe('the OIDC callback', () => {
@@ -173,8 +185,8 @@ describe('the OIDC callback', () => {
       '/clusters/prod?at=2026-11-20T03:12:07Z#x',
     ]);
     expect(answer.headers['set-cookie']).toEqual([
-      'rollcall-log-in=; Max-Age=0; Path=/; HttpOnly; SameSite=Lax',
-      expect.stringMatching(/^rollcall=[\w.-]+; Max-Age=3600; Path=\/; HttpOnly; SameSite=Strict$/),
+      expect.stringMatching(/^rollcall-log-in_\w{8}=; Max-Age=0; Path=\/; HttpOnly; SameSite=Lax$/),
+      expect.stringMatching(/^rollcall_k=[\w.-]+; Max-Age=3600; Path=\/; HttpOnly; SameSite=Strict$/),
     ]);
     expect(await viewerOf(browser)).toEqual(viewer);
     expect((await browser.go('/api/clusters')).statusCode).toBe(200);
@@ -267,7 +279,7 @@ describe('an OIDC session', () => {
       app.app.inject({
         method: 'DELETE',
         url: path,
-        headers: { 'x-rollcall': '1', cookie: `rollcall=${cookies.get('rollcall')}` },
+        headers: { 'x-rollcall': '1', cookie: `rollcall_k=${cookies.get('rollcall_k')}` },
       });
     expect((await leave('/api/session', one.cookies)).statusCode).toBe(200);
     expect([await viewerOf(one), await viewerOf(other)]).toEqual([
@@ -300,10 +312,10 @@ describe('an OIDC session', () => {
   it('has a cookie that is not interchangeable with the login cookie', async () => {
     const browser = createBrowser(app.app);
     await browser.go(OIDC_PATH);
-    browser.cookies.set('rollcall', browser.cookies.get('rollcall-log-in') ?? '');
+    browser.cookies.set('rollcall_k', browser.cookies.get(pendingCookieOf(HOME).name) ?? '');
     expect(await viewerOf(browser)).toBeNull();
     const { browser: known } = await logIn('ana');
-    known.cookies.set('rollcall-log-in', known.cookies.get('rollcall') ?? '');
+    known.cookies.set(pendingCookieOf(HOME).name, known.cookies.get('rollcall_k') ?? '');
     expect((await known.go(`${OIDC_CALLBACK_PATH}?code=x&state=undefined`)).headers.location).toBe(
       '/login?problem=expired&next=%2F',
     );

@@ -6,7 +6,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { Authenticator } from '../../auth/authenticator.ts';
-import { PENDING_COOKIE, clearCookie, readCookie, writeCookie } from '../../auth/cookie.ts';
+import { clearCookie, pendingCookieOf, readCookie, writeCookie } from '../../auth/cookie.ts';
 import type { Oidc } from '../../auth/oidc/login.ts';
 import { OIDC_CALLBACK_PATH, OIDC_PATH, PENDING_MS } from '../../auth/oidc/settings.ts';
 import { safeRedirectPath } from '../../domain/access/login-redirect.ts';
@@ -64,7 +64,7 @@ export function registerOidcLogin(app: FastifyInstance, { access, oidc, audit }:
       const { url, sealed } = started.value;
       void reply.header(
         'set-cookie',
-        writeCookie(sealed, PENDING_MS, { secure: request.secure, root }, PENDING_COOKIE),
+        writeCookie(sealed, PENDING_MS, { secure: request.secure, root }, pendingCookieOf(oidc.home)),
       );
       return redirect(reply, url);
     },
@@ -86,13 +86,13 @@ export function registerOidcLogin(app: FastifyInstance, { access, oidc, audit }:
     async (request, reply) => {
       if (oidc === null) return reply.code(404).send(NO_PROVIDER);
       const scope = { secure: request.secure, root };
-      const sealed = readCookie(request.headers, scope, PENDING_COOKIE);
+      const sealed = readCookie(request.headers, scope, pendingCookieOf(oidc.home));
       const next = oidc.nextOf(sealed) ?? '/';
       const identity = await oidc.finish(sealed, new URLSearchParams(request.raw.url?.split('?')[1] ?? ''));
       // The state cookie is single-use. Keep it if the state does not match, so a forged callback cannot
       // cancel a login.
       if (identity.ok || identity.error.problem !== 'expired')
-        void reply.header('set-cookie', clearCookie(scope, PENDING_COOKIE));
+        void reply.header('set-cookie', clearCookie(scope, pendingCookieOf(oidc.home)));
       if (!identity.ok) {
         const { problem, name } = identity.error;
         logFailure(request, identity.error);
@@ -100,9 +100,9 @@ export function registerOidcLogin(app: FastifyInstance, { access, oidc, audit }:
         return redirectToError(reply, problem, next);
       }
       if (request.viewer !== null) access.endSession(request.raw, request.viewer, 'this');
-      const { viewer, cookie } = access.startSession(request.raw, identity.value);
+      const { viewer, cookies } = access.startSession(request.raw, identity.value);
       audit.add('log-in', viewer, request.raw);
-      void reply.header('set-cookie', cookie);
+      for (const cookie of cookies) void reply.header('set-cookie', cookie);
       return redirect(reply, root + next);
     },
   );

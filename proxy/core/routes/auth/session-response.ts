@@ -17,6 +17,7 @@ export const sendSession = (
   } satisfies SessionResponse);
 
 /** Replaces any session renewal cookie that is already set on the reply. */
-export const setCookie = (reply: FastifyReply, cookie: string): void => {
-  void reply.removeHeader('set-cookie').header('set-cookie', cookie);
+export const setCookies = (reply: FastifyReply, cookies: readonly string[]): void => {
+  void reply.removeHeader('set-cookie');
+  for (const cookie of cookies) void reply.header('set-cookie', cookie);
 };

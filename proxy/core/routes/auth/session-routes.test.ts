@@ -114,7 +114,7 @@ describe('logging in', () => {
       refused: null,
     });
     expect(answer.headers['set-cookie']).toMatch(
-      /^rollcall=[A-Za-z0-9_.-]+; Max-Age=36000; Path=\/; HttpOnly; SameSite=Strict$/,
+      /^rollcall_k=[A-Za-z0-9_.-]+; Max-Age=36000; Path=\/; HttpOnly; SameSite=Strict$/,
     );
     expect(answer.headers['cache-control']).toBe('no-store');
     expect(await status(cookieOf(answer))).toBe(200);
@@ -193,7 +193,7 @@ describe('logging in', () => {
     const https = { headers: { 'x-forwarded-proto': 'https' }, at: secure };
     const answer = await logIn('ana', PASSWORD, https);
     expect(answer.headers['set-cookie']).toMatch(
-      /^__Host-rollcall=[^;]+; Max-Age=36000; Path=\/; HttpOnly; SameSite=Strict; Secure$/,
+      /^__Host-rollcall_k=[^;]+; Max-Age=36000; Path=\/; HttpOnly; SameSite=Strict; Secure$/,
     );
     const cookie = cookieOf(answer);
     const ask = (sent: TestRequestOptions) =>
@@ -292,7 +292,7 @@ describe('a session', () => {
     nowMs += 2 * HOUR;
     const renewed = await send('GET', '/api/clusters', undefined, { cookie });
     expect(renewed.headers['set-cookie']).toMatch(
-      /^rollcall=[^;]+; Max-Age=36000; Path=\/; HttpOnly; SameSite=Strict$/,
+      /^rollcall_k=[^;]+; Max-Age=36000; Path=\/; HttpOnly; SameSite=Strict$/,
     );
     nowMs += LIMITS.idleMs - 1;
     expect(await status(cookie)).toBe(401);
@@ -308,7 +308,7 @@ describe('a session', () => {
     nowMs += 2 * HOUR;
     const client = openStream(port, '', [`Cookie: ${cookie}`]);
     await until(() => client.head() !== '');
-    expect(client.head()).toMatch(/\r\nset-cookie: rollcall=/i);
+    expect(client.head()).toMatch(/\r\nset-cookie: rollcall_k=/i);
   });
 
   it('is rejected if its cookie is malformed', async () => {
@@ -345,7 +345,7 @@ describe('logging out', () => {
     const answer = await send('DELETE', '/api/session', undefined, { cookie: one });
     expect([answer.statusCode, answer.headers['set-cookie']]).toEqual([
       200,
-      'rollcall=; Max-Age=0; Path=/; HttpOnly; SameSite=Strict',
+      'rollcall_k=; Max-Age=0; Path=/; HttpOnly; SameSite=Strict',
     ]);
     expect(SessionResponse.parse(answer.json()).viewer).toBeNull();
     expect([await status(one), await status(other)]).toEqual([401, 200]);
@@ -357,7 +357,7 @@ describe('logging out', () => {
     const cookie = await loggedIn();
     nowMs += 2 * HOUR;
     const answer = await send('DELETE', '/api/session', undefined, { cookie });
-    expect(cookieOf(answer)).toBe('rollcall=');
+    expect(cookieOf(answer)).toBe('rollcall_k=');
   });
 
   it('everywhere ends all sessions of that account', async () => {

@@ -7,7 +7,7 @@ import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { ApiError } from '../../wire/api.ts';
 import { LoginRequest, SessionResponse } from '../../wire/login.ts';
-import { sendSession, setCookie } from './session-response.ts';
+import { sendSession, setCookies } from './session-response.ts';
 
 export type SessionRoutesDeps = { access: Authenticator; passwords: Passwords | null; audit: Audit };
 
@@ -59,9 +59,9 @@ export function registerSession(app: FastifyInstance, { access, passwords, audit
         return sendLoginError(reply, identity.error);
       }
       if (request.viewer !== null) access.endSession(request.raw, request.viewer, 'this');
-      const { viewer, cookie } = access.startSession(request.raw, identity.value);
+      const { viewer, cookies } = access.startSession(request.raw, identity.value);
       audit.add('log-in', viewer, request.raw);
-      setCookie(reply, cookie);
+      setCookies(reply, cookies);
       return send(reply, viewer);
     },
   );
@@ -79,7 +79,7 @@ export function registerSession(app: FastifyInstance, { access, passwords, audit
     },
     (request, reply) => {
       const { viewer } = request;
-      setCookie(reply, access.endSession(request.raw, viewer, 'this'));
+      setCookies(reply, access.endSession(request.raw, viewer, 'this'));
       // There is no session to log out of, so skip the audit entry.
       if (viewer === null || viewer.session === null) return send(reply, viewer);
       audit.add('log-out', viewer, request.raw);
@@ -101,7 +101,7 @@ export function registerSession(app: FastifyInstance, { access, passwords, audit
     (request, reply) => {
       const viewer = viewerOf(request);
       if (viewer.session === null) return reply.code(409).send(NO_SESSION);
-      setCookie(reply, access.endSession(request.raw, viewer, 'all'));
+      setCookies(reply, access.endSession(request.raw, viewer, 'all'));
       audit.add('log-out-everywhere', viewer, request.raw);
       return send(reply, null);
     },
