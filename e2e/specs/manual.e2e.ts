@@ -12,6 +12,9 @@ test('the help page leads to the manual, whose links open other pages at their h
   await expect(board.title).toHaveText('Configuration');
   await expect(page.locator('#https')).toBeInViewport();
 
+  await page.goto('/docs/alerts#pagerduty');
+  await expect(page.locator('#pagerduty')).toBeInViewport();
+
   const response = await page.goto('/docs/incidents#silences');
   expect(response?.status()).toBe(200);
   await expect(page.locator('#silences')).toBeInViewport();

@@ -8,8 +8,8 @@ import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { adaptCommands } from './adapt-commands.ts';
 import { Article } from './Article.tsx';
 import { GUIDE, type ManualEntry, ManualIndex, REFERENCE } from './components/ManualIndex.tsx';
+import { movedTo } from './moved.ts';
 import { type ParsedPage, parsePage, plainText } from './parse-page.ts';
-import { MOVED } from './sources.ts';
 
 /** A page of the manual, or its index. */
 export function DocsPage() {
@@ -17,7 +17,7 @@ export function DocsPage() {
   const { hash } = useLocation();
   // The proxy never renders the manual. This check keeps its text out of the server bundle.
   if (import.meta.env.SSR) return null;
-  const moved = page && (MOVED.get(page + hash) ?? MOVED.get(page));
+  const moved = page && movedTo(page, hash);
   if (moved) return <Navigate to={`/docs/${moved}`} replace />;
   return page !== undefined && isManualPage(page) ? (
     <Page key={page} page={page} />

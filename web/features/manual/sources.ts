@@ -14,10 +14,3 @@ const SOURCES = import.meta.glob<string>(
 
 /** `path` is relative to docs/. Returns undefined for a file that is not served. */
 export const readSource = (path: string): string | undefined => SOURCES[ROOT + path];
-
-/** Pages and sections that a released version linked to, and where they are now. */
-export const MOVED: ReadonlyMap<string, string> = new Map([
-  ['standalone', 'enrollment#standalone-servers'],
-  ['problems#incusos', 'runbooks#incusos'],
-  ['problems#recover-from-quorum-loss', 'runbooks#recover-from-quorum-loss'],
-]);
