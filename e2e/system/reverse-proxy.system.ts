@@ -142,9 +142,12 @@ describe.each(KINDS)('Rollcall behind $title', (kind) => {
         body: JSON.stringify({ fromMs: Date.now(), toMs: null, text: 'note' }),
       });
     expect((await write({ origin: site.origin })).status).toBe(201);
+    // The documented publicUrl has no port.
+    expect((await write({ origin: `https://${HOST}` })).status).toBe(201);
     for (const origin of [
       'https://evil.example',
-      `https://${HOST}`,
+      `https://${HOST}:444`,
+      `http://${HOST}`,
       `http://${new URL(site.origin).host}`,
       'null',
     ])

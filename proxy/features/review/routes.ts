@@ -203,7 +203,22 @@ function fileName(cluster: string, { fromMs, toMs }: Range, format: Format): str
   return `rollcall-${name}-${formatTime(fromMs)}-${formatTime(toMs)}.${format}`;
 }
 
-/** Links to the dashboard pages for the range, at `publicUrl` if it is set, because a reverse proxy may rewrite the host. */
+/** A reverse proxy may replace the Host header or drop its port, so `publicUrl` wins unless both are intact. */
+function originFor({
+  headers,
+  protocol,
+  host,
+  hostname,
+  port,
+  server: { publicOrigin },
+}: FastifyRequest): string {
+  if (publicOrigin !== null && (port === null || hostname !== new URL(publicOrigin).hostname))
+    return publicOrigin;
+  const secure = headers['x-forwarded-proto'] === 'https' || protocol === 'https';
+  return `${secure ? 'https' : 'http'}://${host}`;
+}
+
+/** Links to the dashboard pages for the range. */
 function linksTo(
   request: FastifyRequest,
   root: string,
@@ -211,8 +226,7 @@ function linksTo(
   { fromMs, toMs }: Range,
   incident: IncidentResponse | null,
 ): Report['links'] {
-  const secure = request.headers['x-forwarded-proto'] === 'https' || request.protocol === 'https';
-  const origin = (request.server.publicOrigin ?? `${secure ? 'https' : 'http'}://${request.host}`) + root;
+  const origin = originFor(request) + root;
   const base = `${origin}/clusters/${encodeURIComponent(cluster)}`;
   const second = (atMs: number, round: (seconds: number) => number): string =>
     formatRfc3339(round(atMs / SECOND_MS) * SECOND_MS);
