@@ -24,6 +24,18 @@ export const isFresh = (
   nowMs: number,
 ): boolean => isWithinAge(datum, staleAfterMs(frame), nowMs);
 
+/** Whether the conclusions of a snapshot still apply. They expire with it, or with a member list that was fresh then. */
+export function isSnapshotCurrent(
+  snapshot: Pick<SnapshotFrame, 'observedAtMs' | 'rollCallIntervalMs'>,
+  memberList: Observed,
+  nowMs: number,
+): boolean {
+  return (
+    isFresh(snapshot, snapshot, nowMs) &&
+    (isFresh(memberList, snapshot, nowMs) || !isFresh(memberList, snapshot, snapshot.observedAtMs))
+  );
+}
+
 /**
  * The polling interval for cluster groups. A group change event triggers an immediate refresh. Groups are
  * never polled more often than the member list.

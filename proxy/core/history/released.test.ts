@@ -152,6 +152,18 @@ const SOURCES = [
   ['export', importStore],
 ] as const;
 
+it('keeps the stored notice about the ZFS cache of 9add86ba just after Rollcall stopped', async () => {
+  await expectResponses(await copyStore('9add86ba'), {
+    [`${API}?at=2026-12-31T11:57:52Z`]: {
+      moment: { state: 'blind' },
+      verdict: {
+        level: 'ok',
+        reasons: expect.arrayContaining([expect.objectContaining({ code: 'memory-full' })]),
+      },
+    },
+  });
+});
+
 describe.each(RELEASES)('%s', (release) => {
   it.each(SOURCES)('reads member states, changes and notes from the %s', async (_source, open) => {
     await expectResponses(await open(release), historyResponses(release));

@@ -2,7 +2,7 @@
 
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Reason } from '../../wire/verdict.ts';
-import { isFresh } from '../freshness.ts';
+import { isSnapshotCurrent } from '../freshness.ts';
 import { clauseOf, predicateOf } from './describe.ts';
 import type { Detected } from './finding.ts';
 import type { ProblemGroup } from './kind.ts';
@@ -16,12 +16,11 @@ import { detectUnrecorded } from './unrecorded.ts';
  * Whether the recorded problems apply. They do not once the snapshot or its member list has become stale.
  */
 function hasCurrentRecords({ snapshot, nowMs }: Situation): boolean {
-  const { problems, parts, observedAtMs } = snapshot;
+  const { problems, parts } = snapshot;
   return (
     problems !== undefined &&
     parts.members.status !== 'pending' &&
-    isFresh(snapshot, snapshot, nowMs) &&
-    (isFresh(parts.members, snapshot, nowMs) || !isFresh(parts.members, snapshot, observedAtMs))
+    isSnapshotCurrent(snapshot, parts.members, nowMs)
   );
 }
 

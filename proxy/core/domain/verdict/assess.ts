@@ -3,7 +3,7 @@
 import type { HistoryPoint } from '../../wire/history-point.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Level, Reason, ReasonCode, Verdict } from '../../wire/verdict.ts';
-import { isReadingFresh } from '../freshness.ts';
+import { isFresh, isReadingFresh } from '../freshness.ts';
 import { describeReducedCoverage } from '../instances/instance-coverage.ts';
 import { hasNoRoute } from '../members/member-status.ts';
 import { isStandalone } from '../members/standalone.ts';
@@ -29,13 +29,20 @@ export function assess(snapshot: ClusterSnapshot, nowMs: number, formatTime?: Fo
 }
 
 /**
- * Assesses a past snapshot. During a data gap, reports "No data" instead of claiming that the cluster was
- * unreachable.
+ * Assesses a past snapshot. During a data gap, reports "No data" once the last verdict has expired, instead of
+ * blaming the cluster for the stale data.
  */
 export function assessAtTime(snapshot: ClusterSnapshot, moment: HistoryPoint): Verdict {
   const verdict = assess(snapshot, moment.atMs);
-  if (verdict.level !== 'unknown' || !isInDataGap(moment)) return verdict;
-  return { ...verdict, sentence: `${noDataFor(dataGapMs(snapshot, moment.atMs))}.`, reasons: [] };
+  // History omits the problems once they have expired. Store formats 3 and 4 have only the member list.
+  const isCurrent = snapshot.problems !== undefined || isFresh(snapshot.parts.members, snapshot, moment.atMs);
+  if (!isInDataGap(moment) || (isCurrent && verdict.level !== 'unknown')) return verdict;
+  return {
+    ...verdict,
+    level: 'unknown',
+    sentence: `${noDataFor(dataGapMs(snapshot, moment.atMs))}.`,
+    reasons: [],
+  };
 }
 
 /** Reason codes for maintenance. Their text replaces the usual "all members are online" summary. */

@@ -5,7 +5,6 @@ import { foldMoves, instanceOf } from '../../domain/instances/instance-events.ts
 import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
 import { MAX_SPAN_INSTANCES } from '../../domain/instances/spans.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
-import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
 import type { Result } from '../../util/result.ts';
 import type { RecordedEvent } from '../../wire/event.ts';
 import type { DataGap } from '../../wire/history-point.ts';
@@ -19,6 +18,7 @@ import type { UnreadableRow } from '../stored/read.ts';
 import { decodeFacts } from './decode.ts';
 import { type NamedPeriod, namedPeriods } from './instance-names.ts';
 import { instanceSpans, readabilityOf } from './instance-spans.ts';
+import { lastSeenAt } from './last-seen.ts';
 import { INSTANCE_RANGES, instanceSeriesOf, usageResponseOf } from './past-usage.ts';
 import { instancesAt } from './rehydrate.ts';
 import { dataGapsOf } from './status-history.ts';
@@ -205,8 +205,8 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
         const interruptions = periods.flatMap((each) => each.interruptions);
         const latest = [...new Map(own.map((fact) => [fact.kind, fact])).values()];
         const decoded = decodeFacts([...state, ...latest.filter(({ value }) => value !== null)]);
-        const gap = gaps.find(({ toMs }) => toMs === null);
-        const seenMs = gap !== undefined && isUnrecordedGap(gap) ? gap.fromMs - 1 : atMs;
+        const gap = gaps.findLast(({ toMs }) => toMs === null);
+        const seenMs = await lastSeenAt(store, cluster, atMs, gap);
         const { part, value } = instancesAt(decoded, { atMs, seenMs });
         const missed = missedStarts(interruptions, events).filter((event) => event.atMs >= fromMs);
         const all = [...events, ...missed].toSorted((a, b) => b.atMs - a.atMs);

@@ -21,6 +21,7 @@ import { PlacementFact } from '../stored/placement.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
 import { type DecodedFacts, decodeFacts } from './decode.ts';
 import { createInstanceReader } from './instance-reader.ts';
+import { lastSeenAt } from './last-seen.ts';
 import { reconstructOperations } from './past-operations.ts';
 import { createProblemReader } from './problem-reader.ts';
 import { readingsOf } from './readings.ts';
@@ -103,10 +104,11 @@ export function createHistoryReader({
       };
     }
     const gaps = [...dataGapsOf(facts, unreadable), ...trailingGap(last.atMs)];
-    const dataGap = gaps.find((gap) => gap.fromMs <= atMs && (gap.toMs === null || atMs < gap.toMs)) ?? null;
-    const seenMs = dataGap !== null && isUnrecordedGap(dataGap) ? dataGap.fromMs - 1 : atMs;
-    const state = dataGap === null ? 'recorded' : 'blind';
-    return { moment: { atMs, state, blind: dataGap, firstMs }, when: { atMs, seenMs }, facts };
+    // The trailing gap takes precedence over a recorded one that was left open.
+    const dataGap = gaps.findLast((gap) => gap.fromMs <= atMs && (gap.toMs === null || atMs < gap.toMs));
+    const seenMs = await lastSeenAt(store, cluster, atMs, dataGap);
+    const state = dataGap === undefined ? 'recorded' : 'blind';
+    return { moment: { atMs, state, blind: dataGap ?? null, firstMs }, when: { atMs, seenMs }, facts };
   };
   const withGapEnd = async (gap: DataGap | null): Promise<DataGap | null> => {
     if (gap === null) return null;

@@ -2,6 +2,7 @@
  * Pure functions that rebuild snapshots and member details from stored history records and metric samples.
  */
 
+import { isSnapshotCurrent } from '../../domain/freshness.ts';
 import { compareProblems } from '../../domain/instances/instance-problems.ts';
 import { compareInstances } from '../../domain/instances/instance.ts';
 import { poolMetricsOf, poolTotals } from '../../domain/resources/pools.ts';
@@ -25,7 +26,7 @@ import type { DecodedFacts } from './decode.ts';
 import { type Readings, roundToStored, roundOrNull } from './readings.ts';
 
 /**
- * `seenMs` is the time of the last observation: `atMs` itself, or the start of the data gap that contains it.
+ * `seenMs` is the time of the last observation: `atMs` itself, or the last one before the data gap that contains it.
  */
 export type PastTime = { atMs: number; seenMs: number };
 
@@ -173,10 +174,11 @@ export function snapshotAt(
     const probe = probeAt(fact.probe, readings.of(name, 'latency'), time);
     return { ...fact, probe, vitals: vitalsAt({ name, facts, readings, time }, pools) };
   });
-  // The records say nothing about a data gap, and an incomplete set of them could read as healthy.
+  const lastSeen = { observedAtMs: time.seenMs, rollCallIntervalMs: frame.rollCallIntervalMs };
+  // In a data gap, the records expire as they did live. An incomplete set of them could read as healthy.
   const hasProblems =
     recordsProblems &&
-    time.seenMs === time.atMs &&
+    isSnapshotCurrent(lastSeen, partAt(list, time), time.atMs) &&
     list !== UNREADABLE &&
     missingPart('problem', facts) !== UNREADABLE;
   return {
