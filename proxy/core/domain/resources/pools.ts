@@ -49,12 +49,19 @@ export function poolMetricsOf(
 export const poolSpacesOf = ({ fullestPool, otherPools = [] }: MemberMetrics): PoolSpace[] =>
   fullestPool === null ? [] : [fullestPool, ...otherPools];
 
+/** The share that ext4 keeps for root by default. */
+export const EXT4_RESERVE = 0.05;
+
 /**
  * Whether writes to a pool may be failing for lack of space. Some drivers report reserved space as free: ext4
  * under `dir` keeps 5% for root, and btrfs keeps room for metadata, which was 25% of a 300 MiB pool.
  */
 export function isOutOfSpace({ usedBytes, totalBytes }: PoolSpace, driver: string | null): boolean {
   const reserved =
-    driver === 'btrfs' ? Math.min(0.3 * totalBytes, 2 * 1024 ** 3) : driver === 'dir' ? 0.05 * totalBytes : 0;
+    driver === 'btrfs'
+      ? Math.min(0.3 * totalBytes, 2 * 1024 ** 3)
+      : driver === 'dir'
+        ? EXT4_RESERVE * totalBytes
+        : 0;
   return totalBytes > 0 && totalBytes - usedBytes <= reserved + 0.01 * totalBytes;
 }

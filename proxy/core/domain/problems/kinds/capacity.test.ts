@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { trackProblems } from '../../../cluster/problems/tracker.ts';
 import type { MemberMetrics } from '../../../wire/member-metrics.ts';
+import type { ProblemRecord } from '../../../wire/problem.ts';
 import type { Member, PoolTotal } from '../../../wire/snapshot.ts';
 import { one, testReasons, three, two, verdictOf } from '../../testing/reasons.ts';
 import {
@@ -195,12 +196,12 @@ it.each([
 });
 
 /** Returns a function that lets a minute pass with these metrics of node-1, and returns the open problems. */
-function track(pools: PoolTotal[]) {
-  let snapshot = snapshotOf({ problems: [] });
+function track(pools: PoolTotal[], problems: ProblemRecord[] = [], watchedSinceMs = NOW_MS - 60 * MINUTE) {
+  let snapshot = snapshotOf({ problems });
   return (numbers: Partial<MemberMetrics>) => {
     const nowMs = snapshot.observedAtMs + MINUTE;
     const scene = with3({ ...numbers, resourcesAtMs: nowMs, poolsAtMs: nowMs });
-    snapshot = trackProblems(snapshot, snapshotOf({ ...scene, pools, observedAtMs: nowMs }));
+    snapshot = trackProblems(snapshot, snapshotOf({ ...scene, pools, observedAtMs: nowMs, watchedSinceMs }));
     return (snapshot.problems ?? []).filter(({ code, end }) => code.endsWith('-full') && end === undefined);
   };
 }
@@ -245,8 +246,13 @@ describe('full memory beside a ZFS pool', () => {
 
 describe('a pool whose file system reserves space', () => {
   const DIR = [total({ name: 'local', driver: 'dir', remote: false })];
-  const reserving = (usedGib: number): Partial<MemberMetrics> => ({
-    fullestPool: { name: 'local', usedBytes: usedGib * GIB, totalBytes: 1000 * GIB, reservedBytes: 55 * GIB },
+  const reserving = (usedGib: number, reservedGib = 55): Partial<MemberMetrics> => ({
+    fullestPool: {
+      name: 'local',
+      usedBytes: usedGib * GIB,
+      totalBytes: 1000 * GIB,
+      reservedBytes: reservedGib * GIB,
+    },
   });
 
   it.each([
@@ -260,5 +266,65 @@ describe('a pool whose file system reserves space', () => {
   it('stays a fault without the metrics of its containers, until space is freed', () => {
     const degraded = [{ level: 'degraded' }];
     expect([reserving(945), pool(945), pool(700)].map(track(DIR))).toMatchObject([degraded, degraded, []]);
+  });
+
+  it.each([
+    [850, []],
+    [860, [{ level: 'notice', params: { percent: 86 } }]],
+    [900, [{ level: 'notice' }]],
+    [905, [{ level: 'degraded' }]],
+    [930, [{ level: 'degraded', params: { percent: 93 } }]],
+  ])(
+    'has the default reserve of ext4 without a measurement, with %i of 1000 GiB used',
+    (usedGib, expected) => {
+      expect(track(DIR)(pool(usedGib))).toMatchObject(expected);
+    },
+  );
+
+  it.each([930, 950, 1000])('claims no measurement that it lacks, with %i of 1000 GiB used', (usedGib) => {
+    const [problem] = track(DIR)(pool(usedGib));
+    expect(problem?.params).not.toHaveProperty('isOutOfSpace');
+    expect(problem?.params).not.toHaveProperty('reservedPercent');
+  });
+
+  it('says why the assumed reserve counts', () => {
+    expect(verdictOf({ ...with3(pool(930)), pools: DIR }).reasons).toMatchObject([
+      { text: expect.stringMatching(/93% full.*almost full.*ext4/) },
+    ]);
+  });
+
+  it.each([0, 10])(
+    'prefers a measured reserve of %i GiB, also while its containers are stopped',
+    (reservedGib) => {
+      expect(track(DIR)(reserving(880, reservedGib))).toEqual([]);
+      const readings = [pool(930), reserving(930, reservedGib), pool(930), pool(930)];
+      expect(readings.map(track(DIR)).map(([problem]) => problem?.level)).toEqual([
+        'degraded',
+        'notice',
+        'notice',
+        'notice',
+      ]);
+    },
+  );
+
+  it.each(['btrfs', 'zfs', 'lvm', null])('assumes no reserve for the driver %s', (driver) => {
+    const pass = track([total({ name: 'local', driver, remote: false })]);
+    expect([pool(880), pool(930)].map(pass)).toMatchObject([[], [{ level: 'notice' }]]);
+  });
+
+  it('stays a fault while a restarted Rollcall does not know the driver yet', () => {
+    const pass = track([total({ name: 'local', driver: null, remote: null })], track(DIR)(pool(930)), NOW_MS);
+    expect([pool(930), pool(930)].map(pass)).toMatchObject([
+      [{ level: 'degraded' }],
+      [{ level: 'degraded' }],
+    ]);
+  });
+
+  it('lets a notice from version 1.4.0 wait for the first measurement, but not for long', () => {
+    const stored = track(DIR)(reserving(930, 0)).map((each) => ({ ...each, params: { percent: 93 } }));
+    expect([pool(930), pool(930)].map(track(DIR, stored, NOW_MS))).toMatchObject([
+      [{ level: 'notice' }],
+      [{ level: 'degraded' }],
+    ]);
   });
 });

@@ -11,7 +11,7 @@ import { isReadingFresh } from '../../freshness.ts';
 import { isEvacuatedByOperator } from '../../maintenance/maintenance.ts';
 import { hasNoRoute } from '../../members/member-status.ts';
 import { isZfsCache } from '../../resources/member-memory.ts';
-import { poolSpacesOf } from '../../resources/pools.ts';
+import { EXT4_RESERVE, poolSpacesOf } from '../../resources/pools.ts';
 import { memoryLimits, poolLimits } from '../../resources/thresholds.ts';
 import { memoryShare, percentOf, share } from '../../resources/usage.ts';
 import { MINUTE_MS } from '../../time.ts';
@@ -41,7 +41,9 @@ function poolTitle(group: ProblemGroup): string {
 }
 
 function describeReserve(group: ProblemGroup): string | undefined {
-  const { reservedPercent, isOutOfSpace } = group.first.params;
+  const { reservedPercent, isOutOfSpace, isEstimated } = group.first.params;
+  if (isEstimated === true)
+    return `It counts as almost full, because ext4 reserves another ${percentOf(EXT4_RESERVE)}% by default.`;
   const percent = Math.round(reservedPercent ?? 0);
   if (percent === 0) return undefined;
   return isOutOfSpace === true
@@ -80,25 +82,42 @@ const usedShare = ({ pool }: FullPool): number => share(pool.usedBytes, pool.tot
 /** Writes to ext4 can already fail with this much available. */
 const MIN_WRITABLE_BYTES = 2 * 1024 ** 2;
 
+/** Incus omits the figures that show the reserve of a `dir` pool, which is usually on ext4. */
+function assumesExt4(pool: string, open: ProblemRecord | undefined, { snapshot, nowMs }: Situation): boolean {
+  const driver = snapshot.pools.find(({ name }) => name === pool)?.driver ?? null;
+  // After a start of Rollcall, the usage can be read before the driver and the reserve.
+  if (open?.params.isEstimated === true) return driver === 'dir' || driver === null;
+  const awaitsReserve = open?.level === 'notice' && nowMs - snapshot.watchedSinceMs < GRACE_MS.unread;
+  return driver === 'dir' && !awaitsReserve;
+}
+
 /**
  * Like `df`, it applies the limits to the space that instances can use. An open problem remembers the reserve, because
  * a full pool can stop the containers that report it.
  */
-function findLocalUsage(report: FullPool, limits: UsageLimits, snapshot: ClusterSnapshot): Finding[] {
+function findLocalUsage(report: FullPool, limits: UsageLimits, situation: Situation): Finding[] {
   const { member, pool } = report;
   const subject: ProblemSubject = { kind: 'pool', name: pool.name, member: member.server_name };
   const { usedBytes, totalBytes, reservedBytes } = pool;
-  const { reservedPercent, isOutOfSpace }: ProblemRecord['params'] =
+  const [open] = openRecordsOf('pool-full', subject, situation.snapshot);
+  const { reservedPercent = null, isOutOfSpace }: ProblemRecord['params'] =
     reservedBytes === undefined
-      ? (openRecordsOf('pool-full', subject, snapshot)[0]?.params ?? {})
+      ? (open?.params ?? {})
       : {
           reservedPercent: Math.ceil(1000 * share(reservedBytes, totalBytes)) / 10,
           isOutOfSpace: totalBytes - usedBytes - reservedBytes < MIN_WRITABLE_BYTES,
         };
   const used = usedShare(report);
-  if (!reservedPercent) return findUsage(subject, used, limits, member);
+  if (reservedPercent === null) {
+    const plain = findUsage(subject, used, limits, member);
+    if (!assumesExt4(pool.name, open, situation)) return plain;
+    const assumed = findUsage(subject, share(used, 1 - EXT4_RESERVE), limits, member);
+    // The assumption is mentioned only if the level depends on it.
+    if (assumed[0]?.level === plain[0]?.level) return plain;
+    return assumed.map((each) => ({ ...each, params: { percent: percentOf(used), isEstimated: true } }));
+  }
   const usable = 1 - reservedPercent / 100;
-  const isStillOut = used + MIN_WRITABLE_BYTES / totalBytes >= usable;
+  const isStillOut = reservedPercent > 0 && used + MIN_WRITABLE_BYTES / totalBytes >= usable;
   const params = {
     percent: percentOf(used),
     reservedPercent,
@@ -140,7 +159,7 @@ export const poolFull: ProblemKind = {
       if (isShared(name, reports, situation.snapshot))
         return findUsage({ kind: 'pool', name, member: null }, Math.max(...reports.map(usedShare)), limits);
       return reports.flatMap((report) =>
-        findLocalUsage(report, limits, situation.snapshot).map((finding): Finding =>
+        findLocalUsage(report, limits, situation).map((finding): Finding =>
           canReadPools(report.member, situation) ? finding : { ...finding, state: 'unobserved' },
         ),
       );
@@ -166,6 +185,7 @@ export const poolFull: ProblemKind = {
   groupBy: ({ subject, params }) => [
     subject.name,
     params.isOutOfSpace,
+    params.isEstimated,
     Math.round(params.reservedPercent ?? 0),
   ],
   title: poolTitle,
