@@ -46,6 +46,8 @@ export type Watching = {
 export type WatchOptions = {
   identity: PinnedIdentity;
   endpoints: readonly string[];
+  /** The metrics certificate. */
+  metrics?: PinnedIdentity;
   /** Configured member addresses, by name. */
   members?: ReadonlyMap<string, string>;
   /** What an earlier run knew about the addresses. */
@@ -71,6 +73,7 @@ function watch(
   {
     identity: initial,
     endpoints,
+    metrics,
     members = new Map(),
     saved = NO_ADDRESSES,
     follows = false,
@@ -92,6 +95,7 @@ function watch(
   let known = saved;
   const client = createLxdClient(initial);
   const timed = time.through(client);
+  const metricsClient = metrics ? time.through(createLxdClient(metrics)) : null;
   const cluster = {
     key: 'test',
     name: 'test',
@@ -130,6 +134,7 @@ function watch(
         return ok({ ...answer.value, body, ms: answer.value.ms + slowMs(path) });
       },
     }),
+    metricsClient: () => metricsClient,
     endpoints: createEndpoints(endpoints, { members, saved, onChange: (next) => void (known = next) }),
     validity: () => ({ clientNotAfterMs: null, serverNotAfterMs: null }),
     details: register,
@@ -148,6 +153,7 @@ function watch(
   onTestFinished(async () => {
     watcher.stop();
     await client.close();
+    await metricsClient?.close();
   });
   const latest = (): ClusterSnapshot => {
     const snapshot = snapshots.at(-1);

@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { type Watching, startCluster } from '../../../testing/watch.ts';
+import { identityFor } from '../../lxd/testing/connect.ts';
 
 const countRequests = ({ asked }: Watching): number =>
   asked.filter(({ path }) => path === '/1.0/metrics').length;
@@ -38,4 +39,47 @@ test("treats a restricted certificate's empty response as denied, after one requ
     expect(usage).toMatchObject({ part: { status: 'refused' }, value: null });
   }
   expect(countRequests(watching)).toBe(1);
+});
+
+describe("the sum of the instances' memory beside a ZFS pool", () => {
+  type Access = {
+    who: 'viewer' | 'restricted' | 'restrictedWithProjects';
+    metrics?: 'metrics' | 'restrictedWithProjects';
+  };
+
+  /** Returns the sum for each member. */
+  async function sumsWith(
+    { who, metrics }: Access,
+    fails?: (path: string) => boolean,
+  ): Promise<(number | undefined)[]> {
+    const { watch, pass, sim } = await startCluster({ who, version: 'incus-7' });
+    const { serverFingerprint } = sim;
+    const watching = watch({
+      ...(metrics && { metrics: identityFor({ viewer: sim[metrics], serverFingerprint }) }),
+      ...(fails && { fails }),
+      alter: (_path, body) => body.replaceAll('"driver":"dir"', '"driver":"zfs"'),
+    });
+    await pass(10_000);
+    return watching.latest().members.map(({ vitals }) => vitals.memory?.instanceBytes);
+  }
+  const NONE = [undefined, undefined, undefined];
+
+  test('is the same with a metrics certificate as with the whole instance list', async () => {
+    const expected = await sumsWith({ who: 'viewer' });
+    expect(Math.min(...expected.map((bytes) => bytes ?? 0))).toBeGreaterThan(0);
+    expect(await sumsWith({ who: 'restricted', metrics: 'metrics' })).toEqual(expected);
+    expect(await sumsWith({ who: 'restrictedWithProjects', metrics: 'metrics' })).toEqual(expected);
+  });
+
+  test.each<[string, Access]>([
+    ['client', { who: 'restrictedWithProjects' }],
+    ['metrics', { who: 'restricted', metrics: 'restrictedWithProjects' }],
+  ])('is unknown if the %s certificate sees only some projects', async (_title, access) => {
+    expect(await sumsWith(access)).toEqual(NONE);
+  });
+
+  test("is unknown if the metrics certificate's access cannot be read", async () => {
+    const access: Access = { who: 'restricted', metrics: 'metrics' };
+    expect(await sumsWith(access, (path) => path.startsWith('/1.0/certificates'))).toEqual(NONE);
+  });
 });

@@ -4,14 +4,16 @@ import { FIRST_METRICS_MS } from '../../domain/server-timings.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import { type CostlyRequests, MAX_OPEN_MS } from '../../lxd/costly-requests.ts';
 import type { Endpoints, ListedMember } from '../../lxd/endpoints.ts';
-import { fetchInstanceCounters } from '../../lxd/read/metrics.ts';
+import { fetchTrustEntry } from '../../lxd/read/grant.ts';
+import { type MetricsResponse, fetchInstanceCounters } from '../../lxd/read/metrics.ts';
 import { type Clock, isWithin } from '../../util/clock.ts';
-import { err } from '../../util/result.ts';
+import { err, ok } from '../../util/result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { missingExtension } from '../state/part.ts';
+import { coversAllProjects } from './metrics-coverage.ts';
 import { type PollEach, createPollEach, intervalAfter } from './poll-each.ts';
 import type { PollFailures } from './poll-failures.ts';
 
@@ -19,6 +21,7 @@ const INTERVAL_MS = 60_000;
 /** A rate limit across all clusters. It lengthens the interval above 600 members. */
 const MAX_PER_SECOND = 10;
 const EXTENSION = 'metrics';
+const TRUST_DEADLINE_MS = 5000;
 
 const NOT_PERMITTED: Failure = {
   kind: 'forbidden',
@@ -41,7 +44,7 @@ export type UsagePollDeps = {
   client: Pick<LxdClient, 'get'>;
   costly: Pick<CostlyRequests, 'pauseMs'>;
   /** Returns the client of the metrics certificate, or null if none is configured. */
-  metricsClient(): Pick<LxdClient, 'get'> | null;
+  metricsClient(): Pick<LxdClient, 'get' | 'clientFingerprint'> | null;
   endpoints: Pick<Endpoints, 'originFor'>;
   details: Pick<MemberDetails, 'usage' | 'instances'>;
   snapshot(): ClusterSnapshot;
@@ -82,12 +85,34 @@ export function withUsagePoll(others: PollEach<ListedMember>, deps: UsagePollDep
           status === 'Running' && clock.nowMs() - (lastUsedAtMs ?? 0) > FIRST_METRICS_MS,
       );
 
+  const isUnrestricted = async (origin: string, fingerprint: string): Promise<boolean> => {
+    const entry = await fetchTrustEntry(deps.client, origin, fingerprint, {
+      deadlineMs: TRUST_DEADLINE_MS,
+      signal,
+    });
+    return entry.ok && !entry.value.value.restricted;
+  };
+
+  /** `fingerprint` is that of the metrics certificate, if it made the request. */
+  const isComplete = (
+    { hasDaemonSeries }: MetricsResponse,
+    origin: string,
+    fingerprint: string | undefined,
+  ): Promise<boolean> =>
+    coversAllProjects({
+      grant: snapshot().trust.grant,
+      hasInstanceList: details.instances.list() !== null,
+      hasDaemonSeries,
+      isUnrestricted: fingerprint === undefined ? null : () => isUnrestricted(origin, fingerprint),
+    });
+
   const run = async (member: ListedMember): Promise<boolean> => {
     const { server_name: name, url } = member;
     const origin = deps.endpoints.originFor(member);
     if (origin === null) return false;
     if (isLikelyDenied() && details.usage.freshMembers(clock.nowMs()).length === 0) triedAtMs = clock.nowMs();
-    const client = deps.metricsClient() ?? deps.client;
+    const metricsClient = deps.metricsClient();
+    const client = metricsClient ?? deps.client;
     // The previous reading becomes stale by itself, so the request needs no deadline of its own.
     const response =
       deps.extensionsOf(url)?.has(EXTENSION) === true
@@ -97,13 +122,22 @@ export function withUsagePoll(others: PollEach<ListedMember>, deps: UsagePollDep
             fetchInstanceCounters(client, origin, { deadlineMs: MAX_OPEN_MS, signal }),
           )
         : err(missingExtension(EXTENSION));
+    const hasAllProjects =
+      response.ok && (await isComplete(response.value, origin, metricsClient?.clientFingerprint()));
     if (signal.aborted) return true;
-    const isEmpty = response.ok && response.value.length === 0;
+    const counters = response.ok ? ok(response.value.instances) : response;
+    const isEmpty = counters.ok && counters.value.length === 0;
     if (response.ok && !isEmpty) triedAtMs = null;
     const isHidden = isEmpty && hidesInstances(name);
     const nowMs = clock.nowMs();
-    details.usage.update(name, isHidden ? err(NOT_PERMITTED) : response, everyMs(member), nowMs);
-    for (const instance of response.ok ? response.value : [])
+    details.usage.update(
+      name,
+      isHidden ? err(NOT_PERMITTED) : counters,
+      everyMs(member),
+      nowMs,
+      hasAllProjects,
+    );
+    for (const instance of counters.ok ? counters.value : [])
       if (details.usage.lastOomKillAtMs(instance) === nowMs) deps.onOomKill(oomEvent(instance, name, nowMs));
     // The request is expensive for the server, so a failure is not retried early.
     return true;

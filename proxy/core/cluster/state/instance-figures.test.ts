@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { instanceId } from '../../domain/instances/instance.ts';
 import { NOW_MS, instance, vitals } from '../../domain/testing/snapshots.ts';
+import type { InstanceCounters } from '../../lxd/read/metrics.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
 import { withInstanceFigures } from './instance-figures.ts';
 
@@ -9,7 +10,12 @@ const POOL = { name: 'small', usedBytes: 556_990_464, totalBytes: 601_563_136 };
 const ROOT = { type: 'ext4', size: 601_563_136, avail: 532_480, free: 44_572_672 };
 const DB: MonitoredInstance = { ...instance('db', 'node-1'), placement: { rootPool: 'small' } };
 
-function figuresOf(listed: MonitoredInstance[], driver: string, rootDisk = ROOT) {
+function figuresOf(
+  listed: MonitoredInstance[],
+  driver: string,
+  rootDisk = ROOT,
+  differs: Partial<InstanceCounters> = {},
+) {
   const counters = {
     ...DB,
     cpuSeconds: 0,
@@ -17,8 +23,14 @@ function figuresOf(listed: MonitoredInstance[], driver: string, rootDisk = ROOT)
     memoryAvailableBytes: 60,
     oomKills: 0,
     rootDisk,
+    ...differs,
   };
-  const reading = { atMs: NOW_MS, sinceMs: NOW_MS, counters: new Map([[instanceId(DB), counters]]) };
+  const reading = {
+    atMs: NOW_MS,
+    sinceMs: NOW_MS,
+    hasAllProjects: true,
+    counters: new Map([[instanceId(DB), counters]]),
+  };
   const pools = [{ name: 'small', driver, description: '', status: 'Created' }];
   return withInstanceFigures(vitals({ fullestPool: POOL }), reading, listed, pools);
 }
@@ -41,4 +53,16 @@ test.each([
   ['Unknown', undefined],
 ])('sums the memory beside an unread instance that is %s as %s', (status, bytes) => {
   expect(figuresOf([DB, { ...DB, name: 'job', status }], 'zfs').memory?.instanceBytes).toBe(bytes);
+});
+
+test.each<[string, Partial<InstanceCounters>, number | undefined]>([
+  ['a container', {}, 40],
+  ["a VM, with its guest's cache", { isVm: true }, 100],
+  ['a container whose usage the server cannot read', { memoryAvailableBytes: null }, undefined],
+])('sums the memory of %s without the instance list', (_title, differs, bytes) => {
+  expect(figuresOf([], 'zfs', ROOT, differs).memory?.instanceBytes).toBe(bytes);
+});
+
+test('leaves out an instance that has stopped since the reading', () => {
+  expect(figuresOf([{ ...DB, status: 'Stopped' }], 'zfs').memory?.instanceBytes).toBe(0);
 });

@@ -11,21 +11,24 @@ import { type MemberCounters, WITH_PROCESSES, usedBytes } from './instance-usage
 
 /** Returns the memory that a member's instances occupy on their host, or undefined if any figure is missing. */
 function hostMemoryOf(reading: MemberCounters, listed: readonly MonitoredInstance[]): number | undefined {
-  let sum = 0;
+  if (!reading.hasAllProjects) return undefined;
+  const running = new Map(reading.counters);
   for (const instance of listed) {
     const status = instance.lastKnown?.status ?? instance.status;
-    if (!WITH_PROCESSES.has(status) && status !== UNKNOWN) continue;
-    const { memoryTotalBytes: total = null, memoryAvailableBytes: available = null } =
-      reading.counters.get(instanceId(instance)) ?? {};
+    if (!WITH_PROCESSES.has(status) && status !== UNKNOWN) running.delete(instanceId(instance));
+    else if (!running.has(instanceId(instance))) return undefined;
+  }
+  let sum = 0;
+  for (const { isVm, memoryTotalBytes: total, memoryAvailableBytes: available } of running.values()) {
     // The host also backs the cache of a guest.
-    const bytes = instance.type === 'virtual-machine' ? total : usedBytes(total, available);
+    const bytes = isVm ? total : usedBytes(total, available);
     if (bytes === null) return undefined;
     sum += bytes;
   }
   return sum;
 }
 
-/** `listed` are the member's instances. */
+/** `listed` are those of the member's instances that the client certificate can list, which may be none. */
 export function withInstanceFigures(
   vitals: MemberMetrics,
   reading: MemberCounters,

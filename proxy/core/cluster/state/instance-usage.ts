@@ -23,7 +23,13 @@ export const WITH_PROCESSES: ReadonlySet<string> = new Set(['Running', 'Frozen',
 export type SharedUsage = { kind: 'usage'; member: string; value: MemberUsage };
 
 export type InstanceUsageState = {
-  update(member: string, response: Result<InstanceCounters[], Failure>, everyMs: number, nowMs: number): void;
+  update(
+    member: string,
+    response: Result<InstanceCounters[], Failure>,
+    everyMs: number,
+    nowMs: number,
+    hasAllProjects?: boolean,
+  ): void;
   /** Lists the fresh readings of one member or of all members, sorted by project and name. */
   list(nowMs: number, member?: string): InstanceUsageResponse;
   /** Returns the members that have fresh readings. */
@@ -47,7 +53,13 @@ export type InstanceUsageState = {
 };
 
 /** One response, by `instanceId`. The member has been read without a gap since `sinceMs`. */
-export type MemberCounters = { atMs: number; sinceMs: number; counters: Map<string, InstanceCounters> };
+export type MemberCounters = {
+  atMs: number;
+  sinceMs: number;
+  counters: Map<string, InstanceCounters>;
+  /** False if the certificate may have been denied instances that the instance list also lacks. */
+  hasAllProjects: boolean;
+};
 
 export const OOM_RETENTION_MS = 15 * 60_000;
 
@@ -106,13 +118,14 @@ export function createInstanceUsage(
     all: readonly InstanceCounters[],
     everyMs: number,
     nowMs: number,
+    hasAllProjects: boolean,
   ): InstanceUsage[] => {
     const baseline = baselines.get(member);
     const elapsedMs = nowMs - (baseline?.atMs ?? 0);
     const hasRate = elapsedMs >= DISTINCT_METRICS_MS && elapsedMs <= MAX_RATE_INTERVALS * everyMs;
     const recent = elapsedMs <= MAX_RATE_INTERVALS * everyMs ? baseline : undefined;
     const counters = new Map<string, InstanceCounters>();
-    baselines.set(member, { atMs: nowMs, sinceMs: recent?.sinceMs ?? nowMs, counters });
+    baselines.set(member, { atMs: nowMs, sinceMs: recent?.sinceMs ?? nowMs, counters, hasAllProjects });
     const instances = new Map(listedOn(member).map((each) => [instanceId(each), each]));
     return all.map((reported) => {
       const instance = instances.get(instanceId(reported));
@@ -140,7 +153,7 @@ export function createInstanceUsage(
   };
 
   return {
-    update(member, response, everyMs, nowMs) {
+    update(member, response, everyMs, nowMs, hasAllProjects = false) {
       for (const [key, times] of oomKills) {
         const kept = times.filter((atMs) => nowMs - atMs <= OOM_RETENTION_MS);
         if (kept.length === 0) oomKills.delete(key);
@@ -149,7 +162,7 @@ export function createInstanceUsage(
       const part = response.ok
         ? succeededAt(nowMs)
         : failedAt(byMember.get(member)?.part ?? PENDING, response.error, nowMs);
-      const instances = response.ok ? toReadings(member, response.value, everyMs, nowMs) : [];
+      const instances = response.ok ? toReadings(member, response.value, everyMs, nowMs, hasAllProjects) : [];
       byMember.set(member, { part, everyMs, instances });
     },
     list(nowMs, member) {

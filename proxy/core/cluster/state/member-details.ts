@@ -166,10 +166,9 @@ export function createMemberDetails(): MemberDetails {
     const view = {
       ...from,
       reading,
-      vitals:
-        reading && counts
-          ? withInstanceFigures(vitals, reading, instances.byMember().get(server_name) ?? [], pools)
-          : vitals,
+      vitals: reading
+        ? withInstanceFigures(vitals, reading, instances.byMember().get(server_name) ?? [], pools)
+        : vitals,
       pools: poolsOf(record, pools),
     };
     views.set(url, view);

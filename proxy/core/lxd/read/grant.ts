@@ -46,6 +46,15 @@ export async function fetchPermissions(
   return ok(type === FINE_GRAINED ? effective_permissions : null);
 }
 
+/** On Incus and LXD 5.0, a restricted client may read the entries of other certificates too. */
+export const fetchTrustEntry = (
+  client: Pick<LxdClient, 'get'>,
+  origin: string,
+  fingerprint: string,
+  options: GetOptions,
+): ReadResult<z.infer<typeof Certificate>> =>
+  read(client, origin, `/1.0/certificates/${fingerprint}`, Certificate, options);
+
 /**
  * `fingerprint` is the SHA-256 of the client's certificate, in lowercase hex. On both LXD and Incus, a
  * restricted certificate may read its own entry.
@@ -65,7 +74,7 @@ export async function fetchGrant(
       return ok({ ...identity.value, value: { kind: 'identity', projects: [], groups: all } });
     }
   }
-  const certificate = await read(client, origin, `/1.0/certificates/${fingerprint}`, Certificate, options);
+  const certificate = await fetchTrustEntry(client, origin, fingerprint, options);
   if (!certificate.ok) return certificate;
   const { restricted, projects } = certificate.value.value;
   if (restricted && extensions.has(SCRIPTLET_EXTENSION)) {

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
-import { ok } from '../../util/result.ts';
+import { type Result, ok } from '../../util/result.ts';
+import type { Failure } from '../../wire/snapshot.ts';
 import type { LxdClient } from '../client.ts';
 import { errorEnvelope } from '../envelope.ts';
-import { fetchInstanceCounters } from './metrics.ts';
+import { type InstanceCounters, fetchInstanceCounters } from './metrics.ts';
 
 /** Delivers the body in chunks that end in the middle of lines. */
-function fetchBody(body: string, status = 200): ReturnType<typeof fetchInstanceCounters> {
+function fetchResponse(body: string, status = 200): ReturnType<typeof fetchInstanceCounters> {
   const get: LxdClient['get'] = async (_origin, _path, { shortener }) => {
     const [shorten, bytes] = [shortener?.(), Buffer.from(body)];
     for (let from = 0; from < bytes.length; from += 7) shorten?.(bytes.subarray(from, from + 7));
@@ -13,6 +14,20 @@ function fetchBody(body: string, status = 200): ReturnType<typeof fetchInstanceC
   };
   return fetchInstanceCounters({ get }, 'https://node-1.test', { deadlineMs: 1000 });
 }
+
+async function fetchBody(body: string, status = 200): Promise<Result<InstanceCounters[], Failure>> {
+  const response = await fetchResponse(body, status);
+  return response.ok ? ok(response.value.instances) : response;
+}
+
+test.each([
+  ['incus_uptime_seconds 41.45', true],
+  ['lxd_warnings_total 7', true],
+  ['# TYPE incus_uptime_seconds gauge', false],
+  ['incus_memory_MemTotal_bytes{name="web",project="default",type="container"} 5', false],
+])('tells whether "%s" is a sample about the daemon', async (line, hasDaemonSeries) => {
+  expect(await fetchResponse(`${line}\n# EOF\n`)).toMatchObject({ value: { hasDaemonSeries } });
+});
 
 test.each(['lxd', 'incus'])('sums the busy CPU time and reads the memory of %s instances', async (prefix) => {
   const labels = 'name="db-1",project="shop",type="virtual-machine"';
@@ -36,6 +51,7 @@ test.each(['lxd', 'incus'])('sums the busy CPU time and reads the memory of %s i
         memoryTotalBytes: 2 ** 30,
         memoryAvailableBytes: 1000,
         oomKills: null,
+        isVm: true,
       },
     ]),
   );

@@ -26,8 +26,15 @@ export type InstanceCounters = {
   rootDisk?: Disk;
   /** The other writable file systems. */
   mounts?: Mount[];
+  isVm?: true;
   /** Set if QEMU reported instead of the VM's agent. Used memory then includes the guest's cache. */
   isHostSide?: true;
+};
+
+export type MetricsResponse = {
+  instances: InstanceCounters[];
+  /** The server sends the series about itself only to a certificate that is not restricted to projects. */
+  hasDaemonSeries: boolean;
 };
 
 /** The series of a container's cgroup that correct its available memory, in bytes. */
@@ -55,6 +62,7 @@ const FIELDS = new Map<string, Field>([
   ['filesystem_free_bytes', 'free'],
 ]);
 const SAMPLE = new RegExp(`^(?:lxd|incus)_(${[...FIELDS.keys()].join('|')})\\{(.*)\\} (\\S+)`);
+const DAEMON_SAMPLE = /^(?:lxd|incus)_(?:uptime_seconds|warnings_total) /;
 const LABEL = /(\w+)="((?:[^"\\]|\\.)*)",?/gy;
 const METRICS_LINE = /^(?:#|(?:lxd|incus)_|\s*$)/;
 const NOT_BUSY_MODES: ReadonlySet<string> = new Set(['idle', 'iowait', 'steal']);
@@ -112,7 +120,7 @@ function diskOf(counters: InstanceCounters, labels: ReadonlyMap<string, string>)
 type MetricsParser = {
   add(piece: Buffer): void;
   /** Returns the counters, or the reason why the body is invalid. */
-  end(): Result<InstanceCounters[], string>;
+  end(): Result<MetricsResponse, string>;
   /** The start of the body, which contains the whole of an error response. */
   head(): string;
 };
@@ -125,13 +133,17 @@ function createMetricsParser(): MetricsParser {
   let head = '';
   let partialLine = '';
   let isFirstLine = true;
+  let hasDaemonSeries = false;
   let problem: string | null = null;
 
   const addLine = (line: string): void => {
     if (isFirstLine && !METRICS_LINE.test(line)) problem ??= 'the body is not in the metrics format';
     isFirstLine = false;
     const sample = SAMPLE.exec(line);
-    if (sample === null) return;
+    if (sample === null) {
+      hasDaemonSeries ||= DAEMON_SAMPLE.test(line);
+      return;
+    }
     const [, metric = '', labelList = '', text = ''] = sample;
     const field = FIELDS.get(metric);
     const value = Number(text);
@@ -150,6 +162,7 @@ function createMetricsParser(): MetricsParser {
     };
     const mode = labels.get('mode') ?? '';
     const isVm = labels.get('type') === 'virtual-machine';
+    if (isVm) counters.isVm = true;
     if (isMemoryPart(field)) {
       // A VM's agent reports the guest kernel's own figure, which needs no correction.
       const parts = containerMemory.get(counters) ?? {};
@@ -184,7 +197,7 @@ function createMetricsParser(): MetricsParser {
         if (seconds === 0) Object.assign(counters, { isHostSide: true, cpuSeconds: null });
       for (const [counters, parts] of containerMemory)
         counters.memoryAvailableBytes = availableInContainer(counters, parts);
-      return problem === null ? ok([...instances.values()]) : err(problem);
+      return problem === null ? ok({ instances: [...instances.values()], hasDaemonSeries }) : err(problem);
     },
     head: () => head,
   };
@@ -197,7 +210,7 @@ export async function fetchInstanceCounters(
   client: Pick<LxdClient, 'get'>,
   origin: string,
   options: GetOptions,
-): Promise<Result<InstanceCounters[], Failure>> {
+): Promise<Result<MetricsResponse, Failure>> {
   let parser = createMetricsParser();
   const shortener = () => {
     // The client sends the request again after a connection reset.
