@@ -3,11 +3,10 @@ import type { Grant } from '../../wire/grant.ts';
 import { coversAllProjects } from './metrics-coverage.ts';
 
 const RESTRICTED: Grant = { kind: 'restricted', projects: [], groups: [] };
-const WITHOUT_LIST = { hasInstanceList: false, hasDaemonSeries: true };
 
 test("accepts the daemon's series as proof for a metrics certificate, without another request", async () => {
   const isUnrestricted = vi.fn<() => Promise<boolean>>();
-  expect(await coversAllProjects({ ...WITHOUT_LIST, grant: RESTRICTED, isUnrestricted })).toBe(true);
+  expect(await coversAllProjects({ hasDaemonSeries: true, grant: RESTRICTED, isUnrestricted })).toBe(true);
   expect(isUnrestricted).not.toHaveBeenCalled();
 });
 
@@ -18,6 +17,6 @@ test.each([
   "with the daemon's series, a client of the kind %s covers all projects: %s",
   async (kind, expected) => {
     const grant = { ...RESTRICTED, kind };
-    expect(await coversAllProjects({ ...WITHOUT_LIST, grant, isUnrestricted: null })).toBe(expected);
+    expect(await coversAllProjects({ hasDaemonSeries: true, grant, isUnrestricted: null })).toBe(expected);
   },
 );

@@ -6,19 +6,15 @@ import type { Grant } from '../../wire/grant.ts';
 export type CoverageEvidence = {
   /** The permissions of the client certificate. */
   grant: Grant | null;
-  hasInstanceList: boolean;
   hasDaemonSeries: boolean;
   /** Looks up the metrics certificate in the trust store. Null if the client certificate read the metrics. */
   isUnrestricted: (() => Promise<boolean>) | null;
 };
 
 export async function coversAllProjects(evidence: CoverageEvidence): Promise<boolean> {
-  const { grant, hasInstanceList, hasDaemonSeries, isUnrestricted } = evidence;
-  const isLimited = isLimitedToProjects(grant);
-  // A list of all projects reveals each instance that the metrics lack.
-  if (hasInstanceList && !isLimited) return true;
+  const { grant, hasDaemonSeries, isUnrestricted } = evidence;
   // With a scriptlet, every restricted client gets the daemon's series.
-  if (isUnrestricted === null) return hasDaemonSeries && !isLimited;
+  if (isUnrestricted === null) return hasDaemonSeries && grant !== null && !isLimitedToProjects(grant);
   // Incus 6 can omit those series for any certificate (lxc/incus#2534).
   return hasDaemonSeries || isUnrestricted();
 }

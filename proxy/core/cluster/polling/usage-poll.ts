@@ -101,7 +101,6 @@ export function withUsagePoll(others: PollEach<ListedMember>, deps: UsagePollDep
   ): Promise<boolean> =>
     coversAllProjects({
       grant: snapshot().trust.grant,
-      hasInstanceList: details.instances.list() !== null,
       hasDaemonSeries,
       isUnrestricted: fingerprint === undefined ? null : () => isUnrestricted(origin, fingerprint),
     });

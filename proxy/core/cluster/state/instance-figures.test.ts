@@ -32,7 +32,7 @@ function figuresOf(
     counters: new Map([[instanceId(DB), counters]]),
   };
   const pools = [{ name: 'small', driver, description: '', status: 'Created' }];
-  return withInstanceFigures(vitals({ fullestPool: POOL }), reading, listed, pools);
+  return withInstanceFigures(vitals({ fullestPool: POOL }), reading, listed, pools, listed.length > 0);
 }
 
 test("takes a pool's reserve from a container on it", () => {

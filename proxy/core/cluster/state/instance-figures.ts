@@ -11,7 +11,6 @@ import { type MemberCounters, WITH_PROCESSES, usedBytes } from './instance-usage
 
 /** Returns the memory that a member's instances occupy on their host, or undefined if any figure is missing. */
 function hostMemoryOf(reading: MemberCounters, listed: readonly MonitoredInstance[]): number | undefined {
-  if (!reading.hasAllProjects) return undefined;
   const running = new Map(reading.counters);
   for (const instance of listed) {
     const status = instance.lastKnown?.status ?? instance.status;
@@ -34,6 +33,7 @@ export function withInstanceFigures(
   reading: MemberCounters,
   listed: readonly MonitoredInstance[],
   pools: readonly StoragePool[] | null,
+  isListWhole: boolean,
 ): MemberMetrics {
   const withReserve = (space: PoolSpace): PoolSpace => {
     // Only with these drivers do the containers share the pool's file system.
@@ -46,10 +46,11 @@ export function withInstanceFigures(
     return reservedBytes === undefined ? space : { ...space, reservedBytes };
   };
   const { memory } = vitals;
+  // A list of all projects reveals each instance that the metrics lack.
+  const isSummable = isListWhole || reading.hasAllProjects;
   // Only this figure tells the ZFS cache from memory that is needed.
-  const instanceBytes = pools?.some(({ driver }) => driver === 'zfs')
-    ? hostMemoryOf(reading, listed)
-    : undefined;
+  const instanceBytes =
+    isSummable && pools?.some(({ driver }) => driver === 'zfs') ? hostMemoryOf(reading, listed) : undefined;
   return {
     ...vitals,
     ...poolMetricsOf(poolSpacesOf(vitals).map(withReserve)),

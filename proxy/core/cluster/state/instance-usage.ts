@@ -57,7 +57,7 @@ export type MemberCounters = {
   atMs: number;
   sinceMs: number;
   counters: Map<string, InstanceCounters>;
-  /** False if the certificate may have been denied instances that the instance list also lacks. */
+  /** Whether the certificate is known to see the metrics of every project. */
   hasAllProjects: boolean;
 };
 
