@@ -34,10 +34,11 @@ export function sourceId({ instance, mount, device }: Attachment, pools: readonl
   return digest(instance.type === 'container' ? instance.location : instanceId(instance), mount.device);
 }
 
-const isHostPath = ({ device }: Attachment): boolean => device !== undefined && device.pool === undefined;
+export const isHostPath = ({ device }: Attachment): boolean =>
+  device !== undefined && device.pool === undefined;
 
 /** A container reports a real device only if its source is a mount point, and a VM reports the tag of its share. */
-const hasRealDevice = ({ instance, mount, device }: Attachment): boolean =>
+export const hasRealDevice = ({ instance, mount, device }: Attachment): boolean =>
   instance.type === 'container' && mount.device !== device?.source && mount.type !== 'tmpfs';
 
 /** The folders of one disk have nothing in common but their figures. */

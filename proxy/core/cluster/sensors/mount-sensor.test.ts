@@ -132,3 +132,43 @@ describe('a full mount of an unknown type', () => {
     ]);
   });
 });
+
+describe('the work for many full mounts', () => {
+  type Kind = (id: number) => { source?: string; figures: Partial<Mount> };
+
+  /** Counts the reads of mounts and disk devices, while their problems open, lose their metrics and end. */
+  function countReads(instances: number, kind: Kind): number {
+    let reads = 0;
+    const counted = <T extends object>(target: T): T =>
+      new Proxy(target, { get: (_target, key) => ((reads += 1), Reflect.get(target, key)) });
+    const usersWith = (differs: Partial<Mount>): User[] =>
+      Array.from({ length: instances }, (_, number) => {
+        const own = [0, 1, 2, 3].map((index) => ({ path: `/m${index}`, ...kind(4 * number + index) }));
+        return {
+          ...instance(`guest-${number}`, 'node-1', { watch: true }),
+          type: own[0]?.source ? 'container' : 'virtual-machine',
+          disks: own.flatMap(({ path, source }) => (source ? counted({ path, source }) : [])),
+          mounts: own.map(({ path, source = '', figures }) =>
+            counted({ ...HOST_DISK, path, device: source, ...figures, ...differs }),
+          ),
+        };
+      });
+    const [pass, full] = [setUp(), usersWith({})];
+    expect(pass(7, ...full)).toHaveLength(4 * instances);
+    pass(1, ...full.map((each) => ({ ...each, mounts: [] })));
+    const ended = pass(1, ...usersWith({ avail: 1.5e8, free: 1.5e8 }));
+    expect(new Set(ended.map(({ end }) => end?.outcome))).toEqual(new Set(['recovered']));
+    return reads;
+  }
+
+  test.each<[string, Kind]>([
+    ['that VMs have made', (id) => ({ figures: { device: `/dev/vd${id}` } })],
+    ['of equal disks', (id) => ({ source: `/srv/${id}`, figures: { device: `/dev/sd${id}` } })],
+    [
+      'of folders on different disks',
+      (id) => ({ source: `/srv/${id}`, figures: { size: 1.6e8 * 1.005 ** id, free: 126_976 } }),
+    ],
+  ])('grows with the mounts %s, not with their pairs', (_title, kind) => {
+    expect(countReads(32, kind)).toBeLessThan(4.2 * countReads(8, kind));
+  });
+});

@@ -21,7 +21,8 @@ import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { deviceAt } from '../state/instance-disks.ts';
 import { type MemberCounters, diskShare } from '../state/instance-usage.ts';
 import { type MetricSources, isRecovery, scanMetrics, whenUnlisted } from './metric-sensor.ts';
-import { type Attachment, deviceId, isPartOf, looksAlike, sourceId } from './mount-identity.ts';
+import { type Group, mergeAlike } from './mount-groups.ts';
+import { type Attachment, deviceId, isPartOf, sourceId } from './mount-identity.ts';
 import type { Sensor } from './sensor.ts';
 import { compareWithThreshold } from './threshold.ts';
 
@@ -51,8 +52,27 @@ const refOf = ({ subject: { name, project = 'default' } }: Described): InstanceR
 /** Up to version 1.3.0, the instance identified the problem. */
 const idOf = (problem: Described): string => problem.params.id ?? qualifiedName(refOf(problem));
 
+const mountKey = (instance: InstanceRef, path: string | null | undefined): string =>
+  `${instanceId(instance)}\n${path}`;
+
 const isNamedBy = (problem: Described, { instance, mount }: Report): boolean =>
   mount.path === problem.params.path && instanceId(instance) === instanceId(refOf(problem));
+
+/** A problem concerns the reports with which it shares a key. */
+const problemKeys = (problem: Described): string[] => [
+  mountKey(refOf(problem), problem.params.path),
+  idOf(problem),
+];
+
+/** Returns a function that finds the items with any of some keys, in their original order. */
+function indexBy<T>(items: readonly T[], keysOf: (item: T) => string[]): (keys: readonly string[]) => T[] {
+  const entries = items.flatMap((item, position) => keysOf(item).map((key) => ({ key, position })));
+  const byKey = Map.groupBy(entries, ({ key }) => key);
+  return (keys) =>
+    [...new Set(keys.flatMap((key) => byKey.get(key) ?? []).map(({ position }) => position))]
+      .toSorted((a, b) => a - b)
+      .flatMap((position) => items[position] ?? []);
+}
 
 const isMonitored = (instance: MonitoredInstance, { watch }: MonitoringConfig): boolean =>
   instance.status !== 'Stopped' && isWatched(instance, watch);
@@ -92,16 +112,12 @@ function reportsOf(
 function fullFileSystems(
   reports: readonly Report[],
   areDistinct: (a: Report, b: Report) => boolean,
-): [Report, ...Report[]][] {
-  const groups: [Report, ...Report[]][] = [];
-  for (const same of Map.groupBy(reports, ({ source }) => source).values()) {
+): Group<Report>[] {
+  const full = [...Map.groupBy(reports, ({ source }) => source).values()].flatMap((same): Group<Report>[] => {
     const [latest, ...older] = same.toSorted((a, b) => b.reading.atMs - a.reading.atMs);
-    if (latest === undefined || latest.recovery !== undefined) continue;
-    const group = groups.find(([first]) => looksAlike(first, latest) && !areDistinct(first, latest));
-    if (group) group.push(latest, ...older);
-    else groups.push([latest, ...older]);
-  }
-  return groups;
+    return latest === undefined || latest.recovery !== undefined ? [] : [[latest, ...older]];
+  });
+  return mergeAlike(full, areDistinct);
 }
 
 const isKnownWritable = ({ mount, device }: Report): boolean =>
@@ -134,10 +150,12 @@ export function createMountSensor(sources: MetricSources): Sensor {
     for (const [source, each] of memory) if (Math.abs(atMs - each.atMs) > RETENTION_MS) memory.delete(source);
   };
 
-  const hasSource = (problem: Described, source: string): boolean =>
-    source === idOf(problem) || memory.get(source)?.problemId === idOf(problem);
-  const concerns = (problem: Described, report: Report): boolean =>
-    isNamedBy(problem, report) || hasSource(problem, report.source);
+  /** The IDs that a problem of this source can have. */
+  const idsOf = (source: string): string[] => [source, memory.get(source)?.problemId ?? source];
+  const reportKeys = ({ instance, mount, source }: Report): string[] => [
+    mountKey(instance, mount.path),
+    ...idsOf(source),
+  ];
 
   const filledLater = (a: Report, b: Report): boolean =>
     (memory.get(a.source)?.roomAtMs ?? 0) >= (memory.get(b.source)?.fullAtMs ?? Infinity);
@@ -150,9 +168,10 @@ export function createMountSensor(sources: MetricSources): Sensor {
     const open = problems.filter(
       (each) => each.code === 'instance-disk-full' && each.params.path !== undefined && isOpenProblem(each),
     );
+    const findOpen = indexBy(open, problemKeys);
     const taken = new Set<string>();
     const knownId = (report: Report) =>
-      memory.get(report.source)?.problemId ?? open.find((each) => concerns(each, report))?.params.id;
+      memory.get(report.source)?.problemId ?? findOpen(reportKeys(report))[0]?.params.id;
     // Two full disks of one size have the same figures, so only earlier readings tell them apart.
     const areDistinct = (a: Report, b: Report): boolean => {
       const [first, second] = [knownId(a), knownId(b)];
@@ -164,9 +183,7 @@ export function createMountSensor(sources: MetricSources): Sensor {
     };
     return fullFileSystems(reports, areDistinct).flatMap((group): Symptom[] => {
       const [latest] = group;
-      const problem = open.find(
-        (each) => !taken.has(idOf(each)) && group.some((report) => concerns(each, report)),
-      );
+      const problem = findOpen(group.flatMap(reportKeys)).find((each) => !taken.has(idOf(each)));
       const known = group.flatMap(({ source }) => memory.get(source) ?? []);
       // A mount that seemed to be part of another file system gets its own ID and its own delay.
       const own = known.find(({ problemId }) => problemId !== undefined && !taken.has(problemId));
@@ -204,36 +221,52 @@ export function createMountSensor(sources: MetricSources): Sensor {
     });
   };
 
-  /** Decides about a problem whose file system is in no reading. */
+  /** Returns the problem IDs of the writable disks of all monitored instances. */
+  const attachedIds = ({ pools }: ClusterSnapshot, config: MonitoringConfig): Set<string> =>
+    new Set(
+      (sources.instances.list() ?? [])
+        .filter((instance: MonitoredInstance) => instance.disks && isMonitored(instance, config))
+        .flatMap((instance: MonitoredInstance) =>
+          (instance.disks ?? []).flatMap((disk) =>
+            disk.readonly ? [] : idsOf(deviceId(instance, disk, pools)),
+          ),
+        ),
+    );
+
+  /** Decides about a problem whose file system is in no reading, and is not known to be attached. */
   const whenUnreported = (
     problem: Described,
     snapshot: ClusterSnapshot,
     config: MonitoringConfig,
   ): Recovery => {
     const named = sources.instances.lastReading(refOf(problem));
-    const mayReport = (instance: MonitoredInstance): boolean => {
-      if (!isMonitored(instance, config)) return false;
-      const own = instance === named ? deviceAt(instance, problem.params.path ?? '') : null;
+    if (named?.status === UNKNOWN) return 'unobserved';
+    if (named !== undefined && isMonitored(named, config)) {
+      const own = deviceAt(named, problem.params.path ?? '');
       // A VM can mount a file system without a device.
-      if (own === undefined && instance.type !== 'container') return true;
-      return (instance.disks ?? []).some(
-        (disk) =>
-          !disk.readonly && (disk === own || hasSource(problem, deviceId(instance, disk, snapshot.pools))),
-      );
-    };
-    if (named?.status === UNKNOWN || [named ?? [], sources.instances.list() ?? []].flat().some(mayReport))
-      return 'unobserved';
+      if (own === undefined ? named.type !== 'container' : !own.readonly) return 'unobserved';
+    }
     return named === undefined ? whenUnlisted(sources, snapshot) : { outcome: 'unmonitored' };
   };
 
   return scanMetrics((snapshot, config) => {
     const reports = reportsOf(sources, snapshot, config);
     remember(reports, snapshot.observedAtMs);
+    const symptoms = symptomsOf(reports, snapshot, config);
+    let findReports: ((keys: readonly string[]) => Report[]) | undefined;
+    let attached: { list: unknown; ids: Set<string> } | undefined;
+    const isAttached = (problem: Described): boolean => {
+      // The list can change before the next scan.
+      const list = sources.instances.list();
+      if (attached?.list !== list) attached = { list, ids: attachedIds(snapshot, config) };
+      return attached.ids.has(idOf(problem));
+    };
     return {
-      symptoms: symptomsOf(reports, snapshot, config),
+      symptoms,
       recovery(problem) {
-        const own = reports.filter((each) => concerns(problem, each));
-        if (own.length === 0) return whenUnreported(problem, snapshot, config);
+        const own = (findReports ??= indexBy(reports, reportKeys))(problemKeys(problem));
+        if (own.length === 0)
+          return isAttached(problem) ? 'unobserved' : whenUnreported(problem, snapshot, config);
         // If it is still full, another problem covers the same file system.
         return own.some(({ recovery }) => recovery === RECOVERED)
           ? RECOVERED

@@ -8,8 +8,10 @@ import type { InstanceUsage } from '../../wire/instance-usage.ts';
 import type { DiskDevice, MonitoredInstance } from '../../wire/placement.ts';
 
 /** Returns undefined for a file system that a VM has mounted itself. A container reports the path as it was typed. */
-export const deviceAt = ({ disks }: MonitoredInstance, path: string): DiskDevice | undefined =>
-  disks?.find((each) => each.path === posix.resolve('/', path));
+export function deviceAt({ disks }: MonitoredInstance, path: string): DiskDevice | undefined {
+  const resolved = disks && posix.resolve('/', path);
+  return disks?.find((each) => each.path === resolved);
+}
 
 /**
  * On btrfs, a container's file system reports the space of the whole pool, whatever its quota. Drivers such as

@@ -2,7 +2,7 @@ import { qualifiedName } from '../instances/instance-name.ts';
 import type { Finding } from './finding.ts';
 import type { ProblemKind } from './kind.ts';
 import { isOpenProblem } from './record.ts';
-import type { SensorCode } from './sensor-reading.ts';
+import type { SensorCode, SensorReading, Symptom } from './sensor-reading.ts';
 
 type Identified = Pick<Finding, 'subject' | 'params'>;
 
@@ -15,6 +15,13 @@ export function fromSensor(
   idOf = defaultId,
 ): Pick<ProblemKind, 'detect' | 'recovery' | 'key'> {
   const key = (problem: Identified): string => [code, idOf(problem)].filter(Boolean).join('/');
+  /** Thousands of problems can end at once, and each one looks for its symptom. */
+  const indexes = new WeakMap<SensorReading, Map<string, Symptom[]>>();
+  const symptomOf = (problem: Identified, reading: SensorReading): Symptom | undefined => {
+    const index = indexes.get(reading) ?? Map.groupBy(reading.symptoms, key);
+    indexes.set(reading, index);
+    return index.get(key(problem))?.[0];
+  };
   return {
     key,
     detect({ snapshot: { readings, problems = [] } }) {
@@ -32,7 +39,7 @@ export function fromSensor(
       const reading = readings[code];
       if (reading === undefined) return { outcome: 'unmonitored' };
       // A notice has its own record, so a change of the level ends the previous one.
-      const symptom = reading.symptoms.find((each) => key(each) === key(problem));
+      const symptom = symptomOf(problem, reading);
       if (symptom === undefined) return reading.recovery(problem);
       return { outcome: symptom.level === 'notice' ? 'unmonitored' : 'superseded' };
     },
