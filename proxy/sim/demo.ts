@@ -52,7 +52,7 @@ export async function startDemo(
     if (status === 'Running' && project !== 'batch')
       await control.configureInstance({ name, project, config: { 'boot.autostart': 'true' } });
   }
-  await control.fillPool('elm', 'local', 0.87);
+  await control.fillPool('elm', 'local', 0.85);
   await control.clearRequests();
   const stories = [startScenario(control, demoOptions), startActivity(control, demoOptions)];
   return {

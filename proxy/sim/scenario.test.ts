@@ -118,7 +118,7 @@ it('the demo has five members in three failure domains', async () => {
   );
   expect(await Promise.all(cards)).toEqual([0, 0, 2, 0, 1]);
   const pool = /"used":(\d+),"total":(\d+)/.exec(await ofMember('elm', '/1.0/storage-pools/local/resources'));
-  expect(Number(pool?.[1]) / Number(pool?.[2])).toBeCloseTo(0.87, 3);
+  expect(Number(pool?.[1]) / Number(pool?.[2])).toBeCloseTo(0.85, 3);
   expect(await demo.control.instances()).toHaveLength(36);
   expect(members.every(({ groups, description }) => groups.length > 0 && description !== '')).toBe(true);
 });

@@ -96,8 +96,8 @@ export const LEADERS: readonly { member: string; daysAgo: number }[] = [
 /** How full the `local` pool on the member elm is (0 to 1). Each entry applies until the next one. */
 export const POOL_USAGE: readonly { share: number; daysAgo: number }[] = [
   { share: 0.78, daysAgo: 30 },
-  { share: 0.86, daysAgo: 19 },
-  { share: 0.92, daysAgo: 16 },
+  { share: 0.84, daysAgo: 19 },
+  { share: 0.89, daysAgo: 16 },
   { share: 0.96, daysAgo: 14.6 },
   { share: 0.74, daysAgo: 14.1 },
   { share: 0.81, daysAgo: 7 },
