@@ -207,7 +207,7 @@ export class RecipientQueue {
     entry.turns += 1;
     const corrections = isAmbiguous(error) ? this.#blame(entry, error) : [];
     // In strict alternation, a load balancer with a broken server could send every retry to that one.
-    const retries = corrections.some(wasAccepted) ? (entry.turns - 1) % 3 : 0;
+    const retries = corrections.some(wasAccepted) ? entry.turns % 3 : 0;
     this.#start(this.#aside, [...Array.from({ length: retries }, () => entry), ...corrections]);
   }
 
