@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { AlertChannel } from '../../core/config/config.ts';
 import type { StoredChannelStatus } from '../../core/history/stored/alert-records.ts';
+import type { ReportedFailure } from './failure-reports.ts';
 import {
   type Attempt,
   type FailedAttempt,
@@ -22,8 +23,8 @@ export type ChannelStatuses = {
   /** The recipients whose last attempt is being retried, or whose address was rejected. */
   failuresOf(channel: AlertChannel): FailedAttempt[];
   record(channel: AlertChannel, attempts: readonly Attempt[]): void;
-  /** Keeps the recipients whose failure the other channels have been told of. */
-  setReported(name: string, recipients: readonly string[]): void;
+  /** Keeps the failures that the other channels have been told of. */
+  setReported(name: string, reported: readonly ReportedFailure[]): void;
   /** Moves the status of each renamed channel to its new name, and maps the old names to the new ones. */
   applyRenames(channels: readonly AlertChannel[]): Map<string, string>;
   /** The new name of a channel that `applyRenames` recognized. */
@@ -64,10 +65,10 @@ export function createChannelStatuses(buffer: RecordBuffer, now: () => number): 
         ...(message !== null && { lastError: { atMs, message } }),
       });
     },
-    setReported(name, recipients) {
+    setReported(name, reported) {
       const status = statuses.get(name);
-      if (status !== undefined && !isDeepStrictEqual(status.reported ?? [], recipients))
-        save({ ...status, reported: [...recipients] });
+      if (status !== undefined && !isDeepStrictEqual(status.reported ?? [], reported))
+        save({ ...status, reported: [...reported] });
     },
     applyRenames(channels) {
       const renames = findRenames([...statuses.values()], channels);

@@ -65,7 +65,9 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     // The recipients that it was waiting for can have been removed from the configuration.
     if (recipients.length === 0) update(channel, queued);
     else
-      outbox?.add(channel, queued.message, recipients, stored, (recipient) => progressOf(queued, recipient));
+      outbox?.add(channel, queued.message, recipients, stored, (recipient) =>
+        stored ? 'new' : progressOf(queued, recipient, now()),
+      );
   };
   const enqueue = (queued: StoredMessage): void => {
     const channel = channelNamed(queued.channel);

@@ -1,17 +1,20 @@
 /**
  * Decides when the other channels hear of a failing one: once per failing period. For each recipient, a period ends when
- * it accepts a message and no other is waiting for it.
+ * it accepts a message and no other is waiting for it. One stuck message can make a period endless, so another message
+ * that fails for another reason is news too.
  */
 
 import type { AlertChannel } from '../../core/config/config.ts';
 import { HOUR_MS } from '../../core/domain/time.ts';
-import type { StoredMessage } from '../../core/history/stored/alert-records.ts';
+import type { StoredChannelStatus, StoredMessage } from '../../core/history/stored/alert-records.ts';
 import type { AlertMessage } from '../../core/wire/alerts.ts';
 import { pendingRecipients } from './message-progress.ts';
 import { buildDiscardedMessage, buildUndeliveredMessage } from './messages.ts';
-import { type Attempt, describeFailures, isFailure } from './recipients.ts';
+import { type Attempt, type FailedAttempt, describeFailures, isFailure } from './recipients.ts';
 
 const STUCK_MS = HOUR_MS;
+
+export type ReportedFailure = NonNullable<StoredChannelStatus['reported']>[number];
 
 export type AttemptOutcome = {
   channel: AlertChannel;
@@ -22,54 +25,66 @@ export type AttemptOutcome = {
   nowMs: number;
 };
 
-/** `reported` lists the recipients whose current failing period has been reported. */
+type Finding = { failure: FailedAttempt; message: AlertMessage };
+
+/** Two failing channels would otherwise report each other's reports. */
+const isReportable = ({ kind }: AlertMessage): boolean => kind !== 'undelivered';
+
+const lacks = (recipient: string, queued: StoredMessage, channel: AlertChannel): boolean =>
+  isReportable(queued.message) && pendingRecipients({ ...queued, repeatTo: [] }, channel).includes(recipient);
+
+/** Returns the message that the attempt has discarded, or the oldest one if that is stuck. */
+function findFailure(attempt: Attempt, isReported: boolean, outcome: AttemptOutcome): Finding | null {
+  const { channel, message, queue, nowMs } = outcome;
+  const { recipient } = attempt;
+  if (attempt.state === 'failed') return isReportable(message) ? { failure: attempt, message } : null;
+  // The first report covers all messages that have been overtaken.
+  const start = isReported ? queue.findLastIndex(({ repeatTo }) => repeatTo?.includes(recipient)) + 1 : 0;
+  const oldest = queue.find((each, index) => index >= start && lacks(recipient, each, channel));
+  if (oldest === undefined || nowMs - oldest.message.atMs < STUCK_MS) return null;
+  if (isReported && oldest.message.id !== message.id) return null;
+  const failure = isFailure(attempt)
+    ? attempt
+    : attempt.isAhead && oldest.failures?.find((each) => each.recipient === recipient);
+  return failure ? { failure, message: oldest.message } : null;
+}
+
 export function decideFailureReport(
-  reported: readonly string[],
-  { channel, message, attempts, queue, nowMs }: AttemptOutcome,
-): { reported: string[]; report: AlertMessage | null } {
-  // Two failing channels would otherwise report each other's reports.
-  const isReportable = ({ kind }: AlertMessage): boolean => kind !== 'undelivered';
-  const oldestFor = (recipient: string): StoredMessage | undefined =>
-    queue.find(
-      (each) =>
-        isReportable(each.message) &&
-        pendingRecipients({ ...each, repeatTo: [] }, channel).includes(recipient),
-    );
+  reported: readonly ReportedFailure[],
+  outcome: AttemptOutcome,
+): { reported: ReportedFailure[]; report: AlertMessage | null } {
+  const { channel, attempts, queue, nowMs } = outcome;
   const hasRecovered = (recipient: string): boolean =>
-    attempts.some((each) => each.recipient === recipient && !isFailure(each)) && !oldestFor(recipient);
-  const ongoing = reported.filter((recipient) => !hasRecovered(recipient));
-
-  const unreported = attempts.filter(({ recipient }) => !ongoing.includes(recipient));
-  const discarded = unreported
-    .filter(isFailure)
-    .filter(({ state }) => state === 'failed' && isReportable(message));
-  const stuck = unreported.flatMap((attempt) => {
-    const oldest = oldestFor(attempt.recipient);
-    if (oldest === undefined || nowMs - oldest.message.atMs < STUCK_MS) return [];
-    if (isFailure(attempt)) return attempt.state === 'retry' ? [attempt] : [];
-    return attempt.isAhead
-      ? (oldest.failures?.filter(({ recipient }) => recipient === attempt.recipient) ?? [])
-      : [];
+    attempts.some((each) => each.recipient === recipient && !isFailure(each)) &&
+    !queue.some((each) => lacks(recipient, each, channel));
+  const ongoing = reported.filter(({ recipient }) => !hasRecovered(recipient));
+  const news = attempts.flatMap((attempt) => {
+    const known = ongoing.filter(({ recipient }) => recipient === attempt.recipient);
+    const found = findFailure(attempt, known.length > 0, outcome);
+    const isKnown = known.some(
+      ({ reason, messageId }) => reason === found?.failure.reason || messageId === found?.message.id,
+    );
+    return found === null || isKnown ? [] : found;
   });
-  const news = [...discarded, ...stuck];
-  const reason = describeFailures(news, channel);
-  if (reason === null) return { reported: ongoing, report: null };
+  const [first] = news;
+  if (first === undefined) return { reported: ongoing, report: null };
 
+  const reason =
+    describeFailures(
+      news.map(({ failure }) => failure),
+      channel,
+    ) ?? '';
   // A failure of the server is reported once, even if its recipients wait for different messages.
-  const covered = news.some(({ isAboutAddress }) => isAboutAddress)
-    ? news.map(({ recipient }) => recipient)
-    : [
-        ...news.map(({ recipient }) => recipient),
-        ...queue.flatMap((each) => pendingRecipients(each, channel)),
-      ];
-  const report =
-    discarded.length > 0
-      ? buildDiscardedMessage(message, channel.name, reason, nowMs)
-      : buildUndeliveredMessage(
-          oldestFor(stuck[0]?.recipient ?? '')?.message ?? message,
-          channel.name,
-          reason,
-          nowMs,
-        );
-  return { reported: [...new Set([...ongoing, ...covered])], report };
+  const alsoWaiting = first.failure.isAboutAddress
+    ? []
+    : [...new Set(queue.flatMap((each) => pendingRecipients(each, channel)))]
+        .filter((recipient) => news.every(({ failure }) => failure.recipient !== recipient))
+        .map((recipient) => ({ ...first, failure: { ...first.failure, recipient } }));
+  const added = [...news, ...alsoWaiting].map(({ failure, message }) => ({
+    recipient: failure.recipient,
+    reason: failure.reason,
+    messageId: message.id,
+  }));
+  const build = first.failure.state === 'failed' ? buildDiscardedMessage : buildUndeliveredMessage;
+  return { reported: [...ongoing, ...added], report: build(first.message, channel.name, reason, nowMs) };
 }

@@ -1,6 +1,7 @@
 /** Which recipients have a queued message. It is stored with the message, so that it survives a restart. */
 
 import type { AlertChannel } from '../../core/config/config.ts';
+import { MINUTE_MS } from '../../core/domain/time.ts';
 import type { StoredMessage } from '../../core/history/stored/alert-records.ts';
 import type { DeliveryState } from './delivery-log.ts';
 import type { Progress } from './queue/backlog.ts';
@@ -17,9 +18,12 @@ export function pendingRecipients(
   );
 }
 
-export function progressOf({ failures, repeatTo, repeatDueTo }: StoredMessage, recipient: string): Progress {
+export function progressOf(queued: StoredMessage, recipient: string, nowMs: number): Progress {
+  const { message, failures, repeatTo, repeatDueTo } = queued;
   if (repeatTo?.includes(recipient)) return repeatDueTo?.includes(recipient) ? 'repeat' : 'ahead';
-  return failures?.some((each) => each.recipient === recipient) ? 'waiting' : 'new';
+  // After a restart, the backlog of an outage must not be tried all at once.
+  const isOld = nowMs - message.atMs > MINUTE_MS;
+  return isOld || failures?.some((each) => each.recipient === recipient) ? 'waiting' : 'new';
 }
 
 export function withRepeat(

@@ -145,8 +145,8 @@ export const StoredChannelStatus = z.object({
   problem: textOrNull,
   /** The recipients whose last attempt is being retried, or whose address was rejected. */
   failures: z.exactOptional(z.array(z.object(failedAttempt))),
-  /** The recipients whose failure the other channels have been told of. Older releases tell them again. */
-  reported: z.exactOptional(z.array(text)),
+  /** The failures that the other channels have been told of in this period. Older releases tell them again. */
+  reported: z.exactOptional(z.array(z.object({ recipient: text, reason: text, messageId: text }))),
   lastDeliveredAtMs: z.exactOptional(z.number()),
   lastError: z.exactOptional(z.object({ atMs: z.number(), message: text })),
 });

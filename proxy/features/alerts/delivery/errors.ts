@@ -29,9 +29,8 @@ export const permanent = (reason: string): DeliveryError => ({ reason, waitMs: n
 export const toWaitMs = (seconds: number): number | null =>
   Number.isFinite(seconds) && seconds > 0 ? Math.ceil(Math.min(seconds, 3600) * 1000) : null;
 
-/** A firewall can deny one text, and a receiver or its gateway can fail on one payload. */
-const mayConcernMessage = (status: number): boolean =>
-  [403, 408, 409, 423, 425].includes(status) || (status >= 500 && status !== 503);
+/** A firewall can deny one text, and a handler can fail on one payload, or find nothing that it refers to. */
+const mayConcernMessage = (status: number): boolean => status !== 401 && status !== 429;
 
 /** `retryAfter` is the Retry-After header, which contains seconds or a date. */
 export function explainStatus(status: number, retryAfter: string): DeliveryError {

@@ -42,7 +42,8 @@ it.each([
 ])('explains status %i without quoting the response', async (status, permanent, reason) => {
   const { url } = await startReceiver(({ path }) => ({ status, json: { error: path } }));
   const error = await deliver(testChannel('slack', `${url}/SECRET`));
-  expect(error).toEqual({ permanent, waitMs: null, reason: expect.stringMatching(reason) });
+  const suspect = [302, 404, 503].includes(status) ? 'message' : undefined;
+  expect(error).toEqual({ permanent, waitMs: null, reason: expect.stringMatching(reason), suspect });
   expect(error?.reason).not.toContain('SECRET');
 });
 

@@ -35,8 +35,7 @@ export type OnRepeat = (message: AlertMessage, change: 'due' | 'released') => vo
 export const WHOLE_CHANNEL = '';
 
 /** The ID under which a program tracks what the message is about. */
-export const subjectOf = ({ alert, incident, maintenance, id }: AlertMessage): string =>
-  alert?.id ?? incident?.id ?? maintenance?.run ?? id;
+export const subjectOf = ({ alert, incident, id }: AlertMessage): string => alert?.id ?? incident?.id ?? id;
 
 export const topicsOf = (message: AlertMessage): string[] => [
   WHOLE_CHANNEL,

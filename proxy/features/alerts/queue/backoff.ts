@@ -2,18 +2,16 @@ import { MINUTE_MS } from '../../../core/domain/time.ts';
 
 const MAX_DELAY_MS = 5 * MINUTE_MS;
 
-/** A pause that grows with each failure. */
+/** A pause that doubles with each failure. */
 export class Backoff {
   failures = 0;
   /** The end of the pause, on the monotonic clock. */
   dueMs = 0;
   #delayMs = 0;
   readonly #firstDelayMs: number;
-  readonly #factor: number;
 
-  constructor(firstDelayMs: number, factor: number) {
+  constructor(firstDelayMs: number) {
     this.#firstDelayMs = firstDelayMs;
-    this.#factor = factor;
   }
 
   /** Whether the pause has stopped growing. */
@@ -23,12 +21,22 @@ export class Backoff {
 
   fail(): void {
     this.failures += 1;
-    this.#delayMs = Math.min(Math.max(this.#delayMs * this.#factor, this.#firstDelayMs), MAX_DELAY_MS);
+    this.#delayMs = Math.max(this.#delayMs, this.#firstDelayMs / 2);
+    this.lengthen();
+  }
+
+  lengthen(): void {
+    this.#delayMs = Math.min(2 * this.#delayMs, MAX_DELAY_MS);
   }
 
   /** Starts the pause now. */
   pause(): void {
     this.dueMs = performance.now() + this.#delayMs;
+  }
+
+  /** Restarts the pause, so that it ends just before that of another lasting failure. */
+  giveWay(): void {
+    this.dueMs = performance.now() + MAX_DELAY_MS - 1;
   }
 
   reset(): void {

@@ -77,6 +77,7 @@ const RECEIVERS: Record<string, Kind> = {
   ),
   'fails on alerts': failsOn('began', BAD_GATEWAY),
   'fails on updates': failsOn('updated', BAD_GATEWAY),
+  'finds nothing to resolve': failsOn('ended', { error: explainStatus(404, '') }),
   'fails on resolutions': failsOn('ended', BAD_GATEWAY),
   'acts on alerts and returns 500': failsOn('began', { error: explainStatus(500, ''), acts: true }),
   'acts on alerts and resets the connection': failsOn('began', CRASHES),

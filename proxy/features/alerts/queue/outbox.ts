@@ -53,14 +53,19 @@ type ChannelQueue = {
   lanes: Lane[];
   isSending: boolean;
   timer: NodeJS.Timeout | undefined;
-  /** The work of `runIfIdle` has failed since the last message was attempted. */
-  hasOtherWorkFailed: boolean;
+  /** How often in a row the work of `runIfIdle` has failed. */
+  otherFailures: number;
+  /** Whether that work has run since the last message was attempted. */
+  hasOtherWorkRun: boolean;
 };
 
 type Due = { lane: Lane; turn: Turn };
 
 /** Recipients whose pauses end within this share of the first delay are sent one mail. */
 const SAME_TIME = 0.1;
+
+/** Alertmanager's alerts have expired after this many renewals. Further ones keep to the pace of the retries. */
+const MAX_OTHER_FAILURES = 5;
 
 export function createOutbox(deps: OutboxDeps): Outbox {
   const { send, validityOf, onOutdated, onAttempt, now, retryDelayMs } = deps;
@@ -84,7 +89,8 @@ export function createOutbox(deps: OutboxDeps): Outbox {
       lanes: recipientsOf(channel).map(laneOf),
       isSending: false,
       timer: undefined,
-      hasOtherWorkFailed: false,
+      otherFailures: 0,
+      hasOtherWorkRun: false,
     };
     queues.set(channel.name, own);
     return own;
@@ -136,7 +142,7 @@ export function createOutbox(deps: OutboxDeps): Outbox {
     const recipients = group.map(({ lane }) => lane.queue.recipient);
     const noted = withDeliveryNote(channel, message, wasAccepted(entry), now());
     const sent = await send(channel, noted, signal, { recipients });
-    own.hasOtherWorkFailed = false;
+    own.hasOtherWorkRun = false;
     for (const { lane } of group) lane.triedMs = startedMs;
     const results = group.map((due) => ({
       ...due,
@@ -172,9 +178,13 @@ export function createOutbox(deps: OutboxDeps): Outbox {
     },
     runIfIdle(channel, work) {
       const own = queueOf(channel);
-      const isFailing = own.hasOtherWorkFailed && turnsOf(own).length > 0;
+      const isFailing =
+        own.otherFailures >= MAX_OTHER_FAILURES && own.hasOtherWorkRun && turnsOf(own).length > 0;
       if (own.isSending || isFailing || own.lanes.some(({ queue }) => queue.isReceiverAway)) return false;
-      occupy(own, async () => void (own.hasOtherWorkFailed = !(await work(signal))));
+      occupy(own, async () => {
+        own.otherFailures = (await work(signal)) ? 0 : own.otherFailures + 1;
+        own.hasOtherWorkRun = true;
+      });
       return true;
     },
     stop() {

@@ -115,7 +115,7 @@ it.each([
 it.each([
   ['a refused connection', retryable('refused')],
   ['a rate limit', explainStatus(429, '')],
-  ['status 503', explainStatus(503, '')],
+  ['a failed login', explainStatus(401, '')],
   ['a requested delay', explainStatus(500, '30')],
 ])('tries no later message after %s', (_title, error) => {
   expect(setUp(['a', 'b']).run((id) => (id === 'a' ? error : null))).toEqual({ accepted: [], finished: [] });
@@ -153,7 +153,7 @@ it.each([
 });
 
 it.each([
-  ['a chat', true, 3],
+  ['a chat', true, 5],
   ['a program', false, 10],
 ])('gives up a replaced message to %s, with few duplicates', (_title, isReadByPeople, copies) => {
   const { accepted, finished } = setUp(['a', 'a!'], isReadByPeople).run((id) =>
@@ -173,8 +173,8 @@ it('keeps a replaced message while the whole receiver fails', () => {
 
 it('gives up an overtaken message after a week, unless it is a resolution', () => {
   const { run } = setUp(['a', 'b!', 'c']);
-  expect(run((id) => (id === 'c' ? null : REFUSAL), 1900).finished).toEqual([]);
-  expect(run(() => REFUSAL, 1000).finished).toEqual(['a failed']);
+  expect(run((id) => (id === 'c' ? null : REFUSAL), 3900).finished).toEqual([]);
+  expect(run(() => REFUSAL, 500).finished).toEqual(['a failed']);
 });
 
 it('sends a new message at once after a restart, without repeating those that are ahead', () => {
@@ -190,4 +190,22 @@ it('repeats a stored message that is ahead of nothing', () => {
   const { add, run } = setUp([]);
   add('a!', 'ahead');
   expect(run(() => null)).toEqual({ accepted: ['a!'], finished: ['a! delivered'] });
+});
+
+it('does not give up an alert because its acknowledgment was accepted', () => {
+  const { queue, run } = setUp(['a'], false);
+  queue.add(aboutAlert('a', 'acknowledged', 0), undefined);
+  expect(run((id) => (id === 'a' ? REFUSAL : null)).finished).toEqual([]);
+});
+
+it('does not repeat that a member is ready because an earlier announcement fails', () => {
+  const { queue, run } = setUp([], false);
+  for (const event of ['paused', 'ready'] as const) {
+    const maintenance = { cluster: 'prod', run: 'run', event, member: 'node-2' };
+    queue.add(
+      { id: event, kind: 'maintenance', atMs: 0, title: '', text: '', link: null, alert: null, maintenance },
+      undefined,
+    );
+  }
+  expect(run((id) => (id === 'paused' ? REFUSAL : null)).accepted).toEqual(['ready']);
 });

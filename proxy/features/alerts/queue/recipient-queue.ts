@@ -34,6 +34,8 @@ const MAX_REQUESTS_PER_ROUND = 5;
 const PATIENCE = 20;
 /** A receiver that fails every other request at random produces this many misleading results about once in 100,000. */
 const EVIDENCE_TO_GIVE_UP = 20;
+/** The last points of that evidence must be accepted repeats, because failures alone also fit an outage. */
+const PROOFS_TO_GIVE_UP = 3;
 /** For an overtaken message that nothing has replaced. */
 const MAX_AGE_MS = 7 * DAY_MS;
 
@@ -57,8 +59,7 @@ export type QueueOptions = {
 
 const isAmbiguous = ({ suspect }: DeliveryError): boolean => suspect === 'message';
 const isNew = ({ progress }: Entry): boolean => progress === 'new';
-const fewestTurns = (entries: readonly Entry[]): Entry[] =>
-  entries.toSorted((a, b) => a.turns - b.turns).slice(0, 1);
+const byTurns = (entries: readonly Entry[]): Entry[] => entries.toSorted((a, b) => a.turns - b.turns);
 const following = (entries: readonly Entry[]): Turn[] =>
   entries.map((entry) => ({ entry, dueMs: 0, role: 'follows' }));
 
@@ -74,16 +75,15 @@ export class RecipientQueue {
   /** The end of a pause that the receiver has asked for. */
   #pausedUntilMs = 0;
   /** Until then, a failure can mean that an undelivered message has crashed the receiver, and it is restarting. */
-  #restartingUntilMs = 0;
+  #crash = { untilMs: 0, reason: '' };
 
   constructor({ recipient, isReadByPeople, retryDelayMs, onRepeat }: QueueOptions) {
     this.recipient = recipient;
     this.#isReadByPeople = isReadByPeople;
     this.#patienceMs = PATIENCE * retryDelayMs;
     this.#backlog = new Backlog(onRepeat);
-    this.#line = new Backoff(retryDelayMs, 2);
-    // Each of these rounds can cause duplicates, so there are fewer of them.
-    this.#aside = new Backoff(retryDelayMs, 4);
+    this.#line = new Backoff(retryDelayMs);
+    this.#aside = new Backoff(retryDelayMs);
   }
 
   get next(): Turn | undefined {
@@ -120,16 +120,15 @@ export class RecipientQueue {
     }
     if (error.waitMs !== null) this.#pausedUntilMs = performance.now() + error.waitMs;
     if (isAmbiguous(error) && !wasAccepted(entry))
-      this.#restartingUntilMs = performance.now() + this.#patienceMs;
-    else if (isAmbiguous(error) && startedMs >= this.#restartingUntilMs) this.#doubtReceiver();
+      this.#crash = { untilMs: performance.now() + this.#patienceMs, reason: error.reason };
+    else if (isAmbiguous(error) && startedMs >= this.#crash.untilMs) this.#doubtReceiver();
     const isHopeless = isAmbiguous(error) && this.#isHopeless(entry, nowMs);
     if (isHopeless) this.#giveUp(entry);
     else if (role === 'follows') this.#continueRound(entry, error);
     else if (entry.isOvertaken || wasAccepted(entry)) this.#openAside(entry, error);
     else this.#openLine(entry, error, startedMs);
-    const reason = isHopeless
-      ? `it kept failing while later ones were accepted (${error.reason})`
-      : error.reason;
+    // The errors during a restart would hide their cause.
+    const { reason } = startedMs < this.#crash.untilMs && error.waitMs === null ? this.#crash : error;
     return attemptOf(this.recipient, { ...error, reason, permanent: isHopeless });
   }
 
@@ -145,8 +144,7 @@ export class RecipientQueue {
       ({ entry }) => this.#backlog.has(entry) && entry.progress !== 'ahead',
     );
     // The receiver may just have recovered, and can still get the overtaken messages nearly in order.
-    const waitedMs = performance.now() - (line.find(isNew)?.addedMs ?? 0);
-    const mayCatchUp = this.#aside.dueMs === 0 && this.#holdup === null && waitedMs < 2 * this.#patienceMs;
+    const mayCatchUp = this.#aside.dueMs === 0 && this.#holdup === null;
     if (first !== undefined && hasNew && !mayCatchUp) {
       // The round of the line goes on to the new messages. Any other request only fills a pause.
       const fitsInPause = planned !== undefined && Math.max(planned.dueMs, performance.now()) < first.dueMs;
@@ -175,12 +173,12 @@ export class RecipientQueue {
     if (this.#aside.failures === 0) return aside.slice(0, 1);
     const isTurnOfRepeats = this.#aside.failures % 2 === 0;
     const preferred = aside.filter((each) => wasAccepted(each) === isTurnOfRepeats);
-    return fewestTurns(preferred.length > 0 ? preferred : aside);
+    return byTurns(preferred.length > 0 ? preferred : aside).slice(0, 1);
   }
 
   #openLine(first: Entry, error: DeliveryError, startedMs: number): void {
     const nowMs = performance.now();
-    const mayBeRestarting = error.waitMs === null && nowMs < this.#restartingUntilMs;
+    const mayBeRestarting = error.waitMs === null && nowMs < this.#crash.untilMs;
     const cause = isAmbiguous(error) || mayBeRestarting ? 'ambiguous' : 'receiver';
     const sinceMs = this.#holdup?.sinceMs ?? startedMs;
     const wasReceiverDown = this.#holdup?.cause === 'receiver';
@@ -194,11 +192,18 @@ export class RecipientQueue {
     if (cause === 'receiver' && wasReceiverDown && isOverdue)
       for (const each of later) each.progress = 'waiting';
     if (cause === 'receiver' || !isOverdue) return;
-    const others = later.some(isNew) ? later.filter(isNew) : fewestTurns(later);
-    const corrections = [first, ...others].flatMap((each) => this.#correctionsAfter(each, error));
-    const entries = [...new Set([...others, ...this.#backlog.inOrder(corrections)])];
+    const withCorrections = (others: readonly Entry[]): Entry[] => {
+      const corrections = [first, ...others].flatMap((each) => this.#correctionsAfter(each, error));
+      return [...new Set([...others, ...this.#backlog.inOrder(corrections)])];
+    };
+    // The first message and a second try take two of the round's requests.
+    const room = MAX_REQUESTS_PER_ROUND - 2;
+    const inTurn = byTurns(later).slice(0, room);
+    while (inTurn.length > 1 && withCorrections(inTurn).length > room) inTurn.pop();
+    const withGap = later.filter((_each, index) => index === (this.#line.failures / 2) % later.length);
+    const others = later.some(isNew) ? later.filter(isNew) : this.#isRoundWithGap ? withGap : inTurn;
     for (const each of others) each.turns += 1;
-    this.#start(this.#line, entries);
+    this.#start(this.#line, withCorrections(others));
   }
 
   #openAside(entry: Entry, error: DeliveryError): void {
@@ -207,8 +212,16 @@ export class RecipientQueue {
     entry.turns += 1;
     const corrections = isAmbiguous(error) ? this.#blame(entry, error) : [];
     // In strict alternation, a load balancer with a broken server could send every retry to that one.
-    const retries = corrections.some(wasAccepted) ? entry.turns % 3 : 0;
+    const retries = isAmbiguous(error) && !wasAccepted(entry) ? entry.turns % 3 : 0;
     this.#start(this.#aside, [...Array.from({ length: retries }, () => entry), ...corrections]);
+  }
+
+  /**
+   * Behind a gateway, a restart after a crash looks like any outage. The gap before a second try is then a chance to
+   * overtake by accident, so only some rounds of a lasting failure have it.
+   */
+  get #isRoundWithGap(): boolean {
+    return this.#line.isLasting && this.#line.failures % 2 === 0;
   }
 
   #start(backoff: Backoff, entries: readonly Entry[]): void {
@@ -221,13 +234,9 @@ export class RecipientQueue {
     if (round === null) return;
     this.#pause(round.backoff);
     const isRetry = entry.isOvertaken && !wasAccepted(entry);
-    // Behind a gateway, a restart looks like any outage. The gap is then a chance to overtake by accident, so it is
-    // rare while the order is intact.
     const isOrderIntact = this.#backlog.aside.length === 0;
     const deservesSecondTry =
-      !isAmbiguous(error) ||
-      !isOrderIntact ||
-      (this.#line.isLasting && entry.turns % 2 === 0 && entry.turns > 0);
+      !isAmbiguous(error) || !isOrderIntact || (this.#isRoundWithGap && !isNew(entry));
     if (isNew(entry)) entry.progress = 'waiting';
     if (isRetry && isAmbiguous(error)) this.#blame(entry, error);
     else if (isRetry) round.turns = round.turns.filter((turn) => turn.entry !== entry);
@@ -242,13 +251,15 @@ export class RecipientQueue {
   #pause(backoff: Backoff): void {
     const other = backoff === this.#line ? this.#aside : this.#line;
     backoff.pause();
-    if (backoff.isLasting && other.isLasting) other.dueMs = Math.max(other.dueMs, backoff.dueMs - 1);
+    if (other.isLasting && (backoff.isLasting || backoff === this.#line)) other.giveWay();
   }
 
   /** The messages that restore the newest state if the receiver has processed `entry` in spite of the error. */
   #correctionsAfter(entry: Entry, { isUnanswered }: DeliveryError): Entry[] {
     // A chat or mail server that responds with an error has hardly ever shown the message.
-    if (this.#isReadByPeople && isUnanswered !== true) return [];
+    // Its newest message must also not be repeated forever because of a resolution that is never given up.
+    if (this.#isReadByPeople && (isUnanswered !== true || performance.now() - entry.addedMs > MAX_AGE_MS))
+      return [];
     const topic = this.#topicOf(entry);
     const newest = this.#backlog.latestAfter(entry, topic, () => true);
     return this.#backlog.inOrder([...this.#backlog.repeatAfter(entry, [topic]), ...(newest ? [newest] : [])]);
@@ -258,8 +269,9 @@ export class RecipientQueue {
   #blame(entry: Entry, error: DeliveryError): Entry[] {
     const corrections = this.#correctionsAfter(entry, error);
     if (!this.#isReplaced(entry)) return corrections;
-    entry.evidence = Math.min(entry.evidence + 1, EVIDENCE_TO_GIVE_UP - 1);
-    const needsProof = entry.evidence === EVIDENCE_TO_GIVE_UP - 1 && corrections.length === 0;
+    const limit = EVIDENCE_TO_GIVE_UP - PROOFS_TO_GIVE_UP;
+    if (entry.evidence < limit) entry.evidence += 1;
+    const needsProof = entry.evidence >= limit && corrections.length === 0;
     return needsProof ? this.#backlog.repeatAfter(entry, [this.#topicOf(entry)]) : corrections;
   }
 
@@ -273,7 +285,9 @@ export class RecipientQueue {
   }
 
   #isReplaced(entry: Entry): boolean {
-    return this.#backlog.latestAfter(entry, subjectOf(entry.message), wasAccepted) !== undefined;
+    // An acknowledgment does not raise the alert that it refers to.
+    const replaces = (later: Entry): boolean => wasAccepted(later) && later.message.kind !== 'acknowledged';
+    return this.#backlog.latestAfter(entry, subjectOf(entry.message), replaces) !== undefined;
   }
 
   #isHopeless({ message, isOvertaken, evidence, turns }: Entry, nowMs: number): boolean {
@@ -297,6 +311,8 @@ export class RecipientQueue {
     const isRepeat = wasAccepted(entry);
     if (isRepeat) {
       for (const each of this.#backlog.aside) if (each.evidence > 0) each.evidence += 1;
+      // The receiver works, so the next retry would probably only cause another duplicate.
+      this.#aside.lengthen();
       if (this.#aside.failures > 0) this.#pause(this.#aside);
     } else if (entry.isOvertaken) {
       this.#aside.reset();
