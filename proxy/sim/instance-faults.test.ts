@@ -116,7 +116,7 @@ describe('/1.0/metrics', () => {
       ]),
     );
     await sim.control.exitInstance(db);
-    await expect.poll(metrics).toBe('# EOF\n');
+    await expect.poll(metrics).toBe('lxd_warnings_total 0\n# EOF\n');
   });
 
   it('has no OOM counter on LXD 5.0', async () => {

@@ -83,6 +83,8 @@ const defaults = {
   evacuatesAtShutdown: false,
   /** A restricted client certificate gets 403 for `/1.0/metrics` unless it has the `default` project. */
   metricsNeedDefaultProject: true,
+  /** Every reader of `/1.0/metrics` gets series about the daemon, even one that is restricted to projects. */
+  alwaysSendsDaemonSeries: false,
   assignableRoles: ['event-hub', 'ovn-chassis'],
 };
 
@@ -135,6 +137,7 @@ const lxd521: SimulatedVersion = {
   readsInstanceFromDatabase: true,
   refusesAllProjects: 403,
   metricsNeedDefaultProject: false,
+  alwaysSendsDaemonSeries: true,
   tokenFields: ['password', 'trust_token'],
   restrictedError: 'Certificate is restricted',
   refusedEventsStatus: 403,

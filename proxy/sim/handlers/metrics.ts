@@ -138,6 +138,7 @@ function render(samples: readonly Sample[], { world, clock }: Cluster): string {
       'The number of out of memory kills.',
       isOld ? [] : each(({ instance }) => (instance.type === 'container' ? instance.oomKills : 0)),
     ),
+    world.version.alwaysSendsDaemonSeries ? 'lxd_warnings_total 0\n' : '',
     '# EOF\n',
   ].join('');
 }

@@ -1,9 +1,11 @@
 /** Decides whether a member's metrics account for all of its instances. A restricted certificate gets only some. */
 
 import { isLimitedToProjects } from '../../domain/access/grant.ts';
+import type { Server } from '../../domain/server-behavior.ts';
 import type { Grant } from '../../wire/grant.ts';
 
 export type CoverageEvidence = {
+  product: Server['product'];
   /** The permissions of the client certificate. */
   grant: Grant | null;
   hasDaemonSeries: boolean;
@@ -12,9 +14,11 @@ export type CoverageEvidence = {
 };
 
 export async function coversAllProjects(evidence: CoverageEvidence): Promise<boolean> {
-  const { grant, hasDaemonSeries, isUnrestricted } = evidence;
+  const { product, grant, hasDaemonSeries, isUnrestricted } = evidence;
+  // Incus withholds the daemon's series from a certificate that is restricted to projects. LXD 5.21 and 6 do not.
+  const hasProof = product === 'incus' && hasDaemonSeries;
   // With a scriptlet, every restricted client gets the daemon's series.
-  if (isUnrestricted === null) return hasDaemonSeries && grant !== null && !isLimitedToProjects(grant);
+  if (isUnrestricted === null) return hasProof && grant !== null && !isLimitedToProjects(grant);
   // Incus 6 can omit those series for any certificate (lxc/incus#2534).
-  return hasDaemonSeries || isUnrestricted();
+  return hasProof || isUnrestricted();
 }

@@ -100,6 +100,7 @@ export function withUsagePoll(others: PollEach<ListedMember>, deps: UsagePollDep
     fingerprint: string | undefined,
   ): Promise<boolean> =>
     coversAllProjects({
+      product: snapshot().cluster.product,
       grant: snapshot().trust.grant,
       hasDaemonSeries,
       isUnrestricted: fingerprint === undefined ? null : () => isUnrestricted(origin, fingerprint),

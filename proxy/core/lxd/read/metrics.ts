@@ -33,7 +33,7 @@ export type InstanceCounters = {
 
 export type MetricsResponse = {
   instances: InstanceCounters[];
-  /** The server sends the series about itself only to a certificate that is not restricted to projects. */
+  /** Whether the server sent series about itself. What that proves depends on the product. */
   hasDaemonSeries: boolean;
 };
 
