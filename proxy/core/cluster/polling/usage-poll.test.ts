@@ -45,14 +45,15 @@ describe("the sum of the instances' memory beside a ZFS pool", () => {
   type Access = {
     who: 'viewer' | 'restricted' | 'restrictedWithProjects';
     metrics?: 'metrics' | 'restrictedWithProjects';
+    version?: 'lxd-5.21' | 'incus-7';
   };
 
   /** Returns the sum for each member. */
   async function sumsWith(
-    { who, metrics }: Access,
+    { who, metrics, version = 'incus-7' }: Access,
     fails?: (path: string) => boolean,
   ): Promise<(number | undefined)[]> {
-    const { watch, pass, sim } = await startCluster({ who, version: 'incus-7' });
+    const { watch, pass, sim } = await startCluster({ who, version });
     const { serverFingerprint } = sim;
     const watching = watch({
       ...(metrics && { metrics: identityFor({ viewer: sim[metrics], serverFingerprint }) }),
@@ -68,15 +69,20 @@ describe("the sum of the instances' memory beside a ZFS pool", () => {
     const expected = await sumsWith({ who: 'viewer' });
     expect(Math.min(...expected.map((bytes) => bytes ?? 0))).toBeGreaterThan(0);
     expect(await sumsWith({ who: 'restricted', metrics: 'metrics' })).toEqual(expected);
-    expect(await sumsWith({ who: 'restrictedWithProjects', metrics: 'metrics' })).toEqual(expected);
   });
 
-  test.each<[string, Access]>([
-    ['client', { who: 'restrictedWithProjects' }],
-    ['metrics', { who: 'restricted', metrics: 'restrictedWithProjects' }],
-  ])('is unknown if the %s certificate sees only some projects', async (_title, access) => {
-    expect(await sumsWith(access)).toEqual(NONE);
+  test('is that of the listed instances if the client certificate is restricted to projects', async () => {
+    const sums = await sumsWith({ who: 'restrictedWithProjects' });
+    expect(sums).toEqual(NONE.map(() => expect.any(Number)));
+    expect(await sumsWith({ who: 'restrictedWithProjects', metrics: 'metrics' })).toEqual(sums);
   });
+
+  test.each(['lxd-5.21', 'incus-7'] as const)(
+    'is unknown on %s without a list if the metrics have only some projects',
+    async (version) => {
+      expect(await sumsWith({ who: 'restricted', metrics: 'restrictedWithProjects', version })).toEqual(NONE);
+    },
+  );
 
   test("is unknown if the metrics certificate's access cannot be read", async () => {
     const access: Access = { who: 'restricted', metrics: 'metrics' };

@@ -11,7 +11,7 @@ const ROOT = { type: 'ext4', size: 601_563_136, avail: 532_480, free: 44_572_672
 const DB: MonitoredInstance = { ...instance('db', 'node-1'), placement: { rootPool: 'small' } };
 
 function figuresOf(
-  listed: MonitoredInstance[],
+  listed: MonitoredInstance[] | null,
   driver: string,
   rootDisk = ROOT,
   differs: Partial<InstanceCounters> = {},
@@ -32,7 +32,7 @@ function figuresOf(
     counters: new Map([[instanceId(DB), counters]]),
   };
   const pools = [{ name: 'small', driver, description: '', status: 'Created' }];
-  return withInstanceFigures(vitals({ fullestPool: POOL }), reading, listed, pools, listed.length > 0);
+  return withInstanceFigures(vitals({ fullestPool: POOL }), reading, listed, pools);
 }
 
 test("takes a pool's reserve from a container on it", () => {
@@ -60,7 +60,7 @@ test.each<[string, Partial<InstanceCounters>, number | undefined]>([
   ["a VM, with its guest's cache", { isVm: true }, 100],
   ['a container whose usage the server cannot read', { memoryAvailableBytes: null }, undefined],
 ])('sums the memory of %s without the instance list', (_title, differs, bytes) => {
-  expect(figuresOf([], 'zfs', ROOT, differs).memory?.instanceBytes).toBe(bytes);
+  expect(figuresOf(null, 'zfs', ROOT, differs).memory?.instanceBytes).toBe(bytes);
 });
 
 test('leaves out an instance that has stopped since the reading', () => {

@@ -4,7 +4,6 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import { isLimitedToProjects } from '../../domain/access/grant.ts';
 import { compareInstances } from '../../domain/instances/instance.ts';
 import { isSameList } from '../../domain/members/predecessors.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
@@ -116,7 +115,6 @@ export function createMemberDetails(): MemberDetails {
   let listed: readonly ListedMember[] = [];
   let members = new Map<string, ListedMember>();
   let instancesPart: PartState | null = null;
-  let seesSomeProjects = false;
 
   const views = new Map<string, MemberView>();
   const sampled = new Map<string, Pick<MemberView, 'vitals' | 'pools'>>();
@@ -146,7 +144,6 @@ export function createMemberDetails(): MemberDetails {
     const record = recordOf(url);
     const { state, hardware, poolUsage, unavailablePools, server } = record;
     const counts = instances.counts(server_name);
-    const isListWhole = counts !== null && !seesSomeProjects;
     const reading = usage.counters(
       server_name,
       Math.max(state.part.observedAtMs ?? 0, hardware.part.observedAtMs ?? 0),
@@ -161,25 +158,16 @@ export function createMemberDetails(): MemberDetails {
       known.server === server.value &&
       known.list === pools &&
       known.reading === reading &&
-      known.counts === counts &&
-      known.isListWhole === isListWhole
+      known.counts === counts
     )
       return known;
     const from = { state, hardware, poolUsage, unavailablePools, server: server.value, list: pools, counts };
     const vitals = vitalsOf(record, counts, () => instances.on(server_name));
+    const own = counts && (instances.byMember().get(server_name) ?? []);
     const view = {
       ...from,
       reading,
-      isListWhole,
-      vitals: reading
-        ? withInstanceFigures(
-            vitals,
-            reading,
-            instances.byMember().get(server_name) ?? [],
-            pools,
-            isListWhole,
-          )
-        : vitals,
+      vitals: reading ? withInstanceFigures(vitals, reading, own, pools) : vitals,
       pools: poolsOf(record, pools),
     };
     views.set(url, view);
@@ -255,7 +243,6 @@ export function createMemberDetails(): MemberDetails {
       }),
     unreadPools: (url) => recordOf(url).unreadPools ?? NO_UNREAD_POOLS,
     mergeInto(snapshot) {
-      seesSomeProjects = isLimitedToProjects(snapshot.trust.grant);
       const known = snapshot.members.map(viewOf);
       const filled = snapshot.members.map((member, index) => {
         const probe = withSlowFlag(member);
@@ -346,7 +333,6 @@ type MemberView = Pick<MemberRecord, 'state' | 'hardware' | 'poolUsage'> & {
   server: ServerFacts | null;
   list: StoragePool[] | null;
   counts: InstanceCounts | null;
-  isListWhole: boolean;
   vitals: MemberMetrics;
   pools: MemberPool[] | null;
 };
