@@ -15,6 +15,9 @@ type Configured = { thresholds?: Thresholds | undefined };
 export const poolLimits = ({ thresholds = DEFAULT_THRESHOLDS }: Configured, pool: string): UsageLimits =>
   thresholds.pools.find(({ name }) => name === pool) ?? thresholds.pool;
 
+export const hasOwnLimits = ({ thresholds = DEFAULT_THRESHOLDS }: Configured, pool: string): boolean =>
+  thresholds.pools.some(({ name }) => name === pool);
+
 export const memoryLimits = ({ thresholds = DEFAULT_THRESHOLDS }: Configured): UsageLimits =>
   thresholds.memory;
 

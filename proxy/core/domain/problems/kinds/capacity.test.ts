@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { trackProblems } from '../../../cluster/problems/tracker.ts';
 import type { MemberMetrics } from '../../../wire/member-metrics.ts';
 import type { ProblemRecord } from '../../../wire/problem.ts';
-import type { Member, PoolTotal } from '../../../wire/snapshot.ts';
+import type { ClusterSnapshot, Member, PoolTotal } from '../../../wire/snapshot.ts';
+import { DEFAULT_THRESHOLDS } from '../../resources/thresholds.ts';
 import { one, testReasons, three, two, verdictOf } from '../../testing/reasons.ts';
 import {
   GIB,
@@ -326,5 +327,54 @@ describe('a pool whose file system reserves space', () => {
       [{ level: 'notice' }],
       [{ level: 'degraded' }],
     ]);
+  });
+
+  describe('without a measurement', () => {
+    /** Returns the pool's level in each of three minutes, in which it is 93% full. */
+    function levelsWith(differs: (nowMs: number) => Partial<ClusterSnapshot>): (string | undefined)[] {
+      let snapshot = snapshotOf({ problems: [] });
+      return [0, 1, 2].map((minutes) => {
+        const nowMs = NOW_MS + minutes * MINUTE;
+        const scene = { ...with3({ ...pool(930), poolsAtMs: nowMs }), pools: DIR, observedAtMs: nowMs };
+        const next = snapshotOf({ ...scene, watchedSinceMs: NOW_MS - 60 * MINUTE, ...differs(nowMs) });
+        snapshot = trackProblems(snapshot, next);
+        return snapshot.problems?.find(({ code, end }) => code === 'pool-full' && end === undefined)?.level;
+      });
+    }
+    const limitsOf = (name: string, notice: number, degraded: number): Partial<ClusterSnapshot> => ({
+      thresholds: { ...DEFAULT_THRESHOLDS, pools: [{ name, notice, degraded }] },
+    });
+
+    it.each([
+      ['local', 0.97, 0.99, undefined],
+      ['local', 0.9, 0.95, 'notice'],
+      ['other', 0.97, 0.99, 'degraded'],
+    ])(
+      'applies the limits of pool %s (%d, %d) without a reserve only to it',
+      (name, notice, degraded, level) => {
+        expect(levelsWith(() => limitsOf(name, notice, degraded))).toEqual([level, level, level]);
+      },
+    );
+
+    it('waits for one after the first start, but not for long', () => {
+      expect(levelsWith(() => ({ watchedSinceMs: NOW_MS }))).toEqual(['notice', 'notice', 'degraded']);
+    });
+
+    it('waits for one from a member that has just begun to respond, but only once', () => {
+      const reconnected = (nowMs: number): Partial<ClusterSnapshot> => ({
+        members: snapshotOf(with3({ ...pool(930), poolsAtMs: nowMs })).members.map((each) => ({
+          ...each,
+          probe: { ...each.probe, since: { atMs: nowMs, witnessed: true } },
+        })),
+      });
+      expect(levelsWith(reconnected)).toEqual(['notice', 'notice', 'degraded']);
+    });
+
+    it('does not wait if the certificate cannot list the containers that would report it', () => {
+      const { rings } = snapshotOf();
+      const instances = { ...rings.instances, status: 'refused' } as const;
+      const [first] = levelsWith(() => ({ watchedSinceMs: NOW_MS, rings: { ...rings, instances } }));
+      expect(first).toBe('degraded');
+    });
   });
 });

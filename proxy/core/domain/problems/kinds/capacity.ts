@@ -12,7 +12,7 @@ import { isEvacuatedByOperator } from '../../maintenance/maintenance.ts';
 import { hasNoRoute } from '../../members/member-status.ts';
 import { isZfsCache } from '../../resources/member-memory.ts';
 import { EXT4_RESERVE, poolSpacesOf } from '../../resources/pools.ts';
-import { memoryLimits, poolLimits } from '../../resources/thresholds.ts';
+import { hasOwnLimits, memoryLimits, poolLimits } from '../../resources/thresholds.ts';
 import { memoryShare, percentOf, share } from '../../resources/usage.ts';
 import { MINUTE_MS } from '../../time.ts';
 import type { Finding } from '../finding.ts';
@@ -82,13 +82,33 @@ const usedShare = ({ pool }: FullPool): number => share(pool.usedBytes, pool.tot
 /** Writes to ext4 can already fail with this much available. */
 const MIN_WRITABLE_BYTES = 2 * 1024 ** 2;
 
+/** The first metrics can fail, or precede the start of the containers. Metrics that stay missing excuse nothing. */
+function awaitsReserve(
+  member: Member,
+  open: ProblemRecord | undefined,
+  { snapshot, nowMs }: Situation,
+): boolean {
+  // Only the instance list says which containers are on the pool.
+  if (snapshot.rings.instances.status === 'refused') return false;
+  if (open !== undefined && open.level !== 'notice') return false;
+  // A member that keeps reconnecting must not prolong the wait.
+  const readableSinceMs = Math.min(member.probe.since.atMs, open?.seenAtMs ?? nowMs);
+  return nowMs - Math.max(snapshot.watchedSinceMs, readableSinceMs) < GRACE_MS.unread;
+}
+
 /** Incus omits the figures that show the reserve of a `dir` pool, which is usually on ext4. */
-function assumesExt4(pool: string, open: ProblemRecord | undefined, { snapshot, nowMs }: Situation): boolean {
-  const driver = snapshot.pools.find(({ name }) => name === pool)?.driver ?? null;
+function assumesExt4(
+  { member, pool }: FullPool,
+  open: ProblemRecord | undefined,
+  situation: Situation,
+): boolean {
+  const { snapshot } = situation;
+  // Whoever set limits for this pool knows its file system.
+  if (hasOwnLimits(snapshot, pool.name)) return false;
+  const driver = snapshot.pools.find(({ name }) => name === pool.name)?.driver ?? null;
   // After a start of Rollcall, the usage can be read before the driver and the reserve.
   if (open?.params.isEstimated === true) return driver === 'dir' || driver === null;
-  const awaitsReserve = open?.level === 'notice' && nowMs - snapshot.watchedSinceMs < GRACE_MS.unread;
-  return driver === 'dir' && !awaitsReserve;
+  return driver === 'dir' && !awaitsReserve(member, open, situation);
 }
 
 /**
@@ -110,7 +130,7 @@ function findLocalUsage(report: FullPool, limits: UsageLimits, situation: Situat
   const used = usedShare(report);
   if (reservedPercent === null) {
     const plain = findUsage(subject, used, limits, member);
-    if (!assumesExt4(pool.name, open, situation)) return plain;
+    if (!assumesExt4(report, open, situation)) return plain;
     const assumed = findUsage(subject, share(used, 1 - EXT4_RESERVE), limits, member);
     // The assumption is mentioned only if the level depends on it.
     if (assumed[0]?.level === plain[0]?.level) return plain;
