@@ -25,7 +25,7 @@ export const PoolSpace = z.object({
   name: z.string(),
   usedBytes: z.number(),
   totalBytes: z.number(),
-  /** The free space that instances cannot use. Set only in live snapshots, while a container reports it. */
+  /** The free space that instances cannot use. Set only in live snapshots, if a container has reported it. */
   reservedBytes: z.exactOptional(z.number()),
 });
 export type PoolSpace = z.infer<typeof PoolSpace>;

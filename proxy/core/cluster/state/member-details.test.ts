@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { serverFacts } from '../../../testing/server-facts.ts';
-import { GIB, NOW_MS, SECOND, member, online, snapshotOf } from '../../domain/testing/snapshots.ts';
+import { GIB, NOW_MS, SECOND, instance, member, online, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { err, ok } from '../../util/result.ts';
 import type { MemberState } from '../../wire/detail.ts';
 import { Hardware } from '../../wire/hardware.ts';
@@ -212,4 +212,75 @@ it('samples each probe once, however often a snapshot with it is published', () 
   register.record(snapshotOf({ members: [online('node-1', undefined, { probe: other })] }));
   // The mean of 2.4 ms and 4.4 ms.
   expect(register.series('node-1', 'hour', NOW_MS)?.latencyMs.at(-1)).toBe(3.4);
+});
+
+describe('the measured reserve of a pool whose only container has stopped', () => {
+  const LOCAL = { name: 'local', driver: 'dir', description: '', status: 'Created' };
+  const DB = { ...instance('db', 'node-1'), placement: { rootPool: 'local' } };
+  const COUNTERS = { ...DB, cpuSeconds: 0, memoryTotalBytes: 100, memoryAvailableBytes: 60, oomKills: 0 };
+
+  function measure(reservedBytes: number, driver = 'dir') {
+    const { register, fill } = begin();
+    const publish = (totalBytes = 1000): number | undefined => {
+      register.updateState(URL_OF('node-1'), ok(state({ local: [880, totalBytes] })), NOW_MS);
+      const snapshot = fill();
+      register.record(snapshot);
+      return of(snapshot, 'node-1')?.fullestPool?.reservedBytes;
+    };
+    const report = (bytes: number): void => {
+      const rootDisk = { type: 'xfs', size: 1000, free: 120, avail: 120 - bytes };
+      register.usage.update('node-1', ok([{ ...COUNTERS, rootDisk }]), 60 * SECOND, NOW_MS);
+    };
+    register.setPools([{ ...LOCAL, driver }]);
+    register.instances.replace([DB]);
+    report(reservedBytes);
+    expect(publish()).toBe(reservedBytes);
+    register.usage.update('node-1', ok([]), 60 * SECOND, NOW_MS);
+    return { register, publish, report };
+  }
+
+  it.each([0, 50])('stays %i', (bytes) => {
+    const { publish } = measure(bytes);
+    expect([publish(), publish()]).toEqual([bytes, bytes]);
+  });
+
+  it('survives failed metrics, an unknown pool list and a clock jump', () => {
+    const { register, publish } = measure(0);
+    register.usage.update('node-1', err({ kind: 'lxd-error', message: 'failed' }), 60 * SECOND, NOW_MS);
+    register.setPools(null);
+    expect(publish()).toBe(0);
+    register.onClockJump(3600 * SECOND);
+    expect(publish()).toBe(0);
+  });
+
+  it('is known to a process that takes over', () => {
+    const other = begin();
+    for (const detail of measure(0).register.share()) other.register.applyShared(detail);
+    expect(of(other.fill(), 'node-1')?.fullestPool?.reservedBytes).toBe(0);
+  });
+
+  it('gives way to a new measurement', () => {
+    const { register, publish, report } = measure(0);
+    report(50);
+    expect(publish()).toBe(50);
+    register.usage.update('node-1', ok([]), 60 * SECOND, NOW_MS);
+    expect(publish()).toBe(50);
+  });
+
+  it('is revoked by another size', () => {
+    const { publish } = measure(0);
+    expect([publish(2000), publish(1000)]).toEqual([undefined, undefined]);
+  });
+
+  it('is revoked by the removal of the pool', () => {
+    const { register, publish } = measure(0);
+    register.setPools([]);
+    publish();
+    register.setPools([LOCAL]);
+    expect(publish()).toBeUndefined();
+  });
+
+  it('is not kept for btrfs, where it changes with the metadata', () => {
+    expect(measure(50, 'btrfs').publish()).toBeUndefined();
+  });
 });

@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { compareInstances } from '../../domain/instances/instance.ts';
 import { isSameList } from '../../domain/members/predecessors.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
-import { poolTotals } from '../../domain/resources/pools.ts';
+import { poolSpacesOf, poolTotals } from '../../domain/resources/pools.ts';
 import type { ListedMember } from '../../lxd/endpoints.ts';
 import type { PoolUsage } from '../../lxd/read/pools.ts';
 import { err } from '../../util/result.ts';
@@ -47,6 +47,7 @@ import {
   vitalsOf,
 } from './member-record.ts';
 import { type PartResult, STATE_EXTENSION, updatePart, missingExtension } from './part.ts';
+import { nextReserves } from './pool-reserves.ts';
 import { type RecentRange, type Samples, createSamples } from './samples.ts';
 import { NO_UNREAD_POOLS, type UnreadPool, type UnreadPools, nextUnreadPools } from './unread-pools.ts';
 
@@ -173,6 +174,13 @@ export function createMemberDetails(): MemberDetails {
     views.set(url, view);
     return view;
   };
+  const rememberReserves = (url: string, vitals: MemberMetrics): void => {
+    const known = recordOf(url).reserves ?? [];
+    const reserves = nextReserves(known, poolSpacesOf(vitals), pools);
+    if (isDeepStrictEqual(reserves, known)) return;
+    amend(url, () => ({ reserves }));
+    views.delete(url);
+  };
   /** Applies `make` to the named member, if it exists. */
   const forMember = <T>(name: string, make: (member: ListedMember) => T): T | undefined => {
     const member = members.get(name);
@@ -267,9 +275,10 @@ export function createMemberDetails(): MemberDetails {
           samplesOf(url).probed(probe);
         }
         const last = sampled.get(url);
-        const own = viewOf(member).pools;
+        const { pools: own, vitals: current } = viewOf(member);
         if (last?.vitals === vitals && last.pools === own) continue;
         sampled.set(url, { vitals, pools: own });
+        rememberReserves(url, current);
         samplesOf(url).measured(vitals, usedShares(own));
       }
     },
@@ -291,7 +300,10 @@ export function createMemberDetails(): MemberDetails {
       else instances.replace(detail.value);
     },
     onClockJump(byMs) {
-      for (const kind of [records, latencyTrackers, probedAtMs, views, sampled]) kind.clear();
+      // A reserve has no timestamp.
+      for (const [url, { reserves }] of records)
+        records.set(url, { ...NEW_RECORD, ...(reserves && { reserves }) });
+      for (const kind of [latencyTrackers, probedAtMs, views, sampled]) kind.clear();
       usage.clear();
       for (const each of samples.values()) each.shift(byMs);
     },

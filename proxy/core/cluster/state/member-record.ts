@@ -12,6 +12,7 @@ import type { Instance } from '../../wire/instance.ts';
 import type { InstanceCounts, PoolSpace, MemberMetrics } from '../../wire/member-metrics.ts';
 import type { PartState } from '../../wire/snapshot.ts';
 import { type CachedPart, EMPTY_PART } from './part.ts';
+import { type PoolReserve, withKnownReserve } from './pool-reserves.ts';
 import type { UnreadPools } from './unread-pools.ts';
 
 export type MemberRecord = {
@@ -23,6 +24,7 @@ export type MemberRecord = {
   /** Their usage is ignored, because the server reports the file system below the mount point. */
   unavailablePools?: readonly string[];
   unreadPools?: UnreadPools;
+  reserves?: readonly PoolReserve[];
 };
 
 export const NEW_RECORD: MemberRecord = {
@@ -94,7 +96,9 @@ export const poolsPart = (record: MemberRecord): PartState =>
   arePoolsFromState(record) ? record.state.part : record.poolUsage.part;
 
 const spacesOf = (record: MemberRecord): PoolSpace[] =>
-  usages(record).map(([name, { space }]) => ({ name, usedBytes: space.used, totalBytes: space.total }));
+  usages(record).map(([name, { space }]) =>
+    withKnownReserve({ name, usedBytes: space.used, totalBytes: space.total }, record.reserves),
+  );
 
 /**
  * Merges a member's pool usage with the cluster's pool list, sorted by name. Returns null if both are
