@@ -97,11 +97,11 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
   };
   const reportFailure = (
     channel: AlertChannel,
-    message: AlertMessage,
+    { message, failures: earlier = [] }: StoredMessage,
     attempts: readonly Attempt[],
   ): void => {
     const { name } = channel;
-    const outcome = { channel, message, attempts, queue: queueOf(channel), nowMs: now() };
+    const outcome = { channel, message, attempts, earlier, queue: queueOf(channel), nowMs: now() };
     const { reported, report } = decideFailureReport(statuses.get(name)?.reported ?? [], outcome);
     statuses.setReported(name, reported);
     if (report === null) return;
@@ -122,7 +122,7 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
       channel,
       attempts.filter((each) => !isCorrection(each)),
     );
-    reportFailure(channel, message, attempts);
+    if (queued !== undefined) reportFailure(channel, queued, attempts);
     void save();
   };
   const onRepeat: OutboxDeps['onRepeat'] = (channel, recipient, message, change) => {

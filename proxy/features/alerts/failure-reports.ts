@@ -20,6 +20,8 @@ export type AttemptOutcome = {
   channel: AlertChannel;
   message: AlertMessage;
   attempts: readonly Attempt[];
+  /** How the previous attempts of the message failed. */
+  earlier: readonly FailedAttempt[];
   /** The channel's queue after the attempts, oldest first. */
   queue: readonly StoredMessage[];
   nowMs: number;
@@ -35,14 +37,17 @@ const lacks = (recipient: string, queued: StoredMessage, channel: AlertChannel):
 
 /** Returns the message that the attempt has discarded, or the oldest one if that is stuck. */
 function findFailure(attempt: Attempt, isReported: boolean, outcome: AttemptOutcome): Finding | null {
-  const { channel, message, queue, nowMs } = outcome;
+  const { channel, message, earlier, queue, nowMs } = outcome;
   const { recipient } = attempt;
   if (attempt.state === 'failed') return isReportable(message) ? { failure: attempt, message } : null;
   // The first report covers all messages that have been overtaken.
   const start = isReported ? queue.findLastIndex(({ repeatTo }) => repeatTo?.includes(recipient)) + 1 : 0;
   const oldest = queue.find((each, index) => index >= start && lacks(recipient, each, channel));
   if (oldest === undefined || nowMs - oldest.message.atMs < STUCK_MS) return null;
-  if (isReported && oldest.message.id !== message.id) return null;
+  const isRepeated = earlier.some(
+    (each) => each.recipient === recipient && isFailure(attempt) && each.reason === attempt.reason,
+  );
+  if (isReported && (oldest.message.id !== message.id || !isRepeated)) return null;
   const failure = isFailure(attempt)
     ? attempt
     : attempt.isAhead && oldest.failures?.find((each) => each.recipient === recipient);

@@ -153,11 +153,11 @@ async function check(type: keyof typeof CHANNELS, { fault, create }: Kind, seed:
       const { atMs, id, kind } = message;
       const deadlineMs = atMs + MINUTE_MS;
       const wasDown = requests.some(
-        ({ atMs: triedMs, error }) =>
+        ({ atMs: triedMs, error, takesMs = 100 }) =>
           error !== null &&
           error.suspect !== 'message' &&
           triedMs <= deadlineMs &&
-          triedMs + (error.waitMs ?? 0) >= atMs,
+          triedMs + takesMs + (error.waitMs ?? 0) >= atMs,
       );
       const isExcused =
         (fault === 'clear' && wasDown) ||

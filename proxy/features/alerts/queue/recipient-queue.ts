@@ -194,14 +194,15 @@ export class RecipientQueue {
     if (cause === 'receiver' || !isOverdue) return;
     const withCorrections = (others: readonly Entry[]): Entry[] => {
       const corrections = [first, ...others].flatMap((each) => this.#correctionsAfter(each, error));
-      return [...new Set([...others, ...this.#backlog.inOrder(corrections)])];
+      return [...new Set([...others.filter(isNew), ...this.#backlog.inOrder([...others, ...corrections])])];
     };
     // The first message and a second try take two of the round's requests.
     const room = MAX_REQUESTS_PER_ROUND - 2;
     const inTurn = byTurns(later).slice(0, room);
     while (inTurn.length > 1 && withCorrections(inTurn).length > room) inTurn.pop();
     const withGap = later.filter((_each, index) => index === (this.#line.failures / 2) % later.length);
-    const others = later.some(isNew) ? later.filter(isNew) : this.#isRoundWithGap ? withGap : inTurn;
+    const retried = this.#isRoundWithGap ? withGap : this.#backlog.inOrder(inTurn);
+    const others = later.some(isNew) ? later.filter(isNew) : retried;
     for (const each of others) each.turns += 1;
     this.#start(this.#line, withCorrections(others));
   }
@@ -212,7 +213,8 @@ export class RecipientQueue {
     entry.turns += 1;
     const corrections = isAmbiguous(error) ? this.#blame(entry, error) : [];
     // In strict alternation, a load balancer with a broken server could send every retry to that one.
-    const retries = isAmbiguous(error) && !wasAccepted(entry) ? entry.turns % 3 : 0;
+    const room = MAX_REQUESTS_PER_ROUND - 2 - corrections.length;
+    const retries = isAmbiguous(error) && !wasAccepted(entry) ? Math.min(entry.turns % 3, room) : 0;
     this.#start(this.#aside, [...Array.from({ length: retries }, () => entry), ...corrections]);
   }
 
