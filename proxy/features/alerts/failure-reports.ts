@@ -39,7 +39,9 @@ const lacks = (recipient: string, queued: StoredMessage, channel: AlertChannel):
 function findFailure(attempt: Attempt, isReported: boolean, outcome: AttemptOutcome): Finding | null {
   const { channel, message, earlier, queue, nowMs } = outcome;
   const { recipient } = attempt;
-  if (attempt.state === 'failed') return isReportable(message) ? { failure: attempt, message } : null;
+  const wasFailing = isReported && earlier.some((each) => each.recipient === recipient);
+  if (attempt.state === 'failed')
+    return isReportable(message) && !wasFailing ? { failure: attempt, message } : null;
   // The first report covers all messages that have been overtaken.
   const start = isReported ? queue.findLastIndex(({ repeatTo }) => repeatTo?.includes(recipient)) + 1 : 0;
   const oldest = queue.find((each, index) => index >= start && lacks(recipient, each, channel));

@@ -40,10 +40,10 @@ const PROOFS_TO_GIVE_UP = 3;
 const MAX_AGE_MS = 7 * DAY_MS;
 
 /** `dueMs` is on the monotonic clock, so that changes of the system clock do not affect it. */
-export type Turn = { entry: Entry; dueMs: number; role: 'opens' | 'follows' };
+export type Turn = { entry: Entry; dueMs: number; role: 'opens' | 'follows' | 'second-try' };
 
 /** The requests that follow the one that opened the round. One that fails can get a second try after a gap. */
-type Round = { backoff: Backoff; turns: Turn[]; hasSecondTry: boolean };
+type Round = { backoff: Backoff; turns: Turn[]; secondTries: number };
 
 /** Why the first message of the line is not delivered. */
 type Holdup = { cause: 'receiver' | 'ambiguous'; sinceMs: number; lastMs: number };
@@ -111,7 +111,7 @@ export class RecipientQueue {
 
   /** Takes the result of a request that started at `startedMs`. `nowMs` is on the system clock. */
   settle({ entry, role }: Turn, error: DeliveryError | null, startedMs: number, nowMs: number): Attempt {
-    if (role === 'follows')
+    if (role !== 'opens')
       this.#round?.turns.splice(0, this.#round.turns.findIndex((each) => each.entry === entry) + 1);
     if (error === null) return this.#accept(entry);
     if (error.permanent) {
@@ -124,7 +124,7 @@ export class RecipientQueue {
     else if (isAmbiguous(error) && startedMs >= this.#crash.untilMs) this.#doubtReceiver();
     const isHopeless = isAmbiguous(error) && this.#isHopeless(entry, nowMs);
     if (isHopeless) this.#giveUp(entry);
-    else if (role === 'follows') this.#continueRound(entry, error);
+    else if (role !== 'opens') this.#continueRound({ entry, role }, error);
     else if (entry.isOvertaken || wasAccepted(entry)) this.#openAside(entry, error);
     else this.#openLine(entry, error, startedMs);
     // The errors during a restart would hide their cause.
@@ -196,8 +196,8 @@ export class RecipientQueue {
       const corrections = [first, ...others].flatMap((each) => this.#correctionsAfter(each, error));
       return [...new Set([...others.filter(isNew), ...this.#backlog.inOrder([...others, ...corrections])])];
     };
-    // The first message and a second try take two of the round's requests.
-    const room = MAX_REQUESTS_PER_ROUND - 2;
+    // The first message takes one of the round's requests. If each can crash the receiver, each needs a second try.
+    const room = error.isUnanswered ? (MAX_REQUESTS_PER_ROUND - 1) / 2 : MAX_REQUESTS_PER_ROUND - 2;
     const inTurn = byTurns(later).slice(0, room);
     while (inTurn.length > 1 && withCorrections(inTurn).length > room) inTurn.pop();
     const withGap = later.filter((_each, index) => index === (this.#line.failures / 2) % later.length);
@@ -227,11 +227,11 @@ export class RecipientQueue {
   }
 
   #start(backoff: Backoff, entries: readonly Entry[]): void {
-    const hasSecondTry = entries.filter((each) => !isNew(each)).length + 1 < MAX_REQUESTS_PER_ROUND;
-    this.#round = { backoff, turns: following(entries), hasSecondTry };
+    const secondTries = MAX_REQUESTS_PER_ROUND - 1 - entries.filter((each) => !isNew(each)).length;
+    this.#round = { backoff, turns: following(entries), secondTries };
   }
 
-  #continueRound(entry: Entry, error: DeliveryError): void {
+  #continueRound({ entry, role }: Omit<Turn, 'dueMs'>, error: DeliveryError): void {
     const round = this.#round;
     if (round === null) return;
     this.#pause(round.backoff);
@@ -242,10 +242,15 @@ export class RecipientQueue {
     if (isNew(entry)) entry.progress = 'waiting';
     if (isRetry && isAmbiguous(error)) this.#blame(entry, error);
     else if (isRetry) round.turns = round.turns.filter((turn) => turn.entry !== entry);
-    else if (deservesSecondTry && round.hasSecondTry) {
-      round.hasSecondTry = false;
+    else if (deservesSecondTry && role === 'follows' && round.secondTries > 0) {
+      // Unless the receiver was seen to go down again, one gap is enough to tell.
+      round.secondTries = isAmbiguous(error) ? 0 : round.secondTries - 1;
       const index = isAmbiguous(error) ? round.turns.filter((each) => isNew(each.entry)).length : 0;
-      round.turns.splice(index, 0, { entry, dueMs: performance.now() + this.#patienceMs, role: 'follows' });
+      round.turns.splice(index, 0, {
+        entry,
+        dueMs: performance.now() + this.#patienceMs,
+        role: 'second-try',
+      });
     } else if (!isAmbiguous(error)) round.turns = [];
   }
 
