@@ -99,9 +99,18 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     channel: AlertChannel,
     { message, failures: earlier = [] }: StoredMessage,
     attempts: readonly Attempt[],
+    lastFailedAtMs: number,
   ): void => {
     const { name } = channel;
-    const outcome = { channel, message, attempts, earlier, queue: queueOf(channel), nowMs: now() };
+    const outcome = {
+      channel,
+      message,
+      attempts,
+      earlier,
+      lastFailedAtMs,
+      queue: queueOf(channel),
+      nowMs: now(),
+    };
     const { reported, report } = decideFailureReport(statuses.get(name)?.reported ?? [], outcome);
     statuses.setReported(name, reported);
     if (report === null) return;
@@ -115,6 +124,7 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     const discarded = attempts.filter(isFailure).filter(({ state }) => state === 'failed');
     const reason = describeFailures(discarded, channel);
     if (reason !== null) log.error({ channel: channel.name, reason }, 'a notification was not delivered');
+    const lastFailedAtMs = statuses.get(channel.name)?.lastError?.atMs ?? 0;
     // A repeat does not end the failure of the earlier message that it follows.
     const isCorrection = (each: Attempt): boolean =>
       !isFailure(each) && each.isAhead === true && queued?.repeatTo?.includes(each.recipient) === true;
@@ -122,7 +132,7 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
       channel,
       attempts.filter((each) => !isCorrection(each)),
     );
-    if (queued !== undefined) reportFailure(channel, queued, attempts);
+    if (queued !== undefined) reportFailure(channel, queued, attempts, lastFailedAtMs);
     void save();
   };
   const onRepeat: OutboxDeps['onRepeat'] = (channel, recipient, message, change) => {

@@ -5,7 +5,7 @@
  */
 
 import type { AlertChannel } from '../../core/config/config.ts';
-import { HOUR_MS } from '../../core/domain/time.ts';
+import { HOUR_MS, MINUTE_MS } from '../../core/domain/time.ts';
 import type { StoredChannelStatus, StoredMessage } from '../../core/history/stored/alert-records.ts';
 import type { AlertMessage } from '../../core/wire/alerts.ts';
 import { pendingRecipients } from './message-progress.ts';
@@ -22,6 +22,8 @@ export type AttemptOutcome = {
   attempts: readonly Attempt[];
   /** How the previous attempts of the message failed. */
   earlier: readonly FailedAttempt[];
+  /** When the channel failed before these attempts. */
+  lastFailedAtMs: number;
   /** The channel's queue after the attempts, oldest first. */
   queue: readonly StoredMessage[];
   nowMs: number;
@@ -49,7 +51,9 @@ function findFailure(attempt: Attempt, isReported: boolean, outcome: AttemptOutc
   const isRepeated = earlier.some(
     (each) => each.recipient === recipient && isFailure(attempt) && each.reason === attempt.reason,
   );
-  if (isReported && (oldest.message.id !== message.id || !isRepeated)) return null;
+  // A receiver that restarts has other errors for a moment.
+  const hasLasted = isRepeated && nowMs - outcome.lastFailedAtMs >= MINUTE_MS;
+  if (isReported && (oldest.message.id !== message.id || !hasLasted)) return null;
   const failure = isFailure(attempt)
     ? attempt
     : attempt.isAhead && oldest.failures?.find((each) => each.recipient === recipient);
