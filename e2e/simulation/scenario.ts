@@ -55,9 +55,17 @@ export type Setup = {
 
 /**
  * Restarts every daemon with the next version, beginning with that of `first`. Each is down for `downS`, and the
- * next one stops `pauseS` later.
+ * next one stops `pauseS` later, or earlier if that is negative. The last one is held back for `holdS` more. With
+ * `keepsSchema`, which only Incus has, the upgraded members do not wait.
  */
-export type UpgradeStep = { kind: 'upgrade'; first: string; downS: number; pauseS: number };
+export type UpgradeStep = {
+  kind: 'upgrade';
+  first: string;
+  downS: number;
+  pauseS: number;
+  holdS?: number;
+  keepsSchema?: true;
+};
 
 /** Steps with `forS` are undone after that many seconds. */
 export type HostStep =

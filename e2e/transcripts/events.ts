@@ -99,6 +99,20 @@ export const VARIANTS: Readonly<Record<string, Event>> = {
     ],
     { healing: true },
   ),
+  'upgrade-short': event('The members are upgraded 3 s after each other', [
+    { kind: 'upgrade', atS: 10, first: 'node-3', downS: 6, pauseS: 3 },
+  ]),
+  'upgrade-at-once': event('All members are upgraded within seconds, as the snap does it', [
+    { kind: 'upgrade', atS: 10, first: 'node-3', downS: 16, pauseS: -13 },
+  ]),
+  'upgrade-stalled': event('One member is not upgraded for three minutes', [
+    { kind: 'upgrade', atS: 10, first: 'node-3', downS: 6, pauseS: 14, holdS: 180 },
+  ]),
+  'upgrade-incus': event(
+    'Incus is upgraded without a change of its schema',
+    [{ kind: 'upgrade', atS: 10, first: 'node-3', downS: 6, pauseS: 14, holdS: 120, keepsSchema: true }],
+    { version: 'incus-7', access: 'admin' },
+  ),
   'power-cut-all-hosts': event('All hosts lose power', [powerCut(Object.keys(HOSTS), 180)]),
   'partition-after-outage': event('A host is partitioned just after its outage has been resolved', [
     powerCut(['node-3'], 90),

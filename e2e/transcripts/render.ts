@@ -73,7 +73,9 @@ const withoutDurations = (text: string): string => text.replaceAll(/\d+ (?:s|min
 /** The wall shows the title of each item, and the same lists of instances. */
 function statesOf(views: Recording['views']): string[] {
   const states = views.map(({ atMs, verdict, briefing }) => {
-    const shown = briefing.filter((item, index) => index === 0 || isFaultItem(item));
+    const shown = briefing.filter(
+      (item, index) => index === 0 || isFaultItem(item) || item.key.endsWith('/mixed-versions'),
+    );
     const [title, ...rest] = shown.flatMap(bandLines);
     return { atMs, lines: [`${verdict.level}: ${title}`, ...rest] };
   });

@@ -15,6 +15,8 @@ export class Upgrades {
    * member list request.
    */
   #hasStarted = false;
+  /** Unless the database schema changes, an upgraded Incus serves requests at once. The others are still Blocked. */
+  changesSchema = true;
 
   constructor(members: () => readonly Member[]) {
     this.#members = members;
@@ -47,7 +49,7 @@ export class Upgrades {
   }
 
   isWaiting(member: Member): boolean {
-    return this.gapOf(member) === 'newer';
+    return this.changesSchema && this.gapOf(member) === 'newer';
   }
 
   /** Resolves immediately unless the member is waiting for others to upgrade. */

@@ -18,8 +18,8 @@ export class Hosts {
   /** Members that are shutting down or starting, which the simulator cannot interrupt. */
   readonly #changing = new Set<Member>();
   readonly #stopped = new Map<Member, OwnHostTruth['stopped']>();
-  /** Set during an upgrade. `restarting` names the member whose daemon is being replaced. */
-  upgrading: { restarting?: string } | undefined;
+  /** Set during an upgrade. `restarting` names the members whose daemons are being replaced. */
+  upgrading: { restarting: Set<string> } | undefined;
 
   constructor(control: SimControl, { bootS = 0, haltS = 0 }: Partial<Disorder> = {}) {
     this.#bootMs = bootS * 1000;
@@ -55,20 +55,30 @@ export class Hosts {
   }
 
   /** Waits for each member that has another fault, because the cluster works only once all are upgraded. */
-  async upgrade({ first, downS, pauseS }: UpgradeStep): Promise<boolean> {
+  async upgrade({ first, downS, pauseS, holdS = 0, keepsSchema }: UpgradeStep): Promise<boolean> {
     const { stop, upgrade, state } = this.#control;
     const { world, clock } = state();
     const isReady = (member: Member): boolean => member.responsive && !this.#changing.has(member);
     const head = world.members().find(({ name }) => name === first);
     if (this.upgrading || !head) return false;
-    for (const member of new Set([head, ...world.members().toReversed()])) {
-      if (member !== head) await sleep(clock, pauseS * 1000);
+    world.upgrades.changesSchema = keepsSchema !== true || world.version.product !== 'incus';
+    const restarting = new Set<string>();
+    const replace = async (member: Member): Promise<void> => {
+      this.upgrading = { restarting: restarting.add(member.name) };
+      await this.#change(member, [stop, () => sleep(clock, downS * 1000), upgrade]);
+      restarting.delete(member.name);
+    };
+    const order = [...new Set([head, ...world.members().toReversed()])];
+    const replacements: Promise<void>[] = [];
+    for (const member of order) {
+      const waitS = (pauseS < 0 ? downS + pauseS : pauseS) + (member === order.at(-1) ? holdS : 0);
+      if (member !== head) await sleep(clock, waitS * 1000);
       while (!member.removed && !isReady(member)) await sleep(clock, 1000);
       if (member.removed) continue;
-      this.upgrading = { restarting: member.name };
-      await this.#change(member, [stop, () => sleep(clock, downS * 1000), upgrade]);
-      this.upgrading = {};
+      replacements.push(replace(member));
+      if (pauseS >= 0) await replacements.at(-1);
     }
+    await Promise.all(replacements);
     this.upgrading = undefined;
     return true;
   }

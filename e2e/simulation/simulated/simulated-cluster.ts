@@ -59,7 +59,7 @@ export class SimulatedCluster implements TestedCluster {
     const truth = readTruth(this.#cluster);
     const { upgrading } = this.#hosts;
     for (const member of truth.members)
-      if (member.name === upgrading?.restarting) member.upgrade = 'restarting';
+      if (upgrading?.restarting.has(member.name)) member.upgrade = 'restarting';
     return {
       ...truth,
       isUpgrading: upgrading !== undefined,

@@ -13,6 +13,7 @@ import type { MaintenanceTracker } from './state/maintenance-tracker.ts';
 import { type DisruptionsDeps, trackDisruptions } from './transitions/disruptions.ts';
 import { type InstanceFindingsDeps, deriveInstanceFindings } from './transitions/instance-findings.ts';
 import { batchReboots } from './transitions/reboot-batches.ts';
+import { trackUpgrade } from './transitions/upgrades.ts';
 
 export type ConclusionDeps = DisruptionsDeps &
   InstanceFindingsDeps & {
@@ -38,6 +39,7 @@ export function createConclusion(deps: ConclusionDeps): Pass {
       }),
     deps.conditions,
     trackDisruptions(deps),
+    trackUpgrade(deps),
     deriveInstanceFindings(deps),
     batchReboots(first, instances.records),
     ...deps.readings,

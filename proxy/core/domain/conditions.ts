@@ -4,10 +4,10 @@ import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
 import { isHidden } from './database/cut-off.ts';
 import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from './database/reachability.ts';
 import { isVoter, quorumOf } from './database/roles.ts';
+import { isHostSilent } from './disruptions/outage.ts';
 import { isDownForMaintenance } from './maintenance/maintenance.ts';
 import { isPartitioned, probeStatusOf, reportedStatusOf } from './members/member-status.ts';
 import { isStandalone } from './members/standalone.ts';
-import { runsOldDaemon, upgradeOf } from './members/upgrade.ts';
 
 /**
  * Whether every member is listed as Offline, including the one that returned the list. The statuses are then
@@ -42,7 +42,9 @@ export function memberCondition(member: Member, snapshot: ClusterSnapshot, nowMs
   const isListedUp = shape === 'online' || shape === 'attention';
   if (state === 'pending') return isListedUp ? 'up' : 'unknown';
   if (state === 'unknown' || isHidden(member, snapshot, nowMs)) return 'unknown';
-  const hasContact = anyServerResponds(snapshot, nowMs);
+  const hasContact =
+    anyServerResponds(snapshot, nowMs) ||
+    (isHostSilent(member) && snapshot.members.some(({ upgrade }) => upgrade === 'waiting'));
   if (state === 'wrong') return hasContact ? 'suspect' : 'unknown';
   // A server that rejects Rollcall's certificate also proves that the network works.
   if (!hasContact && !isStandalone(snapshot) && !snapshot.members.some(rejectsRollcall)) return 'unknown';
@@ -66,13 +68,9 @@ export function voteOf(member: Member, snapshot: ClusterSnapshot, nowMs: number)
     isMemberListCurrent(snapshot, nowMs) &&
     !isDatabaseFailing(snapshot, nowMs) &&
     !allReportedOffline(snapshot.members);
-  const upgrade = upgradeOf(snapshot);
-  if (upgrade?.waiting.includes(member) === true) {
-    if (hasStatuses) return 'present';
-    // Member list requests fail briefly once the last old daemon has exited, so a voter that is not responding yet
-    // does not mean that quorum is lost.
-    if (member.probe.state !== 'answering' && !runsOldDaemon(upgrade, snapshot)) return 'doubtful';
-  }
+  // Only a member list shows that the vote of a daemon which responds to nothing counts.
+  if (member.upgrade === 'waiting' && member.probe.state !== 'answering')
+    return hasStatuses ? 'present' : 'doubtful';
   const condition = memberCondition(member, snapshot, nowMs);
   if (hasStatuses) return isAbsent(condition) ? 'gone' : condition === 'suspect' ? 'doubtful' : 'present';
   // The last statuses may predate the failure of the database, so the probe settles a disagreement.

@@ -56,6 +56,13 @@ export const HANDOVER_MS = MINUTE_MS;
  */
 export const DATABASE_DEADLINE_MS = 35 * SECOND_MS;
 
+// Upgrades
+
+/** Most daemons are replaced within this time. Measured: 6 to 11 s from LXD 5.21.7 to 6.9, and up to 9 s on Incus 7. */
+export const ROUTINE_RESTART_MS = 20 * SECOND_MS;
+/** The last one also migrates the database. The limit is Rollcall's choice, and allows for a large one. */
+export const UPGRADE_RESTART_MS = 10 * MINUTE_MS;
+
 // Clocks
 
 /** A member warns if its clock is further from the leader's (`heartbeatHandler` in lxd/daemon.go). */

@@ -46,8 +46,6 @@ const MEMBER = {
   nextState: text,
   /** The error of a failed evacuation or restore. */
   workError: text,
-  /** The product and version with which an upgrade ended. */
-  version: text,
   isShutdown: flag,
   /** Set while only the daemon is down, and has left its instances running. */
   isDaemonOnly: flag,
@@ -70,6 +68,14 @@ const WORKLOAD = {
   gapToMs: number,
   healedAfterMs: number,
   arePendingLocal: flag,
+};
+
+/** `blocked`. Its lists `waiting` and `outdated` are capped like those of instances. */
+const UPGRADE = {
+  /** The product and version with which an upgrade ended. */
+  version: text,
+  /** Set if the upgrade has made no progress for too long. */
+  isStalled: flag,
 };
 
 /** `cut-off`, `quorum-lost` and `failure-domain`. */
@@ -105,7 +111,7 @@ const READINGS = {
   projects: names,
 };
 
-const DECLARED = { ...INSTANCE, ...MEMBER, ...WORKLOAD, ...DATABASE, ...READINGS };
+const DECLARED = { ...INSTANCE, ...MEMBER, ...WORKLOAD, ...UPGRADE, ...DATABASE, ...READINGS };
 export type ParamName = keyof typeof DECLARED;
 
 export const ProblemParams = z

@@ -21,6 +21,7 @@ import { Since } from './since.ts';
 import { Thresholds } from './thresholds.ts';
 import { Trust } from './trust.ts';
 import { UnavailableResource } from './unavailable.ts';
+import { Upgrade, UpgradeRole } from './upgrade.ts';
 import { Warning } from './warning.ts';
 
 export { Since };
@@ -163,6 +164,8 @@ export const Member = z.extend(LxdMember, {
   /** The pools and networks that were unavailable when the member was last checked. Omitted if none were. */
   unavailable: z.exactOptional(z.array(UnavailableResource)),
   awaitsCheck: z.exactOptional(z.literal(true)),
+  /** Set during an upgrade, if the member's part in it is known. */
+  upgrade: z.exactOptional(UpgradeRole),
 });
 export type Member = z.infer<typeof Member>;
 
@@ -269,6 +272,8 @@ export const SnapshotFrame = z.object({
   /** Sorted by name. */
   pools: z.array(PoolTotal),
   leadership: z.nullable(Leadership),
+  /** Set from the first new version to the last. */
+  upgrade: z.exactOptional(Upgrade),
   certificates: z.object({
     clientNotAfterMs: z.nullable(z.number()),
     serverNotAfterMs: z.nullable(z.number()),

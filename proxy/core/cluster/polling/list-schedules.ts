@@ -1,5 +1,6 @@
 /** Defines how often the cluster-wide lists are polled, and which response times count as their cost. */
 
+import { isInService } from '../../domain/members/member-status.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 
 /**
@@ -28,11 +29,11 @@ export const maxIntervalMs = (name: ListName, instances: number): number =>
 /** A daemon that has just started accepts requests some time before it can answer them. */
 const STARTUP_MS = 30_000;
 
-/** Lists wait for the database and for every member that the cluster still considers Online. */
+/** Lists wait for the database and for every member that the cluster still considers up. */
 export const canStallLists = ({ parts, members }: ClusterSnapshot, nowMs: number): boolean =>
   parts.members.status === 'failed' ||
   members.some(
     ({ status, probe }) =>
-      (probe.state === 'silent' && status === 'Online') ||
+      (probe.state === 'silent' && isInService(status)) ||
       (probe.since.witnessed && nowMs - probe.since.atMs < STARTUP_MS),
   );

@@ -3,6 +3,7 @@
  * election, a lost quorum or the end of an upgrade.
  */
 
+import { isInService } from '../../domain/members/member-status.ts';
 import type { Clock } from '../../util/clock.ts';
 import type { ClusterSnapshot, Member, Probe } from '../../wire/snapshot.ts';
 
@@ -54,6 +55,6 @@ export function createProbeDelay(clock: Clock, onTimeout: () => void): ProbeDela
  */
 function expectsListChange({ status, probe }: Member, { parts, members }: ClusterSnapshot): boolean {
   if (probe.state !== 'silent') return status === 'Blocked';
-  const isUp = status === 'Online' || status === 'Blocked';
+  const isUp = isInService(status);
   return isUp && parts.members.status === 'ok' && members.some((each) => each.probe.state === 'answering');
 }

@@ -8,6 +8,7 @@ import { isFinal, maintenanceOf } from '../../domain/activity/operation.ts';
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { instanceNamesOf } from '../../domain/instances/instance-requests.ts';
 import { unreachableSinceMs } from '../../domain/instances/unknown-instances.ts';
+import { isInService } from '../../domain/members/member-status.ts';
 import type { ReadResult } from '../../lxd/read/read.ts';
 import { type Clock, isWithin } from '../../util/clock.ts';
 import type { Instance } from '../../wire/instance.ts';
@@ -52,7 +53,7 @@ export function followUnlisted({
   const read = async (id: string, location: string | undefined): Promise<Operation | 'gone' | 'unread'> => {
     const member = snapshot().members.find(({ server_name }) => server_name === location);
     // The request would be forwarded to that member, and hang.
-    if (member && unreachableSinceMs(member) !== null) return member.status === 'Online' ? 'unread' : 'gone';
+    if (member && unreachableSinceMs(member) !== null) return isInService(member.status) ? 'unread' : 'gone';
     const response = await fetch(id);
     if (response.ok) return response.value.value;
     return response.error.kind === 'not-found' || response.error.kind === 'forbidden' ? 'gone' : 'unread';

@@ -1,4 +1,5 @@
 import { isDatabaseFailing, isMemberListCurrent } from '../../domain/database/reachability.ts';
+import { isInService } from '../../domain/members/member-status.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 
 /** The time since which requests should have worked, by member. The empty name stands for the whole cluster. */
@@ -13,10 +14,10 @@ export function trackReadable(): (snapshot: ClusterSnapshot) => ReadableSince {
   return (snapshot) => {
     const { observedAtMs: nowMs, members } = snapshot;
     const serving = members.filter(
-      ({ probe, status }) => probe.state === 'answering' && status !== 'Offline' && status !== 'Blocked',
+      ({ probe, status }) => probe.state === 'answering' && status !== 'Offline',
     );
     // Cluster-wide lists wait for every member that has not been given up yet.
-    const isWhole = members.every(({ probe, status }) => probe.state !== 'silent' || status !== 'Online');
+    const isWhole = members.every(({ probe, status }) => probe.state !== 'silent' || !isInService(status));
     const names =
       isMemberListCurrent(snapshot, nowMs) && !isDatabaseFailing(snapshot, nowMs)
         ? [...serving.map(({ server_name }) => server_name), ...(isWhole ? [''] : [])]

@@ -5,6 +5,7 @@
 
 import { shortFingerprint } from '../../domain/access/trust.ts';
 import { type MaintenanceKind, isFinal, maintenanceOf } from '../../domain/activity/operation.ts';
+import { isInService } from '../../domain/members/member-status.ts';
 import type { ActionRun } from '../../wire/action.ts';
 import type { Maintenance } from '../../wire/maintenance.ts';
 import type { Operation } from '../../wire/operation.ts';
@@ -73,6 +74,6 @@ export function reportOfStatus({ server_name, status, statusSince }: Member): Ma
 
 /** A server with the statuses Evacuating and Restoring returns to the previous one if the work fails. */
 export function resultOfStatus(kind: MaintenanceKind, { status }: Member): Maintenance['state'] {
-  if (status !== 'Evacuated' && status !== 'Online') return 'unknown';
+  if (status !== 'Evacuated' && !isInService(status)) return 'unknown';
   return (status === 'Evacuated') === (kind === 'evacuate') ? 'done' : 'failed';
 }

@@ -7,6 +7,7 @@ import { actorOf } from '../../domain/activity/operator.ts';
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { instanceKey, instanceOf } from '../../domain/instances/instance-events.ts';
 import { UNKNOWN } from '../../domain/instances/instance.ts';
+import { isInService } from '../../domain/members/member-status.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
 import { CLOCK_SKEW_MS } from '../../domain/server-timings.ts';
 import type { ActionRun } from '../../wire/action.ts';
@@ -157,7 +158,7 @@ export function createMaintenanceTracker(deps: MaintenanceTrackerDeps): Maintena
       const next = advance(entry, record, member, reports, input);
       if (!jsonEqual(next, record)) entry.record = next;
     } else if (
-      member.status === 'Online' &&
+      isInService(member.status) &&
       snapshot.observedAtMs - (record?.endedAtMs ?? 0) > RETENTION_MS
     ) {
       entry.record = undefined;

@@ -28,6 +28,7 @@ export function shiftTimestamps(snapshot: ClusterSnapshot, byMs: number, nowMs: 
         ...(problem.earlierStarts && { earlierStarts: problem.earlierStarts.map(move) }),
       })),
     }),
+    ...(snapshot.upgrade && { upgrade: withMovedTimes(snapshot.upgrade, move) }),
     ...(snapshot.instanceProblems && { instanceProblems: withMovedTimes(snapshot.instanceProblems, move) }),
     members: snapshot.members.map((member) => withMovedBoot(withMovedTimes(member, move), member.host, byMs)),
   };

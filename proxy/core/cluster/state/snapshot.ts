@@ -2,6 +2,7 @@
 
 import { isLeader } from '../../domain/database/roles.ts';
 import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
+import { isInService } from '../../domain/members/member-status.ts';
 import { predecessorsOf } from '../../domain/members/predecessors.ts';
 import { ELECTION_LIMIT_MS } from '../../domain/server-timings.ts';
 import type { ServerInfo } from '../../lxd/read/cluster.ts';
@@ -136,7 +137,7 @@ export function withMembers(
     const probe = known?.url === member.url ? known.probe : unprobed(nowMs);
     // A member that went Offline while Rollcall was stopped cannot be assumed to have responded throughout.
     const hasFailedUnseen =
-      list.status === 'pending' && member.status === 'Offline' && known?.status === 'Online';
+      list.status === 'pending' && member.status === 'Offline' && isInService(known?.status);
     return {
       ...member,
       statusSince: known !== undefined && known.status === member.status ? known.statusSince : since,

@@ -6,6 +6,7 @@ import { type HostReading, compareHosts } from '../../domain/disruptions/host-id
 import type { Crash } from '../../domain/disruptions/observation.ts';
 import { failsProbe } from '../../domain/disruptions/outage.ts';
 import { disruptionId } from '../../domain/maintenance/maintenance.ts';
+import { isInService } from '../../domain/members/member-status.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
 import type { Outage } from '../../wire/disruption.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
@@ -68,7 +69,7 @@ function withFields(member: Member, disruption: Member['disruption'], host: Memb
     disruption: _disruption,
     ...rest
   } = member;
-  const isHealed = disruption?.healed === true && disruption.phase !== 'over' && member.status !== 'Online';
+  const isHealed = disruption?.healed === true && disruption.phase !== 'over' && !isInService(member.status);
   return {
     ...rest,
     probe: withReturn(member.probe, disruption?.outage),

@@ -143,7 +143,11 @@ export function stepsOf(account: Account, situation: Situation | null): Step[] {
     const text = KINDS[code].nextStep?.(problem);
     if (!text) return [];
     const action = code === 'maintenance-failed' ? ({ kind: 'resume', member } as const) : null;
-    const id = needsRestore(problem) ? `restore/${member}` : key;
+    const id = needsRestore(problem)
+      ? `restore/${member}`
+      : problem.params.isStalled
+        ? `${key}/stalled`
+        : key;
     return [
       {
         id,

@@ -18,6 +18,7 @@ import {
   membersOf,
   pastPredicate,
 } from './topics.ts';
+import { upgradeBehind } from './upgrade-behind.ts';
 import { isUnexpectedStop } from './why-down.ts';
 
 const MAX_MEMBER_NAMES = 3;
@@ -68,7 +69,8 @@ const isCauseOf = (
 
 export function pastTitleOf(account: Account): Clause | null {
   const { ended, instances } = account;
-  const outage = clusterOutageOf(ended) ?? ended.find(({ key }) => key === UPGRADE_KEY);
+  const outage =
+    upgradeBehind(account) ?? clusterOutageOf(ended) ?? ended.find(({ key }) => key === UPGRADE_KEY);
   const [worst] = groupAlike(outage ? [outage] : ended, pastPredicate);
   if (worst === undefined) return null;
   const lost = instances.filter(

@@ -4,7 +4,14 @@ import type { Account, AccountProblem } from '../../wire/account.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { AffectedInstance } from '../../wire/review.ts';
 import { isFault, overlaps } from '../problems/interval.ts';
-import { endOf, UNREACHABLE_KEY, isMemberOutage, isOpenProblem, isWithdrawn } from '../problems/record.ts';
+import {
+  UPGRADE_KEY,
+  endOf,
+  UNREACHABLE_KEY,
+  isMemberOutage,
+  isOpenProblem,
+  isWithdrawn,
+} from '../problems/record.ts';
 import type { Situation } from '../problems/situation.ts';
 import type { Episode, EpisodeProblem } from '../summary/episodes.ts';
 import { spanBetween } from '../summary/incident-span.ts';
@@ -59,7 +66,8 @@ export function accountOfEpisode(
       listsInstances(each) &&
       (each.code === 'workload-down' || !keys.has(each.key)) &&
       (keys.has(each.causedBy ?? '') ||
-        (each.code === 'workload-down' && (members.has(each.subject.member) || keys.has(UNREACHABLE_KEY)))),
+        (each.code === 'workload-down' &&
+          (members.has(each.subject.member) || keys.has(UNREACHABLE_KEY) || keys.has(UPGRADE_KEY)))),
   );
   // An incident can list a workload that the history no longer has.
   const replaced = new Set(lists.map(({ key }) => key));

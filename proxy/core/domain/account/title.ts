@@ -1,7 +1,6 @@
 /** Renders an account as a title: what is down, or what has recovered. */
 
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
-import { GRACE_MS } from '../disruptions/grace.ts';
 import { countSubjects, predicateOf } from '../problems/describe.ts';
 import { type Predicate, did, is, textParam } from '../problems/kind.ts';
 import { areAllDaemonsDown } from '../problems/kinds/access.ts';
@@ -31,6 +30,7 @@ import {
   sharedWordOf,
   topicsOf,
 } from './topics.ts';
+import { upgradeBehind } from './upgrade-behind.ts';
 import { isUnexpectedStop } from './why-down.ts';
 
 /** `keys` are the problems that the title states, so that the text below does not repeat it. */
@@ -209,15 +209,6 @@ function backPart(hosts: Alike, account: Account): Part {
   };
 }
 
-/** The restarts of the daemons are a part of an upgrade, unlike downtime or a problem that outlasts it. */
-const isWholeStory = (upgrade: AccountProblem, account: Account): boolean =>
-  account.open.length === 0 &&
-  inState(account, 'restarted').length === 0 &&
-  account.ended.every(
-    ({ code, endedAtMs }) =>
-      code !== 'quorum-lost' && (endedAtMs ?? 0) <= (upgrade.endedAtMs ?? 0) + GRACE_MS.start,
-  );
-
 /** Returns the most important of the recoveries and other ends. */
 function endedPart(account: Account, news: TitleOptions['news']): Part | undefined {
   const isNews = (key: string): boolean => news?.has(key) ?? true;
@@ -227,8 +218,8 @@ function endedPart(account: Account, news: TitleOptions['news']): Part | undefin
     ? all.filter(({ state }) => state !== 'superseded')
     : all;
   const groups = groupAlike(ends);
-  const upgrade = endsOf(account).find(({ key }) => key === UPGRADE_KEY);
-  if (upgrade && isWholeStory(upgrade, account)) return problemPart([upgrade]);
+  const upgrade = upgradeBehind(account);
+  if (upgrade) return problemPart([upgrade]);
   const outage = groups.find(([first]) => isClusterOutage(first));
   const worstHosts = groups.find(([first]) => isHostOutage(first));
   // The last message covers every host of the incident, also those that were back before the previous message.

@@ -15,7 +15,7 @@ import { diagnoseUnreachable } from '../members/unreachable.ts';
 import type { Detected } from '../problems/finding.ts';
 import { earliest, instanceCount, nameList } from '../problems/phrases.ts';
 import { type ReasonGroup, currentRecords, openProblems, reasonGroups } from '../problems/reasons.ts';
-import { isMemberOutage, isOpenProblem } from '../problems/record.ts';
+import { UPGRADE_KEY, isMemberOutage, isOpenProblem } from '../problems/record.ts';
 import { KINDS } from '../problems/registry.ts';
 import type { Situation } from '../problems/situation.ts';
 import { leading, paragraph } from '../text/clause.ts';
@@ -77,12 +77,17 @@ function causeItem(
     ({ finding }) => finding,
   );
   const members = account.open.flatMap(({ subject }) => subject.member ?? []);
+  // The restarts of an upgrade share its headline, also if the cluster works in between.
+  const isRestart = key === UPGRADE_KEY && !title.keys.has(UPGRADE_KEY);
   return {
     ...facts,
     key,
     members: [...new Set([...facts.members, ...members])],
-    title: leading(title),
-    detail: detailOf(groups, parts.consequences, title.keys, account, situation),
+    title: isRestart ? 'The cluster is being upgraded' : leading(title),
+    detail: paragraph(
+      isRestart ? `${leading(title)}.` : '',
+      detailOf(groups, parts.consequences, title.keys, account, situation),
+    ),
     instances: inState(account, 'down', 'stopping', 'unknown', 'probably-running', 'moved', 'restarted'),
     nextStep: account.nextStep,
     evidence: [...facts.evidence, ...findings],
@@ -162,7 +167,7 @@ function ownItem(
 }
 
 const urgencyOf = ({ first }: ReasonGroup): number =>
-  Number(first.level !== 'notice' || first.planned === true);
+  Number(first.level !== 'notice' || first.planned === true || first.code === 'mixed-versions');
 
 /** Explains why an incident is open although the cluster is OK. */
 function withOpenIncident(
@@ -209,7 +214,7 @@ export function briefingOf(situation: Situation): BriefingItem[] {
       return ownItem(group, account, group.reason.code === headline?.code, situation);
     });
   };
-  // Planned work comes before the other notices, which the pages collapse.
+  // Planned work and an upgrade come before the other notices, which the pages collapse.
   const order = groups
     .toSorted(
       (a, b) => Number(b.reason === headline) - Number(a.reason === headline) || urgencyOf(b) - urgencyOf(a),

@@ -6,6 +6,7 @@ import { isInstanceOutage } from '../account/instance-groups.ts';
 import { needsRestore } from '../account/next-step.ts';
 import { listsInstances } from '../account/recorded.ts';
 import { isReturning } from '../disruptions/phase.ts';
+import { isUpgradeDisruptive } from '../members/upgrade.ts';
 import { identify } from '../problems/detect.ts';
 import { subjectOf, textParam } from '../problems/kind.ts';
 import { isPartOfUpgrade } from '../problems/kinds/versions.ts';
@@ -46,11 +47,12 @@ export function causesOf(
   };
   const ownCauseOf = (problem: ProblemRecord): string | null => {
     if (problem.planned) return null;
-    if (
-      open.has(UPGRADE_KEY) &&
-      (problem.key === UPGRADE_KEY || isHandover(problem) || isPartOfUpgrade(problem, situation))
-    )
-      return UPGRADE_KEY;
+    const isOfUpgrade =
+      isUpgradeDisruptive(situation.snapshot) &&
+      (isHandover(problem) ||
+        (problem.causedBy === UPGRADE_KEY && problem.key === DATABASE_KEY) ||
+        (problem.key === UNREACHABLE_KEY && problem.state === 'recovering'));
+    if (problem.key === UPGRADE_KEY || isOfUpgrade || isPartOfUpgrade(problem, situation)) return UPGRADE_KEY;
     if (problem.key === DATABASE_KEY || problem.key === UNREACHABLE_KEY) return OUTAGE;
     const member = disruptedMember(problem);
     return member === null ? null : causeOfMember(member);
@@ -97,10 +99,9 @@ export function splitByPhase(
   const isDisrupted = all.some(
     (each) => (isMemberOutage(each) || each.key === UNREACHABLE_KEY) && isOpenProblem(each),
   );
+  const isHeldUp = all.some((each) => each.key === UPGRADE_KEY && isOpenProblem(each));
   const { leading = [], consequences = [] } = Object.groupBy(all, (each) =>
-    (cause === UPGRADE_KEY ? each.key !== cause : isDisrupted && isHandover(each))
-      ? 'consequences'
-      : 'leading',
+    (isHeldUp ? each.key !== UPGRADE_KEY : isDisrupted && isHandover(each)) ? 'consequences' : 'leading',
   );
   return { leading, consequences };
 }

@@ -14,8 +14,9 @@ import { isVoter, quorumOf } from './roles.ts';
 export const SAME_CHANGE_MS = 8000;
 
 /** Any other failure, such as a refused connection, is a response from the host. So are the events of a shutdown. */
-const getsNoReply = ({ probe: { state, failure }, disruption }: Member): boolean =>
+const getsNoReply = ({ probe: { state, failure }, disruption, upgrade }: Member): boolean =>
   state === 'silent' &&
+  upgrade !== 'waiting' &&
   shutDownAtOf(disruption) === undefined &&
   (failure?.kind === 'timeout' || failure?.kind === 'unreachable');
 

@@ -17,7 +17,7 @@ export const failsProbe = ({ state, failure }: Probe): boolean =>
   (state === 'wrong' && failure?.kind !== 'untrusted' && failure?.kind !== 'pin-mismatch');
 
 export const isAway = ({ probe, status }: Member): boolean =>
-  failsProbe(probe) || isPartitioned({ probe }) || status === 'Offline' || status === 'Blocked';
+  failsProbe(probe) || isPartitioned({ probe }) || status === 'Offline';
 
 /** Returns when the member shut down in order, unless it has responded since. */
 export const shutDownAtOf = (disruption: Disruption | undefined): number | undefined =>

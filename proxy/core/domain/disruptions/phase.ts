@@ -1,6 +1,5 @@
 /** Reads the phase of a member's disruption, for the headline and for what counts as its consequence. */
 
-import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import { GRACE_MS } from './grace.ts';
 
@@ -18,21 +17,4 @@ export function isReturning({ disruption }: Member, nowMs: number): boolean {
 export function hasRestarted({ disruption }: Member): boolean {
   const { restarted = false, contact, shutDownAtMs } = disruption?.outage ?? {};
   return restarted || contact === 'refusing' || contact === 'booting' || shutDownAtMs !== undefined;
-}
-
-/** Whether this problem of a member or its workload is no more than the restart that an upgrade needs. */
-export function isUpgradeRestart(
-  problem: ProblemRecord,
-  { disruption, probe }: Member,
-  nowMs: number,
-): boolean {
-  const { contact, shutDownAtMs, rebooted } = disruption?.outage ?? {};
-  // In its last moments, a daemon responds with errors.
-  const isHostUp = contact === 'refusing' || contact === 'responding' || probe.failure?.kind === 'lxd-error';
-  if (!isHostUp || shutDownAtMs !== undefined || rebooted) return false;
-  const isWaiting =
-    problem.code === 'workload-down'
-      ? problem.params['unknownCount'] === problem.params['pendingCount']
-      : problem.state !== 'present';
-  return isWaiting || nowMs - probe.since.atMs < GRACE_MS.start;
 }

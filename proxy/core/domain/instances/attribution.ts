@@ -4,6 +4,7 @@ import type { Disruption, Outage } from '../../wire/disruption.ts';
 import type { Since } from '../../wire/snapshot.ts';
 import { isEvacuation } from '../disruptions/disruption.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
+import { isInService } from '../members/member-status.ts';
 import { unseenSince } from '../summary/incident-span.ts';
 import { UNKNOWN, isRunningStatus } from './instance.ts';
 import {
@@ -18,7 +19,7 @@ import { firstStopOf, isCurrent, isRequested } from './stop-evidence.ts';
 export const isHidden = ({ instance, host }: InstanceObservation): boolean =>
   instance?.status === UNKNOWN ||
   (instance?.status === 'Error' &&
-    (host?.status === 'Offline' || (host?.disruption?.phase === 'away' && host.status !== 'Online')));
+    (host?.status === 'Offline' || (host?.disruption?.phase === 'away' && !isInService(host.status))));
 
 /** Whether an evacuation has succeeded, and its restore has not begun. */
 export const awaitsRestore = (disruption: Disruption): boolean =>

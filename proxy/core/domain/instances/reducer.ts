@@ -9,6 +9,7 @@ import type { Instance } from '../../wire/instance.ts';
 import { isWorkInDoubt } from '../disruptions/disruption.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { evacuationBehind } from '../maintenance/maintenance.ts';
+import { isInService } from '../members/member-status.ts';
 import { attribute, awaitsRestore, isHidden, stoppedSince } from './attribution.ts';
 import { missingResource } from './instance-problems.ts';
 import { isRunningStatus } from './instance.ts';
@@ -69,7 +70,7 @@ function running(record: InstanceRecord, observed: Listed): InstanceState {
  * `validateStartup` in lxd/instance/drivers/driver_common.go.
  */
 const awaitsItsHost = ({ instance, host }: Listed): boolean =>
-  host?.status !== 'Online' || missingResource(instance, host) !== undefined;
+  !isInService(host?.status) || missingResource(instance, host) !== undefined;
 
 const isActive = ({ phase }: Disruption): boolean => phase !== 'evacuated' && phase !== 'over';
 

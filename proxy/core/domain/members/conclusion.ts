@@ -4,6 +4,7 @@ import type { ListedMember } from '../../wire/api.ts';
 import type { Since } from '../../wire/since.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { memberCondition } from '../conditions.ts';
+import { isProbeFresh } from '../freshness.ts';
 import { isOpenProblem, memberDownKey } from '../problems/record.ts';
 import {
   type StatusShapeKind,
@@ -23,6 +24,10 @@ export type MemberConclusion = {
   note: string | null;
 };
 
+/** The failed probes keep this current, even if no member returns a list. */
+const isWaiting = ({ upgrade, probe }: Member, snapshot: ClusterSnapshot, nowMs: number): boolean =>
+  upgrade === 'waiting' && isProbeFresh(probe, snapshot, nowMs);
+
 export function memberState(
   member: Member,
   snapshot: ClusterSnapshot,
@@ -32,6 +37,7 @@ export function memberState(
   const condition = memberCondition(member, snapshot, nowMs);
   const { shape, stale } = reportedStatusOf(member, snapshot, nowMs);
   const { state, slow } = probeStatusOf(member.probe, snapshot, nowMs);
+  if (isWaiting(member, snapshot, nowMs)) return 'attention';
   if (condition === 'down') return 'offline';
   if (condition === 'suspect') return state === 'wrong' ? 'attention' : 'offline';
   // The status proves nothing if it is old, if every member is Offline, or if no server responds anymore.
@@ -61,6 +67,8 @@ export function conclusionOf(member: Member, snapshot: ClusterSnapshot, nowMs: n
   const otherSource = reported.stale ? null : `${productName(snapshot.cluster)} reports ${reported.word}`;
   if (shape === 'unknown')
     return { word: 'Unknown', shape, since: null, note: state === 'answering' ? 'but reachable' : null };
+  if (isWaiting(member, snapshot, nowMs))
+    return { word: 'Waiting', shape, since: probe.since, note: 'for the upgrade' };
   if (disruption?.phase === 'stopping')
     return { word: 'Shutting down', shape, since: disruption.outage?.since ?? null, note: null };
   if (state === 'wrong') return { word: 'Unexpected response', shape, since: probe.since, note: otherSource };
@@ -77,7 +85,8 @@ export function conclusionOf(member: Member, snapshot: ClusterSnapshot, nowMs: n
   if (shape === 'offline')
     return { word: reported.word, shape, since: disruption?.outage?.since ?? statusSince, note: null };
   if (shape === 'evacuated') return conclusionOfEvacuated(member, reported.word);
-  const note = slow === true ? `but slow (${result})` : null;
+  const isWorking = reported.word === 'Blocked' && member.upgrade !== undefined;
+  const note = slow === true ? `but slow (${result})` : isWorking ? 'but working' : null;
   // Without quorum, the cluster never lists the member as Offline.
   const backAtMs = disruption?.outage?.backAtMs ?? 0;
   const since =

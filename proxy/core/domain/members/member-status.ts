@@ -39,6 +39,10 @@ const SHAPES: ReadonlyMap<string, StatusShapeKind> = new Map([
 /** Unrecognized statuses map to `attention`. */
 export const shapeOf = (status: string): StatusShapeKind => SHAPES.get(status) ?? 'attention';
 
+/** A member that is Blocked has a heartbeat, and keeps working unless it is the one that waits for an upgrade. */
+export const isInService = (status: string | undefined): boolean =>
+  status === 'Online' || status === 'Blocked';
+
 export function reportedStatusOf(member: Member, frame: SnapshotFrame, nowMs: number): ReportedStatus {
   // A standalone server reports no status. It counts as Online only while it responds.
   const hasStopped =

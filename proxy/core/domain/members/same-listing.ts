@@ -31,6 +31,7 @@ const LISTED_FIELDS: readonly ((member: Member) => unknown)[] = /* @__PURE__ */ 
   pendingReboot: (member) => member.pendingReboot,
   unavailable: (member) => member.unavailable,
   awaitsCheck: (member) => member.awaitsCheck,
+  upgrade: (member) => member.upgrade,
 } satisfies Record<Exclude<keyof Member, 'probe' | 'vitals'>, (member: Member) => unknown>);
 const withoutProbeAndMetrics = (member: Member) => ({ ...member, probe: null, vitals: null });
 

@@ -58,8 +58,9 @@ import {
   healed,
   maintenanceFailed,
 } from './kinds/unfinished-work.ts';
+import { unknownStatus } from './kinds/unknown-status.ts';
 import { instancesUnreadable } from './kinds/unread-instances.ts';
-import { blocked, mixedVersions, unknownStatus } from './kinds/versions.ts';
+import { blocked, mixedVersions } from './kinds/versions.ts';
 import { workloadDown } from './kinds/workload.ts';
 
 export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {

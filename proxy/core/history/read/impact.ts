@@ -3,7 +3,13 @@
 import { instanceKey } from '../../domain/instances/instance-events.ts';
 import { DETECTION_MS } from '../../domain/members/reboot.ts';
 import { indexByKey, knownDuration, overlaps } from '../../domain/problems/interval.ts';
-import { endOf, knownUntil, UNREACHABLE_KEY, isMemberOutage } from '../../domain/problems/record.ts';
+import {
+  UPGRADE_KEY,
+  endOf,
+  knownUntil,
+  UNREACHABLE_KEY,
+  isMemberOutage,
+} from '../../domain/problems/record.ts';
 import { isFromSensor } from '../../domain/problems/sensor-reading.ts';
 import { mergePeriods } from '../../domain/summary/intervals.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
@@ -33,7 +39,9 @@ function longestOutages(
   // If all members fail together, only their workloads are recorded by member.
   const ofCluster = workloads.filter((each) => {
     const causes = problemsOf(each.causedBy ?? '', each);
-    return causes.length === 0 ? problemsOf(UNREACHABLE_KEY, each).length > 0 : !causes.every(isMemberOutage);
+    return causes.length === 0
+      ? [UNREACHABLE_KEY, UPGRADE_KEY].some((key) => problemsOf(key, each).length > 0)
+      : !causes.every(isMemberOutage);
   });
   const outages = [
     ...problems.filter((each) => isMemberOutage(each) || each.code === 'rebooted'),

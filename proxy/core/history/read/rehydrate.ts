@@ -5,6 +5,7 @@
 import { isSnapshotCurrent } from '../../domain/freshness.ts';
 import { compareProblems } from '../../domain/instances/instance-problems.ts';
 import { compareInstances } from '../../domain/instances/instance.ts';
+import { withInferredUpgrade } from '../../domain/members/upgrade.ts';
 import { poolMetricsOf, poolTotals } from '../../domain/resources/pools.ts';
 import { isValidUsage } from '../../domain/resources/usage.ts';
 import type { HardwareResponse, InstancesResponse, MemberDetail, MemberPool } from '../../wire/detail.ts';
@@ -181,7 +182,7 @@ export function snapshotAt(
     isSnapshotCurrent(lastSeen, partAt(list, time), time.atMs) &&
     list !== UNREADABLE &&
     missingPart('problem', facts) !== UNREADABLE;
-  return {
+  return withInferredUpgrade({
     ...rest,
     ...(hasProblems && { problems: facts.problems }),
     observedAtMs: time.atMs,
@@ -200,7 +201,7 @@ export function snapshotAt(
     ...(facts.instanceProblems.length > 0 && {
       instanceProblems: facts.instanceProblems.toSorted(compareProblems),
     }),
-  };
+  });
 }
 
 const SEVERITIES: readonly string[] = ['low', 'moderate', 'high'];

@@ -133,6 +133,7 @@ export function restoreSnapshot(
     observedAtMs: atMs,
     groups: fallback.groups,
     leadership: fallback.leadership,
+    ...(fallback.upgrade && { upgrade: fallback.upgrade }),
     began: fallback.began,
     ...(fallback.problems && { problems: fallback.problems.map((problem) => asUnobserved(problem, atMs)) }),
     parts: {

@@ -57,6 +57,14 @@ export const FrameFact = z.object({
   probeIntervalMs: number,
   groups: z.array(z.object({ name: text, description: text, members: z.array(text) })),
   leadership: z.nullable(z.object({ member: text, since: StoredSince, previous: textOrNull })),
+  upgrade: z.exactOptional(
+    z.object({
+      phase: z.enum(['working', 'waiting', 'starting']),
+      since: StoredSince,
+      progressAtMs: number,
+      blockedAtMs: numberOrNull,
+    }),
+  ),
   certificates: z.object({
     clientNotAfterMs: numberOrNull,
     serverNotAfterMs: numberOrNull,

@@ -62,6 +62,7 @@ export const MemberFact = z.object({
     }),
   ),
   evacuatedAtShutdown: z.exactOptional(z.literal(true)),
+  upgrade: z.exactOptional(z.enum(['outdated', 'restarting', 'waiting', 'upgraded'])),
   awaitsCheck: z.exactOptional(z.literal(true)),
   unavailable: z.exactOptional(
     z.array(

@@ -49,6 +49,7 @@ export function frameFact(snapshot: ClusterSnapshot, previous: FrameFact | undef
     probeIntervalMs: snapshot.probeIntervalMs,
     groups: snapshot.groups,
     leadership: snapshot.leadership,
+    ...(snapshot.upgrade && { upgrade: snapshot.upgrade }),
     certificates: {
       clientNotAfterMs: finite(certificates.clientNotAfterMs),
       serverNotAfterMs: finite(certificates.serverNotAfterMs),

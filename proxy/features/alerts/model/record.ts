@@ -4,6 +4,7 @@ import { pastTitleOf } from '../../../core/domain/account/past-title.ts';
 import { compareSeriousness, worstSeverity } from '../../../core/domain/account/seriousness.ts';
 import { titleOf } from '../../../core/domain/account/title.ts';
 import { clauseOf, predicateOf } from '../../../core/domain/problems/describe.ts';
+import { UPGRADE_KEY } from '../../../core/domain/problems/record.ts';
 import type { Situation } from '../../../core/domain/problems/situation.ts';
 import { leading, paragraph } from '../../../core/domain/text/clause.ts';
 import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
@@ -149,9 +150,9 @@ export function updateRecord(
   const earlier = before?.problems.filter(({ endedAtMs }) => endedAtMs !== null) ?? [];
   const ends = new Map([...earlier, ...changes.ended].map(({ key, endedAtMs }) => [key, endedAtMs]));
   for (const { key } of open) ends.set(key, Infinity);
-  // A consequence is listed only if it outlasts its cause, which otherwise stands for it.
+  // A consequence is listed only if it outlasts its cause, which otherwise stands for it. An upgrade explains its cause.
   const listed = (problem: TrackedProblem, endedAtMs: number | null): Problem[] =>
-    (endedAtMs ?? Infinity) > (ends.get(problem.follows ?? '') ?? -Infinity)
+    problem.key === UPGRADE_KEY || (endedAtMs ?? Infinity) > (ends.get(problem.follows ?? '') ?? -Infinity)
       ? [toProblem(problem, endedAtMs)]
       : [];
   const allOpen = open.flatMap((problem) => listed(problem, null));

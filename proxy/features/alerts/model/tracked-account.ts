@@ -1,6 +1,7 @@
 /** Builds the account of an open incident from its tracked problems. */
 
 import { accountOf } from '../../../core/domain/account/account.ts';
+import { UPGRADE_KEY } from '../../../core/domain/problems/record.ts';
 import type { Situation } from '../../../core/domain/problems/situation.ts';
 import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { Account, AccountProblem } from '../../../core/wire/account.ts';
@@ -69,7 +70,9 @@ export const accountOfTracked = (
   projects: readonly string[] | null = null,
 ): Account =>
   accountOf(
-    problems.filter((each) => !isSideEffect(each) && !isContinued(each, problems)).flatMap(toAccountProblem),
+    problems
+      .filter((each) => (!isSideEffect(each) || each.key === UPGRADE_KEY) && !isContinued(each, problems))
+      .flatMap(toAccountProblem),
     {
       situation,
       projects,

@@ -2,6 +2,7 @@
 
 import { causeOf } from '../../../core/domain/problems/describe.ts';
 import type { Described } from '../../../core/domain/problems/finding.ts';
+import { UPGRADE_KEY } from '../../../core/domain/problems/record.ts';
 import { KINDS } from '../../../core/domain/problems/registry.ts';
 import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { Severity } from '../../../core/wire/incident.ts';
@@ -11,7 +12,9 @@ import type { ProblemRecord } from '../../../core/wire/problem.ts';
 export const hasKind = <T extends TrackedProblem>(problem: T): problem is T & Described =>
   problem.code in KINDS;
 
-export const severityOf = ({ level }: ProblemRecord): Severity => (level === 'notice' ? 'degraded' : level);
+/** That no member responds at the end of an upgrade is no escalation. */
+export const severityOf = ({ key, level }: ProblemRecord): Severity =>
+  level === 'notice' || key === UPGRADE_KEY ? 'degraded' : level;
 
 type Description = Pick<TrackedProblem, 'key' | 'subject' | 'cause' | 'code' | 'params'>;
 

@@ -149,6 +149,7 @@ function openDue(problems: readonly TrackedProblem[], { afterMs, nowMs }: Moment
     isMemberOutage(problem) ||
     isClusterOutage(problem) ||
     problem.code === 'electing' ||
+    problem.key === UPGRADE_KEY ||
     (problem.subject.kind === 'member' && failing.has(problem.subject.name))
       ? 'outage'
       : problem.cause;
@@ -199,6 +200,25 @@ function withConsequences(
   return [...all.values()];
 }
 
+/** An upgrade that shows only at its end joins the outages that its restarts have opened, without a message. */
+function withLateUpgrade(
+  problems: TrackedProblem[],
+  records: RecordsByKey,
+  { afterMs, nowMs }: Moment,
+): TrackedProblem[] {
+  const record = records.get(UPGRADE_KEY);
+  const open = openByKey(problems);
+  if (record?.state !== 'recovering' || open.has(UPGRADE_KEY)) return problems;
+  // It would otherwise join again after its own end has been notified.
+  if (nowMs - (record.end?.atMs ?? nowMs) > afterMs / 2) return problems;
+  const cause = [...open.values()].find(
+    (each) => (isClusterOutage(each) || isMemberOutage(each)) && each.startedAtMs >= record.since.atMs,
+  );
+  if (cause === undefined) return problems;
+  const upgrade = { ...fromRecord(record, nowMs), follows: cause.key, isOpen: true, revision: 1 };
+  return [...problems.filter(({ key }) => key !== UPGRADE_KEY), upgrade];
+}
+
 function settle(problem: TrackedProblem, { afterMs, nowMs }: Moment): TrackedProblem {
   const stableMs = nowMs - Math.max(problem.presentSinceMs, problem.firstSeenMs);
   return problem.isFlapping && problem.status === 'present' && stableMs >= dampingOf(afterMs)
@@ -244,10 +264,11 @@ function findEnded(
   return isJoining && ended.length === open.size ? [] : ended;
 }
 
-/** A problem gets a new key when its subject is renamed, which must not postpone the notification. */
+/** A problem gets a new key when its subject is renamed, or a restart turns out to be an upgrade. Neither delays it. */
 function keepingDelay(problem: TrackedProblem, superseded: readonly TrackedProblem[]): TrackedProblem {
   const old = superseded.find(
-    ({ code, startedAtMs }) => code === problem.code && startedAtMs === problem.startedAtMs,
+    ({ code, startedAtMs }) =>
+      (code === problem.code || problem.key === UPGRADE_KEY) && startedAtMs === problem.startedAtMs,
   );
   return old === undefined ? problem : { ...problem, firstSeenMs: old.firstSeenMs };
 }
@@ -318,7 +339,8 @@ export function track(
     )
     .map((problem) => update(problem, records.get(problem.key), nowMs, orphans.has(problem.key)))
     .map((problem) => settle(clampTimes(problem, nowMs), moment));
-  const all = withConsequences(openDue([...updated, ...added], moment), records, nowMs);
+  const opened = withLateUpgrade(openDue([...updated, ...added], moment), records, moment);
+  const all = withConsequences(opened, records, nowMs);
 
   // The first snapshots after Rollcall's start can be incomplete.
   const ending = new Set(Math.abs(nowMs - watchedSinceMs) < afterMs ? [] : findEnded(all, records, moment));

@@ -3,7 +3,7 @@
 import type { Cluster } from '../../../core/cluster/cluster.ts';
 import { isFresh } from '../../../core/domain/freshness.ts';
 import { productName } from '../../../core/domain/members/member-status.ts';
-import { upgradeOf } from '../../../core/domain/members/upgrade.ts';
+import { membersIn } from '../../../core/domain/members/upgrade.ts';
 import type { Member } from '../../../core/wire/snapshot.ts';
 import { listNames } from '../../actions/preview/findings.ts';
 
@@ -15,8 +15,8 @@ export function detectBlockingUpgrade(cluster: Pick<Cluster, 'view'>, now: () =>
   const { snapshot } = cluster.view();
   const blocked = snapshot.members.filter(({ status }) => status === 'Blocked');
   if (blocked.length === 0 || !isFresh(snapshot.parts.members, snapshot, now())) return null;
-  const { waiting, left } = upgradeOf(snapshot) ?? { waiting: [], left: [] };
-  if (waiting.length === snapshot.members.length) return null;
+  if (snapshot.upgrade?.phase === 'starting') return null;
+  const [waiting, left] = [membersIn(snapshot, 'waiting'), membersIn(snapshot, 'outdated', 'restarting')];
   const product = productName(snapshot.cluster);
   const cause =
     waiting.length === 0

@@ -6,12 +6,13 @@ import type { ReasonCode } from '../../../wire/verdict.ts';
 import { refusesConnections } from '../../database/cut-off.ts';
 import { mayBeElecting } from '../../database/quorum.ts';
 import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from '../../database/reachability.ts';
-import { isDaemonOnly } from '../../disruptions/outage.ts';
+import { isHostSilent, isDaemonOnly } from '../../disruptions/outage.ts';
 import { isFresh } from '../../freshness.ts';
 import { failureLabel, hasNoRoute } from '../../members/member-status.ts';
 import { isStandalone } from '../../members/standalone.ts';
 import { diagnoseUnreachable, isHostUp } from '../../members/unreachable.ts';
-import { upgradeOf } from '../../members/upgrade.ts';
+import { isUpgradeDisruptive } from '../../members/upgrade.ts';
+import { UPGRADE_RESTART_MS } from '../../server-timings.ts';
 import { paragraph } from '../../text/clause.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Described, Detected, Finding } from '../finding.ts';
@@ -39,16 +40,10 @@ export function accessFailure(situation: Situation): ReasonCode | null {
   return isLastRestartOfUpgrade(situation) ? 'blocked' : 'unreachable';
 }
 
-/**
- * At the end of an upgrade, the last member restarts within seconds. An outage that exceeds this limit has
- * another cause.
- */
-const LAST_RESTART_MS = 10 * 60_000;
-
+/** No member responds while the last outdated ones are replaced. A silent host or a longer outage has another cause. */
 function isLastRestartOfUpgrade({ snapshot, nowMs }: Situation): boolean {
-  const upgrade = upgradeOf(snapshot);
-  const isRecent = nowMs - (lastResponseTime(snapshot) ?? -Infinity) <= LAST_RESTART_MS;
-  return upgrade !== null && isRecent && upgrade.waiting.length > 0 && upgrade.left.length <= 1;
+  const isRecent = nowMs - (lastResponseTime(snapshot) ?? -Infinity) <= UPGRADE_RESTART_MS;
+  return isUpgradeDisruptive(snapshot) && isRecent && !snapshot.members.some(isHostSilent);
 }
 
 /**

@@ -3,7 +3,7 @@
 import type { ProblemParams } from '../../../wire/problem-params.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import type { ReasonCode } from '../../../wire/verdict.ts';
-import { allReportedOffline } from '../../conditions.ts';
+import { voteOf, allReportedOffline } from '../../conditions.ts';
 import {
   databaseRecord,
   hiddenMembers,
@@ -23,15 +23,16 @@ import {
   votersReachable,
 } from '../../database/quorum.ts';
 import { isDatabaseFailing } from '../../database/reachability.ts';
-import { usesVoterRole } from '../../database/roles.ts';
+import { isVoter, usesVoterRole } from '../../database/roles.ts';
 import { countOf, listParams, namesIn } from '../../instances/instance-lists.ts';
-import { ELECTION_LIMIT_MS } from '../../server-timings.ts';
+import { isUpgradeDisruptive } from '../../members/upgrade.ts';
+import { ROUTINE_RESTART_MS, ELECTION_LIMIT_MS } from '../../server-timings.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Described, Finding } from '../finding.ts';
 import { isHandoverOfRun, precedingOutage } from '../handover.ts';
 import { CLUSTER, type ProblemKind, did, is, textParam, was } from '../kind.ts';
 import { namesWithBe } from '../phrases.ts';
-import { DATABASE_KEY } from '../record.ts';
+import { UPGRADE_KEY, DATABASE_KEY } from '../record.ts';
 import { byMemberList, isListReadable } from '../recovery.ts';
 import { type Situation, membersWhere } from '../situation.ts';
 
@@ -43,6 +44,8 @@ function databaseFailure({ snapshot, quorum, nowMs }: Situation): ReasonCode | n
     return isListOutdated(snapshot) ? 'all-offline' : 'database-silent';
   // With no known voters, an election is indistinguishable from lost quorum, and `list-failing` applies.
   if (quorum.voters === 0) return null;
+  // Every restart of the leader causes an election, and the last one also a migration of the database.
+  if (isUpgradeDisruptive(snapshot)) return null;
   return isRegainingQuorum(snapshot, nowMs) ? 'quorum-recovering' : 'electing';
 }
 
@@ -77,6 +80,18 @@ function wasRefused({ snapshot }: Situation): boolean {
   );
 }
 
+/** Whether quorum returns as soon as the daemons that are being replaced do, and that is not overdue. */
+function areVotersBeingUpgraded({ snapshot, nowMs }: Situation): boolean {
+  const isOnTime = ({ upgrade, probe }: Member): boolean =>
+    upgrade === 'restarting' && nowMs - probe.since.atMs < ROUTINE_RESTART_MS;
+  return (
+    isUpgradeDisruptive(snapshot) &&
+    snapshot.members.every(
+      (each) => !isVoter(each.roles) || isOnTime(each) || voteOf(each, snapshot, nowMs) !== 'gone',
+    )
+  );
+}
+
 export const quorumLost: ProblemKind = {
   ...outage,
   detect: (situation) =>
@@ -86,10 +101,15 @@ export const quorumLost: ProblemKind = {
             subject: CLUSTER,
             level: 'critical',
             since: failedAt(situation.snapshot, quorumLostSince(situation.snapshot)),
-            ...(wasRefused(situation) && { params: { wasRefused: true } }),
+            params: {
+              ...(wasRefused(situation) && { wasRefused: true }),
+              ...(areVotersBeingUpgraded(situation) && { isDaemonOnly: true }),
+            },
           },
         ]
       : [],
+  causedBy: ({ params }, others) => (params.isDaemonOnly === true ? others.get(UPGRADE_KEY) : undefined),
+  notifies: 'uncaused',
   label: 'quorum lost',
   name: () => 'quorum',
   wording: { present: is('lost'), past: was('lost'), resolved: is('restored') },
@@ -214,7 +234,8 @@ const RELATED_WITHIN_MS = 10_000;
  */
 export function coveredByElection(situation: Situation): Member[] {
   const { snapshot, nowMs } = situation;
-  if (!mayBeElecting(snapshot, nowMs) || isRegainingQuorum(snapshot, nowMs)) return [];
+  if (!mayBeElecting(snapshot, nowMs) || isRegainingQuorum(snapshot, nowMs) || isUpgradeDisruptive(snapshot))
+    return [];
   if (snapshot.parts.server.status !== 'failed' && !usesVoterRole(snapshot.members)) return [];
   const earliestMs = (snapshot.parts.members.failingSinceMs ?? nowMs) - RELATED_WITHIN_MS;
   return membersWhere(situation, (_lxd, probeStatus) => probeStatus.state === 'silent').filter(

@@ -4,7 +4,6 @@ import type { Member } from '../../../wire/snapshot.ts';
 import { changedCertificate } from '../../access/trust.ts';
 import { memberCondition, allReportedOffline } from '../../conditions.ts';
 import { isMemberListCurrent } from '../../database/reachability.ts';
-import { isHostSilent } from '../../disruptions/outage.ts';
 import {
   MAX_REBOOT_MS,
   type UnplannedDowntime,
@@ -13,6 +12,7 @@ import {
 } from '../../maintenance/maintenance-run.ts';
 import { isDownForMaintenance } from '../../maintenance/maintenance.ts';
 import {
+  isInService,
   type ReportedStatus,
   awaitsHeartbeat,
   failureLabel,
@@ -21,7 +21,7 @@ import {
 import { statusStart } from '../../members/outage-start.ts';
 import { isStandalone } from '../../members/standalone.ts';
 import { adviceFor } from '../../members/unreachable.ts';
-import { isFinishingUpgrade, upgradeOf } from '../../members/upgrade.ts';
+import { isAwayForUpgrade } from '../../members/upgrade.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Finding } from '../finding.ts';
 import { type ProblemKind, textParam } from '../kind.ts';
@@ -86,18 +86,18 @@ export const shuttingDown: ProblemKind = {
 export const offline: ProblemKind = {
   ...phase(),
   detect(situation) {
-    // An upgraded member has no heartbeat at first, as after any restart.
-    const upgraded = upgradeOf(situation.snapshot)?.waiting ?? [];
-    return listedOffline(situation, false)
-      .flatMap((member) =>
-        upgraded.includes(member) || isFinishingUpgrade(member, situation.snapshot, situation.nowMs)
-          ? []
-          : outageOf(member, {
-              since: offlineSince(member),
-              state: member.probe.failure?.kind === 'untrusted' ? 'unobserved' : 'present',
-            }),
-      )
-      .map(withBound(situation));
+    return (
+      listedOffline(situation, false)
+        // An upgraded member has no heartbeat at first, as after any restart.
+        .filter(({ upgrade }) => upgrade !== 'waiting')
+        .map((member) =>
+          outageOf(member, {
+            since: offlineSince(member),
+            state: member.probe.failure?.kind === 'untrusted' ? 'unobserved' : 'present',
+          }),
+        )
+        .map(withBound(situation))
+    );
   },
   label: 'offline',
   sentence({ members }, { snapshot, nowMs }) {
@@ -171,14 +171,10 @@ export const offlineYetAnswering: ProblemKind = {
 function unreachableWhere(situation: Situation, test: (lxd: ReportedStatus) => boolean): Member[] {
   const { snapshot, nowMs } = situation;
   if (isStandalone(snapshot)) return [];
-  const upgrade = upgradeOf(snapshot);
   return membersWhere(situation, (lxd, { state }) => state === 'silent' && test(lxd)).filter(
     (member) =>
       ['suspect', 'down'].includes(memberCondition(member, snapshot, nowMs)) &&
-      !isFinishingUpgrade(member, snapshot, nowMs) &&
-      (upgrade === null ||
-        isHostSilent(member) ||
-        !(member.status === 'Blocked' || upgrade.waiting.includes(member))),
+      !isAwayForUpgrade(member, snapshot),
   );
 }
 
@@ -310,7 +306,7 @@ export const wrongAnswer: ProblemKind = {
 export const checkingResources: ProblemKind = {
   ...phase(() => 'being checked'),
   detect: (situation) =>
-    membersWhere(situation, (lxd, { state }) => lxd.shape === 'online' && state === 'answering')
+    membersWhere(situation, (lxd, { state }) => isInService(lxd.word) && state === 'answering')
       .filter(({ awaitsCheck }) => awaitsCheck)
       .map((member) => findingOf(member, { state: 'recovering', since: member.probe.since })),
   notifies: 'none',

@@ -5,6 +5,7 @@ import type { Member } from '../../../wire/snapshot.ts';
 import { beganWithDatabase } from '../../database/cut-off.ts';
 import { quorumOf } from '../../database/roles.ts';
 import { listParams } from '../../instances/instance-lists.ts';
+import { isInService } from '../../members/member-status.ts';
 import { DETECTION_MS, type Reboot } from '../../members/reboot.ts';
 import { unseenSince } from '../../summary/incident-span.ts';
 import type { Described, PastFinding } from '../finding.ts';
@@ -35,7 +36,7 @@ function findClusterOutage({
   // can have done so at any time, unless the failure is known to have reached beyond Rollcall's host.
   const isStillDown = ({ status, probe: { state, since } }: Member): boolean =>
     state === 'silent' &&
-    status !== 'Online' &&
+    !isInService(status) &&
     (since.atMs <= gapStartMs || (isSharedFailure && !(since.witnessed && since.atMs > watchedSinceMs)));
   const survivors = voters.filter(
     (name) =>

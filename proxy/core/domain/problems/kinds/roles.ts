@@ -7,7 +7,12 @@ import { isLeader, isVoter, mayVote, usesVoterRole } from '../../database/roles.
 import { failureDomains, isSinglePointOfFailure } from '../../database/voter-spread.ts';
 import { failsProbe } from '../../disruptions/outage.ts';
 import { isEvacuatedByOperator } from '../../maintenance/maintenance.ts';
-import { awaitsHeartbeat, hasRespondedSinceStatus, shapeOf } from '../../members/member-status.ts';
+import {
+  isInService,
+  awaitsHeartbeat,
+  hasRespondedSinceStatus,
+  shapeOf,
+} from '../../members/member-status.ts';
 import { isStandalone } from '../../members/standalone.ts';
 import { VOTE_GRACE_MS } from '../../server-timings.ts';
 import { formatDuration } from '../../text/duration.ts';
@@ -35,7 +40,7 @@ function hasJustReturned(member: Member, nowMs: number): boolean {
   const { status, statusSince, probe, maintenance } = member;
   if (status === 'Offline')
     return probe.since.witnessed && hasRespondedSinceStatus(member) && awaitsHeartbeat(probe, nowMs);
-  if (status !== 'Online' || probe.state === 'silent' || probe.state === 'wrong') return false;
+  if (!isInService(status) || probe.state === 'silent' || probe.state === 'wrong') return false;
   const times = [statusSince, ...(probe.state === 'answering' ? [probe.since] : [])].flatMap(
     ({ atMs, witnessed }) => (witnessed ? [atMs] : []),
   );

@@ -1,197 +1,225 @@
-/** Upgrades, version differences and statuses that Rollcall does not know. */
+/** Upgrades and version differences. `members/upgrade.ts` has decided their phase and each member's role. */
 
+import type { ProblemParams } from '../../../wire/problem-params.ts';
 import type { ProblemRecord } from '../../../wire/problem.ts';
 import type { Member } from '../../../wire/snapshot.ts';
-import { mayBeElecting } from '../../database/quorum.ts';
-import { isReturning, isUpgradeRestart } from '../../disruptions/phase.ts';
-import { isFresh, isProbeFresh } from '../../freshness.ts';
-import { type Upgrade, isFinishingUpgrade, runsOldDaemon, upgradeOf } from '../../members/upgrade.ts';
+import type { Upgrade } from '../../../wire/upgrade.ts';
+import { isDatabaseFailing } from '../../database/reachability.ts';
+import { GRACE_MS } from '../../disruptions/grace.ts';
+import { isDaemonOnly } from '../../disruptions/outage.ts';
+import { isFresh } from '../../freshness.ts';
+import { countOf, listParams, namesIn } from '../../instances/instance-lists.ts';
+import { compareVersions, membersIn } from '../../members/upgrade.ts';
+import { paragraph } from '../../text/clause.ts';
 import { formatDuration } from '../../text/duration.ts';
-import { HOUR_MS } from '../../time.ts';
+import { HOUR_MS, MINUTE_MS } from '../../time.ts';
 import type { Described, Finding } from '../finding.ts';
-import { CLUSTER, type ProblemKind, did, has, is, seenAt, subjectOf, textParam, was } from '../kind.ts';
-import { earliestSince, namesOf, namesWithBe, namesWithHave, singularOrPlural } from '../phrases.ts';
+import { CLUSTER, type Predicate, type ProblemKind, did, is, subjectOf, was } from '../kind.ts';
+import {
+  earliestSince,
+  nameList,
+  namesOf,
+  namesWithBe,
+  namesWithHave,
+  singularOrPlural,
+} from '../phrases.ts';
 import { UPGRADE_KEY, isMemberOutage, isOpenProblem } from '../record.ts';
 import { byMemberList, isListReadable } from '../recovery.ts';
-import { type Situation, membersWhere } from '../situation.ts';
-import { accessFailure, lastResponseTime } from './access.ts';
+import type { Situation } from '../situation.ts';
+import { accessFailure } from './access.ts';
+import { serverMessages, withUnusualStatus } from './unknown-status.ts';
 
-/**
- * The maximum number of distinct server messages to quote. Additional messages usually differ only in
- * timestamps or names.
- */
-const MAX_MESSAGES = 2;
+/** The snap follows within 30 s (lxd/cluster/upgrade.go), so a member that takes longer needs an operator. */
+const STALLED_MS = MINUTE_MS;
+/** An upgrade that takes longer has been forgotten, even if the cluster works. */
+const OVERDUE_MS = HOUR_MS;
 
-function serverMessages(members: readonly Member[]): string {
-  const messages = [...new Set(members.map((member) => member.message.replace(/\.$/, '')))].filter(
-    (text) => text !== '',
-  );
-  return messages.length === 0 || messages.length > MAX_MESSAGES ? '' : `: ${messages.join('; ')}`;
-}
+const namesOfAll = (members: readonly Member[]): string[] => members.map(({ server_name }) => server_name);
+const leftOf = ({ snapshot }: Situation): Member[] => membersIn(snapshot, 'outdated', 'restarting');
+const isUpgrade = ({ subject }: Described): boolean => subject.member === null;
+const isStalled = ({ params }: Described): boolean => params.isStalled === true;
 
-function progressOf({ waiting, left }: Upgrade): string {
-  const todo = 'still to be upgraded';
-  if (waiting.length === 0)
-    return left.length === 0 ? 'the members run different versions' : `${namesWithBe(left)} ${todo}`;
-  const done = `${namesOf(waiting)} ${singularOrPlural(waiting, 'runs', 'run')} the newer version`;
-  if (left.length === 0) return done;
-  const waits = `${singularOrPlural(waiting, 'waits', 'wait')} for ${namesOf(left)}`;
-  return `${done} and ${waits}, ${singularOrPlural(left, 'which is', 'which are')} ${todo}`;
-}
+const isOverdue = ({ phase, blockedAtMs }: Upgrade, nowMs: number): boolean =>
+  phase === 'working' && blockedAtMs !== null && nowMs - blockedAtMs >= OVERDUE_MS;
 
-const withUnusualStatus = (situation: Situation, isBlocked: boolean): Finding[] =>
-  membersWhere(
-    situation,
-    ({ shape, word }) => shape === 'attention' && (word === 'Blocked') === isBlocked,
-  ).map((member) => ({
-    subject: subjectOf(member),
-    level: 'degraded',
-    since: member.statusSince,
-    params: { status: member.status },
-  }));
-
-const namesIn = (members: readonly Member[]): string[] => members.map(({ server_name }) => server_name);
+const stalledParams = (situation: Situation): ProblemParams => ({
+  isStalled: true,
+  ...listParams('outdated', namesOfAll(leftOf(situation))),
+  ...listParams('waiting', namesOfAll(membersIn(situation.snapshot, 'waiting'))),
+});
 
 /** An upgrade is one problem of the cluster. Only members that wait for over an hour get their own. */
-function findUpgrade({ waiting, left }: Upgrade, situation: Situation): Finding[] {
+function findUpgrade(upgrade: Upgrade, situation: Situation): Finding[] {
   const { snapshot, nowMs } = situation;
-  if (accessFailure(situation) === 'blocked') {
-    const level = isFresh(snapshot.parts.members, snapshot, nowMs) ? 'degraded' : 'unknown';
-    // The short outage at the end of an upgrade is no escalation.
-    return [
-      {
-        subject: CLUSTER,
-        level,
-        members: namesIn(left),
-        since: seenAt(lastResponseTime(snapshot)),
-        state: 'recovering',
-      },
-    ];
+  const finding: Finding = { subject: CLUSTER, level: 'degraded', members: namesOfAll(snapshot.members) };
+  if (upgrade.phase === 'working') {
+    const members = namesOfAll(leftOf(situation));
+    return isOverdue(upgrade, nowMs) ? [{ ...finding, members, params: stalledParams(situation) }] : [];
   }
-  // The database fails for a moment whenever its leader restarts.
-  if (!isListReadable(situation)) {
-    const state = runsOldDaemon({ waiting, left }, snapshot) ? 'present' : 'recovering';
-    return mayBeElecting(snapshot, nowMs)
-      ? [{ subject: CLUSTER, level: 'degraded', members: namesIn(snapshot.members), state }]
-      : [];
-  }
-  const start = earliestSince(snapshot.members, ({ status, statusSince }) =>
-    status === 'Blocked' ? statusSince : undefined,
+  const failure = accessFailure(situation);
+  // Another problem says why the cluster cannot be read.
+  if (failure !== null && failure !== 'blocked' && failure !== 'list-failing') return [];
+  const level =
+    failure === 'blocked' && !isFresh(snapshot.parts.members, snapshot, nowMs) ? 'unknown' : 'degraded';
+  const { since } = upgrade;
+  if (upgrade.phase === 'starting') return [{ ...finding, level, since, state: 'recovering' }];
+  // Once it needs an operator, it keeps naming the members that are left.
+  const wasStalled = snapshot.problems?.some(
+    (each) => each.key === UPGRADE_KEY && isOpenProblem(each) && isStalled(each),
   );
-  const since = earliestSince(waiting, ({ probe }) => (probe.state === 'silent' ? probe.since : undefined));
-  const overdue = since !== undefined && left.length > 0 && nowMs - since.atMs >= HOUR_MS ? waiting : [];
+  const isHeldUp = wasStalled === true || nowMs - upgrade.progressAtMs >= STALLED_MS;
+  const waiting = membersIn(snapshot, 'waiting');
+  const waitingSince = earliestSince(waiting, ({ probe }) =>
+    probe.state === 'silent' ? probe.since : undefined,
+  );
+  const overdue = isHeldUp && nowMs - (waitingSince?.atMs ?? nowMs) >= OVERDUE_MS ? waiting : [];
   return [
-    { subject: CLUSTER, level: 'degraded', members: namesIn(snapshot.members), since: start },
-    ...overdue.map((member): Finding => ({ subject: subjectOf(member), level: 'degraded', since })),
+    { ...finding, level, since, ...(isHeldUp && { params: stalledParams(situation) }) },
+    ...overdue.map((member): Finding => ({
+      subject: subjectOf(member),
+      level: 'degraded',
+      since: waitingSince,
+    })),
   ];
 }
 
-const isUpgrade = ({ subject }: Described): boolean => subject.member === null;
-
-export function isPartOfUpgrade(problem: ProblemRecord, { memberNamed, nowMs }: Situation): boolean {
+/** Whether this problem of a member or its workload is no more than the restart that an upgrade needs. */
+export function isPartOfUpgrade(
+  problem: ProblemRecord,
+  { snapshot, memberNamed, nowMs }: Situation,
+): boolean {
   const member = memberNamed(problem.subject.member);
-  const isOwn = isMemberOutage(problem) || problem.code === 'workload-down';
-  return isOwn && member !== undefined && isUpgradeRestart(problem, member, nowMs);
-}
-
-/** An upgrade lasts until the daemons that it has restarted are back. */
-function findLastStarts(situation: Situation): Finding[] {
-  const { snapshot, memberNamed, nowMs } = situation;
-  const open = snapshot.problems?.filter(isOpenProblem) ?? [];
-  if (!open.some(({ key }) => key === UPGRADE_KEY)) return [];
-  const starting = open
-    .flatMap((each) => (isPartOfUpgrade(each, situation) && memberNamed(each.subject.member)) || [])
-    .filter((member) => isReturning(member, nowMs));
-  const isFinishing =
-    mayBeElecting(snapshot, nowMs) ||
-    snapshot.members.some((each) => isFinishingUpgrade(each, snapshot, nowMs));
-  return starting.length === 0 && !isFinishing
-    ? []
-    : [{ subject: CLUSTER, level: 'degraded', members: namesIn(snapshot.members), state: 'recovering' }];
+  const { upgrade } = snapshot;
+  if (upgrade === undefined || member?.upgrade === undefined) return false;
+  // A daemon can also fail while the versions differ for weeks.
+  if (upgrade.phase === 'working' && nowMs - upgrade.since.atMs >= OVERDUE_MS) return false;
+  const { outage } = member.disruption ?? {};
+  const isBack = outage?.backAtMs !== null && outage?.rebooted !== true && outage?.shutDownAtMs === undefined;
+  if (member.upgrade !== 'restarting' && !isDaemonOnly(outage) && !isBack) return false;
+  if (problem.code === 'workload-down')
+    return problem.params['unknownCount'] === problem.params['pendingCount'];
+  return (
+    isMemberOutage(problem) &&
+    (problem.state !== 'present' || nowMs - member.probe.since.atMs < GRACE_MS.start)
+  );
 }
 
 /** The server unblocks its members only if their schemas match, so their versions can still differ. */
 const withVersion: ProblemKind['recovery'] = (problem, situation) => {
-  const recovery = byMemberList(problem, situation);
   const { snapshot, product } = situation;
-  const [version, other] = new Set(snapshot.members.map(({ probe }) => probe.version));
-  if (typeof recovery === 'string' || !isUpgrade(problem) || !version || other !== undefined) return recovery;
-  return { ...recovery, params: { version: `${product} ${version}` } };
+  if (!isUpgrade(problem))
+    return snapshot.upgrade?.phase === 'working'
+      ? { outcome: 'superseded' }
+      : byMemberList(problem, situation);
+  const recovery = byMemberList(problem, situation);
+  if (typeof recovery === 'string') return recovery;
+  const [version, other] = new Set(snapshot.members.flatMap(({ probe }) => probe.version ?? []));
+  const isComplete = version !== undefined && other === undefined && snapshot.upgrade === undefined;
+  return { ...recovery, params: isComplete ? { version: `${product} ${version}` } : {} };
 };
+
+function describeVersions({ snapshot }: Situation): string {
+  const known = snapshot.members.filter(({ probe }) => probe.version !== null);
+  const parts = [...Map.groupBy(known, ({ probe }) => probe.version ?? '')]
+    .toSorted(([a], [b]) => compareVersions(a, b))
+    .map(([version, members]) => `${version} on ${namesOf(members)}`);
+  return parts.length > 1
+    ? `Members run different versions: ${parts.join('; ')}.`
+    : 'Members run different versions.';
+}
+
+/** The newer version is unknown, because a waiting daemon reports nothing. */
+function describeProgress(situation: Situation, isImpactStated: boolean): string {
+  const { snapshot, product, nowMs } = situation;
+  const [waiting, outdated] = [membersIn(snapshot, 'waiting'), membersIn(snapshot, 'outdated')];
+  const restarting = membersIn(snapshot, 'restarting');
+  const [version, other] = new Set(outdated.map(({ probe }) => probe.version));
+  const oldVersion = version && other === undefined ? `${product} ${version}` : 'the older version';
+  const impact = `, and ${singularOrPlural(waiting, 'serves', 'serve')} no requests until all members do`;
+  return paragraph(
+    waiting.length === 0
+      ? 'Members run different versions.'
+      : `${namesOf(waiting)} ${singularOrPlural(waiting, 'runs', 'run')} a newer version${isImpactStated ? '' : impact}.`,
+    outdated.length === 0
+      ? ''
+      : `${namesOf(outdated)} still ${singularOrPlural(outdated, 'runs', 'run')} ${oldVersion}.`,
+    restarting.length === 0 ? '' : `The daemon is down on ${namesOf(restarting)}.`,
+    isDatabaseFailing(snapshot, nowMs) ? 'The cluster database does not respond.' : '',
+  );
+}
+
+const listIn = (problem: Described, list: string): string =>
+  nameList(namesIn(problem, list), { total: countOf(problem, list) });
+
+function stalledPredicate(problem: Described): Predicate {
+  const waiting = countOf(problem, 'waiting');
+  const impact =
+    waiting === 0 ? '' : `; ${listIn(problem, 'waiting')} ${waiting === 1 ? 'serves' : 'serve'} no requests`;
+  return did(`waits for ${listIn(problem, 'outdated') || 'the remaining members'}${impact}`);
+}
 
 export const blocked: ProblemKind = {
   detect(situation) {
-    const upgrade = upgradeOf(situation.snapshot);
-    return upgrade === null
-      ? [...withUnusualStatus(situation, true), ...findLastStarts(situation)]
-      : findUpgrade(upgrade, situation);
+    const { upgrade } = situation.snapshot;
+    return upgrade === undefined ? withUnusualStatus(situation, true) : findUpgrade(upgrade, situation);
   },
   recovery: withVersion,
   key: (problem) => (isUpgrade(problem) ? UPGRADE_KEY : `blocked/${problem.subject.member}`),
   cause: (problem) => (isUpgrade(problem) ? 'upgrade' : 'blocked'),
   notifies: 'faults',
   label: 'blocked',
+  name: (problem) => (isStalled(problem) && problem.params.version === undefined ? 'the upgrade' : undefined),
   wording: {
-    present: (problem) => is(isUpgrade(problem) ? 'being upgraded' : 'blocked'),
-    past: (problem) =>
-      was(
-        isUpgrade(problem)
-          ? `being upgraded${problem.params.version ? ` to ${problem.params.version}` : ''}`
-          : 'blocked',
-      ),
-    recovering: is('being upgraded'),
-    resolved: ({ params }) =>
-      params.version ? did(`runs ${params.version} on all members`) : is('unblocked'),
+    present: (problem) =>
+      isStalled(problem) ? stalledPredicate(problem) : is(isUpgrade(problem) ? 'being upgraded' : 'blocked'),
+    past(problem) {
+      if (problem.params.version) return was(`being upgraded to ${problem.params.version}`);
+      return was(isStalled(problem) ? 'unfinished' : isUpgrade(problem) ? 'being upgraded' : 'blocked');
+    },
+    recovering: (problem) => is(isStalled(problem) ? 'finishing' : 'being upgraded'),
+    resolved(problem) {
+      if (problem.params.version) return did(`runs ${problem.params.version} on all members`);
+      if (isStalled(problem)) return is('no longer held up');
+      return isUpgrade(problem) ? is('no longer held up by its upgrade') : is('unblocked');
+    },
   },
   groupBy: isUpgrade,
-  sentence({ first, members }, { snapshot, nowMs }) {
-    const upgrade = upgradeOf(snapshot);
-    if (upgrade === null && isUpgrade(first)) return 'The upgraded members are starting.';
-    if (upgrade === null) return `${namesWithBe(members)} blocked${serverMessages(members)}.`;
-    const { left } = upgrade;
-    if (!isUpgrade(first)) {
+  detail: ({ first }, situation) =>
+    isStalled(first) && situation.snapshot.upgrade?.phase === 'waiting'
+      ? describeProgress(situation, true)
+      : undefined,
+  sentence({ first, members }, situation) {
+    const { snapshot, nowMs } = situation;
+    const { upgrade } = snapshot;
+    if (upgrade?.phase === 'waiting' && !isUpgrade(first)) {
       const duration = formatDuration(nowMs - (first.since?.atMs ?? nowMs));
-      return `${namesWithHave(members)} been waiting for ${duration}: ${singularOrPlural(members, 'it', 'they')} will not respond until ${namesWithBe(left)} upgraded.`;
+      return `${namesWithHave(members)} been waiting for ${duration}: ${singularOrPlural(members, 'it', 'they')} will not respond until all members are upgraded.`;
     }
-    if (first.state === 'present') return `Upgrade in progress: ${progressOf(upgrade)}.`;
-    const last = left.length === 0 ? 'the last one' : `${namesOf(left)}, the last one,`;
-    return `Upgrade in progress: no member responds until ${last} has been restarted.`;
+    if (!isUpgrade(first)) return `${namesWithBe(members)} blocked${serverMessages(members)}.`;
+    if (upgrade === undefined || upgrade.phase === 'starting') return 'The upgraded members are starting.';
+    return upgrade.phase === 'waiting'
+      ? describeProgress(situation, false)
+      : `${describeVersions(situation)} The upgrade began ${formatDuration(nowMs - upgrade.since.atMs)} ago.`;
   },
-  nextStep: (problem) =>
-    isUpgrade(problem)
+  nextStep(problem) {
+    if (isStalled(problem) && countOf(problem, 'outdated') > 0)
+      return `Upgrade ${listIn(problem, 'outdated')}, or check the daemon's log if that was done.`;
+    return isUpgrade(problem)
       ? 'Upgrade the remaining members if they do not follow by themselves.'
-      : 'Upgrade all members to the same version.',
-};
-
-export const unknownStatus: ProblemKind = {
-  detect: (situation) => withUnusualStatus(situation, false),
-  recovery: byMemberList,
-  notifies: 'faults',
-  label: 'unknown status',
-  wording: {
-    present: is('in an unrecognized status'),
-    past: was('in an unrecognized status'),
-    resolved: has('a known status again'),
+      : 'Upgrade all members to the same version.';
   },
-  groupBy: ({ params }) => params,
-  sentence: ({ first, members }, { product }) =>
-    `${product} reports that ${namesWithBe(members)} "${textParam(first, 'status')}"${serverMessages(members)}.`,
-  nextStep: ({ subject }) => `Check the log of the daemon on ${subject.member}.`,
 };
-
-/** Members that have just recovered are skipped, because their new version may not have been read yet. */
-function membersByVersion(situation: Situation): Map<string, Member[]> {
-  const { snapshot, nowMs } = situation;
-  const settled = membersWhere(situation, (_lxd, { state }) => state === 'answering').filter(
-    ({ probe }) =>
-      probe.version !== null && !isProbeFresh({ observedAtMs: probe.since.atMs }, snapshot, nowMs),
-  );
-  return Map.groupBy(settled, ({ probe }) => probe.version ?? '');
-}
 
 export const mixedVersions: ProblemKind = {
-  detect: (situation) =>
-    membersByVersion(situation).size > 1 ? [{ subject: CLUSTER, level: 'notice' }] : [],
+  detect(situation) {
+    const { snapshot, nowMs } = situation;
+    const { upgrade } = snapshot;
+    if (upgrade?.phase !== 'working' || isOverdue(upgrade, nowMs) || !isListReadable(situation)) return [];
+    if (leftOf(situation).length === 0) return [];
+    // Incus can list the higher version as Blocked, because it counts API extensions.
+    const params = listParams('outdated', namesOfAll(leftOf(situation)));
+    return [{ subject: CLUSTER, level: 'notice', since: upgrade.since, params }];
+  },
   recovery: byMemberList,
   notifies: 'none',
   label: 'mixed versions',
@@ -200,11 +228,9 @@ export const mixedVersions: ProblemKind = {
     past: did('ran different versions'),
     resolved: is('running one version'),
   },
-  sentence(_group, situation) {
-    const parts = [...membersByVersion(situation)]
-      .toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))
-      .map(([version, members]) => `${version} on ${namesOf(members)}`);
-    return `Members run different versions: ${parts.join('; ')}.`;
-  },
-  nextStep: () => 'Upgrade all members to the same version.',
+  sentence: (_group, situation) => `${describeVersions(situation)} The cluster works meanwhile.`,
+  nextStep: (problem) =>
+    countOf(problem, 'outdated') > 0
+      ? `Upgrade ${listIn(problem, 'outdated')}.`
+      : 'Upgrade all members to the same version.',
 };

@@ -11,6 +11,7 @@ import { instanceCount, nameList } from '../phrases.ts';
 import {
   DATABASE_KEY,
   UNREACHABLE_KEY,
+  UPGRADE_KEY,
   WITHDRAWN,
   atWorst,
   isOpenProblem,
@@ -29,7 +30,7 @@ export const outageBehind = (
   sinceMs: number,
   problems: ReadonlyMap<string, ProblemRecord>,
 ): ProblemRecord | undefined =>
-  [memberDownKey(member), UNREACHABLE_KEY, DATABASE_KEY]
+  [memberDownKey(member), UNREACHABLE_KEY, DATABASE_KEY, UPGRADE_KEY]
     .flatMap((key) => problems.get(key) ?? [])
     .filter((problem) => !isWithdrawn(problem) && atWorst(problem).code !== 'cut-off')
     .find(({ planned, end }) => !planned && (end?.atMs ?? Infinity) >= sinceMs);
