@@ -48,6 +48,7 @@ const INTEGRATION_FILES = [
   'e2e/transcripts/released-webhooks.test.ts',
   'e2e/transcripts/second-faults.test.ts',
   'e2e/transcripts/servers.test.ts',
+  'e2e/transcripts/upgrades.test.ts',
 ];
 const LEFT_OUT = `
 Not run: the contract on real LXD, the simulation's scenarios and most browser tests (npm run test:integration),

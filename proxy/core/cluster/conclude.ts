@@ -39,10 +39,10 @@ export function createConclusion(deps: ConclusionDeps): Pass {
       }),
     deps.conditions,
     trackDisruptions(deps),
-    trackUpgrade(deps),
     deriveInstanceFindings(deps),
     batchReboots(first, instances.records),
     ...deps.readings,
+    trackUpgrade(deps),
   ];
   return (observed, events) => passes.reduce((snapshot, pass) => pass(snapshot, events), observed);
 }

@@ -12,7 +12,7 @@ export const Upgrade = z.object({
   phase: z.enum(['working', 'waiting', 'starting']),
   /** When the first daemon stopped, if that was seen. */
   since: Since,
-  /** When the phase or the number of outdated members last changed. */
+  /** When the phase last changed, or an outdated member last followed. */
   progressAtMs: z.number(),
   /** When a member was first listed as Blocked. Null if the versions differ without that. */
   blockedAtMs: z.nullable(z.number()),

@@ -223,11 +223,12 @@ it('still reports healing after the member responds again', { tags: 'slow' }, as
 });
 
 describe('a rolling upgrade of LXD 6', () => {
-  const ONE_DONE =
-    'Upgrade in progress: node-2 runs the newer version and waits for node-1 and node-3, which are still to be upgraded.';
-  const TWO_DONE =
-    'Upgrade in progress: node-2 and node-3 run the newer version and wait for node-1, which is still to be upgraded.';
-  const LAST_AWAY = 'Upgrade in progress: no member responds until node-1, the last one, has been restarted.';
+  const NODE_2_WAITS = 'node-2 runs a newer version, and serves no requests until all members do.';
+  const BOTH_WAIT = 'node-2 and node-3 run a newer version, and serve no requests until all members do.';
+  const ONE_DONE = `${NODE_2_WAITS} node-1 and node-3 still run LXD 6.9.`;
+  const SECOND_AWAY = `${NODE_2_WAITS} node-1 still runs LXD 6.9. The daemon is down on node-3.`;
+  const TWO_DONE = `${BOTH_WAIT} node-1 still runs LXD 6.9.`;
+  const LAST_AWAY = `${BOTH_WAIT} The daemon is down on node-1.`;
   const STARTING = 'The upgraded members are starting.';
 
   it('is reported as one item, with the remaining work', async () => {
@@ -245,6 +246,7 @@ describe('a rolling upgrade of LXD 6', () => {
       WELL,
       ...seen(missed('node-2'), 1),
       ONE_DONE,
+      ...[SECOND_AWAY].filter((each) => sentences.includes(each)),
       TWO_DONE,
       ...[LAST_AWAY, STARTING].filter((each) => sentences.includes(each)),
       WELL,
@@ -257,7 +259,7 @@ describe('a rolling upgrade of LXD 6', () => {
       await pass(35);
     });
     const done =
-      'Upgrade in progress: node-1 runs the newer version and waits for node-2 and node-3, which are still to be upgraded.';
+      'node-1 runs a newer version, and serves no requests until all members do. node-2 and node-3 still run LXD 6.9.';
     expect(sentences.filter((sentence) => sentence !== missed('node-1'))).toEqual([WELL, done]);
     expect(leaders).toEqual(['node-2 took over as leader from node-1']);
   });
@@ -275,12 +277,15 @@ describe('a rolling upgrade of LXD 6', () => {
       WELL,
       missed('node-2'),
       offline('node-2'),
+      // The list can show the mismatch before a probe finds the new daemon.
+      ...sentences.filter((each) => each.startsWith(`${offline('node-2')} Members run different versions.`)),
       ONE_DONE,
-      `${offline('node-3')} ${ONE_DONE}`,
+      SECOND_AWAY,
+      `${offline('node-3')} ${SECOND_AWAY}`,
       TWO_DONE,
       LAST_AWAY,
       `${back('node-1')} ${STARTING}`,
-      STARTING,
+      ...[STARTING].filter((each) => sentences.includes(each)),
       WELL,
     ]);
   });

@@ -68,11 +68,17 @@ describe('a database that fails while two voters wait for the upgrade of the thi
   it.each([
     ['unknown', 'has not responded to its probe yet', silent({ forMs: 8 * SECOND }, 'refused')],
     ['unknown', 'has just restarted', answering({ forMs: 0 })],
-    ['lost', 'still runs the old daemon', answering()],
+    ['unknown', 'still runs the old daemon', answering()],
   ])('has its quorum %s if the third %s', (state, _title, probe) => {
     const members = [...waiting, blocked('node-3', 'LXD version is older than other members', { probe })];
     const snapshot = snapshotOf({ members, parts: { members: failed('timeout', 10 * SECOND) } });
     expect(assessQuorum(snapshot, NOW_MS).state).toBe(state);
+  });
+
+  it('is critical once that has lasted longer than an election', () => {
+    const members = [...waiting, blocked('node-3', 'LXD version is older than other members')];
+    const snapshot = snapshotOf({ members, parts: { members: failed('timeout', 61 * SECOND) } });
+    expect(assessmentOf(snapshot).briefing[0]?.level).toBe('critical');
   });
 });
 

@@ -10,7 +10,7 @@ import { isDatabaseFailing, isMemberListCurrent } from '../database/reachability
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { isDaemonOnly, isHostSilent } from '../disruptions/outage.ts';
 import { ELECTION_LIMIT_MS, UPGRADE_RESTART_MS } from '../server-timings.ts';
-import { hasNoRoute } from './member-status.ts';
+import { hasNoRoute, isSilence } from './member-status.ts';
 
 /** Since LXD 5.21.4 and 6.4, the message of a Blocked member compares its version with the others. */
 const NEWER = /\bis newer than\b/;
@@ -42,133 +42,138 @@ export const isAwayForUpgrade = ({ upgrade }: Member, snapshot: Pick<ClusterSnap
 const responds = ({ probe }: Member): boolean => probe.state === 'answering' || hasNoRoute(probe);
 
 /** A daemon that waits accepts connections, but responds to nothing. */
-const accepts = ({ probe: { state, failure } }: Member): boolean =>
-  state === 'silent' && (failure?.wasSent === true || failure?.kind === 'tls-timeout');
+const accepts = (member: Member): boolean =>
+  member.probe.state === 'silent' && isSilence(member.probe.failure) && !isHostSilent(member);
 
-/** In its last moments, a daemon responds with errors or breaks connections. */
-function isRestarting(member: Member): boolean {
+/** Whether only the daemon is down. In its last moments, it responds with errors or breaks connections. */
+export function isRestarting(member: Member): boolean {
   const { outage } = member.disruption ?? {};
   const kind = member.probe.failure?.kind;
-  if (responds(member) || outage === undefined || outage.shutDownAtMs !== undefined) return false;
-  return isDaemonOnly(outage) || (outage.contact === 'unknown' && (kind === 'lxd-error' || kind === 'reset'));
+  if (responds(member) || outage?.shutDownAtMs !== undefined || outage?.silentSince) return false;
+  return isDaemonOnly(outage) || kind === 'lxd-error' || kind === 'reset';
+}
+
+/** After a start of Rollcall, the probe results are those from history at first. */
+export const areAllProbed = ({ members, watchedSinceMs }: ClusterSnapshot): boolean =>
+  members.every(({ probe }) => (probe.observedAtMs ?? Infinity) >= watchedSinceMs);
+
+/** What the reducer knows, as named facts. */
+type Evidence = UpgradeObservation & {
+  before: Upgrade | undefined;
+  isLxd: boolean;
+  /** The member list shows a mismatch, and no member has come back with another version since it was read. */
+  isListedMixed: boolean;
+  /** The highest version that any member has reported, if some member has or had another. */
+  newest: string | undefined;
+  /** The members that respond with that version. */
+  renewed: Member[];
+  /** Two versions have been seen to work side by side. */
+  isCompatible: boolean;
+};
+
+function newestOf(
+  before: Upgrade | undefined,
+  { snapshot, previous, currentVersion }: UpgradeObservation,
+): string | undefined {
+  const versions = snapshot.members.flatMap((each) => {
+    const current = currentVersion(each);
+    // A member that has long been away says nothing new about the others.
+    return current === null && before === undefined
+      ? []
+      : [current ?? [], previous(each)?.probe.version ?? []].flat();
+  });
+  const known = [...new Set(versions)].toSorted(compareVersions);
+  const hadUpgraded = snapshot.members.some((each) => previous(each)?.upgrade === 'upgraded');
+  return known.length > 1 || hadUpgraded ? known.at(-1) : undefined;
 }
 
 /**
  * LXD lists both sides as Blocked, unless they are Evacuated or Offline. Incus lists only the members with fewer API
  * extensions or an older schema. See `ToAPI` in lxd/db/node.go.
  */
-function listsMismatch({ cluster, members }: ClusterSnapshot): boolean {
-  if (members.length < 2 || members.every(({ status }) => status !== 'Blocked')) return false;
-  return cluster.product === 'incus' || members.every(({ status }) => status !== 'Online');
-}
-
-/** What the status says of the member's version. It is used only if no version number tells. */
-function listedAs({ status, message }: Member, { cluster }: ClusterSnapshot): 'newer' | 'older' | undefined {
-  if (cluster.product !== 'incus')
-    return NEWER.test(message) ? 'newer' : OLDER.test(message) ? 'older' : undefined;
-  return status === 'Blocked' ? 'older' : status === 'Online' ? 'newer' : undefined;
-}
-
-type Evidence = UpgradeObservation & {
-  before: Upgrade | undefined;
-  isListedMixed: boolean;
-  /** The highest version that any member has reported, if some member has or had another. */
-  newest: string | undefined;
-  /** Two versions have been seen to work side by side. */
-  isCompatible: boolean;
-};
-
 function evidenceOf(before: Upgrade | undefined, observed: UpgradeObservation): Evidence {
   const { snapshot, previous, currentVersion } = observed;
-  const { members } = snapshot;
-  const current = new Set(members.flatMap((each) => currentVersion(each) ?? []));
-  const earlier = members.flatMap((each) => {
-    const { version } = previous(each)?.probe ?? {};
-    // A member that has long been away says nothing new about the others.
-    return version && (before !== undefined || currentVersion(each) !== null) ? version : [];
-  });
-  const known = [...new Set([...current, ...earlier])].toSorted(compareVersions);
-  const hadUpgraded = members.some((each) => previous(each)?.upgrade === 'upgraded');
+  const { members, cluster, parts } = snapshot;
+  const isLxd = cluster.product !== 'incus';
+  const newest = newestOf(before, observed);
+  const renewed = newest === undefined ? [] : members.filter((each) => currentVersion(each) === newest);
+  const renewedAtMs = Math.min(...renewed.map(({ probe }) => probe.since.atMs));
+  const isListed = (status: string): boolean => members.some((each) => each.status === status);
+  const isListOutdated = isLxd && renewed.length > 0 && renewedAtMs >= (parts.members.observedAtMs ?? 0);
+  // The last daemon can be replaced between two probes, so an older response proves nothing.
+  const isOldSeenSince = members.some(
+    (each) => (currentVersion(each) ?? newest) !== newest && (each.probe.observedAtMs ?? 0) > renewedAtMs,
+  );
+  const wasCompatible =
+    before?.phase === 'working' && members.some((each) => previous(each)?.upgrade === 'upgraded');
   return {
     ...observed,
     before,
-    isListedMixed: listsMismatch(snapshot),
-    newest: known.length > 1 || hadUpgraded ? known.at(-1) : undefined,
-    isCompatible: current.size > 1 || (before?.phase === 'working' && hadUpgraded),
+    isLxd,
+    isListedMixed: isListed('Blocked') && !(isLxd && isListed('Online')) && !isListOutdated,
+    newest,
+    renewed,
+    isCompatible: isOldSeenSince || wasCompatible,
   };
 }
 
-/** Whether the member's daemon is the newer version, and has not responded yet. */
+/** What the list says of the member's version. On Incus, that is only a hint: it counts API extensions. */
+function listedAs(
+  { status, message }: Member,
+  { isLxd, isListedMixed }: Evidence,
+): 'newer' | 'older' | undefined {
+  if (!isListedMixed) return undefined;
+  if (isLxd) return NEWER.test(message) ? 'newer' : OLDER.test(message) ? 'older' : undefined;
+  return status === 'Blocked' ? 'older' : status === 'Online' ? 'newer' : undefined;
+}
+
+/** Whether the member's daemon is the newer version, and has not served a request yet. */
 function isWaiting(member: Member, evidence: Evidence): boolean {
-  const { snapshot, previous, isListedMixed, isCompatible, before } = evidence;
-  const listed = isListedMixed ? listedAs(member, snapshot) : undefined;
-  const role = previous(member)?.upgrade;
-  const isLxd = snapshot.cluster.product !== 'incus';
-  if (isHostSilent(member)) return false;
-  if (isLxd && listed === 'newer') return member.probe.state !== 'answering' || role === 'waiting';
+  const { previous, currentVersion, isLxd, isListedMixed, isCompatible, snapshot } = evidence;
+  const [listed, role] = [listedAs(member, evidence), previous(member)?.upgrade];
+  if (isLxd && listed === 'newer') return !isHostSilent(member);
+  // Without a leader, LXD 6 responds only to a request that does not return the version.
+  if (responds(member))
+    return role === 'waiting' && currentVersion(member) === null && !hasNoRoute(member.probe);
   if (!accepts(member) || isCompatible) return false;
   if (role === 'waiting' || listed === 'newer') return true;
-  // A restart shows the new daemon while the list is outdated, or hides the version behind another status.
-  const isListCurrent = snapshot.parts.members.status === 'ok';
+  // Evacuated and Offline hide Blocked, and so does a list from before the restart.
   if (role === undefined) return listed === undefined && (isListedMixed || isRestarting(member));
-  return role === 'restarting' && before?.phase !== 'working' && (listed === undefined || !isListCurrent);
+  return role === 'restarting' && (listed === undefined || snapshot.parts.members.status !== 'ok');
+}
+
+function isOutdated(member: Member, evidence: Evidence): boolean {
+  const { previous, isLxd, newest } = evidence;
+  const [listed, role] = [listedAs(member, evidence), previous(member)?.upgrade];
+  if (isLxd && listed === 'older') return true;
+  if (newest !== undefined && member.probe.version !== null && role !== 'waiting')
+    return member.probe.version !== newest;
+  return listed === 'older' || role === 'outdated' || role === 'restarting';
 }
 
 function roleOf(member: Member, evidence: Evidence): UpgradeRole | undefined {
-  const { snapshot, previous, currentVersion, isListedMixed, newest } = evidence;
-  const version = currentVersion(member);
-  const role = previous(member)?.upgrade;
-  if (newest !== undefined && version !== null) return version === newest ? 'upgraded' : 'outdated';
-  if (version === null && isWaiting(member, evidence)) return 'waiting';
-  // Without a leader, LXD 6 responds only to a request that does not return the version.
-  if (role === 'waiting' && version === null && responds(member)) return role;
-  if (role === 'upgraded') return role;
-  const isOlder =
-    newest !== undefined && member.probe.version !== null && role !== 'waiting'
-      ? member.probe.version !== newest
-      : isListedMixed && listedAs(member, snapshot) === 'older';
-  if (!isOlder && role !== 'outdated' && role !== 'restarting') return undefined;
-  return isRestarting(member) ? 'restarting' : 'outdated';
+  if (isWaiting(member, evidence)) return 'waiting';
+  const isRenewed = evidence.renewed.includes(member) && !(evidence.isLxd && evidence.isListedMixed);
+  if (isRenewed) return 'upgraded';
+  if (isOutdated(member, evidence)) return isRestarting(member) ? 'restarting' : 'outdated';
+  return evidence.previous(member)?.upgrade === 'upgraded' ? 'upgraded' : undefined;
 }
 
-/** Returns undefined once there is evidence that the upgrade is over. */
-function phaseOf(roles: UpgradeDecision['roles'], evidence: Evidence): Upgrade['phase'] | undefined {
-  const { before, snapshot, isListedMixed, isCompatible, newest, currentVersion } = evidence;
+/** After a restart, a member is listed as Offline for a moment, and its resources and instances are read again. */
+function isSettled({ snapshot, before }: Evidence): boolean {
   const { members, observedAtMs: nowMs } = snapshot;
-  const has = (role: UpgradeRole): boolean => members.some((each) => roles.get(each) === role);
-  const isListReadable = isMemberListCurrent(snapshot, nowMs) && !isDatabaseFailing(snapshot, nowMs);
-  const hasNewDaemon = members.some((each) => newest !== undefined && currentVersion(each) === newest);
   const quietMs = nowMs - (before?.progressAtMs ?? nowMs);
-  const isSettled =
-    quietMs > ELECTION_LIMIT_MS || (isListReadable && !members.some((each) => isOnItsWay(each, quietMs)));
-  if (isListedMixed && snapshot.cluster.product !== 'incus' && (isListReadable || !hasNewDaemon))
-    return hasNewDaemon && !isCompatible ? 'starting' : 'waiting';
-
-  if (isCompatible || (!hasNewDaemon && before?.phase !== 'starting')) {
-    if (has('waiting')) return 'waiting';
-    // A member that is Offline may still be Blocked.
-    const isLeft = members.some(
-      (each) =>
-        roles.get(each) !== 'upgraded' &&
-        roles.get(each) !== undefined &&
-        (newest !== undefined || each.status === 'Offline'),
-    );
-    if (!isListedMixed && !isLeft && isListReadable && (before?.phase !== 'working' || isSettled))
-      return undefined;
-    return isCompatible ? 'working' : (before?.phase ?? 'working');
-  }
-  // Members that were upgraded while Rollcall did not watch have nothing left to explain.
-  if (before === undefined) return restartsOf(members, nowMs).length > 0 ? 'starting' : undefined;
-  if (before.phase !== 'starting') return 'starting';
-  return isSettled ? undefined : 'starting';
+  const isOnItsWay = (member: Member): boolean =>
+    responds(member)
+      ? member.status === 'Offline' ||
+        member.awaitsCheck === true ||
+        (member.vitals.instances?.unknown ?? 0) > 0
+      : accepts(member) && quietMs < GRACE_MS.start;
+  return quietMs > ELECTION_LIMIT_MS || (isListReadable(snapshot) && !members.some(isOnItsWay));
 }
 
-/** After an outage, the cluster lists a member as Offline for a moment, and its instances have to be read again. */
-function isOnItsWay(member: Member, startingMs: number): boolean {
-  const { status, awaitsCheck, vitals } = member;
-  if (!responds(member)) return accepts(member) && startingMs < GRACE_MS.start;
-  return status === 'Offline' || awaitsCheck === true || (vitals.instances?.unknown ?? 0) > 0;
-}
+const isListReadable = (snapshot: ClusterSnapshot): boolean =>
+  isMemberListCurrent(snapshot, snapshot.observedAtMs) && !isDatabaseFailing(snapshot, snapshot.observedAtMs);
 
 /** Returns when each daemon stopped that has just been restarted. */
 const restartsOf = (members: readonly Member[], nowMs: number): Since[] =>
@@ -179,12 +184,42 @@ const restartsOf = (members: readonly Member[], nowMs: number): Since[] =>
     return outage && isRecent && isDaemonOnly(outage) && outage.since.witnessed ? outage.since : [];
   });
 
+/** A member that waited has responded, or all have returned with a new version. */
+function phaseAtEnd(evidence: Evidence): 'starting' | undefined {
+  const { before, renewed, snapshot } = evidence;
+  if (before === undefined)
+    return restartsOf(snapshot.members, snapshot.observedAtMs).length > 0 ? 'starting' : undefined;
+  if (before.phase === 'starting') return isSettled(evidence) ? undefined : 'starting';
+  // An upgrade that ended while Rollcall was not running must not seem to end now.
+  const isEndSeen = renewed.some(
+    ({ probe: { since } }) => since.witnessed && since.atMs >= snapshot.watchedSinceMs,
+  );
+  return isEndSeen ? 'starting' : undefined;
+}
+
+/** Returns undefined once there is evidence that the upgrade is over. */
+function phaseOf(roles: UpgradeDecision['roles'], evidence: Evidence): Upgrade['phase'] | undefined {
+  const { before, snapshot, isLxd, isListedMixed, isCompatible, newest, renewed } = evidence;
+  if (isLxd && isListedMixed) return 'waiting';
+  if (before !== undefined && !areAllProbed(snapshot)) return before.phase;
+  if (!isCompatible && (renewed.length > 0 || before?.phase === 'starting')) return phaseAtEnd(evidence);
+  if ([...roles.values()].includes('waiting')) return 'waiting';
+  // A member that is Offline may still be Blocked.
+  const isAnyLeft = [...roles].some(
+    ([{ status }, role]) =>
+      (role === 'outdated' || role === 'restarting') && (newest !== undefined || status === 'Offline'),
+  );
+  const isOver = !isListedMixed && !isAnyLeft && isListReadable(snapshot) && isSettled(evidence);
+  if (isOver) return undefined;
+  return isCompatible ? 'working' : (before?.phase ?? 'working');
+}
+
 function startOf(roles: UpgradeDecision['roles'], { snapshot, previous }: Evidence): Since {
   const { members, observedAtMs: atMs, watchedSinceMs } = snapshot;
-  const renewed = members.filter((each) => roles.get(each) === 'waiting' || roles.get(each) === 'upgraded');
+  const newer = members.filter((each) => roles.get(each) === 'waiting' || roles.get(each) === 'upgraded');
   const blocked = members.flatMap(({ status, statusSince }) => (status === 'Blocked' ? statusSince : []));
   const witnessed = members.every((each) => (previous(each)?.probe.observedAtMs ?? 0) >= watchedSinceMs);
-  const [first = { atMs, witnessed }] = [...restartsOf(renewed, atMs), ...blocked].toSorted(
+  const [first = { atMs, witnessed }] = [...restartsOf(newer, atMs), ...blocked].toSorted(
     (a, b) => a.atMs - b.atMs,
   );
   return first;
@@ -196,21 +231,16 @@ export function nextUpgrade(
   observed: UpgradeObservation,
 ): UpgradeDecision | null {
   const { members, observedAtMs: nowMs } = observed.snapshot;
+  if (members.length < 2) return null;
   const evidence = evidenceOf(before, observed);
-  if (
-    members.length < 2 ||
-    (before === undefined && !evidence.isListedMixed && evidence.newest === undefined)
-  )
-    return null;
+  if (before === undefined && !evidence.isListedMixed && evidence.newest === undefined) return null;
   const roles = new Map(members.map((each) => [each, roleOf(each, evidence)]));
   const phase = phaseOf(roles, evidence);
   if (phase === undefined) return null;
-  const outdated = (all: readonly (UpgradeRole | undefined)[]): number =>
-    all.filter((each) => each === 'outdated').length;
-  const hasProgressed =
-    phase !== before?.phase ||
-    (phase !== 'starting' &&
-      outdated([...roles.values()]) < outdated(members.map((each) => observed.previous(each)?.upgrade)));
+  const hasFollowed = members.some(
+    (each) => observed.previous(each)?.upgrade === 'outdated' && roles.get(each) !== 'outdated',
+  );
+  const hasProgressed = phase !== before?.phase || (hasFollowed && phase !== 'starting');
   // Versions can have differed for weeks before a member has to wait.
   const isSame = before !== undefined && (before.phase !== 'working' || phase === 'working');
   const upgrade = {

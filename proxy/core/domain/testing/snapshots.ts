@@ -14,6 +14,7 @@ import type {
 } from '../../wire/snapshot.ts';
 import { NO_TRUST, type Trust } from '../../wire/trust.ts';
 import type { Warning } from '../../wire/warning.ts';
+import { withInferredUpgrade } from '../members/upgrade.ts';
 
 /** Trust state in which the named members present a different certificate. */
 export const presentedBy = (...by: string[]): Trust => ({
@@ -244,7 +245,7 @@ export function snapshotOf({
   rings: slowPolls = {},
   ...overrides
 }: SnapshotOverrides = {}): ClusterSnapshot {
-  return {
+  return withInferredUpgrade({
     cluster: {
       key: 'prod',
       name: 'prod',
@@ -280,7 +281,7 @@ export function snapshotOf({
     operations: [],
     warnings: [],
     ...overrides,
-  };
+  });
 }
 
 export function shuttingDownFor(ms: number): NonNullable<Member['disruption']> {

@@ -296,7 +296,7 @@ testReasons(
         'two versions',
         third(online('node-3', [], { probe: { ...answering(), version: '6.2' } })),
         'notice',
-        'Members run different versions: 6.1 on node-1 and node-2; 6.2 on node-3.',
+        'Members run different versions: 6.1 on node-1 and node-2; 6.2 on node-3. The cluster works meanwhile.',
       ],
       [
         'oldest first',
@@ -308,7 +308,7 @@ testReasons(
           ],
         },
         'notice',
-        'Members run different versions: 5.9 on node-3; 5.21.3 on node-2; 6.1 on node-1.',
+        'Members run different versions: 5.9 on node-3; 5.21.3 on node-2; 6.1 on node-1. The cluster works meanwhile.',
       ],
     ],
   },
@@ -344,7 +344,7 @@ testReasons(
     [
       'mixed-versions',
       'for a member that just returned, while other versions may be stale',
-      third(online('node-3', [], { probe: { ...answering({ forMs: 2 * SECOND }), version: '6.2' } })),
+      third(online('node-3', [], { probe: { ...answering({ forMs: 0 }), version: '6.2' } })),
     ],
     [
       'evacuated',

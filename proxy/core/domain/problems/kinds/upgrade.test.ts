@@ -22,7 +22,7 @@ const newer = (name: string, waitsForMs: number) =>
   });
 const leader = older('node-1', ['database-leader']);
 const progress =
-  'Upgrade in progress: node-2 runs the newer version and waits for node-1 and node-3, which are still to be upgraded.';
+  'node-2 runs a newer version, and serves no requests until all members do. node-1 and node-3 still run LXD 6.1.';
 
 testReasons(
   {
@@ -38,7 +38,7 @@ testReasons(
         'all but one member are upgraded',
         { members: [leader, newer('node-2', 4 * MINUTE), newer('node-3', MINUTE)] },
         'degraded',
-        'Upgrade in progress: node-2 and node-3 run the newer version and wait for node-1, which is still to be upgraded.',
+        'node-2 and node-3 run a newer version, and serve no requests until all members do. node-1 still runs LXD 6.1.',
         ['node-1', 'node-2', 'node-3'],
       ],
       [
@@ -72,7 +72,7 @@ testReasons(
         'the last probe of an evacuated member predates its upgrade',
         { members: [leader, evacuated('node-2', MINUTE, { roles: [] }), older('node-3')] },
         'degraded',
-        progress,
+        'Members run different versions. node-1 and node-3 still run LXD 6.1.',
         ['node-1', 'node-2', 'node-3'],
       ],
       [
@@ -85,14 +85,14 @@ testReasons(
           ],
         },
         'degraded',
-        'Upgrade in progress: node-1 is still to be upgraded.',
+        'Members run different versions. node-1 still runs LXD 6.1.',
         ['node-1', 'node-2', 'node-3'],
       ],
       [
         'LXD does not say which members are outdated',
         { members: ['node-1', 'node-2', 'node-3'].map((name) => blocked(name, 'Needs updating')) },
         'degraded',
-        'Upgrade in progress: the members run different versions.',
+        'Members run different versions.',
         ['node-1', 'node-2', 'node-3'],
       ],
     ],
@@ -137,17 +137,17 @@ describe('an Incus upgrade, which blocks only outdated members', () => {
       ...incus,
       members: [behind('node-1', { roles: ['database-leader', 'database'] }), waits, behind('node-3')],
     });
-    expect(sentence).toBe(progress);
+    expect(sentence).toBe(progress.replace('LXD', 'Incus'));
     expect(reasons.map(({ code }) => code)).toEqual(['blocked']);
     expect(quorum).toMatchObject({ state: 'holds', present: 3 });
   });
 
-  it('is not reported while the up-to-date members respond', () => {
-    const { sentence } = verdictOf({
+  it('is only a notice while the up-to-date members respond', () => {
+    const { level, reasons } = verdictOf({
       ...incus,
       members: [online('node-1', ['database-leader', 'database']), behind('node-2'), online('node-3')],
     });
-    expect(sentence).toBe('node-2 is blocked: Needs updating to newer version.');
+    expect([level, reasons.map(({ code }) => code)]).toEqual(['ok', ['mixed-versions']]);
   });
 
   it('is not a quorum loss if the last member responds before the others', () => {

@@ -6,10 +6,15 @@ import type { Member } from '../../../wire/snapshot.ts';
 import type { Upgrade } from '../../../wire/upgrade.ts';
 import { isDatabaseFailing } from '../../database/reachability.ts';
 import { GRACE_MS } from '../../disruptions/grace.ts';
-import { isDaemonOnly } from '../../disruptions/outage.ts';
 import { isFresh } from '../../freshness.ts';
 import { countOf, listParams, namesIn } from '../../instances/instance-lists.ts';
-import { compareVersions, membersIn } from '../../members/upgrade.ts';
+import {
+  areAllProbed,
+  compareVersions,
+  isRestarting,
+  isUpgradeDisruptive,
+  membersIn,
+} from '../../members/upgrade.ts';
 import { paragraph } from '../../text/clause.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { HOUR_MS, MINUTE_MS } from '../../time.ts';
@@ -56,6 +61,7 @@ function findUpgrade(upgrade: Upgrade, situation: Situation): Finding[] {
     const members = namesOfAll(leftOf(situation));
     return isOverdue(upgrade, nowMs) ? [{ ...finding, members, params: stalledParams(situation) }] : [];
   }
+  if (!areAllProbed(snapshot) && snapshot.members.every(({ status }) => status !== 'Blocked')) return [];
   const failure = accessFailure(situation);
   // Another problem says why the cluster cannot be read.
   if (failure !== null && failure !== 'blocked' && failure !== 'list-failing') return [];
@@ -72,7 +78,8 @@ function findUpgrade(upgrade: Upgrade, situation: Situation): Finding[] {
   const waitingSince = earliestSince(waiting, ({ probe }) =>
     probe.state === 'silent' ? probe.since : undefined,
   );
-  const overdue = isHeldUp && nowMs - (waitingSince?.atMs ?? nowMs) >= OVERDUE_MS ? waiting : [];
+  const overdue =
+    leftOf(situation).length > 0 && nowMs - (waitingSince?.atMs ?? nowMs) >= OVERDUE_MS ? waiting : [];
   return [
     { ...finding, level, since, ...(isHeldUp && { params: stalledParams(situation) }) },
     ...overdue.map((member): Finding => ({
@@ -95,7 +102,7 @@ export function isPartOfUpgrade(
   if (upgrade.phase === 'working' && nowMs - upgrade.since.atMs >= OVERDUE_MS) return false;
   const { outage } = member.disruption ?? {};
   const isBack = outage?.backAtMs !== null && outage?.rebooted !== true && outage?.shutDownAtMs === undefined;
-  if (member.upgrade !== 'restarting' && !isDaemonOnly(outage) && !isBack) return false;
+  if (!isRestarting(member) && !isBack) return false;
   if (problem.code === 'workload-down')
     return problem.params['unknownCount'] === problem.params['pendingCount'];
   return (
@@ -111,7 +118,7 @@ const withVersion: ProblemKind['recovery'] = (problem, situation) => {
     return snapshot.upgrade?.phase === 'working'
       ? { outcome: 'superseded' }
       : byMemberList(problem, situation);
-  const recovery = byMemberList(problem, situation);
+  const recovery = isUpgradeDisruptive(snapshot) ? 'unobserved' : byMemberList(problem, situation);
   if (typeof recovery === 'string') return recovery;
   const [version, other] = new Set(snapshot.members.flatMap(({ probe }) => probe.version ?? []));
   const isComplete = version !== undefined && other === undefined && snapshot.upgrade === undefined;
@@ -193,7 +200,7 @@ export const blocked: ProblemKind = {
     const { upgrade } = snapshot;
     if (upgrade?.phase === 'waiting' && !isUpgrade(first)) {
       const duration = formatDuration(nowMs - (first.since?.atMs ?? nowMs));
-      return `${namesWithHave(members)} been waiting for ${duration}: ${singularOrPlural(members, 'it', 'they')} will not respond until all members are upgraded.`;
+      return `${namesWithHave(members)} been waiting for ${duration}: ${singularOrPlural(members, 'it', 'they')} will not respond until ${namesWithBe(leftOf(situation))} upgraded.`;
     }
     if (!isUpgrade(first)) return `${namesWithBe(members)} blocked${serverMessages(members)}.`;
     if (upgrade === undefined || upgrade.phase === 'starting') return 'The upgraded members are starting.';

@@ -1,0 +1,81 @@
+/** What must be reported although an upgrade is in progress, and what must not. */
+
+import { afterAll, describe, expect, test } from 'vitest';
+import { allViolations } from '../simulation/output.ts';
+import { Runner } from '../simulation/runner.ts';
+import type { Setup, Step } from '../simulation/scenario.ts';
+import { EVENTS } from './events.ts';
+
+const runner = new Runner();
+afterAll(() => runner.close());
+
+const INCUS = { version: 'incus-7', access: 'admin' } as const;
+/** node-3 is upgraded by 20 s and node-2 by 40 s. node-1 is held back. */
+const heldBack = (holdS: number, keepsSchema = false): Step => ({
+  kind: 'upgrade',
+  atS: 10,
+  first: 'node-3',
+  downS: 6,
+  pauseS: 14,
+  holdS,
+  ...(keepsSchema && { keepsSchema }),
+});
+
+/** Returns the chat, with the seconds since the start of the run. */
+async function chatOf(steps: Step[], overrides: Partial<Setup> = {}) {
+  const { setup } = EVENTS['upgrade']?.scenario ?? expect.unreachable();
+  const result = await runner.run({ seed: 1, setup: { ...setup, ...overrides }, steps, transcribe: true });
+  expect(allViolations(1, result)).toEqual([]);
+  const chat = result.transcript?.split(/^## /m).find((section) => section.startsWith('Chat\n')) ?? '';
+  return Array.from(
+    chat.matchAll(/^- `(\d+):(\d+):(\d+)` \*\*(.+)\*\*\n {2}- (.+)$/gm),
+    ([, hour, minute, second, title = '', text = '']) => ({
+      atS: (Number(hour) - 9) * 3600 + Number(minute) * 60 + Number(second),
+      title,
+      text,
+    }),
+  );
+}
+
+describe.each([
+  ['LXD', {}, false],
+  ['Incus with a new schema', INCUS, false],
+  ['Incus with the same schema', INCUS, true],
+] as const)('during an upgrade of %s', (_server, setup, keepsSchema) => {
+  test.each([
+    ['an upgraded host', 'node-2', {}],
+    ['the last outdated host', 'node-1', { runsOn: undefined }],
+  ])('%s that falls silent is reported with the usual delay', async (_host, member, place) => {
+    const powerCut: Step = { kind: 'power-loss', atS: 55, members: [member], forS: 60 };
+    const chat = await chatOf([heldBack(90, keepsSchema), powerCut], { ...setup, ...place });
+    const message = chat.find(({ text }) => text.includes(`No response from ${member}`));
+    expect(message?.atS).toBeLessThanOrEqual(55 + 25);
+  });
+
+  test('an instance that stops on a Blocked member is reported with the usual delay', async () => {
+    const crash: Step = { kind: 'instance-dies', atS: 55, instance: 'redis', forS: 60 };
+    const chat = await chatOf([heldBack(90, keepsSchema), crash], setup);
+    expect(chat.find(({ title }) => title.includes('shop/redis stopped'))?.atS).toBeLessThanOrEqual(55 + 25);
+  });
+});
+
+test('an upgrade that ends while Rollcall is not running has a bound as its length', async () => {
+  const chat = await chatOf([heldBack(60), { kind: 'restart-rollcall', atS: 60, clean: true, forS: 300 }]);
+  expect(chat.at(-1)).toMatchObject({
+    title: expect.stringContaining('on all members'),
+    text: expect.stringContaining('did not observe when it ended'),
+  });
+});
+
+test('an upgrade with waiting members escalates after an hour', { tags: 'slow' }, async () => {
+  const chat = await chatOf([heldBack(3700)]);
+  expect(chat.filter(({ atS }) => atS > 3600 && atS < 3700).at(0)?.text).toContain('been waiting for 1 h');
+});
+
+test('an upgrade in which all members work is reported only after an hour', { tags: 'slow' }, async () => {
+  const chat = await chatOf([heldBack(3700, true)], INCUS);
+  expect(chat).toMatchObject([
+    { atS: expect.closeTo(3635, -2), title: 'lab: the upgrade waits for node-1' },
+    { title: expect.stringContaining('on all members') },
+  ]);
+});

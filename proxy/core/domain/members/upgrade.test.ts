@@ -1,0 +1,61 @@
+import { describe, expect, it } from 'vitest';
+import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
+import { assessmentOf } from '../briefing/assessment.ts';
+import { MINUTE, answering, blocked, offline, online, snapshotOf } from '../testing/snapshots.ts';
+import { nextUpgrade, withUpgrade } from './upgrade.ts';
+
+const on = (version: string): Partial<Member> => ({ probe: { ...answering(), version } });
+const behind = (name: string, version: string): Member =>
+  blocked(name, 'Needs updating to newer version', on(version));
+
+/** Decides each list of members in turn, and returns the last snapshot. */
+function after(...lists: Member[][]): ClusterSnapshot {
+  const cluster = { ...snapshotOf().cluster, product: 'incus' as const };
+  return lists.reduce(
+    (before, members) => {
+      const snapshot = snapshotOf({ cluster, members });
+      const decision = nextUpgrade(before.upgrade, {
+        snapshot,
+        previous: ({ url }) => before.members.find((each) => each.url === url),
+        currentVersion: ({ probe }) => (probe.state === 'answering' ? probe.version : null),
+      });
+      return withUpgrade(snapshot, decision);
+    },
+    snapshotOf({ cluster, members: [] }),
+  );
+}
+
+describe('on Incus, where Blocked members keep working', () => {
+  const leader = online('node-1', ['database-leader', 'database'], on('7.0.2'));
+  const second = online('node-2', ['database'], on('7.0.2'));
+
+  it('advises upgrading the lower version, even if the higher one is Blocked', () => {
+    const { briefing } = assessmentOf(after([leader, second, behind('node-3', '7.5.1')]));
+    expect(briefing.find(({ key }) => key.endsWith('mixed-versions'))).toMatchObject({
+      level: 'notice',
+      nextStep: { text: 'Upgrade node-1 and node-2.' },
+    });
+  });
+
+  it('compares versions by their numbers', () => {
+    const { members } = after([online('node-1', [], on('7.10')), behind('node-2', '7.9')]);
+    expect(members.map(({ upgrade }) => upgrade)).toEqual(['upgraded', 'outdated']);
+  });
+
+  it.each(['6.23', '7.0.2'])('goes on while the Blocked member on %s is Offline', (version) => {
+    const away = offline('node-3', MINUTE);
+    const { upgrade } = after(
+      [leader, second, behind('node-3', version)],
+      [leader, second, { ...away, probe: { ...away.probe, version } }],
+    );
+    expect(upgrade?.phase).toBe('working');
+  });
+
+  it.each([
+    ['has followed', [online('node-3', [], on('7.0.2'))]],
+    ['was removed', []],
+  ])('ends when the last member %s', (_title, last) => {
+    const { upgrade, members } = after([leader, second, behind('node-3', '6.23')], [leader, second, ...last]);
+    expect([upgrade, ...members.flatMap((each) => each.upgrade ?? [])]).toEqual([undefined]);
+  });
+});
