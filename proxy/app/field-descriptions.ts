@@ -26,12 +26,13 @@ import { MaintenancePause } from '../core/wire/maintenance-summary.ts';
 import { InstanceCounts } from '../core/wire/member-metrics.ts';
 import { ProblemEnd, ProblemRecord } from '../core/wire/problem.ts';
 import { ReviewResponse } from '../core/wire/review.ts';
-import { Series } from '../core/wire/series.ts';
+import { Series, StatusSpan } from '../core/wire/series.ts';
 import { Since } from '../core/wire/since.ts';
-import { Member, PoolTotal, SlowPolls } from '../core/wire/snapshot.ts';
+import { Member, PoolTotal, SlowPolls, SnapshotFrame } from '../core/wire/snapshot.ts';
 import { Span } from '../core/wire/span.ts';
 import { TokenDraft } from '../core/wire/token.ts';
 import { Trends } from '../core/wire/trends.ts';
+import { Upgrade } from '../core/wire/upgrade.ts';
 import { Reason } from '../core/wire/verdict.ts';
 
 /** A description belongs to the field's schema object, so it appears wherever that object is reused. */
@@ -71,6 +72,26 @@ export function registerFieldDescriptions(): void {
   describeFields(Member, {
     pendingReboot: 'A reboot that is not yet in `problems`, for up to 90 s while instances start.',
     awaitsCheck: "Set from the member's return until its pools and networks have been checked.",
+    upgrade:
+      "The member's part in an upgrade, if that is known:\n" +
+      '- `outdated`: it has yet to be upgraded.\n' +
+      '- `restarting`: it was outdated, and its daemon is down while its host is up.\n' +
+      '- `waiting`: it runs a newer version and serves no requests. `probe.version` is still the previous one.\n' +
+      '- `upgraded`: it has responded with the newer version.',
+  });
+  describeFields(SnapshotFrame, {
+    upgrade: 'Set from the first member that runs a newer version until all members do.',
+  });
+  describeFields(Upgrade, {
+    phase:
+      '- `working`: the versions differ, and that keeps no member from serving requests.\n' +
+      '- `waiting`: the upgraded members serve no requests until the others have followed.\n' +
+      '- `starting`: all members have followed, and are starting.',
+    progressAtMs: 'When the phase changed or another member was last upgraded.',
+    blockedAtMs: 'When a member was first listed as Blocked. Null if the versions differ without that.',
+  });
+  describeFields(StatusSpan, {
+    isWaiting: 'Set while the member ran a newer version and served no requests. This counts as downtime.',
   });
   describeFields(SlowPolls.shape.instances, {
     outdated: 'Set while instances are known or likely to have changed, and Rollcall has not read them yet.',

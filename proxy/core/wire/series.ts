@@ -47,6 +47,8 @@ export const StatusSpan = z.object({
   slow: z.exactOptional(z.literal(true)),
   /** The member responded, but could not reach the cluster database. */
   isPartitioned: z.exactOptional(z.literal(true)),
+  /** The member ran a newer version, and served no requests until the others had been upgraded. */
+  isWaiting: z.exactOptional(z.literal(true)),
 });
 export type StatusSpan = z.infer<typeof StatusSpan>;
 

@@ -62,7 +62,7 @@ export function membersOf({ snapshot, atMs }: Pick<Observation, 'snapshot' | 'at
       vote: isVoter(member.roles) ? lastKnownVote(member, snapshot, atMs) : null,
       isDown: isHostDown(member, snapshot, atMs),
       kernel: member.host?.kernel || null,
-      serverVersion: member.probe.version,
+      serverVersion: member.upgrade === 'waiting' ? null : member.probe.version,
     };
   });
 }

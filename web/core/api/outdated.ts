@@ -135,5 +135,5 @@ function statusHistoryGrew(before: ClusterView, after: ClusterView): boolean {
 const sourceStates = (member: Member, snapshot: ClusterSnapshot): string => {
   const atMs = snapshot.observedAtMs;
   const { state, slow } = probeStatusOf(member.probe, snapshot, atMs);
-  return `${reportedStatusOf(member, snapshot, atMs).stale} ${state} ${slow}`;
+  return `${reportedStatusOf(member, snapshot, atMs).stale} ${state} ${slow} ${member.upgrade}`;
 };

@@ -14,7 +14,13 @@ import { StatusShape } from './StatusShape.tsx';
 import { Timestamp } from './time/Timestamp.tsx';
 
 /** `texts` has one entry for each of the table's `heads`. */
-export type OutageRow = Bounds & { witnessed: boolean; isPlanned: boolean; length: string; texts: string[] };
+export type OutageRow = Bounds & {
+  witnessed: boolean;
+  isPlanned: boolean;
+  length: string;
+  texts: string[];
+  isWaiting?: boolean;
+};
 
 type OutageTableProps = {
   cluster: string;
@@ -58,7 +64,7 @@ export function OutageTable({ cluster, heads, rows, nowMs }: OutageTableProps) {
           { head: 'Details', width: 'w-22', isAction: true },
         ]}
         rows={shown.map((row) => ({
-          key: `${row.fromMs} ${row.isPlanned}`,
+          key: `${row.fromMs} ${row.isPlanned} ${row.isWaiting}`,
           cells: [
             <span key="start" className="md:font-normal">
               <Timestamp atMs={row.fromMs} nowMs={nowMs} />
@@ -66,7 +72,7 @@ export function OutageTable({ cluster, heads, rows, nowMs }: OutageTableProps) {
             </span>,
             <span key="length" className="flex items-baseline gap-1.5">
               <StatusShape
-                shape={row.isPlanned ? 'evacuated' : 'offline'}
+                shape={row.isPlanned ? 'evacuated' : row.isWaiting ? 'attention' : 'offline'}
                 className="size-3 translate-y-px"
               />
               {keepUnits(row.length)}

@@ -50,8 +50,9 @@ const PROBE_SHAPES: Readonly<Record<ProbeStatus['state'], StatusShapeKind>> = {
   unknown: 'unknown',
 };
 
-export const probeShape = ({ state, slow }: ProbeStatus): StatusShapeKind =>
-  slow === true ? 'attention' : PROBE_SHAPES[state];
+/** A member that waits for an upgrade is expected to fail its probe. */
+export const probeShape = ({ state, slow }: ProbeStatus, isWaiting: boolean): StatusShapeKind =>
+  slow === true || isWaiting ? 'attention' : PROBE_SHAPES[state];
 
 type StatusShapeProps = { shape: StatusShapeKind; past?: boolean; className?: string };
 

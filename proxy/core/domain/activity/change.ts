@@ -64,7 +64,7 @@ export function describeChange(
 
 /**
  * Like `describeChange`, in the words of the activity list. A restart has `after` if `distinctActivity` merged
- * it with the member's return.
+ * it with the member's return, and a failed probe has `waiting` if an upgrade explains it.
  */
 export function summarizeChange(change: Pick<Change, 'kind' | 'before' | 'after' | 'sinceMs'>): string {
   const { kind, after } = change;
@@ -73,6 +73,7 @@ export function summarizeChange(change: Pick<Change, 'kind' | 'before' | 'after'
   if (kind === 'daemon-restart' && after !== null) return 'is back after a daemon restart';
   if (kind !== 'answering') return describeChange(change);
   if (after === 'answering') return 'is responding again';
+  if (after === 'waiting') return 'stopped responding and now waits for the other members to be upgraded';
   return after === 'wrong' ? 'gave an unexpected response' : 'stopped responding';
 }
 

@@ -66,3 +66,12 @@ it('keeps a cluster status that is critical or has no other entry', () => {
   expect(distinctChanges([degraded, change(2000, { kind: 'part' })])).toEqual([degraded]);
   expect(distinctChanges([{ ...degraded, after: 'critical' }, silent])).toHaveLength(2);
 });
+
+it('attributes only the latest failed probe of a waiting member to the upgrade', () => {
+  const back = change(3000, { kind: 'answering', before: 'silent', after: 'answering' });
+  const changes = [{ ...silent, atMs: 9000 }, back, silent];
+  const outcomes = (waiting: string) =>
+    distinctActivity(changes, [], [waiting]).changes.map(({ after }) => after);
+  expect(outcomes(silent.member ?? '')).toEqual(['waiting', 'answering', 'silent']);
+  expect(outcomes('another')).toEqual(['silent', 'answering', 'silent']);
+});

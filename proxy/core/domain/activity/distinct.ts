@@ -52,10 +52,13 @@ function isExplained(status: Change, own: readonly Change[]): boolean {
 }
 
 /** Leaves one change for the start of each outage and one for its end, which also names a restart. */
-function foldOutages<T extends Change>(changes: readonly T[]): T[] {
+function foldOutages<T extends Change>(changes: readonly T[], waiting: readonly string[]): T[] {
   const replacements = new Map<T, T[]>();
   const oldestFirst = changes.toReversed().toSorted((a, b) => a.atMs - b.atMs);
-  for (const own of Map.groupBy(oldestFirst, ({ member }) => member).values()) {
+  for (const [name, own] of Map.groupBy(oldestFirst, ({ member }) => member)) {
+    const latest = own.findLast(({ kind }) => kind === 'answering');
+    if (latest !== undefined && isFailure(latest) && name !== null && waiting.includes(name))
+      replacements.set(latest, [{ ...latest, after: 'waiting' }]);
     for (const change of own) {
       const { kind, sinceMs } = change;
       if (kind === 'status' && isExplained(change, own)) replacements.set(change, []);
@@ -71,10 +74,11 @@ function foldOutages<T extends Change>(changes: readonly T[]): T[] {
   return changes.flatMap((change) => replacements.get(change) ?? change);
 }
 
-/** Returns one entry for each stop or start of an instance or a member. */
+/** Returns one entry for each stop or start of an instance or a member. `waiting` names the members that wait for an upgrade. */
 export function distinctActivity<C extends Change, E extends LifecycleEvent>(
   changes: readonly C[],
   events: readonly E[],
+  waiting: readonly string[] = [],
 ): { changes: C[]; events: E[] } {
   const repeated = new Set<Change | LifecycleEvent>();
   const byInstance = Map.groupBy(
@@ -109,6 +113,7 @@ export function distinctActivity<C extends Change, E extends LifecycleEvent>(
   return {
     changes: foldOutages(
       distinctChanges(changes).filter((change) => change.kind !== 'message' && !repeated.has(change)),
+      waiting,
     ),
     events: events.filter((event) => !repeated.has(event)),
   };

@@ -4,12 +4,12 @@ import type { ListedMember } from '../../wire/api.ts';
 import type { Since } from '../../wire/since.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { memberCondition } from '../conditions.ts';
-import { isProbeFresh } from '../freshness.ts';
 import { isOpenProblem, memberDownKey } from '../problems/record.ts';
 import {
   type StatusShapeKind,
   awaitsHeartbeat,
   hasRespondedSinceStatus,
+  isWaiting,
   probeStatusOf,
   productName,
   reportedStatusOf,
@@ -23,10 +23,6 @@ export type MemberConclusion = {
   /** Follows the word. It names the other source if the two disagree, and is otherwise usually null. */
   note: string | null;
 };
-
-/** The failed probes keep this current, even if no member returns a list. */
-const isWaiting = ({ upgrade, probe }: Member, snapshot: ClusterSnapshot, nowMs: number): boolean =>
-  upgrade === 'waiting' && isProbeFresh(probe, snapshot, nowMs);
 
 export function memberState(
   member: Member,

@@ -98,6 +98,10 @@ export const hasNoRoute = ({ state, failure }: Probe): boolean => state === 'pen
 export const isPartitioned = ({ probe }: Pick<Member, 'probe'>): boolean =>
   probe.database?.state === 'failed';
 
+/** Whether the member waits for the others to be upgraded. Its probes keep this current, even without a list. */
+export const isWaiting = ({ upgrade, probe }: Member, frame: SnapshotFrame, nowMs: number): boolean =>
+  upgrade === 'waiting' && isProbeFresh(probe, frame, nowMs);
+
 /** After a restart, the member list can arrive while the probe result is still the one from history. */
 const awaitsFirstProbe = ({ state, observedAtMs }: Probe, frame: SnapshotFrame, nowMs: number): boolean =>
   state === 'answering' &&
@@ -148,6 +152,7 @@ export const awaitsHeartbeat = ({ state, since }: Probe, nowMs: number): boolean
 
 /** A score for sorting members worst first. Higher is worse. */
 export function memberSeverity(member: Member, frame: SnapshotFrame, nowMs: number): number {
+  if (isWaiting(member, frame, nowMs)) return WAITING_SEVERITY;
   const { state, slow } = probeStatusOf(member.probe, frame, nowMs);
   return Math.max(
     STATUS_SEVERITY[reportedStatusOf(member, frame, nowMs).shape] + PROBE_SEVERITY[state],
@@ -156,6 +161,8 @@ export function memberSeverity(member: Member, frame: SnapshotFrame, nowMs: numb
 }
 
 const SLOW_SEVERITY = 15;
+/** Below a member that has failed, and above a Blocked one that works. */
+const WAITING_SEVERITY = 35;
 
 const STATUS_SEVERITY: Readonly<Record<StatusShapeKind, number>> = {
   offline: 50,

@@ -29,6 +29,27 @@ describe('availability of a member', () => {
     });
   });
 
+  it.each([
+    ['Blocked', 'silent'],
+    ['Online', 'silent'],
+    ['Blocked', 'answering'],
+    [null, 'answering'],
+  ] as const)(
+    'counts waiting for an upgrade as downtime, with the status %s and the probe %s',
+    (status, probe) => {
+      const spans = [span(0), { ...span(HOUR, status, probe), isWaiting: true } as const, span(2 * HOUR)];
+      const history = statusHistoryOf({ toMs: 4 * HOUR, nowMs: 4 * HOUR, members: { 'node-1': spans } });
+      expect(availability(history, 0, 4 * HOUR).members[0]).toMatchObject({
+        probe: { silent: HOUR },
+        upShare: 0.75,
+      });
+    },
+  );
+
+  it('counts a Blocked member that responds as available', () => {
+    expect(ofNode({ members: { a: [span(0, 'Blocked')] } })?.upShare).toBe(1);
+  });
+
   it('is computed separately from probes and LXD statuses', () => {
     expect(
       ofNode({

@@ -40,7 +40,7 @@ export type MemberAvailability = {
   member: string;
   /** How long the member belonged to the cluster during the time range. */
   presentMs: number;
-  /** Time spent in each state according to Rollcall's probes. `silent` includes a partition and a shutdown. */
+  /** Time spent in each state according to Rollcall's probes. `silent` includes a partition, a shutdown and waiting for an upgrade. */
   probe: Record<ProbeClass, number>;
   /** Time spent in each status according to the cluster. */
   lxd: Record<StatusClass, number>;
@@ -264,7 +264,11 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
     members: Object.entries(history.members).map(([member, spans]) => {
       const intervals = intervalsOf(spans, history, fromMs, toMs);
       const problems = [...shared, ...(byMember.get(member) ?? [])];
-      const probes = withoutHidden(reachability(intervals, member, problems), member, problems);
+      // A waiting member is known to serve no requests, whatever its probe and its status suggest.
+      const probes = withoutHidden(reachability(intervals, member, problems), member, problems).map(
+        (each, index): TimeInterval<ProbeClass> =>
+          intervals[index]?.value?.isWaiting ? { ...each, value: 'silent' } : each,
+      );
       // A member still responds while it shuts down.
       const shutdowns = problems.filter((each) => isMemberOutage(each) && atWorst(each).params.isShutdown);
       return {

@@ -25,3 +25,15 @@ it('counts only the time within the range, and does not assume that an outage la
   expect(formatDowntime(memberDowntime(own, [], seconds(30, 100)))).toBe('30 s');
   expect(formatDowntime(memberDowntime(own, [seconds(20, 50)], seconds(0, 100)))).toBe('20 s to 50 s');
 });
+
+it('counts the wait for an upgrade once, whether or not an outage overlaps it', () => {
+  const [range, waits] = [seconds(0, 100), [seconds(20, 60)]];
+  expect(formatDowntime(memberDowntime([], [], range, waits))).toBe('40 s');
+  const own = [problemInterval('silent', 'a', 20_000, 30_000)];
+  expect(formatDowntime(memberDowntime(own, [], range, waits))).toBe('40 s');
+});
+
+it('does not assume that the wait for an upgrade lasted through a data gap', () => {
+  const waits = [seconds(10, 20), seconds(50, 60)];
+  expect(formatDowntime(memberDowntime([], [seconds(20, 50)], seconds(0, 100), waits))).toBe('20 s to 50 s');
+});

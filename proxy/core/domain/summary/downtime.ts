@@ -7,6 +7,7 @@ import { lengthOfOutage, outagesOf } from '../instances/spans.ts';
 import { overlaps, problemLengthWithin } from '../problems/interval.ts';
 import { isRetrospective, knownUntil } from '../problems/record.ts';
 import { type Length, formatBounds, totalLength } from './incident-span.ts';
+import { mergePeriods } from './intervals.ts';
 
 type Period = { fromMs: number; toMs: number };
 
@@ -32,17 +33,36 @@ export function problemDowntime(
   return totalLength(problems.filter((each) => overlaps(each, fromMs, toMs)).map(lengthOf));
 }
 
-/** A member that sends unexpected responses is not known to be down. */
-export const memberDowntime = (
+/** Omits the time that `outages` already count. The wait may have gone on in a data gap next to it. */
+function waitingTime(
+  waits: readonly Period[],
+  outages: readonly ProblemRecord[],
+  gaps: readonly Period[],
+  { fromMs, toMs }: Period,
+): Length {
+  const counted = outages.map((each) => ({ fromMs: each.since.atMs, toMs: knownUntil(each, toMs) }));
+  const addedBy = (periods: readonly Period[]): number =>
+    timeWithin(mergePeriods([...counted, ...periods]), fromMs, toMs) -
+    timeWithin(mergePeriods(counted), fromMs, toMs);
+  const adjacent = gaps.filter((gap) =>
+    waits.some((each) => each.fromMs <= gap.toMs && gap.fromMs <= each.toMs),
+  );
+  return { minMs: addedBy(waits), maxMs: addedBy([...waits, ...adjacent]) };
+}
+
+/**
+ * A member that sends unexpected responses is not known to be down. `waits` are the periods in which it waited for
+ * an upgrade, which is a problem of the cluster and not among its `own`.
+ */
+export function memberDowntime(
   own: readonly ProblemRecord[],
   gaps: readonly Period[],
   range: Period,
-): Length =>
-  problemDowntime(
-    hostOutagesOf(own).filter(({ code }) => code !== 'wrong-answer'),
-    gaps,
-    range,
-  );
+  waits: readonly Period[] = [],
+): Length {
+  const outages = hostOutagesOf(own).filter(({ code }) => code !== 'wrong-answer');
+  return totalLength([problemDowntime(outages, gaps, range), waitingTime(waits, outages, gaps, range)]);
+}
 
 export function instanceDowntime(spans: readonly InstanceSpan[], { fromMs, toMs }: Period): Length {
   const down = spans.filter(({ condition }) => condition === 'down');

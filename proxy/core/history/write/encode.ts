@@ -4,7 +4,12 @@
  */
 
 import { areGroupsFresh, isFresh, isProbeFresh, isReadingFresh } from '../../domain/freshness.ts';
-import { isPartitioned, reportedStatusOf, probeStatusOf } from '../../domain/members/member-status.ts';
+import {
+  isPartitioned,
+  isWaiting,
+  reportedStatusOf,
+  probeStatusOf,
+} from '../../domain/members/member-status.ts';
 import type { HardwareResponse, MemberDetail } from '../../wire/detail.ts';
 import type { Hardware } from '../../wire/hardware.ts';
 import type {
@@ -140,6 +145,7 @@ export function memberLaneOf(member: Member, frame: SnapshotFrame, nowMs: number
     ours: state,
     ...(slow === true ? { slow } : {}),
     ...(state === 'answering' && isPartitioned(member) && { isPartitioned: true }),
+    ...(isWaiting(member, frame, nowMs) && { isWaiting: true }),
   };
 }
 

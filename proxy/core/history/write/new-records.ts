@@ -169,7 +169,8 @@ export function createRecordWriter(memberData: MemberDataSource): RecordWriter {
         previous.status !== lane.status ||
         previous.ours !== lane.ours ||
         previous.slow !== lane.slow ||
-        previous.isPartitioned !== lane.isPartitioned;
+        previous.isPartitioned !== lane.isPartitioned ||
+        previous.isWaiting !== lane.isWaiting;
       if (hasChanged || changedNames.has(name))
         members.put(name, nowMs, memberFact(member, members.get(name), snapshot, nowMs));
       if (vitals.instances !== null) counts.put(name, nowMs, vitals.instances);

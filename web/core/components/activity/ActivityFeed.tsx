@@ -7,6 +7,7 @@ import { nameList } from '~domain/problems/phrases.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent, LifecycleEvent } from '~wire/event.ts';
+import type { Member } from '~wire/snapshot.ts';
 import type { Healing } from '../../../lib/activity/activity-healing.ts';
 import { type Activity, mergeActivity, rendersSame } from '../../../lib/activity/activity.ts';
 import { FAILOVER_TITLE, type RoleMove, describeMove } from '../../../lib/activity/failovers.ts';
@@ -27,6 +28,8 @@ type ActivityFeedProps = {
   member?: string;
   /** The name of the server software, for sentences about what it did. */
   product?: string;
+  /** The members at the time of the list, to tell which of them wait for an upgrade. */
+  members?: readonly Member[];
   className?: string;
 };
 
@@ -35,12 +38,16 @@ const NONE: readonly RecordedEvent[] = [];
 /** One short line for each thing that happened, newest first. The timeline has the details. */
 export function ActivityFeed(props: ActivityFeedProps) {
   const { changes, events = NONE, nowMs, member, product = 'The cluster', className = '' } = props;
+  // A string keeps the list from being rebuilt after every poll.
+  const waiting = (props.members ?? [])
+    .flatMap((each) => (each.upgrade === 'waiting' ? each.server_name : []))
+    .join('\n');
   // Merge the events of each instance move before filtering by member, because they come from two different
   // members.
   const shown = useMemo(() => {
     const own = foldMoves(events).filter((event) => member === undefined || involvesMember(event, member));
-    return distinctActivity(changes, own);
-  }, [changes, events, member]);
+    return distinctActivity(changes, own, waiting.split('\n'));
+  }, [changes, events, member, waiting]);
   const nearby = useMemo(() => instancesIn(shown.events), [shown]);
   const lines = useDeferredList(useMemo(() => mergeActivity(shown.changes, shown.events), [shown]));
   if (lines.length === 0)

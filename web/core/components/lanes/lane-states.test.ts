@@ -43,3 +43,20 @@ it('draws the known part of a reboot inside a data gap', () => {
   });
   expect(states.slice(-3)).toEqual(['32 offline', '35 unknown', '40 online']);
 });
+
+it('draws a wait for an upgrade alike, whatever the status and with or without an open outage', () => {
+  const waiting = lanesOf({
+    a: [
+      { fromMs: 0, status: 'Online', ours: 'answering' },
+      { fromMs: 10, status: 'Online', ours: 'silent', isWaiting: true },
+      { fromMs: 20, status: null, ours: 'silent', isWaiting: true },
+      { fromMs: 40, status: 'Online', ours: 'answering' },
+    ],
+  })('a');
+  for (const problems of [[], [outage]])
+    expect(
+      memberStates(waiting, problems, 50, kindLabel).map(
+        ({ fromMs, value }) => `${fromMs} ${value.shape} ${value.label}`,
+      ),
+    ).toEqual(['0 online Online', '10 attention Waiting', '40 online Online']);
+});

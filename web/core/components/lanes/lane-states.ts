@@ -18,6 +18,7 @@ export const statusState = (status: LaneStatus): LaneState => ({
 });
 
 const UNKNOWN = statusState(null);
+const WAITING: LaneState = { shape: 'attention', label: 'Waiting' };
 const WORST_FIRST: readonly LaneState['shape'][] = ['offline', 'attention', 'evacuated', 'unknown'];
 const rankOf = ({ value }: Span): number => WORST_FIRST.indexOf(value.shape);
 
@@ -73,7 +74,10 @@ function flatten(
       .toSorted((a, b) => rankOf(a) - rankOf(b));
     if (atMs < range.fromMs || atMs >= range.toMs) continue;
     const base = baseAt(atMs);
-    const value = active.find(({ holdsInGaps }) => base !== null || holdsInGaps)?.value ?? base ?? UNKNOWN;
+    // The outage that began with a member's restart can still be open while it waits.
+    const worst =
+      base === WAITING ? undefined : active.find(({ holdsInGaps }) => base !== null || holdsInGaps);
+    const value = worst?.value ?? base ?? UNKNOWN;
     const last = states.at(-1);
     if (last?.value.label === value.label && last.value.shape === value.shape) continue;
     if (last !== undefined) last.toMs = atMs;
@@ -101,6 +105,7 @@ export function memberStates(
   const baseAt = (atMs: number): LaneState | null => {
     const reported = intervalAt(status, atMs)?.value ?? null;
     const probe = intervalAt(probes, atMs)?.value ?? 'unknown';
+    if (probe === 'waiting') return WAITING;
     if (reported === null && probe === 'unknown') return null;
     if (reported !== 'Offline') return statusState(reported);
     // Only a problem marks a member as down. The status lags behind a recovery until the next heartbeat.

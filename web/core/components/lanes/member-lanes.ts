@@ -23,8 +23,9 @@ import {
 } from '../../../lib/time/intervals.ts';
 
 /** `unknown` means that Rollcall was not probing. `absent` means that the member was not in the cluster. */
-export type LaneProbeState = StatusSpan['ours'] | 'slow';
-const probeStateOf = ({ ours: probe, slow }: StatusSpan): LaneProbeState => (slow === true ? 'slow' : probe);
+export type LaneProbeState = StatusSpan['ours'] | 'slow' | 'waiting';
+const probeStateOf = ({ ours: probe, slow, isWaiting }: StatusSpan): LaneProbeState =>
+  isWaiting ? 'waiting' : slow ? 'slow' : probe;
 
 /**
  * Marks a time when the member was not in the cluster. Other `LaneStatus` values are the reported status, or
@@ -97,6 +98,7 @@ export const levelShape = (level: Level): StatusShapeKind => LEVEL_STYLES[level]
 const PROBE_SHAPES: Readonly<Record<LaneProbeState, StatusShapeKind>> = {
   answering: 'online',
   slow: 'attention',
+  waiting: 'attention',
   silent: 'offline',
   wrong: 'attention',
   pending: 'unknown',
@@ -108,6 +110,7 @@ export const laneProbeShape = (probe: LaneProbeState): StatusShapeKind => PROBE_
 const PROBE_LABELS: Readonly<Record<LaneProbeState, string>> = {
   answering: 'reachable',
   slow: 'reachable, slow',
+  waiting: 'waiting for the upgrade',
   silent: 'unreachable',
   wrong: 'unexpected response',
   pending: 'not probed yet',
@@ -118,6 +121,9 @@ export const laneProbeLabel = (probe: LaneProbeState): string => PROBE_LABELS[pr
 
 export const intervalAt = <S extends Bounds>(stretches: readonly S[], atMs: number): S | null =>
   stretches[indexAt(stretches, atMs)] ?? null;
+
+/** The periods in which the member waited for the others to be upgraded. */
+export const waitsOf = ({ probe }: Lane): Bounds[] => probe.filter(({ value }) => value === 'waiting');
 
 /** Whether the member was in the cluster at any time within `bounds`. */
 export const wasMember = ({ status }: Lane, bounds: Bounds): boolean =>

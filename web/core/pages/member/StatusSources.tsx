@@ -1,6 +1,7 @@
 import {
   type StatusShapeKind,
   formatLatency,
+  isWaiting,
   probeStatusOf,
   productName,
   reportedStatusOf,
@@ -22,7 +23,9 @@ export function StatusSources() {
   const { probe } = member;
   const reported = reportedStatusOf(member, snapshot, nowMs);
   const probed = probeStatusOf(probe, snapshot, nowMs);
+  const waits = isWaiting(member, snapshot, nowMs);
   const usual = probe.slow ? `, usually in ${formatLatency(probe.slow.usualMs)}` : '';
+  const result = probed.state === 'answering' ? `responds in ${probed.word}${usual}` : probed.word;
   return (
     <div className="flex flex-wrap gap-x-12 gap-y-2">
       {isStandalone(snapshot) ? (
@@ -39,8 +42,8 @@ export function StatusSources() {
       )}
       <Source
         name="Rollcall’s probe"
-        shape={probeShape(probed)}
-        word={probed.state === 'answering' ? `responds in ${probed.word}${usual}` : probed.word}
+        shape={probeShape(probed, waits)}
+        word={waits ? `${result}, waiting for the upgrade` : result}
         since={probed.state === 'unknown' ? null : probe.since}
         detail={probe.failure?.message ?? `GET /1.0 at ${probe.url ?? member.url}`}
         atMs={probe.observedAtMs}

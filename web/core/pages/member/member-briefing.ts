@@ -2,7 +2,8 @@
 
 import { isFaultItem, statementOf } from '~domain/briefing/statement.ts';
 import { conclusionOf } from '~domain/members/conclusion.ts';
-import { hasNoRoute, probeStatusOf } from '~domain/members/member-status.ts';
+import { hasNoRoute, isWaiting, probeStatusOf } from '~domain/members/member-status.ts';
+import { UPGRADE_KEY } from '~domain/problems/record.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import type { Member } from '~wire/snapshot.ts';
 import type { Level } from '~wire/verdict.ts';
@@ -21,6 +22,14 @@ export function memberBriefing(
   const name = member.server_name;
   const own = briefing.filter(({ members }) => members.includes(name));
   const worst = own.find(isFaultItem);
+  if (isWaiting(member, snapshot, nowMs) && (worst === undefined || worst.problems.includes(UPGRADE_KEY))) {
+    const title = `${name} is waiting for the upgrade and serves no requests`;
+    // The upgrade may have begun long before this member had to wait.
+    const { atMs, witnessed } = member.probe.since;
+    const first = { ...(worst ?? statementOf('degraded', title)), title, sinceMs: witnessed ? atMs : null };
+    const level = first.level === 'notice' ? 'degraded' : first.level;
+    return { level, items: [first, ...own.filter((each) => each !== worst)] };
+  }
   if (worst !== undefined && worst.level !== 'notice')
     return { level: worst.level, items: [worst, ...own.filter((each) => each !== worst)] };
   const { word, shape, note, since } = conclusionOf(member, snapshot, nowMs);

@@ -62,6 +62,7 @@ export function ActivityPanel({ view, nowMs }: ActivityPanelProps) {
           changes={changes}
           events={events}
           nowMs={nowMs}
+          members={snapshot.members}
           product={productName(snapshot.cluster)}
           className="max-h-64 min-h-0 flex-1"
         />

@@ -1,6 +1,6 @@
 import { Link } from 'react-router';
 import { type DatabaseRole, databaseRole } from '~domain/database/roles.ts';
-import { reportedStatusOf, probeStatusOf, productName } from '~domain/members/member-status.ts';
+import { isWaiting, reportedStatusOf, probeStatusOf, productName } from '~domain/members/member-status.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
@@ -19,6 +19,7 @@ export function MemberChip({ member, snapshot, nowMs, tagged }: MemberChipProps)
   const paths = usePaths();
   const lxd = reportedStatusOf(member, snapshot, nowMs);
   const probeStatus = probeStatusOf(member.probe, snapshot, nowMs);
+  const waits = isWaiting(member, snapshot, nowMs);
   const role = databaseRole(member.roles);
   return (
     <Link
@@ -34,10 +35,10 @@ export function MemberChip({ member, snapshot, nowMs, tagged }: MemberChipProps)
       {/* When space is limited, truncate the probe result before the name. */}
       <span className="flex min-w-0 shrink-[999] items-center gap-1 border-l border-line pl-2 text-sm text-soft">
         <span className="sr-only">probe:</span>
-        {probeStatus.state !== 'answering' && (
-          <StatusShape shape={probeShape(probeStatus)} className="size-3" />
+        {(waits || probeStatus.state !== 'answering') && (
+          <StatusShape shape={probeShape(probeStatus, waits)} className="size-3" />
         )}
-        <span className="one-line">{probeStatus.word}</span>
+        <span className="one-line">{waits ? 'Waiting' : probeStatus.word}</span>
       </span>
     </Link>
   );

@@ -6,8 +6,8 @@ import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { isInAccessNotice } from '../../../lib/access/access-topics.ts';
+import { describeVersions, versionsDiffer } from '../../../lib/status/member-version.ts';
 import type { PollTopic } from '../../../lib/status/poll-messages.ts';
-import { compareNatural } from '../../../lib/text/natural.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Choice } from '../../../ui/Choice.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
@@ -22,6 +22,7 @@ import {
   ARRANGEMENT,
   ARRANGEMENTS,
   type Arrangement,
+  COLUMNS,
   type Column,
   DEFAULT_COLUMNS,
   VISIBLE_COLUMNS,
@@ -58,6 +59,9 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
   const columns = (chosenColumns ?? DEFAULT_COLUMNS.filter((column) => !empty.includes(column))).filter(
     (column) => !standalone || !CLUSTER_COLUMNS.has(column),
   );
+  const shownColumns = versionsDiffer(snapshot)
+    ? COLUMNS.filter((column) => column === 'version' || columns.includes(column))
+    : columns;
   const arrangement = standalone ? 'table' : chosenArrangement;
   const members = visibleMembers(snapshot, filter, sort, nowMs);
   const all = snapshot.members.length;
@@ -100,7 +104,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
         <div className="flex flex-wrap gap-2 md:hidden">
           {arrangement === 'table' && (
             <Suspense>
-              <SortMenu columns={columns} sort={sort} onChange={setSort} />
+              <SortMenu columns={shownColumns} sort={sort} onChange={setSort} />
             </Suspense>
           )}
           <RowTools kind="cluster" />
@@ -137,7 +141,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
           snapshot={snapshot}
           members={members}
           changes={changes}
-          columns={columns}
+          columns={shownColumns}
           sort={sort}
           onSort={setSort}
           nowMs={nowMs}
@@ -164,13 +168,14 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
 }
 
 /** The product and its versions, which differ during an upgrade. */
-function Versions({ snapshot: { cluster, members } }: { snapshot: ClusterSnapshot }) {
-  const probed = members.flatMap(({ probe }) => probe.version ?? []);
-  const versions = [...new Set(probed.length > 0 ? probed : [cluster.serverVersion ?? ''])];
+function Versions({ snapshot }: { snapshot: ClusterSnapshot }) {
+  const { cluster, members } = snapshot;
   if (cluster.product === null) return null;
+  const text =
+    describeVersions(snapshot, members) ?? `${productName(cluster)} ${cluster.serverVersion ?? ''}`;
   return (
     <p className="one-line max-w-64 text-sm text-faint max-md:hidden">
-      {productName(cluster)} <UntrustedText text={versions.toSorted(compareNatural).join(', ')} />
+      <UntrustedText text={text} />
     </p>
   );
 }

@@ -19,11 +19,13 @@ type StatusFilterProps = {
 const PROBE_SHAPES: ReadonlyMap<string, StatusShapeKind> = new Map([
   ['silent', 'offline'],
   ['wrong', 'attention'],
+  ['waiting', 'attention'],
 ]);
 
 const PROBE_LABELS: ReadonlyMap<string, string> = new Map([
   ['silent', 'Unreachable'],
   ['wrong', 'Unexpected response'],
+  ['waiting', 'Waiting'],
 ]);
 
 function shapeNow(status: string, stale: StatusFilterProps['stale']): StatusShapeKind {

@@ -1,8 +1,9 @@
 import { type ReactNode, lazy } from 'react';
 import { Link, useParams } from 'react-router';
 import { databaseRole } from '~domain/database/roles.ts';
-import { type StatusShapeKind, formatLatency } from '~domain/members/member-status.ts';
+import { type StatusShapeKind, formatLatency, isWaiting } from '~domain/members/member-status.ts';
 import { describeTrendPeriod } from '~domain/trend-ranges.ts';
+import { versionOf, versionsDiffer } from '../../../lib/status/member-version.ts';
 import { Suspense } from '../../../ui/Suspense.tsx';
 import type { TableColumn } from '../../../ui/TableRow.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
@@ -83,9 +84,7 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
   version: {
     label: 'Version',
     track: '3.5rem',
-    cell: ({ member, unreachable }) => (
-      <span className={unreachable ? 'text-faint' : undefined}>{textCell([member.probe.version ?? ''])}</span>
-    ),
+    cell: versionCell,
   },
   history: {
     label: 'Last 24 h',
@@ -120,13 +119,17 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
 
 /** Widens the columns in which some row has more to say than usual. */
 export function columnDefsFor(rows: readonly MemberRow[]): ColumnDefs {
-  const { name, status, seen, history } = MEMBER_COLUMN_DEFS;
+  const { name, status, seen, version, history } = MEMBER_COLUMN_DEFS;
   const snapshot = rows[0]?.snapshot;
   const period = snapshot ? describeTrendPeriod(snapshot.recording.firstMs, snapshot.observedAtMs) : '24 h';
   const hasNote = rows.some(({ conclusion }) => conclusion.note !== null);
   return {
     ...MEMBER_COLUMN_DEFS,
     name: rows.some(({ hostsRollcall }) => hostsRollcall) ? { ...name, besideNameRem: 5.25 } : name,
+    version:
+      snapshot && versionsDiffer(snapshot)
+        ? { ...version, narrow: 'max-md:order-1 max-md:text-sm' }
+        : version,
     history: { ...history, label: `Last ${period}` },
     status: hasNote ? { ...status, track: 'minmax(13rem,1.2fr)' } : status,
     seen: rows.every(showsOnlyLatency) ? seen : { ...seen, track: 'minmax(7.5rem,12rem)' },
@@ -186,6 +189,13 @@ function databaseCell({ member, lxd, unreachable }: MemberRow): ReactNode {
   );
 }
 
+function versionCell({ member, unreachable }: MemberRow): ReactNode {
+  const isOutOfDate = unreachable && member.upgrade !== 'waiting';
+  return (
+    <span className={isOutOfDate ? 'text-faint' : undefined}>{textCell([versionOf(member) ?? ''])}</span>
+  );
+}
+
 function reachableCell(row: MemberRow, nowMs: number): ReactNode {
   const {
     member: { probe },
@@ -197,7 +207,7 @@ function reachableCell(row: MemberRow, nowMs: number): ReactNode {
   const showDuration = probeStatus.state === 'silent' || probeStatus.state === 'wrong';
   return (
     <StatusLabel
-      shape={probeShape(probeStatus)}
+      shape={probeShape(probeStatus, isWaiting(row.member, row.snapshot, nowMs))}
       word={probeStatus.word}
       strong={showDuration || probeStatus.slow === true}
     >

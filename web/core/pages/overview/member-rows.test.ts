@@ -136,3 +136,27 @@ describe('filter', () => {
     expect(members.map((member) => statusesOf(member).length)).toEqual([1, 1, 1, 2, 1, 1]);
   });
 });
+
+describe('members that wait for an upgrade', () => {
+  const waits = { probe: silent(), upgrade: 'waiting' } as const;
+  const all = [
+    blocked('a', '', { upgrade: 'outdated' }),
+    online('b', [], waits),
+    blocked('c', '', waits),
+    online('d', [], { probe: silent() }),
+  ];
+
+  it('sort between failed and working members, whatever status is reported', () => {
+    expect(names(visibleMembers(snapshotOf({ members: all }), none, WORST_FIRST, NOW_MS))).toEqual([
+      'd',
+      'b',
+      'c',
+      'a',
+    ]);
+  });
+
+  it('are counted and filtered apart from unreachable members', () => {
+    expect(Object.fromEntries(countStatuses(all))).toEqual({ Blocked: 1, silent: 1, waiting: 2 });
+    expect(names(filterMembers(all, { text: '', statuses: ['silent'] }))).toEqual(['d']);
+  });
+});

@@ -2,11 +2,12 @@
 
 import { databaseRole } from '~domain/database/roles.ts';
 import { type MemberConclusion, conclusionOf } from '~domain/members/conclusion.ts';
-import { reportedStatusOf, probeStatusOf, memberSeverity } from '~domain/members/member-status.ts';
+import { isWaiting, reportedStatusOf, probeStatusOf, memberSeverity } from '~domain/members/member-status.ts';
 import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import type { ClusterSnapshot, Member, SnapshotFrame } from '~wire/snapshot.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../../lib/rows.ts';
+import { versionOf } from '../../../lib/status/member-version.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import type { Column } from '../../url/overview.ts';
 
@@ -17,7 +18,7 @@ export type MemberRow = {
   lxd: ReturnType<typeof reportedStatusOf>;
   probeStatus: ReturnType<typeof probeStatusOf>;
   hostsRollcall: boolean;
-  /** True if the member is down or fails its probe, so that its last values no longer describe it. */
+  /** True if the member is down, fails its probe or waits for an upgrade, so that its last values no longer describe it. */
   unreachable: boolean;
   /** True if the member changed in the last few seconds. */
   changed: boolean;
@@ -44,7 +45,7 @@ export const toRow = (
 
 export function isUnreachable(member: Member, frame: SnapshotFrame, nowMs: number): boolean {
   const { state } = probeStatusOf(member.probe, frame, nowMs);
-  if (state === 'silent' || state === 'wrong') return true;
+  if (state === 'silent' || state === 'wrong' || isWaiting(member, frame, nowMs)) return true;
   return state !== 'answering' && reportedStatusOf(member, frame, nowMs).shape === 'offline';
 }
 
@@ -59,22 +60,24 @@ const DATABASE_ROLES: ReadonlySet<string> = new Set([
 export const otherRoles = (member: Member): string[] =>
   member.roles.filter((role) => !DATABASE_ROLES.has(role));
 
+const PROBE_STATES: ReadonlySet<string> = new Set(['silent', 'wrong', 'waiting']);
+
 /**
  * Returns the statuses to filter by. The first is the one that is counted, and a failed probe overrides Online.
  * Stale statuses still match, so that the filter results do not change as data ages.
  */
-export function statusesOf({ status, probe }: Member): [string, ...string[]] {
-  if (probe.state !== 'silent' && probe.state !== 'wrong') return [status];
-  return status === 'Online' ? [probe.state] : [probe.state, status];
+export function statusesOf({ status, probe, upgrade }: Member): [string, ...string[]] {
+  const state = upgrade === 'waiting' ? upgrade : probe.state;
+  if (!PROBE_STATES.has(state)) return [status];
+  return status === 'Online' ? [state] : [state, status];
 }
 
 /** Counts each member once. Reported statuses come before probe states. */
 export function countStatuses(members: readonly Member[]): [status: string, count: number][] {
-  const probeStates = new Set(['silent', 'wrong']);
   const counts = new Map<string, number>();
   for (const [status] of members.map(statusesOf)) counts.set(status, (counts.get(status) ?? 0) + 1);
   return [...counts].toSorted(
-    ([a], [b]) => Number(probeStates.has(a)) - Number(probeStates.has(b)) || compareNatural(a, b),
+    ([a], [b]) => Number(PROBE_STATES.has(a)) - Number(PROBE_STATES.has(b)) || compareNatural(a, b),
   );
 }
 
@@ -88,7 +91,7 @@ const searchFieldsOf = (member: Member): string[] => [
   member.failure_domain,
   member.description,
   databaseRole(member.roles),
-  member.probe.version ?? '',
+  versionOf(member) ?? '',
   ...member.roles,
   ...member.groups,
 ];
@@ -113,7 +116,7 @@ const SORT_KEYS: Readonly<Record<Exclude<Column, 'status'>, (member: Member) => 
   roles: (member) => otherRoles(member).join(', '),
   'failure-domain': (member) => member.failure_domain,
   groups: (member) => member.groups.toSorted(compareNatural).join(', '),
-  version: (member) => member.probe.version ?? '',
+  version: (member) => versionOf(member) ?? '',
   // The history has no order of its own, so it sorts by name.
   history: (member) => member.server_name,
   architecture: (member) => member.architecture,

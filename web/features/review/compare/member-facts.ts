@@ -12,6 +12,7 @@ import { share } from '~domain/resources/usage.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
 import type { InstanceCounts } from '~wire/member-metrics.ts';
 import { LxdMember, type Member, type SnapshotFrame } from '~wire/snapshot.ts';
+import { versionOf } from '../../../lib/status/member-version.ts';
 import { type Fact, type FactValue, isoTime, measured, measuredShare, yesNo } from './difference.ts';
 
 /** `config` is excluded here because it is compared key by key. */
@@ -63,7 +64,7 @@ export function memberFacts(member: Member, frame: SnapshotFrame, other: Member,
     }),
     // Omit timeouts, because the "reachable" row already shows them.
     fact(['probe', 'failure'], 'probe error', { text: failure === failureLabel('timeout') ? null : failure }),
-    fact(['probe', 'version'], 'server version', { text: probe.version, measured: true }),
+    fact(['probe', 'version'], 'server version', { text: versionOf(member), measured: true }),
     fact(['vitals', 'cpuThreads'], 'logical CPUs', {
       text: vitals.cpuThreads === null ? null : String(vitals.cpuThreads),
       measured: true,

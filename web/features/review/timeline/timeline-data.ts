@@ -17,7 +17,13 @@ import {
   problemsByMember,
   resourceStates,
 } from '../../../core/components/lanes/lane-states.ts';
-import { type Lane, endLane, lastSeen, lanesOf } from '../../../core/components/lanes/member-lanes.ts';
+import {
+  type Lane,
+  endLane,
+  lastSeen,
+  lanesOf,
+  waitsOf,
+} from '../../../core/components/lanes/member-lanes.ts';
 import { hasWords } from '../../../lib/rows.ts';
 import { type Bounds, type ValueInterval, endedAt, toIntervals } from '../../../lib/time/intervals.ts';
 import { type TimelineFilter, includesKind } from '../url/timeline-filter.ts';
@@ -189,7 +195,7 @@ export function buildTimelineData(
       subject: { kind: 'member', name, member: name },
       hasLeft: !present.has(name),
       states: memberStates(ended, history.problemsOf(name), endMs, kindLabel),
-      downtime: memberDowntime(history.problemsOf(name), gaps, elapsed),
+      downtime: memberDowntime(history.problemsOf(name), gaps, elapsed, waitsOf(ended)),
       events: history.byMember.get(name) ?? NO_EVENTS,
     };
     return expanded.includes(name) ? [lane, ...evidenceLanes(lane, ended, filter)] : [lane];

@@ -32,6 +32,7 @@ export function EventsTab() {
         <ActivityFeed
           changes={changesOf(view.changes, name)}
           events={view.events}
+          members={view.snapshot.members}
           nowMs={nowMs}
           member={name}
           className="max-h-[75dvh]"

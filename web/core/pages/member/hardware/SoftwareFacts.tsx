@@ -49,11 +49,17 @@ const join = (parts: readonly (string | null)[], separator = ' '): string =>
   parts.filter((part) => part !== null && part !== '').join(separator);
 
 function Facts({ facts }: { facts: ServerFacts }) {
+  const { member } = useMember();
   const lts = facts.server_lts === true ? 'LTS' : facts.server_lts === false ? 'non-LTS' : null;
+  const version = join([facts.server_version, lts]);
+  const server =
+    member.upgrade === 'waiting'
+      ? `${facts.server}, a newer version than ${version}`
+      : join([facts.server, version]);
   return (
     <>
       <FactList>
-        <TextFact label="Server" text={join([facts.server, facts.server_version, lts])} />
+        <TextFact label="Server" text={server} />
         <TextFact label="Process" text={facts.server_pid === null ? null : `PID ${facts.server_pid}`} />
         <TextFact label="OS" text={join([facts.os_name, facts.os_version])} />
         <TextFact

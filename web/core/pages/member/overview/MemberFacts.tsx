@@ -1,9 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import { databaseRole } from '~domain/database/roles.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
-import { productName, reportedStatusOf } from '~domain/members/member-status.ts';
+import { reportedStatusOf } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
+import { describeVersions } from '../../../../lib/status/member-version.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { detailQuery } from '../../../api/member-queries.ts';
@@ -22,7 +23,6 @@ export function MemberFacts() {
   const system = server
     ? [`${server.os_name} ${server.os_version}`, `${server.kernel} ${server.kernel_version}`]
     : [];
-  const { version } = member.probe;
   const bootAtMs = member.host?.bootAtMs ?? null;
   return (
     <Panel title="Details">
@@ -31,7 +31,7 @@ export function MemberFacts() {
         <TextFact label="URL" text={member.url} />
         {!isStandalone(snapshot) && <ReportedFacts />}
         {!isStandalone(snapshot) && <PlacementFacts />}
-        <TextFact label="Version" text={version && `${productName(snapshot.cluster)} ${version}`} />
+        <TextFact label="Version" text={describeVersions(snapshot, [member])} />
         <TextFact
           label="System"
           text={[...system, member.architecture].filter((part) => part.trim()).join(', ')}

@@ -22,6 +22,7 @@ import { useParam } from '../../../url/param.ts';
 import { reviewPaths } from '../../../url/review-paths.ts';
 import { useMember } from '../member-context.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
+import { upgradeWaits } from './upgrade-waits.ts';
 
 /** Loads the member's history for the page's range, and continues it with the problems of the snapshot. */
 export function useMemberHistory() {
@@ -63,13 +64,17 @@ export function MemberOutages({ query, problems, outages }: ReturnType<typeof us
   const states = within(memberStates(lane, problemsByMember(problems)(name), bounds.toMs, kindLabel), bounds);
   const knownMs = Math.max(history.toMs, Math.min(seen.lxdMs, seen.probeMs));
   const [own] = availability({ ...history, problems, toMs: knownMs, nowMs }, fromMs, nowMs).members;
-  const rows = outages.flatMap(({ span, isPlanned, event, instances }) => {
+  const waits = upgradeWaits(lane);
+  const all = [...outages, ...waits].toSorted((a, b) => a.span.startedAtMs - b.span.startedAtMs);
+  const rows = all.flatMap((outage) => {
+    const { span, isPlanned, event, instances } = outage;
+    const isWaiting = waits.includes(outage);
     const toMs = span.endedAtMs ?? Infinity;
     // An open outage is known to have lasted only until the last data.
     const length = `${formatSpan(span, knownMs)}${toMs === Infinity ? ' so far' : ''}${isPlanned ? ', planned' : ''}`;
     const { startedAtMs, witnessed } = span;
     return toMs > fromMs
-      ? { fromMs: startedAtMs, toMs, witnessed, isPlanned, length, texts: [event, instances] }
+      ? { fromMs: startedAtMs, toMs, witnessed, isPlanned, isWaiting, length, texts: [event, instances] }
       : [];
   });
   const unknownMs = own?.probe.unknown ?? 0;

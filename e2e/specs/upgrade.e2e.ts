@@ -1,0 +1,56 @@
+import { expect, openTimeline, test } from '../fixtures.ts';
+
+test.use({ plans: { prod: { members: 3, speed: 10 } }, beatMs: 500 });
+
+const WAITING = ['node-2', 'node-3'];
+
+test('members that wait for an upgrade are Waiting on every page, live and in the past', async ({
+  board,
+  page,
+  sim,
+}) => {
+  await board.open();
+  await expect(board.cell('node-1', 'Memory')).toContainText('%');
+  await expect(board.columnHeader('Version')).toBeHidden();
+  for (const member of WAITING) await sim.control.upgrade(member);
+
+  const expectWaitingRows = async (): Promise<void> => {
+    for (const member of WAITING) {
+      await expect(board.statusCell(member)).toContainText('Waiting');
+      await expect(board.cell(member, 'Version')).toHaveText('newer');
+    }
+    await expect(board.cell('node-1', 'Version')).toHaveText(/^[\d.]+$/);
+  };
+  await expectWaitingRows();
+  await expect(board.cell('node-1', 'Load')).toContainText('%');
+  await expect(board.activity).toContainText('node-3 stopped responding and now waits');
+  await page.getByRole('button', { name: 'Options' }).click();
+  await board.statusFilter.getByRole('button', { name: 'Waiting 2' }).click();
+  await expect(board.names).toHaveText(WAITING);
+  const duringWait = new Date().toISOString();
+
+  await page.goto('/clusters/prod/members/node-2');
+  await expect(board.verdict).toContainText('node-2 is waiting');
+  await expect(page.getByRole('main')).toContainText('LXD, a newer version');
+
+  await page.goto('/wall/prod');
+  await expect(
+    page
+      .getByRole('main')
+      .getByText(/^Waiting/)
+      .filter({ visible: true }),
+  ).toHaveCount(2);
+
+  await board.open();
+  await sim.control.upgrade('node-1');
+  for (const member of WAITING) await expect(board.statusCell(member)).toContainText('Online');
+  await expect(board.columnHeader('Version')).toBeHidden();
+
+  await board.open(`/clusters/prod?at=${duringWait}`);
+  await expectWaitingRows();
+  const { entries } = await openTimeline(page, '?range=15m&as=table');
+  for (const member of WAITING)
+    await expect(
+      entries.filter({ hasText: 'waiting for the upgrade' }).filter({ hasText: member }),
+    ).toHaveCount(1);
+});
