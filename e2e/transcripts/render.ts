@@ -18,7 +18,7 @@ import {
 } from '../../proxy/core/domain/summary/downtime.ts';
 import { describeIncidentLength, factsShown } from '../../proxy/core/domain/summary/incident-facts.ts';
 import { formatSpan } from '../../proxy/core/domain/summary/incident-span.ts';
-import { unrecordedIn } from '../../proxy/core/domain/summary/intervals.ts';
+import { intervalsOf, unrecordedIn } from '../../proxy/core/domain/summary/intervals.ts';
 import { timePartsOf } from '../../proxy/core/domain/text/local-time.ts';
 import type { AlertMessage } from '../../proxy/core/wire/alerts.ts';
 import type { BriefingItem } from '../../proxy/core/wire/briefing.ts';
@@ -160,10 +160,14 @@ const summaryLine = ({ text, minor }: SummaryEntry): string => `- ${minor === tr
 function downRows(history: StatusHistory, { instances }: InstanceSpans): string[][] {
   const gaps = unrecordedIn(history, history.fromMs, history.toMs);
   const problems = Map.groupBy(latestProblems(history), ({ subject }) => subject.member);
+  const waitsOf = (name: string) =>
+    intervalsOf(history.members[name] ?? [], history, history.fromMs, history.toMs).filter(
+      ({ value }) => value?.isWaiting,
+    );
   return [
     ...Object.keys(history.members).map((name) => [
       name,
-      formatDowntime(memberDowntime(problems.get(name) ?? [], gaps, history)),
+      formatDowntime(memberDowntime(problems.get(name) ?? [], gaps, history, waitsOf(name))),
     ]),
     ...instances.map((each) => [qualifiedName(each), formatDowntime(instanceDowntime(each.spans, history))]),
   ].filter(([, downtime]) => downtime !== '');

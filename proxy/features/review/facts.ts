@@ -11,6 +11,7 @@ import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
 import { predicateOf } from '../../core/domain/problems/describe.ts';
 import { type Predicate, did, textParam } from '../../core/domain/problems/kind.ts';
 import { nameList } from '../../core/domain/problems/phrases.ts';
+import { UPGRADE_KEY } from '../../core/domain/problems/record.ts';
 import { counted } from '../../core/domain/summary/phrases.ts';
 import { capitalize, leading } from '../../core/domain/text/clause.ts';
 import type { Account, AccountProblem } from '../../core/wire/account.ts';
@@ -72,7 +73,10 @@ function longestOutageOf(
   if (longest === undefined) {
     const isUnknown =
       isUnseen || [...account.open, ...account.ended].some(({ severity }) => severity === 'unknown');
-    return isUnknown ? null : { value: 'None', detail: 'Nothing was seen down' };
+    const hadUpgrade = [...account.open, ...account.ended].some(({ key }) => key === UPGRADE_KEY);
+    return isUnknown
+      ? null
+      : { value: 'None', detail: hadUpgrade ? 'No instance was seen down' : 'Nothing was seen down' };
   }
   const { subject, outage, label } = longest;
   const others = down.filter((each) => each.subject.kind === 'instance' && each.outage === null).length - 1;

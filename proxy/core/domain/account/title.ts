@@ -116,6 +116,7 @@ function countPart(groups: readonly InstanceGroup[]): Part {
 function affectedParts({ cluster, hosts, affected }: Topics, { open }: Account, maxNames: number): Part[] {
   if (affected.length === 0) return [];
   const isUp = hosts.length + cluster.length === 0;
+  if (isUp && open.some(({ key }) => key === UPGRADE_KEY)) return [];
   if (affected.some(({ state }) => state !== 'probably-running'))
     return [isUp ? instancePart(affected, is('not yet seen running'), maxNames) : countPart(affected)];
   if (cluster.length > 0) {

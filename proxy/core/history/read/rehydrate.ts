@@ -182,7 +182,7 @@ export function snapshotAt(
     isSnapshotCurrent(lastSeen, partAt(list, time), time.atMs) &&
     list !== UNREADABLE &&
     missingPart('problem', facts) !== UNREADABLE;
-  return withInferredUpgrade({
+  const snapshot: ClusterSnapshot = {
     ...rest,
     ...(hasProblems && { problems: facts.problems }),
     observedAtMs: time.atMs,
@@ -201,7 +201,12 @@ export function snapshotAt(
     ...(facts.instanceProblems.length > 0 && {
       instanceProblems: facts.instanceProblems.toSorted(compareProblems),
     }),
-  });
+  };
+  // Earlier releases recorded only the problem of an upgrade, or no problems at all.
+  const mayBeUpgrading =
+    !recordsProblems ||
+    facts.problems.some(({ code, end }) => !end && (code === 'blocked' || code === 'mixed-versions'));
+  return mayBeUpgrading ? withInferredUpgrade(snapshot) : snapshot;
 }
 
 const SEVERITIES: readonly string[] = ['low', 'moderate', 'high'];

@@ -122,7 +122,10 @@ const withVersion: ProblemKind['recovery'] = (problem, situation) => {
   if (typeof recovery === 'string') return recovery;
   const [version, other] = new Set(snapshot.members.flatMap(({ probe }) => probe.version ?? []));
   const isComplete = version !== undefined && other === undefined && snapshot.upgrade === undefined;
-  return { ...recovery, params: isComplete ? { version: `${product} ${version}` } : {} };
+  return {
+    ...recovery,
+    params: { isStalled: false, ...(isComplete && { version: `${product} ${version}` }) },
+  };
 };
 
 function describeVersions({ snapshot }: Situation): string {
@@ -174,8 +177,8 @@ export const blocked: ProblemKind = {
   key: (problem) => (isUpgrade(problem) ? UPGRADE_KEY : `blocked/${problem.subject.member}`),
   cause: (problem) => (isUpgrade(problem) ? 'upgrade' : 'blocked'),
   notifies: 'faults',
-  label: 'blocked',
-  name: (problem) => (isStalled(problem) && problem.params.version === undefined ? 'the upgrade' : undefined),
+  label: 'upgrade',
+  name: (problem) => (isStalled(problem) ? 'the upgrade' : undefined),
   wording: {
     present: (problem) =>
       isStalled(problem) ? stalledPredicate(problem) : is(isUpgrade(problem) ? 'being upgraded' : 'blocked'),
