@@ -14,7 +14,7 @@ import { heal } from './healing.ts';
 import { instanceFaults } from './instance-fault-control.ts';
 import { maintain } from './maintenance.ts';
 import { placementControls } from './placement-control.ts';
-import { bootHost, cutPower, shutDown, startDaemon, stopDaemon } from './power.ts';
+import { bootHost, cutPower, shutDown, startDaemon, stopDaemon, terminate } from './power.ts';
 import type { Cluster } from './request.ts';
 import { quorumOf } from './roles.ts';
 import type { LoggedRequest } from './shared-server.ts';
@@ -122,7 +122,7 @@ export function createControl({
 
   return {
     stop: onMember('Stops the daemon cleanly (SIGTERM). A leader transfers leadership first.', (node) =>
-      powerOff(node, 'stop'),
+      terminate(node, cluster),
     ),
     start: onMember(
       'Starts the host, the daemon and its autostart instances. The member stays Offline until its next heartbeat.',

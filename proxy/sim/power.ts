@@ -19,6 +19,37 @@ export async function stopDaemon(
   if (member.isPathBlocked) await dropPackets(daemon, clock);
 }
 
+/** Returns the `exec` sessions that hold up the daemon's exit (`waitForOperations` in cmd/incusd/operations.go). */
+const sessionsOn = ({ member }: Node, { world, operations }: Cluster): string[] =>
+  operations
+    .list()
+    .map(({ operation }) => operation)
+    .filter(
+      ({ location, status }) =>
+        world.version.waitsForExec && location === member.name && status === 'Running',
+    )
+    .flatMap(({ id, description }) => (description === 'Executing command' ? id : []));
+
+async function waitForSessions(ids: readonly string[], { world, operations, clock }: Cluster): Promise<void> {
+  const { promise, resolve } = Promise.withResolvers<void>();
+  const cancel = clock.setTimeout(resolve, world.timings.shutdownTimeoutMs);
+  await Promise.race([promise, Promise.all(ids.map((id) => operations.ended(id)))]);
+  cancel();
+}
+
+/** Ends the daemon as SIGTERM does. */
+export async function terminate(node: Node, cluster: Cluster): Promise<void> {
+  const { member } = node;
+  const { pid } = member;
+  const sessions = member.responsive ? sessionsOn(node, cluster) : [];
+  if (sessions.length > 0) {
+    cluster.world.beginShutdown(member);
+    await waitForSessions(sessions, cluster);
+    if (member.power !== 'up' || member.pid !== pid) return;
+  }
+  await stopDaemon(node, 'stop', cluster);
+}
+
 /** The host then refuses connections until its daemon starts. */
 export async function bootHost({ member, daemon }: Node, { clock }: Cluster): Promise<void> {
   member.isHostOff = false;
@@ -56,6 +87,8 @@ export async function shutDown(node: Node, cluster: Cluster): Promise<void> {
   const isAlive = (): boolean => member.power === 'up' && member.pid === pid;
   if (!isAlive()) return;
   world.beginShutdown(member);
+  const sessions = sessionsOn(node, cluster);
+  if (sessions.length > 0) await waitForSessions(sessions, cluster);
   await shutDownInstances(member, cluster, isAlive);
   await sleep(clock, world.timings.shutdownMs);
   if (isAlive()) await stopDaemon(node, 'stop', cluster);

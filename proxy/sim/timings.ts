@@ -29,6 +29,8 @@ const atSpeedOne = {
   powerMarkMs: 50,
   /** Time from the last instance's stop until the daemon exits in a clean shutdown. */
   shutdownMs: 500,
+  /** How long a daemon that is told to stop waits for its operations (`core.shutdown_timeout`). */
+  shutdownTimeoutMs: 300_000,
   /** Estimates of how long LXD reports an instance as Stopped while it reboots itself. */
   containerRebootMs: 1000,
   vmRebootMs: 6000,
@@ -61,6 +63,20 @@ const atSpeedOne = {
 };
 
 export type Timings = typeof atSpeedOne;
+
+/**
+ * The timings for another `cluster.offline_threshold`. A round is spread over its interval, less a margin for the last
+ * responses (`Send` in lxd/cluster/heartbeat.go).
+ */
+export function heartbeatTimings(thresholdS: number): Partial<Timings> {
+  const heartbeatIntervalMs = thresholdS * 500;
+  const marginMs = atSpeedOne.heartbeatIntervalMs - atSpeedOne.heartbeatSpreadMs;
+  return {
+    offlineThresholdMs: thresholdS * 1000,
+    heartbeatIntervalMs,
+    heartbeatSpreadMs: Math.max(atSpeedOne.heartbeatSpreadMs, heartbeatIntervalMs - marginMs),
+  };
+}
 
 const isTiming = (name: string): name is keyof Timings => name in atSpeedOne;
 

@@ -81,6 +81,10 @@ const defaults = {
   patchesOnlyGroupsOfOne: false,
   /** The server honors `core.shutdown_action=evacuate`. */
   evacuatesAtShutdown: false,
+  /** A daemon that is told to stop cannot cancel an `exec` session, and waits for it. */
+  waitsForExec: false,
+  /** The list of operations comes from the database, and includes those of other members that are Offline. */
+  listsOfflineOperations: false,
   /** A restricted client certificate gets 403 for `/1.0/metrics` unless it has the `default` project. */
   metricsNeedDefaultProject: true,
   /** Every reader of `/1.0/metrics` gets series about the daemon, even one that is restricted to projects. */
@@ -167,6 +171,7 @@ const lxd6: SimulatedVersion = {
   lateVmShutdownEvents: false,
   usesEntityUrl: true,
   looksUpClients: true,
+  listsOfflineOperations: true,
   keepsHeartbeats: true,
   dropsAbsentVoters: true,
   patchesOnlyGroupsOfOne: false,
@@ -186,6 +191,7 @@ const incus6: SimulatedVersion = {
   groupNotFoundError: 'Cluster_group not found',
   refusedEventsStatus: 403,
   databaseName: 'cowsql',
+  waitsForExec: true,
   waitReturnsError: true,
   noticesKilledQemu: true,
   anonymousInstanceEvents: false,
@@ -198,6 +204,7 @@ const incus7: SimulatedVersion = {
   serverVersion: '7.3',
   hidesExtensions: true,
   evacuatesAtShutdown: true,
+  waitsForExec: false,
   metricsNeedDefaultProject: false,
   extensions: [...incus6.extensions, ...incus7Extensions],
   roundedMessage: true,

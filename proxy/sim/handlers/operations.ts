@@ -18,13 +18,23 @@ function apiOperation(operation: Operation, version: SimulatedVersion): Operatio
 }
 
 /** `GET /1.0/operations`, grouped by lowercase status. Returns `{}` if there are none. */
-export function getOperations({ cluster, client, query }: SimRequest): SimResponse {
+export function getOperations({ cluster, client, query, member }: SimRequest): SimResponse {
   const scope = operationScope(client, query, cluster.world.version);
   if (!scope.ok) return scope.response;
   const recursive = isRecursive(query);
+  const { world } = cluster;
+  const isOmitted = ({ location }: Operation): boolean => {
+    const owner = world.find(location);
+    return (
+      !world.version.listsOfflineOperations &&
+      owner !== undefined &&
+      owner !== member &&
+      world.isOverdue(owner)
+    );
+  };
   const byStatus: Record<string, unknown[]> = {};
   for (const { operation, project } of cluster.operations.list()) {
-    if (!scope.includesProject(project)) continue;
+    if (!scope.includesProject(project) || isOmitted(operation)) continue;
     const group = (byStatus[operation.status.toLowerCase()] ??= []);
     group.push(
       recursive ? apiOperation(operation, cluster.world.version) : `/1.0/operations/${operation.id}`,
