@@ -4,10 +4,14 @@ import { trueClock, trueNow, wallClock } from './clock.ts';
 import type { PreparedFault } from './quiet/fault.ts';
 import { QUIET_FAULTS } from './quiet/faults.ts';
 import { type RunResult, runScenario } from './run.ts';
-import type { Scenario } from './scenario.ts';
+import type { Scenario, Setup } from './scenario.ts';
 import { prepareCluster, simOptionsOf } from './simulated/cluster.ts';
 import { createRoutes } from './simulated/routes.ts';
 import { capturePackets, routePackets } from './virtual/network.ts';
+
+/** Only an admin can read the setting. */
+const thresholdOption = ({ access, offlineThresholdS }: Setup): object =>
+  offlineThresholdS === undefined || access === 'admin' ? {} : { offlineThreshold: `${offlineThresholdS}s` };
 
 export async function runSimulated(scenario: Scenario): Promise<RunResult> {
   const sim = await startSim({ ...simOptionsOf(scenario), clock: trueClock });
@@ -32,7 +36,7 @@ export async function runSimulated(scenario: Scenario): Promise<RunResult> {
       serverCertPem,
       client,
       actions,
-      options: quiet?.options,
+      options: { ...quiet?.options, ...thresholdOption(scenario.setup) },
     };
     const received: RunResult['received'] = [];
     if (scenario.capture)

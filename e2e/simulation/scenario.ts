@@ -51,6 +51,8 @@ export type Setup = {
   disorder?: Disorder;
   /** How long an evacuation or restore takes. The default is 3 s. */
   workS?: number;
+  /** `cluster.offline_threshold`. The default is 20 s. */
+  offlineThresholdS?: number;
 };
 
 /**

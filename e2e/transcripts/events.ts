@@ -99,6 +99,11 @@ export const VARIANTS: Readonly<Record<string, Event>> = {
     ],
     { healing: true },
   ),
+  'reboot-long-threshold': event(
+    'A host is rebooted, with cluster.offline_threshold=120',
+    [reboot('node-2', 150)],
+    { offlineThresholdS: 120 },
+  ),
   'upgrade-short': event('The members are upgraded 3 s after each other', [
     { kind: 'upgrade', atS: 10, first: 'node-3', downS: 6, pauseS: 3 },
   ]),

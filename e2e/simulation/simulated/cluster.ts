@@ -1,6 +1,7 @@
 /** Builds the simulated cluster of a scenario. */
 
 import type { Sim, SimOptions } from '../../../proxy/sim/sim.ts';
+import { heartbeatTimings } from '../../../proxy/sim/timings.ts';
 import type { Scenario, Setup } from '../scenario.ts';
 import type { TestedCluster } from '../truth.ts';
 import { SimulatedCluster } from './simulated-cluster.ts';
@@ -12,7 +13,10 @@ export const simOptionsOf = ({ seed, setup }: Scenario): SimOptions => ({
   version: setup.version,
   members: setup.members,
   instances: 0,
-  ...(setup.workS !== undefined && { timings: { evacuationMs: setup.workS * 1000 } }),
+  timings: {
+    ...(setup.workS !== undefined && { evacuationMs: setup.workS * 1000 }),
+    ...(setup.offlineThresholdS !== undefined && heartbeatTimings(setup.offlineThresholdS)),
+  },
 });
 
 export async function prepareCluster({ control }: Sim, setup: Setup): Promise<TestedCluster> {

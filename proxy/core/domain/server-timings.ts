@@ -5,6 +5,7 @@
  * waits for evidence are in `disruptions/grace.ts`.
  */
 
+import type { ClusterIdentity } from '../wire/snapshot.ts';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from './time.ts';
 
 // Heartbeats
@@ -30,6 +31,16 @@ export const NEXT_HEARTBEAT_MS = 30 * SECOND_MS;
 export const EARLIEST_HEALING_MS = 10 * SECOND_MS;
 /** The leader assigns votes after a heartbeat round (`handleHeartbeatClusterRoleChanges` in lxd/daemon.go). */
 export const VOTE_GRACE_MS = MINUTE_MS;
+
+/**
+ * How much longer two heartbeat rounds take than with the default threshold, which the times in this file assume. A
+ * lower threshold shortens no wait. Measured with 120 s on LXD 6.9: Online for 78 s after a stop, and Offline for 77 s
+ * after the return.
+ */
+export const heartbeatLagMs = ({
+  offlineThresholdMs = 0,
+}: Pick<ClusterIdentity, 'offlineThresholdMs'>): number =>
+  Math.max(0, offlineThresholdMs - DEFAULT_OFFLINE_THRESHOLD_S * SECOND_MS);
 
 // Elections
 

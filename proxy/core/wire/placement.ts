@@ -84,6 +84,8 @@ export const PlacementSettings = z.object({
   /** `cluster.healing_threshold`. Healing is off if it is 0. */
   healingThresholdMs: z.nullable(z.number()),
   hasScriptlet: z.nullable(z.boolean()),
+  /** `cluster.offline_threshold`. Omitted if it cannot be read. */
+  offlineThresholdMs: z.exactOptional(z.number()),
   /** The managed networks of the default project. */
   networks: z.nullable(z.array(z.object({ name: z.string(), type: z.string() }))),
   /** Only the projects and options that affect placement. */

@@ -49,6 +49,10 @@ const MEMBER = {
   isShutdown: flag,
   /** Set while only the daemon is down, and has left its instances running. */
   isDaemonOnly: flag,
+  /** `cluster.offline_threshold` during the outage, unless it was the default. Availability depends on it. */
+  offlineThresholdMs: number,
+  /** Set if the members' clocks were compared, and none is wrong. */
+  clocksAgree: flag,
   /** The first code of an outage whose code has changed. */
   beganAs: text,
   /** The code with which the outage was first notified. Only incidents have it, so no wording may depend on it. */

@@ -237,6 +237,8 @@ export const ClusterIdentity = z.object({
   allowWriteAccess: z.exactOptional(z.literal(true)),
   /** Set if the configuration has a `ceph` section for the cluster. */
   monitorsCeph: z.exactOptional(z.literal(true)),
+  /** `cluster.offline_threshold`, as read or configured. Omitted if it is the default, or unknown. */
+  offlineThresholdMs: z.exactOptional(z.number()),
   /** Omitted if Rollcall runs outside this cluster, or has not found itself in it. */
   ownHost: z.exactOptional(OwnHost),
 });

@@ -33,10 +33,9 @@ export function createHeartbeatWait(): HeartbeatWait {
   };
 }
 
-/** Assumes the default if the setting is unset or unreadable. */
+/** Uses the configured value or the default if the setting is unset or unreadable. */
 async function readThresholdMs(cluster: Cluster): Promise<number> {
   const server = await readerOf(cluster).read('/1.0', Server);
-  return (
-    (server.ok ? server.value.config['cluster.offline_threshold'] : DEFAULT_OFFLINE_THRESHOLD_S) * SECOND_MS
-  );
+  if (server.ok) return server.value.config['cluster.offline_threshold'] * SECOND_MS;
+  return cluster.view().snapshot.cluster.offlineThresholdMs ?? DEFAULT_OFFLINE_THRESHOLD_S * SECOND_MS;
 }

@@ -31,7 +31,7 @@ import { createCurrentSnapshot } from '../state/current-snapshot.ts';
 import { createMaintenanceTracker } from '../state/maintenance-tracker.ts';
 import { createMemberConditions } from '../state/member-conditions.ts';
 import type { MemberDetails } from '../state/member-details.ts';
-import { withMonitoring } from '../state/monitoring.ts';
+import { withMonitoring, withOfflineThreshold } from '../state/monitoring.ts';
 import { createOperations } from '../state/operations.ts';
 import type { PolledClusterInfo } from '../state/snapshot.ts';
 import { detectAccessChange, detectSilentProject } from './access-change.ts';
@@ -171,6 +171,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       (polled) => deps.withOwnHost?.(polled) ?? polled,
       (polled) => clusterPolls.markOutdated(polled),
       (polled) => withMonitoring(polled, deps.monitoring?.()),
+      (polled) => withOfflineThreshold(polled, details.placementSettings(), deps.monitoring?.()),
       (polled) => withUnsupportedPolls(polled, monitor.extensionsOf, now()),
       (polled) => withDeniedLists(polled, listPoll.extensions(), now()),
       details.mergeInto,
@@ -196,6 +197,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
           const { problems = [] } = deps.published?.() ?? observed;
           return {
             ...observed,
+            vanishedOperations: operations.vanished(now()),
             readings: readSensors(sensors, { ...observed, problems }, deps.monitoring?.()),
           };
         },

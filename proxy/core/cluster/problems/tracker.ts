@@ -182,7 +182,14 @@ function startTimesOf(
 /** Returns `observed` with its problems. `before` is the previous result, or the last stored snapshot. */
 export function trackProblems(
   before: ClusterSnapshot,
-  { instanceEvidence, findInstance, reboots = [], readings, ...observed }: ObservedSnapshot,
+  {
+    instanceEvidence,
+    findInstance,
+    reboots = [],
+    readings,
+    vanishedOperations = [],
+    ...observed
+  }: ObservedSnapshot,
 ): ClusterSnapshot {
   const { problems: recorded, began, observedAtMs: lastMs } = before;
   const snapshot = { ...observed, began, ...(recorded && { problems: recorded }) };
@@ -194,6 +201,7 @@ export function trackProblems(
     {
       ...snapshot,
       reboots,
+      vanishedOperations,
       ...(instanceEvidence && { instanceEvidence }),
       ...(findInstance && { findInstance }),
       ...(readings && { readings }),

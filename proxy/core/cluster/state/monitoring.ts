@@ -1,5 +1,8 @@
 import type { MonitoringConfig } from '../../config/config.ts';
 import { type WatchChoice, indexChoices } from '../../domain/instances/watch-choices.ts';
+import { DEFAULT_OFFLINE_THRESHOLD_S } from '../../domain/server-timings.ts';
+import { SECOND_MS } from '../../domain/time.ts';
+import type { PlacementSettings } from '../../wire/placement.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 
 /** Sensors reuse their results until the options are a new object, so a choice takes effect like a reload. */
@@ -39,4 +42,20 @@ export function withMonitoring(snapshot: ClusterSnapshot, config: MonitoringConf
     },
     ...(thresholds && { thresholds }),
   };
+}
+
+/**
+ * The server's setting takes precedence over the option. Until `settings` have been read, the stored value applies,
+ * because Rollcall may have started during an outage.
+ */
+export function withOfflineThreshold(
+  snapshot: ClusterSnapshot,
+  settings: Pick<PlacementSettings, 'offlineThresholdMs'> | null,
+  config: MonitoringConfig = {},
+): ClusterSnapshot {
+  const { offlineThresholdMs: previous, ...identity } = snapshot.cluster;
+  const known = (settings === null ? previous : settings.offlineThresholdMs) ?? config.offlineThresholdMs;
+  const offlineThresholdMs = known === DEFAULT_OFFLINE_THRESHOLD_S * SECOND_MS ? undefined : known;
+  if (offlineThresholdMs === previous) return snapshot;
+  return { ...snapshot, cluster: { ...identity, ...(offlineThresholdMs && { offlineThresholdMs }) } };
 }

@@ -7,6 +7,8 @@ import { MAX_OPERATIONS, type Operation } from '../../wire/operation.ts';
 /** Finished operations stay listed briefly so that users can see the result. */
 const FINISHED_RETENTION_MS = 30_000;
 const FAILED_RETENTION_MS = 5 * 60_000;
+/** Covers the next member list and probe, which show whether an operation vanished because its member is Offline. */
+const VANISHED_RETENTION_MS = 15_000;
 
 /**
  * An image token is listed as an operation for as long as it permits a download, but it does not represent
@@ -33,6 +35,8 @@ export type Operations = {
   list(nowMs: number): Operation[];
   /** Unlike `list`, it has no limit and no order. */
   all(): Operation[];
+  /** Returns the running operations that a list has just omitted, although no event announced their end. */
+  vanished(nowMs: number): Operation[];
 };
 
 export function createOperations(isMember: (name: string) => boolean = () => false): Operations {
@@ -43,6 +47,7 @@ export function createOperations(isMember: (name: string) => boolean = () => fal
    */
   const expiredIds = new Set<string>();
   let listed: Operation[] = [];
+  let vanished: TrackedOperation[] = [];
 
   const upsert = (reported: Operation, receivedAtMs: number): void => {
     if (expiredIds.has(reported.id) || isImageToken(reported)) return;
@@ -68,12 +73,21 @@ export function createOperations(isMember: (name: string) => boolean = () => fal
   return {
     update: upsert,
     all: () => Array.from(tracked.values(), ({ operation }) => operation),
+    vanished(nowMs) {
+      vanished = vanished.filter(
+        ({ operation, receivedAtMs }) =>
+          nowMs - receivedAtMs < VANISHED_RETENTION_MS && !tracked.has(operation.id),
+      );
+      return vanished.map(({ operation }) => operation);
+    },
     replace(list, requestedAtMs, nowMs) {
       const ids = new Set(list.map(({ id }) => id));
       const hidesChildren = list.some((each) => each.description === BULK_PARENT && !isFinal(each));
       for (const [id, { operation, receivedAtMs }] of tracked) {
         if (hidesChildren && BULK_CHILD.test(operation.description)) continue;
-        if (!ids.has(id) && !isFinal(operation) && receivedAtMs <= requestedAtMs) tracked.delete(id);
+        if (ids.has(id) || isFinal(operation) || receivedAtMs > requestedAtMs) continue;
+        tracked.delete(id);
+        vanished.push({ operation, receivedAtMs: nowMs });
       }
       for (const id of expiredIds) if (!ids.has(id)) expiredIds.delete(id);
       for (const operation of list) {

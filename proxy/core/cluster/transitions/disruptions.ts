@@ -121,6 +121,7 @@ export function trackDisruptions(
     const next = nextDisruption(before, {
       nowMs,
       watchedSinceMs,
+      cluster: snapshot.cluster,
       member,
       previous,
       isProbed,

@@ -148,7 +148,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
     const observe = observer(snapshot, previous);
     isComparisonDue = false;
     for (const [id, result] of results.filter(([each, before]) => records.get(each) !== before)) {
-      const isKept = isHiddenByLateReport(result, observe(result));
+      const isKept = isHiddenByLateReport(result, observe(result), snapshot.cluster);
       (isKept ? records : displaced).set(id, result);
       isComparisonDue ||= isKept;
     }

@@ -4,13 +4,14 @@ import { z } from 'zod';
 import type { WatchRules } from '../../domain/instances/instance-watch.ts';
 import { isUserKey } from '../../domain/instances/user-filter.ts';
 import { QUIET_CODES, type QuietCode } from '../../domain/problems/sensor-reading.ts';
+import { HOUR_MS, SECOND_MS } from '../../domain/time.ts';
 import type { Files } from '../files.ts';
 import { quote } from '../problems.ts';
 import { type Section, withoutUnset } from '../section.ts';
 import { type Parsed, invalid } from '../values.ts';
 import { type CephOptions, readCeph } from './ceph.ts';
 import { type MaintenanceOptions, readMaintenanceChecks } from './maintenance-checks.ts';
-import { anyCase, flag, listOf, scalarOf } from './option.ts';
+import { anyCase, duration, flag, listOf, scalarOf } from './option.ts';
 import { ThresholdOptions, toThresholds } from './thresholds.ts';
 
 const patterns = listOf(parsePattern, 'list a pattern, such as shop/db-*, or remove the line').default([]);
@@ -34,6 +35,9 @@ export const MonitoringOptions = z.strictObject({
   healing: scalarOf(parseOnOff, { enum: ['on', 'off', true, false] }, anyCase('on', 'off', 'true', 'false'))
     .optional()
     .describe('Whether cluster.healing_threshold is set, for servers on which Rollcall cannot read it.'),
+  offlineThreshold: duration(11 * SECOND_MS, HOUR_MS)
+    .optional()
+    .describe('The value of cluster.offline_threshold, for servers on which Rollcall cannot read it.'),
 });
 
 /** Contains secrets. Never log this object. */
@@ -50,10 +54,11 @@ export function readMonitoring(
   },
   files: Files,
 ) {
-  const { thresholds, allowWriteAccess, ...values } = section.values();
+  const { thresholds, allowWriteAccess, offlineThreshold, ...values } = section.values();
   return withoutUnset({
     ...values,
     allowWriteAccess: allowWriteAccess || undefined,
+    offlineThresholdMs: offlineThreshold,
     thresholds: thresholds && toThresholds(thresholds),
     /** Used fractions, from 0 to 1. */
     instanceMemoryThreshold: thresholds?.instanceMemory,

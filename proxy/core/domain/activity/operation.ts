@@ -6,7 +6,8 @@ export const isFinal = ({ status_code }: Operation): boolean => status_code >= 2
  * LXD represents an unused join or trust token as an operation. It does no work, so it does not count as
  * running.
  */
-const isRunning = (operation: Operation): boolean => !isFinal(operation) && operation.class !== 'token';
+export const isRunning = (operation: Operation): boolean =>
+  !isFinal(operation) && operation.class !== 'token';
 
 export const countRunningOperations = (operations: readonly Operation[]): number =>
   operations.filter(isRunning).length;

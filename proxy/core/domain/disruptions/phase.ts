@@ -4,11 +4,15 @@ import type { Member } from '../../wire/snapshot.ts';
 import { GRACE_MS } from './grace.ts';
 
 /** Whether the member is on its way back from an outage, and that is not overdue. */
-export function isReturning({ disruption }: Member, nowMs: number): boolean {
+export function isReturning({ disruption, status }: Member, nowMs: number): boolean {
   const { phase, outage, quietAtMs } = disruption ?? {};
   if (outage === undefined || (phase !== 'starting' && phase !== 'away')) return false;
+  // While the member is Offline, this phase ends when its heartbeat is overdue.
   if (outage.backAtMs !== null)
-    return phase === 'starting' && (quietAtMs !== null || nowMs - outage.backAtMs < GRACE_MS.unread);
+    return (
+      phase === 'starting' &&
+      (quietAtMs !== null || status === 'Offline' || nowMs - outage.backAtMs < GRACE_MS.unread)
+    );
   const bootingAtMs = outage.contact === 'booting' ? outage.bootingAtMs : undefined;
   return nowMs - (outage.acceptingAtMs ?? bootingAtMs ?? -Infinity) < GRACE_MS.unread;
 }

@@ -1,5 +1,6 @@
 /** What follows from an instance's record: when to read the instance again, how it counts and when to forget it. */
 
+import type { ClusterIdentity } from '../../wire/snapshot.ts';
 import { isGivenUp } from '../disruptions/disruption.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { awaitsHeartbeat } from '../members/member-status.ts';
@@ -36,10 +37,11 @@ export const outageAtOf = (record: InstanceRecord | undefined): number | undefin
 export const isHiddenByLateReport = (
   result: InstanceRecord,
   { instance, host, nowMs }: InstanceObservation,
+  cluster: ClusterIdentity,
 ): boolean =>
   instance?.status === UNKNOWN &&
   host !== undefined &&
-  awaitsHeartbeat(host.probe, nowMs) &&
+  awaitsHeartbeat(host.probe, nowMs, cluster) &&
   host.disruption?.outage?.since.atMs === outageAtOf(result);
 
 /** The instances of a member that is in one of these states are down, although they cannot be read. */

@@ -45,4 +45,5 @@ export type ObservedSnapshot = ClusterSnapshot & {
   ) => Pick<MonitoredInstance, 'type' | 'pools' | 'placement'> | undefined;
   reboots?: readonly Reboot[];
   readings?: SensorReadings;
+  vanishedOperations?: ClusterSnapshot['operations'];
 };

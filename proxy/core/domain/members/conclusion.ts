@@ -75,7 +75,7 @@ export function conclusionOf(member: Member, snapshot: ClusterSnapshot, nowMs: n
     return { word: 'Unreachable', shape, since: probe.since, note };
   }
   if (shape === 'offline' && state === 'answering' && respondsWhileOffline(member, snapshot))
-    return awaitsHeartbeat(probe, nowMs)
+    return awaitsHeartbeat(probe, nowMs, snapshot.cluster)
       ? { word: 'Back', shape: 'attention', since: probe.since, note: otherSource }
       : { word: reported.word, shape, since: statusSince, note: 'but reachable' };
   if (shape === 'offline')

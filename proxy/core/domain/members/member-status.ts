@@ -11,7 +11,7 @@ import type {
   SnapshotFrame,
 } from '../../wire/snapshot.ts';
 import { isFresh, isProbeFresh } from '../freshness.ts';
-import { NEXT_HEARTBEAT_MS } from '../server-timings.ts';
+import { NEXT_HEARTBEAT_MS, heartbeatLagMs } from '../server-timings.ts';
 import { isStandalone, isStandaloneMember } from './standalone.ts';
 
 /** Defaults to LXD while the product is unknown. */
@@ -147,8 +147,11 @@ export const hasRespondedSinceStatus = ({ probe, statusSince }: Member): boolean
   probe.state === 'answering' && (probe.observedAtMs ?? 0) >= statusSince.atMs;
 
 /** Whether the member recovered so recently that the cluster may still report it as Offline. */
-export const awaitsHeartbeat = ({ state, since }: Probe, nowMs: number): boolean =>
-  state === 'answering' && nowMs - since.atMs <= NEXT_HEARTBEAT_MS;
+export const awaitsHeartbeat = (
+  { state, since }: Probe,
+  nowMs: number,
+  cluster: Pick<ClusterIdentity, 'offlineThresholdMs'>,
+): boolean => state === 'answering' && nowMs - since.atMs <= NEXT_HEARTBEAT_MS + heartbeatLagMs(cluster);
 
 /** A score for sorting members worst first. Higher is worse. */
 export function memberSeverity(member: Member, frame: SnapshotFrame, nowMs: number): number {

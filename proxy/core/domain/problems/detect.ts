@@ -4,6 +4,7 @@ import type { ProblemRecord } from '../../wire/problem.ts';
 import type { ReasonCode } from '../../wire/verdict.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import type { Described, Detected, Finding } from './finding.ts';
+import { isMemberOutage } from './record.ts';
 import { CODES, KINDS } from './registry.ts';
 import type { Situation } from './situation.ts';
 
@@ -45,9 +46,12 @@ export const detectPastProblems = (situation: Situation): ProblemRecord[] =>
 /** If several kinds report the same key, the first in the registry applies. */
 export function detectProblems(situation: Situation): Map<string, Detected> {
   const found = new Map<string, Detected>();
+  const { offlineThresholdMs } = situation.snapshot.cluster;
   for (const code of CODES) {
     for (const finding of KINDS[code].detect(situation)) {
       const problem = identify(code, finding);
+      if (offlineThresholdMs && isMemberOutage(problem))
+        problem.params = { ...problem.params, offlineThresholdMs };
       if (!found.has(problem.key)) found.set(problem.key, problem);
     }
   }

@@ -1,7 +1,7 @@
 /** Explains the elections and vacant votes that follow when a member leaves or returns. */
 
 import { isWorkingOnMember } from '../maintenance/maintenance-run.ts';
-import { HANDOVER_MS } from '../server-timings.ts';
+import { HANDOVER_MS, heartbeatLagMs } from '../server-timings.ts';
 import type { ProblemKind } from './kind.ts';
 import { DATABASE_KEY, UNREACHABLE_KEY, isMemberOutage } from './record.ts';
 import type { Situation } from './situation.ts';
@@ -11,7 +11,8 @@ export function isHandoverOfRun({ snapshot, memberNamed, nowMs }: Situation): bo
   const { maintenanceRun: run } = snapshot;
   const member = run !== undefined && isWorkingOnMember(run) ? memberNamed(run.member) : undefined;
   if (run === undefined || member === undefined) return false;
-  return nowMs - Math.max(run.stepSinceMs, member.probe.since.atMs, member.statusSince.atMs) < HANDOVER_MS;
+  const changedAtMs = Math.max(run.stepSinceMs, member.probe.since.atMs, member.statusSince.atMs);
+  return nowMs - changedAtMs < HANDOVER_MS + heartbeatLagMs(snapshot.cluster);
 }
 
 /** Finds the latest outage that explains the problem. A vote stays vacant for the whole outage of a member. */

@@ -283,6 +283,14 @@ describe('a member whose probe and status disagree from 100 s to 200 s', () => {
   it.each([
     ['down if it is partitioned', 'Offline', 'answering', outage('offline-yet-answering'), 100_000, 0],
     ['unknown if only Rollcall has lost it', 'Online', 'silent', outage('silent'), 0, 100_000],
+    [
+      'down if the threshold has not passed',
+      'Online',
+      'silent',
+      { ...outage('silent'), params: { offlineThresholdMs: 120_000 } },
+      100_000,
+      0,
+    ],
     ['down if the cluster cannot report it', null, 'silent', outage('silent'), 100_000, 0],
     ['unknown if no member responds', null, 'silent', lostCluster, 0, 100_000],
     ['unknown if all members reject Rollcall', null, 'wrong', lostCluster, 0, 100_000],

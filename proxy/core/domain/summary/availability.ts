@@ -18,7 +18,7 @@ import {
   atWorst,
   isMemberOutage,
 } from '../problems/record.ts';
-import { OFFLINE_WITHIN_MS } from '../server-timings.ts';
+import { OFFLINE_WITHIN_MS, heartbeatLagMs } from '../server-timings.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { formatShare } from '../text/share.ts';
 import { bisect } from '../time-index.ts';
@@ -196,13 +196,21 @@ function reachability(
     else runs.push([interval]);
   }
   return runs.flatMap((run) => {
+    const offlineThresholdMs = Math.max(
+      0,
+      ...outagesIn(run[0]?.fromMs ?? 0, run.at(-1)?.toMs ?? 0).map(
+        ({ params }) => params.offlineThresholdMs ?? 0,
+      ),
+    );
+    // The status changes within the threshold and one more round.
+    const limitMs = OFFLINE_WITHIN_MS + 1.5 * heartbeatLagMs({ offlineThresholdMs });
     // The cluster kept receiving heartbeats, so Rollcall's own route may have failed.
     const isContradicted =
       run.reduce(
         (ms, { value, fromMs, toMs }) =>
           ms + (value?.status === 'Online' && value.ours === 'silent' ? toMs - fromMs : 0),
         0,
-      ) > OFFLINE_WITHIN_MS && !run.some(({ fromMs, toMs }) => restartsIn(fromMs, toMs).length > 0);
+      ) > limitMs && !run.some(({ fromMs, toMs }) => restartsIn(fromMs, toMs).length > 0);
     return run.map(({ fromMs, toMs, value }): TimeInterval<ProbeClass> => {
       const as = (result: ProbeClass | null): TimeInterval<ProbeClass> => ({ fromMs, toMs, value: result });
       const middleMs = (fromMs + toMs) / 2;

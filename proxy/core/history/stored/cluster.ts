@@ -48,6 +48,7 @@ export const FrameFact = z.object({
     uiUrl: z.exactOptional(text),
     allowWriteAccess: z.exactOptional(z.literal(true)),
     monitorsCeph: z.exactOptional(z.literal(true)),
+    offlineThresholdMs: z.exactOptional(number),
     ownHost: z.exactOptional(
       z.object({ member: text, instance: z.exactOptional(z.object({ project: text, name: text })) }),
     ),

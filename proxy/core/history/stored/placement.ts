@@ -8,6 +8,7 @@ const config = z.record(z.string(), z.string());
 export const PlacementFact = z.object({
   healingThresholdMs: z.nullable(z.number()),
   hasScriptlet: z.nullable(z.boolean()),
+  offlineThresholdMs: z.exactOptional(z.number()),
   networks: z.nullable(z.array(z.object({ name, type: z.string() }))),
   projects: z.nullable(z.array(z.object({ name, config }))),
   placementGroups: z.nullable(z.array(z.object({ project: z.string(), name, config }))),

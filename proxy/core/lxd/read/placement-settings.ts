@@ -1,6 +1,7 @@
 /** Reads the cluster-wide settings that decide where instances can move. All other options are dropped. */
 
 import { z } from 'zod';
+import { DEFAULT_OFFLINE_THRESHOLD_S } from '../../domain/server-timings.ts';
 import { ok } from '../../util/result.ts';
 import type { PlacementSettings } from '../../wire/placement.ts';
 import type { Failure } from '../../wire/snapshot.ts';
@@ -31,15 +32,19 @@ const ADDRESS_KEYS = ['core.https_address', 'cluster.https_address'];
 
 const Server = z
   .object({ config: z.nullish(z.record(z.string(), z.unknown())) })
-  .transform(({ config }): Pick<PlacementSettings, 'healingThresholdMs' | 'hasScriptlet'> => {
-    if (!config || !ADDRESS_KEYS.some((key) => key in config))
-      return { healingThresholdMs: null, hasScriptlet: null };
-    const seconds = Number(config['cluster.healing_threshold'] ?? 0);
-    return {
-      healingThresholdMs: Number.isSafeInteger(seconds) && seconds >= 0 ? seconds * 1000 : null,
-      hasScriptlet: Boolean(config['instances.placement.scriptlet']),
-    };
-  });
+  .transform(
+    ({ config }): Pick<PlacementSettings, 'healingThresholdMs' | 'hasScriptlet' | 'offlineThresholdMs'> => {
+      if (!config || !ADDRESS_KEYS.some((key) => key in config))
+        return { healingThresholdMs: null, hasScriptlet: null };
+      const seconds = Number(config['cluster.healing_threshold'] ?? 0);
+      const offlineS = Number(config['cluster.offline_threshold'] ?? DEFAULT_OFFLINE_THRESHOLD_S);
+      return {
+        ...(Number.isSafeInteger(offlineS) && offlineS > 0 && { offlineThresholdMs: offlineS * 1000 }),
+        healingThresholdMs: Number.isSafeInteger(seconds) && seconds >= 0 ? seconds * 1000 : null,
+        hasScriptlet: Boolean(config['instances.placement.scriptlet']),
+      };
+    },
+  );
 
 const DENIALS: ReadonlySet<Failure['kind']> = new Set(['forbidden', 'not-found', 'not-implemented']);
 
@@ -79,13 +84,14 @@ export async function fetchPlacementSettings(
   const placementGroups = supports('instance_placement_groups')
     ? projects && (await readList('/1.0/placement-groups?recursion=1&all-projects=true', PlacementGroups))
     : [];
-  const { healingThresholdMs, hasScriptlet } = server.value.value;
+  const { healingThresholdMs, hasScriptlet, offlineThresholdMs } = server.value.value;
   const value: PlacementSettings = {
     healingThresholdMs,
     hasScriptlet: supports('instances_placement_scriptlet') ? hasScriptlet : false,
     networks: networks?.flatMap(({ name, type, managed }) => (managed ? [{ name, type }] : [])) ?? null,
     projects: projects?.filter(({ config }) => Object.keys(config).length > 0).toSorted(byName) ?? null,
     placementGroups,
+    ...(offlineThresholdMs !== undefined && { offlineThresholdMs }),
   };
   return ok({ value, origin, ms, leftOut });
 }

@@ -1,8 +1,32 @@
+import type { ProblemRecord } from '../../../wire/problem.ts';
+import type { Member } from '../../../wire/snapshot.ts';
+import { failsProbe } from '../../disruptions/outage.ts';
+import { SKEW_WARNING_MS } from '../../server-timings.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { SECOND_MS } from '../../time.ts';
 import { fromSensor } from '../from-sensor.ts';
-import { type ProblemKind, did, has } from '../kind.ts';
+import { type ProblemKind, did, has, subjectOf } from '../kind.ts';
 import { namesOf } from '../phrases.ts';
+import { isOpenProblem } from '../record.ts';
+import { RECOVERED } from '../recovery.ts';
+import type { Situation } from '../situation.ts';
+
+/**
+ * Returns the parameter that rules out a wrong clock for the problem with `key`. It holds until a skew is measured,
+ * because a partitioned member soon has no current reading.
+ */
+export function clockParams(key: string, { snapshot }: Situation): ProblemRecord['params'] {
+  const reading = snapshot.readings?.['clock-skew'];
+  if (reading?.symptoms.some(({ params }) => Math.abs(params?.seconds ?? 0) * SECOND_MS > SKEW_WARNING_MS))
+    return {};
+  const isCompared = (member: Member): boolean =>
+    reading?.recovery({ code: 'clock-skew', subject: subjectOf(member), params: {} }) === RECOVERED;
+  const clocksAgree =
+    snapshot.problems?.find((each) => each.key === key && isOpenProblem(each))?.params.clocksAgree ??
+    (reading !== undefined &&
+      snapshot.members.every((member) => failsProbe(member.probe) || isCompared(member)));
+  return clocksAgree ? { clocksAgree } : {};
+}
 
 export const clockSkew: ProblemKind = {
   ...fromSensor('clock-skew'),

@@ -35,6 +35,7 @@ import { namesWithBe } from '../phrases.ts';
 import { UPGRADE_KEY, DATABASE_KEY } from '../record.ts';
 import { byMemberList, isListReadable } from '../recovery.ts';
 import { type Situation, membersWhere } from '../situation.ts';
+import { clockParams } from './clock-skew.ts';
 
 function databaseFailure({ snapshot, quorum, nowMs }: Situation): ReasonCode | null {
   if (!isDatabaseFailing(snapshot, nowMs)) return null;
@@ -271,15 +272,23 @@ export const electing: ProblemKind = {
   nextStep: () => `An election takes up to a minute. If this lasts longer, check ${CHECK_VOTERS}.`,
 };
 
+const HEARTBEATS_KEY = 'cluster/heartbeats';
+
 export const allOffline: ProblemKind = {
   detect(situation) {
     const isShown = isListReadable(situation) && allReportedOffline(situation.snapshot.members);
     return isShown || databaseFailure(situation) === 'all-offline'
-      ? [{ ...failing(situation, 'degraded'), isPlanned: isHandoverOfRun(situation) }]
+      ? [
+          {
+            ...failing(situation, 'degraded'),
+            params: clockParams(HEARTBEATS_KEY, situation),
+            isPlanned: isHandoverOfRun(situation),
+          },
+        ]
       : [];
   },
   recovery: byMemberList,
-  key: () => 'cluster/heartbeats',
+  key: () => HEARTBEATS_KEY,
   causedBy: precedingOutage,
   notifies: 'uncaused',
   label: 'no heartbeats',
@@ -292,5 +301,8 @@ export const allOffline: ProblemKind = {
     isListReadable(situation)
       ? `${situation.product} shows every member as Offline, even the responding one. No heartbeats are recorded.`
       : 'The member list is outdated: it shows even the responding member as Offline. No heartbeats are recorded.',
-  nextStep: () => "Check the clocks of the members and the log of the leader's daemon.",
+  nextStep: ({ params }) =>
+    params.clocksAgree
+      ? "Check the log of the leader's daemon."
+      : "Check the clocks of the members and the log of the leader's daemon.",
 };

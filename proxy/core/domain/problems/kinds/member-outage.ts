@@ -2,6 +2,7 @@
 
 import type { Member } from '../../../wire/snapshot.ts';
 import { changedCertificate } from '../../access/trust.ts';
+import { isRunning } from '../../activity/operation.ts';
 import { memberCondition, allReportedOffline } from '../../conditions.ts';
 import { isMemberListCurrent } from '../../database/reachability.ts';
 import {
@@ -34,9 +35,10 @@ import {
   namesWithHave,
   singularOrPlural,
 } from '../phrases.ts';
-import { WITHDRAWN, memberDownKey } from '../record.ts';
+import { WITHDRAWN, isOpenProblem, memberDownKey } from '../record.ts';
 import { byMember } from '../recovery.ts';
 import { type Situation, membersWhere } from '../situation.ts';
+import { clockParams } from './clock-skew.ts';
 import { coveredByElection } from './database.ts';
 import { findingOf, memberRecovery, outageOf, phase, withBound } from './member-phase.ts';
 import { standaloneOutage, standaloneSentence } from './standalone.ts';
@@ -127,7 +129,21 @@ const isReportedLate = ({ server_name, disruption }: Member, { snapshot }: Situa
     ({ key, end }) => key === memberDownKey(server_name) && end?.atMs === disruption.outage?.backAtMs,
   );
 
-/** The member has either just recovered, or its heartbeats fail. */
+/**
+ * A daemon that is told to stop rejects heartbeats, but responds until its operations have ended. The other members
+ * omit those from their lists once it is Offline, so the record remembers one.
+ */
+function operationParams({ server_name }: Member, { snapshot }: Situation): Finding['params'] {
+  const key = memberDownKey(server_name);
+  const operation =
+    [...snapshot.operations, ...(snapshot.vanishedOperations ?? [])].findLast(
+      (each) => each.location === server_name && isRunning(each),
+    )?.description ??
+    snapshot.problems?.find((each) => each.key === key && isOpenProblem(each))?.params.operation;
+  return operation ? { operation } : {};
+}
+
+/** The member has just recovered, is waiting to stop, or its heartbeats fail. */
 export const offlineYetAnswering: ProblemKind = {
   ...phase(({ params }) =>
     params.isPartitioned ? 'reachable but cut off from the cluster' : 'reachable but reported as offline',
@@ -137,7 +153,7 @@ export const offlineYetAnswering: ProblemKind = {
       // The cluster can report a short outage after it has ended.
       findingOf(
         member,
-        awaitsHeartbeat(member.probe, situation.nowMs)
+        awaitsHeartbeat(member.probe, situation.nowMs, situation.snapshot.cluster)
           ? {
               ...(isReportedLate(member, situation) && { level: 'notice' }),
               state: 'recovering',
@@ -146,7 +162,12 @@ export const offlineYetAnswering: ProblemKind = {
                 ...(member.probe.since.witnessed ? [member.probe.since] : []),
               ]),
             }
-          : {},
+          : {
+              params: {
+                ...operationParams(member, situation),
+                ...clockParams(memberDownKey(member.server_name), situation),
+              },
+            },
       ),
     ),
     ...findPartitioned(situation),
@@ -157,14 +178,21 @@ export const offlineYetAnswering: ProblemKind = {
   sentence({ first, members }, { product }) {
     if (first.params.isPartitioned)
       return `${namesWithBe(members)} reachable, but cannot read the cluster database.`;
-    return first.state === 'recovering'
-      ? `${namesWithBe(members)} back, waiting for ${singularOrPlural(members, 'its', 'their')} next heartbeat.`
-      : `${product} reports that ${namesWithBe(members)} offline, but ${singularOrPlural(members, 'it is', 'they are')} reachable: heartbeats do not arrive, or a clock is wrong.`;
+    if (first.state === 'recovering')
+      return `${namesWithBe(members)} back, waiting for ${singularOrPlural(members, 'its', 'their')} next heartbeat.`;
+    const { operation, clocksAgree } = first.params;
+    const why = operation
+      ? `a daemon that is stopping may be waiting for the operation "${operation}"`
+      : `heartbeats do not arrive${clocksAgree ? '' : ', or a clock is wrong'}`;
+    return `${product} reports that ${namesWithBe(members)} offline, but ${singularOrPlural(members, 'it is', 'they are')} reachable: ${why}.`;
   },
-  nextStep: ({ subject, params }) =>
-    params.isPartitioned
-      ? `Check the network between ${subject.member} and the other members.`
-      : `Check the network between ${subject.member} and the other members, and compare their clocks.`,
+  nextStep({ subject: { member }, params: { operation, isPartitioned, clocksAgree } }) {
+    const clocks = isPartitioned || clocksAgree ? '' : ', and compare their clocks';
+    const network = `the network between ${member} and the other members${clocks}`;
+    return operation
+      ? `If the daemon on ${member} was told to stop or restart, end its operation "${operation}", or wait for core.shutdown_timeout (5 min by default). Otherwise, check ${network}.`
+      : `Check ${network}.`;
+  },
 };
 
 /** Returns the members that fail their probe, unless a total outage, maintenance or an upgrade explains it. */

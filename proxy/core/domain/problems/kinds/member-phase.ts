@@ -40,7 +40,7 @@ export const memberRecovery: ProblemKind['recovery'] = byMember((member, situati
       ? { outcome: 'recovered', at: probe.database.since }
       : 'recovering';
   // The outage ended with the first response, unless the member stayed Offline for longer than a heartbeat.
-  if (awaitsHeartbeat(probe, statusSince.atMs)) {
+  if (awaitsHeartbeat(probe, statusSince.atMs, snapshot.cluster)) {
     // After a data gap, the first response can precede the status that revealed the outage.
     const wasOver = state === 'recovering' && since !== undefined && since.atMs > probe.since.atMs;
     return { outcome: 'recovered', at: wasOver ? since : probe.since };

@@ -14,7 +14,7 @@ import {
   shapeOf,
 } from '../../members/member-status.ts';
 import { isStandalone } from '../../members/standalone.ts';
-import { VOTE_GRACE_MS } from '../../server-timings.ts';
+import { VOTE_GRACE_MS, heartbeatLagMs } from '../../server-timings.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Described, Finding } from '../finding.ts';
 import { isHandoverOfRun, precedingOutage } from '../handover.ts';
@@ -36,30 +36,31 @@ import { atOnce, byMemberList } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
 
 /** Whether the member was restarted, restored or added so recently that it may not have its vote yet. */
-function hasJustReturned(member: Member, nowMs: number): boolean {
+function hasJustReturned(member: Member, { snapshot: { cluster }, nowMs }: Situation): boolean {
   const { status, statusSince, probe, maintenance } = member;
   if (status === 'Offline')
-    return probe.since.witnessed && hasRespondedSinceStatus(member) && awaitsHeartbeat(probe, nowMs);
+    return probe.since.witnessed && hasRespondedSinceStatus(member) && awaitsHeartbeat(probe, nowMs, cluster);
   if (!isInService(status) || probe.state === 'silent' || probe.state === 'wrong') return false;
   const times = [statusSince, ...(probe.state === 'answering' ? [probe.since] : [])].flatMap(
     ({ atMs, witnessed }) => (witnessed ? [atMs] : []),
   );
   if (maintenance?.kind === 'restore') times.push(maintenance.endedAtMs ?? nowMs);
-  return times.some((atMs) => nowMs - atMs <= VOTE_GRACE_MS);
+  return times.some((atMs) => nowMs - atMs <= VOTE_GRACE_MS + heartbeatLagMs(cluster));
 }
 
 /** `null` means that the member is available and nothing explains why it does not vote. */
 type Cause = 'returning' | 'shutting down' | 'evacuated' | 'offline' | 'unreachable' | null;
 
-function causeOf(member: Member, nowMs: number): Cause {
+function causeOf(member: Member, situation: Situation): Cause {
   const { phase, cause } = member.disruption ?? {};
   if (phase === 'stopping') return 'shutting down';
   // LXD 6 takes the vote away before the member list shows the evacuation.
   if (phase === 'working' && cause === 'evacuation') return 'evacuated';
-  if (hasJustReturned(member, nowMs)) return 'returning';
+  if (hasJustReturned(member, situation)) return 'returning';
   const shape = shapeOf(member.status);
   if (shape === 'evacuated' || shape === 'offline') return shape;
-  if (phase === 'starting' && awaitsHeartbeat(member.probe, nowMs)) return 'returning';
+  if (phase === 'starting' && awaitsHeartbeat(member.probe, situation.nowMs, situation.snapshot.cluster))
+    return 'returning';
   return failsProbe(member.probe) ? 'unreachable' : null;
 }
 
@@ -74,8 +75,8 @@ function candidatesOf({ members }: ClusterSnapshot, { voters }: Quorum): Member[
 }
 
 /** Returns the members that are back in service and should get a vacant vote within seconds. */
-export const awaitingVote = ({ snapshot, quorum, nowMs }: Situation): Member[] =>
-  candidatesOf(snapshot, quorum).filter((member) => hasJustReturned(member, nowMs));
+export const awaitingVote = (situation: Situation): Member[] =>
+  candidatesOf(situation.snapshot, situation.quorum).filter((member) => hasJustReturned(member, situation));
 
 function describe(members: readonly Member[], cause: Cause): string {
   const doesNotVote = `${singularOrPlural(members, 'does', 'do')} not vote`;
@@ -84,8 +85,8 @@ function describe(members: readonly Member[], cause: Cause): string {
   return `${namesWithBe(members)} ${cause} and ${doesNotVote}`;
 }
 
-const candidatesByCause = ({ snapshot, quorum, nowMs }: Situation): Map<Cause, Member[]> =>
-  Map.groupBy(candidatesOf(snapshot, quorum), (member) => causeOf(member, nowMs));
+const candidatesByCause = (situation: Situation): Map<Cause, Member[]> =>
+  Map.groupBy(candidatesOf(situation.snapshot, situation.quorum), (member) => causeOf(member, situation));
 
 /**
  * A daemon of LXD 6 gives up its vote just before it exits. Only the next round of probes shows whether the member is
@@ -165,7 +166,7 @@ export const fewVoters: ProblemKind = {
         headroom === 0
           ? `losing ${voters === 1 ? 'the only voter' : 'one more voter'} stops the cluster database`
           : `the cluster database can lose ${headroom} more ${headroom === 1 ? 'voter' : 'voters'}`;
-      return `${describe(members, causeOf(member, situation.nowMs))}: ${outcome}.`;
+      return `${describe(members, causeOf(member, situation))}: ${outcome}.`;
     }
     if (voters === 0) return `${situation.product} lists no voter of the cluster database.`;
     const only = voters === 1 ? 'Only 1 voter: losing it' : 'Only 2 voters: losing either';
