@@ -2,7 +2,7 @@
 
 import { hashOf, pick, seededRandom } from '../../proxy/sim/random.ts';
 import type { Random } from '../../proxy/sim/random.ts';
-import { versionNames } from '../../proxy/sim/versions.ts';
+import { versionNames, versions } from '../../proxy/sim/versions.ts';
 import { isVisible } from './check/observability.ts';
 import { quietStepsOf } from './quiet/step.ts';
 import type { Access, InstanceSetup, Scenario, Setup, Step } from './scenario.ts';
@@ -97,7 +97,7 @@ const memberNames = (count: number): string[] =>
  */
 export function scenarioOf(seed: number, limits: Limits = {}): Scenario {
   const random = seededRandom(hashOf(`scenario/${seed}`));
-  const setup = setupOf(random, limits.setup ?? {});
+  const setup = setupOf(seed, random, limits.setup ?? {});
   const kinds = (limits.kinds ?? Object.keys(WEIGHTS).filter(isKind)).flatMap((kind) =>
     Array.from({ length: WEIGHTS[kind] }, () => kind),
   );
@@ -195,10 +195,13 @@ function ownHostOf(
   return instance && random() < OWN_INSTANCE_SHARE ? `${instance.project}/${instance.id}` : member;
 }
 
-function setupOf(random: Random, given: Partial<Setup>): Setup {
-  const version = given.version ?? oneOf(random, versionNames);
+/** One more entry would change the scenario of every seed, so LXD 6.10 takes its share from those of 6.9. */
+const DRAWN_VERSIONS = versionNames.filter((name) => name !== 'lxd-6.10');
+
+function setupOf(seed: number, random: Random, given: Partial<Setup>): Setup {
+  const version = given.version ?? oneOf(random, DRAWN_VERSIONS);
   const members = given.members ?? oneOf(random, [1, 2, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 5, 5, 6, 7]);
-  // LXD 5.0 has neither read-only identities nor healing.
+  // LXD 5.0 has no read-only identities.
   const viewer = version === 'lxd-5.0' ? 'admin' : 'viewer';
   const access = oneOf<Access>(random, [
     'admin',
@@ -210,7 +213,7 @@ function setupOf(random: Random, given: Partial<Setup>): Setup {
     'projects',
     'restricted',
   ]);
-  const healing = version !== 'lxd-5.0' && members >= 3 && random() < 0.4;
+  const healing = versions[version].extensions.includes('cluster_healing') && members >= 3 && random() < 0.4;
   const instances = Array.from({ length: between(random, 3, members + 4) }, (_, index): InstanceSetup => ({
     id: `app-${index + 1}`,
     project: oneOf(random, ['default', 'default', 'web']),
@@ -222,7 +225,16 @@ function setupOf(random: Random, given: Partial<Setup>): Setup {
   }));
   for (const each of instances) if (each.type === 'virtual-machine' && random() < 0.5) each.stateful = true;
   const disorder = { maxDelayMs: oneOf(random, [0, 200, 200, 1000]), bootS: oneOf(random, [0, 2, 10, 20]) };
-  return { version, access, members, instances, healing, disorder, ...given };
+  const isNewest = version === 'lxd-6' && !(given.healing ?? healing) && seed % 2 === 0;
+  return {
+    version: isNewest ? 'lxd-6.10' : version,
+    access,
+    members,
+    instances,
+    healing,
+    disorder,
+    ...given,
+  };
 }
 
 /** The values of the next step, drawn before its kind. */

@@ -74,7 +74,7 @@ export function environmentOf(member: Member, cluster: Cluster) {
 const newerFields = (version: SimulatedVersion) =>
   version.extensions.includes('server_version_lts')
     ? {
-        server_lts: version.name === 'lxd-5.21',
+        server_lts: version.isLts,
         instance_types: ['container', 'virtual-machine'],
         backup_metadata_version_range: [1, 2],
       }

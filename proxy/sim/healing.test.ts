@@ -28,7 +28,7 @@ function failHosts({ scene }: TestCluster, ...names: string[]): void {
   scene.clock.advance(2 * MINUTE_MS);
 }
 
-it.each(perVersion('Running on node-1', { 'lxd-5.0': 'Stopped on node-2' }))(
+it.each(perVersion('Running on node-1', { 'lxd-5.0': 'Stopped on node-2', 'lxd-6.10': 'Stopped on node-2' }))(
   'leaves an instance of a failed host on %s as %s',
   (version, state) => {
     const cluster = clusterOf(version, WEB);
@@ -37,7 +37,7 @@ it.each(perVersion('Running on node-1', { 'lxd-5.0': 'Stopped on node-2' }))(
   },
 );
 
-it.each(perVersion('Offline', { 'lxd-5.21': 'Evacuated', 'lxd-6': 'Evacuated' }))(
+it.each(perVersion('Offline', { 'lxd-5.21': 'Evacuated', 'lxd-6': 'Evacuated', 'lxd-6.10': 'Offline' }))(
   'leaves a member whose host still responds on %s as %s',
   (version, status) => {
     const cluster = clusterOf(version, WEB);

@@ -50,17 +50,16 @@ describe('the simulated API', () => {
         },
       }),
     );
-    const saysMore = version === 'lxd-5.21' || version === 'lxd-6';
+    const saysMore = version === 'lxd-5.21' || version.startsWith('lxd-6');
     for (const field of ['server_lts', 'instance_types', 'backup_metadata_version_range']) {
       expect(server.text.includes(`"${field}":`)).toBe(saysMore);
     }
     const targeted = await sendRequest(at('/1.0?target=node-2', 3), { client });
     expect(targeted.json).toEqual(server.json);
     const list = await sendRequest(at(membersPath), { client });
-    const [leader, voter] =
-      version === 'lxd-6'
-        ? [['database-leader'], ['database-voter']]
-        : [['database-leader', 'database'], ['database']];
+    const [leader, voter] = version.startsWith('lxd-6')
+      ? [['database-leader'], ['database-voter']]
+      : [['database-leader', 'database'], ['database']];
     expect(list.json).toMatchObject(
       success([
         {

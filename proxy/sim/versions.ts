@@ -8,7 +8,7 @@ import {
 } from './extensions.ts';
 import type { Timings } from './timings.ts';
 
-export const versionNames = ['lxd-5.0', 'lxd-5.21', 'lxd-6', 'incus-6', 'incus-7'] as const;
+export const versionNames = ['lxd-5.0', 'lxd-5.21', 'lxd-6', 'lxd-6.10', 'incus-6', 'incus-7'] as const;
 export type VersionName = (typeof versionNames)[number];
 export type Product = 'lxd' | 'incus';
 
@@ -89,6 +89,10 @@ const defaults = {
   metricsNeedDefaultProject: true,
   /** Every reader of `/1.0/metrics` gets series about the daemon, even one that is restricted to projects. */
   alwaysSendsDaemonSeries: false,
+  /** Every request for `/1.0/metrics` measures all storage pools. */
+  metricsMeasurePools: false,
+  /** The `server_lts` field of the versions that have it. */
+  isLts: false,
   assignableRoles: ['event-hub', 'ovn-chassis'],
 };
 
@@ -125,6 +129,7 @@ const lxd521: SimulatedVersion = {
   ...lxd50,
   name: 'lxd-5.21',
   serverVersion: '5.21.7',
+  isLts: true,
   extensions: [...lxd50.extensions, ...lxd521Extensions],
   blockedMessage: 'LXD version is older than other members',
   untrustedError: 'Forbidden',
@@ -154,6 +159,7 @@ const lxd6: SimulatedVersion = {
   ...lxd521,
   name: 'lxd-6',
   serverVersion: '6.9',
+  isLts: false,
   extensions: [
     ...lxd521.extensions.filter((name) => name !== 'instances_placement_scriptlet'),
     ...lxd6Extensions,
@@ -177,6 +183,15 @@ const lxd6: SimulatedVersion = {
   patchesOnlyGroupsOfOne: false,
   assignableRoles: ['control-plane', 'ovn-chassis'],
   timings: { electionAfterFreezeMs: 15_000 },
+};
+
+/** Based on the release notes. */
+const lxd610: SimulatedVersion = {
+  ...lxd6,
+  name: 'lxd-6.10',
+  serverVersion: '6.10.1',
+  isLts: true,
+  extensions: lxd6.extensions.filter((name) => name !== 'cluster_healing'),
 };
 
 const incus6: SimulatedVersion = {
@@ -205,6 +220,7 @@ const incus7: SimulatedVersion = {
   hidesExtensions: true,
   evacuatesAtShutdown: true,
   waitsForExec: false,
+  metricsMeasurePools: true,
   metricsNeedDefaultProject: false,
   extensions: [...incus6.extensions, ...incus7Extensions],
   roundedMessage: true,
@@ -216,6 +232,7 @@ export const versions: Record<VersionName, SimulatedVersion> = {
   'lxd-5.0': lxd50,
   'lxd-5.21': lxd521,
   'lxd-6': lxd6,
+  'lxd-6.10': lxd610,
   'incus-6': incus6,
   'incus-7': incus7,
 };

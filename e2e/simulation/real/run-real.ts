@@ -15,6 +15,7 @@ export type RealServer = { software: Software; version: ServerVersion };
 const LXD_VERSIONS: readonly [labelPrefix: string, version: ServerVersion][] = [
   ['LXD 5.0.', 'lxd-5.0'],
   ['LXD 5.21.', 'lxd-5.21'],
+  ['LXD 6.10', 'lxd-6.10'],
   ['LXD 6.', 'lxd-6'],
 ];
 

@@ -69,7 +69,7 @@ function randomInstance(name: string, random: Random, version: string): NewInsta
       ...sometimes({ 'cluster.evacuate': pick(random, modes) ?? 'auto' }, 0.4),
       ...sometimes({ 'boot.autostart': pick(random, ['true', 'on', 'false']) ?? '' }, 0.4),
       ...sometimes({ 'volatile.cluster.group': 'gpu' }),
-      ...(version === 'lxd-6' ? sometimes({ 'placement.group': 'apart' }) : {}),
+      ...(version.startsWith('lxd-6') ? sometimes({ 'placement.group': 'apart' }) : {}),
     },
   };
 }

@@ -47,7 +47,7 @@ function randomInstance(name: string, random: Random, version: VersionName): New
         device?.['source'] === 'cloud-init:config' && { 'cluster.evacuate': 'stop' }),
       ...sometimes('boot.autostart', 'true', 'false'),
       ...sometimes('volatile.cluster.group', 'gpu'),
-      ...(version === 'lxd-6' ? sometimes('placement.group', 'apart') : {}),
+      ...(version.startsWith('lxd-6') ? sometimes('placement.group', 'apart') : {}),
     },
   };
 }
@@ -116,7 +116,7 @@ describe.each(versionNames)('on the simulated %s', (version) => {
 
     expect(prediction.quorum.state).toBe(quorum);
     expect((await sim.control.world()).database).toBe(quorum === 'holds' ? 'ready' : 'lost');
-    const canHeal = healing && quorum === 'holds' && version !== 'lxd-5.0';
+    const canHeal = healing && quorum === 'holds' && version !== 'lxd-5.0' && version !== 'lxd-6.10';
     expect(impacts.some(({ outcome }) => outcome === 'restarts')).toBe(canHeal);
   });
 });

@@ -49,7 +49,7 @@ describe('devices', () => {
     [
       'a NIC on a managed parent',
       { type: 'nic', nictype: 'bridged', parent: 'br0' },
-      ['lxd-5.21', 'lxd-6', ...incus],
+      ['lxd-5.21', 'lxd-6', 'lxd-6.10', ...incus],
     ],
     ['a NIC on an unmanaged parent', { type: 'nic', nictype: 'bridged', parent: 'br9' }, []],
     ['a NIC on a physical network', { type: 'nic', network: 'uplink' }, ['incus-7']],
@@ -275,6 +275,17 @@ describe('rejected requests', () => {
     cluster.scene.clock.advance(ms);
     expect(statusFor(cluster, 'node-2')).toBe(202);
   });
+
+  it.each(perVersion<number | undefined>(undefined, { 'lxd-6.10': 409 }))(
+    '%s rejects a restore during the evacuation of another member with %s',
+    (version, status) => {
+      const cluster = new TestCluster(version);
+      cluster.run('evacuate', '', 'node-3');
+      cluster.start('evacuate');
+      const member = named(cluster.scene.world, 'node-3');
+      expect(rejectionOf('restore', member, cluster.scene)?.status).toBe(status);
+    },
+  );
 
   it.each(perVersion(202, { 'lxd-6': 409 }))(
     '%s responds to a concurrent evacuation with %i',

@@ -40,11 +40,8 @@ export function rejectionOf(
   return undefined;
 }
 
-function conflictOf(
-  action: MaintenanceAction,
-  { name }: Member,
-  { operations }: Context,
-): Rejection | undefined {
+function conflictOf(action: MaintenanceAction, { name }: Member, context: Context): Rejection | undefined {
+  const { operations } = context;
   const locationsOf = (kind: MaintenanceAction): string[] =>
     operations
       .list()
@@ -54,11 +51,10 @@ function conflictOf(
       )
       .map(({ location }) => location);
   if (action === 'restore') {
-    return locationsOf('evacuate').includes(name)
-      ? { status: 400, message: `Cannot restore "${name}" while an evacuate operation is in progress` }
-      : undefined;
-  }
-  if (locationsOf('restore').includes(name))
+    if (locationsOf('evacuate').includes(name))
+      return { status: 400, message: `Cannot restore "${name}" while an evacuate operation is in progress` };
+    if (!rulesOf(context).rejectsRestoreInEvacuation) return undefined;
+  } else if (locationsOf('restore').includes(name))
     return { status: 400, message: `Cannot evacuate "${name}" while a restore operation is in progress` };
   return locationsOf('evacuate').length > 0
     ? { status: 409, message: 'An operation with this conflict reference is already running' }

@@ -59,6 +59,8 @@ export type EvacuationRules = {
   hasTransitionalStates: boolean;
   protectsLastVoter: boolean;
   rejectsConcurrent: boolean;
+  /** A restore also conflicts with the evacuation of another member. */
+  rejectsRestoreInEvacuation: boolean;
   requiresReadyPools: boolean;
   rejectsMoveToEvacuated: boolean;
   movesByCopy: boolean;
@@ -90,6 +92,7 @@ const lxd50: EvacuationRules = {
   hasTransitionalStates: false,
   protectsLastVoter: false,
   rejectsConcurrent: false,
+  rejectsRestoreInEvacuation: false,
   requiresReadyPools: false,
   rejectsMoveToEvacuated: false,
   movesByCopy: true,
@@ -167,6 +170,7 @@ export const evacuationRules: Record<VersionName, EvacuationRules> = {
   'lxd-5.0': lxd50,
   'lxd-5.21': lxd521,
   'lxd-6': lxd6,
+  'lxd-6.10': { ...lxd6, rejectsRestoreInEvacuation: true },
   'incus-6': incus6,
   'incus-7': incus7,
 };

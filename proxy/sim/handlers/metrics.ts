@@ -10,6 +10,7 @@ import { cpuSeconds, memoryBytes } from '../instances/usage.ts';
 import type { Member } from '../member.ts';
 import { mayView } from '../permissions.ts';
 import type { Cluster, SimRequest } from '../request.ts';
+import { whenPoolsRespond } from '../storage/hung.ts';
 
 type Sample = {
   instance: Instance;
@@ -164,10 +165,14 @@ export async function getMetrics(request: SimRequest): Promise<SimResponse> {
     await sleep(clock, world.timings.metricsCacheMs);
     return failure(423, 'Metrics are currently being built by another request');
   }
-  return forwardToTarget(request, (member) => {
+  const respond = (member: Member): SimResponse => {
     const samples = samplesOf(member, cluster).filter(
       ({ instance: { project } }) => isVisible(project) && (!wanted || project === wanted),
     );
     return { httpStatus: 200, body: render(samples, cluster) };
-  });
+  };
+  const measured = version.metricsMeasurePools ? cluster.pools.list() : [];
+  return forwardToTarget(request, (member) =>
+    whenPoolsRespond(measured, member, cluster, () => respond(member)),
+  );
 }

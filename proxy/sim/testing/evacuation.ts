@@ -16,11 +16,14 @@ export type InstanceSpec = Partial<Omit<NewInstance, 'name' | 'member'>> & {
 
 const CLIENT: Requestor = { username: 'root', protocol: 'unix', address: '@' };
 
-/** One row for each version: `usual`, unless `exceptions` has another value. */
+/** One row for each version: `usual`, unless `exceptions` has another value. LXD 6.10 defaults to that of 6.9. */
 export const perVersion = <Value>(
   usual: Value,
   exceptions: Partial<Record<VersionName, Value>> = {},
-): [VersionName, Value][] => versionNames.map((version) => [version, exceptions[version] ?? usual]);
+): [VersionName, Value][] => {
+  const all = { 'lxd-6.10': exceptions['lxd-6'], ...exceptions };
+  return versionNames.map((version) => [version, all[version] ?? usual]);
+};
 
 /** Three members on a fake clock. Instances are running containers on node-2 by default. */
 export class TestCluster {
