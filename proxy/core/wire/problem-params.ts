@@ -101,6 +101,8 @@ const READINGS = {
   threshold: number,
   isEstimated: flag,
   isCache: flag,
+  hasReplicas: flag,
+  hungPool: text,
   path: text,
   hadSpace: flag,
   address: text,

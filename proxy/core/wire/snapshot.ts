@@ -231,6 +231,8 @@ export const ClusterIdentity = z.object({
   clustered: z.nullable(z.boolean()),
   /** The server supports read-only TLS identities (LXD API extension `access_management_tls`). */
   hasIdentities: z.exactOptional(z.literal(true)),
+  /** Whether the server has the API extension `cluster_healing`. Omitted if that was not recorded. */
+  hasHealing: z.exactOptional(z.boolean()),
   /** The base URL of the server's own web UI, if configured. */
   uiUrl: z.exactOptional(z.string()),
   /** The operator chose a certificate with write access and turned off the warning about it. */

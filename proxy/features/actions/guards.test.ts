@@ -45,6 +45,22 @@ it('rejects a restore while an evacuation from another client is running', async
   await evacuation;
 });
 
+it.each([
+  ['lxd-6', false],
+  ['lxd-6.10', true],
+] as const)('on %s, the evacuation of another member prevents a restore: %s', async (version, isRefused) => {
+  const clock = holdableClock();
+  await start({ version, members: 4, instances: 0, clock });
+  await sim.control.evacuate('node-2');
+  await sim.control.createInstance({ name: 'web', member: 'node-3', status: 'Running' });
+  clock.hold();
+  const evacuation = sim.control.evacuate('node-3');
+  const { refusal } = await previewOf(RESTORE);
+  expect(refusal).toEqual(isRefused ? expect.stringContaining('node-3 is being evacuated') : null);
+  clock.go();
+  await evacuation;
+});
+
 it('starts nothing if the preview has become worse, and accepts the new risks under the same id', async () => {
   await start({ instances: 0 });
   const action: Action = { ...EVACUATE, mode: 'stop' };

@@ -2,6 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '../../core/cluster/cluster.ts';
+import { reportsStoredCephBytes } from '../../core/domain/server-behavior.ts';
 import type { StoreFailure } from '../../core/history/store.ts';
 import { type Result, ok } from '../../core/util/result.ts';
 import { type Analysis, type CoveredAnalysis, analyze } from './analysis.ts';
@@ -28,9 +29,9 @@ export type AnalysisCache = {
 /** Returns values that are identical for as long as only usage changes. */
 function cacheKeyOf(observation: Observation, cluster: Cluster): unknown[] {
   const { snapshot, instances, settings, growth, atMs } = observation;
-  const { product, serverVersion, clustered } = snapshot.cluster;
+  const { product, serverVersion, clustered, hasHealing } = snapshot.cluster;
   const structure = [
-    [product, serverVersion, clustered],
+    [product, serverVersion, clustered, hasHealing, observation.configuredHealing],
     membersOf(observation).map((member) => ({ ...member, memory: member.memory?.totalBytes })),
     observation.pools,
     cluster.members.usage.freshMembers(atMs),
@@ -50,7 +51,11 @@ export function createAnalysisCache(cluster: Cluster, now: () => number): Analys
 
   const refreshGrowth = (): Promise<unknown> => {
     const [{ snapshot }, atMs] = [cluster.view(), now()];
-    const key = JSON.stringify([Math.floor(atMs / GROWTH_STEP_MS), snapshot.pools.map(({ name }) => name)]);
+    const key = JSON.stringify([
+      Math.floor(atMs / GROWTH_STEP_MS),
+      snapshot.pools.map(({ name, driver }) => [name, driver]),
+      reportsStoredCephBytes(snapshot.cluster),
+    ]);
     if (growthRead !== null) {
       const isValid =
         growthRead.key === key && (growth !== null || isWithin(growthRead.atMs, GROWTH_RETRY_MS));

@@ -8,6 +8,7 @@ import { instanceId } from '../../core/domain/instances/instance.ts';
 import { isStandalone } from '../../core/domain/members/standalone.ts';
 import { memoryConfigOf, placementMemoryOf } from '../../core/domain/placement/memory.ts';
 import type { PlacementInstance, StringMap } from '../../core/domain/placement/types.ts';
+import { canHeal, hasLostHealing } from '../../core/domain/server-behavior.ts';
 import type { InstancePlacement, MonitoredInstance, PlacementDevice } from '../../core/wire/placement.ts';
 import type { ClusterSnapshot, Member } from '../../core/wire/snapshot.ts';
 import type { Observation } from './observation.ts';
@@ -136,6 +137,8 @@ export function inputOf(observation: Observation): ResilienceInput | null {
     projects: settings?.projects ?? null,
     placementGroups: settings?.placementGroups ?? null,
     hasScriptlet: settings?.hasScriptlet ?? null,
+    canHeal: canHeal(snapshot.cluster),
+    expectsRemovedHealing: observation.configuredHealing === true && hasLostHealing(snapshot.cluster),
     healing: healingOf(observation),
     poolGrowth: growth === null ? [] : poolGrowthOf(withPools, snapshot, growth),
   };

@@ -2,6 +2,7 @@
 
 import { fromStoredValue, poolMetric, poolOfMetric } from '../../core/domain/resources/metrics.ts';
 import { poolSpacesOf } from '../../core/domain/resources/pools.ts';
+import { reportsStoredCephBytes } from '../../core/domain/server-behavior.ts';
 import { DAY_MS, HOUR_MS } from '../../core/domain/time.ts';
 import type { HistoryReader } from '../../core/history/history.ts';
 import type { SampleRow, StoreFailure } from '../../core/history/store.ts';
@@ -36,20 +37,54 @@ function dailyGrowth(rows: readonly SampleRow[]): number | undefined {
   );
 }
 
+type VersionHistory = {
+  view(atMs: number): Promise<Result<{ view: { snapshot: Pick<ClusterSnapshot, 'cluster'> } }, StoreFailure>>;
+};
+
+/**
+ * Returns the first step from which the server has reported Ceph's stored bytes, or `toMs` if there is none. It
+ * searches the recorded versions, which also show an upgrade that happened while Rollcall was stopped.
+ */
+async function readStoredBytesStart(
+  history: VersionHistory,
+  fromMs: number,
+  toMs: number,
+): Promise<Result<number, StoreFailure>> {
+  let [lowMs, highMs] = [fromMs, toMs];
+  // The upgrade is usually older than the window, so its start is tried first.
+  for (let atMs = lowMs; lowMs < highMs;) {
+    const past = await history.view(atMs);
+    if (!past.ok) return past;
+    if (reportsStoredCephBytes(past.value.view.snapshot.cluster)) highMs = atMs;
+    else lowMs = atMs + GROWTH_STEP_MS;
+    atMs = lowMs + Math.floor((highMs - lowMs) / GROWTH_STEP_MS / 2) * GROWTH_STEP_MS;
+  }
+  return ok(highMs);
+}
+
 export async function readGrowthRates(
-  history: Pick<HistoryReader, 'samples'>,
-  { pools }: Pick<ClusterSnapshot, 'pools'>,
+  history: Pick<HistoryReader, 'samples'> & VersionHistory,
+  { cluster, pools }: Pick<ClusterSnapshot, 'cluster' | 'pools'>,
   atMs: number,
 ): Promise<Result<GrowthRates, StoreFailure>> {
   const rates = new Map<string, number>();
   if (pools.length === 0) return ok(rates);
   // Only complete steps are read, because the current one would include samples from after `atMs`.
   const toMs = atMs - (atMs % GROWTH_STEP_MS);
+  const fromMs = toMs - WINDOW_MS;
   const metrics = pools.map(({ name }) => poolMetric(name));
-  const rows = await history.samples({ metrics, fromMs: toMs - WINDOW_MS, toMs, stepMs: GROWTH_STEP_MS });
+  const rows = await history.samples({ metrics, fromMs, toMs, stepMs: GROWTH_STEP_MS });
   if (!rows.ok) return rows;
+  // Earlier samples of these pools include the replicas, so they grew several times as fast.
+  const rescaled = new Set(
+    pools.flatMap(({ name, driver }) => (driver === 'ceph' && reportsStoredCephBytes(cluster) ? name : [])),
+  );
+  const start = rescaled.size === 0 ? ok(fromMs) : await readStoredBytesStart(history, fromMs, toMs);
+  if (!start.ok) return start;
+  const isComparable = (row: SampleRow): boolean =>
+    row.atMs >= start.value || !rescaled.has(poolOfMetric(row.metric) ?? '');
   const series = Map.groupBy(
-    rows.value.filter(({ count }) => count > 0),
+    rows.value.filter((row) => row.count > 0 && isComparable(row)),
     ({ member, metric }) => keyOf(member, poolOfMetric(metric) ?? ''),
   );
   for (const [key, samples] of series) {

@@ -10,7 +10,7 @@ const WAIT = { timeout: 30_000, interval: 100 };
 const HEALING = { 'cluster.healing_threshold': '30' };
 
 type Setup = {
-  version?: 'lxd-5.0' | 'lxd-5.21' | 'lxd-6' | 'incus-7';
+  version?: 'lxd-5.0' | 'lxd-5.21' | 'lxd-6' | 'lxd-6.10' | 'incus-7';
   certificate: 'admin' | 'viewer' | 'restricted' | 'restrictedWithProjects';
   monitoring?: ClusterConfig['monitoring'];
 };
@@ -154,13 +154,39 @@ test('uses the configured setting, live and in history, with a restricted certif
       expect.objectContaining({ ...each, quorum: expect.objectContaining(each.quorum) }),
     ),
   };
-  await waitFor(expected);
+  expect((await waitFor(expected)).findings).not.toEqual(REMOVED);
   await waitFor(expected, atNow);
   await vi.waitFor(async () => {
     const text = await metrics();
     expect(text).toMatch(/^rollcall_resilience_quorum_survives/m);
     expect(text).not.toMatch(/^rollcall_resilience_(?:instances|committed)|code="overload"/m);
   }, WAIT);
+});
+
+const REMOVED = expect.arrayContaining([expect.objectContaining({ code: 'healing-removed' })]);
+
+test('tells an operator with healing: on that LXD 6.10 no longer heals, live and in history', async () => {
+  const { get, waitFor } = await start({
+    version: 'lxd-6.10',
+    certificate: 'viewer',
+    monitoring: { healing: true },
+  });
+  const expected = {
+    instancesReadable: true,
+    healing: { state: 'off', source: 'version' },
+    findings: REMOVED,
+  };
+  await waitFor(expected);
+  await waitFor(expected, atNow);
+  expect(resultsOf(await get(ScenarioDetail, 'resilience/scenario?member=node-2'))).toEqual([
+    expect.objectContaining({ movable: 'healing-off' }),
+  ]);
+});
+
+test('knows without the option that LXD 6.10 does not heal, and gives no advice', async () => {
+  const { waitFor } = await start({ version: 'lxd-6.10', certificate: 'viewer' });
+  const { findings } = await waitFor({ healing: { state: 'off', source: 'version' } });
+  expect(findings).not.toEqual(REMOVED);
 });
 
 test('reports healing as off on LXD 5.0, and names the visible projects', async () => {

@@ -127,6 +127,32 @@ it('reports a shared pool that hangs once, keeps its figures and piles up no wor
   expect(conclusionOf(watching).open).toEqual([]);
 });
 
+it.each([
+  ['incus-7', ['metrics', 'state']],
+  ['incus-6', ['state']],
+] as const)('on %s, attributes %j to a pool that hangs', { tags: 'slow' }, async (version, polls) => {
+  const { watching, sim, pass, clock } = await poll({ version, who: 'admin' });
+  await pass(30_000);
+  await sim.control.hangPool('node-2', 'local', true);
+  const hungAtMs = clock.nowMs();
+  // Longer than a request stays open.
+  await pass(8 * MINUTE_MS);
+  const { open, verdict } = conclusionOf(watching);
+  const notices = open.filter(({ code }) => code === 'not-monitored');
+  expect(new Set(notices.map(({ params }) => params.id))).toEqual(new Set(polls));
+  for (const notice of notices)
+    expect(notice).toMatchObject({ members: ['node-2'], params: { hungPool: 'local' } });
+  expect(verdict.reasons.filter(({ text }) => !text.includes('pool local'))).toEqual([]);
+  const requests = watching.asked.filter(
+    ({ path, origin, atMs }) => atMs >= hungAtMs && origin === sim.endpoints[1] && path === '/1.0/metrics',
+  );
+  expect(requests.length <= 1).toBe(version === 'incus-7');
+
+  await sim.control.hangPool('node-2', 'local', false);
+  await pass(2 * MINUTE_MS);
+  expect(conclusionOf(watching).open).toEqual([]);
+});
+
 it('reads a member less often whose state takes as long as with Ceph', async () => {
   const { sim, watch, pass } = await startCluster({ instances: 0 });
   const watching = watch({ intervalMs, slowMs: (path) => (STATE.test(path) ? 650 : 0) });

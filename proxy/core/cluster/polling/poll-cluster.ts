@@ -320,7 +320,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       published: deps.published ?? snapshot,
       now,
     }),
-    'not-monitored': createPollSensor(failures),
+    'not-monitored': createPollSensor(failures, details),
   };
 
   publisher.publish();

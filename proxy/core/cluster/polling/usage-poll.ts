@@ -1,5 +1,6 @@
 /** Polls each member for the CPU and memory usage of its instances. */
 
+import { metricsMeasurePools } from '../../domain/server-behavior.ts';
 import { FIRST_METRICS_MS } from '../../domain/server-timings.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import { type CostlyRequests, MAX_OPEN_MS } from '../../lxd/costly-requests.ts';
@@ -13,6 +14,7 @@ import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
 import type { MemberDetails } from '../state/member-details.ts';
 import { missingExtension } from '../state/part.ts';
+import { hungPoolOf } from '../state/unread-pools.ts';
 import { coversAllProjects } from './metrics-coverage.ts';
 import { type PollEach, createPollEach, intervalAfter } from './poll-each.ts';
 import type { PollFailures } from './poll-failures.ts';
@@ -46,7 +48,7 @@ export type UsagePollDeps = {
   /** Returns the client of the metrics certificate, or null if none is configured. */
   metricsClient(): Pick<LxdClient, 'get' | 'clientFingerprint'> | null;
   endpoints: Pick<Endpoints, 'originFor'>;
-  details: Pick<MemberDetails, 'usage' | 'instances'>;
+  details: Pick<MemberDetails, 'usage' | 'instances' | 'unreadPools'>;
   snapshot(): ClusterSnapshot;
   probeIntervalMs: number;
   countMembers(): number;
@@ -110,6 +112,17 @@ export function withUsagePoll(others: PollEach<ListedMember>, deps: UsagePollDep
     const { server_name: name, url } = member;
     const origin = deps.endpoints.originFor(member);
     if (origin === null) return false;
+    const hungPool = metricsMeasurePools(snapshot().cluster)
+      ? hungPoolOf(details.unreadPools(url))
+      : undefined;
+    if (hungPool !== undefined && !isLikelyDenied()) {
+      // The request would hang too, and add to the member's work.
+      const message = `GET /1.0/metrics: not sent, because storage pool ${hungPool} does not respond`;
+      const skipped = err<Failure>({ kind: 'timeout', message });
+      deps.failures.record('metrics', name, skipped);
+      details.usage.update(name, skipped, everyMs(member), clock.nowMs());
+      return false;
+    }
     if (isLikelyDenied() && details.usage.freshMembers(clock.nowMs()).length === 0) triedAtMs = clock.nowMs();
     const metricsClient = deps.metricsClient();
     const client = metricsClient ?? deps.client;

@@ -5,9 +5,12 @@ import { CLUSTER } from '../../domain/problems/kind.ts';
 import { QUIET_POLLS, type QuietPoll, isQuietPoll } from '../../domain/problems/kinds/not-monitored.ts';
 import { RECOVERED } from '../../domain/problems/recovery.ts';
 import type { Symptom } from '../../domain/problems/sensor-reading.ts';
+import { metricsMeasurePools } from '../../domain/server-behavior.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { PollFailures } from '../polling/poll-failures.ts';
+import type { MemberDetails } from '../state/member-details.ts';
+import { hungPoolOf } from '../state/unread-pools.ts';
 import { trackReadable } from './readable.ts';
 import type { Sensor } from './sensor.ts';
 
@@ -18,7 +21,23 @@ const POLLS = Object.keys(QUIET_POLLS).filter(isQuietPoll);
 const isDenied = (poll: QuietPoll, { cluster, trust }: ClusterSnapshot): boolean =>
   poll === 'pools' && cluster.product === 'incus' && trust.grant?.kind !== 'unrestricted';
 
-export function createPollSensor(failures: Pick<PollFailures, 'of'>): Sensor {
+type Details = Pick<MemberDetails, 'unreadPools'>;
+
+/** Returns the hung pool that holds up the poll on all of these members, if there is one. */
+function blockingPool(
+  poll: QuietPoll,
+  names: readonly string[],
+  { cluster, members }: ClusterSnapshot,
+  details: Details,
+): string | undefined {
+  const measuresPools = poll === 'state' || (poll === 'metrics' && metricsMeasurePools(cluster));
+  if (!measuresPools) return undefined;
+  const failing = members.filter(({ server_name }) => names.includes(server_name));
+  const pools = new Set(failing.map(({ url }) => hungPoolOf(details.unreadPools(url))));
+  return pools.size === 1 ? [...pools][0] : undefined;
+}
+
+export function createPollSensor(failures: Pick<PollFailures, 'of'>, details: Details): Sensor {
   const readable = trackReadable();
   return (snapshot) => {
     const readableSince = readable(snapshot);
@@ -29,7 +48,12 @@ export function createPollSensor(failures: Pick<PollFailures, 'of'>): Sensor {
         return snapshot.observedAtMs - fromMs >= DELAY_MS ? [subject] : [];
       });
       if (subjects.length === 0 || isDenied(poll, snapshot)) return [];
-      const params = { id: poll, ...listParams('subjects', subjects.filter(Boolean)) };
+      const pool = blockingPool(poll, subjects, snapshot, details);
+      const params = {
+        id: poll,
+        ...listParams('subjects', subjects.filter(Boolean)),
+        ...(pool !== undefined && { hungPool: pool }),
+      };
       const members = isOfMembers ? subjects.toSorted() : [];
       return [{ subject: CLUSTER, level: 'notice', members, params, isConfirmed: true }];
     };

@@ -115,6 +115,7 @@ export function withServer(snapshot: ClusterSnapshot, server: ServerInfo, nowMs:
       product,
       serverVersion: version,
       clustered,
+      hasHealing: apiExtensions.has('cluster_healing'),
       ...(apiExtensions.has(IDENTITIES_EXTENSION) ? { hasIdentities: true } : {}),
     },
   };

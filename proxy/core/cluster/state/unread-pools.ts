@@ -26,3 +26,7 @@ export function nextUnreadPools(
     [...failures].map(([name, failed]) => [name, known.get(name) ?? { ...failed, last: lastOf(name) }]),
   );
 }
+
+/** Returns the name of a pool that does not respond, as opposed to one that returns an error. */
+export const hungPoolOf = (pools: UnreadPools): string | undefined =>
+  Object.entries(pools).find(([, { failure }]) => failure.kind === 'timeout')?.[0];

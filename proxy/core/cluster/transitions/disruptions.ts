@@ -134,6 +134,7 @@ export function trackDisruptions(
       bootedAfterMs:
         entry && !entry.input && (localBootOf(member, snapshot) ?? 0) > gapAtMs ? entry.seenAtMs : null,
       isHealed,
+      mayHeal: snapshot.cluster.hasHealing !== false,
       isDismissed: before?.cause === 'unknown' && deps.dismissed().has(disruptionId(name, before)),
       startup: before?.phase === 'starting' ? deps.states.startupOf(name, snapshot) : null,
       stoppingSince: (afterMs) => deps.states.stoppingSince(name, afterMs, snapshot),

@@ -34,7 +34,6 @@ export type PlacementRules = {
   projectGroups: 'ignore' | 'fail' | 'filter';
   hasPlacementGroups: boolean;
   hasScriptlet: boolean;
-  hasHealing: boolean;
   hasRefreshMigration: boolean;
   /**
    * The behavior when an instance has no eligible target. `skip` and `stop` differ only for a live migration,
@@ -69,6 +68,8 @@ export type PlacementRules = {
   /** The server rejects an evacuation or restore while a storage pool is unavailable on the member. */
   requiresReadyPools: boolean;
   rejectsConcurrentEvacuations: boolean;
+  /** The server rejects a restore while any member is being evacuated. */
+  rejectsRestoreInEvacuation: boolean;
 };
 
 const LXD_5_0: PlacementRules = {
@@ -83,7 +84,6 @@ const LXD_5_0: PlacementRules = {
   projectGroups: 'fail',
   hasPlacementGroups: false,
   hasScriptlet: false,
-  hasHealing: false,
   hasRefreshMigration: false,
   withoutTarget: 'skip',
   afterEvacuationError: 'skip',
@@ -97,6 +97,7 @@ const LXD_5_0: PlacementRules = {
   restoreWithoutInstances: false,
   requiresReadyPools: false,
   rejectsConcurrentEvacuations: false,
+  rejectsRestoreInEvacuation: false,
 };
 
 const LXD_5_21: PlacementRules = {
@@ -107,7 +108,6 @@ const LXD_5_21: PlacementRules = {
   autostartsOnTarget: 'unless-live',
   projectGroups: 'filter',
   hasScriptlet: true,
-  hasHealing: true,
   requiresReadyPools: true,
 };
 
@@ -127,6 +127,8 @@ const LXD_6_9: PlacementRules = {
   rejectsConcurrentEvacuations: true,
 };
 
+const LXD_6_10: PlacementRules = { ...LXD_6_9, rejectsRestoreInEvacuation: true };
+
 const INCUS_6: PlacementRules = {
   ...LXD_5_0,
   crashesOnDiskWithoutPool: false,
@@ -137,7 +139,6 @@ const INCUS_6: PlacementRules = {
   instanceGroup: 'filter',
   projectGroups: 'ignore',
   hasScriptlet: true,
-  hasHealing: true,
   withoutTarget: 'fail',
   // After an error, the remaining instances are still stopped but are not moved.
   afterEvacuationError: 'stop',
@@ -172,6 +173,8 @@ const INCUS_7_0_2: PlacementRules = {
 
 const INCUS_7_4: PlacementRules = { ...INCUS_7_0_1, hasRefreshMigration: true, withoutTarget: 'stop' };
 
+const INCUS_7_5: PlacementRules = { ...INCUS_7_4, readyOrFrozenInRestore: 'restart' };
+
 type Release = readonly [major: number, minor: number, patch: number, rules: PlacementRules];
 
 /**
@@ -182,6 +185,7 @@ const RELEASES: Record<ServerVersion['product'], { oldest: PlacementRules; later
   lxd: {
     oldest: LXD_5_0,
     later: [
+      [6, 10, 0, LXD_6_10],
       [6, 9, 0, LXD_6_9],
       [6, 8, 0, LXD_6_8],
       [6, 4, 0, LXD_6_4],
@@ -193,6 +197,7 @@ const RELEASES: Record<ServerVersion['product'], { oldest: PlacementRules; later
   incus: {
     oldest: INCUS_6,
     later: [
+      [7, 5, 0, INCUS_7_5],
       [7, 4, 0, INCUS_7_4],
       [7, 2, 0, INCUS_7_0_1],
       [7, 1, 0, INCUS_7],

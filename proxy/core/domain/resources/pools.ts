@@ -1,6 +1,7 @@
 import type { MemberPool } from '../../wire/detail.ts';
 import type { MemberMetrics, PoolSpace } from '../../wire/member-metrics.ts';
-import type { PoolTotal } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, PoolTotal } from '../../wire/snapshot.ts';
+import { reportsStoredCephBytes } from '../server-behavior.ts';
 import { share } from './usage.ts';
 
 const readAtMs = ({ lastReadAtMs = Infinity }: Pick<PoolTotal, 'lastReadAtMs'>): number => lastReadAtMs;
@@ -48,6 +49,19 @@ export function poolMetricsOf(
 /** Returns all pools of a member, the fullest first. */
 export const poolSpacesOf = ({ fullestPool, otherPools = [] }: MemberMetrics): PoolSpace[] =>
   fullestPool === null ? [] : [fullestPool, ...otherPools];
+
+/**
+ * Whether the pool's usage is Ceph's raw figure. The server's total adds only the usable free space to it, so the
+ * share is too high. It cannot be corrected, because the server does not report the number of replicas.
+ */
+export const countsReplicas = (
+  { cluster, pools }: Pick<ClusterSnapshot, 'cluster' | 'pools'>,
+  pool: string,
+): boolean =>
+  pools.some(({ name, driver }) => name === pool && driver === 'ceph') && !reportsStoredCephBytes(cluster);
+
+export const REPLICAS_NOTE =
+  "The server counts all of Ceph's replicas as used, so the true share can be lower.";
 
 /** The share that ext4 keeps for root by default. */
 export const EXT4_RESERVE = 0.05;

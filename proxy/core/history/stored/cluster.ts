@@ -45,6 +45,7 @@ export const FrameFact = z.object({
     answeringMember: textOrNull,
     clustered: z.nullable(z.boolean()),
     hasIdentities: z.exactOptional(z.literal(true)),
+    hasHealing: z.exactOptional(z.boolean()),
     uiUrl: z.exactOptional(text),
     allowWriteAccess: z.exactOptional(z.literal(true)),
     monitorsCeph: z.exactOptional(z.literal(true)),

@@ -111,11 +111,14 @@ function refusalOf(action: MaintenanceAction, member: Member, context: Context):
     context.state.members.find(({ server_name }) => server_name === name)?.unavailablePools ?? [];
   if (rules.requiresReadyPools && pool !== undefined)
     return `Pool ${pool} is unavailable on ${name}. ${product} rejects this action until the pool is ready.`;
-  if (action.kind === 'restore') return null;
+  const other = runningMaintenance(context).find(({ kind }) => kind === 'evacuate');
+  if (action.kind === 'restore')
+    return other !== undefined && rules.rejectsRestoreInEvacuation
+      ? `${describeMaintenance(other)}, and ${product} rejects a restore until that has ended.`
+      : null;
   if (action.mode === 'refresh-migrate' && !rules.hasRefreshMigration)
     return `${product} ${context.server.version} does not support the mode refresh-migrate. Use migrate.`;
   if (isLastVoter(member, context)) return `${name} is the last voter. ${product} does not evacuate it.`;
-  const other = runningMaintenance(context).find(({ kind }) => kind === 'evacuate');
   return other !== undefined && rules.rejectsConcurrentEvacuations
     ? `${describeMaintenance(other)}, and ${product} evacuates only one member at a time.`
     : null;

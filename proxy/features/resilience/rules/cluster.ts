@@ -31,7 +31,7 @@ export function indexCluster(input: ResilienceInput): IndexedCluster {
     ...input,
     instances,
     rules,
-    healing: rules.hasHealing && !input.isStandalone ? input.healing : UNSUPPORTED,
+    healing: input.canHeal && !input.isStandalone ? input.healing : UNSUPPORTED,
     hasScriptlet: rules.hasScriptlet ? input.hasScriptlet : false,
     mobilityOf(instance) {
       const mobility = mobilities.get(instance) ?? mobilityOf(instance, input, rules);

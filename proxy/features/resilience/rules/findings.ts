@@ -21,6 +21,7 @@ export const listFindings = (
   cluster: IndexedCluster,
   failures: readonly FailureScenario[],
 ): ResilienceFinding[] => [
+  ...removedHealingFindings(cluster),
   ...leaderCrashFindings(cluster, failures),
   ...voterFindings(cluster),
   ...strandedFindings(cluster),
@@ -28,6 +29,19 @@ export const listFindings = (
   ...versionFindings(cluster),
   ...poolFindings(cluster),
 ];
+
+function removedHealingFindings({ expectsRemovedHealing, server }: IndexedCluster): ResilienceFinding[] {
+  if (!expectsRemovedHealing) return [];
+  return [
+    {
+      code: 'healing-removed',
+      members: [],
+      text: `${productName(server)} ${server.version} no longer heals, although Rollcall's configuration has "healing: on". The instances of a failed member stay down.`,
+      fix: 'Plan to move the instances of a failed member yourself, and remove "healing" from the configuration.',
+      command: null,
+    },
+  ];
+}
 
 function voterFindings({ members, server }: IndexedCluster): ResilienceFinding[] {
   const voters = members.filter(({ vote }) => vote !== null);

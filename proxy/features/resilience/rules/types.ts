@@ -32,6 +32,9 @@ export type ResilienceInput = Omit<PlacementState, 'members'> & {
   /** If false, `instances` is ignored. */
   instancesReadable: boolean;
   isStandalone: boolean;
+  canHeal: boolean;
+  /** The configuration has `healing: on`, but healing was removed from the server. */
+  expectsRemovedHealing: boolean;
   /** The setting from the server or the configuration. It is ignored if the server cannot heal. */
   healing: Healing;
   poolGrowth: readonly PoolGrowth[];

@@ -120,6 +120,7 @@ export const FINDING_CODES = [
   'mixed-versions',
   'pool-filling',
   'healing-crash',
+  'healing-removed',
 ] as const;
 
 export const ResilienceFinding = z.object({

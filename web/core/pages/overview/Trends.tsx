@@ -95,5 +95,6 @@ const PoolName = ({ pool }: { pool: NonNullable<ClusterTotals['pool']> }) => (
   <>
     <UntrustedText text={pool.name} />
     <UntrustedText prefix=" on " text={pool.member} />
+    {pool.hasReplicas && ', counting replicas'}
   </>
 );

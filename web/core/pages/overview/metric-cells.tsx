@@ -3,6 +3,7 @@
 import { type ReactNode, lazy } from 'react';
 import { areInstancesLive } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
+import { countsReplicas } from '~domain/resources/pools.ts';
 import { isNearlyFull, memoryLimits, poolLimits } from '~domain/resources/thresholds.ts';
 import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
 import type { InstanceCounts } from '~wire/member-metrics.ts';
@@ -117,7 +118,8 @@ function Share({ used, limits }: { used: number; limits: UsageLimits }) {
 export function storageCell(row: MemberRow, nowMs: number): ReactNode {
   const { fullestPool: pool, poolsAtMs } = row.member.vitals;
   if (pool === null) return unknown;
-  const title = `${pool.name}: ${formatBytes(pool.usedBytes)} of ${formatBytes(pool.totalBytes)} used`;
+  const replicas = countsReplicas(row.snapshot, pool.name) ? ', counting replicas' : '';
+  const title = `${pool.name}: ${formatBytes(pool.usedBytes)} of ${formatBytes(pool.totalBytes)} used${replicas}`;
   return (
     <MetricCell row={row} nowMs={nowMs} poll="pools" atMs={poolsAtMs} title={title}>
       <Meter share={share(pool.usedBytes, pool.totalBytes)} className={BAR} />

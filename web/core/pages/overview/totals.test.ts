@@ -27,7 +27,7 @@ describe('cluster totals', () => {
     expect(totalsOf(snapshotOf({ members }), NOW_MS)).toEqual({
       load: { used: 3, total: 16, of: 2 },
       memory: { used: 32 * GIB, total: 128 * GIB, of: 2 },
-      pool: { name: 'data', member: 'node-2', used: 90, total: 100, of: 2 },
+      pool: { name: 'data', member: 'node-2', used: 90, total: 100, hasReplicas: false, of: 2 },
       instances: { running: 6, total: 8, of: 2 },
     });
   });
@@ -35,7 +35,7 @@ describe('cluster totals', () => {
   it('name no member for a remote pool', () => {
     const pools = [{ ...fullestPool, driver: 'ceph', remote: true, members: 1 }];
     const snapshot = snapshotOf({ members: [having('node-1', { fullestPool })], pools });
-    expect(totalsOf(snapshot, NOW_MS).pool).toMatchObject({ name: 'data', member: null });
+    expect(totalsOf(snapshot, NOW_MS).pool).toMatchObject({ name: 'data', member: null, hasReplicas: true });
   });
 
   it('exclude stale metrics and count the members included', () => {

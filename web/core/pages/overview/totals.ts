@@ -6,6 +6,7 @@
 import { missingInstances } from '~domain/briefing/missing-instances.ts';
 import { areInstancesLive, isReadingFresh } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
+import { countsReplicas } from '~domain/resources/pools.ts';
 import { share } from '~domain/resources/usage.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { formatCount } from '../../../lib/text/units.ts';
@@ -23,7 +24,7 @@ export type ClusterTotals = {
   load: Usage | null;
   memory: Usage | null;
   /** The fullest pool. `member` is null for a remote pool, which all members share. */
-  pool: (Usage & { name: string; member: string | null }) | null;
+  pool: (Usage & { name: string; member: string | null; hasReplicas: boolean }) | null;
   instances: Sum<{ running: number; total: number }> | null;
 };
 
@@ -75,7 +76,8 @@ const memoryOf = ({ members, rings: slowPolls }: ClusterSnapshot, nowMs: number)
     ),
   );
 
-function poolOf({ members, rings: slowPolls, pools }: ClusterSnapshot, nowMs: number): ClusterTotals['pool'] {
+function poolOf(snapshot: ClusterSnapshot, nowMs: number): ClusterTotals['pool'] {
+  const { members, rings: slowPolls, pools } = snapshot;
   const reported = members.flatMap(({ server_name: member, vitals: { fullestPool: pool, poolsAtMs } }) =>
     pool !== null && isReadingFresh(poolsAtMs, slowPolls.pools, nowMs)
       ? [{ member, name: pool.name, used: pool.usedBytes, total: pool.totalBytes }]
@@ -84,7 +86,8 @@ function poolOf({ members, rings: slowPolls, pools }: ClusterSnapshot, nowMs: nu
   const [fullest] = reported.toSorted((a, b) => share(b.used, b.total) - share(a.used, a.total));
   if (fullest === undefined) return null;
   const isRemote = pools.some(({ name, remote }) => name === fullest.name && remote === true);
-  return { ...fullest, member: isRemote ? null : fullest.member, of: reported.length };
+  const hasReplicas = countsReplicas(snapshot, fullest.name);
+  return { ...fullest, member: isRemote ? null : fullest.member, hasReplicas, of: reported.length };
 }
 
 function instancesOf(

@@ -4,6 +4,7 @@ import { trackProblems } from '../../../cluster/problems/tracker.ts';
 import type { MemberMetrics } from '../../../wire/member-metrics.ts';
 import type { ProblemRecord } from '../../../wire/problem.ts';
 import type { ClusterSnapshot, Member, PoolTotal } from '../../../wire/snapshot.ts';
+import { REPLICAS_NOTE } from '../../resources/pools.ts';
 import { DEFAULT_THRESHOLDS } from '../../resources/thresholds.ts';
 import { one, testReasons, three, two, verdictOf } from '../../testing/reasons.ts';
 import {
@@ -74,7 +75,7 @@ testReasons(
         'a remote pool',
         { ...with3(pool(920, 'ceph'), pool(930, 'ceph'), {}), pools: [total({})] },
         'notice',
-        'Storage pool ceph is 93% full.',
+        `Storage pool ceph is 93% full. ${REPLICAS_NOTE}`,
       ],
       [
         'a pool assumed to be shared because all members report similar usage',
@@ -378,3 +379,18 @@ describe('a pool whose file system reserves space', () => {
     });
   });
 });
+
+it.each([
+  ['lxd', '6.9', 'ceph', true],
+  ['incus', '7.5.1', 'ceph', true],
+  ['lxd', '6.10.2', 'ceph', false],
+  ['lxd', '6.9', 'cephfs', false],
+] as const)(
+  'says whether %s %s counts the replicas of a %s pool',
+  (product, serverVersion, driver, isSaid) => {
+    const cluster = { ...snapshotOf().cluster, product, serverVersion };
+    const { reasons } = verdictOf({ ...with3(pool(960, 'ceph')), cluster, pools: [total({ driver })] });
+    expect(reasons).toMatchObject([{ level: 'degraded', text: expect.stringContaining('96% full') }]);
+    expect(reasons[0]?.text.includes('replicas')).toBe(isSaid);
+  },
+);

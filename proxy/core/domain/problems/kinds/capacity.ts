@@ -11,7 +11,7 @@ import { isReadingFresh } from '../../freshness.ts';
 import { isEvacuatedByOperator } from '../../maintenance/maintenance.ts';
 import { hasNoRoute } from '../../members/member-status.ts';
 import { isZfsCache } from '../../resources/member-memory.ts';
-import { EXT4_RESERVE, poolSpacesOf } from '../../resources/pools.ts';
+import { EXT4_RESERVE, REPLICAS_NOTE, countsReplicas, poolSpacesOf } from '../../resources/pools.ts';
 import { hasOwnLimits, memoryLimits, poolLimits } from '../../resources/thresholds.ts';
 import { memoryShare, percentOf, share } from '../../resources/usage.ts';
 import { MINUTE_MS } from '../../time.ts';
@@ -40,8 +40,9 @@ function poolTitle(group: ProblemGroup): string {
   return `Storage pool ${group.first.subject.name} is ${state}${place}`;
 }
 
-function describeReserve(group: ProblemGroup): string | undefined {
-  const { reservedPercent, isOutOfSpace, isEstimated } = group.first.params;
+function explainUsage(group: ProblemGroup): string | undefined {
+  const { reservedPercent, isOutOfSpace, isEstimated, hasReplicas } = group.first.params;
+  if (hasReplicas === true) return REPLICAS_NOTE;
   if (isEstimated === true)
     return `It counts as almost full, because ext4 reserves another ${percentOf(EXT4_RESERVE)}% by default.`;
   const percent = Math.round(reservedPercent ?? 0);
@@ -176,8 +177,13 @@ export const poolFull: ProblemKind = {
   detect: (situation) =>
     [...Map.groupBy(freshPools(situation), ({ pool }) => pool.name)].flatMap(([name, reports]) => {
       const limits = poolLimits(situation.snapshot, name);
-      if (isShared(name, reports, situation.snapshot))
-        return findUsage({ kind: 'pool', name, member: null }, Math.max(...reports.map(usedShare)), limits);
+      if (isShared(name, reports, situation.snapshot)) {
+        const used = Math.max(...reports.map(usedShare));
+        const findings = findUsage({ kind: 'pool', name, member: null }, used, limits);
+        return countsReplicas(situation.snapshot, name)
+          ? findings.map((each) => ({ ...each, params: { ...each.params, hasReplicas: true } }))
+          : findings;
+      }
       return reports.flatMap((report) =>
         findLocalUsage(report, limits, situation).map((finding): Finding =>
           canReadPools(report.member, situation) ? finding : { ...finding, state: 'unobserved' },
@@ -209,8 +215,8 @@ export const poolFull: ProblemKind = {
     Math.round(params.reservedPercent ?? 0),
   ],
   title: poolTitle,
-  detail: describeReserve,
-  sentence: (group) => [`${poolTitle(group)}.`, describeReserve(group) ?? []].flat().join(' '),
+  detail: explainUsage,
+  sentence: (group) => [`${poolTitle(group)}.`, explainUsage(group) ?? []].flat().join(' '),
   nextStep: ({ subject: { name, member } }) =>
     `Delete unused snapshots, images or volumes in pool ${name}${member === null ? '' : ` on ${member}`}, or enlarge it.`,
 };

@@ -44,6 +44,15 @@ export const notMonitored: ProblemKind = {
   name: nameOf,
   wording: { present: is('not monitored'), past: was('not monitored'), resolved: is('monitored again') },
   groupBy: ({ key }) => key,
-  sentence: ({ first }) => `${capitalize(nameOf(first))} is not monitored, because Rollcall cannot read it.`,
-  nextStep: () => "Check the daemon's log for the error.",
+  sentence({ first }) {
+    const pool = textParam(first, 'hungPool');
+    const cause = pool === '' ? 'Rollcall cannot read it' : `storage pool ${pool} does not respond`;
+    return `${capitalize(nameOf(first))} is not monitored, because ${cause}.`;
+  },
+  nextStep(problem) {
+    const pool = textParam(problem, 'hungPool');
+    return pool === ''
+      ? "Check the daemon's log for the error."
+      : `Check the disks or the storage service behind pool ${pool}.`;
+  },
 };

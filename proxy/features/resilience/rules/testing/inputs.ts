@@ -45,6 +45,8 @@ export const inputOf = (
   instancesReadable: true,
   isStandalone: false,
   poolGrowth: [],
+  canHeal: server !== 'LXD 5.0',
+  expectsRemovedHealing: false,
   ...healing('on'),
   ...options,
 });

@@ -34,7 +34,10 @@ function useFigures(): Record<ChartKey, [value: string, detail: string] | null> 
   return {
     load: load && [formatShare(share(load.used, load.total)), `of ${formatCount(load.total)} threads`],
     memory: memory && [formatShare(share(memory.used, memory.total)), `of ${formatBytes(memory.total)}`],
-    storage: pool && [formatShare(share(pool.used, pool.total)), pool.name],
+    storage: pool && [
+      formatShare(share(pool.used, pool.total)),
+      pool.hasReplicas ? `${pool.name}, counting replicas` : pool.name,
+    ],
     latency: probe.state === 'answering' ? [probe.word, ''] : null,
   };
 }

@@ -1,4 +1,5 @@
 import type { UseQueryResult } from '@tanstack/react-query';
+import { REPLICAS_NOTE, countsReplicas } from '~domain/resources/pools.ts';
 import { isNearlyFull, poolLimits } from '~domain/resources/thresholds.ts';
 import { currentUnavailable } from '~domain/resources/unavailable.ts';
 import { share } from '~domain/resources/usage.ts';
@@ -73,6 +74,7 @@ function Pool({ pool: { name, pool, remote, space, inodes, lastReadAtMs }, total
           </p>
         )}
         <p className="text-sm text-faint">{describePoolScope(shared, total)}</p>
+        {countsReplicas(view.snapshot, name) && <p className="text-sm text-soft">{REPLICAS_NOTE}</p>}
         {isUnread && (
           <p className="text-sm text-soft">
             The figures are from {formatDuration(Math.max(0, nowMs - lastReadAtMs))} ago.
