@@ -25,7 +25,7 @@ const INSTANCES = Object.entries(HOSTS).flatMap(([member, names]) =>
 );
 
 const SETUP: Setup = {
-  version: 'lxd-6',
+  version: 'lxd-6.10',
   access: 'viewer',
   members: 3,
   instances: INSTANCES,
@@ -33,6 +33,9 @@ const SETUP: Setup = {
   runsOn: 'node-1',
   disorder: { maxDelayMs: 0, bootS: 4, haltS: 3 },
 };
+
+/** LXD 6.9 is the last release that heals. */
+const WITH_HEALING: Partial<Setup> = { version: 'lxd-6', healing: true };
 
 const event = (title: string, steps: Step[], setup: Partial<Setup> = {}): Event => ({
   title,
@@ -97,7 +100,7 @@ export const VARIANTS: Readonly<Record<string, Event>> = {
       { kind: 'acknowledge', atS: 180 },
       { kind: 'restore', atS: 400, member: 'node-3' },
     ],
-    { healing: true },
+    WITH_HEALING,
   ),
   'reboot-long-threshold': event(
     'A host is rebooted, with cluster.offline_threshold=120',
@@ -144,7 +147,7 @@ export const VARIANTS: Readonly<Record<string, Event>> = {
   'healing-short': event(
     'A host that was healed returns within a minute',
     [powerCut(['node-3'], 90), { kind: 'restore', atS: 220, member: 'node-3' }],
-    { healing: true },
+    WITH_HEALING,
   ),
   'healing-unseen': event(
     'A host is healed while Rollcall is not running',
@@ -153,7 +156,7 @@ export const VARIANTS: Readonly<Record<string, Event>> = {
       powerCut(['node-3'], 300),
       { kind: 'restore', atS: 400, member: 'node-3' },
     ],
-    { healing: true },
+    WITH_HEALING,
   ),
   'partition-of-leader': event(
     'The leader is partitioned, with Rollcall outside the cluster',

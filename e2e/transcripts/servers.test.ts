@@ -1,4 +1,4 @@
-/** The transcripts describe LXD 6. The same event must read the same on the other servers. */
+/** The transcripts describe LXD 6.10. The same event must read the same on the other servers. */
 
 import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -6,7 +6,7 @@ import { allViolations } from '../simulation/output.ts';
 import { Runner } from '../simulation/runner.ts';
 import { EVENTS, VARIANTS } from './events.ts';
 
-const SERVERS = ['lxd-5.21', 'incus-7'] as const;
+const SERVERS = ['lxd-5.21', 'lxd-6', 'incus-7'] as const;
 
 type Difference = {
   event: string;
@@ -27,14 +27,21 @@ const DIFFERENCES: readonly Difference[] = [
   {
     event: 'upgrade',
     servers: ['lxd-5.21'],
-    committed: endOfUpgrade('LXD 6.10'),
+    committed: endOfUpgrade('LXD 6.10.2'),
     instead: endOfUpgrade('LXD 5.21.8'),
     reason: 'The server is upgraded to another version.',
   },
   {
     event: 'upgrade',
+    servers: ['lxd-6'],
+    committed: endOfUpgrade('LXD 6.10.2'),
+    instead: endOfUpgrade('LXD 6.10'),
+    reason: 'The server is upgraded to another version.',
+  },
+  {
+    event: 'upgrade',
     servers: ['incus-7'],
-    committed: endOfUpgrade('LXD 6.10'),
+    committed: endOfUpgrade('LXD 6.10.2'),
     instead: endOfUpgrade('Incus 7.4'),
     reason: 'The server is another product.',
   },
