@@ -18,13 +18,9 @@ export const memberRecovery: ProblemKind['recovery'] = byMember((member, situati
   const condition = memberCondition(member, snapshot, nowMs);
   const isResponding = probeStatusOf(probe, snapshot, nowMs).state === 'answering';
   if (condition === 'planned') return { outcome: 'maintenance' };
-  // The upgrade stands for this restart, as it does for those that follow it.
-  if (
-    member.upgrade === 'waiting' &&
-    isDaemonOnly(member.disruption?.outage) &&
-    (since?.atMs ?? 0) >= (snapshot.upgrade?.since.atMs ?? 0)
-  )
-    return { outcome: 'superseded', params: WITHDRAWN };
+  // The upgrade takes over from the restart that began it.
+  if (member.upgrade === 'waiting' && isDaemonOnly(member.disruption?.outage))
+    return { outcome: 'superseded' };
   // The first probes fail before Rollcall can tell that its own host may be the cause.
   if (since?.atMs === probe.since.atMs && isHidden(member, snapshot, nowMs))
     return { outcome: 'superseded', params: WITHDRAWN };
