@@ -98,7 +98,14 @@ function powerLossIsMeasured({ frames, incidents, uptime }: Evidence, reboot: Re
   check('rebooted', member, toMs);
   const hasUptimes = before.view?.snapshot.rings.state.status === 'ok';
   const isTotal = down.every(({ truth }) => truth.members.every(({ isHostUp }) => !isHostUp));
-  if (hasUptimes && isTotal && before.truth.members.length > 1) check('cluster-down', null, toMs);
+  const voters = before.truth.members.filter(({ isVoter }) => isVoter).map(({ name }) => name);
+  // Hosts boot one after another, and the cluster stays down until most of its voters have.
+  const powered = frames.find(
+    (frame) =>
+      frame.atMs >= toMs && 2 * voters.filter((name) => !isHostDown(frame, name)).length > voters.length,
+  );
+  if (hasUptimes && isTotal && powered && before.truth.members.length > 1)
+    check('cluster-down', null, powered.atMs);
 }
 
 /** Applies to a short reboot without other faults, whose messages could not be told apart from its own. */
