@@ -153,13 +153,7 @@ function openDue(problems: readonly TrackedProblem[], { afterMs, nowMs }: Moment
     (problem.subject.kind === 'member' && failing.has(problem.subject.name))
       ? 'outage'
       : problem.cause;
-  // An outage of the whole cluster hides a member's earlier one, which must not restart the delay.
-  const hasClusterOutage = problems.some((each) => isPending(each) && isClusterOutage(each));
-  const isHidden = (problem: TrackedProblem): boolean =>
-    hasClusterOutage && isMemberOutage(problem) && !problem.isOpen && problem.status === 'unobserved';
-  const dueGroups = new Set(
-    problems.filter((each) => (isPending(each) || isHidden(each)) && leftMs(each) <= 0).map(groupOf),
-  );
+  const dueGroups = new Set(problems.filter((each) => isPending(each) && leftMs(each) <= 0).map(groupOf));
   return problems.map((problem) =>
     isPending(problem) && dueGroups.has(groupOf(problem)) && leftMs(problem) <= afterMs
       ? revise({ ...problem, isOpen: true }, problem.isFlapping ? 'flapping' : 'began')
@@ -264,13 +258,29 @@ function findEnded(
   return isJoining && ended.length === open.size ? [] : ended;
 }
 
-/** A problem gets a new key when its subject is renamed, or a restart turns out to be an upgrade. Neither delays it. */
-function keepingDelay(problem: TrackedProblem, superseded: readonly TrackedProblem[]): TrackedProblem {
-  const old = superseded.find(
-    ({ code, startedAtMs }) =>
-      (code === problem.code || problem.key === UPGRADE_KEY) && startedAtMs === problem.startedAtMs,
-  );
-  return old === undefined ? problem : { ...problem, firstSeenMs: old.firstSeenMs };
+/**
+ * Only a recovery stops the delay. A rename, an upgrade or an outage of the whole cluster can replace or hide a
+ * waiting problem. The problems that are waiting then take over the time that it has waited.
+ */
+function withInheritedDelays(
+  problems: readonly TrackedProblem[],
+  before: readonly TrackedProblem[],
+  afterMs: number,
+): TrackedProblem[] {
+  const wasPending = new Set(before.filter(isPending).map(({ key }) => key));
+  const startByDelay = new Map<number, number>();
+  for (const problem of problems) {
+    const isReplaced = problem.status === 'unobserved' || problem.outcome === 'superseded';
+    if (!isReplaced || !wasPending.has(problem.key)) continue;
+    const delayMs = delayOf(problem, afterMs);
+    startByDelay.set(delayMs, Math.min(problem.firstSeenMs, startByDelay.get(delayMs) ?? Infinity));
+  }
+  return problems.map((problem) => {
+    const firstSeenMs = isPending(problem) ? startByDelay.get(delayOf(problem, afterMs)) : undefined;
+    return firstSeenMs !== undefined && firstSeenMs < problem.firstSeenMs
+      ? { ...problem, firstSeenMs }
+      : problem;
+  });
 }
 
 const asEnded = (problem: TrackedProblem, nowMs: number): EndedProblem => ({
@@ -312,15 +322,12 @@ export function track(
   const revisions = new Map(before.map(({ key, revision }) => [key, revision]));
   const isChanged = ({ key, revision, follows }: TrackedProblem): boolean =>
     revision > (revisions.get(key) ?? 0) && follows === null;
-  const superseded = before.filter(
-    (each) => isPending(each) && records.get(each.key)?.end?.outcome === 'superseded',
-  );
   const orphans = new Set([...records.values()].flatMap((each) => (isOrphan(each, before) ? each.key : [])));
   const added = [...records.values()]
     .filter((record) => !revisions.has(record.key) && (isNotified(record) || orphans.has(record.key)))
     .filter(({ state, causedBy }) => state === 'present' || causedBy !== undefined)
     .toSorted((a, b) => a.key.localeCompare(b.key, 'en', { numeric: true }))
-    .map((record) => keepingDelay(fromRecord(record, nowMs), superseded));
+    .map((record) => fromRecord(record, nowMs));
   // When a cluster returns, its members appear one by one. Each gets the delay, as if it had just failed.
   // An upgrade hides its members in the same way.
   const hasClusterOutage = before.some(
@@ -339,7 +346,8 @@ export function track(
     )
     .map((problem) => update(problem, records.get(problem.key), nowMs, orphans.has(problem.key)))
     .map((problem) => settle(clampTimes(problem, nowMs), moment));
-  const opened = withLateUpgrade(openDue([...updated, ...added], moment), records, moment);
+  const current = withInheritedDelays([...updated, ...added], before, afterMs);
+  const opened = withLateUpgrade(openDue(current, moment), records, moment);
   const all = withConsequences(opened, records, nowMs);
 
   // The first snapshots after Rollcall's start can be incomplete.
