@@ -46,6 +46,7 @@ const INTEGRATION_FILES = [
   'e2e/contract/lxd.contract.ts',
   'e2e/simulation/simulation.test.ts',
   'e2e/transcripts/released-webhooks.test.ts',
+  'e2e/transcripts/blackouts.test.ts',
   'e2e/transcripts/second-faults.test.ts',
   'e2e/transcripts/servers.test.ts',
   'e2e/transcripts/upgrades.test.ts',

@@ -122,6 +122,15 @@ export const VARIANTS: Readonly<Record<string, Event>> = {
     { version: 'incus-7', access: 'admin' },
   ),
   'power-cut-all-hosts': event('All hosts lose power', [powerCut(Object.keys(HOSTS), 180)]),
+  'power-cut-staggered': event('All hosts lose power, and return one by one', [
+    powerCut(['node-1'], 45),
+    powerCut(['node-3'], 100),
+    powerCut(['node-2'], 130),
+  ]),
+  'power-cut-straggler': event(
+    'All hosts lose power, and the last one returns two minutes after the second',
+    [powerCut(['node-1'], 45), powerCut(['node-3'], 100), powerCut(['node-2'], 220)],
+  ),
   'partition-after-outage': event('A host is partitioned just after its outage has been resolved', [
     powerCut(['node-3'], 90),
     partition(135),

@@ -87,6 +87,9 @@ const DATABASE = {
   host: text,
   gateway: text,
   hidden: names,
+  /** Set on an unreachable cluster if Rollcall's host has booted without a clean shutdown. */
+  crashedHost: text,
+  silentHosts: names,
   wasRefused: flag,
   hasOneMember: flag,
   domain: text,

@@ -133,6 +133,12 @@ const leftStoppedOn = ({ instances, watch }: InstanceFindingsDeps, member: strin
     .filter((each) => each.reason?.kind === 'planned-work' && isWatched(each, watch()))
     .map(qualifiedName);
 
+const lastRunningOf = ({ instances, watch }: InstanceFindingsDeps): string[] =>
+  instances
+    .lastKnown()
+    .filter((each) => isRunningStatus(each.lastKnown?.status ?? each.status) && isWorkload(each, watch()))
+    .map(qualifiedName);
+
 /** Returns the evidence that concerns problems which have already ended. */
 function lateEvidenceOf({
   states,
@@ -256,6 +262,7 @@ export function deriveInstanceFindings(
         ...lateEvidenceOf(deps),
         workloads: observe && workloadsOf(deps, awaited, observe, snapshot),
         leftStopped: (member) => leftStoppedOn(deps, member),
+        lastRunning: () => lastRunningOf(deps),
         unread: watched.map(qualifiedName).toSorted(),
         unwatched: new Set([...unwatched, ...stillDown].map(qualifiedName)),
       },

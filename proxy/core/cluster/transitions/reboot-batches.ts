@@ -62,7 +62,9 @@ function withOwnGap(
 function isSettled(member: Member, snapshot: ClusterSnapshot, records: readonly InstanceRecord[]): boolean {
   const { server_name: name, disruption, probe, host } = member;
   if ((probe.observedAtMs ?? Infinity) < snapshot.watchedSinceMs) return false;
-  if (disruption?.phase === 'away') return disruption.outage?.backAtMs === null;
+  // Only the uptime of Rollcall's own host shows whether the others went down with it.
+  if (disruption?.phase === 'away')
+    return disruption.outage?.backAtMs === null && !disruption.outage.withRollcall;
   if (disruption?.phase !== 'starting') return true;
   return (
     disruption.quietAtMs !== null &&

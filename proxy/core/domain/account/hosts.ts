@@ -1,6 +1,7 @@
 /** Says what happened to a host, so that titles, messages and summaries agree on it. */
 
 import type { Account, AccountProblem } from '../../wire/account.ts';
+import type { Span } from '../../wire/span.ts';
 import { isMemberOutage } from '../problems/record.ts';
 
 export const isHostOutage = (problem: AccountProblem): boolean =>
@@ -13,6 +14,15 @@ export const hasRebooted = ({ subject }: AccountProblem, { rebooted }: Account):
 
 /** Whether Rollcall runs on the host, and went down with it. */
 export const isOwnReboot = ({ params }: AccountProblem): boolean => typeof params.gapFromMs === 'number';
+
+/** Whether an outage that the uptimes revealed was still going on when Rollcall started and found another one. */
+export const revealsStartOf = (
+  past: Pick<Span, 'startedAtMs' | 'endedAtMs'>,
+  found: Pick<Span, 'startedAtMs' | 'witnessed'>,
+): boolean =>
+  !found.witnessed &&
+  past.startedAtMs <= found.startedAtMs &&
+  found.startedAtMs <= (past.endedAtMs ?? Infinity);
 
 /** A host has failed only if it fell silent without stopping its instances, or took Rollcall down uncleanly. */
 export function hostEventOf(problem: AccountProblem, account: Account): 'rebooted' | 'shut down' | 'failed' {

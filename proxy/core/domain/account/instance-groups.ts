@@ -59,7 +59,7 @@ export function groupOfUnseen(
   known: readonly InstanceGroup[],
   projects: readonly string[] | null,
 ): InstanceGroup[] {
-  if (problem.code !== 'cut-off' || problem.state !== 'present') return [];
+  if (problem.state !== 'present') return [];
   const listed = new Set(tally(known.filter(({ endedAtMs }) => endedAtMs === null)).names);
   const all = instancesIn(problem, 'unseen', projects);
   const instances = all.instances.filter((each) => !listed.has(qualifiedName(each)));

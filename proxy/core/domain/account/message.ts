@@ -7,6 +7,7 @@ import { is } from '../problems/kind.ts';
 import { areAllDaemonsDown } from '../problems/kinds/access.ts';
 import { describeDoubt } from '../problems/kinds/database.ts';
 import { workloadDown } from '../problems/kinds/workload.ts';
+import { followsCrash, ownCrashOf } from '../problems/own-crash.ts';
 import { nameList } from '../problems/phrases.ts';
 import { reasonsOf } from '../problems/reasons.ts';
 import { isMemberOutage } from '../problems/record.ts';
@@ -15,10 +16,11 @@ import { type Clause, leading, paragraph, words } from '../text/clause.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { timeRange } from '../text/time-range.ts';
 import { isOpenSpan } from './account.ts';
-import { isHostOutage, isNamedReboot, isOwnReboot, isShutdown } from './hosts.ts';
+import { isHostOutage, isNamedReboot, isOwnReboot, isShutdown, revealsStartOf } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
 import { stepsOf } from './next-step.ts';
 import { actorClauses, endClauses, instanceResults, movedClause } from './outcome.ts';
+import { isClusterOutage } from './seriousness.ts';
 import { NO_SPARE_VOTER } from './spare-voters.ts';
 import type { Title } from './title.ts';
 import {
@@ -166,6 +168,7 @@ function describeProblems(
     return `No changes to the cluster are possible since ${start}.`;
   if (areAllDaemonsDown(first) && !first.flapping)
     return `The members began to refuse connections at ${start}.`;
+  if (followsCrash(first) && title?.keys.has(first.key) && !first.flapping) return '';
   if (first.code === 'cut-off' && title?.keys.has(first.key) && !first.flapping)
     return `This began at ${start}. ${describeDoubt(first)}`;
   if (first.code === 'healed') {
@@ -193,7 +196,9 @@ function describeProgress(account: Account, context: MessageContext): string[] {
   );
   const ends = endsOf(account).filter(
     (each) =>
-      each.state !== 'superseded' && !(isMemberOutage(each) && evacuated.includes(each.subject.member ?? '')),
+      each.state !== 'superseded' &&
+      !(each.code === 'cluster-down' && account.ended.some(isClusterOutage)) &&
+      !(isMemberOutage(each) && evacuated.includes(each.subject.member ?? '')),
   );
   const isInTitle = ({ key }: AccountProblem): boolean => context.title?.keys.has(key) === true;
   const moved = movedClause(account);
@@ -234,6 +239,18 @@ function describeVoters({ spareVoters, ended }: Account, { situation }: MessageC
     : 'The cluster database works, but no other voter may fail.';
 }
 
+/** An outage that Rollcall found when it started again may have the same cause as the crash of its own host. */
+function describeOwnCrash(outages: readonly AccountProblem[], { situation, time }: MessageContext): string {
+  const crash = situation && ownCrashOf(situation);
+  if (!crash) return '';
+  const { lastSeenAtMs, since: found, bootAtMs } = crash.outage;
+  const isOfGap = ({ witnessed, startedAfterMs, startedAtMs }: AccountProblem): boolean =>
+    !witnessed && startedAtMs >= lastSeenAtMs && (startedAfterMs ?? startedAtMs) <= found.atMs;
+  return outages.some(isOfGap)
+    ? `${crash.host}, which runs Rollcall, went down at ${time(lastSeenAtMs)} without a clean shutdown, and had booted by ${time(bootAtMs ?? found.atMs)}.`
+    : '';
+}
+
 function describeOpen(account: Account, context: MessageContext): string[] {
   const { cluster, hosts, down, affected, others } = topicsOf(account);
   const isNews = (problems: Alike): number => Number(problems.some(({ key }) => context.news?.has(key)));
@@ -255,6 +272,7 @@ function describeOpen(account: Account, context: MessageContext): string[] {
       account,
       context,
     ),
+    account.ended.some(followsCrash) ? '' : describeOwnCrash([...cluster, ...failures].flat(), context),
     ...cluster.map((each) => describeProblems(each, account, context)),
     ...byCause.slice(0, MAX_GROUPS).map((each) => describeHosts(each, affected, context)),
     ...describeAffected(affected, failures),
@@ -297,8 +315,15 @@ export function describeEnded(account: Account, { time, title }: MessageContext)
     !(isMemberOutage(each) && each.witnessed && !isShutdown(each)) &&
     each.params.isUnclean !== true &&
     account.instances.some(({ member }) => member === each.subject.member);
+  // The uptimes give the whole length of an outage of which Rollcall saw only the end.
+  const isMeasured = (each: AccountProblem): boolean =>
+    account.ended.some((other) =>
+      other.code === 'rebooted'
+        ? other.subject.member === each.subject.member && isMemberOutage(each) && revealsStartOf(other, each)
+        : other.code === 'cluster-down' && isClusterOutage(each) && revealsStartOf(other, each),
+    );
   const ends = account.ended.filter(
-    (each) => !isInstanceOutage(each) && each.state !== 'superseded' && !isInTitle(each),
+    (each) => !isInstanceOutage(each) && each.state !== 'superseded' && !isInTitle(each) && !isMeasured(each),
   );
   const isBound = ({ endedAfterMs, code }: AccountProblem): boolean =>
     endedAfterMs !== undefined && code !== 'rebooted' && code !== 'cluster-down';

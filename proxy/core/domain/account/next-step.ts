@@ -91,9 +91,13 @@ function startStep(problem: AccountProblem, startable: readonly AccountProblem[]
 function toInvestigate({ ended, instances }: Account): readonly AccountProblem[] {
   const observed = ended.filter(({ code }) => !('detectPast' in KINDS[code]));
   if (observed.length === 0) return ended;
-  // After a crash of its own host, Rollcall can be back before the daemon, and observe the end of the same outage.
-  const crash = ended.find(({ params, causedBy }) => params.isUnclean === true && causedBy === undefined);
+  // After a crash of its own host, Rollcall can be back before the daemons, and observe the end of the same outage.
+  const crash = ended.find(
+    ({ code, params, causedBy }) =>
+      code === 'cluster-down' || (params.isUnclean === true && causedBy === undefined),
+  );
   if (crash === undefined || instances.some(({ endedAtMs }) => endedAtMs === null)) return [];
+  if (crash.code === 'cluster-down') return [crash];
   const isSameOutage = (each: AccountProblem): boolean =>
     isMemberOutage(each) && each.subject.member === crash.subject.member && !each.recurred;
   return observed.every(isSameOutage) ? [crash] : [];

@@ -5,6 +5,7 @@ import { countSubjects, predicateOf } from '../problems/describe.ts';
 import { type Predicate, did, is, textParam } from '../problems/kind.ts';
 import { areAllDaemonsDown } from '../problems/kinds/access.ts';
 import { isInState } from '../problems/kinds/member-phase.ts';
+import { crashTitle, followsCrash } from '../problems/own-crash.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
 import { UPGRADE_KEY, isMemberOutage } from '../problems/record.ts';
 import { usersClause } from '../resources/pool-users.ts';
@@ -59,6 +60,13 @@ function problemPart(problems: Alike, predicate = currentPredicate(problems[0]))
   const { kind } = problems[0].subject;
   const brief = length === 1 ? full : words(`${length} ${kind}s ${predicate[1]}`);
   return { keys: problems.map(({ key }) => key), full: length > MAX_NAMES ? brief : full, brief };
+}
+
+function clusterPart(problems: Alike): Part {
+  const [part, [first]] = [problemPart(problems), problems];
+  return followsCrash(first) && !first.flapping
+    ? { ...part, full: named(crashTitle(first)), brief: named(crashTitle(first, 0)) }
+    : part;
 }
 
 const instancePart = (
@@ -164,7 +172,8 @@ function openParts(account: Account, { news, maxInstanceNames = MAX_NAMES }: Tit
   const [leading, following] = shutdowns.length > 0 ? [[...failures, ...shutdowns], []] : [[], failures];
   const stopped = lost.length > 0 ? [downPart(lost, account, maxNames)] : [];
   return [
-    ...[...cluster, ...returning].map((each) => problemPart(each)),
+    ...cluster.map(clusterPart),
+    ...returning.map((each) => problemPart(each)),
     ...leading.map((each) => hostPart(each, isOld(each))),
     ...(stopping.length > 0 ? [countPart([...down, ...stopping])] : stopped),
     ...following.map((each) => hostPart(each, isOld(each))),

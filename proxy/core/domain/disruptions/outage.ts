@@ -174,12 +174,12 @@ function withRestart(
 }
 
 /** Rollcall's last write dates a power failure that it shared. */
-function withCrash(outage: Outage, { crash }: MemberObservation): Outage {
+function withCrash(outage: Outage, { crash, localBootAtMs }: MemberObservation): Outage {
   if (crash === null || outage.withRollcall || outage.lastSeenAtMs > crash.atMs) return outage;
   const { atMs, isOwnHost, ownBootAtMs } = crash;
   const earliestBootMs = isOwnHost ? atMs : Math.max(atMs, (ownBootAtMs ?? Infinity) - BOOT_SPREAD_MS);
   const hasBootedToo =
-    (outage.bootAtMs ?? 0) >= earliestBootMs && (isOwnHost || outage.lastSeenAtMs === atMs);
+    (outage.bootAtMs ?? localBootAtMs ?? 0) >= earliestBootMs && (isOwnHost || outage.lastSeenAtMs === atMs);
   // An instance that runs Rollcall can be healed while its old host is still down.
   if (!hasBootedToo && !(isOwnHost && outage.contact === 'silent' && outage.backAtMs === null)) return outage;
   return {

@@ -33,6 +33,8 @@ export type InstanceEvidence = {
   unwatched?: ReadonlySet<string>;
   /** Returns the names of the watched instances that the member's evacuation has stopped. */
   leftStopped?(member: string): string[];
+  /** Returns the names of the instances that were running when they were last read, and must come back. */
+  lastRunning?(): string[];
   /** By member. Null until the instances have been listed. */
   workloads: ReadonlyMap<string, Workload> | null;
 };

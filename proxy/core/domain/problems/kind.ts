@@ -58,7 +58,7 @@ export type ProblemKind = {
   /** Problems of one level share a sentence unless this returns different values. */
   groupBy?(problem: Detected): unknown;
   /** Replaces the clause from `wording` on the pages, if a figure matters at a glance. */
-  title?(group: ProblemGroup): string;
+  title?(group: ProblemGroup): string | undefined;
   /** The line below that title, if `sentence` would repeat it. */
   detail?(group: ProblemGroup, situation: Situation): string | undefined;
   /** The sentence in the verdict, or null if the page states the problem elsewhere. */

@@ -6,8 +6,8 @@ import { isDaemonDown } from '../../../core/domain/account/topics.ts';
 import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
 import { isHostSilent } from '../../../core/domain/disruptions/outage.ts';
 import { areAllDaemonsDown } from '../../../core/domain/problems/kinds/access.ts';
+import { followsCrash } from '../../../core/domain/problems/own-crash.ts';
 import {
-  DATABASE_KEY,
   UNREACHABLE_KEY,
   UPGRADE_KEY,
   isMemberOutage,
@@ -17,6 +17,7 @@ import type { Situation } from '../../../core/domain/problems/situation.ts';
 import { MINUTE_MS } from '../../../core/domain/time.ts';
 import type { LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { AccountProblem } from '../../../core/wire/account.ts';
+import type { ProblemRecord } from '../../../core/wire/problem.ts';
 import type { Member } from '../../../core/wire/snapshot.ts';
 import { accountOfTracked, asObserved, isSideEffect, toAccountProblem } from './tracked-account.ts';
 import { isDamped } from './tracked-problem.ts';
@@ -48,18 +49,23 @@ const healsNothing = ({ code, subject }: TrackedProblem, open: readonly TrackedP
   !open.some((each) => each.code === 'workload-down' && each.subject.member === subject.member);
 
 /**
- * The message about a host that cannot reach the others has named them and their instances. That they were really
- * down gives the reader nothing new to do.
+ * The message about a host that cannot reach the others, as after its own crash, has named them and their instances.
+ * That they were really down gives the reader nothing new to do.
  */
-const confirmsDoubt = (
+function confirmsDoubt(
   problem: TrackedProblem,
   sentKeys: ReadonlySet<string>,
   situation: Situation | null,
-): boolean =>
-  sentKeys.has(DATABASE_KEY) &&
-  (isMemberOutage(problem) || problem.code === 'workload-down') &&
-  situation?.snapshot.cluster.ownHost !== undefined &&
-  (situation.snapshot.problems ?? []).some((record) => beganWithDatabase(problem.startedAtMs, record));
+): boolean {
+  const { cluster, problems = [] } = situation?.snapshot ?? {};
+  const hasHidden = (record: ProblemRecord): boolean =>
+    followsCrash(record) ? !problem.witnessed : beganWithDatabase(problem.startedAtMs, record);
+  return (
+    (isMemberOutage(problem) || problem.code === 'workload-down') &&
+    cluster?.ownHost !== undefined &&
+    problems.some((record) => sentKeys.has(record.key) && hasHidden(record))
+  );
+}
 
 /** Records that a message reported the member's host as up, so that its later loss is notified. */
 const daemonStepOf = ({ server_name }: Member): string => `daemon/${server_name}`;
@@ -122,9 +128,12 @@ export function decideNews(before: LastSent | undefined, view: ChannelView, mome
       ),
     );
   const urgent = [
-    ...added.filter(
-      ({ causedBy, code }) => causedBy === undefined || code === 'workload-down' || code === 'electing',
-    ),
+    // The hosts of a cluster that returns are about to start their instances.
+    ...added
+      .filter(({ follows }) => follows !== UNREACHABLE_KEY)
+      .filter(
+        ({ causedBy, code }) => causedBy === undefined || code === 'workload-down' || code === 'electing',
+      ),
     ...view.revised,
     ...withLostHost,
     ...steps.filter(

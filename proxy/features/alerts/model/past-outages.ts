@@ -1,9 +1,10 @@
 /** Reports the outages that were over when they were recorded, such as a fast reboot, in one notification. */
 
+import { revealsStartOf } from '../../../core/domain/account/hosts.ts';
 import { isClusterOutage, worstSeverity } from '../../../core/domain/account/seriousness.ts';
 import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
 import { isFault } from '../../../core/domain/problems/interval.ts';
-import { coversReboot } from '../../../core/domain/problems/kinds/reboots.ts';
+import { CLUSTER_DOWN_KEY, coversReboot } from '../../../core/domain/problems/kinds/reboots.ts';
 import {
   endOf,
   isRetrospective,
@@ -31,8 +32,11 @@ import type { Recipient } from './routing.ts';
 import { type EndedProblem, fromRecord, isPending } from './tracking.ts';
 import { describeAlert, wordPastOutages } from './wording.ts';
 
-/** How long an outage waits for a problem that is about to open an incident, so that they share it. */
+/** How long an outage waits until everything runs again, or until there is an incident that it can join. */
 const MAX_WAIT_MS = MINUTE_MS;
+
+const isUnsettled = (records: readonly ProblemRecord[]): boolean =>
+  records.some((each) => isOpenProblem(each) && (isFault(each) || each.code === 'workload-down'));
 
 /** Returns the outages to report now, and the new value of `state.reported`. */
 export function findPastOutages(
@@ -47,11 +51,13 @@ export function findPastOutages(
       .map(({ key }) => key),
   );
   const reported = records.filter((each) => open.has(each.key) || known.has(occurrenceId(each)));
+  const mustWait =
+    problems.some(isPending) || (isUnsettled(records) && !problems.some(({ isOpen }) => isOpen));
   const added = records
     .filter((each) => isRetrospective(each) && !known.has(occurrenceId(each)))
     // Only the stored state says whether the previous process has reported it.
     .filter(({ seenAtMs }) => !isStateUnread || seenAtMs >= watchedSinceMs)
-    .filter(({ seenAtMs }) => nowMs - seenAtMs >= MAX_WAIT_MS || !problems.some(isPending));
+    .filter(({ seenAtMs }) => nowMs - seenAtMs >= MAX_WAIT_MS || !mustWait);
   // A failure just after the boot continues the outage, whose message then omits the instances' downtime.
   const isOmitted = ({ subject }: ProblemRecord): boolean =>
     records.some(
@@ -94,13 +100,27 @@ const needsEnd = ({ type }: Recipient): boolean => type === 'webhook' || type ==
 
 /** Returns an empty text if nothing is left to do after an outage that was over when it was found. */
 export function describeOutlook(records: readonly ProblemRecord[], { instances }: SlowPolls): string {
-  if (records.some((each) => isOpenProblem(each) && (isFault(each) || each.code === 'workload-down')))
-    return 'Not everything is running again yet.';
+  if (isUnsettled(records)) return 'Not everything is running again yet.';
   return instances.status === 'ok' ? '' : 'Rollcall cannot see whether the instances are running again.';
 }
 
 export const pastOutageId = (cluster: string, outages: readonly EndedProblem[]): string =>
   idOf(cluster, ...outages.map(({ key, startedAtMs }) => `${key} ${startedAtMs}`));
+
+/** Whether the incident is about the same failure, so that its next message covers the outage. */
+function isPartOfIncident(outage: EndedProblem, { open, ended }: Dispatch): boolean {
+  const isBlackout = outage.key === CLUSTER_DOWN_KEY || outage.causedBy === CLUSTER_DOWN_KEY;
+  const isStraggler = (each: TrackedProblem): boolean =>
+    isBlackout && isMemberOutage(each) && !each.witnessed && each.startedAtMs >= outage.startedAtMs;
+  return (
+    open.some((each) => each.key === memberDownKey(outage.subject.member) || isStraggler(each)) ||
+    [...open, ...ended].some(
+      (each) =>
+        (isClusterOutage(each) && revealsStartOf(outage, each)) ||
+        beganWithDatabase(outage.startedAtMs, { key: each.key, since: { atMs: each.startedAtMs } }),
+    )
+  );
+}
 
 export function notifyPastOutages(
   all: readonly EndedProblem[],
@@ -108,17 +128,7 @@ export function notifyPastOutages(
   outlook: string,
 ): { alerts: Alert[]; messages: Addressed[] } {
   const { incident, channels } = dispatch;
-  // The next message about the outage that the host took part in covers its reboot.
-  const known = [...dispatch.open, ...dispatch.ended].map(({ key, startedAtMs }) => ({
-    key,
-    since: { atMs: startedAtMs },
-  }));
-  const outages = all.filter(
-    ({ isSilenced, startedAtMs, subject }) =>
-      !isSilenced &&
-      !dispatch.open.some(({ key }) => key === memberDownKey(subject.member)) &&
-      !known.some((each) => beganWithDatabase(startedAtMs, each)),
-  );
+  const outages = all.filter((each) => !each.isSilenced && !isPartOfIncident(each, dispatch));
   if (outages.length === 0) return { alerts: [], messages: [] };
   const alert: Alert = {
     id: pastOutageId(incident.cluster, outages),

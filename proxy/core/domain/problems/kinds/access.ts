@@ -17,6 +17,7 @@ import { paragraph } from '../../text/clause.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Described, Detected, Finding } from '../finding.ts';
 import { CLUSTER, type Predicate, type ProblemKind, did, has, is, seenAt, was } from '../kind.ts';
+import { crashAdvice, crashParams, crashTitle, followsCrash } from '../own-crash.ts';
 import { namesOf, singularOrPlural } from '../phrases.ts';
 import { UNREACHABLE_KEY, memberDownKey } from '../record.ts';
 import { RECOVERED, byMemberList, isListReadable } from '../recovery.ts';
@@ -202,6 +203,7 @@ export const unreachable: ProblemKind = {
         params: {
           ...refusalOf(situation),
           ...gatewayOf(situation),
+          ...crashParams(situation),
           ...(situation.snapshot.members.length === 1 && { hasOneMember: true }),
         },
         since: sinceResponse(lastResponseTime(situation.snapshot), situation.snapshot),
@@ -217,6 +219,7 @@ export const unreachable: ProblemKind = {
   cause: ({ subject: { member } }) => (member === null ? 'cluster-unreachable' : 'member-down'),
   notifies: 'faults',
   label: 'unreachable',
+  title: ({ first }) => (followsCrash(first) ? crashTitle(first) : undefined),
   name: ({ params }) =>
     params.wasRefused === true ? (params.hasOneMember === true ? 'the daemon' : 'all daemons') : undefined,
   wording: {
@@ -235,7 +238,9 @@ export const unreachable: ProblemKind = {
       standaloneSentence(group, situation) ?? unreachableText(snapshot, lastResponseTime(snapshot), nowMs)
     );
   },
-  nextStep({ params }) {
+  nextStep(problem) {
+    const { params } = problem;
+    if (followsCrash(problem)) return crashAdvice(problem);
     if (typeof params.gateway === 'string') return `Check ${params.gateway} and the network path to it.`;
     const [daemons, servers, stayDown] =
       params.hasOneMember === true

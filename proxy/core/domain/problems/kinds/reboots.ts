@@ -14,7 +14,7 @@ import { UNREACHABLE_KEY, isWithdrawn, memberDownKey } from '../record.ts';
 import { atOnce } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
 
-const CLUSTER_DOWN_KEY = 'cluster/down';
+export const CLUSTER_DOWN_KEY = 'cluster/down';
 
 const retrospective: Pick<ProblemKind, 'detect' | 'recovery' | 'notifies' | 'sentence'> = {
   detect: () => [],

@@ -1,0 +1,65 @@
+/** All hosts lose power, and boot in any order. */
+
+import { afterAll, expect, test } from 'vitest';
+import { allViolations } from '../simulation/output.ts';
+import { Runner } from '../simulation/runner.ts';
+import type { Setup, Step } from '../simulation/scenario.ts';
+import { EVENTS } from './events.ts';
+
+const runner = new Runner();
+afterAll(() => runner.close());
+
+/** The seconds after which node-1, node-2 and node-3 boot. */
+const powerCuts = (bootsS: number[]): Step[] =>
+  bootsS.map((forS, index) => ({ kind: 'power-loss', atS: 10, members: [`node-${index + 1}`], forS }));
+
+async function play(steps: Step[], overrides: Partial<Setup> = {}) {
+  const { setup } = EVENTS['reboot']?.scenario ?? expect.unreachable();
+  const result = await runner.run({ seed: 1, setup: { ...setup, ...overrides }, steps, transcribe: true });
+  expect(allViolations(1, result)).toEqual([]);
+  const sections = result.transcript?.split(/^## /m) ?? [];
+  expect(sections.filter((section) => section.startsWith('Incident:'))).toHaveLength(1);
+  return (sections.find((section) => section.startsWith('Chat\n')) ?? '').split(/^- /m).slice(1);
+}
+
+test.each([
+  { order: 'within 8 s', bootsS: [40, 40, 48], count: 1 },
+  { order: 'with one straggler', bootsS: [40, 40, 140], count: 2 },
+  { order: "with Rollcall's host in the middle", bootsS: [70, 40, 100], count: 2 },
+  { order: "with Rollcall's host last", bootsS: [100, 40, 70], count: 1 },
+])(
+  'hosts that boot $order are one incident with the crash and the power supply',
+  async ({ bootsS, count }) => {
+    const chat = await play(powerCuts(bootsS));
+    expect(chat).toHaveLength(count);
+    expect(chat[0]).toContain('without a clean shutdown');
+    expect(chat.at(-1)).toMatch(/resolved.+10 instances.+power supply/s);
+  },
+);
+
+test('the first message names the silent hosts without access to the instances', async () => {
+  const chat = await play(powerCuts([45, 130, 100]), { version: 'incus-7', access: 'restricted' });
+  expect(chat).toEqual([
+    expect.stringContaining('node-2 and node-3 do not respond'),
+    expect.stringContaining('power supply'),
+  ]);
+});
+
+test.each([
+  ['is no member', powerCuts([45, 130, 100]), { runsOn: undefined }],
+  [
+    'shut down cleanly',
+    [45, 130, 100].map((forS, index): Step => ({
+      kind: 'reboot',
+      atS: 10,
+      member: `node-${index + 1}`,
+      forS,
+    })),
+    {},
+  ],
+])("the advice about the network stays if Rollcall's host %s", async (_host, steps, setup) => {
+  const chat = await play(steps, setup);
+  expect(chat).toHaveLength(3);
+  expect(chat[0]).toContain("Check the network from Rollcall's host");
+  expect(chat.join()).not.toMatch(/uncleanly|clean shutdown/);
+});
