@@ -121,7 +121,7 @@ test.each([
   [
     'extra',
     'colour: blue',
-    '8: clusters[0].colour: unknown option; use name, id, endpoints, clientCert, clientKey, serverCert, serverFingerprint, serverCa, serverName, members, labels, actions, metrics, allowWriteAccess, ignore, uiUrl, runsOn, watch, visibleUserKeys, thresholds, healing, maintenance, ceph',
+    '8: clusters[0].colour: unknown option; use name, id, endpoints, clientCert, clientKey, serverCert, serverFingerprint, serverCa, serverName, members, labels, actions, metrics, allowWriteAccess, ignore, uiUrl, runsOn, watch, visibleUserKeys, thresholds, healing, offlineThreshold, maintenance, ceph',
   ],
 ])('rejects %s written as "%s"', (field, line, problem) => {
   // Add a leading line, so that an incorrect line number cannot match by chance.

@@ -73,6 +73,8 @@ export const DATABASE_DEADLINE_MS = 35 * SECOND_MS;
 export const ROUTINE_RESTART_MS = 20 * SECOND_MS;
 /** The last one also migrates the database. The limit is Rollcall's choice, and allows for a large one. */
 export const UPGRADE_RESTART_MS = 10 * MINUTE_MS;
+/** The snap follows an upgrade within 30 s (lxd/cluster/upgrade.go), so a member that takes this long needs an operator. */
+export const SNAP_FOLLOWS_MS = MINUTE_MS;
 
 // Clocks
 

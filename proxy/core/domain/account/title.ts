@@ -252,7 +252,9 @@ function endedPart(account: Account, news: TitleOptions['news']): Part | undefin
   // The instances with a problem of their own were the last ones down.
   const last = started.filter(({ problem }) => problem !== undefined);
   if (started.length > 0) return instancePart(last.length > 0 ? last : started, is('running again'));
-  return groups[0] && problemPart(groups[0]);
+  if (groups[0]) return problemPart(groups[0]);
+  const kept = inState(account, 'kept-running');
+  return kept.length > 0 ? instancePart(kept, did('kept running')) : undefined;
 }
 
 function join(parts: readonly Part[], form: 'full' | 'brief'): Title {

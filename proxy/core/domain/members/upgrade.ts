@@ -6,11 +6,13 @@
 import type { Since } from '../../wire/since.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { Upgrade, UpgradeRole } from '../../wire/upgrade.ts';
+import { refusesConnections } from '../database/cut-off.ts';
 import { isDatabaseFailing, isMemberListCurrent } from '../database/reachability.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { isDaemonOnly, isHostSilent } from '../disruptions/outage.ts';
 import { ELECTION_LIMIT_MS, UPGRADE_RESTART_MS } from '../server-timings.ts';
 import { hasNoRoute, isSilence } from './member-status.ts';
+import { DETECTION_MS } from './reboot.ts';
 
 /** Since LXD 5.21.4 and 6.4, the message of a Blocked member compares its version with the others. */
 const NEWER = /\bis newer than\b/;
@@ -69,7 +71,24 @@ type Evidence = UpgradeObservation & {
   renewed: Member[];
   /** Two versions have been seen to work side by side. */
   isCompatible: boolean;
+  /** Rollcall has no route to a member that is not Blocked, so no probe would show that it waits. */
+  mayWaitUnseen: boolean;
 };
+
+/**
+ * Whether a member of Incus waits with a version that none has reported. The versions of the others, which may
+ * work side by side, are then all outdated.
+ */
+function hasUnseenVersion({ snapshot, previous }: UpgradeObservation): boolean {
+  const { members, cluster } = snapshot;
+  if (cluster.product !== 'incus' || members.every(({ status }) => status !== 'Blocked')) return false;
+  const hasWaited = (member: Member): boolean =>
+    previous(member)?.upgrade === 'waiting' || member.disruption?.outage?.acceptingAtMs !== undefined;
+  const waiting = members.filter((each) => each.status === 'Online' && accepts(each) && hasWaited(each));
+  const sinceMs = Math.min(...waiting.map(({ probe }) => probe.since.atMs));
+  const hasFollower = members.some(({ probe }) => probe.state === 'answering' && probe.since.atMs > sinceMs);
+  return waiting.length > 0 && !hasFollower;
+}
 
 function newestOf(
   before: Upgrade | undefined,
@@ -95,7 +114,8 @@ function evidenceOf(before: Upgrade | undefined, observed: UpgradeObservation): 
   const { snapshot, previous, currentVersion } = observed;
   const { members, cluster, parts } = snapshot;
   const isLxd = cluster.product !== 'incus';
-  const newest = newestOf(before, observed);
+  const isUnseen = hasUnseenVersion(observed);
+  const newest = isUnseen ? undefined : newestOf(before, observed);
   const renewed = newest === undefined ? [] : members.filter((each) => currentVersion(each) === newest);
   const renewedAtMs = Math.min(...renewed.map(({ probe }) => probe.since.atMs));
   const isListed = (status: string): boolean => members.some((each) => each.status === status);
@@ -113,7 +133,8 @@ function evidenceOf(before: Upgrade | undefined, observed: UpgradeObservation): 
     isListedMixed: isListed('Blocked') && !(isLxd && isListed('Online')) && !isListOutdated,
     newest,
     renewed,
-    isCompatible: isOldSeenSince || wasCompatible,
+    isCompatible: !isUnseen && (isOldSeenSince || wasCompatible),
+    mayWaitUnseen: members.some(({ status, probe }) => status === 'Online' && hasNoRoute(probe)),
   };
 }
 
@@ -131,15 +152,19 @@ function listedAs(
 function isWaiting(member: Member, evidence: Evidence): boolean {
   const { previous, currentVersion, isLxd, isListedMixed, isCompatible, snapshot } = evidence;
   const [listed, role] = [listedAs(member, evidence), previous(member)?.upgrade];
-  if (isLxd && listed === 'newer') return !isHostSilent(member);
+  // The list can show a new daemon before the probe does. After that, one that refuses connections has exited.
+  const hasExited =
+    refusesConnections(member) && snapshot.observedAtMs - member.statusSince.atMs > DETECTION_MS;
+  if (isLxd && listed === 'newer') return !isHostSilent(member) && !hasExited;
   // Without a leader, LXD 6 responds only to a request that does not return the version.
   if (responds(member))
     return role === 'waiting' && currentVersion(member) === null && !hasNoRoute(member.probe);
   if (!accepts(member) || isCompatible) return false;
   if (role === 'waiting' || listed === 'newer') return true;
   // Evacuated and Offline hide Blocked, and so does a list from before the restart.
-  if (role === undefined) return listed === undefined && (isListedMixed || isRestarting(member));
-  return role === 'restarting' && (listed === undefined || snapshot.parts.members.status !== 'ok');
+  const hasList = snapshot.parts.members.status === 'ok';
+  if (role === undefined) return listed === undefined && ((isListedMixed && hasList) || isRestarting(member));
+  return role === 'restarting' && (listed === undefined || !hasList);
 }
 
 function isOutdated(member: Member, evidence: Evidence): boolean {
@@ -148,6 +173,7 @@ function isOutdated(member: Member, evidence: Evidence): boolean {
   if (isLxd && listed === 'older') return true;
   if (newest !== undefined && member.probe.version !== null && role !== 'waiting')
     return member.probe.version !== newest;
+  if (listed === 'newer' && hasNoRoute(member.probe)) return false;
   return listed === 'older' || role === 'outdated' || role === 'restarting';
 }
 
@@ -202,8 +228,10 @@ function phaseOf(roles: UpgradeDecision['roles'], evidence: Evidence): Upgrade['
   const { before, snapshot, isLxd, isListedMixed, isCompatible, newest, renewed } = evidence;
   if (isLxd && isListedMixed) return 'waiting';
   if (before !== undefined && !areAllProbed(snapshot)) return before.phase;
-  if (!isCompatible && (renewed.length > 0 || before?.phase === 'starting')) return phaseAtEnd(evidence);
+  if (!isCompatible && (renewed.length > 0 || before?.phase === 'starting'))
+    return phaseAtEnd(evidence) ?? (isListedMixed ? 'working' : undefined);
   if ([...roles.values()].includes('waiting')) return 'waiting';
+  if (isListedMixed && evidence.mayWaitUnseen && !isCompatible) return 'waiting';
   // A member that is Offline may still be Blocked.
   const isAnyLeft = [...roles].some(
     ([{ status }, role]) =>
@@ -214,14 +242,14 @@ function phaseOf(roles: UpgradeDecision['roles'], evidence: Evidence): Upgrade['
   return isCompatible ? 'working' : (before?.phase ?? 'working');
 }
 
-function startOf(roles: UpgradeDecision['roles'], { snapshot, previous }: Evidence): Since {
+function startOf(roles: UpgradeDecision['roles'], { snapshot, previous, before }: Evidence): Since {
   const { members, observedAtMs: atMs, watchedSinceMs } = snapshot;
   const newer = members.filter((each) => roles.get(each) === 'waiting' || roles.get(each) === 'upgraded');
   const blocked = members.flatMap(({ status, statusSince }) => (status === 'Blocked' ? statusSince : []));
   const witnessed = members.every((each) => (previous(each)?.probe.observedAtMs ?? 0) >= watchedSinceMs);
-  const [first = { atMs, witnessed }] = [...restartsOf(newer, atMs), ...blocked].toSorted(
-    (a, b) => a.atMs - b.atMs,
-  );
+  const waiting = newer.filter((each) => roles.get(each) === 'waiting');
+  const starts = before ? restartsOf(waiting, atMs) : [...restartsOf(newer, atMs), ...blocked];
+  const [first = { atMs, witnessed }] = starts.toSorted((a, b) => a.atMs - b.atMs);
   return first;
 }
 

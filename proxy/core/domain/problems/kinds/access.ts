@@ -12,7 +12,7 @@ import { failureLabel, hasNoRoute } from '../../members/member-status.ts';
 import { isStandalone } from '../../members/standalone.ts';
 import { diagnoseUnreachable, isHostUp } from '../../members/unreachable.ts';
 import { isUpgradeDisruptive } from '../../members/upgrade.ts';
-import { UPGRADE_RESTART_MS } from '../../server-timings.ts';
+import { ROUTINE_RESTART_MS, SNAP_FOLLOWS_MS, UPGRADE_RESTART_MS } from '../../server-timings.ts';
 import { paragraph } from '../../text/clause.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Described, Detected, Finding } from '../finding.ts';
@@ -43,7 +43,12 @@ export function accessFailure(situation: Situation): ReasonCode | null {
 
 /** No member responds while the last outdated ones are replaced. A silent host or a longer outage has another cause. */
 function isLastRestartOfUpgrade({ snapshot, nowMs }: Situation): boolean {
-  const isRecent = nowMs - (lastResponseTime(snapshot) ?? -Infinity) <= UPGRADE_RESTART_MS;
+  const silentMs = nowMs - (lastResponseTime(snapshot) ?? -Infinity);
+  // Several daemons restart together only while the snap follows. The last one can take long to migrate the database.
+  const isRecent =
+    snapshot.members.filter(refusesConnections).length > 1
+      ? silentMs <= ROUTINE_RESTART_MS && nowMs - (snapshot.upgrade?.since.atMs ?? 0) <= SNAP_FOLLOWS_MS
+      : silentMs <= UPGRADE_RESTART_MS;
   return isUpgradeDisruptive(snapshot) && isRecent && !snapshot.members.some(isHostSilent);
 }
 

@@ -5,6 +5,7 @@ import { memberCondition } from '../../conditions.ts';
 import { isHidden } from '../../database/cut-off.ts';
 import { hasRejoinedSince, isDaemonOnly } from '../../disruptions/outage.ts';
 import { awaitsHeartbeat, hasNoRoute, probeStatusOf } from '../../members/member-status.ts';
+import { ROUTINE_RESTART_MS } from '../../server-timings.ts';
 import type { Described, Finding } from '../finding.ts';
 import { type Predicate, type ProblemKind, has, is, subjectOf, was } from '../kind.ts';
 import { downSince } from '../phrases.ts';
@@ -18,9 +19,11 @@ export const memberRecovery: ProblemKind['recovery'] = byMember((member, situati
   const condition = memberCondition(member, snapshot, nowMs);
   const isResponding = probeStatusOf(probe, snapshot, nowMs).state === 'answering';
   if (condition === 'planned') return { outcome: 'maintenance' };
-  // The upgrade takes over from the restart that began it.
-  if (member.upgrade === 'waiting' && isDaemonOnly(member.disruption?.outage))
-    return { outcome: 'superseded' };
+  if (member.upgrade === 'waiting' && isDaemonOnly(member.disruption?.outage)) {
+    // The upgrade takes over from the restarts that began it. A later outage was one of its own.
+    const isLater = (since?.atMs ?? 0) - (snapshot.upgrade?.since.atMs ?? nowMs) > ROUTINE_RESTART_MS;
+    return isLater ? 'recovering' : { outcome: 'superseded' };
+  }
   // The first probes fail before Rollcall can tell that its own host may be the cause.
   if (since?.atMs === probe.since.atMs && isHidden(member, snapshot, nowMs))
     return { outcome: 'superseded', params: WITHDRAWN };

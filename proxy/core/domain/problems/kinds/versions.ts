@@ -6,7 +6,6 @@ import type { Member } from '../../../wire/snapshot.ts';
 import type { Upgrade } from '../../../wire/upgrade.ts';
 import { isDatabaseFailing } from '../../database/reachability.ts';
 import { GRACE_MS } from '../../disruptions/grace.ts';
-import { isFresh } from '../../freshness.ts';
 import { countOf, listParams, namesIn } from '../../instances/instance-lists.ts';
 import {
   areAllProbed,
@@ -15,9 +14,10 @@ import {
   isUpgradeDisruptive,
   membersIn,
 } from '../../members/upgrade.ts';
+import { SNAP_FOLLOWS_MS } from '../../server-timings.ts';
 import { paragraph } from '../../text/clause.ts';
 import { formatDuration } from '../../text/duration.ts';
-import { HOUR_MS, MINUTE_MS } from '../../time.ts';
+import { HOUR_MS } from '../../time.ts';
 import type { Described, Finding } from '../finding.ts';
 import { CLUSTER, type Predicate, type ProblemKind, did, is, subjectOf, was } from '../kind.ts';
 import {
@@ -34,13 +34,13 @@ import type { Situation } from '../situation.ts';
 import { accessFailure } from './access.ts';
 import { serverMessages, withUnusualStatus } from './unknown-status.ts';
 
-/** The snap follows within 30 s (lxd/cluster/upgrade.go), so a member that takes longer needs an operator. */
-const STALLED_MS = MINUTE_MS;
 /** An upgrade that takes longer has been forgotten, even if the cluster works. */
 const OVERDUE_MS = HOUR_MS;
 
 const namesOfAll = (members: readonly Member[]): string[] => members.map(({ server_name }) => server_name);
 const leftOf = ({ snapshot }: Situation): Member[] => membersIn(snapshot, 'outdated', 'restarting');
+/** Before LXD 5.21.4 and 6.4, the list does not say which side a Blocked member is on. */
+const isUndecided = ({ status, upgrade }: Member): boolean => status === 'Blocked' && upgrade === undefined;
 const isUpgrade = ({ subject }: Described): boolean => subject.member === null;
 const isStalled = ({ params }: Described): boolean => params.isStalled === true;
 
@@ -65,23 +65,31 @@ function findUpgrade(upgrade: Upgrade, situation: Situation): Finding[] {
   const failure = accessFailure(situation);
   // Another problem says why the cluster cannot be read.
   if (failure !== null && failure !== 'blocked' && failure !== 'list-failing') return [];
-  const level =
-    failure === 'blocked' && !isFresh(snapshot.parts.members, snapshot, nowMs) ? 'unknown' : 'degraded';
+  const level = failure === 'blocked' ? 'unknown' : 'degraded';
   const { since } = upgrade;
   if (upgrade.phase === 'starting') return [{ ...finding, level, since, state: 'recovering' }];
   // Once it needs an operator, it keeps naming the members that are left.
   const wasStalled = snapshot.problems?.some(
     (each) => each.key === UPGRADE_KEY && isOpenProblem(each) && isStalled(each),
   );
-  const isHeldUp = wasStalled === true || nowMs - upgrade.progressAtMs >= STALLED_MS;
+  const isHeldUp = wasStalled === true || nowMs - upgrade.progressAtMs >= SNAP_FOLLOWS_MS;
   const waiting = membersIn(snapshot, 'waiting');
+  const involved = snapshot.members.filter(
+    (each) => isUndecided(each) || (each.upgrade ?? 'upgraded') !== 'upgraded',
+  );
   const waitingSince = earliestSince(waiting, ({ probe }) =>
     probe.state === 'silent' ? probe.since : undefined,
   );
   const overdue =
     leftOf(situation).length > 0 && nowMs - (waitingSince?.atMs ?? nowMs) >= OVERDUE_MS ? waiting : [];
   return [
-    { ...finding, level, since, ...(isHeldUp && { params: stalledParams(situation) }) },
+    {
+      ...finding,
+      members: namesOfAll(involved),
+      level,
+      since,
+      ...(isHeldUp && { params: stalledParams(situation) }),
+    },
     ...overdue.map((member): Finding => ({
       subject: subjectOf(member),
       level: 'degraded',
@@ -142,7 +150,7 @@ function describeVersions({ snapshot }: Situation): string {
 function describeProgress(situation: Situation, isImpactStated: boolean): string {
   const { snapshot, product, nowMs } = situation;
   const [waiting, outdated] = [membersIn(snapshot, 'waiting'), membersIn(snapshot, 'outdated')];
-  const restarting = membersIn(snapshot, 'restarting');
+  const [restarting, undecided] = [membersIn(snapshot, 'restarting'), snapshot.members.filter(isUndecided)];
   const [version, other] = new Set(outdated.map(({ probe }) => probe.version));
   const oldVersion = version && other === undefined ? `${product} ${version}` : 'the older version';
   const impact = `, and ${singularOrPlural(waiting, 'serves', 'serve')} no requests until all members do`;
@@ -153,6 +161,7 @@ function describeProgress(situation: Situation, isImpactStated: boolean): string
     outdated.length === 0
       ? ''
       : `${namesOf(outdated)} still ${singularOrPlural(outdated, 'runs', 'run')} ${oldVersion}.`,
+    undecided.length === 0 ? '' : `${namesWithBe(undecided)} blocked.`,
     restarting.length === 0 ? '' : `The daemon is down on ${namesOf(restarting)}.`,
     isDatabaseFailing(snapshot, nowMs) ? 'The cluster database does not respond.' : '',
   );
