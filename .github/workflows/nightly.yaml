@@ -32,11 +32,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The percentage of runs that may fail: the measured rate, plus three standard deviations of 200 seeds.
-        # The limit for class (a) follows from the rate in docs/problems.md.
+        # `allow` is the percentage of runs that may fail, and `harmful` the number that may be harmful if they are
+        # known failures. Each is the expected figure, plus three standard deviations of 200 seeds.
         include:
-          - { profile: main, allow: 17 }
-          - { profile: clock, allow: 32 }
+          - { profile: main, allow: 21, harmful: 8 }
+          - { profile: clock, allow: 35, harmful: 8 }
     steps:
       - uses: actions/checkout@v5
         with:
@@ -44,7 +44,7 @@ jobs:
       # Git and npm expect the checkout to belong to the current user.
       - run: chown --recursive root .
       # Each run has its own 200 seeds, and a rerun repeats them.
-      - run: npm run simulate -- --brief --profile ${{ matrix.profile }} --allow ${{ matrix.allow }} --seeds "${GITHUB_RUN_NUMBER}0001..${GITHUB_RUN_NUMBER}0200"
+      - run: npm run simulate -- --brief --profile ${{ matrix.profile }} --allow ${{ matrix.allow }} --harmful ${{ matrix.harmful }} --seeds "${GITHUB_RUN_NUMBER}0001..${GITHUB_RUN_NUMBER}0200"
 
   bench:
     runs-on: ubuntu-24.04

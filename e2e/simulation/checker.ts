@@ -27,11 +27,16 @@ export type RunLog = {
   messages: { receivedAtMs: number; message: AlertMessage }[];
   /** What the operator saw before starting each maintenance run. */
   plans: MaintenancePlan[];
+  /** When the operator began to repair what the steps had left broken. */
+  repairStartedAtMs: number;
   repairedAtMs: number;
 };
 
+/** How long a false OK or a silence lasted after its deadline. If the repair ended it, it could have lasted forever. */
+export type Lapse = { durationMs: number; lastsUntilRepair: boolean };
+
 /** `kind` is the invariant and the check in it that failed, such as `no-false-green/green/member`. */
-export type Violation = { kind: string; atMs: number; message: string };
+export type Violation = { kind: string; atMs: number; message: string; lapse?: Lapse };
 
 export type InvariantResult = { invariant: string; applied: number; violations: Violation[] };
 

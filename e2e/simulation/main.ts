@@ -1,13 +1,14 @@
 /** `npm run simulate`. Exits with 1 after a violation, and with 2 if the command line is invalid. */
 
 import { existsSync } from 'node:fs';
-import { harmOf } from './check/harm.ts';
 import type { InvariantResult } from './checker.ts';
 import { scenarioOf } from './generate.ts';
 import { type SimulateOptions, USAGE, parseOptions } from './options.ts';
 import {
   failureLines,
   harmLines,
+  harmfulKindsOf,
+  harmfulLines,
   kindsOf,
   messageLine,
   scenarioLines,
@@ -16,16 +17,15 @@ import {
   violationLines,
   violationsOf,
 } from './output.ts';
-import { documentedPercent, findRegressions } from './regressions.ts';
+import { type RunFindings, findRegressions } from './regressions.ts';
 import type { RunResult } from './run.ts';
 import { RUN_COMPLETES, Runner } from './runner.ts';
-import { loadScenario, saveScenario } from './scenario-file.ts';
+import { loadKnownFailures, loadScenario, saveScenario } from './scenario-file.ts';
 import type { Scenario } from './scenario.ts';
 import { shrink } from './shrink.ts';
 
 type Run = { scenario: Scenario; result: RunResult };
-type RunSummary = {
-  seed: number;
+type RunSummary = RunFindings & {
   invariants: InvariantResult[];
   messageCounts: number[];
   durationMs: number;
@@ -63,6 +63,9 @@ async function report(run: Run, options: SimulateOptions, runner?: Runner): Prom
   const messageCounts = run.result.messages.map(({ length }) => length);
   return {
     seed: run.scenario.seed,
+    gateway: run.scenario.setup.gateway,
+    kinds: kindsOf(invariants),
+    harmful: harmfulKindsOf(invariants),
     invariants,
     messageCounts,
     durationMs: run.result.endedAtMs - run.result.startedAtMs,
@@ -115,23 +118,20 @@ async function main(options: SimulateOptions): Promise<number> {
 function summarize(runs: RunSummary[], { invariant, allow }: SimulateOptions): number {
   const results = runs.flatMap(({ invariants }) => invariants);
   const minutes = Math.round(runs.reduce((sum, { durationMs }) => sum + durationMs, 0) / 60_000);
-  const kinds = runs.map(({ invariants }) => kindsOf(invariants));
+  const kinds = runs.map((run) => run.kinds);
   const failed = kinds.filter(({ length }) => length > 0).length;
   const totals = `Runs: ${runs.length}. Failed: ${failed}. Cluster time: ${minutes} min. Real time: ${Math.round(process.uptime())} s.`;
   print([
     ...summaryLines(results),
     '',
     ...harmLines(kinds),
+    ...harmfulLines(runs),
     '',
     messageLine(runs.flatMap(({ messageCounts }) => messageCounts)),
     totals,
   ]);
   if (allow !== undefined) {
-    for (const { seed, invariants } of runs.toSorted((a, b) => a.seed - b.seed)) {
-      const missed = kindsOf(invariants).filter((kind) => harmOf(kind) === 'a');
-      if (missed.length > 0) print([`Seed ${seed} is of class (a): ${missed.join(', ')}`]);
-    }
-    const regressions = findRegressions(kinds, allow, documentedPercent());
+    const regressions = findRegressions(runs, allow, loadKnownFailures());
     print(regressions);
     if (regressions.length > 0) return 1;
   } else if (failed > 0) return 1;

@@ -6,6 +6,15 @@ test('includes both ends of a range of seeds', () => {
 });
 
 test.each([
+  ['--allow 17', 0],
+  ['--allow 17 --harmful 3', 3],
+])('reads the limits of a batch from %s', (flags, harmfulRuns) => {
+  expect(parseOptions(`--seed 1 ${flags}`.split(' '))).toMatchObject({
+    value: { allow: { failedPercent: 17, harmfulRuns } },
+  });
+});
+
+test.each([
   '--brief',
   '--seed x',
   '--seeds 5..3',
@@ -15,6 +24,9 @@ test.each([
   '--seed 1 --real other',
   '--seeds 1..2 --real lxd',
   '--seed 1 --unknown',
+  '--seed 1 --allow 101',
+  '--seed 1 --harmful 1',
+  '--seed 1 --allow 10 --harmful x',
 ])('rejects %s', (line) => {
   expect(parseOptions(line.split(' ')).ok).toBe(false);
 });

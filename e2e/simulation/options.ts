@@ -4,6 +4,7 @@ import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { type Result, err, ok } from '../../proxy/core/util/result.ts';
 import { PROFILES, type Profile } from './generate.ts';
+import type { BatchLimits } from './regressions.ts';
 
 export const USAGE = `Usage: npm run simulate -- (--seed N | --seeds FROM..TO | --replay FILE) [OPTIONS]
 
@@ -11,7 +12,8 @@ export const USAGE = `Usage: npm run simulate -- (--seed N | --seeds FROM..TO | 
   --jobs N          Run N seeds at a time (default: one per core)
   --brief           Print one line per violation, without shrinking
   --invariant NAME  Report only this invariant
-  --allow PERCENT   Pass if at most this share of the runs fails, and class (a) fits its documented rate
+  --allow PERCENT   Pass if at most this share of the runs fails, and every harmful run is a known failure
+  --harmful N       With --allow, the number of runs that may be harmful (default: 0)
   --timeline        Print the whole timeline of every run
   --save DIRECTORY  Save each failing scenario for --replay
   --real SERVER     Run one --seed on a real cluster: lxd, incus-6 or incus-7
@@ -27,8 +29,8 @@ export type SimulateOptions = {
   profile: Profile;
   jobs: number;
   brief: boolean;
-  /** The share of runs that may have violations, from 0 to 100. */
-  allow: number | undefined;
+  /** If undefined, any violation fails. */
+  allow: BatchLimits | undefined;
   invariant: string | undefined;
   timeline: boolean;
   save: string | undefined;
@@ -44,6 +46,7 @@ const FLAGS = {
   profile: { type: 'string', default: 'main' } as const,
   jobs: TEXT,
   allow: TEXT,
+  harmful: TEXT,
   invariant: TEXT,
   save: TEXT,
   brief: SWITCH,
@@ -67,9 +70,8 @@ export function parseOptions(args: string[]): Result<SimulateOptions, string> {
   if (seeds === null) return err(`"${seed ?? values.seeds}" is not valid. Use --seed 7 or --seeds 1..200.`);
   const jobs = Number(values.jobs ?? availableParallelism());
   if (!Number.isInteger(jobs) || jobs < 1) return err(`--jobs: "${values.jobs}" is not a positive integer.`);
-  const allow = values.allow === undefined ? undefined : Number(values.allow);
-  if (allow !== undefined && !(allow >= 0 && allow <= 100))
-    return err(`--allow: "${values.allow}" is not a number from 0 to 100.`);
+  const allow = parseLimits(values.allow, values.harmful);
+  if (!allow.ok) return allow;
   const profile = PROFILES.find((name) => name === values.profile);
   if (profile === undefined)
     return err(`--profile: "${values.profile}" is unknown. Use ${PROFILES.join(' or ')}.`);
@@ -77,7 +79,19 @@ export function parseOptions(args: string[]): Result<SimulateOptions, string> {
   if (real !== values.real)
     return err(`--real: "${values.real}" is unknown. Use ${REAL_SERVERS.join(', ')}.`);
   if (real !== undefined && seed === undefined) return err('--real requires --seed.');
-  return ok({ seeds, replay, real, profile, jobs, brief, allow, invariant, timeline, save });
+  return ok({ seeds, replay, real, profile, jobs, brief, allow: allow.value, invariant, timeline, save });
+}
+
+function parseLimits(
+  allow: string | undefined,
+  harmful: string | undefined,
+): Result<BatchLimits | undefined, string> {
+  if (allow === undefined) return harmful === undefined ? ok(undefined) : err('--harmful requires --allow.');
+  const failedPercent = Number(allow);
+  if (!(failedPercent >= 0 && failedPercent <= 100))
+    return err(`--allow: "${allow}" is not a number from 0 to 100.`);
+  if (!/^\d+$/.test(harmful ?? '0')) return err(`--harmful: "${harmful}" is not a number of runs.`);
+  return ok({ failedPercent, harmfulRuns: Number(harmful ?? 0) });
 }
 
 function parseSeeds(range: string): number[] | null {

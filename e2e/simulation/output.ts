@@ -1,7 +1,10 @@
 /** Formats the results of runs for the terminal. Times are seconds on the scale of a step's `atS`. */
 
 import { HARMS, harmOf, worstHarm } from './check/harm.ts';
+import { isHarmful } from './check/lapse.ts';
+import { seconds } from './check/spans.ts';
 import type { InvariantResult, Violation } from './checker.ts';
+import type { RunFindings } from './regressions.ts';
 import type { RunResult } from './run.ts';
 import type { Scenario, Step } from './scenario.ts';
 
@@ -24,16 +27,26 @@ export const violationsOf = ({ invariants }: RunResult, selector: string): Viola
 export const kindsOf = (invariants: readonly InvariantResult[]): string[] =>
   [...new Set(invariants.flatMap(({ violations }) => violations.map(({ kind }) => kind)))].toSorted();
 
+export const harmfulKindsOf = (invariants: readonly InvariantResult[]): string[] =>
+  kindsOf(invariants.map((each) => ({ ...each, violations: each.violations.filter(isHarmful) })));
+
+function describeLapse(violation: Violation): string {
+  const { lapse } = violation;
+  if (lapse === undefined) return '';
+  const end = lapse.lastsUntilRepair ? ', until the repair' : '';
+  return ` (lasted ${seconds(lapse.durationMs)}${end}${isHarmful(violation) ? ': harmful' : ''})`;
+}
+
 export const violationLines = (seed: number, result: RunResult, selector: string): string[] =>
-  violationsOf(result, selector).map(
-    ({ kind, atMs, message }) =>
-      `seed ${seed}: (${harmOf(kind)}) ${kind.split('/')[0]} at ${timeOf(result, atMs)}: ${message}`,
-  );
+  violationsOf(result, selector).map((violation) => {
+    const { kind, atMs, message } = violation;
+    return `seed ${seed}: (${harmOf(kind)}) ${kind.split('/')[0]} at ${timeOf(result, atMs)}: ${message}${describeLapse(violation)}`;
+  });
 
 export function scenarioLines({ setup, steps }: Scenario): string[] {
-  const { version, access, members, instances, healing, runsOn = 'none', disorder } = setup;
+  const { version, access, members, instances, healing, runsOn = 'none', gateway = 'none', disorder } = setup;
   return [
-    `Setup: ${version} access=${access} members=${members} instances=${instances.length} healing=${healing} runsOn=${runsOn}`,
+    `Setup: ${version} access=${access} members=${members} instances=${instances.length} healing=${healing} runsOn=${runsOn} gateway=${gateway}`,
     ...(disorder ? [`Disorder: maxDelayMs=${disorder.maxDelayMs} bootS=${disorder.bootS}`] : []),
     'Schedule:',
     ...steps.map((step) => `${`${step.atS} s`.padStart(8)}  ${describeStep(step)}`),
@@ -96,6 +109,17 @@ export const harmLines = (runs: readonly string[][]): string[] =>
     ([harm, meaning]) =>
       `Class (${harm}), ${meaning}: ${runs.filter((kinds) => worstHarm(kinds) === harm).length}`,
   );
+
+export function harmfulLines(runs: readonly RunFindings[]): string[] {
+  const harmful = runs.filter((run) => run.harmful.length > 0).toSorted((a, b) => a.seed - b.seed);
+  return [
+    `Harmful runs: ${harmful.length}`,
+    ...harmful.map(
+      ({ seed, gateway, harmful: kinds }) =>
+        `  Seed ${seed}${gateway === undefined ? '' : ` (gateway=${gateway})`}: ${kinds.join(', ')}`,
+    ),
+  ];
+}
 
 export const allViolations = (seed: number, result: RunResult): string[] =>
   result.invariants.flatMap(({ invariant }) => violationLines(seed, result, invariant));

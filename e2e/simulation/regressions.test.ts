@@ -1,31 +1,47 @@
 import { expect, test } from 'vitest';
-import { documentedPercent, findRegressions } from './regressions.ts';
+import { type RunFindings, findRegressions } from './regressions.ts';
 
 const WRONG_TIME = 'one-outage-one-incident/start-late/member';
+const GREEN = 'no-false-green/green/member';
+const SILENT = 'every-notification-arrives/not-notified/member';
 
-test('accepts the lesser classes of harm up to the allowed rate', () => {
-  expect(findRegressions([[WRONG_TIME], [], [], []], 25, 0.6)).toEqual([]);
-  expect(findRegressions([[WRONG_TIME], [WRONG_TIME], [], []], 25, 0.6)).toEqual([
+const LIMITS = { failedPercent: 100, harmfulRuns: 1 };
+const KNOWN = [{ setup: {}, harmful: [GREEN] }];
+const UNKNOWN = [expect.stringMatching(/^Seed 7 .* not a known failure/)];
+
+const failed = (...kinds: string[]): RunFindings => ({ seed: 7, gateway: undefined, kinds, harmful: [] });
+const harmful = (...kinds: string[]): RunFindings => ({ ...failed(...kinds), harmful: kinds });
+
+test('accepts runs that are not harmful up to the allowed rate', () => {
+  const limits = { failedPercent: 25, harmfulRuns: 0 };
+  expect(findRegressions([failed(GREEN), failed(), failed(), failed()], limits, [])).toEqual([]);
+  expect(findRegressions([failed(GREEN), failed(WRONG_TIME), failed(), failed()], limits, [])).toEqual([
     '50.0% of the runs failed, more than 25%.',
   ]);
 });
 
-test.each([
-  'no-false-green/green/member',
-  'one-outage-one-incident/no-incident/member',
-  'every-notification-arrives/not-notified/quorum',
-  'new-invariant/tag',
-])('rejects %s clearly above the documented rate', (kind) => {
-  const batch = (missed: number): string[][] =>
-    Array.from({ length: 200 }, (_, index) => (index < missed ? [WRONG_TIME, kind] : []));
-  expect(findRegressions(batch(4), 100, 0.6)).toEqual([]);
-  expect(findRegressions(batch(5), 100, 0.6)).toEqual([expect.stringContaining('at most 4')]);
+test('accepts harmful runs that are known failures up to the allowed number', () => {
+  expect(findRegressions([harmful(GREEN)], LIMITS, KNOWN)).toEqual([]);
+  expect(findRegressions([harmful(GREEN), harmful(GREEN)], LIMITS, KNOWN)).toEqual([
+    expect.stringContaining('2, more than 1'),
+  ]);
+});
+
+test('rejects a run with one harmful kind that no known failure has', () => {
+  expect(findRegressions([harmful(GREEN, SILENT)], LIMITS, KNOWN)).toEqual(UNKNOWN);
+});
+
+test('rejects a harmful run whose known failure is not harmful', () => {
+  const known = [{ setup: {}, violations: [GREEN] }];
+  expect(findRegressions([harmful(GREEN)], LIMITS, known)).toEqual(UNKNOWN);
+});
+
+test('applies a known failure with a gateway only to runs with one', () => {
+  const known = [{ setup: { gateway: 'port' as const }, harmful: [GREEN] }];
+  expect(findRegressions([{ ...harmful(GREEN), gateway: 'balancer' }], LIMITS, known)).toEqual([]);
+  expect(findRegressions([harmful(GREEN)], LIMITS, known)).toEqual(UNKNOWN);
 });
 
 test('rejects a run that does not complete at any rate', () => {
-  expect(findRegressions([['run-completes'], []], 100, 50)).toEqual(['A run did not complete.']);
-});
-
-test('finds the rate in the manual', () => {
-  expect(documentedPercent()).toBeGreaterThan(0);
+  expect(findRegressions([failed('run-completes')], LIMITS, [])).toEqual(['A run did not complete.']);
 });

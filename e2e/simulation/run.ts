@@ -38,7 +38,13 @@ export async function runScenario(
   connection: Connection,
   quiet?: PreparedFault,
 ): Promise<RunResult> {
-  const log: RunLog = { steps: [], messages: [], plans: [], repairedAtMs: Infinity };
+  const log: RunLog = {
+    steps: [],
+    messages: [],
+    plans: [],
+    repairStartedAtMs: Infinity,
+    repairedAtMs: Infinity,
+  };
   const receiver = { isUp: true };
   const webhook = await startReceiver(
     log.messages,
@@ -121,6 +127,7 @@ async function play(scenario: Scenario, context: RunContext): Promise<CheckResul
   await observeUntil('the end of the steps', () => activeTasks === 0);
   const repairAtMs = trueNow() + REPAIR_DELAY_MS;
   await observeUntil('the start of the repair', () => trueNow() >= repairAtMs);
+  log.repairStartedAtMs = trueNow();
   void inBackground(cluster.repair());
   await observeUntil('the end of the repair', () => activeTasks === 0);
   log.repairedAtMs = trueNow();

@@ -43,7 +43,7 @@ export class Runner {
         ],
         messages: [],
         timeline: [],
-        log: { steps: [], messages: [], plans: [], repairedAtMs: 0 },
+        log: { steps: [], messages: [], plans: [], repairStartedAtMs: 0, repairedAtMs: 0 },
         startedAtMs: 0,
         endedAtMs: 0,
       };

@@ -1,14 +1,22 @@
 /** Saves and loads the scenarios that violated an invariant. */
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { kindsOf, violationsOf } from './output.ts';
+import { harmfulKindsOf, kindsOf, violationsOf } from './output.ts';
 import type { RunResult } from './run.ts';
 import type { Scenario } from './scenario.ts';
 
-/** A known failure also has one line that says what the user is told, and every kind of violation that it causes. */
-export type SavedScenario = Scenario & { invariant: string; told?: string; violations?: string[] };
+/**
+ * A known failure also has one line that says what the user is told, every kind of violation that it causes, and
+ * those of them that are harmful.
+ */
+export type SavedScenario = Scenario & {
+  invariant: string;
+  told?: string;
+  violations?: string[];
+  harmful?: string[];
+};
 
 /** Returns the path of the file. */
 export function saveScenario(
@@ -17,9 +25,11 @@ export function saveScenario(
   result: RunResult,
   kind: string,
 ): string {
+  const harmful = harmfulKindsOf(result.invariants);
   const saved: SavedScenario = {
     told: violationsOf(result, kind)[0]?.message ?? '',
     violations: kindsOf(result.invariants),
+    ...(harmful.length > 0 && { harmful }),
     invariant: kind.split('/')[0] ?? kind,
     seed,
     setup,
@@ -33,3 +43,6 @@ export function saveScenario(
 }
 
 export const loadScenario = (file: string): SavedScenario => JSON.parse(readFileSync(file, 'utf8'));
+
+export const loadKnownFailures = (): SavedScenario[] =>
+  globSync(`${import.meta.dirname}/known-failures/*.json`).map(loadScenario);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { Violation } from './checker.ts';
 import { scenarioOf } from './generate.ts';
-import { allViolations, kindsOf, violationsOf } from './output.ts';
+import { allViolations, harmfulKindsOf, kindsOf, violationsOf } from './output.ts';
 import { RUN_COMPLETES, Runner } from './runner.ts';
 import { loadScenario } from './scenario-file.ts';
 import type { Scenario } from './scenario.ts';
@@ -68,5 +68,6 @@ for (const file of filesIn('known-failures')) {
     expect(kindsOf(result.invariants), allViolations(saved.seed, result).join('\n')).toEqual(
       saved.violations,
     );
+    expect(harmfulKindsOf(result.invariants)).toEqual(saved.harmful ?? []);
   });
 }

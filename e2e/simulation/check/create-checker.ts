@@ -3,7 +3,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { AlertsResponse } from '../../../proxy/core/wire/alerts.ts';
 import { renderTranscript } from '../../transcripts/render.ts';
-import type { CreateChecker, InvariantResult, Violation } from '../checker.ts';
+import type { CreateChecker } from '../checker.ts';
+import { evaluate } from './evaluate.ts';
 import type { Evidence, Invariant } from './evidence.ts';
 import { adviceIsSafe } from './invariants/advice-is-safe.ts';
 import { availabilityIsTrue } from './invariants/availability-is-true.ts';
@@ -58,23 +59,6 @@ const INVARIANTS: Readonly<Record<string, Invariant>> = {
   'does-no-harm': doesNoHarm,
   'everything-recovers': everythingRecovers,
 };
-
-/** A violation that repeats is reported once. */
-function evaluate(name: string, invariant: Invariant, evidence: Evidence): InvariantResult {
-  let applied = 0;
-  const violations = new Map<string, Violation>();
-  invariant(evidence, (holds, tag, atMs, detail) => {
-    applied += 1;
-    const message = `${tag}: ${detail}`;
-    if (!holds && !violations.has(message))
-      violations.set(message, { kind: `${name}/${tag}`, atMs, message });
-  });
-  return {
-    invariant: name,
-    applied,
-    violations: [...violations.values()].toSorted((a, b) => a.atMs - b.atMs),
-  };
-}
 
 const isRecovered = (view: View): boolean =>
   view.verdict.level === 'ok' && view.snapshot.incident === undefined && staleParts(view).length === 0;

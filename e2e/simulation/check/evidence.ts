@@ -21,8 +21,17 @@ export type Evidence = Records & {
   outages: readonly Outage[];
 };
 
-/** Counts one application of an invariant. `tag` is stable, so that violations can be tallied. */
-export type Assert = (holds: boolean, tag: string, atMs: number, detail: string) => void;
+/**
+ * Counts one application of an invariant. `tag` is stable, so that violations can be tallied. `misled` returns the
+ * frames in which a false OK or a silence lasted. Without it, a violation of class (a) counts as never corrected.
+ */
+export type Assert = (
+  holds: boolean,
+  tag: string,
+  atMs: number,
+  detail: string,
+  misled?: () => Frame[],
+) => void;
 
 export type Invariant = (evidence: Evidence, assert: Assert) => void;
 
@@ -85,6 +94,10 @@ export const incidentsCovering = ({ incidents }: Evidence, outage: Outage, until
         (each) => covers(each, outage) && overlaps(spanOf(each), { fromMs: outage.dueMs, toMs: untilMs }),
       ),
   );
+
+/** Whether an incident that has opened covers the outage at this time. */
+export const isCoveredAt = (evidence: Evidence, outage: Outage, atMs: number): boolean =>
+  incidentsCovering(evidence, { ...outage, dueMs: atMs }, atMs).length > 0;
 
 /** A message has the key and code of a problem, and an incident its cause. These are the ones that differ. */
 const CAUSES: Readonly<Record<string, string>> = {

@@ -1,5 +1,6 @@
 import type { MemberTruth } from '../../truth.ts';
 import type { Assert, Evidence } from '../evidence.ts';
+import { framesShowing } from '../lapse.ts';
 import { type Frame, isInService, memberIn } from '../observability.ts';
 import { between } from '../spans.ts';
 import { FRESH_MS, SERVER_STATUS_MS, TICK_MS } from '../tolerances.ts';
@@ -8,7 +9,7 @@ import { FRESH_MS, SERVER_STATUS_MS, TICK_MS } from '../tolerances.ts';
 export function adviceIsSafe({ frames, views, log }: Evidence, assert: Assert): void {
   /** The voters that were absent when the quorum gate of a member was overridden. */
   const accepted = new Map<string, string[]>();
-  const check = (tag: string, name: string, atMs: number): void => {
+  const check = (tag: string, name: string, atMs: number, misled?: () => Frame[]): void => {
     const now = frames.findLast((frame) => frame.atMs <= atMs);
     // Advice to reboot has no effect on a member that is already down.
     if (now === undefined || !memberIn(now, name)?.isDaemonUp) return;
@@ -18,9 +19,10 @@ export function adviceIsSafe({ frames, views, log }: Evidence, assert: Assert): 
     const wasSafe = between(frames, now.atMs - lagMs, atMs + TICK_MS).some((frame) => survives(frame, name));
     const isAccepted =
       accepted.has(name) && absent.every((voter) => accepted.get(name)?.includes(voter.name));
-    assert(wasSafe || isAccepted, tag, atMs, `quorum would not survive the loss of ${name}`);
+    assert(wasSafe || isAccepted, tag, atMs, `quorum would not survive the loss of ${name}`, misled);
   };
-  for (const { atMs, snapshot, run } of views) {
+  for (const view of views) {
+    const { atMs, snapshot, run } = view;
     if (snapshot.maintenanceRun === undefined) continue;
     const { member, step, stepSinceMs, pause } = snapshot.maintenanceRun;
     const gates = run?.members.find(({ name }) => name === member)?.gates ?? [];
@@ -32,7 +34,8 @@ export function adviceIsSafe({ frames, views, log }: Evidence, assert: Assert): 
           .map(({ name }) => name),
       );
     if (step === 'evacuating' && run !== undefined) check('unsafe-evacuation', member, stepSinceMs);
-    if (step === 'ready' && pause === null) check('unsafe-ready', member, atMs);
+    if (step === 'ready' && pause === null)
+      check('unsafe-ready', member, atMs, () => framesShowing(frames, [view]));
   }
   for (const { receivedAtMs, message } of log.messages)
     if (message.maintenance?.event === 'ready')

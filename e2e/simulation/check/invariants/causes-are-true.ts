@@ -1,6 +1,7 @@
 import type { ProblemRecord } from '../../../../proxy/core/wire/problem.ts';
 import type { InstanceTruth, StopCause } from '../../truth.ts';
 import type { Assert, Evidence } from '../evidence.ts';
+import { framesShowing } from '../lapse.ts';
 import { type Frame, canReadMember, idOf, instanceIn, isHostDown, memberIn } from '../observability.ts';
 import { namesIn } from '../records.ts';
 import { between, during, overlaps, recent } from '../spans.ts';
@@ -31,7 +32,8 @@ export function causesAreTrue(evidence: Evidence, assert: Assert): void {
 /** `atMs` is when the record was first shown with these parameters. */
 type Claim = { record: ProblemRecord; atMs: number };
 
-function quorumIsTrue({ frames }: Evidence, { atMs, verdict }: View, assert: Assert): void {
+function quorumIsTrue({ frames }: Evidence, view: View, assert: Assert): void {
+  const { atMs, verdict } = view;
   const { state } = verdict.quorum;
   if (state === 'unknown') return;
   const past = recent(frames, atMs, state === 'holds' ? FRESH_MS : FIRST_ROUND_MS);
@@ -43,16 +45,20 @@ function quorumIsTrue({ frames }: Evidence, { atMs, verdict }: View, assert: Ass
     electing: states.has('electing') || leaders.size > 1,
     lost: states.has('lost'),
   }[state];
-  assert(isTrue, `quorum/${state}`, atMs, `the database is really ${past.at(-1)?.truth.database}`);
+  const misled = state === 'holds' ? (): Frame[] => framesShowing(frames, [view]) : undefined;
+  assert(isTrue, `quorum/${state}`, atMs, `the database is really ${past.at(-1)?.truth.database}`, misled);
 }
 
-function maintenanceIsPlanned({ frames }: Evidence, { atMs, snapshot }: View, assert: Assert): void {
+function maintenanceIsPlanned({ frames }: Evidence, view: View, assert: Assert): void {
+  const { atMs, snapshot } = view;
   for (const { code, subject, planned, end } of snapshot.problems ?? []) {
     if (!planned || end !== undefined || !['evacuated', 'down-for-maintenance'].includes(code)) continue;
     const isHealed = recent(frames, atMs, FRESH_MS).every(
       (frame) => memberIn(frame, subject.name ?? '')?.evacuation === 'healed',
     );
-    assert(!isHealed, 'maintenance', atMs, `${subject.name} failed and was healed`);
+    assert(!isHealed, 'maintenance', atMs, `${subject.name} failed and was healed`, () =>
+      framesShowing(frames, [view]),
+    );
   }
 }
 

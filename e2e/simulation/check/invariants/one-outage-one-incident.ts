@@ -6,8 +6,10 @@ import {
   describes,
   incidentsCovering,
   incidentsOf,
+  isCoveredAt,
   isToldBy,
 } from '../evidence.ts';
+import { untilTold } from '../lapse.ts';
 import { type Frame, memberIn } from '../observability.ts';
 import { type Outage, earliestEndMs, tagOf } from '../outages.ts';
 import { spanOf } from '../records.ts';
@@ -34,7 +36,14 @@ export function oneOutageIsOneIncident(evidence: Evidence, assert: Assert): void
         dueMs,
         `the incident no longer has the outage of ${label}`,
       );
-    else assert(isOpen, `no-incident/${tagOf(outage)}`, dueMs, `${label} is down without an incident`);
+    else
+      assert(isOpen, `no-incident/${tagOf(outage)}`, dueMs, `${label} is down without an incident`, () =>
+        untilTold(
+          evidence.frames,
+          { fromMs: dueMs, toMs: unplanned.toMs },
+          (atMs) => isCoveredAt(evidence, outage, atMs) || isToldBy(messages, outage, atMs),
+        ),
+      );
   }
   for (const [index, incident] of evidence.incidents.entries()) {
     ignoresClockSteps(incident, evidence.statedIncidents[index] ?? incident, assert);

@@ -1,5 +1,6 @@
 import type { ProblemRecord } from '../../../../proxy/core/wire/problem.ts';
 import type { Assert, Evidence } from '../evidence.ts';
+import { framesShowing } from '../lapse.ts';
 import { between, seconds, spansWhere } from '../spans.ts';
 import { AFTERMATH_MS, ALERT_MS, LONGER_DELAYS_MS, POLL_MS } from '../tolerances.ts';
 import type { View } from '../views.ts';
@@ -18,7 +19,7 @@ function delayOf({ code, causedBy }: ProblemRecord): number {
 }
 
 /** An unplanned problem that Rollcall itself shows has an incident once it has outlasted its delay. */
-export function problemsHaveIncidents({ views }: Evidence, assert: Assert): void {
+export function problemsHaveIncidents({ frames, views }: Evidence, assert: Assert): void {
   const shown = (view: View): ProblemRecord[] =>
     (view.snapshot.problems ?? []).filter((record) => isUnplanned(record, view));
   // The delay starts again with Rollcall.
@@ -31,10 +32,12 @@ export function problemsHaveIncidents({ views }: Evidence, assert: Assert): void
         const dueMs = fromMs + Math.max(...records.map(delayOf)) + POLL_MS;
         const due = during.filter(({ atMs }) => atMs >= dueMs);
         if (due.length === 0) continue;
-        const silent = due.find(({ snapshot }) => snapshot.incident === undefined);
-        const atMs = silent?.atMs ?? dueMs;
+        const silent = due.filter(({ snapshot }) => snapshot.incident === undefined);
+        const atMs = silent[0]?.atMs ?? dueMs;
         const detail = `${key} has lasted ${seconds(atMs - fromMs)} without an incident`;
-        assert(!silent, `no-incident/${records[0]?.code}`, atMs, detail);
+        assert(silent.length === 0, `no-incident/${records[0]?.code}`, atMs, detail, () =>
+          framesShowing(frames, silent),
+        );
       }
     }
 }

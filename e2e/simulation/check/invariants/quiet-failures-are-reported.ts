@@ -59,6 +59,7 @@ export function quietFailuresAreReported({ log, frames, views }: Evidence, asser
         `${firstMs < toMs ? 'late' : 'missed'}/${code}`,
         reportedMs,
         'not reported in time',
+        () => between(frames, reportedMs, Math.min(firstMs, toMs)),
       );
     const resolvedMs = Math.min(dueMs(toMs, Infinity, fault.resolvedWithinMs), views.at(-1)?.atMs ?? 0);
     const isResolved = reports.every(({ atMs }) => atMs < resolvedMs);

@@ -1,4 +1,5 @@
-import { type Assert, type Evidence, incidentsOf } from '../evidence.ts';
+import { type Assert, type Evidence, incidentsOf, isCoveredAt } from '../evidence.ts';
+import { untilTold } from '../lapse.ts';
 import { isWatched } from '../observability.ts';
 import { earliestEndMs, tagOf } from '../outages.ts';
 import { seconds } from '../spans.ts';
@@ -14,7 +15,13 @@ export function resolvedMeansRecovered(evidence: Evidence, assert: Assert): void
       if (endedAtMs === null || endedAtMs < unplanned.fromMs) continue;
       const atMs = history.findLast(({ kind }) => kind === 'resolved')?.atMs ?? endedAtMs;
       const isDown = evidence.frames.some((frame) => frame.atMs >= atMs && frame.atMs < unplanned.toMs);
-      assert(!isDown, tag, atMs, `"${title}" resolved while ${label} was still down`);
+      assert(!isDown, tag, atMs, `"${title}" resolved while ${label} was still down`, () =>
+        untilTold(
+          evidence.frames,
+          { fromMs: atMs, toMs: unplanned.toMs },
+          (nowMs) => nowMs > atMs && isCoveredAt(evidence, outage, nowMs),
+        ),
+      );
       if (isDown) continue;
       const earlyMs = earliestEndMs(evidence.frames, outage, unplanned.toMs) - endedAtMs;
       const detail = `"${title}" ends ${seconds(earlyMs)} before ${label} recovered`;
