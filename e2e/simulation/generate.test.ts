@@ -39,3 +39,10 @@ it('runs Rollcall on a member or in an instance without changing the schedule', 
   expect(new Set(inside.map(({ setup }) => setup.runsOn?.includes('/')))).toEqual(new Set([true, false]));
   for (const { seed, steps } of inside) expect(steps).toEqual(scenarioOf(seed, { setup: {} }).steps);
 });
+
+it('puts some clusters behind a gateway without changing the rest of the scenario', () => {
+  const behind = seeds.map((seed) => scenarioOf(seed)).filter(({ setup }) => setup.gateway !== undefined);
+  expect(new Set(behind.map(({ setup }) => setup.gateway))).toEqual(new Set(['port', 'balancer']));
+  for (const { seed, setup, steps } of behind)
+    expect({ seed, setup: { ...setup, gateway: undefined }, steps }).toEqual(scenarioOf(seed, { setup: {} }));
+});

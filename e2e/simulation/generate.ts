@@ -60,6 +60,12 @@ const RELATED_SHARE = 0.6;
 const OWN_HOST_SHARE = 1 / 3;
 const OWN_INSTANCE_SHARE = 0.25;
 
+/** The share of the other clusters that Rollcall reaches through one address. */
+const GATEWAY_SHARE = 0.1;
+
+/** The seeds up to this one must cause no violation, and most failures of a member behind a gateway cause one. */
+export const LAST_TESTED_SEED = 50;
+
 /** The share of seeds with a command that should start its instance again, and the share of those that fail. */
 const COMMAND_SHARE = 0.25;
 const FAILING_SHARE = 0.7;
@@ -92,8 +98,8 @@ const memberNames = (count: number): string[] =>
   Array.from({ length: count }, (_, index) => `node-${index + 1}`);
 
 /**
- * `limits.setup` overrides parts of the setup, and leaves Rollcall outside the cluster unless it has `runsOn`.
- * `limits.kinds` lists the permitted steps.
+ * `limits.setup` overrides parts of the setup, and leaves Rollcall outside the cluster with a route to every member
+ * unless it has `runsOn` or `gateway`. `limits.kinds` lists the permitted steps.
  */
 export function scenarioOf(seed: number, limits: Limits = {}): Scenario {
   const random = seededRandom(hashOf(`scenario/${seed}`));
@@ -126,9 +132,11 @@ export function scenarioOf(seed: number, limits: Limits = {}): Scenario {
   }
   if (limits.profile === 'clock') steps.push(clockStepOf(seed, setup, steps));
   const runsOn = limits.setup === undefined ? ownHostOf(seed, setup, focus, steps) : undefined;
+  const gateway =
+    limits.setup === undefined && runsOn === undefined ? gatewayOf(seed, setup, steps) : undefined;
   return {
     seed,
-    setup: { ...setup, ...(runsOn !== undefined && { runsOn }) },
+    setup: { ...setup, ...(runsOn !== undefined && { runsOn }), ...(gateway !== undefined && { gateway }) },
     steps: steps.toSorted((one, other) => one.atS - other.atS),
   };
 }
@@ -193,6 +201,15 @@ function ownHostOf(
     (each) => each.member === member && each.autostart !== false && isVisible(setup, each),
   );
   return instance && random() < OWN_INSTANCE_SHARE ? `${instance.project}/${instance.id}` : member;
+}
+
+/** Has its own random sequence, like `ownHostOf`. */
+function gatewayOf(seed: number, { members }: Setup, steps: readonly Step[]): Setup['gateway'] {
+  const random = seededRandom(hashOf(`gateway/${seed}`));
+  if (random() >= GATEWAY_SHARE || members === 1 || seed <= LAST_TESTED_SEED) return undefined;
+  // The port leads to the first member, so no repair would bring the cluster back after its removal.
+  const removesFirst = steps.some((step) => step.kind === 'force-remove' && step.member === 'node-1');
+  return removesFirst ? 'balancer' : oneOf(random, ['port', 'balancer'] as const);
 }
 
 /** One more entry would change the scenario of every seed, so LXD 6.10 takes its share from those of 6.9. */

@@ -1,19 +1,18 @@
-import { globSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
-import { scenarioOf } from './generate.ts';
+import { LAST_TESTED_SEED, scenarioOf } from './generate.ts';
 import { seedRange } from './options.ts';
 import { allViolations } from './output.ts';
 import { Runner } from './runner.ts';
-import { loadScenario } from './scenario-file.ts';
+import { loadKnownFailures } from './scenario-file.ts';
 
 const runner = new Runner();
 afterAll(() => runner.close());
 
-const known = globSync(`${import.meta.dirname}/known-failures/*.json`).map(loadScenario);
+const known = loadKnownFailures();
 
 // A seed that fails runs with the known failures.
-const scenarios = seedRange(1, 50)
+const scenarios = seedRange(1, LAST_TESTED_SEED)
   .map((seed) => scenarioOf(seed))
   .filter(
     ({ seed, setup }) => !known.some((saved) => saved.seed === seed && isDeepStrictEqual(saved.setup, setup)),
