@@ -76,7 +76,7 @@ test('a crash of all outdated daemons is not taken for their upgrade', async () 
 });
 
 test('the resolution includes the crash of a waiting daemon', async () => {
-  const chat = await chatOf([heldBack(150), ...crashes(['node-2'], 100, 50)], INCUS);
+  const chat = await chatOf([heldBack(150), ...crashes(['node-2'], 60, 50)], INCUS);
   expect(chat.at(-1)?.text).toMatch(/node-2 was (unreachable|offline)/);
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { assessmentOf } from '../briefing/assessment.ts';
-import { MINUTE, answering, blocked, offline, online, snapshotOf } from '../testing/snapshots.ts';
+import { MINUTE, answering, blocked, offline, online, silent, snapshotOf } from '../testing/snapshots.ts';
 import { nextUpgrade, withUpgrade } from './upgrade.ts';
 
 const on = (version: string): Partial<Member> => ({ probe: { ...answering(), version } });
@@ -40,6 +40,21 @@ describe('on Incus, where Blocked members keep working', () => {
   it('compares versions by their numbers', () => {
     const { members } = after([online('node-1', [], on('7.10')), behind('node-2', '7.9')]);
     expect(members.map(({ upgrade }) => upgrade)).toEqual(['upgraded', 'outdated']);
+  });
+
+  it('recognizes a later version that has to wait', () => {
+    const [old, upgraded] = [behind('node-1', '7.0.2'), online('node-2', ['database'], on('7.4'))];
+    const probe = { ...silent(), version: '7.4', failure: { kind: 'timeout', message: '', wasSent: true } };
+    const disruption = {
+      phase: 'away',
+      outage: { contact: 'refusing', acceptingAtMs: 1, since: probe.since },
+    };
+    const restarted = { ...upgraded, probe, disruption } as Member;
+    expect(after([old, upgraded], [old, upgraded]).upgrade?.phase).toBe('working');
+    expect(after([old, upgraded], [old, restarted]).members.map(({ upgrade }) => upgrade)).toEqual([
+      'outdated',
+      'waiting',
+    ]);
   });
 
   it.each(['6.23', '7.0.2'])('goes on while the Blocked member on %s is Offline', (version) => {

@@ -12,7 +12,6 @@ import { GRACE_MS } from '../disruptions/grace.ts';
 import { isDaemonOnly, isHostSilent } from '../disruptions/outage.ts';
 import { ELECTION_LIMIT_MS, UPGRADE_RESTART_MS } from '../server-timings.ts';
 import { hasNoRoute, isSilence } from './member-status.ts';
-import { DETECTION_MS } from './reboot.ts';
 
 /** Since LXD 5.21.4 and 6.4, the message of a Blocked member compares its version with the others. */
 const NEWER = /\bis newer than\b/;
@@ -148,14 +147,18 @@ function listedAs(
   return status === 'Blocked' ? 'older' : status === 'Online' ? 'newer' : undefined;
 }
 
+/** The list can show a new daemon before it accepts connections. One that refuses them again has exited. */
+function hasExited(member: Member, last: Member | undefined): boolean {
+  if (last === undefined || !NEWER.test(last.message) || !refusesConnections(member)) return false;
+  const hasNeverAccepted = last.upgrade === 'waiting' && refusesConnections(last);
+  return !hasNeverAccepted;
+}
+
 /** Whether the member's daemon is the newer version, and has not served a request yet. */
 function isWaiting(member: Member, evidence: Evidence): boolean {
   const { previous, currentVersion, isLxd, isListedMixed, isCompatible, snapshot } = evidence;
   const [listed, role] = [listedAs(member, evidence), previous(member)?.upgrade];
-  // The list can show a new daemon before the probe does. After that, one that refuses connections has exited.
-  const hasExited =
-    refusesConnections(member) && snapshot.observedAtMs - member.statusSince.atMs > DETECTION_MS;
-  if (isLxd && listed === 'newer') return !isHostSilent(member) && !hasExited;
+  if (isLxd && listed === 'newer') return !isHostSilent(member) && !hasExited(member, previous(member));
   // Without a leader, LXD 6 responds only to a request that does not return the version.
   if (responds(member))
     return role === 'waiting' && currentVersion(member) === null && !hasNoRoute(member.probe);
