@@ -6,21 +6,27 @@ import { type Evidence, hasSubject } from './evidence.ts';
 import {
   type Frame,
   canReadInstance,
+  canReadMember,
   hasPromptLists,
   idOf,
   instanceIn,
   isHealthy,
+  isHostDown,
+  isWatched,
   memberIn,
   receivesEvents,
   responds,
 } from './observability.ts';
 import type { Outage } from './outages.ts';
-import { type Span, between, during, endOfWait, overlaps } from './spans.ts';
+import { type Span, between, during, endOfWait, overlaps, spansWhere } from './spans.ts';
 import {
   AFTERMATH_MS,
+  FRESH_MS,
   INSTANCE_EVENT_MS,
   INSTANCE_POLL_MS,
   RESTART_LOOP_MS,
+  RESTORE_AFTER_REBOOT_MS,
+  RESTORE_AFTER_UNSEEN_WORK_MS,
   SERVER_STATUS_MS,
   TICK_MS,
 } from './tolerances.ts';
@@ -36,6 +42,7 @@ export function hasFault(evidence: Evidence, problem: Problem, span: Span): bool
   if (cause === 'instance-restart-loop') return restartsOf(evidence, name, since(RESTART_LOOP_MS)) >= 3;
   if (subject.kind === 'instance') return mayBeCalledDown(evidence, name, since(0), !witnessed);
   if (subject.kind === 'cluster') return during(frames, since(SERVER_STATUS_MS)).some(clusterFault(cause));
+  if (cause === 'evacuated-too-long' && isRestoreOverdue(evidence, name, span.fromMs)) return true;
   if (subject.kind === 'member' && cause !== 'member-down' && cause !== 'rebooted')
     return during(frames, since(AFTERMATH_MS)).some((frame) => isTroubled(frame, name));
   return outages.some(
@@ -74,6 +81,23 @@ function isTroubled(frame: Frame, name: string): boolean {
     (member.evacuation === 'done' ? hosted.some(({ stopped }) => !stopped) : !isHealthy(member)) ||
     hosted.some(({ stopped }) => stopped !== null && stopped !== 'requested' && stopped !== 'planned') ||
     truth.areResponsesSlow
+  );
+}
+
+/** Whether a watched instance waits for a restore long after a reboot, or after a time in which work could go unseen. */
+function isRestoreOverdue({ frames, setup }: Evidence, name: string, atMs: number): boolean {
+  const watched = setup.instances.filter(isWatched).map(({ id }) => id);
+  const isWaiting = ({ truth }: Frame): boolean =>
+    truth.instances.some(
+      ({ id, member, stopped }) => member === name && stopped === 'planned' && watched.includes(id),
+    );
+  const wait = spansWhere(frames, isWaiting).find((each) => each.fromMs <= atMs && atMs < each.toMs);
+  if (wait === undefined) return false;
+  const olderThan = (ms: number): Frame[] => between(frames, wait.fromMs, atMs - ms + FRESH_MS);
+  const hidesOperations = setup.access === 'projects' || setup.access === 'restricted';
+  return (
+    olderThan(RESTORE_AFTER_REBOOT_MS).some((frame) => isHostDown(frame, name)) ||
+    olderThan(RESTORE_AFTER_UNSEEN_WORK_MS).some((frame) => hidesOperations || !canReadMember(frame, name))
   );
 }
 

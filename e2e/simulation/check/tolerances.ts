@@ -65,6 +65,9 @@ export const LONGER_DELAYS_MS: Readonly<Record<string, number>> = {
 };
 /** instances.md: three restarts in this time are a loop. */
 export const RESTART_LOOP_MS = 5 * MINUTE_MS;
+/** incidents.md: how long the watched instances of an evacuated member may wait for its restore. */
+export const RESTORE_AFTER_REBOOT_MS = 15 * MINUTE_MS;
+export const RESTORE_AFTER_UNSEEN_WORK_MS = 60 * MINUTE_MS;
 /** incidents.md: flapping ends after this time without a change. */
 export const STABLE_MS = 10 * MINUTE_MS;
 /** alerts.md: the longest pause between two attempts to deliver a message. */
