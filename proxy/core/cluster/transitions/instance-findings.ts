@@ -127,11 +127,18 @@ function unreadOf({ instances, states }: InstanceFindingsDeps, snapshot: Cluster
   });
 }
 
-const leftStoppedOn = ({ instances, watch }: InstanceFindingsDeps, member: string): string[] =>
-  instances
+function leftStoppedOn({ instances, states, watch }: InstanceFindingsDeps, member: string): string[] {
+  // If the evacuation preceded Rollcall's first list, only the server's mark shows what the restore will start.
+  const isWaiting = (instance: Instance): boolean =>
+    instance.reason?.kind === 'planned-work' ||
+    (instance.stoppedWithMember === true &&
+      instance.reason?.kind !== 'dismissed' &&
+      !states.records.has(instanceId(instance)));
+  return instances
     .on(member)
-    .filter((each) => each.reason?.kind === 'planned-work' && isWatched(each, watch()))
+    .filter((each) => isWaiting(each) && isWatched(each, watch()))
     .map(qualifiedName);
+}
 
 /** Returns the evidence that concerns problems which have already ended. */
 function lateEvidenceOf({

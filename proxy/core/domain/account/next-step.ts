@@ -129,6 +129,11 @@ export function stepsOf(account: Account, situation: Situation | null): Step[] {
     if (code === 'quorum-lost') return quorumStep(voters, account);
     // Nobody would retry an evacuation that the cluster began by itself.
     const isUnfinished = code === 'evacuation-incomplete' && evacuated.has(subject.member ?? '');
+    if (code === 'evacuated-too-long' && subject.member !== null)
+      return {
+        text: `Restore ${subject.member}, or silence it if the work is not finished.`,
+        action: { kind: 'restore', member: subject.member },
+      };
     if (needsRestore(problem) || isUnfinished) return restoreStep(subject.member ?? '', account);
     if (!isStartable(problem) || problem.state !== 'present') return null;
     // The server starts no instance on an evacuated member.

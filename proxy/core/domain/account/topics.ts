@@ -7,7 +7,7 @@ import { type Predicate, is, was } from '../problems/kind.ts';
 import { failureWordOf } from '../problems/kinds/member-phase.ts';
 import { workloadKey } from '../problems/kinds/workload.ts';
 import { describeOutcome } from '../problems/outcomes.ts';
-import { instanceCount, nameList } from '../problems/phrases.ts';
+import { instanceCount, leftStoppedClause, nameList } from '../problems/phrases.ts';
 import { isCalledFlapping, isMemberOutage } from '../problems/record.ts';
 import { type Length, formatBounds, lengthOf } from '../summary/incident-span.ts';
 import { type Clause, named, words } from '../text/clause.ts';
@@ -67,6 +67,14 @@ export function currentPredicate(problem: AccountProblem): Predicate {
       : predicateOf(problem, 'present');
   const [one, many] = predicateOf(problem, 'past');
   return [`${one} when last observed`, `${many} when last observed`];
+}
+
+/** For a title about members that need a restore. It names at most `maxNames` of the instances that wait for it. */
+export function restorePredicate(problems: Alike, maxNames: number): Predicate {
+  const waiting = leftStoppedClause(problems, maxNames);
+  if (waiting === '') return ['needs a restore', 'need a restore'];
+  const areBack = problems.every(({ params }) => params.reason === 'rebooted');
+  return is(`${areBack ? 'back but ' : ''}still evacuated, ${waiting}`);
 }
 
 export function pastPredicate(problem: AccountProblem): Predicate {

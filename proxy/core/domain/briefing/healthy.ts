@@ -3,9 +3,9 @@ import type { Member } from '../../wire/snapshot.ts';
 import { NO_SPARE_VOTER, spareVotersOf } from '../account/spare-voters.ts';
 import { hasRestarted } from '../disruptions/phase.ts';
 import { areInstancesLive } from '../freshness.ts';
-import { countOf, namesIn } from '../instances/instance-lists.ts';
+import { countOf } from '../instances/instance-lists.ts';
 import { isStandalone } from '../members/standalone.ts';
-import { instanceCount, nameList, namesWithBe } from '../problems/phrases.ts';
+import { instanceCount, leftStoppedClause, namesWithBe } from '../problems/phrases.ts';
 import { isOpenProblem } from '../problems/record.ts';
 import { type Situation, membersWhere } from '../problems/situation.ts';
 import { describeCephCoverage } from '../resources/ceph.ts';
@@ -41,12 +41,8 @@ export function leftStoppedSuffix(
       own.filter((each) => countOf(each, 'leftStopped') > 0).map((each) => [each.subject.member, each]),
     ).values(),
   ];
-  const total = lists.reduce((sum, each) => sum + countOf(each, 'leftStopped'), 0);
-  const names = nameList(
-    lists.flatMap((each) => namesIn(each, 'leftStopped')),
-    { max: 2, total },
-  );
-  return total === 0 ? '' : `, ${names} ${total === 1 ? 'stays' : 'stay'} stopped`;
+  const clause = leftStoppedClause(lists, 2);
+  return clause && `, ${clause}`;
 }
 
 function titleOf(situation: Situation): string {

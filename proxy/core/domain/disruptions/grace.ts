@@ -16,6 +16,8 @@ export const GRACE_MS = {
   unread: 2 * MINUTE_MS,
   /** A host that shuts down still responds while it stops its other instances. */
   shutdown: 5 * MINUTE_MS,
-  /** An evacuation or restore that hangs must not excuse an instance forever. */
+  /** For the operator to restore an evacuated member that is back from a reboot. */
+  restore: 15 * MINUTE_MS,
+  /** An evacuation or restore that hangs, or whose end was not seen, must not excuse an instance forever. */
   work: HOUR_MS,
 } as const;

@@ -3,6 +3,7 @@
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Member, Since } from '../../wire/snapshot.ts';
 import type { Reason } from '../../wire/verdict.ts';
+import { countOf, namesIn } from '../instances/instance-lists.ts';
 import { shapeOf } from '../members/member-status.ts';
 import { formatDuration } from '../text/duration.ts';
 
@@ -94,6 +95,14 @@ export function durationSuffix(
 }
 
 export const instanceCount = (count: number): string => `${count} ${count === 1 ? 'instance' : 'instances'}`;
+
+/** Returns a clause such as `db and web stay stopped`, or an empty text. If `max` is 0, it counts the instances. */
+export function leftStoppedClause(problems: readonly Pick<ProblemRecord, 'params'>[], max: number): string {
+  const total = problems.reduce((sum, each) => sum + countOf(each, 'leftStopped'), 0);
+  const names = problems.flatMap((each) => namesIn(each, 'leftStopped'));
+  const subject = max === 0 ? instanceCount(total) : nameList(names, { max, total });
+  return total === 0 ? '' : `${subject} ${total === 1 ? 'stays' : 'stay'} stopped`;
+}
 
 /** Describes why an instance is down, such as `after the failed evacuation of node-2`. */
 export const afterCause = (cause: string, member: string, hasFailed: boolean): string =>

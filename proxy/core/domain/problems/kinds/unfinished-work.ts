@@ -2,6 +2,7 @@
 
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
 import { isReadingFresh } from '../../freshness.ts';
+import { countOf, listParams } from '../../instances/instance-lists.ts';
 import { allowsDowntime, isWorkingOnMember } from '../../maintenance/maintenance-run.ts';
 import {
   isEvacuationIncomplete,
@@ -9,12 +10,30 @@ import {
   stepsToEvacuateAgain,
   workErrorOf,
 } from '../../maintenance/maintenance.ts';
+import { restoreDeadlineOf } from '../../maintenance/restore-deadline.ts';
 import { DEFAULT_THRESHOLDS } from '../../resources/thresholds.ts';
+import { paragraph } from '../../text/clause.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Described, Finding } from '../finding.ts';
-import { type Predicate, type ProblemKind, is, seenAt, subjectOf, textParam, was } from '../kind.ts';
-import { durationSuffix, instanceCount, namesOf, namesWithHave, singularOrPlural } from '../phrases.ts';
-import { memberDownKey } from '../record.ts';
+import {
+  type Predicate,
+  type ProblemGroup,
+  type ProblemKind,
+  is,
+  seenAt,
+  subjectOf,
+  textParam,
+  was,
+} from '../kind.ts';
+import {
+  durationSuffix,
+  instanceCount,
+  leftStoppedClause,
+  namesOf,
+  namesWithHave,
+  singularOrPlural,
+} from '../phrases.ts';
+import { isOpenProblem, memberDownKey } from '../record.ts';
 import { byMemberList, byRestore } from '../recovery.ts';
 import { type Situation, membersWhere } from '../situation.ts';
 
@@ -160,27 +179,90 @@ const awaitingRestore = (
 
 const limitOf = ({ snapshot }: Situation): number => (snapshot.thresholds ?? DEFAULT_THRESHOLDS).evacuatedMs;
 
-/** The problem starts when the limit is reached, not when the member was evacuated. */
+/** A run restores its member itself, and the other two kinds already ask for the restore. */
+const isLeftToOperator = (member: Member, { maintenanceRun: run }: ClusterSnapshot): boolean =>
+  !(run?.member === member.server_name && isWorkingOnMember(run)) &&
+  member.evacuatedBy === undefined &&
+  member.evacuatedAtShutdown === undefined;
+
+/** The recorded list applies while there is no evidence, as after a restart of Rollcall. */
+function waitingParams(
+  name: string,
+  open: Described | undefined,
+  { snapshot }: Situation,
+): Described['params'] {
+  const evidence = snapshot.instanceEvidence;
+  if (!evidence?.workloads)
+    return Object.fromEntries(
+      Object.entries(open?.params ?? {}).filter(([key]) => key.startsWith('leftStopped')),
+    );
+  const names = evidence.leftStopped?.(name) ?? [];
+  return names.length === 0 ? {} : listParams('leftStopped', names);
+}
+
+/** The problem starts at its deadline, not when the member was evacuated. `reason` is set unless that is the limit. */
+function findOverdue(member: Member, situation: Situation): Finding[] {
+  const { snapshot, nowMs } = situation;
+  const { server_name: name, statusSince, host } = member;
+  const open = snapshot.problems?.find(
+    (each) => each.code === 'evacuated-too-long' && each.subject.member === name && isOpenProblem(each),
+  );
+  const params = waitingParams(name, open, situation);
+  const finding: Finding = { subject: subjectOf(member), level: 'degraded', params };
+  if (countOf({ params }, 'leftStopped') > 0 && isLeftToOperator(member, snapshot)) {
+    const deadline = restoreDeadlineOf(member, snapshot);
+    if (deadline !== undefined && nowMs >= deadline.atMs) {
+      const { reason, atMs } = deadline;
+      const boot = reason === 'rebooted' && { bootAtMs: host?.bootAtMs ?? null };
+      return [{ ...finding, since: seenAt(atMs), params: { ...params, reason, ...boot } }];
+    }
+    // Another reboot or gap moves the deadline, but is no recovery.
+    if (open?.params.reason)
+      return [{ ...finding, since: open.since, params: { ...params, reason: 'waiting' } }];
+  }
+  const since = { ...statusSince, atMs: statusSince.atMs + limitOf(situation) };
+  return nowMs > since.atMs ? [{ ...finding, since }] : [];
+}
+
+function describeOverdue({ first: { params }, members }: ProblemGroup, situation: Situation): string {
+  const names = namesOf(members);
+  if (params.reason === 'unseen') return `Rollcall cannot tell whether the work on ${names} ended well.`;
+  if (params.reason === 'rebooted')
+    return params.bootAtMs
+      ? `${names} rebooted at ${situation.formatTime(params.bootAtMs)}.`
+      : `${names} is back.`;
+  const duration = durationSuffix(members, ({ statusSince }) => statusSince, situation.nowMs);
+  const limit = params.reason ? '' : ` The limit is ${formatDuration(limitOf(situation))}.`;
+  return `${namesWithHave(members)} been evacuated${duration}.${limit}`;
+}
+
 export const evacuatedTooLong: ProblemKind = {
   ...awaitingRestore('overdue for a restore'),
-  detect: (situation) =>
-    evacuatedMembers(situation).flatMap((member): Finding[] => {
-      const since = { ...member.statusSince, atMs: member.statusSince.atMs + limitOf(situation) };
-      return situation.nowMs > since.atMs ? [{ subject: subjectOf(member), level: 'degraded', since }] : [];
-    }),
-  // The problem also ends if the limit is raised.
-  recovery: withNextState,
+  detect: (situation) => evacuatedMembers(situation).flatMap((member) => findOverdue(member, situation)),
+  recovery(problem, situation) {
+    const member = situation.memberNamed(problem.subject.member);
+    // The problem also ends if the limit is raised, or no watched instance waits any more.
+    const isUnrestored = member?.status === 'Evacuated' && runningMaintenance(member) !== 'restore';
+    const recovery = (isUnrestored ? byMemberList : byRestore)(problem, situation);
+    if (typeof recovery === 'string' || member === undefined) return recovery;
+    const params = { ...problem.params, ...recovery.params, nextState: member.status };
+    // The instances that a failed restore leaves stopped have problems of their own.
+    const hasFailed = isUnrestored && member.disruption?.cause === 'restore';
+    return { ...recovery, params, ...(hasFailed && { outcome: 'superseded' }) };
+  },
   wording: {
     present: is('overdue for a restore'),
     past: was('overdue for a restore'),
+    recovering: is('being restored'),
     resolved: (problem) =>
       textParam(problem, 'nextState') === 'Evacuated'
-        ? is('within the time limit again')
+        ? is('no longer overdue for a restore')
         : inNextState(problem),
   },
-  sentence({ members }, situation) {
-    const duration = durationSuffix(members, ({ statusSince }) => statusSince, situation.nowMs);
-    return `${namesWithHave(members)} been evacuated${duration}. The limit is ${formatDuration(limitOf(situation))}.`;
+  groupBy: (problem) => (countOf(problem, 'leftStopped') > 0 ? problem.key : null),
+  sentence(group, situation) {
+    const waiting = leftStoppedClause(group.problems, 10);
+    return paragraph(describeOverdue(group, situation), waiting && `${waiting} until the restore.`);
   },
 };
 
