@@ -182,7 +182,8 @@ function describeProblems(
     ...(figures.length > 0
       ? figures.slice(0, MAX_GROUPS).map(({ text }) => text)
       : [sentence(clauseOfAlike(problems, predicateOf(first, 'present')))]),
-    `This began${hosts} at ${start}.`,
+    // The start of an overdue restore is only its deadline.
+    first.code === 'evacuated-too-long' ? '' : `This began${hosts} at ${start}.`,
   );
 }
 

@@ -27,6 +27,7 @@ import {
   isNotResponding,
   keyOfGroup,
   membersOf,
+  restorePredicate,
   sharedWordOf,
   topicsOf,
 } from './topics.ts';
@@ -171,7 +172,10 @@ function openParts(account: Account, { news, maxInstanceNames = MAX_NAMES }: Tit
     ...affectedParts({ ...topics, affected: [...topics.affected, ...awaited] }, account, maxInstanceNames),
     ...rest.map((each) =>
       needsRestore(each[0]) && each[0].state === 'present'
-        ? problemPart(each, ['needs a restore', 'need a restore'])
+        ? {
+            ...problemPart(each, restorePredicate(each, 2)),
+            brief: problemPart(each, restorePredicate(each, 0)).brief,
+          }
         : problemPart(each),
     ),
     ...usersPart(account),
