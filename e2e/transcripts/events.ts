@@ -102,6 +102,10 @@ export const VARIANTS: Readonly<Record<string, Event>> = {
     ],
     WITH_HEALING,
   ),
+  'forgotten-restore': event('A member is evacuated and rebooted, and nobody restores it for 18 minutes', [
+    { kind: 'evacuate', atS: 10, member: 'node-2', forS: 1170, fails: null },
+    reboot('node-2', 45, 50),
+  ]),
   'reboot-long-threshold': event(
     'A host is rebooted, with cluster.offline_threshold=120',
     [reboot('node-2', 150)],
