@@ -8,6 +8,9 @@ import type { Setup, Step } from './scenario.ts';
 const runner = new Runner();
 afterAll(() => runner.close());
 
+/** The longest scenario simulates more than an hour. */
+const LONG = { timeout: 600_000 };
+
 const SETUP: Setup = {
   version: 'lxd-5.21',
   access: 'viewer',
@@ -41,13 +44,11 @@ async function chatOf(steps: Step[], setup: Partial<Setup> = {}): Promise<object
   const result = await runner.run({ seed: 1, setup: { ...SETUP, ...setup }, steps });
   expect(result.log.steps.map(({ step }) => step)).toEqual(expect.arrayContaining(steps));
   expect(allViolations(1, result)).toEqual([]);
-  return result.messages
-    .flat()
-    .map(({ kind, title, atMs }) => ({
-      kind,
-      title,
-      minute: Math.floor((atMs - result.startedAtMs) / 60_000),
-    }));
+  return result.messages.flat().map(({ kind, title, atMs }) => ({
+    kind,
+    title,
+    minute: Math.floor((atMs - result.startedAtMs) / 60_000),
+  }));
 }
 
 const requestIn = (minute: number): object[] => [
@@ -55,16 +56,24 @@ const requestIn = (minute: number): object[] => [
   { kind: 'ended' },
 ];
 
-test('one message asks for the restore after a reboot, although Rollcall restarts before and after it', async () => {
-  const steps = [evacuation(1200), REBOOT, stopped(500, true), stopped(1080, false)];
-  expect(await chatOf(steps)).toMatchObject(requestIn(16));
-});
+test(
+  'one message asks for the restore after a reboot, although Rollcall restarts before and after it',
+  LONG,
+  async () => {
+    const steps = [evacuation(1200), REBOOT, stopped(500, true), stopped(1080, false)];
+    expect(await chatOf(steps)).toMatchObject(requestIn(16));
+  },
+);
 
-test('no message asks for the restore of a silenced member', async () => {
+test('no message asks for the restore of a silenced member', LONG, async () => {
   const silence: Step = { kind: 'silence', atS: 60, member: 'node-2', forS: 1140 };
   expect(await chatOf([evacuation(1080), REBOOT, silence])).toEqual([]);
 });
 
-test('one message asks for the restore an hour after an evacuation that Rollcall has missed', async () => {
-  expect(await chatOf([stopped(5, true), evacuation(3720)])).toMatchObject(requestIn(60));
-});
+test(
+  'one message asks for the restore an hour after an evacuation that Rollcall has missed',
+  LONG,
+  async () => {
+    expect(await chatOf([stopped(5, true), evacuation(3720)])).toMatchObject(requestIn(60));
+  },
+);
