@@ -8,6 +8,7 @@ import {
   NOW_MS,
   type SnapshotOverrides,
   evacuated,
+  failed,
   silent,
   snapshotOf,
 } from '../../domain/testing/snapshots.ts';
@@ -97,6 +98,10 @@ const runOn = (member: string): MaintenanceSummary => ({
 /** `waiting` is null until the instances have been listed. */
 type Scene = SnapshotOverrides & { waiting?: string[] | null };
 
+const NO_OPERATIONS: Scene = {
+  rings: { operations: { ...failed('forbidden', null), status: 'refused', everyMs: MINUTE } },
+};
+
 function track(
   member: Member,
   { waiting = ['db'], ...scene }: Scene = {},
@@ -128,6 +133,12 @@ describe('a restore is overdue', () => {
     ['an hour after an evacuation whose end was not seen', unseen(61), {}, 'unseen'],
     ['if Rollcall has restarted in that hour', unseen(61), { watchedSinceMs: ago(2) }, 'unseen'],
     ['if the member is off after such an evacuation', unseen(61, { phase: 'away' }), {}, 'unseen'],
+    [
+      'an hour after an evacuation if a restore could fail unseen',
+      { ...unseen(61), maintenance: operation(61) },
+      NO_OPERATIONS,
+      'unseen',
+    ],
     ['an hour after a data gap that can hide a restore', witnessed(), { watchedSinceMs: ago(61) }, 'unseen'],
     ['an hour after a loss of contact that can hide one', back(61, NO_CONTACT), {}, 'unseen'],
   ])('%s', (_title, member, scene, reason) => {
@@ -188,8 +199,8 @@ describe('an overdue restore', () => {
   });
 
   it('does not recover through a restore that fails', () => {
-    const failed = witnessed({ cause: 'restore' });
-    expect(overdueIn(track(failed, { waiting: [] }, overdue))?.end?.outcome).toBe('superseded');
+    const member = witnessed({ cause: 'restore' });
+    expect(overdueIn(track(member, { waiting: [] }, overdue))?.end?.outcome).toBe('superseded');
   });
 
   it('ends when no watched instance waits any more', () => {

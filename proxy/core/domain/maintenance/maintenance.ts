@@ -37,6 +37,11 @@ export function isEvacuationIncomplete(member: Member): boolean {
   return evacuation?.state === 'failed' || (evacuation?.state === 'unknown' && evacuation.operation !== null);
 }
 
+/** Evacuations belong to no project, so a certificate that is restricted to projects may not see them. */
+export const isDeniedOperations = ({ rings: slowPolls, trust }: ClusterSnapshot): boolean =>
+  slowPolls.operations.status === 'refused' ||
+  (trust.grant?.kind === 'restricted' && trust.grant.scriptlet !== true);
+
 /** Whether the member became unreachable after an operator evacuated it, which indicates planned downtime. */
 export function isDownForMaintenance(member: Member, runs: RunState, nowMs: number): boolean {
   const { status, probe, evacuatedBy, maintenance } = member;

@@ -3,7 +3,7 @@
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { isDaemonOnly } from '../disruptions/outage.ts';
-import { evacuationBehind } from './maintenance.ts';
+import { evacuationBehind, isDeniedOperations } from './maintenance.ts';
 
 export type RestoreDeadline = { reason: 'rebooted' | 'unseen'; atMs: number };
 
@@ -20,23 +20,24 @@ function backFromRebootAtMs({ disruption, host, statusSince }: Member): number |
 }
 
 /** Returns since when Rollcall cannot tell whether the latest work on the member has succeeded. */
-function inDoubtSinceMs(member: Member, watchedSinceMs: number): number | null {
+function inDoubtSinceMs(member: Member, snapshot: ClusterSnapshot): number | null {
   const { work, outage, phase } = member.disruption ?? {};
   const endedAtMs = Math.max(member.statusSince.atMs, work?.end?.atMs ?? 0);
   // `work.result` is no proof, because it is also inferred from a member on which nothing runs.
   if (evacuationBehind(member)?.state !== 'done') return endedAtMs;
   if (phase !== 'evacuated') return null;
-  // A restore that fails at its first instance leaves no trace except its operation, which a gap can hide.
-  const gapEndMs = Math.max(watchedSinceMs, outage?.restarted === false ? (outage.backAtMs ?? 0) : 0);
+  // A restore that fails at its first instance leaves no trace except its operation.
+  if (isDeniedOperations(snapshot)) return endedAtMs;
+  const gapEndMs = Math.max(
+    snapshot.watchedSinceMs,
+    outage?.restarted === false ? (outage.backAtMs ?? 0) : 0,
+  );
   return gapEndMs > endedAtMs ? gapEndMs : null;
 }
 
 /** Returns the earliest deadline that applies. Without one, only `thresholds.evacuated` ends the excuse. */
-export function restoreDeadlineOf(
-  member: Member,
-  { watchedSinceMs }: Pick<ClusterSnapshot, 'watchedSinceMs'>,
-): RestoreDeadline | undefined {
-  const [backAtMs, doubtAtMs] = [backFromRebootAtMs(member), inDoubtSinceMs(member, watchedSinceMs)];
+export function restoreDeadlineOf(member: Member, snapshot: ClusterSnapshot): RestoreDeadline | undefined {
+  const [backAtMs, doubtAtMs] = [backFromRebootAtMs(member), inDoubtSinceMs(member, snapshot)];
   const deadlines: RestoreDeadline[] = [];
   if (backAtMs !== null) deadlines.push({ reason: 'rebooted', atMs: backAtMs + GRACE_MS.restore });
   if (doubtAtMs !== null) deadlines.push({ reason: 'unseen', atMs: doubtAtMs + GRACE_MS.work });

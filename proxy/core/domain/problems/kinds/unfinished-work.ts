@@ -5,6 +5,7 @@ import { isReadingFresh } from '../../freshness.ts';
 import { countOf, listParams } from '../../instances/instance-lists.ts';
 import { allowsDowntime, isWorkingOnMember } from '../../maintenance/maintenance-run.ts';
 import {
+  isDeniedOperations,
   isEvacuationIncomplete,
   runningMaintenance,
   stepsToEvacuateAgain,
@@ -37,10 +38,8 @@ import { isOpenProblem, memberDownKey } from '../record.ts';
 import { byMemberList, byRestore } from '../recovery.ts';
 import { type Situation, membersWhere } from '../situation.ts';
 
-/** Evacuations belong to no project, so a certificate that is restricted to projects may not see them. */
-const seesAllOperations = ({ rings: slowPolls, trust }: ClusterSnapshot): boolean =>
-  slowPolls.operations.status === 'ok' &&
-  (trust.grant?.kind !== 'restricted' || trust.grant.scriptlet === true);
+const seesAllOperations = (snapshot: ClusterSnapshot): boolean =>
+  snapshot.rings.operations.status === 'ok' && !isDeniedOperations(snapshot);
 
 function describeIncomplete(member: Member, { snapshot, nowMs }: Situation): string {
   const { server_name: name, maintenance, leftRunning, probe } = member;
