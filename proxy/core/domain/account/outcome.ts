@@ -144,7 +144,7 @@ export function endClauses(problems: readonly AccountProblem[], account: Account
 /** Returns clauses such as `ana restored h3`. A restore explains the starts that it caused. */
 export function actorClauses({ ended }: Account): Clause[] {
   const recovered = ended.filter(({ state }) => state === 'recovered');
-  const restored = recovered.filter(needsRestore);
+  const restored = recovered.filter((each) => needsRestore(each) && each.params.nextState !== 'Evacuated');
   const started = recovered.filter(
     (each) =>
       isInstanceOutage(each) &&
