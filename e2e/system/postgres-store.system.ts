@@ -63,7 +63,7 @@ const HBA = `
 `;
 
 /** A migration changes only the header of an export. */
-const migrated = (exported: string): string => exported.replace('"format":1', '"format":1,"storeFormat":9');
+const migrated = (exported: string): string => exported.replace('"format":1', '"format":1,"storeFormat":10');
 
 const whyNot = whyNoPostgres();
 
@@ -395,7 +395,7 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
       const exported = await textOf(place);
       await server.query(place, 'update rollcall.format set version = 4');
       valueOf(await open().lastChangeId());
-      expect(await server.query(place, 'select version from rollcall.format')).toEqual([{ version: 9 }]);
+      expect(await server.query(place, 'select version from rollcall.format')).toEqual([{ version: 10 }]);
       expect(await textOf(place)).toBe(exported);
     });
 

@@ -13,6 +13,7 @@ export const LATER_RELEASES = [
   '311a6a95',
   '9c907bd6',
   '9add86ba',
+  'aa509cd3',
 ] as const;
 export type LaterRelease = (typeof LATER_RELEASES)[number];
 export const RELEASES = ['2bff5bf', ...LATER_RELEASES] as const;

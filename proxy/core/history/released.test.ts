@@ -32,6 +32,7 @@ const RANGES: Record<Release, string> = {
   '311a6a95': 'from=2026-12-29T17:47:18.021Z&to=2026-12-29T17:51:13.919Z',
   '9c907bd6': 'from=2026-12-30T09:39:59.022Z&to=2026-12-30T09:48:09.364Z',
   '9add86ba': 'from=2026-12-31T11:49:41.377Z&to=2026-12-31T11:58:26.285Z',
+  aa509cd3: 'from=2027-01-01T02:29:59.715Z&to=2027-01-01T02:37:41.212Z',
 };
 
 const text = z.string();
@@ -284,11 +285,11 @@ describe('d0e21adf', () => {
     await expectResponses(await open('d0e21adf'), responses);
   });
 
-  it('migrates the store to format 9 and keeps a copy of format 4', async () => {
+  it('migrates the store to format 10 and keeps a copy of format 4', async () => {
     const path = await copyStore('d0e21adf');
     await valueOf(await openSqlite(path)).close();
     const [header, ...lines] = await exportLines(path);
-    expect(header).toBe('{"rollcall":"history","format":1,"storeFormat":9}');
+    expect(header).toBe('{"rollcall":"history","format":1,"storeFormat":10}');
     const released = readReleased('history.jsonl', 'd0e21adf').toString().split('\n');
     expect(lines).toEqual(released.slice(1));
     expect(await exportLines(`${path}.format-4`)).toEqual(released);
@@ -472,6 +473,34 @@ describe('9add86ba', () => {
       '/api/alerts': { alerts, silences },
       '/api/tokens': { tokens },
       '/api/displays': { displays },
+    });
+  });
+});
+
+describe('aa509cd3', () => {
+  const expected = z
+    .object({ ...RecordedOutages.shape, ...IncidentSearch.shape })
+    .parse(readReleasedJson('expected.json', 'aa509cd3'));
+
+  it.each(SOURCES)('reads and finds the incidents in the %s', async (_source, open) => {
+    // The release omitted the instances that kept running during the upgrade from its incident.
+    const { 'api-1': api = [], 'ldap-1': ldap = [] } = expected.incidentSearch;
+    const upgrade = '7bf8dc7a1301341d';
+    await expectResponses(await open('aa509cd3'), {
+      ...Object.fromEntries(expected.incidents.map((each) => [`/api/incidents/${each.id}`, each])),
+      ...searchResponses(expected.incidentSearch),
+      ...searchResponses({
+        'api-1': [upgrade, ...api],
+        'ldap-1': [upgrade, ...ldap],
+      }),
+    });
+  });
+
+  it.each(SOURCES)('reads the spans and the availability from the %s', async (_source, open) => {
+    const { instanceSpans: spans, availability, range } = expected;
+    await expectResponses(await open('aa509cd3'), {
+      [`${API}/instance-spans?from=${range.from}&to=${spans.to}`]: spans.response,
+      [`${API}/uptime?at=${availability.at}`]: availability.response,
     });
   });
 });
