@@ -483,16 +483,13 @@ describe('aa509cd3', () => {
     .parse(readReleasedJson('expected.json', 'aa509cd3'));
 
   it.each(SOURCES)('reads and finds the incidents in the %s', async (_source, open) => {
-    // The release omitted the instances that kept running during the upgrade from its incident.
-    const { 'api-1': api = [], 'ldap-1': ldap = [] } = expected.incidentSearch;
-    const upgrade = '7bf8dc7a1301341d';
+    // The release omitted the upgraded members and their instances from the upgrade's incident.
+    const search = { ...expected.incidentSearch };
+    for (const name of ['node-3', 'api-1', 'ldap-1'])
+      search[name] = ['7bf8dc7a1301341d', ...(search[name] ?? [])];
     await expectResponses(await open('aa509cd3'), {
       ...Object.fromEntries(expected.incidents.map((each) => [`/api/incidents/${each.id}`, each])),
-      ...searchResponses(expected.incidentSearch),
-      ...searchResponses({
-        'api-1': [upgrade, ...api],
-        'ldap-1': [upgrade, ...ldap],
-      }),
+      ...searchResponses(search),
     });
   });
 
