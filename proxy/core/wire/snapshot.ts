@@ -89,7 +89,7 @@ export type DatabaseReading = z.infer<typeof DatabaseReading>;
  * The result of Rollcall's direct health check of a member, which sends `GET /1.0` over TLS.
  * - `silent`: the member did not respond.
  * - `wrong`: the certificate, name or body was unexpected, or the member was removed.
- * - `pending`: the member has not been probed yet or, if `failure` is set, there is no route to it.
+ * - `pending`: the member has not been probed yet or is still joining. If `failure` is set, there is no route to it.
  */
 export const Probe = z.object({
   state: z.enum(['pending', 'answering', 'silent', 'wrong']),

@@ -1,8 +1,15 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
+import { serverFacts } from '../../../testing/server-facts.ts';
 import { type Watching, startCluster } from '../../../testing/watch.ts';
 import { diff } from '../../domain/activity/diff.ts';
 import { poolSpacesOf } from '../../domain/resources/pools.ts';
+import { NOW_MS, answering, member, silent, snapshotOf } from '../../domain/testing/snapshots.ts';
 import { assess } from '../../domain/verdict/assess.ts';
+import { systemClock } from '../../util/clock.ts';
+import type { Member } from '../../wire/snapshot.ts';
+import { createMemberDetails } from '../state/member-details.ts';
+import { type AvailabilityPollDeps, createAvailabilityPoll } from './availability-poll.ts';
+import { createPollFailures } from './poll-failures.ts';
 
 const reasonsOf = ({ latest }: Watching, code: string) =>
   assess(latest(), latest().observedAtMs).reasons.filter((reason) => reason.code === code);
@@ -75,6 +82,33 @@ describe('unavailable pools and networks', () => {
     expect(await countAfter(10_000)).toBe(9);
     expect(await countAfter(40_000)).toBe(9);
   });
+});
+
+it.each([
+  { case: 'a member that returns', wasRemoved: false, awaitsCheck: true },
+  { case: 'no replacement of a removed member', wasRemoved: true, awaitsCheck: undefined },
+])('awaits the check of $case', ({ wasRemoved, awaitsCheck }) => {
+  const details = createMemberDetails();
+  const [other, back] = [member('node-1'), member('node-2', { probe: answering({ forMs: 0 }) })];
+  details.updateServer(back.url, serverFacts(), NOW_MS);
+  const poll = createAvailabilityPoll({
+    client: { get: vi.fn<AvailabilityPollDeps['client']['get']>() },
+    endpoints: { originFor: ({ url }) => url },
+    details,
+    poolNames: () => ['local'],
+    onResult: () => {},
+    clock: { ...systemClock, nowMs: () => NOW_MS },
+    failures: createPollFailures(() => NOW_MS),
+    signal: AbortSignal.abort(),
+  });
+  const publish = (...members: Member[]): Member[] => {
+    const snapshot = poll.markUnchecked(snapshotOf({ members }));
+    poll.onPublish(snapshot, []);
+    return snapshot.members;
+  };
+  publish(other, { ...back, probe: silent() });
+  if (wasRemoved) publish(other);
+  expect(publish(other, back)[1]?.awaitsCheck).toBe(awaitsCheck);
 });
 
 describe('restarts', () => {

@@ -238,11 +238,10 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
         defaultNetworks = null;
         versions.network = String(now());
       }
-      for (const checks of [...Object.values(lastChecks), awaited]) {
-        if (checks.size <= snapshot.members.length) continue;
-        const urls = new Set(snapshot.members.map(({ url }) => url));
+      // The replacement of a member that was removed can have the same URL, and has not returned from an outage.
+      const urls = new Set(snapshot.members.map(({ url }) => url));
+      for (const checks of [...Object.values(lastChecks), awaited])
         for (const url of checks.keys()) if (!urls.has(url)) checks.delete(url);
-      }
       if (!isRunning) void runDueChecks();
     },
   };

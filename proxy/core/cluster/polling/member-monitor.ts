@@ -70,6 +70,8 @@ export function createMemberMonitor(deps: MemberMonitorDeps): MemberMonitor {
 
   const onProbeStateChange = (member: ListedMember, before: Probe): void => {
     const after = current.member(member);
+    // A member that is joining stays pending although its probe has failed.
+    if (after?.probe.state === before.state) return;
     if (after !== undefined) publisher.delayProbeChange(after, before);
     publisher.publishWithin(PUBLISH_DELAY_MS.urgent);
     const { operations } = current.get();

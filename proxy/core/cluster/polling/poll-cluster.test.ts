@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { startTime } from '../../../testing/time.ts';
 import { startCluster } from '../../../testing/watch.ts';
+import { isJoining } from '../../domain/members/member-status.ts';
 import { startStandaloneServer } from '../../lxd/testing/servers.ts';
 import { selfSigned } from '../../util/self-signed.ts';
 
@@ -135,6 +136,17 @@ describe('members', () => {
         'node-4',
       ]),
     );
+  });
+
+  it('are no problem while they join without a trust store', async () => {
+    const { sim, watch, until } = await startCluster({ version: 'lxd-5.0' });
+    const watching = watch();
+    await watching.settled();
+    await sim.control.add('node-4');
+    await until(() => expect(watching.member('node-4').probe.state).toBe('answering'), 20_000);
+    const probes = watching.snapshots.flatMap(({ members }) => members[3]?.probe ?? []);
+    expect(probes.some((probe) => isJoining(probe) && probe.observedAtMs !== null)).toBe(true);
+    expect(probes.map(({ state }) => state)).not.toContain('wrong');
   });
 
   it('keep their identity when renamed', async () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { serverFacts } from '../../../testing/server-facts.ts';
+import { probeStatusOf } from '../../domain/members/member-status.ts';
 import type { ClusterSnapshot, Failure, FailureKind, LxdMember } from '../../wire/snapshot.ts';
 import {
   type ProbeFinding,
@@ -286,4 +287,41 @@ describe('a probe', () => {
     expect(memberOf(probed(start, answered, 20), 'b')?.probe.state).toBe('pending');
     expect(withProbe(start, 'https://gone:8443', answered, 20)).toEqual(start);
   });
+});
+
+describe('a member that joins', () => {
+  const start = seen(first, [leading('a')], START_MS);
+  const joined = seen(start, [leading('a'), listed('b')], START_MS + 1000);
+  const probed = (snapshot: ClusterSnapshot, finding: ProbeFinding, afterMs: number, name = 'b') =>
+    withProbe(snapshot, `https://${name}:8443`, finding, START_MS + afterMs);
+  const stateOf = (snapshot: ClusterSnapshot, name = 'b') => memberOf(snapshot, name)?.probe.state;
+
+  it.each(['untrusted', 'forbidden'] as const)(
+    'is joining while its probe is %s, but not for long',
+    (kind) => {
+      const early = probed(joined, failed(kind), 25_000);
+      expect(statusOf(early, START_MS + 26_000)).toEqual({ state: 'pending', word: 'joining' });
+      expect(stateOf(probed(early, failed(kind), 31_000))).toBe('wrong');
+    },
+  );
+
+  it('is reported if it rejects the certificate after it has accepted it', () => {
+    expect(stateOf(probed(probed(joined, answered, 2000), failed('untrusted'), 3000))).toBe('wrong');
+  });
+
+  it('is reported at once if it is silent or has another certificate', () => {
+    expect(stateOf(probed(joined, failed('timeout'), 2000))).toBe('silent');
+    expect(stateOf(probed(joined, failed('pin-mismatch'), 2000))).toBe('wrong');
+  });
+
+  it('is not one that the first list had, or whose address has changed', () => {
+    expect(stateOf(probed(joined, failed('untrusted'), 2000, 'a'), 'a')).toBe('wrong');
+    const moved = seen(joined, [leading('a'), listed('b', { url: 'https://c:8443' })], START_MS + 2000);
+    expect(stateOf(probed(moved, failed('untrusted'), 3000, 'c'))).toBe('wrong');
+  });
+
+  function statusOf(snapshot: ClusterSnapshot, nowMs: number) {
+    const member = memberOf(snapshot, 'b');
+    return member && probeStatusOf(member.probe, snapshot, nowMs);
+  }
 });

@@ -2,9 +2,9 @@
 
 import { isLeader } from '../../domain/database/roles.ts';
 import { isFresh, isProbeFresh } from '../../domain/freshness.ts';
-import { isInService } from '../../domain/members/member-status.ts';
+import { isInService, isJoining } from '../../domain/members/member-status.ts';
 import { predecessorsOf } from '../../domain/members/predecessors.ts';
-import { ELECTION_LIMIT_MS } from '../../domain/server-timings.ts';
+import { ELECTION_LIMIT_MS, NEXT_HEARTBEAT_MS, heartbeatLagMs } from '../../domain/server-timings.ts';
 import type { ServerInfo } from '../../lxd/read/cluster.ts';
 import { IDENTITIES_EXTENSION } from '../../lxd/read/grant.ts';
 import { NO_METRICS } from '../../wire/member-metrics.ts';
@@ -20,7 +20,6 @@ import type {
   SlowPollState,
   SlowPolls,
   Since,
-  SnapshotFrame,
 } from '../../wire/snapshot.ts';
 import { NO_TRUST } from '../../wire/trust.ts';
 import { PENDING, failedAt, succeededAt } from './part.ts';
@@ -135,7 +134,10 @@ export function withMembers(
   const members = listed.map((member): Member => {
     const known = predecessor(member);
     const since = { atMs: nowMs, witnessed };
-    const probe = known?.url === member.url ? known.probe : unprobed(nowMs);
+    const probe =
+      known?.url === member.url
+        ? known.probe
+        : unprobed({ atMs: nowMs, witnessed: witnessed && known === undefined });
     // A member that went Offline while Rollcall was stopped cannot be assumed to have responded throughout.
     const hasFailedUnseen =
       list.status === 'pending' && member.status === 'Offline' && isInService(known?.status);
@@ -189,13 +191,13 @@ export const withGroups = (
   groups,
 });
 
-const unprobed = (nowMs: number): Probe => ({
+const unprobed = (since: Since): Probe => ({
   state: 'pending',
   latencyMs: null,
   version: null,
   failure: null,
   observedAtMs: null,
-  since: { atMs: nowMs, witnessed: false },
+  since,
 });
 
 /**
@@ -235,7 +237,27 @@ export const withProbes = (
   }),
 });
 
-function nextProbe(was: Probe, { finding, atMs: nowMs }: TimedProbeFinding, frame: SnapshotFrame): Probe {
+/** A member is listed before it has loaded the cluster's identities, which can take until its first heartbeat. */
+const JOINING_FAILURES: ReadonlySet<Failure['kind']> = new Set([
+  'untrusted',
+  'forbidden',
+  'not-clustered',
+  'lxd-error',
+]);
+
+const isStillJoining = (
+  was: Probe,
+  { finding, atMs }: TimedProbeFinding,
+  { cluster }: ClusterSnapshot,
+): boolean =>
+  isJoining(was) &&
+  'failure' in finding &&
+  JOINING_FAILURES.has(finding.failure.kind) &&
+  Math.abs(atMs - was.since.atMs) < NEXT_HEARTBEAT_MS + heartbeatLagMs(cluster);
+
+function nextProbe(was: Probe, timed: TimedProbeFinding, frame: ClusterSnapshot): Probe {
+  const { finding, atMs: nowMs } = timed;
+  if (isStillJoining(was, timed, frame)) return { ...was, observedAtMs: nowMs };
   const failure =
     'failure' in finding ? finding.failure : 'outOfReach' in finding ? finding.outOfReach : null;
   const state = stateOf(finding);

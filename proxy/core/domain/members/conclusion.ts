@@ -9,6 +9,7 @@ import {
   type StatusShapeKind,
   awaitsHeartbeat,
   hasRespondedSinceStatus,
+  isJoining,
   isWaiting,
   probeStatusOf,
   productName,
@@ -67,6 +68,8 @@ export function conclusionOf(member: Member, snapshot: ClusterSnapshot, nowMs: n
     return { word: 'Waiting', shape, since: probe.since, note: 'for the upgrade' };
   if (disruption?.phase === 'stopping')
     return { word: 'Shutting down', shape, since: disruption.outage?.since ?? null, note: null };
+  if (shape === 'online' && isJoining(probe))
+    return { word: 'Joining', shape, since: probe.since, note: null };
   if (state === 'wrong') return { word: 'Unexpected response', shape, since: probe.since, note: otherSource };
   if (memberCondition(member, snapshot, nowMs) === 'planned')
     return { word: 'Down', shape, since: probe.since, note: 'for maintenance' };

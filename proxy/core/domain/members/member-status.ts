@@ -94,6 +94,10 @@ export const failureLabel = (kind: FailureKind): string => FAILURE_LABELS[kind];
  */
 export const hasNoRoute = ({ state, failure }: Probe): boolean => state === 'pending' && failure !== null;
 
+/** Whether the member was seen to appear in the member list, and has not accepted a probe yet. */
+export const isJoining = ({ state, failure, since }: Probe): boolean =>
+  state === 'pending' && failure === null && since.witnessed;
+
 /** Whether an evacuated member responds, but cannot reach the cluster database. Any other would be listed as Offline. */
 export const isPartitioned = ({ probe }: Pick<Member, 'probe'>): boolean =>
   probe.database?.state === 'failed';
@@ -113,13 +117,13 @@ export function probeStatusOf(probe: Probe, frame: SnapshotFrame, nowMs: number)
   const noRoute = hasNoRoute(probe);
   const pending = probe.state === 'pending';
   // A probe that has been pending for too long is treated as stale.
-  const dated = pending && !noRoute ? { observedAtMs: probe.since.atMs } : probe;
+  const dated = pending && !noRoute ? { observedAtMs: probe.observedAtMs ?? probe.since.atMs } : probe;
   if (!isProbeFresh(dated, frame, nowMs))
     return awaitsFirstProbe(probe, frame, nowMs)
       ? { state: 'pending', word: 'not probed yet' }
       : { state: 'unknown', word: 'unknown' };
   if (noRoute) return { state: 'pending', word: 'no route from here' };
-  if (pending) return { state: 'pending', word: 'not probed yet' };
+  if (pending) return { state: 'pending', word: isJoining(probe) ? 'joining' : 'not probed yet' };
   if (probe.state === 'answering')
     return {
       state: 'answering',

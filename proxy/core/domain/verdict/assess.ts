@@ -5,7 +5,7 @@ import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Level, Reason, ReasonCode, Verdict } from '../../wire/verdict.ts';
 import { isFresh, isReadingFresh } from '../freshness.ts';
 import { describeReducedCoverage } from '../instances/instance-coverage.ts';
-import { hasNoRoute } from '../members/member-status.ts';
+import { hasNoRoute, isJoining } from '../members/member-status.ts';
 import { isStandalone } from '../members/standalone.ts';
 import { awaitingVote } from '../problems/kinds/roles.ts';
 import { namesWithBe, namesWithHave, otherProblemsSuffix } from '../problems/phrases.ts';
@@ -87,10 +87,11 @@ function healthySentence(situation: Situation): string {
 /** Describes the healthy members that still wait for a vote or for their first probe. */
 export function pendingClauses(situation: Situation): string[] {
   const returning = awaitingVote(situation);
-  const unprobed = membersWhere(situation, (_lxd, { state }) => state === 'pending').filter(
-    ({ probe }) => !hasNoRoute(probe),
-  );
+  const pending = membersWhere(situation, (_lxd, { state }) => state === 'pending');
+  const joining = pending.filter(({ probe }) => isJoining(probe));
+  const unprobed = pending.filter(({ probe }) => !hasNoRoute(probe) && !isJoining(probe));
   return [
+    ...(joining.length > 0 ? [`${namesWithBe(joining)} joining the cluster`] : []),
     ...(returning.length > 0 ? [`${namesWithBe(returning)} waiting for a database vote`] : []),
     ...(unprobed.length > 0 ? [`${namesWithHave(unprobed)} not been probed yet`] : []),
   ];

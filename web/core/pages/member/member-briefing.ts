@@ -2,7 +2,7 @@
 
 import { isFaultItem, statementOf } from '~domain/briefing/statement.ts';
 import { conclusionOf } from '~domain/members/conclusion.ts';
-import { hasNoRoute, isWaiting, probeStatusOf } from '~domain/members/member-status.ts';
+import { hasNoRoute, isJoining, isWaiting, probeStatusOf } from '~domain/members/member-status.ts';
 import { UPGRADE_KEY } from '~domain/problems/record.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import type { Member } from '~wire/snapshot.ts';
@@ -45,7 +45,9 @@ export function memberBriefing(
   // Maintenance is the headline of its member, as it is of the cluster.
   if (own.length > 0 && (shape === 'evacuated' || own[0] === headline)) return { level: 'ok', items: own };
   const isUnprobed =
-    probeStatusOf(member.probe, snapshot, nowMs).state === 'pending' && !hasNoRoute(member.probe);
+    probeStatusOf(member.probe, snapshot, nowMs).state === 'pending' &&
+    !hasNoRoute(member.probe) &&
+    !isJoining(member.probe);
   const detail = isUnprobed ? 'It has not been probed yet.' : '';
   // A status without a problem, such as a silence during an election, is not known to be healthy.
   const level = shape === 'offline' ? 'unknown' : 'ok';
