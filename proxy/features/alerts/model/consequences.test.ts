@@ -1,7 +1,7 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { ObservedSnapshot, Workload } from '../../../core/domain/instances/instance-evidence.ts';
 import { instanceId } from '../../../core/domain/instances/instance.ts';
-import { DAY, NOW_MS, pendingPart } from '../../../core/domain/testing/snapshots.ts';
+import { DAY, NOW_MS, failed, pendingPart } from '../../../core/domain/testing/snapshots.ts';
 import { IncidentState } from '../../../core/history/stored/incident-state.ts';
 import { Scenario, channel } from '../../../testing/incident-scenario.ts';
 import { accountOfState } from './tracked-account.ts';
@@ -23,6 +23,42 @@ it('sends no notification for the election after a failure', () => {
 
 it('notifies a consequence that has become a problem of its own', () => {
   expect(withoutLeader(new Scenario()).run(70)[1]?.title).toContain('without a leader');
+});
+
+/** The database does not respond for this time, although two of its three voters do. */
+function elect(cluster: Scenario, seconds: number): ReturnType<Scenario['run']> {
+  const members = { ...failed('timeout', 0), observedAtMs: cluster.nowMs, failingSinceMs: cluster.nowMs };
+  const messages = Array.from({ length: seconds }).flatMap(() => {
+    const { parts } = cluster.snapshot();
+    cluster.overrides.parts = { ...parts, members, server: { ...parts.server, observedAtMs: cluster.nowMs } };
+    return cluster.run(1);
+  });
+  cluster.overrides = {};
+  return messages;
+}
+
+describe('an election after the message about the leader', () => {
+  const afterFirstMessage = (): Scenario => {
+    const cluster = new Scenario({ channels: [channel('slack'), channel('webhook')] }).stop('node-1');
+    expect(cluster.run(17)).toHaveLength(2);
+    return cluster;
+  };
+
+  it('sends no second message, even if it is interrupted', () => {
+    const cluster = afterFirstMessage();
+    expect([...elect(cluster, 7), ...cluster.run(10), ...elect(cluster, 30), ...cluster.run(90)]).toEqual([]);
+    expect(cluster.start('node-1').run(20)[0]?.text).not.toContain('database');
+  });
+
+  it('is notified if it outlasts its limit', () => {
+    expect(elect(afterFirstMessage(), 80)[0]?.title).toContain('database is not responding');
+  });
+
+  it('is notified if it begins long after the failure', () => {
+    const cluster = afterFirstMessage();
+    cluster.run(120);
+    expect(elect(cluster, 20)[0]?.title).toContain('database is not responding');
+  });
 });
 
 function showWorkload(

@@ -139,8 +139,12 @@ function openDue(problems: readonly TrackedProblem[], { afterMs, nowMs }: Moment
     (code === 'instance-not-restarted' && causes.has(causedBy)) ||
     (code === 'instance-stopped' &&
       failed.has(qualifiedName({ project: project ?? 'default', name: name ?? '' })));
-  const leftMs = (problem: TrackedProblem): number =>
-    isLeftDown(problem) ? 0 : problem.firstSeenMs + delayOf(problem, afterMs) - nowMs;
+  const away = new Set(problems.flatMap((each) => (each.isOpen && isMemberOutage(each) ? each.key : [])));
+  const leftMs = (problem: TrackedProblem): number => {
+    // The election after a notified outage is no news. One that outlasts its limit becomes `database-silent`.
+    if (problem.code === 'electing' && away.has(problem.causedBy ?? '')) return Infinity;
+    return isLeftDown(problem) ? 0 : problem.firstSeenMs + delayOf(problem, afterMs) - nowMs;
+  };
   // A message about a member must not omit that it is down.
   const failing = new Set(
     problems.filter((each) => isPending(each) && isMemberOutage(each)).map(({ subject }) => subject.name),
