@@ -13,6 +13,7 @@ import type { MaintenanceTracker } from './state/maintenance-tracker.ts';
 import { type DisruptionsDeps, trackDisruptions } from './transitions/disruptions.ts';
 import { type InstanceFindingsDeps, deriveInstanceFindings } from './transitions/instance-findings.ts';
 import { batchReboots } from './transitions/reboot-batches.ts';
+import { trackRemovals } from './transitions/removals.ts';
 import { trackUpgrade } from './transitions/upgrades.ts';
 
 export type ConclusionDeps = DisruptionsDeps &
@@ -43,6 +44,7 @@ export function createConclusion(deps: ConclusionDeps): Pass {
     batchReboots(first, instances.records),
     ...deps.readings,
     trackUpgrade(deps),
+    trackRemovals(),
   ];
   return (observed, events) => passes.reduce((snapshot, pass) => pass(snapshot, events), observed);
 }

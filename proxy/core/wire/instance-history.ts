@@ -33,7 +33,10 @@ export const SpanCause = z.discriminatedUnion('kind', [
 ]);
 export type SpanCause = z.infer<typeof SpanCause>;
 
-/** `restarted` needed no request, and `moved` is a restart on `member` by healing. */
+/**
+ * `restarted` needed no request, and `moved` is a restart on `member` by healing. `removed` has a `member` if the
+ * instance was lost with it.
+ */
 export const SpanEnding = z.object({
   kind: z.enum(['restarted', 'moved', 'started', 'stopped', 'dismissed', 'removed']),
   by: z.exactOptional(z.string()),

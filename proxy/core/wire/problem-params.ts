@@ -29,7 +29,7 @@ const INSTANCE = {
   isInDoubt: flag,
   /** Set on a flapping problem if its instance or member was removed or renamed after the last recovery. */
   isUnlisted: flag,
-  /** Who started the instance, or restored the member. */
+  /** Who started the instance, or restored or removed the member. */
   by: text,
 };
 

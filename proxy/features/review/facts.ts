@@ -2,15 +2,17 @@
 
 import { isOpenSpan } from '../../core/domain/account/account.ts';
 import { isHostOutage, isOwnReboot, isShutdown } from '../../core/domain/account/hosts.ts';
+import { tally } from '../../core/domain/account/instance-groups.ts';
+import { lossesOf } from '../../core/domain/account/losses.ts';
 import { needsRestore } from '../../core/domain/account/next-step.ts';
-import { actorClauses } from '../../core/domain/account/outcome.ts';
+import { actorClauses, removalClause } from '../../core/domain/account/outcome.ts';
 import { SAME_EVENT_MS, eventsOf } from '../../core/domain/account/summary-events.ts';
 import { titleOf } from '../../core/domain/account/title.ts';
 import { clauseOfAlike, inState, isNotResponding, membersOf } from '../../core/domain/account/topics.ts';
 import { qualifiedName } from '../../core/domain/instances/instance-name.ts';
 import { predicateOf } from '../../core/domain/problems/describe.ts';
 import { type Predicate, did, textParam } from '../../core/domain/problems/kind.ts';
-import { nameList } from '../../core/domain/problems/phrases.ts';
+import { instanceCount, nameList } from '../../core/domain/problems/phrases.ts';
 import { UPGRADE_KEY } from '../../core/domain/problems/record.ts';
 import { counted } from '../../core/domain/summary/phrases.ts';
 import { capitalize, leading } from '../../core/domain/text/clause.ts';
@@ -66,6 +68,12 @@ function longestOutageOf(
   { instanceAccess }: Context,
   nowMs: number,
 ): IncidentFact | null {
+  const lost = tally(lossesOf(account).groups);
+  if (lost.total > 0)
+    return {
+      value: lost.names[0] ?? instanceCount(lost.total),
+      detail: `Lost${lost.names.length > 0 && lost.total > 1 ? `, like ${counted(lost.total - 1, 'other')}` : ''}`,
+    };
   const down = lanes.filter(({ outage }) => outage !== undefined).toSorted(byImpact(nowMs));
   const instance = down.find(({ subject }) => subject.kind === 'instance');
   const longest = instance ?? down[0];
@@ -102,7 +110,8 @@ function resolutionOf(account: Account): Pick<IncidentFacts, 'resolution' | 'res
   const ended = account.ended.filter(
     (each) => last.includes(each) || (needsRestore(each) && causes.has(each.subject.member ?? '')),
   );
-  const [action] = actorClauses({ ...account, ended });
+  const removed = lossesOf({ ...account, ended }).outages.filter(({ params }) => params.by !== undefined);
+  const action = removed.length > 0 ? removalClause(removed) : actorClauses({ ...account, ended })[0];
   const clause = action ?? titleOf({ ...account, ended });
   return { resolution: clause && leading(clause), resolutionHasActor: action !== undefined };
 }

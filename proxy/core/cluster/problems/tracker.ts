@@ -150,6 +150,18 @@ function amend(problem: ProblemRecord, situation: Situation): ProblemRecord {
   return isDeepStrictEqual(params, problem.params) ? problem : { ...problem, params };
 }
 
+function withRemoval(problem: ProblemRecord, { snapshot: { removals } }: Situation): ProblemRecord {
+  const { end, subject, params, worst } = problem;
+  const removal =
+    end?.outcome === 'removed' && isMemberOutage(problem) && removals?.get(subject.member ?? '');
+  if (!removal) return problem;
+  return {
+    ...problem,
+    params: { ...removal, ...params },
+    ...(worst && { worst: { ...worst, params: { ...removal, ...worst.params } } }),
+  };
+}
+
 function withCause(
   problem: ProblemRecord,
   all: ReadonlyMap<string, ProblemRecord>,
@@ -187,6 +199,7 @@ export function trackProblems(
     findInstance,
     reboots = [],
     readings,
+    removals,
     vanishedOperations = [],
     ...observed
   }: ObservedSnapshot,
@@ -205,6 +218,7 @@ export function trackProblems(
       ...(instanceEvidence && { instanceEvidence }),
       ...(findInstance && { findInstance }),
       ...(readings && { readings }),
+      ...(removals && { removals }),
     },
     nowMs,
   );
@@ -242,7 +256,7 @@ export function trackProblems(
   for (const problem of detectPastProblems(situation)) next.set(problem.key, problem);
   // The store returns records in the order of their keys, and a past verdict must equal the live one.
   const problems = [...next.values()]
-    .map((problem) => withCause(problem, next, nowMs))
+    .map((problem) => withCause(withRemoval(problem, situation), next, nowMs))
     .toSorted((a, b) => (a.key < b.key ? -1 : 1));
   return {
     ...snapshot,

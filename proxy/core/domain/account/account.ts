@@ -19,6 +19,7 @@ import {
   isInstanceOutage,
   withoutFalseSurvivors,
 } from './instance-groups.ts';
+import { groupsOfUnlisted } from './losses.ts';
 import { stepsOf } from './next-step.ts';
 import { compareSeriousness } from './seriousness.ts';
 import { spareVotersOf } from './spare-voters.ts';
@@ -129,14 +130,15 @@ export function accountOf(
     (a, b) => Number(a.causedBy !== undefined) - Number(b.causedBy !== undefined) || byOnset(a, b),
   );
   const spareVoters = situation === null ? undefined : spareVotersOf(situation);
+  const groups = [
+    ...withoutFalseSurvivors(recorded),
+    ...open.flatMap((each) => groupOfUnseen(each, recorded, projects)),
+    ...groupsOfHistory(affected, all, recorded),
+  ];
   const facts: Account = {
     open,
     ended: sorted.filter((each) => !isOpenSpan(each)),
-    instances: [
-      ...withoutFalseSurvivors(recorded),
-      ...open.flatMap((each) => groupOfUnseen(each, recorded, projects)),
-      ...groupsOfHistory(affected, all, recorded),
-    ].toSorted(isDownFirst),
+    instances: [...groups, ...(projects === null ? groupsOfUnlisted(own, groups) : [])].toSorted(isDownFirst),
     rebooted: [...membersWith('hostRebooted', true)],
     ...(shutDown.length > 0 && { shutDown }),
     trigger: trigger?.key ?? null,

@@ -12,6 +12,7 @@ import { accountOf, isOpenSpan } from './account.ts';
 import { hasRebooted, isShutdown } from './hosts.ts';
 import { describeOtherInstances, lostInstances } from './instance-counts.ts';
 import { tally } from './instance-groups.ts';
+import { lossesOf } from './losses.ts';
 import { fromRecord, listsInstances } from './recorded.ts';
 import { formatLongest, isNotResponding } from './topics.ts';
 
@@ -33,9 +34,11 @@ function describeEvent(problem: AccountProblem, record: ProblemRecord, account: 
 }
 
 function describeInstances(account: Account): string {
-  const down = lostInstances(account);
+  const { groups: lost } = lossesOf(account);
+  const down = lostInstances(account).filter((each) => !lost.includes(each));
   const { total } = tally(down);
   const parts = [
+    ...(lost.length === 0 ? [] : [`${tally(lost).total} lost`]),
     ...(total === 0 ? [] : [`${total} down${down.some(isOpenSpan) ? '' : ` for ${formatLongest(down)}`}`]),
     ...describeOtherInstances(account),
   ];
@@ -69,7 +72,7 @@ function outageOf(
   return {
     span: spanBetween(record.since, record.end),
     isPlanned: false,
-    event: describeEvent(problem, record, account),
+    event: `${describeEvent(problem, record, account)}${problem.state === 'removed' ? ', and was removed' : ''}`,
     instances: describeInstances(account),
   };
 }

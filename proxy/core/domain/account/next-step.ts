@@ -10,6 +10,7 @@ import { KINDS } from '../problems/registry.ts';
 import type { Situation } from '../problems/situation.ts';
 import { isShutdown } from './hosts.ts';
 import { tally } from './instance-groups.ts';
+import { lossesOf } from './losses.ts';
 import { isUnexpectedStop } from './why-down.ts';
 
 /**
@@ -87,6 +88,13 @@ function startStep(problem: AccountProblem, startable: readonly AccountProblem[]
   return { text, action: { kind: 'start', instances } };
 }
 
+function recreateStep(account: Account): Step[] {
+  const { outages, groups } = lossesOf(account);
+  const [one, them] = tally(groups).total === 1 ? ['instance', 'it'] : ['instances', 'them'];
+  const text = `Recreate the lost ${one}, or restore ${them} from a backup.`;
+  return outages.map(({ key }) => ({ id: `${key}/lost`, key, isDue: true, step: { text, action: null } }));
+}
+
 /** An outage that was over when it was found leaves only the search for its cause. */
 function toInvestigate({ ended, instances }: Account): readonly AccountProblem[] {
   const observed = ended.filter(({ code }) => !('detectPast' in KINDS[code]));
@@ -136,7 +144,7 @@ export function stepsOf(account: Account, situation: Situation | null): Step[] {
       return restoreStep(subject.member ?? '', account);
     return (start ??= startStep(problem, startable));
   };
-  return (open.length > 0 ? open : toInvestigate(account)).flatMap((problem): Step[] => {
+  const steps = (open.length > 0 ? open : toInvestigate(account)).flatMap((problem): Step[] => {
     const { key, code, subject, state } = problem;
     const member = subject.member ?? '';
     if (awaitsMember(problem) || (needsRestore(problem) && away.has(member))) return [];
@@ -157,4 +165,5 @@ export function stepsOf(account: Account, situation: Situation | null): Step[] {
       },
     ];
   });
+  return [...steps, ...recreateStep(account)];
 }

@@ -12,6 +12,7 @@ import { type Clause, named, words } from '../text/clause.ts';
 import { isOpenSpan, longestFirst } from './account.ts';
 import { hasRebooted, isShutdown } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
+import { lossesOf } from './losses.ts';
 import { needsRestore } from './next-step.ts';
 import {
   clauseOfAlike,
@@ -92,8 +93,10 @@ export function otherResults(account: Account): Clause[] {
   // Rollcall does not see what storage that hangs or is full does to an instance.
   const mayHaveWorked = [...account.open, ...account.ended].some(({ params }) => POOL_USERS in params);
   const unknown = [...groupsByResult(account, 'unknown'), ...groupsByResult(account, 'probably-running')];
+  const lost = membersOf(lossesOf(account).outages);
+  const deleted = groupsByResult(account, 'removed').filter(({ member }) => !lost.includes(member ?? ''));
   return [
-    ...clausesOf(groupsByResult(account, 'removed'), was('removed from the cluster')),
+    ...clausesOf(deleted, was('removed from the cluster')),
     ...clausesOf(groupsByResult(account, 'stopped'), was('stopped')),
     ...clausesOf(
       groupsByResult(account, 'dependent'),
@@ -111,7 +114,7 @@ export function keptClauses(account: Account): Clause[] {
 
 /** Describes what became of the instances that are not down now. */
 export const instanceResults = (account: Account): Clause[] => [
-  ...downFor(repairedOf(account)),
+  ...downFor(repairedOf(account).filter((each) => !lossesOf(account).groups.includes(each))),
   ...returnClauses(account),
   ...otherResults(account),
   ...keptClauses(account),
@@ -139,6 +142,15 @@ export function endClauses(problems: readonly AccountProblem[], account: Account
           ` for ${formatLongest(group)}${rebootOf(group[0])}`,
         ),
   );
+}
+
+/** Returns a clause such as `ana removed h3 by force`. Only a forced removal succeeds while a member is down. */
+export function removalClause(outages: readonly AccountProblem[]): Clause {
+  const [actor, other] = new Set(outages.map((each) => textParam(each, 'by')));
+  const names = membersOf(outages);
+  return actor && other === undefined
+    ? actorClause(actor, `removed ${longList(names)} by force`)
+    : named(`${longList(names)} ${was('removed by force')[names.length === 1 ? 0 : 1]}`);
 }
 
 /** Returns clauses such as `ana restored h3`. A restore explains the starts that it caused. */

@@ -7,8 +7,9 @@ import { nameList } from '../problems/phrases.ts';
 import { UPGRADE_KEY } from '../problems/record.ts';
 import { type Clause, named, words } from '../text/clause.ts';
 import { longestFirst } from './account.ts';
-import { hasRebooted, hostEventOf, isHostOutage } from './hosts.ts';
+import { hasRebooted, hostEventOf, isHostOutage, isShutdown } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
+import { lossesOf } from './losses.ts';
 import { isClusterOutage } from './seriousness.ts';
 import {
   clauseOfAlike,
@@ -67,7 +68,21 @@ const isCauseOf = (
   host.subject.member === params.causeMember ||
   (host.subject.member === subject.member && !witnessed && hasRebooted(host, account));
 
-export function pastTitleOf(account: Account): Clause | null {
+/** What was lost matters more than any outage that has ended. */
+function ofLosses(account: Account): Clause | null {
+  const { outages, groups } = lossesOf(account);
+  const members = membersOf(outages);
+  if (members.length === 0) return null;
+  const event = outages.every(isShutdown) ? 'shut down' : outages.some(isShutdown) ? 'went down' : 'failed';
+  const removed = `${event} and ${was('removed')[members.length === 1 ? 0 : 1]}`;
+  return named(
+    `${shortList(members, 'member')} ${removed}, and ${instanceClause(groups, was('lost'), MAX_INSTANCE_NAMES).text}`,
+  );
+}
+
+export const pastTitleOf = (account: Account): Clause | null => ofLosses(account) ?? ofOutages(account);
+
+function ofOutages(account: Account): Clause | null {
   const { ended, instances } = account;
   const outage =
     upgradeBehind(account) ?? clusterOutageOf(ended) ?? ended.find(({ key }) => key === UPGRADE_KEY);

@@ -4,14 +4,17 @@ import type { Account, AccountProblem } from '../../wire/account.ts';
 import type { Span } from '../../wire/span.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { textParam } from '../problems/kind.ts';
+import { instanceCount } from '../problems/phrases.ts';
 import type { FormatTime } from '../problems/situation.ts';
 import { formatSpan } from '../summary/incident-span.ts';
 import { capitalize, leading } from '../text/clause.ts';
 import { MINUTE_MS, SECOND_MS } from '../time.ts';
 import { byOnset, isOpenSpan } from './account.ts';
 import { hasRebooted, isHostOutage, isOwnReboot, isShutdown } from './hosts.ts';
-import { isInstanceOutage } from './instance-groups.ts';
+import { isInstanceOutage, tally } from './instance-groups.ts';
+import { lossesOf } from './losses.ts';
 import { needsRestore } from './next-step.ts';
+import { removalClause } from './outcome.ts';
 import { clusterOutageOf } from './past-title.ts';
 import { isClusterOutage } from './seriousness.ts';
 import {
@@ -55,6 +58,15 @@ export function endOf(spans: readonly Span[], time: FormatTime): string {
     (each) => each.endedAfterMs === undefined && secondOf(each.endedAtMs) === secondOf(atMs),
   );
   return `${isSame ? 'at' : 'by'} ${time(atMs)}`;
+}
+
+/** Says who removed the members whose instances were lost. It is empty if none were. */
+export function describeLosses(account: Account, time: FormatTime): string {
+  const { outages, groups } = lossesOf(account);
+  if (outages.length === 0) return '';
+  const { names, total } = tally(groups);
+  const lost = names.length === 0 ? instanceCount(total) : longList(names, total);
+  return `${leading(removalClause(outages))} ${endOf(outages, time)}, together with ${lost}.`;
 }
 
 const haveOnePeriod = ([first, ...others]: Alike): boolean =>

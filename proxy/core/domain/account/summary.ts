@@ -12,9 +12,10 @@ import { timeRange } from '../text/time-range.ts';
 import { isOpenSpan } from './account.ts';
 import { isHostOutage } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
+import { lossesOf } from './losses.ts';
 import { needsRestore } from './next-step.ts';
 import { actorClauses, groupsByResult, keptClauses, otherResults, returnClauses } from './outcome.ts';
-import { describeEvent, endOf, eventsOf, isLeftDown } from './summary-events.ts';
+import { describeEvent, describeLosses, endOf, eventsOf, isLeftDown } from './summary-events.ts';
 import {
   type Alike,
   clauseOfAlike,
@@ -108,7 +109,13 @@ function describeEnd(
 ): string {
   const spans = [...account.open, ...account.ended, ...account.instances];
   if (spans.some(isOpenSpan)) return `The incident was still open at ${time(nowMs)}.`;
-  const unrecovered = endsOf(account).filter(({ state }) => state !== 'recovered' && state !== 'superseded');
+  const lost = membersOf(lossesOf(account).outages);
+  const unrecovered = endsOf(account).filter(
+    ({ state, subject }) =>
+      state !== 'recovered' &&
+      state !== 'superseded' &&
+      !(state === 'removed' && lost.includes(subject.member ?? '')),
+  );
   const repaired = account.ended.filter((each) => isInstanceOutage(each) && each.state === 'recovered');
   const causes = [...groupAlike(unrecovered).map((each) => clauseOfAlike(each)), ...actorClauses(account)];
   const isEachStated = lastEndOf(account.ended) <= lastEndOf(stated);
@@ -153,6 +160,7 @@ export function summaryOf(account: Account, context: SummaryContext): string[] {
     ...later,
     omitted === 0 ? '' : `The incident had ${counted(omitted, 'more problem')}.`,
     describeImpact(account, events),
+    describeLosses(account, time),
     describeEnd(account, events.slice(0, MAX_PARTS).flat(), context),
     describeDoubts(account, context),
   ].filter((sentence) => sentence !== '');

@@ -2,13 +2,14 @@
 
 import type { Account, AccountProblem } from '../../wire/account.ts';
 import type { IncidentRow } from '../../wire/incident.ts';
-import { type Predicate, did, textParam } from '../problems/kind.ts';
+import { type Predicate, did, textParam, was } from '../problems/kind.ts';
 import { nameList } from '../problems/phrases.ts';
 import { counted } from '../summary/phrases.ts';
 import { type Clause, leading, words } from '../text/clause.ts';
 import { hasRebooted, hostEventOf, isHostOutage, isShutdown } from './hosts.ts';
 import { describeOtherInstances, lostInstances } from './instance-counts.ts';
 import { groupOfProblem, isInstanceOutage, tally } from './instance-groups.ts';
+import { lossesOf } from './losses.ts';
 import { actorClauses } from './outcome.ts';
 import { clusterOutageOf } from './past-title.ts';
 import { eventsOf } from './summary-events.ts';
@@ -53,7 +54,9 @@ function causeOf(account: Account): string | null {
   if (first === undefined) return null;
   const more = clauses.size - (outage ? 1 : 2);
   const rest = [...others.map(({ text }) => text), ...(more > 0 ? [counted(more, 'more problem')] : [])];
-  return [leading(first), ...rest].join(' · ');
+  const { groups } = lossesOf(account);
+  const lost = groups.length === 0 ? [] : [instanceClause(groups, was('lost'), 0).text];
+  return [leading(first), ...lost, ...rest].join(' · ');
 }
 
 export function incidentRowOf(account: Account): IncidentRow {

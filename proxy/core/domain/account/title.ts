@@ -2,7 +2,7 @@
 
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
 import { countSubjects, predicateOf } from '../problems/describe.ts';
-import { type Predicate, did, is, textParam } from '../problems/kind.ts';
+import { type Predicate, did, is, textParam, was } from '../problems/kind.ts';
 import { areAllDaemonsDown } from '../problems/kinds/access.ts';
 import { isInState } from '../problems/kinds/member-phase.ts';
 import { instanceCount, nameList } from '../problems/phrases.ts';
@@ -12,6 +12,7 @@ import { type Clause, named, words } from '../text/clause.ts';
 import { isOpenSpan } from './account.ts';
 import { isHostOutage, isNamedReboot, isShutdown } from './hosts.ts';
 import { tally } from './instance-groups.ts';
+import { lossesOf } from './losses.ts';
 import { needsRestore } from './next-step.ts';
 import { isClusterOutage } from './seriousness.ts';
 import {
@@ -210,9 +211,23 @@ function backPart(hosts: Alike, account: Account): Part {
   };
 }
 
+function lossPart(outages: Alike, groups: readonly InstanceGroup[]): Part {
+  const hosts = problemPart(outages, was('removed'));
+  const lost = instancePart(groups, was(`lost with ${membersOf(outages).length === 1 ? 'it' : 'them'}`));
+  const joined = (form: 'full' | 'brief'): Clause => ({
+    ...hosts[form],
+    text: `${hosts[form].text}, and ${lost[form].text}`,
+  });
+  return { keys: [...hosts.keys, ...lost.keys], full: joined('full'), brief: joined('brief') };
+}
+
 /** Returns the most important of the recoveries and other ends. */
 function endedPart(account: Account, news: TitleOptions['news']): Part | undefined {
   const isNews = (key: string): boolean => news?.has(key) ?? true;
+  const losses = lossesOf(account);
+  const [removed, ...alsoRemoved] = losses.outages;
+  if (removed && (account.open.length === 0 || losses.outages.some(({ key }) => isNews(key))))
+    return lossPart([removed, ...alsoRemoved], losses.groups);
   const all = endsOf(account).filter(({ key }) => isNews(key));
   // A problem that another one has replaced has not recovered.
   const ends = all.some(({ state }) => state !== 'superseded')

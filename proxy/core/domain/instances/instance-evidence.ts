@@ -37,6 +37,9 @@ export type InstanceEvidence = {
   workloads: ReadonlyMap<string, Workload> | null;
 };
 
+/** The parameters of an outage that ended with its member's removal. The count includes stopped instances. */
+export type Removal = { by?: string; lostCount?: number };
+
 export type ObservedSnapshot = ClusterSnapshot & {
   instanceEvidence?: InstanceEvidence;
   /** Looks up an instance in the current list. */
@@ -44,6 +47,8 @@ export type ObservedSnapshot = ClusterSnapshot & {
     instance: InstanceRef,
   ) => Pick<MonitoredInstance, 'type' | 'pools' | 'placement'> | undefined;
   reboots?: readonly Reboot[];
+  /** By the name of a member that has just left. */
+  removals?: ReadonlyMap<string, Removal>;
   readings?: SensorReadings;
   vanishedOperations?: ClusterSnapshot['operations'];
 };

@@ -114,7 +114,7 @@ export function describeEnding({ kind, by, member }: SpanEnding): string {
     started: 'Started',
     stopped: 'Left stopped',
     dismissed: 'Dismissed',
-    removed: 'Deleted',
+    removed: member === undefined ? 'Deleted' : `Lost when ${member} was removed`,
   }[kind];
   return by === undefined ? verb : `${verb} by ${by}`;
 }

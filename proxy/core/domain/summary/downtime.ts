@@ -79,3 +79,10 @@ export function instanceDowntime(spans: readonly InstanceSpan[], { fromMs, toMs 
 
 /** Returns an empty text if the subject was not down. */
 export const formatDowntime = (length: Length): string => (length.maxMs === 0 ? '' : formatBounds(length));
+
+/** Whether the instance was removed with its member. The length of that outage says nothing about its harm. */
+export const wasLost = (spans: readonly InstanceSpan[], range: Period): boolean =>
+  spans.some(
+    ({ ending, toMs }) =>
+      ending?.kind === 'removed' && ending.member !== undefined && range.fromMs < toMs && toMs <= range.toMs,
+  );

@@ -16,6 +16,7 @@ import {
 import { CODES } from '../problems/registry.ts';
 import { indexByTime } from '../time-index.ts';
 import { MINUTE_MS } from '../time.ts';
+import { lossesIn, lostCountOf } from './lost-count.ts';
 
 /** If `isRepeated` is set, the subject was healthy for parts of the interval. */
 export type EpisodeProblem = ProblemRecord & { isRepeated?: boolean; isFlapping?: boolean };
@@ -75,10 +76,14 @@ export function episodesOf(
       last.toMs = Math.max(last.toMs, toMs);
     } else groups.push({ isOld: isOld(problem), toMs, all: [problem] });
   }
+  const losses = lossesIn(problems);
+  const lostIn = (episode: Episode): number =>
+    lostCountOf(losses.filter(({ atMs }) => episode.since.atMs < atMs && atMs <= endOf(episode)));
   return groups
     .flatMap(({ all }) => episodeOf(all.filter(isFault), all, nowMs))
     .toSorted(
       (a, b) =>
+        lostIn(b) - lostIn(a) ||
         rankOf(b.worst) - rankOf(a.worst) ||
         Number(isOld(a)) - Number(isOld(b)) ||
         knownDuration(b, nowMs) - knownDuration(a, nowMs),

@@ -1,22 +1,28 @@
 /** Summary lines for incidents, which keep their own titles. */
 
 import type { IncidentSummary } from '../../wire/incident.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
 import type { SummaryEntry } from '../../wire/review.ts';
 import { LEVEL_RANK } from '../problems/record.ts';
 import { formatSpan, lengthWithin } from './incident-span.ts';
+import { lossesIn, lostCountOf } from './lost-count.ts';
 
 function titleOf(incident: IncidentSummary): string {
   const { title, pastTitle, endedAtMs } = incident;
   return pastTitle ?? (endedAtMs === null ? title : `${title} (resolved after ${formatSpan(incident)})`);
 }
 
-/** Returns the most severe first, and then the longest. `toMs` must not be in the future. */
-export const incidentLines = (
+/** Ranks by the instances that were lost, then by severity, and then by length. `toMs` must not be in the future. */
+export function incidentLines(
   incidents: readonly IncidentSummary[],
+  problems: readonly ProblemRecord[],
   fromMs: number,
   toMs: number,
-): SummaryEntry[] =>
-  incidents
+): SummaryEntry[] {
+  const losses = lossesIn(problems);
+  const lostIn = ({ incident }: { incident: { fromMs: number; toMs: number | null } }): number =>
+    lostCountOf(losses.filter(({ atMs }) => incident.fromMs < atMs && atMs <= (incident.toMs ?? Infinity)));
+  return incidents
     .map((incident) => {
       const { id, severity, startedAtMs, witnessed = true, endedAtMs, endedAfterMs } = incident;
       return {
@@ -35,4 +41,10 @@ export const incidentLines = (
         },
       };
     })
-    .toSorted((a, b) => LEVEL_RANK[b.incident.severity] - LEVEL_RANK[a.incident.severity] || b.ms - a.ms);
+    .toSorted(
+      (a, b) =>
+        lostIn(b) - lostIn(a) ||
+        LEVEL_RANK[b.incident.severity] - LEVEL_RANK[a.incident.severity] ||
+        b.ms - a.ms,
+    );
+}

@@ -2,10 +2,12 @@ import { describe, expect, it } from 'vitest';
 import type { RecordedChange } from '../../wire/change.ts';
 import type { StatusHistory } from '../../wire/series.ts';
 import { CLUSTER } from '../problems/kind.ts';
+import { memberDownKey } from '../problems/record.ts';
 import { change, happened, note, operationEnded, turned, warned } from '../testing/history.ts';
 import { problemInterval } from '../testing/problem-intervals.ts';
 import { span, statusHistoryOf } from '../testing/status-history.ts';
 import { availability } from './availability.ts';
+import { episodesOf } from './episodes.ts';
 import { type RangeHistory, summarize } from './summary.ts';
 
 const SECOND = 1000;
@@ -127,6 +129,37 @@ describe('incidents', () => {
       'b was offline for 5 s',
     ]);
   });
+
+  it.each([
+    { removal: 'with instances', params: { lostCount: 3 }, workload: {}, first: 'removal' },
+    {
+      removal: 'that an older release recorded',
+      params: {},
+      workload: { removedCount: 3 },
+      first: 'removal',
+    },
+    { removal: 'of an empty member', params: {}, workload: {}, first: incident.pastTitle },
+  ])(
+    'are ranked by their losses before their length, after a removal $removal',
+    ({ params, workload, first }) => {
+      const [startedAtMs, endedAtMs] = [10 * MINUTE, 11 * MINUTE];
+      const end = { atMs: endedAtMs, outcome: 'removed' } as const;
+      const problems = [
+        outage,
+        problemInterval('offline', 'b', startedAtMs, endedAtMs, { end, params }),
+        problemInterval('workload-down', 'b', startedAtMs, endedAtMs, {
+          end,
+          params: workload,
+          causedBy: memberDownKey('b'),
+        }),
+      ];
+      const incidents = [incident, { ...incident, id: 'j', pastTitle: 'removal', startedAtMs, endedAtMs }];
+      expect(unfolded({ problems }, { incidents })[0]).toBe(first);
+      expect(episodesOf(problems, incidents, 0, HOUR)[0]?.worst.subject.member).toBe(
+        first === 'removal' ? 'b' : 'a',
+      );
+    },
+  );
 
   it('from before the range do not hide what began in it', () => {
     expect(unfolded({ problems: [outage] }, { incidents: [{ ...incident, startedAtMs: -HOUR }] })).toEqual([

@@ -90,7 +90,7 @@ export function summarize(history: RangeHistory, fromMs: number, toMs: number): 
   const { incidents, covered, others } = divideProblems(history, fromMs, toMs);
   const problems = problemLines(others, changes, fromMs, endMs);
   return [
-    ...incidentLines(incidents, fromMs, endMs),
+    ...incidentLines(incidents, problemsWithin(statusHistory, fromMs, toMs), fromMs, endMs),
     ...problems(...FAULTS, 'planned'),
     ...actionLines(occurred),
     ...dataGapLines(statusHistory, fromMs, toMs),

@@ -1,5 +1,6 @@
 /** Builds the status and location spans of one instance from its history records. */
 
+import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import type { DataGap } from '../../wire/history-point.ts';
 import type { InstanceSpan } from '../../wire/instance-history.ts';
 import type { Instance } from '../../wire/instance.ts';
@@ -29,7 +30,7 @@ const CompiledInstance = lazilyCompiled(InstanceFact);
 const CompiledPolls = lazilyCompiled(SlowPollsFact);
 
 /** Whether the instances of a member could be read from `atMs` on. A null member stands for the whole list. */
-type Readability = { atMs: number; member: string | null; isReadable: boolean };
+type Readability = { atMs: number; member: string | null; isReadable: boolean; hasLeft?: boolean };
 
 /** Parses the `rings` records and the member lanes, which all instances share. */
 export const readabilityOf = (facts: readonly Fact[], unreadable: UnreadableRow[]): Readability[] =>
@@ -43,7 +44,8 @@ export const readabilityOf = (facts: readonly Fact[], unreadable: UnreadableRow[
     if (member === null) return [];
     // Earlier versions stored the server's status for the instances of an offline member, which is Error.
     const lane = fact.value === null ? undefined : readRow(MemberLane, fact, unreadable);
-    return [{ atMs, member, isReadable: lane?.status !== 'Offline' || lane.ours === 'answering' }];
+    const isReadable = lane?.status !== 'Offline' || lane.ours === 'answering';
+    return [{ atMs, member, isReadable, hasLeft: fact.value === null || lane?.ours === 'absent' }];
   });
 
 /** Before store format 6, only the instance's next reading shows that it did not survive an outage of its host. */
@@ -65,6 +67,23 @@ function unrecordedDowntimes(facts: readonly Fact[]): Period[] {
       lost = undefined;
       return toMs > fromMs ? { fromMs, toMs } : [];
     });
+}
+
+/** Returns the outage of the host, if it ended with the removal of the member and the instance. */
+function lossOf(
+  { record: { by, state } }: Interruption,
+  readability: readonly Readability[],
+): (Period & { member: string })[] {
+  if (by?.kind !== 'outage' || state.is !== 'idle' || state.reason.kind !== 'removed') return [];
+  const { member, since } = by;
+  const left = readability.find(
+    (each) =>
+      each.hasLeft &&
+      each.member === member &&
+      each.atMs > since.atMs &&
+      each.atMs <= state.atMs + GRACE_MS.lateEvent,
+  );
+  return left ? [{ member, fromMs: since.atMs, toMs: left.atMs }] : [];
 }
 
 export function instanceSpans({
@@ -113,6 +132,7 @@ export function instanceSpans({
       ]);
   const recordedFromMs = interruptions[0]?.record.noticedAtMs ?? Infinity;
   const turns = new Set(interruptions.flatMap(turningPointsOf));
+  const losses = interruptions.flatMap((each) => lossOf(each, readability));
   const steps = [
     ...[...turns].map((atMs) => ({ atMs, run: () => {} })),
     { atMs: fromMs, run: () => {} },
@@ -126,7 +146,7 @@ export function instanceSpans({
       gaps.map((gap) => ({ fromMs: gap.fromMs, toMs: gap.toMs ?? toMs })),
     ),
     ...during('doubt', interruptions.flatMap(doubtsOf)),
-    ...during('down', interruptions.flatMap(hostDowntimeOf)),
+    ...during('down', [...interruptions.flatMap(hostDowntimeOf), ...losses]),
     ...during(
       'unrecordedDown',
       unrecordedDowntimes(facts).filter((down) => down.toMs <= recordedFromMs),
@@ -150,5 +170,10 @@ export function instanceSpans({
       last.toMs = endMs;
     else spans.push({ fromMs: atMs, toMs: endMs, ...next });
   }
-  return withConditions(spans, interruptions);
+  return withConditions(spans, interruptions).map((span) => {
+    const loss = losses.find((each) => each.fromMs < span.toMs && span.fromMs <= each.toMs);
+    return loss && span.ending?.kind === 'removed'
+      ? { ...span, ending: { kind: 'removed', member: loss.member } }
+      : span;
+  });
 }

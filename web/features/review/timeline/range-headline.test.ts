@@ -32,3 +32,10 @@ it('keeps the bounds of the longest downtime, and states a gap of a minute or mo
   );
   expect(describeImpact({ lanes: [], levels }, { ...BOUNDS, toMs: 199_000 })).toBe('');
 });
+
+it('counts a lost instance as lost, and not as down', () => {
+  const lanes = [{ ...downFor(41_000, 41_000), isLost: true }, downFor(30_000, 30_000)];
+  expect(describeImpact({ lanes, levels: [] }, BOUNDS)).toBe(
+    '1 instance was lost. 1 instance was down for 30 s.',
+  );
+});

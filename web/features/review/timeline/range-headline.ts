@@ -22,8 +22,10 @@ export function describeImpact(
   { lanes, levels }: Pick<TimelineData, 'lanes' | 'levels'>,
   bounds: Bounds,
 ): string {
+  const lost = lanes.filter(({ isLost }) => isLost).length;
   const downtimes = lanes.flatMap(
-    ({ subject, downtime }) => (subject.kind === 'instance' && downtime?.maxMs !== 0 && downtime) || [],
+    ({ subject, downtime, isLost }) =>
+      (subject.kind === 'instance' && !isLost && downtime?.maxMs !== 0 && downtime) || [],
   );
   const timeAt = (level: Level): number =>
     within(levels, bounds)
@@ -40,6 +42,7 @@ export function describeImpact(
       : Math.max(0, ...downtimes.map(({ maxMs }) => maxMs ?? 0)),
   });
   return [
+    lost > 0 && `${lost} ${lost === 1 ? 'instance was' : 'instances were'} lost.`,
     downtimes.length === 1 && `1 instance was down for ${longest}.`,
     downtimes.length > 1 && `${downtimes.length} instances were down, the longest for ${longest} in total.`,
     criticalMs > 0 &&

@@ -245,7 +245,7 @@ export function Lanes({
                   style={{ width: DOWNTIME_PX }}
                   className="absolute inset-y-0 left-full flex cursor-default items-center justify-end pr-5 text-right text-sm leading-none text-soft max-md:hidden"
                 >
-                  {row.downtime && keepUnits(formatDowntime(row.downtime))}
+                  {row.isLost ? 'lost' : row.downtime && keepUnits(formatDowntime(row.downtime))}
                 </p>
               </div>
             );

@@ -3,7 +3,7 @@
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
 import { overlaps } from '~domain/problems/interval.ts';
-import { instanceDowntime } from '~domain/summary/downtime.ts';
+import { instanceDowntime, wasLost } from '~domain/summary/downtime.ts';
 import type { Length } from '~domain/summary/incident-span.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
@@ -29,6 +29,8 @@ export type SubjectLane = {
   states: LaneStates;
   /** The time in the visible range for which the subject was down. */
   downtime?: Length;
+  /** Set for an instance that was removed with its member in the visible range. */
+  isLost?: boolean;
   events: readonly TimelineEvent[];
 };
 
@@ -91,6 +93,7 @@ export function instanceLanes(
         isNowOn: spans.at(-1)?.member ?? null,
         states: toSpanIntervals(current),
         downtime: instanceDowntime(current, bounds),
+        ...(wasLost(spans, bounds) && { isLost: true }),
         events: [],
       },
     ];
