@@ -17,9 +17,11 @@ import { timeRange } from '../text/time-range.ts';
 import { isOpenSpan } from './account.ts';
 import { isHostOutage, isNamedReboot, isOwnReboot, isShutdown } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
+import { lossesOf } from './losses.ts';
 import { stepsOf } from './next-step.ts';
 import { actorClauses, endClauses, instanceResults, movedClause } from './outcome.ts';
 import { NO_SPARE_VOTER } from './spare-voters.ts';
+import { describeLosses } from './summary-events.ts';
 import type { Title } from './title.ts';
 import {
   type Alike,
@@ -193,7 +195,9 @@ function describeProgress(account: Account, context: MessageContext): string[] {
   );
   const ends = endsOf(account).filter(
     (each) =>
-      each.state !== 'superseded' && !(isMemberOutage(each) && evacuated.includes(each.subject.member ?? '')),
+      each.state !== 'superseded' &&
+      !lossesOf(account).outages.includes(each) &&
+      !(isMemberOutage(each) && evacuated.includes(each.subject.member ?? '')),
   );
   const isInTitle = ({ key }: AccountProblem): boolean => context.title?.keys.has(key) === true;
   const moved = movedClause(account);
@@ -260,6 +264,7 @@ function describeOpen(account: Account, context: MessageContext): string[] {
     ...describeAffected(affected, failures),
     describeUnnotifiedOutage(account, down),
     ...describeProgress(account, context),
+    describeLosses(account, context.time),
     ...shown.map((each) => describeProblems(each, account, context)),
     omitted === 0 ? '' : `There ${omitted === 1 ? 'is 1 more problem' : `are ${omitted} more problems`}.`,
     ...describeWorkErrors(account.open),
@@ -298,11 +303,16 @@ export function describeEnded(account: Account, { time, title }: MessageContext)
     each.params.isUnclean !== true &&
     account.instances.some(({ member }) => member === each.subject.member);
   const ends = account.ended.filter(
-    (each) => !isInstanceOutage(each) && each.state !== 'superseded' && !isInTitle(each),
+    (each) =>
+      !isInstanceOutage(each) &&
+      each.state !== 'superseded' &&
+      !isInTitle(each) &&
+      !lossesOf(account).outages.includes(each),
   );
   const isBound = ({ endedAfterMs, code }: AccountProblem): boolean =>
     endedAfterMs !== undefined && code !== 'rebooted' && code !== 'cluster-down';
   return paragraph(
+    describeLosses(account, time),
     ...[...instanceResults(account), ...endClauses(ends, account).slice(0, MAX_GROUPS)].map((each) =>
       sentence(each),
     ),

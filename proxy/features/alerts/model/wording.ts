@@ -1,5 +1,6 @@
 /** Renders the account of an incident as notifications and as the entries of its history. */
 
+import { lossesOf } from '../../../core/domain/account/losses.ts';
 import { type MessageContext, describeAccount, describeEnded } from '../../../core/domain/account/message.ts';
 import { MAX_TITLE_LENGTH, type Title, titleOf } from '../../../core/domain/account/title.ts';
 import { clauseOfAlike, groupAlike } from '../../../core/domain/account/topics.ts';
@@ -98,7 +99,9 @@ export function wordState(report: Report, news: News): Wording {
       text: CLOSED,
       account: accountFor(report),
     };
-  return word(report, report.incident.endedAtMs === null ? null : 'resolved', news);
+  // The incident has ended, but instances that were lost still need the reader.
+  const isResolved = report.incident.endedAtMs !== null && lossesOf(accountFor(report)).groups.length === 0;
+  return word(report, isResolved ? 'resolved' : null, news);
 }
 
 /** Describes the problems that have ended, followed by those that are still open. */
