@@ -122,6 +122,10 @@ export const VARIANTS: Readonly<Record<string, Event>> = {
     { version: 'incus-7', access: 'admin' },
   ),
   'power-cut-all-hosts': event('All hosts lose power', [powerCut(Object.keys(HOSTS), 180)]),
+  'host-dies': event('A host dies, and is removed by force', [
+    powerCut(['node-3'], 90),
+    { kind: 'force-remove', atS: 70, member: 'node-3' },
+  ]),
   'partition-after-outage': event('A host is partitioned just after its outage has been resolved', [
     powerCut(['node-3'], 90),
     partition(135),

@@ -15,6 +15,7 @@ import {
   formatDowntime,
   instanceDowntime,
   memberDowntime,
+  wasLost,
 } from '../../proxy/core/domain/summary/downtime.ts';
 import { describeIncidentLength, factsShown } from '../../proxy/core/domain/summary/incident-facts.ts';
 import { formatSpan } from '../../proxy/core/domain/summary/incident-span.ts';
@@ -169,7 +170,10 @@ function downRows(history: StatusHistory, { instances }: InstanceSpans): string[
       name,
       formatDowntime(memberDowntime(problems.get(name) ?? [], gaps, history, waitsOf(name))),
     ]),
-    ...instances.map((each) => [qualifiedName(each), formatDowntime(instanceDowntime(each.spans, history))]),
+    ...instances.map((each) => [
+      qualifiedName(each),
+      wasLost(each.spans, history) ? 'lost' : formatDowntime(instanceDowntime(each.spans, history)),
+    ]),
   ].filter(([, downtime]) => downtime !== '');
 }
 
@@ -186,7 +190,10 @@ export async function renderTranscript({ truth, views, webhook, read }: Recordin
       if (channel === CHAT_CHANNEL) chat.push(entry(atMs, `**${title}**`, text));
   }
   const { value: instances }: InstancesResponse = JSON.parse(await read(`${base}/instances`));
-  const query = (instances ?? []).map(({ project, name }) => `instance=${project}/${name}`).toSorted();
+  // The current list lacks the instances that were lost.
+  const wereDown: InstanceSpans = JSON.parse(await read(`${base}/instance-spans`));
+  const all = [...(instances ?? []), ...wereDown.instances];
+  const query = [...new Set(all.map(({ project, name }) => `instance=${project}/${name}`))].toSorted();
   const spans: InstanceSpans = JSON.parse(await read(`${base}/instance-spans?${query.join('&')}`));
   const history: StatusHistory = JSON.parse(await read(`${base}/trails`));
   const from = new Date(views[0]?.atMs ?? 0).toISOString();

@@ -239,3 +239,19 @@ test('keeps a starting member in the headline when the partition of another one 
   );
   expect(transcript).toContain('**node-2 is starting, node-3 is back');
 });
+
+test(
+  'does not count the instances that were healed among those that a removal loses',
+  { tags: 'slow' },
+  async () => {
+    const { titles, chat, violations } = await play(
+      [
+        { kind: 'power-loss', atS: 10, members: ['node-3'], forS: 170 },
+        { kind: 'force-remove', atS: 160, member: 'node-3' },
+      ],
+      { version: 'lxd-6', healing: true },
+    );
+    expect(titles.at(-1), chat).toBe('node-3 was removed, and ci-runner and shop/postgres were lost with it');
+    expect(violations).toEqual([]);
+  },
+);
