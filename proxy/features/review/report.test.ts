@@ -388,7 +388,8 @@ describe('the first paragraph', () => {
     const text = await first([
       problemInterval('offline', 'node-1', at(1), null, { end: { atMs: at(2), outcome: 'removed' } }),
     ]);
-    expect(text).toContain('db and mail were removed from the cluster. node-1 was removed');
+    expect(text).toContain('db and mail were lost');
+    expect(text).toContain('node-1 was removed by force at 03:02:00, together with db and mail.');
     expect(text).not.toContain('back');
   });
 
