@@ -37,6 +37,12 @@ function elect(cluster: Scenario, seconds: number): ReturnType<Scenario['run']> 
   return messages;
 }
 
+it('sends no message for the end of an election that the message about the leader has named', () => {
+  const cluster = new Scenario().stop('node-1');
+  expect(elect(cluster, 30)).toMatchObject([{ text: expect.stringContaining('No changes to the cluster') }]);
+  expect(cluster.run(120)).toEqual([]);
+});
+
 describe('an election after the message about the leader', () => {
   const afterFirstMessage = (): Scenario => {
     const cluster = new Scenario({ channels: [channel('slack'), channel('webhook')] }).stop('node-1');

@@ -131,8 +131,13 @@ export function decideNews(before: LastSent | undefined, view: ChannelView, mome
       ({ id, key, isDue }) => isDue && !sentSteps.has(id) && audible.has(key) && !isConfirmed(key),
     ),
   ].map(({ key }) => key);
-  // An instance that takes over from its member's workload changes nothing for the reader.
-  const replaced = new Set(view.ended.flatMap(({ key, outcome }) => (outcome === 'superseded' ? key : [])));
+  // An instance that takes over from its member's workload changes nothing for the reader. Neither does the end of
+  // the election that an open outage has caused.
+  const replaced = new Set(
+    view.ended.flatMap(({ key, outcome, code, causedBy = '' }) =>
+      outcome === 'superseded' || (code === 'electing' && openKeys.has(causedBy)) ? key : [],
+    ),
+  );
   const known = [
     ...before.keys.filter((key) => !replaced.has(key)),
     ...added.filter(isLeftDown).map(({ key }) => key),
