@@ -34,6 +34,11 @@ it('counts the stopped instances among those that were lost', () => {
   });
 });
 
+it('gives a bound for a removal that fell into an election', () => {
+  const unseen = { ...removal({ lostCount: 1 }), end: { ...end, afterMs: 10_000 } };
+  expect(textsOf([unseen]).message).toMatch(/^By 03:29, h3 was removed by force, [^.]+\. Recreate/);
+});
+
 it('reports the loss if none of the instances was running', () => {
   expect(textsOf([removal({ lostCount: 1 })]).title).toContain('1 instance was lost');
 });

@@ -302,12 +302,9 @@ export function describeEnded(account: Account, { time, title }: MessageContext)
     !(isMemberOutage(each) && each.witnessed && !isShutdown(each)) &&
     each.params.isUnclean !== true &&
     account.instances.some(({ member }) => member === each.subject.member);
-  const ends = account.ended.filter(
-    (each) =>
-      !isInstanceOutage(each) &&
-      each.state !== 'superseded' &&
-      !isInTitle(each) &&
-      !lossesOf(account).outages.includes(each),
+  const others = account.ended.filter((each) => !lossesOf(account).outages.includes(each));
+  const ends = others.filter(
+    (each) => !isInstanceOutage(each) && each.state !== 'superseded' && !isInTitle(each),
   );
   const isBound = ({ endedAfterMs, code }: AccountProblem): boolean =>
     endedAfterMs !== undefined && code !== 'rebooted' && code !== 'cluster-down';
@@ -318,7 +315,7 @@ export function describeEnded(account: Account, { time, title }: MessageContext)
     ),
     describeUnseenReboot(account, time),
     ...actorClauses(account).map((each) => sentence(each)),
-    account.ended.some(isBound) ? 'Rollcall did not observe when it ended.' : '',
+    others.some(isBound) ? 'Rollcall did not observe when it ended.' : '',
   );
 }
 

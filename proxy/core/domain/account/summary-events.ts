@@ -66,7 +66,10 @@ export function describeLosses(account: Account, time: FormatTime): string {
   if (outages.length === 0) return '';
   const { names, total } = tally(groups);
   const lost = names.length === 0 ? instanceCount(total) : longList(names, total);
-  return `${leading(removalClause(outages))} ${endOf(outages, time)}, together with ${lost}.`;
+  const [removal, when] = [removalClause(outages), endOf(outages, time)];
+  return outages.length === 1 && outages[0]?.endedAfterMs === undefined
+    ? `${leading(removal)} ${when}, together with ${lost}.`
+    : `${capitalize(when)}, ${removal.text}, together with ${lost}.`;
 }
 
 const haveOnePeriod = ([first, ...others]: Alike): boolean =>
