@@ -135,6 +135,10 @@ export const VARIANTS: Readonly<Record<string, Event>> = {
     'All hosts lose power, and the last one returns two minutes after the second',
     [powerCut(['node-1'], 45), powerCut(['node-3'], 100), powerCut(['node-2'], 220)],
   ),
+  'host-dies': event('A host dies, and is removed by force', [
+    powerCut(['node-3'], 90),
+    { kind: 'force-remove', atS: 70, member: 'node-3' },
+  ]),
   'partition-after-outage': event('A host is partitioned just after its outage has been resolved', [
     powerCut(['node-3'], 90),
     partition(135),

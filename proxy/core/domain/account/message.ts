@@ -18,10 +18,12 @@ import { timeRange } from '../text/time-range.ts';
 import { isOpenSpan } from './account.ts';
 import { isHostOutage, isNamedReboot, isOwnReboot, isShutdown, revealsStartOf } from './hosts.ts';
 import { isInstanceOutage, tally } from './instance-groups.ts';
+import { lossesOf } from './losses.ts';
 import { stepsOf } from './next-step.ts';
 import { actorClauses, endClauses, instanceResults, movedClause } from './outcome.ts';
 import { isClusterOutage } from './seriousness.ts';
 import { NO_SPARE_VOTER } from './spare-voters.ts';
+import { describeLosses } from './summary-events.ts';
 import type { Title } from './title.ts';
 import {
   type Alike,
@@ -199,6 +201,7 @@ function describeProgress(account: Account, context: MessageContext): string[] {
     (each) =>
       each.state !== 'superseded' &&
       !(each.code === 'cluster-down' && account.ended.some(isClusterOutage)) &&
+      !lossesOf(account).outages.includes(each) &&
       !(isMemberOutage(each) && evacuated.includes(each.subject.member ?? '')),
   );
   const isInTitle = ({ key }: AccountProblem): boolean => context.title?.keys.has(key) === true;
@@ -279,6 +282,7 @@ function describeOpen(account: Account, context: MessageContext): string[] {
     ...describeAffected(affected, failures),
     describeUnnotifiedOutage(account, down),
     ...describeProgress(account, context),
+    describeLosses(account, context.time),
     ...shown.map((each) => describeProblems(each, account, context)),
     omitted === 0 ? '' : `There ${omitted === 1 ? 'is 1 more problem' : `are ${omitted} more problems`}.`,
     ...describeWorkErrors(account.open),
@@ -323,18 +327,20 @@ export function describeEnded(account: Account, { time, title }: MessageContext)
         ? other.subject.member === each.subject.member && isMemberOutage(each) && revealsStartOf(other, each)
         : other.code === 'cluster-down' && isClusterOutage(each) && revealsStartOf(other, each),
     );
-  const ends = account.ended.filter(
+  const others = account.ended.filter((each) => !lossesOf(account).outages.includes(each));
+  const ends = others.filter(
     (each) => !isInstanceOutage(each) && each.state !== 'superseded' && !isInTitle(each) && !isMeasured(each),
   );
   const isBound = ({ endedAfterMs, code }: AccountProblem): boolean =>
     endedAfterMs !== undefined && code !== 'rebooted' && code !== 'cluster-down';
   return paragraph(
+    describeLosses(account, time),
     ...[...instanceResults(account), ...endClauses(ends, account).slice(0, MAX_GROUPS)].map((each) =>
       sentence(each),
     ),
     describeUnseenReboot(account, time),
     ...actorClauses(account).map((each) => sentence(each)),
-    account.ended.some(isBound) ? 'Rollcall did not observe when it ended.' : '',
+    others.some(isBound) ? 'Rollcall did not observe when it ended.' : '',
   );
 }
 
