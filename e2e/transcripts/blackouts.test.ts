@@ -24,7 +24,7 @@ async function play(steps: Step[], overrides: Partial<Setup> = {}) {
 
 test.each([
   { order: 'within 8 s', bootsS: [40, 40, 48], count: 1 },
-  { order: 'with one straggler', bootsS: [40, 40, 140], count: 2 },
+  { order: 'with one straggler', bootsS: [40, 40, 70], count: 2 },
   { order: "with Rollcall's host in the middle", bootsS: [70, 40, 100], count: 2 },
   { order: "with Rollcall's host last", bootsS: [100, 40, 70], count: 1 },
 ])(
@@ -36,6 +36,20 @@ test.each([
     expect(chat.at(-1)).toMatch(/resolved.+10 instances.+power supply/s);
   },
 );
+
+test('a message in between has the blackout if the first named only the host that is still away', async () => {
+  expect(await play(powerCuts([40, 40, 200]))).toEqual([
+    expect.stringContaining('node-3 is unreachable'),
+    expect.stringMatching(/node-3 is still unreachable.+The cluster was down/s),
+    expect.stringContaining('resolved'),
+  ]);
+});
+
+test('a silence of the host that is still away does not hide the blackout', async () => {
+  const silence: Step = { kind: 'silence', atS: 2, member: 'node-3', forS: 300 };
+  const [first] = await play([silence, ...powerCuts([40, 40, 140])]);
+  expect(first).toContain('the cluster went down');
+});
 
 test('the first message names the silent hosts without access to the instances', async () => {
   const chat = await play(powerCuts([45, 130, 100]), { version: 'incus-7', access: 'restricted' });

@@ -132,10 +132,6 @@ function byOutage(
   if (home?.outage === undefined) return known;
   const { outage } = home;
   const { bootAtMs, backAtMs, shutDownAtMs } = outage;
-  // A daemon that has survived its outage stopped nothing in it, but an evacuation that was not seen may have.
-  const isUnrelated = home.cause === 'unknown' && outage.rebooted === false && !outage.restarted;
-  const isMarked = observed.instance?.stoppedWithMember === true && observed.instance.location === member;
-  if (isUnrelated && isMarked && !known?.downSince) return undefined;
   const outageAtMs = outage.since.atMs;
   if (known?.outageAtMs !== outageAtMs) {
     const isExplained =

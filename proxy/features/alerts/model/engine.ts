@@ -27,6 +27,7 @@ import {
   findPastOutages,
   notifyPastOutages,
   pastOutageId,
+  withBlackoutAsProgress,
   withoutReported,
 } from './past-outages.ts';
 import { hasAcknowledgment, updateRecord, withEntry } from './record.ts';
@@ -271,7 +272,10 @@ function withPastOutages(
   const dispatch = { ...current, incident };
   const { alerts, messages } = notifyPastOutages(ended, dispatch, describeOutlook(records, rings));
   return {
-    state: open.length === 0 ? state : { ...state, ...record, incident },
+    state:
+      open.length === 0
+        ? state
+        : { ...state, ...record, incident, lastSent: withBlackoutAsProgress(ended, dispatch) },
     changed: true,
     incidents: [incident],
     alerts: [...outcome.alerts, ...alerts],

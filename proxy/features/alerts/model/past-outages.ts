@@ -15,7 +15,7 @@ import {
   memberDownKey,
 } from '../../../core/domain/problems/record.ts';
 import { MINUTE_MS } from '../../../core/domain/time.ts';
-import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
+import type { IncidentState, LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { Alert } from '../../../core/wire/alerts.ts';
 import type { ProblemRecord } from '../../../core/wire/problem.ts';
 import type { ClusterSnapshot, SlowPolls } from '../../../core/wire/snapshot.ts';
@@ -24,6 +24,7 @@ import {
   type Dispatch,
   createAlertMessage,
   isConcerned,
+  knownTo,
   membersOf,
   reportFor,
 } from './dispatch.ts';
@@ -107,18 +108,28 @@ export function describeOutlook(records: readonly ProblemRecord[], { instances }
 export const pastOutageId = (cluster: string, outages: readonly EndedProblem[]): string =>
   idOf(cluster, ...outages.map(({ key, startedAtMs }) => `${key} ${startedAtMs}`));
 
-/** Whether the incident is about the same failure, so that its next message covers the outage. */
-function isPartOfIncident(outage: EndedProblem, { open, ended }: Dispatch): boolean {
-  const isBlackout = outage.key === CLUSTER_DOWN_KEY || outage.causedBy === CLUSTER_DOWN_KEY;
-  const isStraggler = (each: TrackedProblem): boolean =>
-    isBlackout && isMemberOutage(each) && !each.witnessed && each.startedAtMs >= outage.startedAtMs;
-  return (
-    open.some((each) => each.key === memberDownKey(outage.subject.member) || isStraggler(each)) ||
-    [...open, ...ended].some(
-      (each) =>
-        (isClusterOutage(each) && revealsStartOf(outage, each)) ||
-        beganWithDatabase(outage.startedAtMs, { key: each.key, since: { atMs: each.startedAtMs } }),
-    )
+const isBlackout = ({ key, causedBy }: EndedProblem): boolean =>
+  key === CLUSTER_DOWN_KEY || causedBy === CLUSTER_DOWN_KEY;
+
+/** Whether Rollcall found the problem when it started again, as a part of the outage that the uptimes now reveal. */
+const isRemainderOf = (outage: EndedProblem, problem: TrackedProblem): boolean =>
+  isClusterOutage(problem)
+    ? revealsStartOf(outage, problem)
+    : isBlackout(outage) &&
+      isMemberOutage(problem) &&
+      !problem.witnessed &&
+      problem.startedAtMs >= outage.startedAtMs;
+
+/** A channel that has only heard of a host that is still away learns of the blackout as progress. */
+export function withBlackoutAsProgress(outages: readonly EndedProblem[], dispatch: Dispatch): LastSent[] {
+  const blackout = outages.find(({ key, isSilenced }) => key === CLUSTER_DOWN_KEY && !isSilenced);
+  const remainder = [...dispatch.open, ...dispatch.ended].filter(
+    (each) => blackout !== undefined && isRemainderOf(blackout, each),
+  );
+  return dispatch.lastSent.map((sent) =>
+    !remainder.some(isClusterOutage) && remainder.some(({ key }) => sent.keys.includes(key))
+      ? { ...sent, keys: [...sent.keys, CLUSTER_DOWN_KEY] }
+      : sent,
   );
 }
 
@@ -128,8 +139,24 @@ export function notifyPastOutages(
   outlook: string,
 ): { alerts: Alert[]; messages: Addressed[] } {
   const { incident, channels } = dispatch;
-  const outages = all.filter((each) => !each.isSilenced && !isPartOfIncident(each, dispatch));
-  if (outages.length === 0) return { alerts: [], messages: [] };
+  const problems = [...dispatch.open, ...dispatch.ended];
+  // The next message about the outage that the host took part in covers its reboot.
+  const outages = all.filter(
+    ({ isSilenced, startedAtMs, subject }) =>
+      !isSilenced &&
+      !dispatch.open.some(({ key }) => key === memberDownKey(subject.member)) &&
+      !problems.some((each) =>
+        beganWithDatabase(startedAtMs, { key: each.key, since: { atMs: each.startedAtMs } }),
+      ),
+  );
+  // Whoever knows of the rest of an outage needs no new alarm for its beginning.
+  const newBeside = (known: readonly TrackedProblem[]): EndedProblem[] =>
+    outages.filter((outage) => !known.some((each) => isRemainderOf(outage, each)));
+  const recipients = channels.filter((channel) =>
+    newBeside(knownTo(channel, problems)).some((each) => isConcerned(channel, each, dispatch)),
+  );
+  if (recipients.length === 0 && newBeside(problems.filter(({ isSilenced }) => !isSilenced)).length === 0)
+    return { alerts: [], messages: [] };
   const alert: Alert = {
     id: pastOutageId(incident.cluster, outages),
     cluster: incident.cluster,
@@ -139,22 +166,20 @@ export function notifyPastOutages(
     beganAtMs: Math.min(...outages.map(({ startedAtMs }) => startedAtMs)),
     endedAtMs: Math.max(...outages.map(({ endedAtMs }) => endedAtMs)),
   };
-  const messages = channels
-    .filter((channel) => outages.some((each) => isConcerned(channel, each, dispatch)))
-    .flatMap((channel) => {
-      const [start, end] = wordPastOutages(reportFor(channel, dispatch), outages, outlook);
-      const { id } = alert;
-      return [
-        createAlertMessage(
-          channel,
-          { id, kind: 'began', alert: { ...alert, endedAtMs: null } },
-          start,
-          dispatch,
-        ),
-        ...(needsEnd(channel)
-          ? [createAlertMessage(channel, { id, kind: 'ended', alert }, end, dispatch)]
-          : []),
-      ];
-    });
+  const messages = recipients.flatMap((channel) => {
+    const [start, end] = wordPastOutages(reportFor(channel, dispatch), outages, outlook);
+    const { id } = alert;
+    return [
+      createAlertMessage(
+        channel,
+        { id, kind: 'began', alert: { ...alert, endedAtMs: null } },
+        start,
+        dispatch,
+      ),
+      ...(needsEnd(channel)
+        ? [createAlertMessage(channel, { id, kind: 'ended', alert }, end, dispatch)]
+        : []),
+    ];
+  });
   return { alerts: [alert], messages };
 }

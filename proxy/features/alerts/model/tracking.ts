@@ -262,28 +262,32 @@ function findEnded(
   return isJoining && ended.length === open.size ? [] : ended;
 }
 
-/**
- * Only a recovery stops the delay. A rename, an upgrade or an outage of the whole cluster can replace or hide a
- * waiting problem. The problems that are waiting then take over the time that it has waited.
- */
+/** An outage can turn into a wider one or into an upgrade. Any other problem is replaced only if its subject is renamed. */
+const lineageOf = (problem: TrackedProblem): string =>
+  isMemberOutage(problem) || isClusterOutage(problem) || problem.key === UPGRADE_KEY
+    ? 'outage'
+    : `${problem.code} ${problem.startedAtMs}`;
+
+/** Only a recovery stops the delay. What replaces or hides a waiting problem takes over the time that it has waited. */
 function withInheritedDelays(
   problems: readonly TrackedProblem[],
   before: readonly TrackedProblem[],
-  afterMs: number,
 ): TrackedProblem[] {
   const wasPending = new Set(before.filter(isPending).map(({ key }) => key));
-  const startByDelay = new Map<number, number>();
-  for (const problem of problems) {
-    const isReplaced = problem.status === 'unobserved' || problem.outcome === 'superseded';
-    if (!isReplaced || !wasPending.has(problem.key)) continue;
-    const delayMs = delayOf(problem, afterMs);
-    startByDelay.set(delayMs, Math.min(problem.firstSeenMs, startByDelay.get(delayMs) ?? Infinity));
-  }
+  const replaced = Map.groupBy(
+    problems.filter(
+      ({ key, status, outcome }) =>
+        wasPending.has(key) && (status === 'unobserved' || outcome === 'superseded'),
+    ),
+    lineageOf,
+  );
   return problems.map((problem) => {
-    const firstSeenMs = isPending(problem) ? startByDelay.get(delayOf(problem, afterMs)) : undefined;
-    return firstSeenMs !== undefined && firstSeenMs < problem.firstSeenMs
-      ? { ...problem, firstSeenMs }
-      : problem;
+    const earlier = isPending(problem) ? replaced.get(lineageOf(problem)) : undefined;
+    if (earlier === undefined) return problem;
+    return {
+      ...problem,
+      firstSeenMs: earlier.reduce((ms, each) => Math.min(ms, each.firstSeenMs), problem.firstSeenMs),
+    };
   });
 }
 
@@ -350,7 +354,7 @@ export function track(
     )
     .map((problem) => update(problem, records.get(problem.key), nowMs, orphans.has(problem.key)))
     .map((problem) => settle(clampTimes(problem, nowMs), moment));
-  const current = withInheritedDelays([...updated, ...added], before, afterMs);
+  const current = withInheritedDelays([...updated, ...added], before);
   const opened = withLateUpgrade(openDue(current, moment), records, moment);
   const all = withConsequences(opened, records, nowMs);
 
