@@ -255,3 +255,26 @@ test(
     expect(violations).toEqual([]);
   },
 );
+
+test('a short loss of the network does not take over the delay of a stopped instance', async () => {
+  const { titles } = await play(
+    [
+      { kind: 'instance-dies', atS: 10, instance: 'redis', forS: 60 },
+      { kind: 'lose-network', atS: 20, forS: 8 },
+    ],
+    { runsOn: undefined },
+  );
+  expect(titles).toEqual(['shop/redis stopped unexpectedly', 'resolved, shop/redis is running again']);
+});
+
+test('an evacuation during a short loss of the network stays planned work', async () => {
+  const { titles, violations } = await play(
+    [
+      { kind: 'lose-network', atS: 15, forS: 12 },
+      { kind: 'evacuate', atS: 17, member: 'node-2', forS: 180, fails: null },
+      { kind: 'reboot', atS: 90, member: 'node-2', forS: 40 },
+    ],
+    { version: 'lxd-6', runsOn: undefined },
+  );
+  expect([...titles, ...violations]).toEqual([]);
+});

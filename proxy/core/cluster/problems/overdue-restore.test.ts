@@ -156,6 +156,12 @@ describe('a restore is overdue', () => {
 
 it.each<[string, Member, Scene]>([
   ['14 min after the member is back', booted(back(14), 16), {}],
+  ['just after a reboot that ends long work which was not seen', unseen(90, { outage: outage(1) }), {}],
+  [
+    'just after a long stop of the daemon if a restore could fail unseen',
+    back(1, DAEMON_ONLY),
+    NO_OPERATIONS,
+  ],
   ['59 min after an evacuation whose end was not seen', unseen(59), {}],
   ['59 min after a data gap', witnessed(), { watchedSinceMs: ago(59) }],
   ['hours after an evacuation that was seen to succeed', booted(witnessed(), 900), {}],

@@ -26,20 +26,18 @@ function inDoubtSinceMs(member: Member, snapshot: ClusterSnapshot): number | nul
   // `work.result` is no proof, because it is also inferred from a member on which nothing runs.
   if (evacuationBehind(member)?.state !== 'done') return endedAtMs;
   if (phase !== 'evacuated') return null;
+  // Nobody could restore the member while it was down.
+  const backAtMs = outage?.backAtMs ?? 0;
   // A restore that fails at its first instance leaves no trace except its operation.
-  if (isDeniedOperations(snapshot)) return endedAtMs;
-  const gapEndMs = Math.max(
-    snapshot.watchedSinceMs,
-    outage?.restarted === false ? (outage.backAtMs ?? 0) : 0,
-  );
-  return gapEndMs > endedAtMs ? gapEndMs : null;
+  if (isDeniedOperations(snapshot)) return Math.max(endedAtMs, backAtMs);
+  const gapEndMs = Math.max(snapshot.watchedSinceMs, outage?.restarted === false ? backAtMs : 0);
+  return gapEndMs > endedAtMs ? Math.max(gapEndMs, backAtMs) : null;
 }
 
-/** Returns the earliest deadline that applies. Without one, only `thresholds.evacuated` ends the excuse. */
+/** A reboot shows that the work went on, so it replaces a doubt. Without a deadline, only `thresholds.evacuated` ends the excuse. */
 export function restoreDeadlineOf(member: Member, snapshot: ClusterSnapshot): RestoreDeadline | undefined {
-  const [backAtMs, doubtAtMs] = [backFromRebootAtMs(member), inDoubtSinceMs(member, snapshot)];
-  const deadlines: RestoreDeadline[] = [];
-  if (backAtMs !== null) deadlines.push({ reason: 'rebooted', atMs: backAtMs + GRACE_MS.restore });
-  if (doubtAtMs !== null) deadlines.push({ reason: 'unseen', atMs: doubtAtMs + GRACE_MS.work });
-  return deadlines.toSorted((a, b) => a.atMs - b.atMs)[0];
+  const backAtMs = backFromRebootAtMs(member);
+  if (backAtMs !== null) return { reason: 'rebooted', atMs: backAtMs + GRACE_MS.restore };
+  const doubtAtMs = inDoubtSinceMs(member, snapshot);
+  return doubtAtMs === null ? undefined : { reason: 'unseen', atMs: doubtAtMs + GRACE_MS.work };
 }

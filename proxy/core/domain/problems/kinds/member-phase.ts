@@ -20,9 +20,9 @@ export const memberRecovery: ProblemKind['recovery'] = byMember((member, situati
   const isResponding = probeStatusOf(probe, snapshot, nowMs).state === 'answering';
   if (condition === 'planned') return { outcome: 'maintenance' };
   if (member.upgrade === 'waiting' && isDaemonOnly(member.disruption?.outage)) {
-    // The upgrade takes over from the restarts that began it. A later outage was one of its own.
-    const isLater = (since?.atMs ?? 0) - (snapshot.upgrade?.since.atMs ?? nowMs) > ROUTINE_RESTART_MS;
-    return isLater ? 'recovering' : { outcome: 'superseded' };
+    // The upgrade takes over from the restarts that began it. Any other outage lasts until the member responds.
+    const apartMs = Math.abs((since?.atMs ?? 0) - (snapshot.upgrade?.since.atMs ?? nowMs));
+    return apartMs > ROUTINE_RESTART_MS ? 'recovering' : { outcome: 'superseded' };
   }
   // The first probes fail before Rollcall can tell that its own host may be the cause.
   if (since?.atMs === probe.since.atMs && isHidden(member, snapshot, nowMs))
