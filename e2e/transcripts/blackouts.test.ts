@@ -40,7 +40,7 @@ test.each([
 test('a message in between has the blackout if the first named only the host that is still away', async () => {
   expect(await play(powerCuts([40, 40, 200]))).toEqual([
     expect.stringContaining('node-3 is unreachable'),
-    expect.stringMatching(/node-3 is still unreachable.+The cluster was down/s),
+    expect.stringMatching(/the cluster was down, node-3 is still unreachable/),
     expect.stringContaining('resolved'),
   ]);
 });

@@ -278,3 +278,27 @@ test('an evacuation during a short loss of the network stays planned work', asyn
   );
   expect([...titles, ...violations]).toEqual([]);
 });
+
+test('does not count the instances that were healed unseen among those that a removal loses', async () => {
+  const { titles } = await play(
+    [
+      { kind: 'power-loss', atS: 10, members: ['node-3'], forS: 170 },
+      { kind: 'lose-network', atS: 40, forS: 90 },
+      { kind: 'force-remove', atS: 110, member: 'node-3' },
+    ],
+    { version: 'lxd-6', healing: true, runsOn: undefined },
+  );
+  expect(titles.at(-1)).toBe('node-3 was removed, and ci-runner and shop/postgres were lost with it');
+});
+
+test('a loss that has been told does not take the title of a later recovery', async () => {
+  const { titles } = await play([
+    { kind: 'power-loss', atS: 10, members: ['node-3'], forS: 90 },
+    { kind: 'instance-dies', atS: 20, instance: 'redis', forS: 190 },
+    { kind: 'force-remove', atS: 70, member: 'node-3' },
+  ]);
+  expect(titles.slice(-2)).toEqual([
+    expect.stringContaining('lost'),
+    'resolved, shop/redis is running again',
+  ]);
+});

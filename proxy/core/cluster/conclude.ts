@@ -44,7 +44,7 @@ export function createConclusion(deps: ConclusionDeps): Pass {
     batchReboots(first, instances.records),
     ...deps.readings,
     trackUpgrade(deps),
-    trackRemovals(),
+    trackRemovals(instances),
   ];
   return (observed, events) => passes.reduce((snapshot, pass) => pass(snapshot, events), observed);
 }

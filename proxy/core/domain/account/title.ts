@@ -239,7 +239,7 @@ function endedPart(account: Account, news: TitleOptions['news']): Part | undefin
   const isNews = (key: string): boolean => news?.has(key) ?? true;
   const losses = lossesOf(account);
   const [removed, ...alsoRemoved] = losses.outages;
-  if (removed && (account.open.length === 0 || losses.outages.some(({ key }) => isNews(key))))
+  if (removed && losses.outages.some(({ key }) => isNews(key)))
     return lossPart([removed, ...alsoRemoved], losses.groups);
   const all = endsOf(account).filter(({ key }) => isNews(key));
   // A problem that another one has replaced has not recovered.
@@ -249,6 +249,9 @@ function endedPart(account: Account, news: TitleOptions['news']): Part | undefin
   const groups = groupAlike(ends);
   const upgrade = upgradeBehind(account);
   if (upgrade) return problemPart([upgrade]);
+  // No message has said that the cluster went down, so it cannot be announced as back.
+  if (groups[0]?.[0].code === 'cluster-down' && account.open.length > 0)
+    return problemPart(groups[0], was('down'));
   const outage = groups.find(([first]) => isClusterOutage(first));
   const worstHosts = groups.find(([first]) => isHostOutage(first));
   // The last message covers every host of the incident, also those that were back before the previous message.

@@ -99,8 +99,10 @@ export function wordState(report: Report, news: News): Wording {
       text: CLOSED,
       account: accountFor(report),
     };
-  // The incident has ended, but instances that were lost still need the reader.
-  const isResolved = report.incident.endedAtMs !== null && lossesOf(accountFor(report)).groups.length === 0;
+  // The incident has ended, but instances that were just lost still need the reader.
+  const isResolved =
+    report.incident.endedAtMs !== null &&
+    !lossesOf(accountFor(report)).outages.some(({ key }) => news?.has(key) ?? true);
   return word(report, isResolved ? 'resolved' : null, news);
 }
 

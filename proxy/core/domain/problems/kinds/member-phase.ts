@@ -3,9 +3,9 @@
 import type { Member } from '../../../wire/snapshot.ts';
 import { memberCondition } from '../../conditions.ts';
 import { isHidden } from '../../database/cut-off.ts';
+import { GRACE_MS } from '../../disruptions/grace.ts';
 import { hasRejoinedSince, isDaemonOnly } from '../../disruptions/outage.ts';
 import { awaitsHeartbeat, hasNoRoute, probeStatusOf } from '../../members/member-status.ts';
-import { ROUTINE_RESTART_MS } from '../../server-timings.ts';
 import type { Described, Finding } from '../finding.ts';
 import { type Predicate, type ProblemKind, has, is, subjectOf, was } from '../kind.ts';
 import { downSince } from '../phrases.ts';
@@ -20,9 +20,9 @@ export const memberRecovery: ProblemKind['recovery'] = byMember((member, situati
   const isResponding = probeStatusOf(probe, snapshot, nowMs).state === 'answering';
   if (condition === 'planned') return { outcome: 'maintenance' };
   if (member.upgrade === 'waiting' && isDaemonOnly(member.disruption?.outage)) {
-    // The upgrade takes over from the restarts that began it. Any other outage lasts until the member responds.
-    const apartMs = Math.abs((since?.atMs ?? 0) - (snapshot.upgrade?.since.atMs ?? nowMs));
-    return apartMs > ROUTINE_RESTART_MS ? 'recovering' : { outcome: 'superseded' };
+    // The upgrade takes over from a routine restart. A longer outage lasts until the member responds.
+    const isRoutine = state !== 'recovering' && nowMs - (since?.atMs ?? nowMs) <= GRACE_MS.start;
+    return isRoutine ? { outcome: 'superseded' } : 'recovering';
   }
   // The first probes fail before Rollcall can tell that its own host may be the cause.
   if (since?.atMs === probe.since.atMs && isHidden(member, snapshot, nowMs))
