@@ -44,12 +44,32 @@ describe('on Incus, where Blocked members keep working', () => {
 
   it('recognizes a later version that has to wait', () => {
     const [old, upgraded] = [behind('node-1', '7.0.2'), online('node-2', ['database'], on('7.4'))];
-    const probe = { ...silent(), version: '7.4', failure: { kind: 'timeout', message: '', wasSent: true } };
-    const disruption = {
-      phase: 'away',
-      outage: { contact: 'refusing', acceptingAtMs: 1, since: probe.since },
+    const { since } = silent();
+    const restarted: Member = {
+      ...upgraded,
+      probe: { ...silent(), version: '7.4', failure: { kind: 'timeout', message: '', wasSent: true } },
+      disruption: {
+        cause: 'failure',
+        phase: 'away',
+        since,
+        phaseAtMs: since.atMs,
+        quietAtMs: null,
+        healed: false,
+        outage: {
+          since,
+          lastSeenAtMs: since.atMs,
+          contact: 'refusing',
+          silentSince: null,
+          acceptingAtMs: since.atMs,
+          backAtMs: null,
+          restarted: false,
+          rebooted: null,
+          bootAtMs: null,
+          planned: false,
+          withRollcall: false,
+        },
+      },
     };
-    const restarted = { ...upgraded, probe, disruption } as Member;
     expect(after([old, upgraded], [old, upgraded]).upgrade?.phase).toBe('working');
     expect(after([old, upgraded], [old, restarted]).members.map(({ upgrade }) => upgrade)).toEqual([
       'outdated',

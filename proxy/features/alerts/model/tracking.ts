@@ -130,6 +130,13 @@ const openByKey = (problems: readonly TrackedProblem[]): Map<string | null | und
 const causesOf = (open: readonly TrackedProblem[]): Set<string> =>
   new Set(open.flatMap(({ key, causedBy }) => [key, causedBy ?? key]));
 
+/** One failure of a host or a daemon can show as any of these. */
+const isOutage = (problem: TrackedProblem): boolean =>
+  isMemberOutage(problem) ||
+  isClusterOutage(problem) ||
+  problem.code === 'electing' ||
+  problem.key === UPGRADE_KEY;
+
 /** Opens the problems that are due, and with them the younger ones that are part of the same failure. */
 function openDue(problems: readonly TrackedProblem[], { afterMs, nowMs }: Moment): TrackedProblem[] {
   const causes = causesOf(problems.filter(({ isOpen }) => isOpen));
@@ -150,11 +157,7 @@ function openDue(problems: readonly TrackedProblem[], { afterMs, nowMs }: Moment
     problems.filter((each) => isPending(each) && isMemberOutage(each)).map(({ subject }) => subject.name),
   );
   const groupOf = (problem: TrackedProblem): string =>
-    isMemberOutage(problem) ||
-    isClusterOutage(problem) ||
-    problem.code === 'electing' ||
-    problem.key === UPGRADE_KEY ||
-    (problem.subject.kind === 'member' && failing.has(problem.subject.name))
+    isOutage(problem) || (problem.subject.kind === 'member' && failing.has(problem.subject.name))
       ? 'outage'
       : problem.cause;
   const dueGroups = new Set(problems.filter((each) => isPending(each) && leftMs(each) <= 0).map(groupOf));
@@ -264,9 +267,7 @@ function findEnded(
 
 /** An outage can turn into a wider one or into an upgrade. Any other problem is replaced only if its subject is renamed. */
 const lineageOf = (problem: TrackedProblem): string =>
-  isMemberOutage(problem) || isClusterOutage(problem) || problem.key === UPGRADE_KEY
-    ? 'outage'
-    : `${problem.code} ${problem.startedAtMs}`;
+  isOutage(problem) ? 'outage' : `${problem.code} ${problem.startedAtMs}`;
 
 /** Only a recovery stops the delay. What replaces or hides a waiting problem takes over the time that it has waited. */
 function withInheritedDelays(

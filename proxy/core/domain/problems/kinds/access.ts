@@ -56,7 +56,7 @@ function isLastRestartOfUpgrade({ snapshot, nowMs }: Situation): boolean {
  * Time of the last response from any server, or null if there was none. For an unreachable member, uses the
  * time its probe began to fail.
  */
-export function lastResponseTime({ parts, members }: ClusterSnapshot): number | null {
+function lastResponseTime({ parts, members }: ClusterSnapshot): number | null {
   const times = [parts.members.observedAtMs, parts.server.observedAtMs].filter((time) => time !== null);
   for (const { probe } of members) {
     if (probe.state === 'answering' && probe.observedAtMs !== null) times.push(probe.observedAtMs);
