@@ -162,9 +162,12 @@ export class RecipientQueue {
   /** A new message shortens the pause. Even then, a receiver that is down gets only one request a minute. */
   #lineDueMs(hasNew: boolean): number {
     if (this.#holdup === null) return 0;
-    const { cause, lastMs } = this.#holdup;
-    const shortestMs = cause === 'receiver' ? MINUTE_MS : this.#patienceMs;
-    return hasNew ? Math.min(this.#line.dueMs, lastMs + shortestMs) : this.#line.dueMs;
+    if (!hasNew) return this.#line.dueMs;
+    const { cause, sinceMs, lastMs } = this.#holdup;
+    if (cause === 'receiver') return Math.min(this.#line.dueMs, lastMs + MINUTE_MS);
+    // The first round with later messages starts as soon as the patience ends, because each may cost a restart.
+    const fromMs = lastMs < sinceMs + this.#patienceMs ? sinceMs : lastMs;
+    return Math.min(this.#line.dueMs, fromMs + this.#patienceMs);
   }
 
   /** In order while that works. Otherwise the messages take turns, and a pending repeat opens every other round. */
