@@ -10,6 +10,7 @@ import type { AlertMessage } from '../../../core/wire/alerts.ts';
 import { createChannelStatuses } from '../channel-status.ts';
 import type { DeliveryError } from '../delivery/errors.ts';
 import { type Dispatcher, createDispatcher } from '../dispatcher.ts';
+import { pendingRecipients } from '../message-progress.ts';
 import { DELETED, type RecordBuffer } from '../record-buffer.ts';
 import { messageOf } from './delivery.ts';
 
@@ -38,7 +39,7 @@ export type Run = {
   reports: AlertMessage[];
   /** The IDs of the messages that the delivery log shows as failed for a recipient. */
   discarded: Set<string>;
-  /** The times at which the queue became empty. */
+  /** The times at which no undelivered message was left. A repeat has been delivered before. */
   emptiedMs: number[];
   left: StoredMessage[];
 };
@@ -99,7 +100,12 @@ export async function play({ channel, receiver, messages, restartsMs, untilMs, r
       .map((body) => StoredMessage.parse(body))
       .toSorted((a, b) => a.message.atMs - b.message.atMs);
   const isEmpty = (): boolean =>
-    [...rows.values()].every(({ kind, id }) => kind !== 'message' || !id.endsWith(` ${channel.name}`));
+    [...rows.values()].every(
+      ({ kind, id, body }) =>
+        kind !== 'message' ||
+        !id.endsWith(` ${channel.name}`) ||
+        pendingRecipients({ ...StoredMessage.parse(body), repeatTo: [] }, channel).length === 0,
+    );
   const buffer: RecordBuffer = {
     put(records) {
       for (const row of records) {
