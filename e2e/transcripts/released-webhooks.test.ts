@@ -9,7 +9,7 @@ import { readSensors } from '../../proxy/core/cluster/sensors/sensor.ts';
 import { createUsageSensors } from '../../proxy/core/cluster/sensors/usage.ts';
 import { createInstanceUsage } from '../../proxy/core/cluster/state/instance-usage.ts';
 import { createInstances } from '../../proxy/core/cluster/state/instances.ts';
-import { instance } from '../../proxy/core/domain/testing/snapshots.ts';
+import { instance, vitals } from '../../proxy/core/domain/testing/snapshots.ts';
 import { MINUTE_MS } from '../../proxy/core/domain/time.ts';
 import { ok } from '../../proxy/core/util/result.ts';
 import type { AlertMessage } from '../../proxy/core/wire/alerts.ts';
@@ -56,7 +56,19 @@ const SCENARIOS: readonly Scenario[] = [
     'daemon-down',
     'power-cut-healing',
     'healing-unseen',
+    'slow-reboot',
+    'upgrade',
+    'failed-evacuation',
   ].map((name) => scenarioOf(name)),
+  scenarioOf('container-crash', [
+    ...[10, 80, 150].map((atS): Step => ({
+      kind: 'instance-dies',
+      atS,
+      instance: 'redis',
+      forS: 20,
+    })),
+    { kind: 'delete', atS: 250, instance: 'redis' },
+  ]),
   scenarioOf('pool-full', [
     { kind: 'quiet', atS: 1, code: 'pool-unreadable', instance: 'backup', member: 'node-2', forS: 300 },
   ]),
@@ -135,9 +147,24 @@ async function storageMessages(): Promise<AlertMessage[]> {
   return messages;
 }
 
+/** The simulation's pools reserve no space. */
+function fullPoolMessages(): AlertMessage[] {
+  const cluster = new ScriptedCluster({ channels: [channel('webhook')] });
+  const fullestPool = { name: 'data', usedBytes: 95e9, totalBytes: 100e9, reservedBytes: 5e9 };
+  return Array.from({ length: 90 }).flatMap(() => {
+    cluster.memberOverrides = { 'node-2': { vitals: vitals({ poolsAtMs: cluster.nowMs, fullestPool }) } };
+    return cluster.run(1);
+  });
+}
+
 let written: ReadonlySet<string>;
 beforeAll(async () => {
-  const messages = [...messagesOfEachKind(), ...(await storageMessages()), ...(await simulatedMessages())];
+  const messages = [
+    ...messagesOfEachKind(),
+    ...fullPoolMessages(),
+    ...(await storageMessages()),
+    ...(await simulatedMessages()),
+  ];
   written = new Set(messages.flatMap(fieldsOfMessage));
 }, TIMEOUT_MS);
 
