@@ -94,7 +94,7 @@ test('recognizes a shutdown just after Rollcall has regained its own network', a
 
 test('does not report a few seconds without a route to a member that waits for the upgrade', async () => {
   const { titles } = await play([upgrade(60), { kind: 'block', atS: 60, member: 'node-3', forS: 5 }]);
-  expect(titles).toHaveLength(2);
+  expect(titles).toEqual((await play([upgrade(60)])).titles);
 });
 
 test('leads with a failed host, not with one that shuts down', async () => {

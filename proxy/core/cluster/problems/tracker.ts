@@ -33,7 +33,10 @@ const MAX_EARLIER_STARTS = 200;
 
 function begin(found: Detected, previous: ProblemRecord | undefined, first: Since): ProblemRecord {
   const { atMs, witnessed, afterMs } = found.since ?? first;
-  const previousEndMs = previous?.end && !isWithdrawn(previous) ? previous.end.atMs : -Infinity;
+  // An upgrade takes over from a restart, but a member that then fails has been away ever since that restart.
+  const isResumed =
+    previous?.end?.outcome === 'superseded' && isMemberOutage(previous) && atMs === previous.since.atMs;
+  const previousEndMs = previous?.end && !isWithdrawn(previous) && !isResumed ? previous.end.atMs : -Infinity;
   const isRecurrence =
     previous?.end?.outcome === 'recovered' &&
     !previous.planned &&
