@@ -35,8 +35,8 @@ jobs:
         # `allow` is the percentage of runs that may fail, and `harmful` the number that may be harmful if they are
         # known failures. Each is the expected figure, plus three standard deviations of 200 seeds.
         include:
-          - { profile: main, allow: 21, harmful: 8 }
-          - { profile: clock, allow: 35, harmful: 8 }
+          - { profile: main, allow: 24, harmful: 5 }
+          - { profile: clock, allow: 40, harmful: 6 }
     steps:
       - uses: actions/checkout@v5
         with:
