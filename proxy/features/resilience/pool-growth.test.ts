@@ -75,7 +75,7 @@ test.each([
   [-24, []],
   [-25, [[null, 3]]],
   [-WEEK - 10, [[null, 3]]],
-])('starts anew for Ceph at an upgrade to LXD 6.10, %d hours from now', async (hours, expected) => {
+])('starts again for Ceph at an upgrade to LXD 6.10, %d hours from now', async (hours, expected) => {
   const upgradeHour = WEEK + 20 + hours;
   expect(await growthAt(WEEK + 20, withReplicasUntil(upgradeHour), { upgradeHour })).toEqual(expected);
 });

@@ -95,7 +95,7 @@ function newestOf(
 ): string | undefined {
   const versions = snapshot.members.flatMap((each) => {
     const current = currentVersion(each);
-    // A member that has long been away says nothing new about the others.
+    // The last version of an unreachable member must not start an upgrade.
     return current === null && before === undefined
       ? []
       : [current ?? [], previous(each)?.probe.version ?? []].flat();
@@ -137,7 +137,7 @@ function evidenceOf(before: Upgrade | undefined, observed: UpgradeObservation): 
   };
 }
 
-/** What the list says of the member's version. On Incus, that is only a hint: it counts API extensions. */
+/** The member's version according to the list. On Incus, that is only a hint: it counts API extensions. */
 function listedAs(
   { status, message }: Member,
   { isLxd, isListedMixed }: Evidence,

@@ -80,7 +80,7 @@ export function instanceDowntime(spans: readonly InstanceSpan[], { fromMs, toMs 
 /** Returns an empty text if the subject was not down. */
 export const formatDowntime = (length: Length): string => (length.maxMs === 0 ? '' : formatBounds(length));
 
-/** Whether the instance was removed with its member. The length of that outage says nothing about its harm. */
+/** Whether the instance was removed with its member. It is then lost, however short the outage was. */
 export const wasLost = (spans: readonly InstanceSpan[], range: Period): boolean =>
   spans.some(
     ({ ending, toMs }) =>

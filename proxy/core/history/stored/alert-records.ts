@@ -145,7 +145,7 @@ export const StoredChannelStatus = z.object({
   problem: textOrNull,
   /** The recipients whose last attempt is being retried, or whose address was rejected. */
   failures: z.exactOptional(z.array(z.object(failedAttempt))),
-  /** The failures that the other channels have been told of in this period. Older releases tell them again. */
+  /** The failures that have been reported to the other channels in this period. */
   reported: z.exactOptional(z.array(z.object({ recipient: text, reason: text, messageId: text }))),
   lastDeliveredAtMs: z.exactOptional(z.number()),
   lastError: z.exactOptional(z.object({ atMs: z.number(), message: text })),

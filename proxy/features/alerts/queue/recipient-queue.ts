@@ -31,7 +31,7 @@ import { Backoff } from './backoff.ts';
 /** Not counting the first attempts of new messages. */
 const MAX_REQUESTS_PER_ROUND = 5;
 /** How many first delays a message may hold up later ones, and a crashed receiver gets to restart: 20 s by default. */
-const PATIENCE = 20;
+const HOLD_LIMIT_IN_DELAYS = 20;
 /** A receiver that fails every other request at random produces this many misleading results about once in 100,000. */
 const EVIDENCE_TO_GIVE_UP = 20;
 /** The last points of that evidence must be accepted repeats, because failures alone also fit an outage. */
@@ -66,7 +66,7 @@ const following = (entries: readonly Entry[]): Turn[] =>
 export class RecipientQueue {
   readonly recipient: string;
   readonly #isReadByPeople: boolean;
-  readonly #patienceMs: number;
+  readonly #holdLimitMs: number;
   readonly #backlog: Backlog;
   readonly #line: Backoff;
   readonly #aside: Backoff;
@@ -80,7 +80,7 @@ export class RecipientQueue {
   constructor({ recipient, isReadByPeople, retryDelayMs, onRepeat }: QueueOptions) {
     this.recipient = recipient;
     this.#isReadByPeople = isReadByPeople;
-    this.#patienceMs = PATIENCE * retryDelayMs;
+    this.#holdLimitMs = HOLD_LIMIT_IN_DELAYS * retryDelayMs;
     this.#backlog = new Backlog(onRepeat);
     this.#line = new Backoff(retryDelayMs);
     this.#aside = new Backoff(retryDelayMs);
@@ -120,7 +120,7 @@ export class RecipientQueue {
     }
     if (error.waitMs !== null) this.#pausedUntilMs = performance.now() + error.waitMs;
     if (isAmbiguous(error) && !wasAccepted(entry))
-      this.#crash = { untilMs: performance.now() + this.#patienceMs, reason: error.reason };
+      this.#crash = { untilMs: performance.now() + this.#holdLimitMs, reason: error.reason };
     else if (isAmbiguous(error) && startedMs >= this.#crash.untilMs) this.#doubtReceiver();
     const isHopeless = isAmbiguous(error) && this.#isHopeless(entry, nowMs);
     if (isHopeless) this.#giveUp(entry);
@@ -165,9 +165,9 @@ export class RecipientQueue {
     if (!hasNew) return this.#line.dueMs;
     const { cause, sinceMs, lastMs } = this.#holdup;
     if (cause === 'receiver') return Math.min(this.#line.dueMs, lastMs + MINUTE_MS);
-    // The first round with later messages starts as soon as the patience ends, because each may cost a restart.
-    const fromMs = lastMs < sinceMs + this.#patienceMs ? sinceMs : lastMs;
-    return Math.min(this.#line.dueMs, fromMs + this.#patienceMs);
+    // The first round with later messages starts as soon as the hold limit is reached, because each may cost a restart.
+    const fromMs = lastMs < sinceMs + this.#holdLimitMs ? sinceMs : lastMs;
+    return Math.min(this.#line.dueMs, fromMs + this.#holdLimitMs);
   }
 
   /** In order while that works. Otherwise the messages take turns, and a pending repeat opens every other round. */
@@ -189,7 +189,7 @@ export class RecipientQueue {
     this.#line.fail();
     this.#pause(this.#line);
     const [, ...later] = this.#backlog.line;
-    const isOverdue = nowMs - Math.min(sinceMs, later.find(isNew)?.addedMs ?? sinceMs) >= this.#patienceMs;
+    const isOverdue = nowMs - Math.min(sinceMs, later.find(isNew)?.addedMs ?? sinceMs) >= this.#holdLimitMs;
     first.progress = 'waiting';
     // These are not tried one by one if the receiver's gateway comes back before the receiver does.
     if (cause === 'receiver' && wasReceiverDown && isOverdue)
@@ -251,7 +251,7 @@ export class RecipientQueue {
       const index = isAmbiguous(error) ? round.turns.filter((each) => isNew(each.entry)).length : 0;
       round.turns.splice(index, 0, {
         entry,
-        dueMs: performance.now() + this.#patienceMs,
+        dueMs: performance.now() + this.#holdLimitMs,
         role: 'second-try',
       });
     } else if (!isAmbiguous(error)) round.turns = [];
@@ -312,7 +312,7 @@ export class RecipientQueue {
     this.#backlog.remove(entry);
     this.#start(this.#aside, repeats);
     // A slow handler can still act after the timeout, and nothing would correct that later.
-    for (const turn of this.#round?.turns ?? []) turn.dueMs = performance.now() + this.#patienceMs;
+    for (const turn of this.#round?.turns ?? []) turn.dueMs = performance.now() + this.#holdLimitMs;
     this.#aside.fail();
     this.#pause(this.#aside);
   }
