@@ -5,7 +5,6 @@ import { isUp } from '../../../proxy/sim/instances/instance.ts';
 import type { Instance } from '../../../proxy/sim/instances/instance.ts';
 import type { Member } from '../../../proxy/sim/member.ts';
 import type { Cluster } from '../../../proxy/sim/request.ts';
-import { responds } from '../check/observability.ts';
 import type { ClusterStep, Setup } from '../scenario.ts';
 import type { MemberTruth, OwnHostTruth, TestedCluster, Truth } from '../truth.ts';
 import { Hosts } from './hosts.ts';
@@ -26,9 +25,11 @@ const permanent = (wasPossible: boolean): Undo | null => (wasPossible ? nothingT
 
 const needsStart = (instance: Instance): boolean => !isUp(instance) && instance.stopCause !== 'requested';
 
-/** The only path to the other members leads through the daemon of the first, and its link to them. */
+/** The only path to the other members leads through the daemon of the first. */
 const behindFirst = ([first, ...others]: readonly MemberTruth[]): MemberTruth[] =>
-  first === undefined ? [] : [first, ...others.map((each) => ({ ...each, isBlocked: !responds(first) }))];
+  first === undefined
+    ? []
+    : [first, ...others.map((each) => ({ ...each, isBlocked: !first.isDaemonUp || first.isBlocked }))];
 
 /** Performs the steps of a scenario on the simulator. */
 export class SimulatedCluster implements TestedCluster {
