@@ -111,8 +111,12 @@ test.describe('a slow evacuation', () => {
         expect(here.getByRole('listitem')).toHaveText(progress),
         expect(onWall).toHaveText(progress),
       ]);
+      await page.getByRole('button', { name: 'Actions on node-2' }).click();
+      const menu = page.getByRole('group', { name: 'Actions on node-2' });
+      await expect(menu).toContainText('An operator is evacuating node-2');
       clock.go();
       await expect(here).toContainText('An operator evacuated node-2: 5 instances moved');
+      await expect(menu).toContainText('An operator evacuated node-2: 5 instances moved');
       await page.goto('/clusters/prod/timeline?as=table');
       await expect(page.getByRole('table', { name: 'Timeline' })).toContainText(
         'An operator evacuated node-2: 5 instances moved',

@@ -69,7 +69,9 @@ function LastRun({ member }: { member: string }) {
   const { cluster = '' } = useParams();
   const nowMs = useNow('live');
   const { data } = useQuery({ ...actionsQuery(cluster), staleTime: 0 });
-  const last = data?.runs.find(
+  // The stream reports an action that ends while the menu is open.
+  const { actions: recent = [] } = useDashboard(cluster).view.snapshot;
+  const last = [...recent, ...(data?.runs ?? [])].find(
     ({ action, endedAtMs }) => endedAtMs !== null && memberOfAction(action) === member,
   );
   if (last === undefined || last.endedAtMs === null) return null;
