@@ -1,6 +1,9 @@
 import { expect, openTimeline, test } from '../fixtures.ts';
 
-test.use({ plans: { prod: { members: 3, speed: 10 } }, beatMs: 500 });
+// At this speed, a heartbeat that a restart skips would list the member as Offline before a probe can time out.
+const timings = { offlineThresholdMs: 600_000 };
+
+test.use({ plans: { prod: { members: 3, speed: 10, timings } }, beatMs: 500 });
 
 const WAITING = ['node-2', 'node-3'];
 
