@@ -1,10 +1,10 @@
-/** All hosts lose power, and boot in any order. */
+/** All hosts lose power and boot in any order, or one never returns. */
 
 import { afterAll, expect, test } from 'vitest';
 import { allViolations } from '../simulation/output.ts';
 import { Runner } from '../simulation/runner.ts';
 import type { Setup, Step } from '../simulation/scenario.ts';
-import { EVENTS } from './events.ts';
+import { EVENTS, VARIANTS } from './events.ts';
 
 const runner = new Runner();
 afterAll(() => runner.close());
@@ -77,4 +77,12 @@ test.each([
   expect(chat).toHaveLength(3);
   expect(chat[0]).toContain("Check the network from Rollcall's host");
   expect(chat.join()).not.toMatch(/uncleanly|clean shutdown/);
+});
+
+test('the removal of a dead host warns of a loss without access to the instances', async () => {
+  const { steps } = VARIANTS['host-dies']?.scenario ?? expect.unreachable();
+  expect(await play([...steps], { version: 'incus-7', access: 'restricted' })).toEqual([
+    expect.stringContaining('node-3 is unreachable'),
+    expect.stringMatching(/was removed.+Recreate any that were on node-3/s),
+  ]);
 });

@@ -6,7 +6,7 @@ import { isMemberOutage } from '../problems/record.ts';
 import { spanOf } from '../summary/incident-span.ts';
 import { tally } from './instance-groups.ts';
 
-const isRemoval = (problem: AccountProblem): boolean =>
+export const isRemoval = (problem: AccountProblem): boolean =>
   isMemberOutage(problem) && problem.state === 'removed';
 
 const removedWith = ({ subject }: AccountProblem, groups: readonly InstanceGroup[]): InstanceGroup[] =>

@@ -7,10 +7,10 @@ import { textParam } from '../problems/kind.ts';
 import { nameList } from '../problems/phrases.ts';
 import { isMemberOutage } from '../problems/record.ts';
 import { KINDS } from '../problems/registry.ts';
-import type { Situation } from '../problems/situation.ts';
+import { type Situation, cannotSeeInstances } from '../problems/situation.ts';
 import { isShutdown } from './hosts.ts';
 import { tally } from './instance-groups.ts';
-import { lossesOf } from './losses.ts';
+import { isRemoval, lossesOf } from './losses.ts';
 import { isUnexpectedStop } from './why-down.ts';
 
 /**
@@ -95,6 +95,14 @@ function recreateStep(account: Account): Step[] {
   return outages.map(({ key }) => ({ id: `${key}/lost`, key, isDue: true, step: { text, action: null } }));
 }
 
+/** Whether anything was lost is unknown, so this only joins the last message and never causes one. */
+function unseenLossStep({ open, ended }: Account, situation: Situation | null): Step[] {
+  if (open.length > 0 || situation === null || !cannotSeeInstances(situation)) return [];
+  const removals = ended.filter(isRemoval);
+  const text = `Rollcall cannot read the instances. Recreate any that were on ${nameList(membersOf(removals))}, or restore them from a backup.`;
+  return removals.map(({ key }) => ({ id: `${key}/lost`, key, isDue: true, step: { text, action: null } }));
+}
+
 /** An outage that was over when it was found leaves only the search for its cause. */
 function toInvestigate({ ended, instances }: Account): readonly AccountProblem[] {
   const observed = ended.filter(({ code }) => !('detectPast' in KINDS[code]));
@@ -174,5 +182,5 @@ export function stepsOf(account: Account, situation: Situation | null): Step[] {
       },
     ];
   });
-  return [...steps, ...recreateStep(account)];
+  return [...steps, ...recreateStep(account), ...unseenLossStep(account, situation)];
 }

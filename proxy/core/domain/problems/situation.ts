@@ -3,6 +3,7 @@
 import type { Member } from '../../wire/snapshot.ts';
 import type { Quorum } from '../../wire/verdict.ts';
 import { assessQuorum } from '../database/quorum.ts';
+import { isReadingFresh } from '../freshness.ts';
 import type { ObservedSnapshot } from '../instances/instance-evidence.ts';
 import {
   type ProbeStatus,
@@ -58,3 +59,10 @@ export const membersWhere = (
   { seen }: Situation,
   test: (lxd: ReportedStatus, probe: ProbeStatus) => boolean,
 ): Member[] => seen.filter(({ lxd, probe }) => test(lxd, probe)).map(({ member }) => member);
+
+/** A failed request counts only when the last list has become stale. */
+export function cannotSeeInstances({ snapshot, nowMs }: Situation): boolean {
+  const { instances: poll } = snapshot.rings;
+  if (poll.status === 'failed') return !isReadingFresh(poll.observedAtMs, poll, nowMs);
+  return poll.status === 'refused' || poll.status === 'unsupported';
+}

@@ -3,14 +3,20 @@
 import type { HistoryPoint } from '../../wire/history-point.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Level, Reason, ReasonCode, Verdict } from '../../wire/verdict.ts';
-import { isFresh, isReadingFresh } from '../freshness.ts';
+import { isFresh } from '../freshness.ts';
 import { describeReducedCoverage } from '../instances/instance-coverage.ts';
 import { hasNoRoute, isJoining } from '../members/member-status.ts';
 import { isStandalone } from '../members/standalone.ts';
 import { awaitingVote } from '../problems/kinds/roles.ts';
 import { namesWithBe, namesWithHave, otherProblemsSuffix } from '../problems/phrases.ts';
 import { openProblems, reasonsOf } from '../problems/reasons.ts';
-import { type FormatTime, type Situation, membersWhere, situationOf } from '../problems/situation.ts';
+import {
+  type FormatTime,
+  type Situation,
+  cannotSeeInstances,
+  membersWhere,
+  situationOf,
+} from '../problems/situation.ts';
 import { dataGapMs, isInDataGap, noDataFor } from './recording-gap.ts';
 
 const levelOf = (reason: Reason): Level => (reason.level === 'notice' ? 'ok' : reason.level);
@@ -102,13 +108,6 @@ export const describeCoverage = (situation: Situation): string | null =>
   cannotSeeInstances(situation)
     ? 'Instances are not monitored.'
     : describeReducedCoverage(situation.snapshot.rings, situation.nowMs);
-
-/** A failed request counts only when the last list has become stale. */
-function cannotSeeInstances({ snapshot, nowMs }: Situation): boolean {
-  const { instances: poll } = snapshot.rings;
-  if (poll.status === 'failed') return !isReadingFresh(poll.observedAtMs, poll, nowMs);
-  return poll.status === 'refused' || poll.status === 'unsupported';
-}
 
 export function onlineClause(members: number, online: number): string {
   const state = online === 0 ? 'in maintenance' : 'online';
