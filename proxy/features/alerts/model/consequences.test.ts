@@ -67,6 +67,26 @@ describe('an election after the message about the leader', () => {
   });
 });
 
+it('notifies the start and the end of an election while a member other than the leader is down', () => {
+  const cluster = new Scenario().stop('node-3');
+  expect(cluster.run(40)).toHaveLength(1);
+  expect(elect(cluster, 30)[0]?.title).toContain('database is not responding');
+  expect(cluster.run(120)).toMatchObject([{ text: expect.stringContaining('database') }]);
+});
+
+it('keeps the removal of a dead member if its replacement has the same name and fails at once', () => {
+  const cluster = new Scenario().stop('node-5');
+  cluster.run(40);
+  cluster.overrides.members = cluster.snapshot().members.slice(0, -1);
+  cluster.run(2);
+  cluster.overrides = {};
+  cluster.start('node-5').run(2);
+  cluster.stop('node-5').run(5);
+  expect(accountOfState(cluster.state, null).ended).toMatchObject([
+    { key: 'member-down/node-5', state: 'removed' },
+  ]);
+});
+
 function showWorkload(
   cluster: Scenario,
   lists: Record<string, string[]>,

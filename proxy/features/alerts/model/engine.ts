@@ -32,7 +32,7 @@ import {
 } from './past-outages.ts';
 import { hasAcknowledgment, updateRecord, withEntry } from './record.ts';
 import { type Recipient, markSilenced } from './routing.ts';
-import { type Changes, findReplacedWorkloads, isNotified, isOrphan, track } from './tracking.ts';
+import { type Changes, findReplacedOutages, isNotified, isOrphan, track } from './tracking.ts';
 import {
   type Report,
   type Wording,
@@ -237,7 +237,7 @@ function advance(
   const state = replacePlaceholders(upgraded, records);
   const byKey = recordsFor(state.problems, situation);
   const changes = track(state.problems, byKey, { afterMs, nowMs, situation });
-  const ended = [...state.ended, ...findReplacedWorkloads(state.problems, byKey, nowMs)];
+  const ended = [...state.ended, ...findReplacedOutages(state.problems, byKey, nowMs)];
   const problems = markSilenced(changes.problems, silences, state.cluster, nowMs);
   return apply(before, joinCauses({ ...state, problems, ended }, changes.ended), changes, situation, context);
 }

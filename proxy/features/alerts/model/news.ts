@@ -140,11 +140,15 @@ export function decideNews(before: LastSent | undefined, view: ChannelView, mome
       ({ id, key, isDue }) => isDue && !sentSteps.has(id) && audible.has(key) && !isConfirmed(key),
     ),
   ].map(({ key }) => key);
+  const wasNotifiedWithCause = ({ causedBy, firstSeenMs }: TrackedProblem): boolean =>
+    open.some((cause) => cause.key === causedBy && firstSeenMs <= cause.firstSeenMs + afterMs);
   // An instance that takes over from its member's workload changes nothing for the reader. Neither does the end of
-  // the election that an open outage has caused.
+  // the election that an open outage began with.
   const replaced = new Set(
-    view.ended.flatMap(({ key, outcome, code, causedBy = '' }) =>
-      outcome === 'superseded' || (code === 'electing' && openKeys.has(causedBy)) ? key : [],
+    view.ended.flatMap((each) =>
+      each.outcome === 'superseded' || (each.code === 'electing' && wasNotifiedWithCause(each))
+        ? each.key
+        : [],
     ),
   );
   const known = [

@@ -2,6 +2,7 @@
 
 import { isInstanceOutage } from '../../../core/domain/account/instance-groups.ts';
 import { isClusterOutage } from '../../../core/domain/account/seriousness.ts';
+import { isLeader } from '../../../core/domain/database/roles.ts';
 import { countOf, namesIn } from '../../../core/domain/instances/instance-lists.ts';
 import { qualifiedName } from '../../../core/domain/instances/instance-name.ts';
 import { isConsequence, isFault } from '../../../core/domain/problems/interval.ts';
@@ -11,6 +12,7 @@ import {
   isFlapping,
   isOpenProblem,
   isMemberOutage,
+  memberDownKey,
 } from '../../../core/domain/problems/record.ts';
 import { KINDS } from '../../../core/domain/problems/registry.ts';
 import type { Situation } from '../../../core/domain/problems/situation.ts';
@@ -138,7 +140,10 @@ const isOutage = (problem: TrackedProblem): boolean =>
   problem.key === UPGRADE_KEY;
 
 /** Opens the problems that are due, and with them the younger ones that are part of the same failure. */
-function openDue(problems: readonly TrackedProblem[], { afterMs, nowMs }: Moment): TrackedProblem[] {
+function openDue(
+  problems: readonly TrackedProblem[],
+  { afterMs, nowMs, situation }: Moment,
+): TrackedProblem[] {
   const causes = causesOf(problems.filter(({ isOpen }) => isOpen));
   const failed = new Set(problems.flatMap((each) => (each.isOpen ? namesIn(each, 'failed') : [])));
   // An instance that an open outage left down has already lasted for the delay, even if its cause is unknown.
@@ -147,9 +152,12 @@ function openDue(problems: readonly TrackedProblem[], { afterMs, nowMs }: Moment
     (code === 'instance-stopped' &&
       failed.has(qualifiedName({ project: project ?? 'default', name: name ?? '' })));
   const away = new Set(problems.flatMap((each) => (each.isOpen && isMemberOutage(each) ? each.key : [])));
+  const isLeaderAway = situation.snapshot.members.every(
+    ({ roles, server_name }) => !isLeader(roles) || away.has(memberDownKey(server_name)),
+  );
   const leftMs = (problem: TrackedProblem): number => {
-    // The election after a notified outage is no news. One that outlasts its limit becomes `database-silent`.
-    if (problem.code === 'electing' && away.has(problem.causedBy ?? '')) return Infinity;
+    // The election after the leader's notified outage is no news. One that outlasts its limit becomes `database-silent`.
+    if (problem.code === 'electing' && away.has(problem.causedBy ?? '') && isLeaderAway) return Infinity;
     return isLeftDown(problem) ? 0 : problem.firstSeenMs + delayOf(problem, afterMs) - nowMs;
   };
   // A message about a member must not omit that it is down.
@@ -297,18 +305,23 @@ const asEnded = (problem: TrackedProblem, nowMs: number): EndedProblem => ({
   endedAtMs: Math.max(problem.startedAtMs, problem.clearSinceMs ?? nowMs),
 });
 
+/** Whether instances were down or lost in the outage. */
+const hadImpact = (problem: TrackedProblem): boolean =>
+  problem.code === 'workload-down'
+    ? countOf(problem, 'restarted') + countOf(problem, 'healed') + countOf(problem, 'removed') > 0
+    : isMemberOutage(problem) && problem.outcome === 'removed';
+
 /**
- * A workload that fails again before its recovery is notified stays one problem, but its new record describes only
- * the new outage. Returns the earlier outages in which instances were down, so that the account keeps them.
+ * A subject that fails again before its end is notified stays one problem, but its new record describes only the new
+ * outage. That includes a new member with the name of a removed one. Returns the earlier outages that the account keeps.
  */
-export const findReplacedWorkloads = (
+export const findReplacedOutages = (
   before: readonly TrackedProblem[],
   records: RecordsByKey,
   nowMs: number,
 ): EndedProblem[] =>
   before
-    .filter(({ code, isOpen, status }) => code === 'workload-down' && isOpen && status === 'clear')
-    .filter((each) => countOf(each, 'restarted') + countOf(each, 'healed') > 0)
+    .filter((each) => each.isOpen && each.status === 'clear' && hadImpact(each))
     .filter(({ key, presentSinceMs }) => {
       const record = records.get(key);
       return (
