@@ -1,6 +1,7 @@
 /** Decides what the operator has to do about an incident. */
 
 import type { Account, AccountProblem, NextStep } from '../../wire/account.ts';
+import { isLimitedToProjects } from '../access/grant.ts';
 import { isVoter } from '../database/roles.ts';
 import { adviceFor, isHostUp } from '../members/unreachable.ts';
 import { textParam } from '../problems/kind.ts';
@@ -97,9 +98,10 @@ function recreateStep(account: Account): Step[] {
 
 /** Whether anything was lost is unknown, so this only joins the last message and never causes one. */
 function unseenLossStep({ open, ended }: Account, situation: Situation | null): Step[] {
-  if (open.length > 0 || situation === null || !cannotSeeInstances(situation)) return [];
+  if (open.length > 0 || situation === null) return [];
+  if (!cannotSeeInstances(situation) && !isLimitedToProjects(situation.snapshot.trust.grant)) return [];
   const removals = ended.filter(isRemoval);
-  const text = `Rollcall cannot read the instances. Recreate any that were on ${nameList(membersOf(removals))}, or restore them from a backup.`;
+  const text = `Rollcall cannot read all instances. Recreate any that were on ${nameList(membersOf(removals))}, or restore them from a backup.`;
   return removals.map(({ key }) => ({ id: `${key}/lost`, key, isDue: true, step: { text, action: null } }));
 }
 
