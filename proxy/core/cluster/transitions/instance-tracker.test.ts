@@ -194,9 +194,12 @@ describe('a stop', () => {
     },
   );
 
-  it('counts as requested after a stop operation timed out', () => {
+  it.each([
+    'context deadline exceeded',
+    'Failed shutting down instance, status is "Running": shutting down the container failed',
+  ])('counts as requested after a stop operation timed out with: %s', (err) => {
     const s = begin();
-    const failure = { status_code: 400, err: 'context deadline exceeded' };
+    const failure = { status_code: 400, err };
     const stop = { description: 'Stopping instance', subjects: ['/1.0/instances/db'] };
     s.operations = [operation('1', { ...stop, ...failure })];
     exit(s);

@@ -56,6 +56,9 @@ export const hasSucceeded = ({ status_code }: Operation): boolean => status_code
 export const isFreezeRequest = (operation: Operation): boolean =>
   /^Freezing (?:instance|container)$/.test(operation.description) && hasSucceeded(operation);
 
+/** The error of a shutdown that was sent and timed out. What follows its prefix differs between versions. */
+const STOP_TIMEOUT = /Failed shutting down instance, status is|context deadline exceeded/;
+
 /**
  * Whether a stop has done its work for an instance that is down. It fails after its timeout while the guest
  * continues to shut down, and that error has no code. On LXD 5.21, `stop --all` fails as a whole for one instance.
@@ -65,7 +68,7 @@ export const isEffectiveStop = (operation: Operation): boolean =>
   (!isFinal(operation) ||
     hasSucceeded(operation) ||
     operation.subjects.length > 1 ||
-    operation.err.includes('context deadline exceeded'));
+    STOP_TIMEOUT.test(operation.err));
 
 /** Returns the names of the instances that the operation acts on. The project is a separate field. */
 export const instanceNamesOf = ({ subjects }: Operation): string[] =>
