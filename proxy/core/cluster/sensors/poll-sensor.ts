@@ -21,6 +21,13 @@ const POLLS = Object.keys(QUIET_POLLS).filter(isQuietPoll);
 const isDenied = (poll: QuietPoll, { cluster, trust }: ClusterSnapshot): boolean =>
   poll === 'pools' && cluster.product === 'incus' && trust.grant?.kind !== 'unrestricted';
 
+/** A daemon holds back its metrics until it has started its instances, which includes each `boot.autostart.delay`. */
+const isStartingInstances = (name: string, { members }: ClusterSnapshot): boolean =>
+  members.some(
+    ({ server_name, disruption }) =>
+      server_name === name && disruption?.phase === 'starting' && disruption.quietAtMs !== null,
+  );
+
 type Details = Pick<MemberDetails, 'unreadPools'>;
 
 /** Returns the hung pool that holds up the poll on all of these members, if there is one. */
@@ -44,6 +51,7 @@ export function createPollSensor(failures: Pick<PollFailures, 'of'>, details: De
     const symptomOf = (poll: QuietPoll): Symptom[] => {
       const isOfMembers = QUIET_POLLS[poll].per === 'member';
       const subjects = [...(failures.of(poll) ?? [])].flatMap(([subject, sinceMs]) => {
+        if (poll === 'metrics' && isStartingInstances(subject, snapshot)) return [];
         const fromMs = Math.max(sinceMs, readableSince.get(isOfMembers ? subject : '') ?? Infinity);
         return snapshot.observedAtMs - fromMs >= DELAY_MS ? [subject] : [];
       });
