@@ -93,6 +93,10 @@ export const EVENTS: Readonly<Record<string, Event>> = {
 
 /** These are less common, and run only in `test:full`. */
 export const VARIANTS: Readonly<Record<string, Event>> = {
+  'reboot-start-fails': event('A host is rebooted, and the server cannot start one instance', [
+    { kind: 'start-fails', atS: 5, instance: 'dns-2', forS: 170 },
+    { kind: 'reboot', atS: 10, member: 'node-2', forS: 45 },
+  ]),
   'power-cut-healing': event(
     'A host loses power, and the cluster heals it',
     [

@@ -163,6 +163,7 @@ export function registerFieldDescriptions(): void {
     shortestMs: 'The least time for which each of the instances was down.',
     to: 'The member that runs a moved instance.',
     local: 'Set if the instances are on local storage, so that no other member can start them.',
+    queuedBehind: 'The instance whose `boot.autostart.delay` these instances wait for.',
   });
   describeFields(NextStep, {
     action: 'Null if the step is outside Rollcall.',

@@ -54,6 +54,7 @@ export const InstanceGroup = z.extend(Span, {
   shortestMs: z.exactOptional(z.number()),
   to: z.exactOptional(z.string()),
   local: z.exactOptional(z.literal(true)),
+  queuedBehind: z.exactOptional(z.string()),
 });
 export type InstanceGroup = z.infer<typeof InstanceGroup>;
 

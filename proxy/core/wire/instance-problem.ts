@@ -43,6 +43,8 @@ export const InstanceProblem = z.extend(InstanceRef, {
   operation: z.exactOptional(
     z.object({ description: z.string(), by: z.nullable(z.string()), error: z.nullable(z.string()) }),
   ),
+  /** The server's last attempt to start the instance by itself, from its warning. */
+  failedStart: z.exactOptional(z.object({ atMs: z.number(), error: z.string() })),
   /** An unavailable pool or network that the instance uses. */
   needs: z.exactOptional(z.object({ kind: z.enum(['pool', 'network']), name: z.string() })),
 });

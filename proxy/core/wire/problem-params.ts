@@ -23,6 +23,8 @@ const INSTANCE = {
   fullPool: text,
   isVm: flag,
   noAutostart: flag,
+  /** Why the server could not start the instance at boot. */
+  startError: text,
   outOfMemory: flag,
   unresponsive: flag,
   /** Set on an ended problem while a new stop of its instance is being judged. */
@@ -72,6 +74,8 @@ const WORKLOAD = {
   gapToMs: number,
   healedAfterMs: number,
   arePendingLocal: flag,
+  /** The instance whose `boot.autostart.delay` the pending ones wait for. */
+  queuedBehind: text,
 };
 
 /** `blocked`. Its lists `waiting` and `outdated` are capped like those of instances. */

@@ -39,6 +39,8 @@ const DEADLINE_MS = 20_000;
 const RECHECK_MOVE_MS = 1000;
 /** The instances are marked as outdated if a change has not been read after this time. */
 const OUTDATED_AFTER_MS = 3000;
+/** No event announces the warning about a failed start, and the first message about the instance should quote it. */
+const WARNINGS_DURING_START_MS = 5000;
 
 type SlowPollName = Exclude<ListName, 'placement'>;
 const CHANGES_PLACEMENT = /^(?:project|network|placement-group)-(?:created|updated|renamed|deleted)$/;
@@ -141,6 +143,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
   };
 
   let stalledAtMs = Number.NEGATIVE_INFINITY;
+  let warningsRefreshedAtMs = Number.NEGATIVE_INFINITY;
   const scheduleOf = (name: ListName): Omit<SlowPollDeps, 'run' | 'onInterval'> => ({
     everyMs: () => SCHEDULES[name].everyMs,
     maxMs: () => maxIntervalMs(name, details.instances.size()),
@@ -315,9 +318,24 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     },
     onPublish(published) {
       if (canStallLists(published, now())) stalledAtMs = now();
+      if (awaitsStarts(published) && Math.abs(now() - warningsRefreshedAtMs) >= WARNINGS_DURING_START_MS) {
+        warningsRefreshedAtMs = now();
+        polls.warnings.refreshNow();
+      }
     },
   };
 }
+
+/** Whether a member is back from an outage, and has not started all of its instances yet. */
+const awaitsStarts = ({ members, problems = [] }: ClusterSnapshot): boolean =>
+  problems.some(
+    ({ code, subject, end }) =>
+      code === 'workload-down' &&
+      end === undefined &&
+      members.some(
+        ({ server_name, disruption }) => server_name === subject.member && disruption?.phase === 'starting',
+      ),
+  );
 
 /**
  * With this extension, operations and events are filtered by project, so a certificate without projects gets

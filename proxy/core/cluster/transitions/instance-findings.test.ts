@@ -3,9 +3,10 @@ import { problemId } from '../../domain/instances/instance-problems.ts';
 import { openProblems, reasonsOf } from '../../domain/problems/reasons.ts';
 import { latestProblems } from '../../domain/problems/record.ts';
 import { situationOf } from '../../domain/problems/situation.ts';
-import { DAY, MINUTE, NOW_MS, SECOND, failed, instance } from '../../domain/testing/snapshots.ts';
+import { DAY, MINUTE, NOW_MS, SECOND, failed, instance, warning } from '../../domain/testing/snapshots.ts';
 import type { Maintenance } from '../../wire/maintenance.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
+import type { Warning } from '../../wire/warning.ts';
 import { createScenario } from './testing/problem-scenario.ts';
 
 type Scenario = ReturnType<typeof createScenario>;
@@ -291,6 +292,68 @@ describe('the workload of a member', () => {
     expect([...s.reported]).toEqual([]);
     wait(s, 11 * SECOND);
     expect([...s.reported]).toEqual(['web not-restarted']);
+  });
+
+  it.each([
+    [{}, 'db'],
+    [{ placement: { rootPool: 'local', noAutostart: true } } as const, undefined],
+  ])('calls an instance with %j queued behind %s while that delay lasts', (fields, expected) => {
+    const s = begin({ autostartDelayS: 120 }, fields);
+    powerOff(s);
+    boot(s);
+    start(s, 'db');
+    wait(s, 110 * SECOND);
+    expect(recordOf(s, 'workload/node-2')?.params.queuedBehind).toBe(expected);
+    wait(s, 20 * SECOND);
+    expect(recordOf(s, 'workload/node-2')?.params.queuedBehind).toBeUndefined();
+  });
+
+  describe('with a warning about a failed start', () => {
+    function failToStart(fields: Partial<Warning>, ageMs = 0): Scenario {
+      const s = begin();
+      powerOff(s);
+      boot(s);
+      start(s, 'db');
+      const about = {
+        location: 'node-2',
+        project: 'default',
+        entity_url: '/1.0/instances/web?project=default',
+      };
+      const failure = { type: 'Failed autostarting instance', last_message: 'Missing\nsource path' };
+      s.warnings = [{ ...warning('1'), ...about, ...failure, lastSeenAtMs: s.nowMs - ageMs, ...fields }];
+      wait(s, 31 * SECOND);
+      return s;
+    }
+
+    it.each(['Failed autostarting instance', 'Failed to autostart instance'])(
+      'quotes "%s", also after the warning is deleted',
+      (type) => {
+        const s = failToStart({ type });
+        s.warnings = [];
+        wait(s, 5 * SECOND);
+        expect(recordOf(s, 'instance/web')?.params.startError).toBe('Missing source path');
+      },
+    );
+
+    it.each([
+      ['from before the outage', {}, MINUTE],
+      ['of another project', { project: 'shop' }, 0],
+      ['of another member', { location: 'node-3' }, 0],
+      ['of another instance', { entity_url: '/1.0/instances/web-2' }, 0],
+      ['of another type', { type: 'Instance type not operational' }, 0],
+    ])('does not quote one %s', (_, fields, ageMs) => {
+      const s = failToStart(fields, ageMs);
+      expect(s.problems).toMatchObject([{ name: 'web', kind: 'not-restarted' }]);
+      expect(s.problems[0]?.failedStart).toBeUndefined();
+    });
+
+    it('reports nothing for an instance that runs', () => {
+      const s = failToStart({});
+      start(s, 'web');
+      wait(s, 5 * SECOND);
+      expect(s.warnings).toHaveLength(1);
+      expect(sentences(s)).toEqual([]);
+    });
   });
 
   it('is still reported as down if healing leaves an instance stopped', () => {

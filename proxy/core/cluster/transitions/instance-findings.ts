@@ -2,6 +2,7 @@
 
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { isHidden } from '../../domain/instances/attribution.ts';
+import { delayingInstance, failedStartOf } from '../../domain/instances/autostart.ts';
 import type {
   InstanceEvidence,
   InstanceProblemEnd,
@@ -80,7 +81,7 @@ function workloadsOf(
   { instances }: InstanceFindingsDeps,
   awaited: readonly InstanceRecord[],
   observe: Observe,
-  { pools }: ClusterSnapshot,
+  { pools, observedAtMs }: ClusterSnapshot,
 ): Map<string, Workload> {
   const workloads = new Map<string, Workload>();
   for (const [member, records] of Map.groupBy(awaited, (record) => record.member)) {
@@ -94,6 +95,11 @@ function workloadsOf(
         return instance === undefined || isInDoubt || (isHidden(observed) && !isShutDown(record));
       },
       awaitsStop: (record) => awaitsStop(record, observe(record)),
+      queuedBehind(pending) {
+        const hosted = instances.byMember().get(member) ?? [];
+        const delaying = delayingInstance(pending.map(instances.lastReading), hosted, outage, observedAtMs);
+        return delaying && qualifiedName(delaying);
+      },
       isLocal(record) {
         const rootPool = instances.lastReading(record)?.placement?.rootPool;
         return pools.some(({ name, remote }) => name === rootPool && remote === false);
@@ -176,7 +182,7 @@ export function deriveInstanceFindings(
     (deps.lastOomKillAtMs(problem) ?? -Infinity) >=
       (problem.lastRunningAtMs ?? problem.since.atMs) - OOM_WINDOW_MS;
 
-  const problemsOf = (observe: Observe): InstanceProblem[] => {
+  const problemsOf = (observe: Observe, { warnings }: ClusterSnapshot): InstanceProblem[] => {
     const known = new Map(published.map((problem) => [problemId(problem), problem]));
     const stops = [...records.values()].flatMap((record): InstanceProblem[] => {
       const { project, name, member, state } = record;
@@ -206,11 +212,13 @@ export function deriveInstanceFindings(
           ? (by.downSince ?? problem.cause) !== undefined
           : problem.cause?.failed === true && hasUnplannedReboot(host?.disruption?.outage);
       const needs = missingResource(instance, host);
+      const failedStart = failedStartOf(problem, previous?.failedStart, { instance, host, warnings });
       return {
         ...problem,
         member: instance.location,
         watched: (isOfHost ? isWorkload : isWatched)(instance, deps.watch()),
         ...(needs && { needs }),
+        ...(failedStart && { failedStart }),
         ...((previous?.outOfMemory ?? hadOomKill(problem)) && { outOfMemory: true }),
       };
     });
@@ -221,7 +229,7 @@ export function deriveInstanceFindings(
     if (snapshot.parts.members.status === 'pending') return withInstanceProblems(snapshot, published);
     const { observedAtMs: atMs } = snapshot;
     const observe = states.advance(snapshot);
-    const found = observe === null ? published : problemsOf(observe);
+    const found = observe === null ? published : problemsOf(observe, snapshot);
     const isDismissed = (problem: InstanceProblem): boolean => deps.dismissed().has(problemId(problem));
     const open = limitProblems(
       found.filter((problem) => !isDismissed(problem)),

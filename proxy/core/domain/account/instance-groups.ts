@@ -115,6 +115,7 @@ export function groupsOfWorkload(workload: AccountProblem, context: WorkloadCont
     {
       ...groupOf('pending', pendingStateOf(workload, context)),
       ...(params.arePendingLocal === true && { local: true }),
+      ...(params.queuedBehind && workload.state === 'present' && { queuedBehind: params.queuedBehind }),
     },
     groupOf('stopping', 'stopping'),
     groupOf('restarted', 'restarted'),

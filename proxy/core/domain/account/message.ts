@@ -39,7 +39,7 @@ import {
   topicsOf,
   wasDownTwice,
 } from './topics.ts';
-import { describeWorkErrors, downPredicate } from './why-down.ts';
+import { describeErrors, describeQueues, downPredicate } from './why-down.ts';
 
 export type MessageContext = {
   situation: Situation | null;
@@ -230,7 +230,7 @@ function describeProgress(account: Account, context: MessageContext): string[] {
 /** An account has only instances if their member's outage ended before it could be notified. */
 function describeUnnotifiedOutage({ open, ended }: Account, down: readonly InstanceGroup[]): string {
   const [member] = membersOf(down);
-  if (open.length + ended.length > 0 || member === undefined) return '';
+  if (open.length + ended.length > 0 || member === undefined || describeQueues(down).length > 0) return '';
   const subject = { kind: 'member', name: member, member } as const;
   return workloadDown.nextStep?.({ code: 'workload-down', subject, params: {} }) ?? '';
 }
@@ -285,7 +285,8 @@ function describeOpen(account: Account, context: MessageContext): string[] {
     describeLosses(account, context.time),
     ...shown.map((each) => describeProblems(each, account, context)),
     omitted === 0 ? '' : `There ${omitted === 1 ? 'is 1 more problem' : `are ${omitted} more problems`}.`,
-    ...describeWorkErrors(account.open),
+    ...describeQueues(down).slice(0, MAX_GROUPS),
+    ...describeErrors(account.open),
     describeVoters(account, context),
     account.open.some(({ flapping }) => flapping)
       ? 'Further changes are not reported until the state is stable.'

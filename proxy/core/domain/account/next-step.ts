@@ -82,9 +82,12 @@ function startStep(problem: AccountProblem, startable: readonly AccountProblem[]
   const jobs = startable.every(isUnexpectedStop)
     ? ' For a job that exits by itself, choose Unwatch on its page.'
     : '';
+  const forAll = startable.some((each) => each.params.startError)
+    ? `Fix the cause, then start the ${instances.length} instances.`
+    : `Start the ${instances.length} instances, and check their logs to see why they were stopped.${jobs}`;
   const text =
     instances.length > 1
-      ? `Start the ${instances.length} instances, and check their logs to see why they were stopped.${jobs}`
+      ? forAll
       : (KINDS[problem.code].nextStep?.(cause === 'healing' ? { ...problem, params } : problem) ?? '');
   return { text, action: { kind: 'start', instances } };
 }
@@ -119,6 +122,14 @@ function toInvestigate({ ended, instances }: Account): readonly AccountProblem[]
   const isSameOutage = (each: AccountProblem): boolean =>
     isMemberOutage(each) && each.subject.member === crash.subject.member && !each.recurred;
   return observed.every(isSameOutage) ? [crash] : [];
+}
+
+/** A stall, or the server's reason for a failed start, gives the operator something new to do. */
+function stepIdOf(problem: AccountProblem): string {
+  const { key, subject, params } = problem;
+  if (needsRestore(problem)) return `restore/${subject.member ?? ''}`;
+  if (params.isStalled) return `${key}/stalled`;
+  return params.startError ? `${key}/failed-start` : key;
 }
 
 /** Returns a step for each problem that has one, most urgent first. */
@@ -170,14 +181,9 @@ export function stepsOf(account: Account, situation: Situation | null): Step[] {
     const text = KINDS[code].nextStep?.(problem);
     if (!text) return [];
     const action = code === 'maintenance-failed' ? ({ kind: 'resume', member } as const) : null;
-    const id = needsRestore(problem)
-      ? `restore/${member}`
-      : problem.params.isStalled
-        ? `${key}/stalled`
-        : key;
     return [
       {
-        id,
+        id: stepIdOf(problem),
         key,
         isDue: state === 'present' || open.length === 0,
         step: specificStepOf(problem) ?? { text, action },

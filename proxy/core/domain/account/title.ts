@@ -97,7 +97,7 @@ function downPredicate(problem: AccountProblem | undefined, { rebooted }: Accoun
 function downPart(groups: readonly InstanceGroup[], account: Account, maxNames: number): Part {
   const byKey = new Map(account.open.map((each) => [each.key, each]));
   const [first = is('down'), ...others] = groups.map((each) =>
-    downPredicate(byKey.get(keyOfGroup(each)), account),
+    each.queuedBehind === undefined ? downPredicate(byKey.get(keyOfGroup(each)), account) : is('queued'),
   );
   return instancePart(groups, others.every(([one]) => one === first[0]) ? first : is('down'), maxNames);
 }

@@ -1,8 +1,9 @@
 /** Explanations that the chat and the pages share. */
 
-import type { AccountProblem } from '../../wire/account.ts';
+import type { AccountProblem, InstanceGroup } from '../../wire/account.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
 import { type Predicate, did, has, textParam } from '../problems/kind.ts';
-import { afterCause } from '../problems/phrases.ts';
+import { afterCause, nameList } from '../problems/phrases.ts';
 
 export const NO_AUTOSTART = 'because boot.autostart is false';
 
@@ -17,11 +18,30 @@ export function describeFailedOperation(problem: AccountProblem): string | null 
   return error === '' ? `${operation} did not finish` : `${operation} failed: "${error}"`;
 }
 
-/** Quotes the errors of failed evacuations and restores, once for all of the problems that they have caused. */
-export const describeWorkErrors = (problems: readonly AccountProblem[]): string[] =>
-  [...new Set(problems.flatMap(({ params }) => params.workError ?? []))].map(
-    (error) => `The error was "${error}".`,
+export const describeQueues = (groups: readonly InstanceGroup[]): string[] =>
+  groups.flatMap(({ member, queuedBehind, endedAtMs }) =>
+    queuedBehind === undefined || endedAtMs !== null
+      ? []
+      : `${member} starts its next instance after the boot.autostart.delay of ${queuedBehind}.`,
   );
+
+const MAX_START_ERRORS = 3;
+
+/** Quotes the errors of failed starts, evacuations and restores, once for all of the problems that share them. */
+export function describeErrors(problems: readonly AccountProblem[]): string[] {
+  const byStartError = Map.groupBy(
+    problems.filter(({ params }) => params.startError),
+    ({ params }) => params.startError,
+  );
+  const startErrors = [...byStartError].slice(0, MAX_START_ERRORS).map(([error, own]) => {
+    const names = own.map(({ subject: { name, project = 'default' } }) =>
+      qualifiedName({ name: name ?? '', project }),
+    );
+    return `The start of ${nameList(names)} failed: "${error}".`;
+  });
+  const workErrors = new Set(problems.flatMap(({ params }) => params.workError ?? []));
+  return [...startErrors, ...[...workErrors].map((error) => `The error was "${error}".`)];
+}
 
 /**
  * Says where and since when an instance is down, and why. `problem` is its own, or that of its member's workload.

@@ -6,7 +6,12 @@ import { isShutdown } from '../account/hosts.ts';
 import { isInstanceOutage } from '../account/instance-groups.ts';
 import { NO_SPARE_VOTER } from '../account/spare-voters.ts';
 import { isNotResponding, membersOf } from '../account/topics.ts';
-import { NO_AUTOSTART, describeFailedOperation, describeWorkErrors } from '../account/why-down.ts';
+import {
+  NO_AUTOSTART,
+  describeFailedOperation,
+  describeErrors,
+  describeQueues,
+} from '../account/why-down.ts';
 import { DATABASE_STOPPED, votersReachable } from '../database/quorum.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import { nameList } from '../problems/phrases.ts';
@@ -73,7 +78,7 @@ const describeConsequence = ({ first: { code, state } }: ReasonGroup): string =>
   code === 'electing' && state === 'present' ? 'The cluster database does not respond.' : '';
 
 /** Says why instances are down, where that is known. An operation is quoted only if it concerns the only one. */
-export function describeWhyDown({ open }: Account): string[] {
+export function describeWhyDown({ open, instances }: Account): string[] {
   const down = open.filter(isInstanceOutage);
   const operation = down.length === 1 && down[0] && describeFailedOperation(down[0]);
   if (operation) return [`${operation}.`];
@@ -81,7 +86,8 @@ export function describeWhyDown({ open }: Account): string[] {
     params.noAutostart === undefined || name === null ? [] : qualifiedName({ name, project }),
   );
   return [
-    ...describeWorkErrors(open),
+    ...describeQueues(instances).slice(0, 1),
+    ...describeErrors(open),
     ...(names.length === 0 ? [] : [`${nameList(names)} did not start, ${NO_AUTOSTART}.`]),
   ];
 }

@@ -13,8 +13,10 @@ export function briefCause({
   operation,
   outOfMemory,
   needs,
+  failedStart,
 }: InstanceProblem): string {
   if (needs) return `${needs.kind} ${needs.name} is unavailable`;
+  if (failedStart) return 'its start failed';
   if (operation)
     return `its ${operationNoun(operation.description)} ${operation.error === null ? 'did not finish' : 'failed'}`;
   if (cause && cause.kind !== 'outage') return afterCause(cause.kind, cause.member, cause.failed === true);
@@ -48,9 +50,10 @@ function mainCause({
 
 /** Returns the sentences that follow the state and its start. `fullPool` is empty unless a pool is suspected. */
 export function explainProblem(problem: InstanceProblem, fullPool: string): string {
-  const { outOfMemory, needs } = problem;
+  const { outOfMemory, needs, failedStart } = problem;
   return [
     mainCause(problem),
+    failedStart && `Its start failed: "${failedStart.error}".`,
     outOfMemory && 'It ran out of memory.',
     needs && `It needs the unavailable ${needs.kind} ${needs.name}.`,
     fullPool !== '' && `Storage pool ${fullPool} probably ran out of space.`,

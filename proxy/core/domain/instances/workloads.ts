@@ -56,7 +56,10 @@ export function workloadOf(
     isHidden,
     isLocal,
     awaitsStop,
-  }: Record<'isHidden' | 'isLocal' | 'awaitsStop', (record: InstanceRecord) => boolean>,
+    queuedBehind,
+  }: Record<'isHidden' | 'isLocal' | 'awaitsStop', (record: InstanceRecord) => boolean> & {
+    queuedBehind(pending: readonly InstanceRecord[]): string | undefined;
+  },
 ): Workload | undefined {
   const outageAtMs = ({ by }: InstanceRecord): number => (by?.kind === 'outage' ? by.outageAtMs : 0);
   const latestMs = all.reduce((atMs, each) => Math.max(atMs, outageAtMs(each)), 0);
@@ -100,6 +103,8 @@ export function workloadOf(
     params.isDaemonOnly = true;
   if (lost.length > 0) params.wereShutDown = lost.every(({ isShutdown }) => isShutdown);
   if (results.get('pending')?.every(isLocal)) params.arePendingLocal = true;
+  const delaying = results.has('pending') && queuedBehind(results.get('pending') ?? []);
+  if (delaying) params.queuedBehind = delaying;
   if (stopping.size > 0)
     return { since, params: { ...params, ...listParams('stopping', [...stopping].map(qualifiedName)) } };
   return { since, params, ...(!results.has('pending') && { end: endOf(results, startsOf(records).at(-1)) }) };

@@ -22,6 +22,7 @@ export const InstanceProblemFact = z.object({
   operation: z.exactOptional(
     z.object({ description: z.string(), by: z.nullable(z.string()), error: z.nullable(z.string()) }),
   ),
+  failedStart: z.exactOptional(z.object({ atMs: z.number(), error: z.string() })),
   needs: z.exactOptional(z.object({ kind: z.enum(['pool', 'network']), name: z.string() })),
 });
 

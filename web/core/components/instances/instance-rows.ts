@@ -21,7 +21,7 @@ export type InstanceRow = Instance & {
   problem?: InstanceProblem | undefined;
   quiet?: ProblemRecord[] | undefined;
   /** Set if the instance should run and does not. `since` is null if the start is not known. */
-  down?: { since: Since | null; cause: string } | undefined;
+  down?: { since: Since | null; cause: string; queuedBehind?: string | undefined } | undefined;
   /** True if it was stopped, without a fault, before its member became unreachable. */
   staysStopped?: boolean;
 };
@@ -61,7 +61,12 @@ function downOf(instance: Instance, problem?: InstanceProblem, group?: InstanceG
   if (!downWithHost && (group === undefined || (status !== 'Stopped' && status !== 'Unknown')))
     return undefined;
   const since = group ? { atMs: group.startedAtMs, witnessed: group.witnessed } : null;
-  return { since, cause: `${location} went down` };
+  const queuedBehind = group?.queuedBehind;
+  return {
+    since,
+    queuedBehind,
+    cause: queuedBehind ? `queued behind ${queuedBehind}` : `${location} went down`,
+  };
 }
 
 export function toRows(

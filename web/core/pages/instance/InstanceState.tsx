@@ -35,6 +35,14 @@ export const onMember = (member: string | null, prefix = ' on ') =>
 export function InstanceState({ history, down, usage, stale, nowMs }: InstanceStateProps) {
   const { value, part } = history;
   if (value === null) return <MissingState history={history} usage={usage} stale={stale} nowMs={nowMs} />;
+  if (down?.queuedBehind !== undefined) {
+    return (
+      <>
+        It is queued{onMember(value.location)}, which waits for the boot.autostart.delay of{' '}
+        <UntrustedText text={down.queuedBehind} />.
+      </>
+    );
+  }
   if (down) {
     return (
       <>

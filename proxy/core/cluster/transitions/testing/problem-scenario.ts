@@ -15,6 +15,7 @@ import type { InstanceProblem } from '../../../wire/instance-problem.ts';
 import type { Instance } from '../../../wire/instance.ts';
 import type { Operation } from '../../../wire/operation.ts';
 import type { ClusterSnapshot, Member, PartState } from '../../../wire/snapshot.ts';
+import type { Warning } from '../../../wire/warning.ts';
 import { trackProblems } from '../../problems/tracker.ts';
 import { createInstances } from '../../state/instances.ts';
 import { trackDisruptions } from '../disruptions.ts';
@@ -34,6 +35,7 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS, i
     product: 'incus' as 'incus' | 'lxd',
     members: threeHealthy(),
     operations: [] as Operation[],
+    warnings: [] as Warning[],
     watch: undefined as WatchRules | undefined,
     dismissed: new Map<string, string | null>(),
     oomKillAtMs: null as number | null,
@@ -62,6 +64,7 @@ export function createScenario(initial: readonly Instance[], startMs = NOW_MS, i
         probe: { ...each.probe, observedAtMs: world.nowMs },
       })),
       operations: world.operations,
+      warnings: world.warnings,
       parts: { members: world.listState ?? { ...ok(), observedAtMs: world.nowMs } },
       ...(world.problems.length > 0 && { instanceProblems: world.problems }),
     });

@@ -102,12 +102,14 @@ const paramsOf = ({
   unresponsive,
   outOfMemory,
   operation,
+  failedStart,
 }: InstanceProblem): ProblemRecord['params'] => ({
   ...(outOfMemory && { outOfMemory }),
   ...(unresponsive && { unresponsive }),
   ...(operation && { operation: operationNoun(operation.description), requestor: operation.by }),
   ...(operation?.error && { error: operation.error }),
   ...(cause && { cause: cause.kind, causeMember: cause.member, failed: cause.failed === true }),
+  ...(failedStart && { startError: failedStart.error }),
   ...(needs && { needs: needs.name, needsKind: needs.kind }),
 });
 
@@ -247,6 +249,8 @@ function stepForCause(problem: Described): string | undefined {
   const [name, member] = [nameOf(problem), textParam(problem, 'causeMember')];
   if (needs !== undefined)
     return `Make ${resourceOf(problem)} available on ${problem.subject.member}, then start ${name}.`;
+  if (problem.params.startError !== undefined && problem.params.status === undefined)
+    return `Fix that error, then start ${name}.`;
   if (problem.params.operation !== undefined)
     return problem.params.error !== undefined ? `Fix that error, then start ${name}.` : `Start ${name}.`;
   if (cause === 'healing') return `Restore ${member}, then start ${name} if it is still stopped.`;
@@ -308,7 +312,7 @@ const instanceKind = (
     resolved: is('running again'),
   },
   groupBy: ({
-    params: { isVm: _isVm, outOfMemory: _outOfMemory, noAutostart: _noAutostart, ...described },
+    params: { isVm: _isVm, outOfMemory: _oom, noAutostart: _noAutostart, startError: _error, ...described },
   }) => described,
   sentence({ first: described, problems }, { snapshot: { instanceProblems = [] }, formatTime }) {
     const names = new Set(problems.map(nameOf));

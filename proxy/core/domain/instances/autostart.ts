@@ -1,0 +1,60 @@
+/** Finds out why a member that has booted has not started an instance. See `instancesStart` in lxd/instances.go. */
+
+import type { Outage } from '../../wire/disruption.ts';
+import type { InstanceProblem } from '../../wire/instance-problem.ts';
+import type { Instance } from '../../wire/instance.ts';
+import type { MonitoredInstance } from '../../wire/placement.ts';
+import type { Member } from '../../wire/snapshot.ts';
+import type { Warning } from '../../wire/warning.ts';
+import { GRACE_MS } from '../disruptions/grace.ts';
+import { isRunningStatus } from './instance.ts';
+
+/** LXD 6 has reworded the type. See `InstanceAutostartFailure` in lxd/db/warningtype/warning_type.go. */
+const AUTOSTART_FAILURE = /^Failed (?:to autostart|autostarting) instance$/;
+
+const isAbout = ({ type, project, entity_url, location }: Warning, instance: Instance): boolean =>
+  AUTOSTART_FAILURE.test(type) &&
+  project === instance.project &&
+  location === instance.location &&
+  entity_url.split('?')[0] === `/1.0/instances/${encodeURIComponent(instance.name)}`;
+
+/**
+ * Only a warning has the error, because the instance's log is often empty. It stays open after a manual start, so it
+ * counts only if it is newer than the last start, the stop and the boot. `known` outlives a warning that is deleted.
+ */
+export function failedStartOf(
+  { since, lastRunningAtMs = since.atMs }: Pick<InstanceProblem, 'since' | 'lastRunningAtMs'>,
+  known: InstanceProblem['failedStart'],
+  {
+    instance,
+    host,
+    warnings,
+  }: { instance: Instance; host: Member | undefined; warnings: readonly Warning[] },
+): InstanceProblem['failedStart'] {
+  const warning = warnings.find((each) => isAbout(each, instance));
+  const found = warning
+    ? { atMs: warning.lastSeenAtMs ?? 0, error: warning.last_message.replaceAll(/\s+/g, ' ').trim() }
+    : known;
+  const earliestMs = Math.max(
+    Math.min(lastRunningAtMs, since.afterMs ?? since.atMs),
+    instance.lastUsedAtMs ?? 0,
+    host?.host?.bootAtMs ?? 0,
+  );
+  return instance.status === 'Stopped' && found?.error && found.atMs >= earliestMs ? found : undefined;
+}
+
+/** Returns the instance among `hosted` whose `boot.autostart.delay` all of `pending` are waiting for. */
+export function delayingInstance(
+  pending: readonly (MonitoredInstance | undefined)[],
+  hosted: readonly Instance[],
+  outage: Outage | undefined,
+  nowMs: number,
+): Instance | undefined {
+  const willStart = pending.every((each) => each?.status === 'Stopped' && !each.placement?.noAutostart);
+  if (!willStart || !outage?.restarted) return undefined;
+  return hosted.find(({ status, lastUsedAtMs, autostartDelayS }) => {
+    if (!isRunningStatus(status) || lastUsedAtMs === null || autostartDelayS === undefined) return false;
+    const nextStartAtMs = lastUsedAtMs + autostartDelayS * 1000 + GRACE_MS.lateEvent;
+    return lastUsedAtMs > outage.since.atMs && nowMs < nextStartAtMs;
+  });
+}
