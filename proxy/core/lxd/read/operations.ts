@@ -1,6 +1,7 @@
 /** Reads `GET /1.0/operations`. Events of type `operation` use the same schema. */
 
 import { z } from 'zod';
+import { abridge } from '../../domain/text/abridge.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
 import { withoutGoValues } from '../go-values.ts';
@@ -59,7 +60,7 @@ export const OperationSchema = z
   .transform(({ created_at, updated_at, metadata, resources, requestor, ...operation }): Operation => ({
     ...operation,
     description: operation.description.slice(0, MAX_CHARS),
-    err: withoutGoValues(operation.err).slice(0, MAX_CHARS),
+    err: abridge(withoutGoValues(operation.err), MAX_CHARS),
     createdAtMs: created_at,
     updatedAtMs: updated_at,
     progress: progressOf(metadata),
