@@ -151,6 +151,12 @@ export class Operations {
     return true;
   }
 
+  /** Marks a cancelable operation as Cancelling, for work that ignores the request and runs to its end. */
+  requestCancel(id: string): void {
+    const operation = this.#running(id);
+    if (operation?.may_cancel) this.#setStatus(operation, 'Cancelling');
+  }
+
   /** Drops the operations of a member that went down, without sending events. */
   lose(location: string): void {
     for (const { operation } of this.list()) {

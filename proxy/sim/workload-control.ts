@@ -187,6 +187,39 @@ export function workloadFaults(cluster: Cluster, memberNamed: (name: string) => 
         ).id;
       },
     ),
+    /** Returns the ID of the operation. Compared with `export` on LXD 5.21.7, LXD 6.9 and Incus 7.0. */
+    exportInstance: faultWith(
+      'Exports an instance for `seconds`. Optional: `project`, `error` to fail, and `interrupted` for Ctrl-C.',
+      { ...shop, seconds: 30 },
+      InstanceRef.extend({
+        seconds: z.number().positive().max(86_400),
+        error: Text.optional(),
+        interrupted: z.boolean().optional(),
+      }),
+      ({ seconds, error, interrupted = false, ...named }) => {
+        const instance = instanceNamed(instances, named);
+        const { name, usesEntityUrl } = world.version;
+        // Incus 7 streams the archive to the client. The others store a backup first.
+        const isStreamed = name === 'incus-7';
+        const own = resourcesOf([instance]);
+        const backups = [pathOfInstance(instance).replace(/\?|$/, '/backups/backup0$&')];
+        const { id } = runInBackground(
+          {
+            description: 'Backing up instance',
+            project: instance.project,
+            location: world.get(instance.memberId)?.name ?? '',
+            resources: isStreamed ? own : { backups, ...(!usesEntityUrl && own) },
+            may_cancel: usesEntityUrl,
+            seconds,
+            error: isStreamed && interrupted ? 'Error writing tarball: io: read/write on closed pipe' : error,
+          },
+          { ...cluster, timings: world.timings },
+        );
+        // LXD 6 accepts the cancellation, and LXD 5.21 refuses it. Both continue the backup.
+        if (interrupted) operations.requestCancel(id);
+        return id;
+      },
+    ),
     cancelOperation: fault(
       'Cancels an operation, even if clients cannot.',
       { operation: '0b9d2a4e-5d0f-4c5e-9a53-3f1f6f0c7d11' },
