@@ -167,6 +167,9 @@ describe('the OpenAPI document', () => {
       'delete /api/clusters/{cluster}/projects/{project}/instances/{instance}/problem': [
         200, 400, 401, 403, 404, 413, 415, 503,
       ],
+      'delete /api/clusters/{cluster}/projects/{project}/instances/{instance}/backup-failure': [
+        200, 400, 401, 403, 404, 413, 415, 503,
+      ],
       'put /api/clusters/{cluster}/instance-watch': [200, 400, 401, 403, 404, 413, 415, 503],
       'delete /api/clusters/{cluster}/members/{member}/problem': [200, 400, 401, 403, 404, 413, 415, 503],
       'delete /api/alerts/silences/{id}': [200, 400, 401, 403, 404, 503],

@@ -21,6 +21,8 @@ export const LifecycleEvent = z.object({
   previousName: z.exactOptional(z.string()),
   /** The member that hosts the instance after the move. Set only on `instance-migrated` events. */
   movedTo: z.exactOptional(z.string()),
+  /** The server's error. Set only on `instance-backup-failed`, which Rollcall adds to the history of an instance. */
+  error: z.exactOptional(z.string()),
   /** If an evacuation or restore caused this event, the name of the member that was evacuated or restored. */
   maintenanceOf: z.exactOptional(z.string()),
   /** Set if an action in Rollcall caused this event: the user's name, or null if it is unknown. */

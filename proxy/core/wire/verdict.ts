@@ -72,6 +72,7 @@ export const ReasonCode = z.enum([
   'not-monitored',
   'instance-frozen',
   'address-lost',
+  'backup-failed',
 ]);
 export type ReasonCode = z.infer<typeof ReasonCode>;
 

@@ -79,7 +79,7 @@ export const setWatched = (cluster: string, instances: readonly InstanceRef[]) =
   });
 
 /** The stream delivers the result, as a snapshot without the problem. */
-export const dismissProblem = (cluster: string, instance: InstanceRef) =>
+export const dismissProblem = (cluster: string, instance: InstanceRef, what: 'problem' | 'backupFailure') =>
   mutationOptions({
-    mutationFn: () => send('DELETE', instanceApiPaths.problem(cluster, instance)),
+    mutationFn: () => send('DELETE', instanceApiPaths[what](cluster, instance)),
   });

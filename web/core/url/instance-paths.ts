@@ -28,6 +28,8 @@ export const instanceApiPaths = {
       ...(toMs === null ? [] : [['to', formatRfc3339(toMs)]]),
       ...names.map((name) => ['instance', name]),
     ])}`,
+  backupFailure: (cluster: string, instance: InstanceRef): string =>
+    `${instancePath(cluster, instance)}/backup-failure`,
   problem: (cluster: string, instance: InstanceRef): string => `${instancePath(cluster, instance)}/problem`,
   watch: (cluster: string): string => `${apiPaths.cluster(cluster)}/instance-watch`,
   matches: (cluster: string, terms: readonly string[]): string =>

@@ -18,9 +18,17 @@ export type Activity =
 /** Events with the same action, actor and member within this window share a line. */
 export const FOLD_WINDOW_MS = 60_000;
 
-/** Events share a line only if they have the same actor, member and project. Moves are never grouped. */
-const foldKey = ({ id, action, requestor, operator, location, project }: RecordedEvent): string =>
-  JSON.stringify([action, requestor?.username, operator, location, project, action === MIGRATED && id]);
+/** Events share a line only if they have the same actor, member, project and error. Moves are never grouped. */
+const foldKey = ({ id, action, requestor, operator, location, project, error }: RecordedEvent): string =>
+  JSON.stringify([
+    action,
+    requestor?.username,
+    operator,
+    location,
+    project,
+    error,
+    action === MIGRATED && id,
+  ]);
 
 type Fold = { firstAtMs: number; events: [RecordedEvent, ...RecordedEvent[]] };
 

@@ -62,6 +62,7 @@ const PHRASES: ReadonlyMap<string, string> = new Map([
 
 /** Actions inside an instance, as the words before and after its name. */
 const IN_INSTANCE_PHRASES = new Map<string, readonly [before: string, after: string]>([
+  ['instance-backup-failed', ['backup of', 'failed']],
   ['instance-console', ['console of', 'opened']],
   ['instance-console-reset', ['console log of', 'cleared']],
   ['instance-console-retrieved', ['console log of', 'read']],

@@ -18,6 +18,7 @@ import { readCeph } from '../ceph/managers.ts';
 import { createConclusion } from '../conclude.ts';
 import { createInspectionPoll } from '../inspection/inspection-poll.ts';
 import { createAddressSensor } from '../sensors/address-sensor.ts';
+import { createBackupSensor } from '../sensors/backup-sensor.ts';
 import { createCephSensor } from '../sensors/ceph-sensor.ts';
 import { createCheckSensor } from '../sensors/check-sensor.ts';
 import { createClockSensor } from '../sensors/clock-sensor.ts';
@@ -77,7 +78,7 @@ export type ClusterPollingDeps = {
   monitoring?: () => MonitoringConfig | undefined;
   userKeys?: () => UserKeys;
   withOwnHost?: (snapshot: ClusterSnapshot) => ClusterSnapshot;
-  /** Who dismissed an instance problem or a disruption, by its ID. */
+  /** Who dismissed an instance problem, a failed backup or a disruption, by its ID. */
   dismissed?: () => ReadonlyMap<string, string | null>;
   details: MemberDetails;
   /** Receives each message from the event WebSocket before it is validated. */
@@ -304,6 +305,11 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
   const sensors: Sensors = {
     'snapshot-overdue': createSnapshotSensor(inspectionPoll),
     'address-lost': createAddressSensor(inspectionPoll, details.instances),
+    'backup-failed': createBackupSensor({
+      operations: operations.all,
+      instances: details.instances,
+      dismissed: () => deps.dismissed?.() ?? new Map(),
+    }),
     'check-failing': createCheckSensor({
       request: (check) => requestCheck(check, signal),
       published: deps.published ?? snapshot,

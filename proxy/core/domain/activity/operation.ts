@@ -2,6 +2,11 @@ import type { Operation } from '../../wire/operation.ts';
 
 export const isFinal = ({ status_code }: Operation): boolean => status_code >= 200;
 
+export const hasFailed = ({ status_code }: Operation): boolean => status_code === 400;
+
+/** An export is a backup too. The description is the same on LXD 5.21, LXD 6 and Incus. */
+export const isBackup = ({ description }: Operation): boolean => description === 'Backing up instance';
+
 /**
  * LXD represents an unused join or trust token as an operation. It does no work, so it does not count as
  * running.

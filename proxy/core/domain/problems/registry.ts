@@ -11,6 +11,7 @@ import {
   waiting,
 } from './kinds/access.ts';
 import { addressLost } from './kinds/addresses.ts';
+import { backupFailed } from './kinds/backups.ts';
 import { memoryFull, poolFull } from './kinds/capacity.ts';
 import { cephHealth } from './kinds/ceph-health.ts';
 import { certificateExpiring, certificateMismatch } from './kinds/certificates.ts';
@@ -116,6 +117,7 @@ export const KINDS: Readonly<Record<ReasonCode, ProblemKind>> = {
   'instance-disk-full': instanceDiskFull,
   'snapshot-overdue': snapshotOverdue,
   'address-lost': addressLost,
+  'backup-failed': backupFailed,
   'certificate-expiring': certificateExpiring,
   'check-failing': checkFailing,
   'operation-stuck': operationStuck,

@@ -18,7 +18,13 @@ export const QUIET_CODES = [
 ] as const;
 export type QuietCode = (typeof QUIET_CODES)[number];
 
-export const SENSOR_CODES = [...QUIET_CODES, 'ceph-health', 'not-monitored', 'address-lost'] as const;
+export const SENSOR_CODES = [
+  ...QUIET_CODES,
+  'ceph-health',
+  'not-monitored',
+  'address-lost',
+  'backup-failed',
+] as const;
 export type SensorCode = (typeof SENSOR_CODES)[number];
 
 export const isFromSensor = ({ code }: Described): boolean => SENSOR_CODES.some((each) => each === code);

@@ -1,7 +1,9 @@
 /** Reads the history and usage of instances. */
 
+import { hasFailed, isBackup } from '../../domain/activity/operation.ts';
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import { foldMoves, instanceOf } from '../../domain/instances/instance-events.ts';
+import { instanceNamesOf } from '../../domain/instances/instance-requests.ts';
 import { compareInstances, instanceId } from '../../domain/instances/instance.ts';
 import { MAX_SPAN_INSTANCES } from '../../domain/instances/spans.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
@@ -10,6 +12,7 @@ import type { RecordedEvent } from '../../wire/event.ts';
 import type { DataGap } from '../../wire/history-point.ts';
 import { MAX_INSTANCE_EVENTS } from '../../wire/instance-history.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
+import type { Occurrence } from '../../wire/occurrence.ts';
 import { withoutPlacement } from '../../wire/placement.ts';
 import { instanceKind, instanceName, memberOfLane } from '../facts.ts';
 import type { InstanceReader } from '../history.ts';
@@ -49,7 +52,8 @@ const missedStarts = (
     if (state.is !== 'running' || state.result === 'keptRunning' || !state.since.witnessed || evidence.start)
       return [];
     const { atMs } = state.since;
-    if (events.some((event) => Math.abs(event.atMs - atMs) < GRACE_MS.lateEvent)) return [];
+    if (events.some((event) => event.error === undefined && Math.abs(event.atMs - atMs) < GRACE_MS.lateEvent))
+      return [];
     const source = `/1.0/instances/${encodeURIComponent(name)}`;
     return [
       {
@@ -64,6 +68,25 @@ const missedStarts = (
       },
     ];
   });
+
+/** The server sends no lifecycle event for a failed backup, so its operation stands in for one. */
+function eventOf(item: Occurrence): RecordedEvent | null {
+  if (item.kind === 'lifecycle') return { ...item.event, id: item.id };
+  if (item.kind !== 'operation' || !isBackup(item.operation) || !hasFailed(item.operation)) return null;
+  const { project = 'default', requestor: username, err: error } = item.operation;
+  const [name = ''] = instanceNamesOf(item.operation);
+  return {
+    id: item.id,
+    atMs: item.atMs,
+    action: 'instance-backup-failed',
+    source: `/1.0/instances/${name}`,
+    subject: name,
+    project,
+    location: item.member,
+    requestor: username === null ? null : { username, protocol: '', address: '' },
+    error,
+  };
+}
 
 /** Omits the instances that only kept running or were stopped on request. Those with a problem come first. */
 function wereDown(interruptions: readonly Interruption[]): InstanceRef[] {
@@ -92,19 +115,20 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
   const readEvents = async (
     { project, name }: InstanceRef,
     range: { fromMs: number; toMs: number },
+    kind: 'lifecycle' | 'operation',
     unreadable: UnreadableRow[],
   ): Promise<{ events: RecordedEvent[]; hasMoreEvents: boolean }> => {
-    const text = `/1.0/instances/${encodeURIComponent(name)} `;
-    const query = { cluster, ...range, kinds: ['lifecycle'] as const, text, limit: EVENT_PAGES.size };
+    const text =
+      kind === 'lifecycle' ? `/1.0/instances/${encodeURIComponent(name)} ` : 'Backing up instance Failure';
+    const query = { cluster, ...range, kinds: [kind], text, limit: EVENT_PAGES.size };
     const found: RecordedEvent[] = [];
     let cursor: string | undefined;
     for (let pages = 0; pages < EVENT_PAGES.max; pages += 1) {
       const page = await unwrap(store.occurrences({ ...query, cursor }));
       unreadable.push(...page.unreadable);
-      for (const item of page.items) {
-        if (item.kind !== 'lifecycle') continue;
-        const subject = instanceOf(item.event);
-        if (subject?.project === project && subject.name === name) found.push({ ...item.event, id: item.id });
+      for (const event of page.items.flatMap((item) => eventOf(item) ?? [])) {
+        const subject = instanceOf(event);
+        if (subject?.project === project && subject.name === name) found.push(event);
       }
       cursor = page.next ?? undefined;
       if (cursor === undefined || found.length > 2 * MAX_INSTANCE_EVENTS) break;
@@ -192,13 +216,12 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
         ]);
         // The event of a rename has the new name, and precedes the reading that shows it.
         const parts = await Promise.all(
-          periods.map((each) =>
-            readEvents(
-              each.ref,
-              { fromMs: Math.max(fromMs, each.fromMs - GRACE_MS.lateEvent), toMs: each.toMs },
-              unreadable,
-            ),
-          ),
+          periods.flatMap((each) => {
+            const period = { fromMs: Math.max(fromMs, each.fromMs - GRACE_MS.lateEvent), toMs: each.toMs };
+            return (['lifecycle', 'operation'] as const).map((kind) =>
+              readEvents(each.ref, period, kind, unreadable),
+            );
+          }),
         );
         const { gaps } = reader;
         const [own, events] = [periods[0]?.facts ?? [], parts.flatMap((part) => part.events)];

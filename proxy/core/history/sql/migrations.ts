@@ -105,6 +105,7 @@ export const MIGRATIONS: readonly string[] = [
   // Format 9 changes no table. Older versions would skip a member that is shutting down, and its problem.
   '',
   // Format 10 changes no table. Older versions would misstate an upgrade, and why a restore is overdue.
+  // They would also skip a failed backup.
   '',
 ];
 

@@ -17,7 +17,7 @@ const RETENTION_MS = 30 * DAY_MS;
 const RETRY_DELAY_MS = 2000;
 
 export type Dismissals = {
-  /** `problem` is a `problemId` or a `disruptionId`. */
+  /** `problem` is a `problemId`, a `disruptionId` or the ID of a failed backup's operation. */
   add(cluster: Cluster, problem: string, by: string | null): StoreResult<void>;
   /** Applies the stored dismissals to the clusters. Retries until the store is readable. */
   load(): Promise<void>;

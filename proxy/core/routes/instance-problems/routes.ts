@@ -4,6 +4,7 @@ import type { Clusters } from '../../cluster/clusters.ts';
 import { problemId } from '../../domain/instances/instance-problems.ts';
 import { instanceId } from '../../domain/instances/instance.ts';
 import { disruptionId } from '../../domain/maintenance/maintenance.ts';
+import { isOpenProblem } from '../../domain/problems/record.ts';
 import type { Audit } from '../../http/audit.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
@@ -12,6 +13,7 @@ import { quoted } from '../../http/request/query.ts';
 import { ApiError } from '../../wire/api.ts';
 import { Disruption } from '../../wire/disruption.ts';
 import { InstanceProblem } from '../../wire/instance-problem.ts';
+import { ProblemRecord } from '../../wire/problem.ts';
 import type { Dismissals } from './dismissals.ts';
 
 const Params = z.object({ project: z.string(), instance: z.string() });
@@ -62,6 +64,48 @@ export function registerDismissRoutes(
         `${id} of ${cluster.value.key}: ${problem.kind}`,
       );
       return reply.header('cache-control', 'no-store').send(problem);
+    },
+  );
+
+  app.delete(
+    '/api/clusters/:cluster/projects/:project/instances/:instance/backup-failure',
+    {
+      config: { access: 'operator' },
+      schema: {
+        tags: ['clusters'],
+        summary: "Dismiss the notice of an instance's failed backup",
+        description: 'Returns the dismissed notice. A later failure is reported again.',
+        querystring: z.object({}),
+        response: { 200: ProblemRecord, 404: ApiError, 413: ApiError, 415: ApiError, 503: ApiError },
+      },
+    },
+    async (request, reply) => {
+      const cluster = resolveCluster(request, clusters);
+      if (!cluster.ok) return reply.code(404).send(cluster.error);
+      const { project, instance: name } = Params.parse(request.params);
+      const id = instanceId({ project, name });
+      const notice = cluster.value
+        .view()
+        .snapshot.problems?.filter(isOpenProblem)
+        .find(
+          ({ code, subject }) =>
+            code === 'backup-failed' && subject.project === project && subject.name === name,
+        );
+      if (!notice?.params.operation) {
+        const message = `The instance ${quoted(id)} has no notice of a failed backup.`;
+        return reply
+          .code(404)
+          .send(apiError('not-found', message, 'It may have ended or been dismissed already.'));
+      }
+      const written = await dismissals.add(cluster.value, notice.params.operation, viewerOf(request).name);
+      if (!written.ok) return reply.code(503).send(notSaved(written.error));
+      audit.add(
+        'problem-dismissed',
+        viewerOf(request),
+        request.raw,
+        `${id} of ${cluster.value.key}: ${notice.code}`,
+      );
+      return reply.header('cache-control', 'no-store').send(notice);
     },
   );
 

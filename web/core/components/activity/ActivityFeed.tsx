@@ -155,7 +155,7 @@ type EventsProps = Pick<Extract<Activity, { kind: 'events' }>, 'events'> &
 function Events({ events, member, nearby }: EventsProps) {
   const { before, name, after } = describeEvents(events, nearby);
   const [newest] = events;
-  const { action, source, location, project, requestor } = newest;
+  const { action, source, location, project, requestor, error } = newest;
   const names = [...new Set(events.toReversed().map((event) => nameOf(event, nearby)))];
   const actor = actorOf(newest);
   // The label of an instance already includes its project.
@@ -178,12 +178,17 @@ function Events({ events, member, nearby }: EventsProps) {
           title={
             requestor === null || actor === null
               ? undefined
-              : `${requestor.username} from ${requestor.address}`
+              : [requestor.username, requestor.address].filter(Boolean).join(' from ')
           }
         >
           <UntrustedText prefix=" by " text={actor} />
         </span>
       </p>
+      {error !== undefined && (
+        <p className="wrap-anywhere text-soft">
+          <UntrustedText text={error} full />
+        </p>
+      )}
       {name === '' && names.length > 1 && (
         <p className="line-clamp-1 text-faint">
           <UntrustedText text={nameList(names)} />

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import { areInstancesLive } from '~domain/freshness.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
@@ -5,6 +6,7 @@ import { instanceId } from '~domain/instances/instance.ts';
 import { type StatusShapeKind, productName } from '~domain/members/member-status.ts';
 import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
 import { KINDS } from '~domain/problems/registry.ts';
+import { abridge } from '~domain/text/abridge.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
@@ -111,31 +113,43 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
       </div>
       <PollStatusNote topic="instances" part={part} cluster={cluster} nowMs={nowMs} />
       {quiet.map((each) => (
-        <QuietFailure key={each.key} problem={each} stale={stale} nowMs={nowMs} />
+        <QuietFailure key={each.key} problem={each} stale={stale} nowMs={nowMs}>
+          {live && each.code === 'backup-failed' && (
+            <DismissButton
+              key={each.params.operation}
+              cluster={cluster.key}
+              problem={history}
+              what="backupFailure"
+              isOperator={isOperator}
+            />
+          )}
+        </QuietFailure>
       ))}
       <HeaderNote cluster={cluster.key} member={value?.location ?? null} instance={{ project, name }} />
     </section>
   );
 }
 
-type QuietFailureProps = { problem: ProblemRecord; stale: boolean; nowMs: number };
+type QuietFailureProps = { problem: ProblemRecord; stale: boolean; nowMs: number; children: ReactNode };
 
-function QuietFailure({ problem, stale, nowMs }: QuietFailureProps) {
-  const { code, level, state, since } = problem;
+function QuietFailure({ problem, stale, nowMs, children }: QuietFailureProps) {
+  const { code, level, state, since, params } = problem;
   const isPresent = state === 'present' && !stale;
   return (
-    <div className="mt-1.5 flex gap-2.5 border-t border-line pt-3">
+    <div className="mt-1.5 flex flex-wrap items-start gap-2.5 border-t border-line pt-3">
       <StatusShape shape="attention" past={level === 'notice' || !isPresent} className="mt-[3px] size-3.5" />
-      <p className="min-w-0">
+      <p className="min-w-0 flex-[1_1_14rem]">
         <span className="font-medium">
           <UntrustedText text={clauseOf([problem], predicateOf(problem, isPresent ? 'present' : 'past'))} />
           {!isPresent && ' when last observed'}.
         </span>
+        <UntrustedText text={abridge(params.error ?? '')} className="block text-sm wrap-anywhere" />
         <span className="block text-sm text-soft">
           Since <Timestamp atMs={since.atMs} nowMs={nowMs} />
           {!since.witnessed && ' or earlier'}. <UntrustedText text={KINDS[code].nextStep?.(problem) ?? ''} />
         </span>
       </p>
+      {children}
     </div>
   );
 }

@@ -3,7 +3,7 @@ import { explainProblem } from '~domain/instances/why-stopped.ts';
 import { textParam } from '~domain/problems/kind.ts';
 import { instanceError, openRecordOf } from '~domain/problems/kinds/instances.ts';
 import { formatDuration } from '~domain/text/duration.ts';
-import type { InstanceProblem } from '~wire/instance-problem.ts';
+import type { InstanceProblem, InstanceRef } from '~wire/instance-problem.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { formatBetween, formatInstant } from '../../../lib/time/instant.ts';
 import { Failure } from '../../../ui/Failure.tsx';
@@ -45,10 +45,15 @@ export function OpenProblem({ problem, records, nowMs }: OpenProblemProps) {
   );
 }
 
-type DismissButtonProps = { cluster: string; problem: InstanceProblem; isOperator: boolean };
+type DismissButtonProps = {
+  cluster: string;
+  problem: InstanceRef;
+  what?: 'problem' | 'backupFailure';
+  isOperator: boolean;
+};
 
-export function DismissButton({ cluster, problem, isOperator }: DismissButtonProps) {
-  const dismissal = useMutation(dismissProblem(cluster, problem));
+export function DismissButton({ cluster, problem, what = 'problem', isOperator }: DismissButtonProps) {
+  const dismissal = useMutation(dismissProblem(cluster, problem, what));
   return (
     <>
       <GatedButton
@@ -57,7 +62,7 @@ export function DismissButton({ cluster, problem, isOperator }: DismissButtonPro
         disabled={dismissal.isPending || dismissal.isSuccess}
         onClick={() => dismissal.mutate()}
       >
-        Dismiss
+        {what === 'problem' ? 'Dismiss' : 'Dismiss notice'}
       </GatedButton>
       <Failure of={dismissal.error} className="order-last w-full" />
     </>

@@ -1,0 +1,24 @@
+import { qualifiedName } from '../../instances/instance-name.ts';
+import { abridge } from '../../text/abridge.ts';
+import { fromSensor } from '../from-sensor.ts';
+import { type ProblemKind, did, has, textParam } from '../kind.ts';
+import { nameList } from '../phrases.ts';
+
+export const backupFailed: ProblemKind = {
+  ...fromSensor('backup-failed'),
+  notifies: 'none',
+  label: 'backup failed',
+  wording: {
+    present: has('a failed backup'),
+    past: did('had a failed backup'),
+    resolved: has('been backed up again'),
+  },
+  sentence({ problems, first }) {
+    const names = problems.map(({ subject }) => qualifiedName({ ...subject, name: subject.name ?? '' }));
+    const error = abridge(textParam(first, 'error'));
+    return names.length === 1
+      ? `A backup of ${names[0]} failed: ${error}`
+      : `Backups of ${nameList(names)} failed. The error for ${names[0]}: ${error}`;
+  },
+  nextStep: () => "Back it up again, or dismiss the notice on the instance's page.",
+};
