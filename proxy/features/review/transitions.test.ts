@@ -41,3 +41,14 @@ it.each([
 ] as const)('states what happened when a problem ends as %s', (outcome, text) => {
   expect(transitionsOf([{ ...OUTAGE, end: { atMs: 9000, outcome } }], [])[1]?.text).toBe(text);
 });
+
+it.each([
+  ['removed', 'were removed from the cluster'],
+  ['unmonitored', 'are no longer monitored'],
+  ['stopped', 'were stopped on request'],
+  ['maintenance', 'are now down for maintenance'],
+  ['dismissed', 'had their problems dismissed'],
+] as const)("uses a plural verb for one member's instances that end as %s", (outcome, predicate) => {
+  const problem = { ...problemInterval('workload-down', 'h3', 0, 9000), end: { atMs: 9000, outcome } };
+  expect(transitionsOf([problem], []).at(-1)?.text).toBe(`The instances on h3 ${predicate}`);
+});

@@ -45,8 +45,8 @@ export function innerClauseOf(
   const [first] = problems;
   if (first === undefined) return words('');
   const names = [...new Set(problems.map(subjectName))];
-  const form = names.length === 1 ? 0 : 1;
   const kind = KINDS[first.code];
+  const form = names.length === 1 && kind.isPlural !== true ? 0 : 1;
   const noun = kind.noun ?? NOUNS[first.subject.kind][form];
   return {
     text: `${noun}${list(names)} ${predicate[form]}`,

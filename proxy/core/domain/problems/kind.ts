@@ -54,6 +54,8 @@ export type ProblemKind = {
   isProperName?: true;
   /** Precedes the names. Defaults to the kind of subject, such as `instance `. */
   noun?: string;
+  /** Set if `noun` takes a plural verb even before one name, as in `the instances on node-2`. */
+  isPlural?: true;
   wording: Record<Tense, Wording> & { recovering?: Wording };
   /** Problems of one level share a sentence unless this returns different values. */
   groupBy?(problem: Detected): unknown;

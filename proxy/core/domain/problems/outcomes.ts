@@ -14,12 +14,10 @@ export const OUTCOMES: Readonly<Record<Exclude<ProblemEnd['outcome'], 'recovered
 
 export function describeOutcome(
   outcome: keyof typeof OUTCOMES,
-  { code, params }: Pick<Described, 'code' | 'params'>,
+  { params }: Pick<Described, 'params'>,
 ): Predicate {
   if (params.isUnlisted === true) return was('removed or renamed');
   const [one, many] = OUTCOMES[outcome];
-  // The subject is one member, but the clause is about its instances.
-  if (code === 'workload-down' && outcome === 'removed') return [many, many];
   return outcome === 'dismissed' && params.by
     ? [`${one} by ${params.by}`, `${many} by ${params.by}`]
     : OUTCOMES[outcome];

@@ -166,6 +166,7 @@ export const workloadDown: ProblemKind = {
   notifies: 'with-cause',
   label: 'awaiting instances',
   noun: 'the instances on ',
+  isPlural: true,
   wording: {
     present: presentOf,
     past: pastOf,
