@@ -118,3 +118,19 @@ it('closes half-open connections after a malformed request', async () => {
   for (const socket of clients) socket.destroy();
   await app.close();
 });
+
+it.each([
+  ['/api/stream', 'cluster', 16],
+  ['/api/changes', 'cluster', 64],
+  ['/api/clusters/prod/instance-spans', 'instance', 64],
+])('states the limit if %s gets too many %s parameters', async (path, name, limit) => {
+  const app = await makeApp();
+  const response = await app.inject(
+    `${path}?${Array.from({ length: limit + 1 }, () => `${name}=a`).join('&')}`,
+  );
+  await app.close();
+  expect([response.statusCode, response.json().message]).toEqual([
+    400,
+    `There are too many "${name}" parameters. The limit is ${limit}.`,
+  ]);
+});

@@ -4,7 +4,8 @@ import type * as http from 'node:http';
 import { createRequire } from 'node:module';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import * as z from 'zod/mini';
 import { errorEnvelope } from '../../lxd/envelope.ts';
 import type { ApiError } from '../../wire/api.ts';
 import { SECURITY_HEADERS } from './headers.ts';
@@ -103,6 +104,24 @@ export function respondOnSocket(socket: Duplex, status: number, error: object): 
   );
 }
 
+const LongList = z.object({ origin: z.literal('array'), maximum: z.number() });
+/** A parameter that can be repeated is a union of a string and a list, with the issues of each option. */
+const UnionIssue = z.object({ errors: z.array(z.array(z.unknown())) });
+
+/** Zod's own message for a list that is too long is "Invalid input". */
+function describeLongList({ validation = [], validationContext }: Partial<FastifyError>): string | undefined {
+  for (const { instancePath, params } of validation) {
+    const issues = UnionIssue.safeParse(params).data?.errors.flat() ?? [params];
+    const [limit] = issues.flatMap((issue) => LongList.safeParse(issue).data?.maximum ?? []);
+    if (limit === undefined) continue;
+    const name = `"${instancePath.slice(1)}"`;
+    return validationContext === 'querystring'
+      ? `There are too many ${name} parameters. The limit is ${limit}.`
+      : `${name} has too many entries. The limit is ${limit}.`;
+  }
+  return undefined;
+}
+
 export function registerErrors(app: FastifyInstance): void {
   app.setErrorHandler((error, request, reply) => {
     const status =
@@ -110,7 +129,12 @@ export function registerErrors(app: FastifyInstance): void {
         ? error.statusCode
         : 500;
     if (status < 500 && error instanceof Error) {
-      return sendError(request, reply, status, apiError('bad-request', error.message));
+      return sendError(
+        request,
+        reply,
+        status,
+        apiError('bad-request', describeLongList(error) ?? error.message),
+      );
     }
     request.log.error({ err: error }, 'a request failed');
     return sendError(
