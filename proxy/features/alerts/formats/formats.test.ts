@@ -232,6 +232,16 @@ it.each([
   expect(error).toMatchObject({ permanent, reason: expect.stringMatching(reason) });
 });
 
+it.each([
+  [220_001, false, /add \?thread_id=/],
+  [50_035, true, /rejected the message/],
+])('explains the Discord error %i', async (code, permanent, reason) => {
+  const json = { code, message: 'SECRET' };
+  const { error } = await capture('discord', withMarkup, '', { status: 400, json });
+  expect(error).toMatchObject({ permanent, reason: expect.stringMatching(reason) });
+  expect(error?.reason).not.toContain('SECRET');
+});
+
 describe('PagerDuty', () => {
   it.each(['', '/v2/enqueue'])(
     'triggers an alert with the ID of the incident at the URL path "%s"',
