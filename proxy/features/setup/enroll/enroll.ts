@@ -51,7 +51,7 @@ export function readToken(
 ): Result<EnrollToken, EnrollFailure> {
   const any = parseToken(request.token, 0);
   if (any.ok && progressOf(request, task, any.value.fingerprint).read().pair !== undefined) return any;
-  const token = parseToken(request.token, request.nowMs);
+  const token = parseToken(request.token, request.nowMs, task);
   return token.ok ? token : err({ kind: 'settings', ...token.error });
 }
 

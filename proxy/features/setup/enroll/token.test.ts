@@ -88,7 +88,16 @@ test.each([
   // A join token has every field of a trust token, plus a server name.
   expect(parseToken(text, NOW_MS)).toMatchObject({
     ok: false,
-    error: { what, remedy: expect.stringContaining('lxc config trust add') },
+    error: {
+      what,
+      remedy: expect.stringMatching(/lxc auth identity create.+lxc config trust add.+incus config/),
+    },
+  });
+});
+
+it('does not advise a read-only token for actions', () => {
+  expect(parseToken('?', NOW_MS, 'actions')).toMatchObject({
+    error: { remedy: expect.not.stringMatching(/viewers|--restricted/) },
   });
 });
 

@@ -4,6 +4,7 @@
  */
 
 import { z } from 'zod';
+import { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN } from '../../../core/domain/access/grant.ts';
 import { originOf } from '../../../core/lxd/endpoints.ts';
 import { type Result, err, ok } from '../../../core/util/result.ts';
 
@@ -44,43 +45,51 @@ const Token = z.object({
 /** A cluster join token looks similar, but has a server name. */
 const JoinToken = z.object({ server_name: z.string() });
 
-const CREATE_TOKEN_HINT =
-  'create one with: lxc config trust add --name rollcall --restricted (or incus config trust add rollcall)';
+/** A token names neither its product nor its version, so the advice covers each. */
+const TOKEN_COMMANDS = {
+  monitoring: `"${VIEWERS_GROUP}; ${VIEWER_TOKEN}" (LXD 5.21.3, 6.2 and later), "${RESTRICTED_TOKEN.lxd}" (older LXD) or "${RESTRICTED_TOKEN.incus}"`,
+  actions: '"lxc config trust add --name rollcall-actions" or "incus config trust add rollcall-actions"',
+};
+export type TokenTask = keyof typeof TOKEN_COMMANDS;
 const LISTEN_HINT =
-  'enable the network API with: lxc config set core.https_address :8443 (or incus config set ...), then create another token with: lxc config trust add --name rollcall --restricted';
+  'enable the network API with: lxc config set core.https_address :8443 (or incus config set ...)';
 /** Real tokens have a few hundred characters. Longer input is probably the wrong file. */
 const MAX_TOKEN_LENGTH = 10_000;
 
-export function parseToken(input: string, nowMs: number): Result<EnrollToken, TokenProblem> {
+export function parseToken(
+  input: string,
+  nowMs: number,
+  task: TokenTask = 'monitoring',
+): Result<EnrollToken, TokenProblem> {
+  const remedy = `create a token on a member with ${TOKEN_COMMANDS[task]}`;
   // A pasted token may be wrapped, and may follow the line `Client rollcall certificate add token:`.
   const text = input.slice(input.lastIndexOf(':') + 1).replaceAll(/[\s"']/g, '');
   if (text.length > MAX_TOKEN_LENGTH || !/^[A-Za-z0-9+/_-]+={0,2}$/.test(text)) {
-    return err({ what: 'this is not a trust token', remedy: CREATE_TOKEN_HINT });
+    return err({ what: 'this is not a trust token', remedy });
   }
   const json = parseJson(Buffer.from(text, 'base64').toString('utf8'));
   if (JoinToken.safeParse(json).success) {
-    return err({ what: 'this is a cluster join token, not a client trust token', remedy: CREATE_TOKEN_HINT });
+    return err({ what: 'this is a cluster join token, not a client trust token', remedy });
   }
   const token = Token.safeParse(json);
-  if (!token.success) return err({ what: 'this is not a trust token', remedy: CREATE_TOKEN_HINT });
+  if (!token.success) return err({ what: 'this is not a trust token', remedy });
   const { client_name: clientName, fingerprint, addresses, expires_at: expires, type } = token.data;
   const expiresAtMs = Date.parse(expires ?? '');
   // A token that never expires has a date in the year 1.
   if (expiresAtMs > 0 && expiresAtMs <= nowMs) {
     return err({
       what: `this token expired at ${new Date(expiresAtMs).toISOString()}`,
-      remedy: CREATE_TOKEN_HINT,
+      remedy,
     });
   }
   if (addresses.length === 0) {
     return err({
       what: 'this token contains no address because its server is not listening on the network',
-      remedy: LISTEN_HINT,
+      remedy: `${LISTEN_HINT}, then ${remedy}`,
     });
   }
   const origins = addresses.flatMap((address) => originOf(`https://${address}`) ?? []);
-  if (origins.length === 0)
-    return err({ what: 'this token contains no valid server address', remedy: CREATE_TOKEN_HINT });
+  if (origins.length === 0) return err({ what: 'this token contains no valid server address', remedy });
   return ok({ text, clientName, fingerprint, origins, forIdentity: (type ?? '') !== '' });
 }
 

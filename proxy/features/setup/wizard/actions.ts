@@ -29,7 +29,7 @@ export async function planActions(setup: Setup, target: Target): Promise<Change[
           message: 'Trust token for actions (see docs/actions.md)',
           flag: '--actions-token-file',
           isSecret: true,
-          parse: parseTrustToken,
+          parse: (text) => parseTrustToken(text, 'actions'),
         });
   return [
     {

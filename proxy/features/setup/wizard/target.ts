@@ -11,7 +11,7 @@ import { enroll, findStart, readConfig as checkNewCluster } from '../enroll/enro
 import { freeName } from '../enroll/free-name.ts';
 import { type Progress, progressOf } from '../enroll/progress.ts';
 import { systemFileSystem } from '../enroll/system-file-system.ts';
-import { parseToken } from '../enroll/token.ts';
+import { type TokenTask, parseToken } from '../enroll/token.ts';
 import type { Change } from './changes.ts';
 import { type Setup, readConfig, readOptionFile } from './context.ts';
 import { ask } from './dialog.ts';
@@ -79,12 +79,12 @@ const withTrustToken = ({ dialog }: Setup, given: string | undefined): Promise<T
     message: 'Trust token (see "With a token" in docs/enrollment.md)',
     flag: '--trust-token-file',
     isSecret: true,
-    parse: parseTrustToken,
+    parse: (text) => parseTrustToken(text, 'monitoring'),
   });
 
 /** Accepts an expired token, because a repeated run needs it only to identify the cluster. */
-export function parseTrustToken(token: string): Parsed<Target & { token: string }> {
-  const parsed = parseToken(token, 0);
+export function parseTrustToken(token: string, task: TokenTask): Parsed<Target & { token: string }> {
+  const parsed = parseToken(token, 0, task);
   return parsed.ok
     ? { ok: true, value: { fingerprint: parsed.value.fingerprint, admin: null, token } }
     : invalid(parsed.error.what, parsed.error.remedy);
