@@ -12,6 +12,11 @@ export const Grant = z.object({
   kind: z.enum(['restricted', 'unrestricted', 'identity']),
   projects: z.array(z.string()),
   groups: z.array(z.string()),
+  /**
+   * What follows `tls/` in an `lxc auth identity` command: the name, or the fingerprint if the name has special
+   * characters. Set for every `kind` on a server with identities.
+   */
+  identity: z.exactOptional(z.string()),
   /** Set if an Incus authorization scriptlet lets this `restricted` certificate view every project. */
   scriptlet: z.exactOptional(z.literal(true)),
 });

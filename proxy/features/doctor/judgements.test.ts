@@ -143,6 +143,13 @@ describe('evaluatePermissions', () => {
     expect(remedies(true)).toEqual([null, expect.stringContaining('lxc auth identity create')]);
   });
 
+  test('suggests a group for the denied reads of an identity', () => {
+    const monitor = { ...grant('identity'), identity: 'monitor' };
+    expect(rightsOf(tried([], ['warnings']), monitor, true).at(-1)?.remedy).toContain(
+      'group add tls/monitor viewers',
+    );
+  });
+
   test('does not treat an unknown permission as denied', () => {
     const untold: PermissionReport = { reads: [], writes: [{ what: 'instances', right: 'unknown' }] };
     expect(texts(rightsOf(untold, grant('restricted')))).toEqual([

@@ -6,10 +6,10 @@
 import type { ClusterConfig } from '../../core/config/config.ts';
 import {
   RESTRICTED_TOKEN,
-  VIEWER_TOKEN,
   describeGrant,
   readOnlyAdvice,
   readOnlyMethod,
+  viewerToken,
 } from '../../core/domain/access/grant.ts';
 import {
   type PermissionResult,
@@ -21,7 +21,7 @@ import type { Grant } from '../../core/wire/grant.ts';
 import { type Finding, reporterFor } from './finding.ts';
 
 const NARROWER = 'protect its key, or enroll with a restricted certificate';
-const VIEWER = `enroll as an identity in a read-only group: ${VIEWER_TOKEN}`;
+const VIEWER = 'enroll as an identity in a read-only group';
 const FEWER = 'protect its key, or put the identity in a read-only group';
 
 const DELIBERATE = 'if the write access is intended, set allowWriteAccess: true for the cluster';
@@ -42,13 +42,14 @@ export function evaluatePermissions(
   const denied = listOf(reads, 'refused');
   const server = { product, hasIdentities };
   const isInUse = {
-    identity: grant?.kind === 'identity',
+    // An identity that cannot read something lacks a group.
+    identity: false,
     scriptlet: grant?.scriptlet === true,
     metrics: metrics !== undefined,
   }[readOnlyMethod(server)];
   // Only an identity can read warnings without write access.
   const wouldHelp = hasIdentities || denied !== 'warnings';
-  const better = isInUse || !wouldHelp ? null : readOnlyAdvice(server, key, INVOCATION.command);
+  const better = isInUse || !wouldHelp ? null : readOnlyAdvice(server, grant, key, INVOCATION.command);
   return [
     checkWrites(),
     ...(denied === '' ? [] : [reporter.note('rights', `cannot read: ${denied}`, better)]),
@@ -63,7 +64,7 @@ export function evaluatePermissions(
       return reporter.warning(
         'rights',
         `Rollcall's certificate is unrestricted: anyone with its key can change ${may}`,
-        `${hasIdentities ? VIEWER : narrower}; ${DELIBERATE}`,
+        `${hasIdentities ? `${VIEWER}: ${viewerToken(grant)}` : narrower}; ${DELIBERATE}`,
       );
     }
     const unknownWrites = listOf(writes, 'unknown');

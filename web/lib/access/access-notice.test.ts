@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { failed, snapshotOf } from '~domain/testing/snapshots.ts';
+import type { Grant } from '~wire/grant.ts';
 import type { ClusterIdentity, ClusterSnapshot, Failure } from '~wire/snapshot.ts';
 import { accessAdvice } from './access-notice.ts';
 import { ACCESS_TOPICS } from './access-topics.ts';
@@ -36,10 +37,33 @@ it.each<[Partial<ClusterIdentity>, string[]]>([
   );
 });
 
-it('adds an existing identity to the group instead of creating another', () => {
+function commandsWith(grant: Partial<Grant>): (string | null)[] | undefined {
   const snapshot = denying(ACCESS_TOPICS, { hasIdentities: true });
-  const trust = { ...snapshot.trust, grant: { kind: 'identity' as const, projects: [], groups: [] } };
-  expect(commandsFor({ ...snapshot, trust })).toEqual([expect.stringContaining('identity group add')]);
+  const trust = {
+    ...snapshot.trust,
+    grant: { kind: 'identity' as const, projects: [], groups: [], ...grant },
+  };
+  return commandsFor({ ...snapshot, trust });
+}
+
+it.each<[Partial<Grant>, string]>([
+  [{ identity: 'monitor' }, 'tls/monitor viewers'],
+  [{ identity: '$(id)' }, "'tls/$(id)' viewers"],
+  [{}, 'tls/NAME viewers'],
+  [{ identity: 'monitor', groups: ['viewers'] }, 'tls/monitor rollcall-viewers'],
+])('adds the existing identity %j to a group instead of creating another', (grant, words) => {
+  expect(commandsWith(grant)).toEqual([expect.stringContaining(`identity group add ${words}`)]);
+});
+
+it.each([
+  ['rollcall', 'rollcall-viewer'],
+  ['rollcall-2', 'rollcall-2-viewer'],
+  ['monitor', 'rollcall'],
+])('replaces the restricted certificate %s with the identity %s', (identity, name) => {
+  expect(commandsWith({ kind: 'restricted', identity })).toEqual([
+    expect.stringContaining(`identity create tls/${name} --group`),
+    expect.stringContaining('--renew prod TOKEN'),
+  ]);
 });
 
 it('gives no command once the server has no more read-only access to offer', () => {

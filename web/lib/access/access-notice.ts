@@ -2,10 +2,11 @@
 
 import {
   VIEWERS_GROUP,
-  VIEWER_TOKEN,
+  joinViewersCommand,
   metricsCommand,
   readOnlyMethod,
   scriptletCommand,
+  viewerToken,
 } from '~domain/access/grant.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { ACCESS_TOPICS, isInAccessNotice } from './access-topics.ts';
@@ -26,13 +27,16 @@ export function accessAdvice(
   const text = `Rollcall's certificate cannot read ${EITHER.format(denied)}.`;
   const method = readOnlyMethod(cluster);
   if (method === 'identity') {
-    // An identity may already be named rollcall, so it joins the group instead of being replaced.
+    // Only an identity can join a group. Any other certificate has to be replaced.
     if (trust.grant?.kind === 'identity') {
-      const command = `${VIEWERS_GROUP}; lxc auth identity group add tls/rollcall viewers`;
+      const command = joinViewersCommand(trust.grant);
       return { text, steps: [{ description: 'For read-only access, run on a member', command }] };
     }
     const steps = [
-      { description: 'For read-only access, run on a member', command: `${VIEWERS_GROUP}; ${VIEWER_TOKEN}` },
+      {
+        description: 'For read-only access, run on a member',
+        command: `${VIEWERS_GROUP}; ${viewerToken(trust.grant)}`,
+      },
       {
         description: 'Then on the Rollcall host',
         command: `${rollcall} enroll --renew ${cluster.key} TOKEN`,

@@ -3,8 +3,9 @@
  * steps.
  */
 
-import { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN } from '~domain/access/grant.ts';
+import { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN, viewerToken } from '~domain/access/grant.ts';
 import { shellQuote } from '~domain/text/shell.ts';
+import type { Grant } from '~wire/grant.ts';
 import type { GrantServer } from './explain-grant.ts';
 
 export { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN };
@@ -12,6 +13,7 @@ export { RESTRICTED_TOKEN, VIEWERS_GROUP, VIEWER_TOKEN };
 type EnrolledCluster = GrantServer & {
   /** The cluster's name in the configuration. */
   name: string;
+  grant?: Grant | null;
   from: 'file' | 'environment' | 'demo';
 };
 
@@ -36,7 +38,10 @@ export function readOnlyCertificateSteps(
           description: '1. On a cluster member, create a view-only group (once)',
           command: VIEWERS_GROUP,
         },
-        { description: 'Then create a token for an identity in that group', command: VIEWER_TOKEN },
+        {
+          description: 'Then create a token for an identity in that group',
+          command: viewerToken(subject.grant ?? null),
+        },
       ]
     : [
         {

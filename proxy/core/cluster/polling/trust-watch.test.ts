@@ -21,7 +21,11 @@ const reasonOf = (watching: Watching) => {
 describe('client certificate access', () => {
   it.each([
     ['lxd-5.0', 'restricted', { kind: 'restricted', projects: [], groups: [] }],
-    ['lxd-6', 'restrictedWithProjects', { kind: 'restricted', projects: ['default'], groups: [] }],
+    [
+      'lxd-6',
+      'restrictedWithProjects',
+      { kind: 'restricted', projects: ['default'], groups: [], identity: 'projects' },
+    ],
     ['incus-6', 'admin', { kind: 'unrestricted', projects: [], groups: [] }],
   ] as const)('is queried on %s for a certificate that is %s', async (version, who, grant) => {
     const { watching, until } = await begin({ version, who });

@@ -4,16 +4,39 @@
  */
 
 import type { Grant } from '../../wire/grant.ts';
+import { shellArg } from '../text/shell.ts';
 
-export const VIEWER_TOKEN = 'lxc auth identity create tls/rollcall --group viewers';
+/**
+ * Creates a token for an identity that replaces the `current` certificate. That one stays trusted meanwhile, and
+ * LXD rejects a second identity with its name. `rollcall-2` shows that `rollcall` was taken, too.
+ */
+export function viewerToken(current: Grant | null): string {
+  const own = current?.identity ?? '';
+  const name = /^rollcall(?:-\d+)?$/.test(own) ? `${own}-viewer` : 'rollcall';
+  return `lxc auth identity create tls/${name} --group viewers`;
+}
+
+export const VIEWER_TOKEN = viewerToken(null);
 
 export const RESTRICTED_TOKEN = {
   lxd: 'lxc config trust add --name rollcall --restricted',
   incus: 'incus config trust add rollcall --restricted',
 } as const;
 
-export const VIEWERS_GROUP =
-  'lxc auth group create viewers && lxc auth group permission add viewers server viewer';
+const createViewerGroup = (group: string): string =>
+  `lxc auth group create ${group} && lxc auth group permission add ${group} server viewer`;
+
+export const VIEWERS_GROUP = createViewerGroup('viewers');
+
+/** Gives an existing identity read access. Records from older releases do not have its name. */
+export function joinViewersCommand({ identity = 'NAME', groups }: Grant): string {
+  // A `viewers` group that grants too little is not edited, because that would affect its other identities.
+  const group = groups.includes('viewers') ? 'rollcall-viewers' : 'viewers';
+  return `${createViewerGroup(group)}; lxc auth identity group add ${shellArg(`tls/${identity}`, 'tls/NAME')} ${group}`;
+}
+
+export const joinViewersAdvice = (grant: Grant): string =>
+  `a read-only group lets this identity see instances, events and warnings. Run this on a member: ${joinViewersCommand(grant)}`;
 
 export const SCRIPTLET_EXTENSION = 'authorization_scriptlet';
 
@@ -37,10 +60,16 @@ export function readOnlyMethod({ product, hasIdentities }: AccessServer): ReadOn
 }
 
 /** Explains in one sentence how to see more of the cluster `id` without write access. */
-export function readOnlyAdvice(server: AccessServer, id: string, rollcall: string): string {
+export function readOnlyAdvice(
+  server: AccessServer,
+  grant: Grant | null,
+  id: string,
+  rollcall: string,
+): string {
+  if (grant?.kind === 'identity') return joinViewersAdvice(grant);
   switch (readOnlyMethod(server)) {
     case 'identity':
-      return `an identity in a read-only group also shows instances, events and warnings, without write access. Create a token with "${VIEWERS_GROUP}; ${VIEWER_TOKEN}", then run: ${rollcall} enroll --renew ${id} TOKEN`;
+      return `an identity in a read-only group also shows instances, events and warnings, without write access. Create a token with "${VIEWERS_GROUP}; ${viewerToken(grant)}", then run: ${rollcall} enroll --renew ${id} TOKEN`;
     case 'scriptlet':
       return `an authorization scriptlet also shows instances, events and operations, without write access: ${scriptletCommand(id, rollcall)}`;
     case 'metrics':

@@ -22,6 +22,7 @@ const StoredTrust = z.object({
       kind: z.enum(['restricted', 'unrestricted', 'identity']),
       projects: z.array(text),
       groups: z.array(text),
+      identity: z.exactOptional(text),
       scriptlet: z.exactOptional(z.literal(true)),
     }),
   ),

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { SCRIPTLET_EXTENSION } from '../../domain/access/grant.ts';
 import { ok } from '../../util/result.ts';
 import type { LxdClient } from '../client.ts';
-import { fetchGrant } from './grant.ts';
+import { IDENTITIES_EXTENSION, fetchGrant } from './grant.ts';
 
 /** A server on which the restricted certificate sees `projects`, and gets `status` for a missing project. */
 const serverWith = (projects: string[], missingStatus: number): Pick<LxdClient, 'get'> => ({
@@ -33,4 +33,17 @@ it('fails instead of ruling out the scriptlet while the server is unavailable', 
     deadlineMs: 1000,
   });
   expect(grant).toMatchObject({ error: { kind: 'lxd-error' } });
+});
+
+it.each([
+  ['monitor', 'monitor'],
+  ...["it's $(id)", 'a:b', 'a\nb', 'a\u202Eb', ''].map((name) => [name, 'fingerprint']),
+])('refers to the identity %j by %s', async (name, identity) => {
+  const metadata = { type: 'Client certificate', name };
+  const body = Buffer.from(JSON.stringify({ type: 'sync', status_code: 200, metadata }));
+  const get = async () =>
+    ok({ status: 200, body, ms: 1, etag: null, date: null, contentType: 'application/json' });
+  const own = { fingerprint: 'fingerprint', extensions: new Set([IDENTITIES_EXTENSION]) };
+  const grant = await fetchGrant({ get }, 'https://m:8443', own, { deadlineMs: 1000 });
+  expect(grant).toMatchObject({ value: { value: { kind: 'identity', identity } } });
 });

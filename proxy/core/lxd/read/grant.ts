@@ -19,11 +19,18 @@ const Permission = z.object({ entity_type: z.string(), url: z.string(), entitlem
 export type Permission = z.infer<typeof Permission>;
 const Identity = z.object({
   type: z.string(),
+  name: z.string().catch(''),
   groups: strings,
   effective_groups: strings,
   effective_permissions: listOf(Permission),
 });
 const Certificate = z.object({ restricted: z.boolean(), projects: strings });
+
+/**
+ * LXD accepts any text as a name. Quoting protects it from the shell, but not from a terminal or from the
+ * client's syntax for remotes, so commands use the fingerprint for other names.
+ */
+const PLAIN_NAME = /^[\w@.-]{1,64}$/;
 
 /** Servers with this extension distinguish identities from legacy certificates. */
 export const IDENTITIES_EXTENSION = 'access_management_tls';
@@ -65,13 +72,15 @@ export async function fetchGrant(
   { fingerprint, extensions }: { fingerprint: string; extensions: ReadonlySet<string> },
   options: GetOptions,
 ): ReadResult<Grant> {
+  let named: Pick<Grant, 'identity'> = {};
   if (extensions.has(IDENTITIES_EXTENSION)) {
     const identity = await fetchIdentity(client, origin, options);
     if (!identity.ok) return identity;
-    const { type, groups, effective_groups } = identity.value.value;
+    const { type, name, groups, effective_groups } = identity.value.value;
+    named = { identity: PLAIN_NAME.test(name) ? name : fingerprint };
     if (type === FINE_GRAINED) {
       const all = [...new Set([...groups, ...effective_groups])];
-      return ok({ ...identity.value, value: { kind: 'identity', projects: [], groups: all } });
+      return ok({ ...identity.value, value: { kind: 'identity', projects: [], groups: all, ...named } });
     }
   }
   const certificate = await fetchTrustEntry(client, origin, fingerprint, options);
@@ -95,7 +104,7 @@ export async function fetchGrant(
   return ok({
     ...certificate.value,
     value: restricted
-      ? { kind: 'restricted', projects, groups: [] }
-      : { kind: 'unrestricted', projects: [], groups: [] },
+      ? { kind: 'restricted', projects, groups: [], ...named }
+      : { kind: 'unrestricted', projects: [], groups: [], ...named },
   });
 }

@@ -5,7 +5,12 @@ import { EXIT, type Output, errorOutput } from '../../../core/cli/output.ts';
 import { toDay } from '../../../core/config/certificates.ts';
 import { DEFAULT_FILE } from '../../../core/config/parse-config.ts';
 import { idFromName } from '../../../core/config/values.ts';
-import { describeGrant, metricsCommand, scriptletUpdateAdvice } from '../../../core/domain/access/grant.ts';
+import {
+  describeGrant,
+  joinViewersAdvice,
+  metricsCommand,
+  scriptletUpdateAdvice,
+} from '../../../core/domain/access/grant.ts';
 import { shellArg } from '../../../core/domain/text/shell.ts';
 import { escapeControlCharacters } from '../../../core/util/escape-control-characters.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';
@@ -158,6 +163,9 @@ export function formatRenewed(renewed: RenewedCertificate, displayPath: PathForm
       `certificate  ${describeGrant(grant)}, valid until ${toDay(notAfterMs)}`,
       `sha256       ${fingerprint}`,
       `written      ${Object.values(files).map(displayPath).join(', ')}`,
+      ...(grant?.kind === 'identity' && grant.groups.length === 0
+        ? ['', `On ${name}, ${joinViewersAdvice(grant)}`]
+        : []),
       ...(by === 'token' && oldFingerprint !== null
         ? [
             '',

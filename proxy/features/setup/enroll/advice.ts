@@ -35,11 +35,15 @@ export function adviceFor({ name, product, rights, grant, hasIdentities }: Enrol
       warning: `this certificate can change ${changes}${scope}, which Rollcall does not need: protect its key${instead}. To keep it without further warnings, set allowWriteAccess: true`,
       better: null,
     };
-  const canImprove = grant?.kind === 'restricted' && grant.scriptlet !== true;
+  const canImprove =
+    grant?.kind === 'identity'
+      ? labelsWithResult('refused', rights.reads).length > 0
+      : grant?.kind === 'restricted' && grant.scriptlet !== true;
+  const limit = grant?.kind === 'identity' ? 'read everything' : 'see every instance';
   return {
     warning: null,
     better: canImprove
-      ? `This certificate cannot see every instance. On ${name}, ${readOnlyAdvice({ product, hasIdentities }, idFromName(name), INVOCATION.command)}`
+      ? `This certificate cannot ${limit}. On ${name}, ${readOnlyAdvice({ product, hasIdentities }, grant, idFromName(name), INVOCATION.command)}`
       : null,
   };
 }

@@ -19,7 +19,8 @@ describe.each(versionNames)('enrollment on the simulated %s', (version) => {
   it('gets read-only access with a restricted certificate', async () => {
     here = await scene(version);
     const done = await enrolled(await here.token([]));
-    expect(done.grant).toEqual({ kind: 'restricted', projects: [], groups: [] });
+    const identity = done.hasIdentities ? 'rollcall' : undefined;
+    expect(done.grant).toEqual({ kind: 'restricted', projects: [], groups: [], identity });
     expect(describeGrant(done.grant)).toBe('restricted, with no project');
     expect(listOf(done.rights.writes, 'allowed')).toBe('nothing');
     expect(done.rights.writes.every(({ right }) => right === 'refused')).toBe(true);
@@ -72,7 +73,7 @@ describe.each(['lxd-5.21', 'lxd-6'] as const)('an identity on the simulated %s',
   it('has read-only access to all monitored data in a viewer group', async () => {
     here = await scene(version);
     const done = await enrolled(await here.identityToken(['viewers']));
-    expect(done.grant).toEqual({ kind: 'identity', projects: [], groups: ['viewers'] });
+    expect(done.grant).toEqual({ kind: 'identity', projects: [], groups: ['viewers'], identity: 'rollcall' });
     expect(describeGrant(done.grant)).toBe('an identity in the group viewers');
     expect(listOf(done.rights.reads, 'refused')).toBe('nothing');
     expect(done.rights.reads.every(({ right }) => right === 'allowed')).toBe(true);
@@ -86,14 +87,17 @@ describe.each(['lxd-5.21', 'lxd-6'] as const)('an identity on the simulated %s',
     expect(describeGrant(done.grant)).toBe('an identity in no group');
     expect(listOf(done.rights.reads, 'refused')).toBe('operations, instances of all projects, warnings');
     expect(done.rights.writes).toEqual([]);
-    expect(adviceFor(done)).toEqual({ warning: null, better: null });
+    expect(adviceFor(done)).toEqual({
+      warning: null,
+      better: expect.stringMatching(/lxc auth identity group add tls\/rollcall viewers$/),
+    });
   });
 
   it('is suggested after enrolling a restricted certificate', async () => {
     here = await scene(version);
     const done = await enrolled(await here.token([]));
     expect(done.hasIdentities).toBe(true);
-    expect(adviceFor(done).better).toContain('lxc auth identity create tls/rollcall --group viewers');
+    expect(adviceFor(done).better).toContain('lxc auth identity create tls/rollcall-viewer --group viewers');
   });
 
   it('cannot redeem its token twice', async () => {

@@ -3,11 +3,11 @@
 import {
   RESTRICTED_TOKEN,
   SCRIPTLET_EXTENSION,
-  VIEWER_TOKEN,
+  viewerToken,
   metricsCommand,
 } from '../../../core/domain/access/grant.ts';
 import { type LxdClient, createLxdClient } from '../../../core/lxd/client.ts';
-import { IDENTITIES_EXTENSION } from '../../../core/lxd/read/grant.ts';
+import { IDENTITIES_EXTENSION, fetchGrant } from '../../../core/lxd/read/grant.ts';
 import { fetchTrustStore } from '../../../core/lxd/read/trust-store.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';
 import { type Result, err, ok } from '../../../core/util/result.ts';
@@ -63,8 +63,10 @@ async function prepare(
   const { origin, server } = responding.value;
   const extensions = server.apiExtensions;
   if (!extensions.has(SCRIPTLET_EXTENSION)) {
+    const own = { fingerprint: client.clientFingerprint(), extensions };
+    const grant = await fetchGrant(client, origin, own, REQUEST_OPTIONS);
     const remedy = extensions.has(IDENTITIES_EXTENSION)
-      ? `use a read-only identity instead: ${VIEWER_TOKEN}`
+      ? `use a read-only identity instead: ${viewerToken(grant.ok ? grant.value.value : null)}`
       : `add a metrics certificate instead: ${metricsCommand(id, INVOCATION.command)}`;
     return err(serverFailure(`${name} does not support authorization scriptlets`, remedy));
   }

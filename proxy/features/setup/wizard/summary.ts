@@ -56,10 +56,10 @@ export function summarize(
   return { monitored, missing };
 }
 
-function accessAdvice({ key, name }: ClusterConfig, { server }: Coverage, hasClient: boolean): string {
+function accessAdvice({ key, name }: ClusterConfig, { server, grant }: Coverage, hasClient: boolean): string {
   const hasIdentities = server.apiExtensions.has(IDENTITIES_EXTENSION);
   if (hasIdentities || !hasClient)
-    return `On ${name}, ${readOnlyAdvice({ ...server, hasIdentities }, key, INVOCATION.command)}`;
+    return `On ${name}, ${readOnlyAdvice({ ...server, hasIdentities }, grant, key, INVOCATION.command)}`;
   const { apiExtensions } = server;
   const [best, other] = methodsFor(
     apiExtensions.has(SCRIPTLET_EXTENSION),
