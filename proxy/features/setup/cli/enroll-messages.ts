@@ -171,6 +171,8 @@ export function formatRenewed(renewed: RenewedCertificate, displayPath: PathForm
             '',
             'The cluster may still trust the old certificate. To remove it, run this on a member:',
             `  lxc config trust remove ${oldFingerprint.slice(0, 12)}     (Incus: incus config trust remove)`,
+            'If it was an identity on LXD, run this instead:',
+            `  lxc auth identity delete tls/${oldFingerprint}`,
           ]
         : []),
       ...(renewed.scriptletCommand === null
