@@ -3,6 +3,7 @@
  * frequency, to limit the load on the server.
  */
 
+import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { instanceNamesOf, hasSucceeded, mayFreeze } from '../../domain/instances/instance-requests.ts';
 import { withLocations } from '../../domain/members/standalone.ts';
 import type { GetOptions, LxdClient } from '../../lxd/client.ts';
@@ -86,7 +87,7 @@ export type ClusterPolls = {
   /** Reloads the lists after an interruption, in which events may have been missed. */
   reload(): void;
   /** Call with each snapshot, to detect the outages that stall requests. */
-  onPublish(snapshot: ClusterSnapshot): void;
+  onPublish(snapshot: ObservedSnapshot): void;
   refreshOperations(): void;
   refreshPools(): void;
   /** When the latest complete instance list was requested. Null before the first response. */
@@ -327,15 +328,11 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
 }
 
 /** Whether a member is back from an outage, and has not started all of its instances yet. */
-const awaitsStarts = ({ members, problems = [] }: ClusterSnapshot): boolean =>
-  problems.some(
-    ({ code, subject, end }) =>
-      code === 'workload-down' &&
-      end === undefined &&
-      members.some(
-        ({ server_name, disruption }) => server_name === subject.member && disruption?.phase === 'starting',
-      ),
-  );
+const awaitsStarts = ({ members, instanceEvidence }: ObservedSnapshot): boolean =>
+  members.some(({ server_name, disruption }) => {
+    const workload = instanceEvidence?.workloads?.get(server_name);
+    return disruption?.phase === 'starting' && workload !== undefined && workload.end === undefined;
+  });
 
 /**
  * With this extension, operations and events are filtered by project, so a certificate without projects gets
