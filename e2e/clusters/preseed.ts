@@ -1,6 +1,6 @@
 // Input for `lxd init --preseed` and `incus admin init --preseed`, written as JSON, which is valid YAML.
 
-const STORAGE_POOL = 'local';
+export const STORAGE_POOL = 'local';
 
 /** `address` is host:port. */
 const serverSettings = (address: string): object => ({

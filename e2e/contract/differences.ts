@@ -63,6 +63,8 @@ export type Difference =
   | 'warning-names-member'
   /** One instance of an unreachable member is read from the database, with the status Error. */
   | 'instance-from-database'
+  /** `member_config` has the values of the responding member. */
+  | 'member-values'
   /** Trusted clients are looked up in the database, so even their `/1.0` needs a leader. */
   | 'clients-looked-up';
 
@@ -94,6 +96,7 @@ export const LXD_5_21: readonly Difference[] = [...SINCE_LXD_5_21, 'requestor-om
 export const LXD_6: readonly Difference[] = [
   ...SINCE_LXD_5_21,
   'voter-role',
+  'member-values',
   'ascii-group-names',
   'progress-only-in-events',
   'foreign-certificate-forbidden',

@@ -93,7 +93,7 @@ export const lxd521Extensions = words(`
 /** Cluster-related extensions added between LXD 5.21 and 6.9. */
 export const lxd6Extensions = words(`
   auth_bearer cluster_links replicators clustering_evacuation_force event_security clustering_control_plane
-  instance_placement_groups
+  instance_placement_groups storage_remote_drop_source
 `);
 
 /** Cluster-related extensions that Incus 6.0.4 adds to the shared list. */

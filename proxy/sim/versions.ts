@@ -31,6 +31,8 @@ const defaults = {
   operationErrorCode: false,
   /** `GET /1.0` reports whether the client presented a certificate. */
   reportsClientCertificate: false,
+  /** `member_config` has the values of the responding member, instead of empty ones. */
+  reportsMemberValues: false,
   restrictedError: 'not authorized',
   /** API extensions are hidden from untrusted clients. */
   hidesExtensions: false,
@@ -167,6 +169,7 @@ const lxd6: SimulatedVersion = {
   voterRole: 'database-voter',
   tokenFields: ['trust_token'],
   reportsClientCertificate: true,
+  reportsMemberValues: true,
   operationErrorCode: true,
   progressOnlyInEvents: true,
   anonymousInstanceEvents: false,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';
+import { STORAGE_POOL } from '../../clusters/preseed.ts';
 import { Cluster, Member, Members } from '../shapes/cluster.ts';
 import { Failure, Success } from '../shapes/envelope.ts';
 import { MemberState } from '../shapes/member-state.ts';
@@ -22,6 +23,19 @@ export function memberChecks(subject: () => Subject): void {
         const cluster = Cluster.parse(await read('/1.0/cluster', name));
         expect(cluster).toMatchObject({ server_name: name, enabled: true });
       }
+    });
+
+    it('lists the source of a local pool as a key that a new member must provide', async () => {
+      const { member_config: keys } = Cluster.parse(await read('/1.0/cluster'));
+      expect(keys?.filter(({ name }) => name === STORAGE_POOL)).toEqual([
+        {
+          entity: 'storage-pool',
+          name: STORAGE_POOL,
+          key: 'source',
+          value: subject().has('member-values') ? expect.stringMatching(/^\/.+\/storage-pools\/local$/) : '',
+          description: `"source" property for storage pool "${STORAGE_POOL}"`,
+        },
+      ]);
     });
   });
 

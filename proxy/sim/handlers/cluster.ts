@@ -11,19 +11,14 @@ import type { Member } from '../member.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
 import { whenPoolsRespond } from '../storage/hung.ts';
+import { memberConfigOf } from '../storage/member-config.ts';
 import { tokenContext, joinToken } from '../tokens.ts';
 
 export function getCluster({ cluster, member }: SimRequest): SimResponse {
   const metadata = {
     server_name: cluster.world.isClustered ? member.name : '',
     enabled: cluster.world.isClustered,
-    member_config: cluster.pools.list().map(({ name }) => ({
-      entity: 'storage-pool',
-      name,
-      key: 'source',
-      value: '',
-      description: `"source" property for storage pool "${name}"`,
-    })),
+    member_config: memberConfigOf(cluster.pools.list(), cluster.world.version),
   };
   return success(metadata, metadata);
 }
