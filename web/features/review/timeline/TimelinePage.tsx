@@ -14,6 +14,7 @@ import { useDashboard } from '../../../core/components/useDashboard.ts';
 import { useAt } from '../../../core/url/at.tsx';
 import { withBasePath } from '../../../core/url/base-path.ts';
 import { reviewPaths } from '../../../core/url/review-paths.ts';
+import { keepUnits } from '../../../lib/text/keep-units.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { Suspense } from '../../../ui/Suspense.tsx';
@@ -172,18 +173,18 @@ export function TimelinePage() {
             {' · '}
             <Timestamp atMs={bounds.fromMs} nowMs={nowMs} /> to{' '}
             {view.period.kind === 'last' ? 'now' : <Timestamp atMs={bounds.toMs} nowMs={nowMs} />},{' '}
-            {formatDuration(bounds.toMs - bounds.fromMs)}
+            {keepUnits(formatDuration(bounds.toMs - bounds.fromMs))}
           </span>
           <p className="text-verdict font-medium tracking-[-0.012em]">
             {isLoading
               ? 'Incidents'
               : countIncidents(sources.incidents ?? [], loaded.hasAllIncidents, bounds)}{' '}
             {view.period.kind === 'last'
-              ? `in the last ${formatDuration(bounds.toMs - Math.max(bounds.fromMs, extent.firstMs))}`
+              ? `in the last ${keepUnits(formatDuration(bounds.toMs - Math.max(bounds.fromMs, extent.firstMs)))}`
               : 'in this range'}
           </p>
           <p className="min-h-6 text-soft md:text-lg">
-            {isLoading ? 'Loading the outages…' : describeImpact(timeline, bounds)}
+            {isLoading ? 'Loading the outages…' : keepUnits(describeImpact(timeline, bounds))}
           </p>
         </div>
         <PeriodTools view={view} bounds={bounds} extent={extent}>
