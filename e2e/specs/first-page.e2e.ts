@@ -67,6 +67,21 @@ test.describe('without JavaScript', () => {
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
   });
 
+  test.describe('on a phone', () => {
+    test.use({
+      viewport: { width: 360, height: 740 },
+      plans: { 'production-eu': { members: 3, speed: 10 } },
+    });
+
+    test("the header has room for the cluster's name and the time", { tag: '@slow' }, async ({ page }) => {
+      await page.goto('/clusters/production-eu');
+      const { header } = dashboardOf(page);
+      await expect(header).toContainText(AS_OF);
+      const name = header.getByRole('button', { name: /^Cluster:/ }).getByText('production-eu');
+      await expect.poll(() => name.evaluate((text) => text.scrollWidth - text.clientWidth)).toBe(0);
+    });
+  });
+
   test('the page refreshes automatically', { tag: '@slow' }, async ({ page, sim }) => {
     const board = dashboardOf(page);
     await page.goto('/clusters/prod');

@@ -25,7 +25,8 @@ export function AppHeader() {
   const paths = usePaths();
   const nowMs = useNow('live');
   const at = useAt();
-  const proxyLost = useConnection().state === 'lost';
+  const connection = useConnection().state;
+  const proxyLost = connection === 'lost';
   const key = useCluster();
   const incidentCluster = useIncidentCluster();
   // While an incident loads, or if its cluster has been removed, the current cluster is a different one.
@@ -51,7 +52,7 @@ export function AppHeader() {
     snapshot === undefined || membersPart === undefined || isFresh(membersPart, snapshot, nowMs);
   const freshness = listIsFresh ? 'live' : level === 'unknown' ? 'old' : 'probes';
   // A phone has room for one state, and a warning about the data matters more than the cluster's level.
-  const isLive = at === 'live' && !proxyLost && freshness !== 'old';
+  const isLive = at === 'live' && connection === 'live' && freshness !== 'old';
   return (
     <header className="sticky top-0 z-20 flex h-12 shrink-0 items-center gap-2 border-b border-line bg-surface px-3 whitespace-nowrap md:gap-4 md:px-6">
       <Link
@@ -123,6 +124,8 @@ export function AppHeader() {
           data-shortcut="palette"
           aria-keyshortcuts="Control+K Meta+K"
           title="Ctrl+K. Press ? for all shortcuts"
+          // Until the scripts have loaded, the button is disabled and the time of the data needs its room.
+          className="max-[23rem]:disabled:hidden"
         >
           <Icon name="search" className="size-3.5" />
           <span className="max-md:sr-only">Find</span>

@@ -36,7 +36,7 @@ export function ConnectionNote({ observedAtMs, freshness, nowMs }: ConnectionNot
   // Show an absolute time: without JavaScript the page never updates, and a relative age would soon be wrong.
   if (connection.state === 'opening' && observedAtMs !== null && freshness !== 'past') {
     return (
-      <p className="mr-1 text-sm text-soft md:mr-2">
+      <p className="mr-1 text-sm text-soft max-sm:text-right max-sm:text-xs max-sm:leading-tight max-sm:*:block md:mr-2">
         as of <Timestamp atMs={observedAtMs} nowMs={nowMs} />
       </p>
     );
