@@ -74,7 +74,7 @@ async function expectOnlyText({ page }: Dashboard, state: string): Promise<void>
 
 async function checkTable(board: Dashboard): Promise<void> {
   await board.open(
-    '/clusters/prod?columns=name,status,seen,database,roles,failure-domain,groups,version,architecture,description,url',
+    '/clusters/prod?columns=name,status,seen,database,roles,failure-domain,groups,version,architecture,description,url,message',
   );
   for (const name of [MARKUP, BACKWARDS, EMOJI]) await expect(board.row(name)).toContainText(name);
   await expect(board.row(BACKWARDS).getByRole('cell').nth(8)).toHaveText(MARKUP);

@@ -75,14 +75,14 @@ test.describe('with access to operations', () => {
           'Help',
         ],
       ];
-      const tools = [/Filter members/, /Options/, /Columns/];
-      const heads = [/Name/, /Status/, /Database/, /Load/, /Memory/, /Storage/, /Instances/];
+      const tools = [/Cluster details/, /Filter members/, /Options/, /Columns/];
+      const heads = [/Name/, /Status/, /Database/, /Load/, /Memory/, /Storage/, /Instances/, /URL/];
       const below = [...tools, ...heads, 'node-3'];
       const lists = ['All activity', /Activity, newest first/, /node-/];
       const stops = await tabThrough(page);
       expectStops(stops.slice(0, header.length), header);
       // The number of links in the verdict and the activity list varies with member state and events.
-      const first = stops.findIndex((stop) => stop.includes('Filter members'));
+      const first = stops.findIndex((stop) => stop.includes('Cluster details'));
       const named = stops.slice(header.length, first);
       expect(named).toEqual(expect.arrayContaining([expect.stringContaining('link "node-3"')]));
       expect(

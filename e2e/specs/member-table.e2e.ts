@@ -19,6 +19,47 @@ test.describe('on LXD 5.0', () => {
   });
 });
 
+test('adds the URL where there is room, unless the user chose the columns', async ({ board, page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await board.open();
+  await expect(board.cell('node-1', 'URL')).toHaveText(/^https:/);
+  await page.setViewportSize({ width: 1000, height: 900 });
+  await expect(board.columnHeader('URL')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Columns' }).click();
+  await page.getByRole('button', { name: 'Match lxc cluster list' }).click();
+  const headers = board.table.getByRole('columnheader');
+  await expect(headers).toHaveText([
+    'Name',
+    'Status',
+    'Roles',
+    'Failure domain',
+    'Architecture',
+    'Description',
+    'URL',
+    'Message',
+  ]);
+  await expect(board.cell('node-1', 'Message')).toHaveText('Fully operational');
+  await expect(board.table).toContainText('database-leader');
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await board.open('/clusters/prod?columns=name,status');
+  await expect(headers).toHaveText(['Name', 'Status']);
+});
+
+test(
+  'shows an unusual message once, with or without its column',
+  { tag: '@slow' },
+  async ({ board, page, sim }) => {
+    await sim.control.block('node-3');
+    await board.open();
+    await expect(board.statusCell('node-3')).toContainText(/version/);
+    await expect(board.table).not.toContainText('Fully operational');
+    await expectAccessible(page, 'an unusual message');
+    await board.open('/clusters/prod?columns=name,status,message');
+    await expect(board.cell('node-3', 'Message')).toContainText(/version/);
+    await expect(board.statusCell('node-3')).not.toContainText(/version/);
+  },
+);
+
 test('shows both sources only while they disagree', { tag: '@slow' }, async ({ board, sim }) => {
   await board.open();
   await sim.control.garbage('node-3', 'not-json');

@@ -32,6 +32,7 @@ test(
       'Memory',
       'Storage',
       /^Last \d+ (?:s|min)$/,
+      'URL',
     ]);
     await expect(board.cell('node-1', 'Database')).toHaveText('leader');
     await expect(board.rows.filter({ hasText: 'voter' })).toHaveCount(2);

@@ -5,7 +5,7 @@ test.use({ plans: { prod: { members: 6, speed: 10, failureDomains: 2 } } });
 
 async function expectSelectedView(board: Dashboard): Promise<void> {
   await expect(board.names).toHaveText(['node-5', 'node-3', 'node-1']);
-  await expect(board.table.getByRole('columnheader')).toHaveText(['Name', 'Status', 'URL']);
+  await expect(board.table.getByRole('columnheader')).toHaveText(['Name', 'Status', 'URL', 'Message']);
   await expect(board.table.getByRole('columnheader', { name: 'Name' })).toHaveAttribute(
     'aria-sort',
     'descending',
@@ -50,8 +50,8 @@ test.describe('a user in Tokyo', () => {
         await page.getByRole('checkbox', { name: column }).click();
         await expect(page.getByRole('checkbox', { name: column })).not.toBeChecked();
       }
-      await page.getByRole('checkbox', { name: 'URL' }).click();
-      await expect(page.getByRole('checkbox', { name: 'URL' })).toBeChecked();
+      await page.getByRole('checkbox', { name: 'Message' }).click();
+      await expect(page.getByRole('checkbox', { name: 'Message' })).toBeChecked();
       await page.keyboard.press('Escape');
       await chooseDisplay(page, 'Dark');
       await chooseDisplay(page, 'Local');

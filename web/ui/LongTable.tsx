@@ -50,7 +50,7 @@ type LongTableProps<Row, Name extends string> = {
 const MAX_STATIC_ROWS = 60;
 
 /** Assumed until the table is measured: the content of a window of 1440 px. */
-const USUAL_WIDTH_REM = 86;
+export const USUAL_WIDTH_REM = 86;
 
 /** The virtualization code is loaded only for long tables. */
 const VirtualRows = lazy(async () => ({ default: (await import('./VirtualRows.tsx')).VirtualRows }));

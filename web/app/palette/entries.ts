@@ -2,12 +2,19 @@ import { type RankTarget, rankOf, toRankTarget } from '~domain/activity/rank.ts'
 import { capitalize } from '~domain/text/clause.ts';
 import type { InstanceMatch } from '~wire/search.ts';
 import type { Theme } from '../../core/url/display.tsx';
+import { DETAILS } from '../../core/url/overview.ts';
+import { withParam } from '../../core/url/param.ts';
 import { MEMBER_TABS, type PagePaths } from '../../core/url/paths.ts';
 import { reviewPaths } from '../../core/url/review-paths.ts';
 import type { Offer } from '../../features/actions/offers.ts';
 import { compareNatural } from '../../lib/text/natural.ts';
 import type { Zone } from '../../lib/time/instant.ts';
 import type { PaletteAction } from './palette-actions.ts';
+
+function detailsPath(overviewPath: string): string {
+  const [path, search = ''] = overviewPath.split('?');
+  return `${path}?${withParam(search, DETAILS, 'cluster').toString()}`;
+}
 
 /** Commands that also have a keyboard shortcut. */
 export type ShortcutCommand = 'help' | 'moment' | 'live' | 'zones';
@@ -110,6 +117,7 @@ function pageEntries({
       ),
       page('Resilience', name, paths.resilience(cluster), 'what if failures capacity healing findings'),
       page('Maintenance', name, paths.maintenance(cluster), 'rolling reboot update patch runs'),
+      page('Cluster details', name, detailsPath(paths.cluster(cluster)), 'member_config join token leader'),
       page('Compare two times', name, reviewPaths.compare(cluster, null, null), 'differences diff'),
       page('Wall', name, paths.wall(cluster)),
     );

@@ -1,4 +1,4 @@
-/** URL state of the cluster overview: columns, sort order, member view and activity filter. */
+/** URL state of the cluster overview: columns, sort order, member view, details and activity filter. */
 
 import { formatList, parseList } from './lists.ts';
 import { type Param, enumParam, sortParam } from './param.ts';
@@ -22,9 +22,11 @@ export const COLUMNS = [
   'architecture',
   'description',
   'url',
+  'message',
 ] as const;
 export type Column = (typeof COLUMNS)[number];
 
+/** The URL is added where there is room for it. */
 export const DEFAULT_COLUMNS: readonly Column[] = [
   'name',
   'status',
@@ -34,6 +36,18 @@ export const DEFAULT_COLUMNS: readonly Column[] = [
   'storage',
   'instances',
   'history',
+];
+
+/** The columns of `lxc cluster list` and `incus cluster list`. */
+export const CLI_COLUMNS: readonly Column[] = [
+  'name',
+  'status',
+  'roles',
+  'failure-domain',
+  'architecture',
+  'description',
+  'url',
+  'message',
 ];
 
 /** Always include the name column, because it contains the row's link. */
@@ -65,6 +79,9 @@ export const SORT = sortParam('sort', COLUMNS, { column: null, descending: false
 export const ARRANGEMENTS = ['table', 'domains', 'groups'] as const;
 export type Arrangement = (typeof ARRANGEMENTS)[number];
 export const ARRANGEMENT = enumParam('view', ARRANGEMENTS);
+
+/** `?details=cluster` opens the cluster's details. */
+export const DETAILS = enumParam('details', ['none', 'cluster']);
 
 /** The filters of the activity feed, selected with a parameter such as `?activity=events`. */
 export const ACTIVITY_KINDS = ['all', 'changes', 'events'] as const;

@@ -60,7 +60,18 @@ const as = (who: Who) => ({ [VIEWER_HEADER]: who });
 const get = (url: string, who: Who) => app.inject({ url, headers: as(who) });
 const until = (condition: () => boolean) => expect.poll(condition).toBe(true);
 
-const CLUSTER_ROUTES = ['', '/changes', '/events', '/trails', '/samples', '/notes', '/export', '/members/x'];
+const CLUSTER_ROUTES = [
+  '',
+  '/changes',
+  '/events',
+  '/trails',
+  '/samples',
+  '/notes',
+  '/export',
+  '/member-config',
+  '/thresholds',
+  '/members/x',
+];
 const DATA = [
   '/api/clusters',
   '/api/stream',

@@ -1,4 +1,5 @@
 import type { Feature } from '../../http/feature.ts';
+import { registerDetails } from './detail-routes.ts';
 import { registerHealth } from './health-routes.ts';
 import { registerInstanceDetails } from './instance-detail-routes.ts';
 import { registerInstances } from './instance-routes.ts';
@@ -8,6 +9,7 @@ import { registerClusters } from './routes.ts';
 
 export const clustersFeature: Feature = (app, deps) => {
   registerClusters(app, deps);
+  registerDetails(app, deps);
   registerMembers(app, deps);
   registerInstances(app, deps);
   registerInstanceDetails(app, deps);

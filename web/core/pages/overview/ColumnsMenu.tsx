@@ -1,10 +1,11 @@
+import { clientOf } from '~domain/text/shell.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { versionsDiffer } from '../../../lib/status/member-version.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Checkbox } from '../../../ui/Field.tsx';
 import { Popover } from '../../../ui/Popover.tsx';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
-import { COLUMNS, type Column } from '../../url/overview.ts';
+import { CLI_COLUMNS, COLUMNS, type Column } from '../../url/overview.ts';
 import { MEMBER_COLUMN_DEFS } from './member-columns.tsx';
 import { COLUMN_SOURCES, emptyColumns, pollOf } from './member-empty-columns.ts';
 
@@ -57,13 +58,14 @@ export function ColumnsMenu({ snapshot, columns, onChange, nowMs }: ColumnsMenuP
             ))}
           </div>
         )}
-        <Button
-          look="link"
-          onClick={() => onChange(null)}
-          className="mt-1 w-full border-t border-line px-2.5 pt-2 pb-1 text-left"
-        >
-          Reset columns
-        </Button>
+        <div className="mt-1 flex flex-wrap justify-between gap-x-4 border-t border-line px-2.5 pt-2 pb-1">
+          <Button look="link" onClick={() => onChange(null)}>
+            Reset columns
+          </Button>
+          <Button look="link" onClick={() => onChange(CLI_COLUMNS)}>
+            Match <code className="font-mono text-sm">{clientOf(snapshot.cluster.product)} cluster list</code>
+          </Button>
+        </div>
       </Popover>
     </>
   );

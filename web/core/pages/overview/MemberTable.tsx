@@ -52,7 +52,7 @@ export function MemberTable({ snapshot, members, changes, columns, sort, onSort,
       rows={rows}
       keyOf={nameOf}
       columns={columns}
-      columnDefs={columnDefsFor(rows)}
+      columnDefs={columnDefsFor(rows, columns)}
       head="name"
       nowMs={nowMs}
       rowClassName={rowClassOf}

@@ -1,4 +1,5 @@
-import { lazy } from 'react';
+import { lazy, useRef } from 'react';
+import { Link, useSearchParams } from 'react-router';
 import { isReadingFresh } from '~domain/freshness.ts';
 import { reportedStatusOf, probeStatusOf, productName } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
@@ -11,10 +12,12 @@ import type { PollTopic } from '../../../lib/status/poll-messages.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Choice } from '../../../ui/Choice.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
+import { USUAL_WIDTH_REM } from '../../../ui/LongTable.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { Popover } from '../../../ui/Popover.tsx';
 import { Suspense } from '../../../ui/Suspense.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { useWidthRem } from '../../../ui/useWidthRem.ts';
 import { RowTools } from '../../components/slots.tsx';
 import { TextFilter } from '../../components/TextFilter.tsx';
 import { FILTER } from '../../url/filters.ts';
@@ -25,10 +28,12 @@ import {
   COLUMNS,
   type Column,
   DEFAULT_COLUMNS,
+  DETAILS,
   VISIBLE_COLUMNS,
   SORT,
 } from '../../url/overview.ts';
-import { useParam } from '../../url/param.ts';
+import { useParam, withParam } from '../../url/param.ts';
+import { hasRoomForUrl } from './member-columns.tsx';
 import { COLUMN_SOURCES, emptyColumns, pollOf } from './member-empty-columns.ts';
 import { visibleMembers } from './member-rows.ts';
 import { MemberTable } from './MemberTable.tsx';
@@ -56,18 +61,24 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
   const [chosenArrangement, setArrangement] = useParam(ARRANGEMENT);
   const standalone = isStandalone(snapshot);
   const empty = emptyColumns(snapshot);
-  const columns = (chosenColumns ?? DEFAULT_COLUMNS.filter((column) => !empty.includes(column))).filter(
+  const ruler = useRef<HTMLDivElement>(null);
+  const widthRem = useWidthRem(ruler, USUAL_WIDTH_REM);
+  const withVersion = (list: readonly Column[]): readonly Column[] =>
+    versionsDiffer(snapshot)
+      ? COLUMNS.filter((column) => column === 'version' || list.includes(column))
+      : list;
+  const wanted = (chosenColumns ?? DEFAULT_COLUMNS.filter((column) => !empty.includes(column))).filter(
     (column) => !standalone || !CLUSTER_COLUMNS.has(column),
   );
-  const shownColumns = versionsDiffer(snapshot)
-    ? COLUMNS.filter((column) => column === 'version' || columns.includes(column))
-    : columns;
+  const addsUrl = chosenColumns === null && hasRoomForUrl(snapshot, withVersion(wanted), widthRem);
+  const columns: readonly Column[] = addsUrl ? [...wanted, 'url'] : wanted;
+  const shownColumns = withVersion(columns);
   const arrangement = standalone ? 'table' : chosenArrangement;
   const members = visibleMembers(snapshot, filter, sort, nowMs);
   const all = snapshot.members.length;
   const count = members.length === all ? String(all) : `${members.length} of ${all}`;
   const tools = (
-    <div className="member-tools order-last flex min-w-0 flex-1 items-center justify-end gap-x-2 text-soft">
+    <div className="member-tools flex min-w-0 flex-1 items-center justify-end gap-x-2 text-soft">
       <TextFilter
         label="Filter members"
         text={filter.text}
@@ -126,11 +137,13 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
       count={standalone ? 'standalone' : count}
       tools={
         <>
-          {!standalone && tools}
           <Versions snapshot={snapshot} />
+          <DetailsLink />
+          {!standalone && tools}
         </>
       }
     >
+      <div ref={ruler} />
       {members.length === 0 ? (
         <EmptyState
           title="No matching members."
@@ -167,6 +180,22 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
   );
 }
 
+function DetailsLink() {
+  const [params] = useSearchParams();
+  return (
+    <Link
+      to={{ search: withParam(params, DETAILS, 'cluster').toString() }}
+      replace
+      preventScrollReset
+      aria-label="Cluster details"
+      className="text-sm leading-6 text-accent hover:underline"
+    >
+      <span className="max-md:hidden">Cluster details</span>
+      <span className="md:hidden">Details</span>
+    </Link>
+  );
+}
+
 /** The product and its versions, which differ during an upgrade. */
 function Versions({ snapshot }: { snapshot: ClusterSnapshot }) {
   const { cluster, members } = snapshot;
@@ -187,6 +216,7 @@ const CLUSTER_COLUMNS: ReadonlySet<Column> = new Set([
   'failure-domain',
   'groups',
   'description',
+  'message',
 ]);
 
 const ARRANGEMENT_LABELS = { table: 'Table', domains: 'Failure domains', groups: 'Groups' } as const;

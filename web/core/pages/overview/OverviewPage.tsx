@@ -1,10 +1,12 @@
 import { lazy } from 'react';
 import { Link, useParams } from 'react-router';
 import { isStandalone } from '~domain/members/standalone.ts';
-import { Suspense } from '../../../ui/Suspense.tsx';
+import { Suspense, useHydrating } from '../../../ui/Suspense.tsx';
 import { Band } from '../../components/band/Band.tsx';
 import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
 import { useDashboard } from '../../components/useDashboard.ts';
+import { DETAILS } from '../../url/overview.ts';
+import { useParam } from '../../url/param.ts';
 import { usePaths } from '../../url/paths.ts';
 import { ActivityPanel } from './ActivityPanel.tsx';
 import { MembersPanel } from './MembersPanel.tsx';
@@ -23,6 +25,9 @@ const ChangedCertificate = lazy(async () => ({
 const RecentIncidents = lazy(async () => ({
   default: (await import('./RecentIncidents.tsx')).RecentIncidents,
 }));
+const ClusterDetails = lazy(async () => ({
+  default: (await import('./details/ClusterDetails.tsx')).ClusterDetails,
+}));
 const ServicesPanel = lazy(async () => ({ default: (await import('./ServicesPanel.tsx')).ServicesPanel }));
 const OperationsAndWarnings = lazy(async () => ({
   default: (await import('./OperationsAndWarnings.tsx')).OperationsAndWarnings,
@@ -35,6 +40,9 @@ const MIN_SERVICES_VERSION = 6;
 export function OverviewPage() {
   const { cluster = '' } = useParams();
   const paths = usePaths();
+  const [details, setDetails] = useParam(DETAILS);
+  // The server cannot render a dialog.
+  const showsDetails = !useHydrating() && details === 'cluster';
   const board = useDashboard(cluster);
   const { view, verdict, briefing, nowMs } = board;
   const { snapshot, changes, moment } = view;
@@ -86,6 +94,11 @@ export function OverviewPage() {
             </Suspense>
           </div>
         </>
+      )}
+      {showsDetails && (
+        <Suspense>
+          <ClusterDetails snapshot={snapshot} nowMs={nowMs} onClose={() => setDetails('none')} />
+        </Suspense>
       )}
     </main>
   );

@@ -3,7 +3,10 @@ import { Link, useParams } from 'react-router';
 import { databaseRole } from '~domain/database/roles.ts';
 import { type StatusShapeKind, formatLatency, isWaiting } from '~domain/members/member-status.ts';
 import { describeTrendPeriod } from '~domain/trend-ranges.ts';
+import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { versionOf, versionsDiffer } from '../../../lib/status/member-version.ts';
+import { textWidthRem } from '../../../lib/text/short-names.ts';
+import { minWidthRem } from '../../../ui/name-columns.ts';
 import { Suspense } from '../../../ui/Suspense.tsx';
 import type { TableColumn } from '../../../ui/TableRow.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
@@ -11,7 +14,8 @@ import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
 import { ElapsedTime } from '../../components/time/Timestamp.tsx';
 import type { Column } from '../../url/overview.ts';
 import { usePaths } from '../../url/paths.ts';
-import { type MemberRow, otherRoles } from './member-rows.ts';
+import { messageOf, unusualMessageOf } from './member-message.ts';
+import type { MemberRow } from './member-rows.ts';
 import { instancesCell, loadCell, memoryCell, storageCell, uptimeCell } from './metric-cells.tsx';
 
 const StatusStrip = lazy(async () => ({ default: (await import('./member-strip-cell.tsx')).StatusStrip }));
@@ -41,7 +45,7 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
     label: 'Status',
     track: 'minmax(9.5rem,.5fr)',
     narrow: 'max-md:order-2',
-    cell: statusCell,
+    cell: statusAndMessageCell,
   },
   seen: {
     label: 'Reachable',
@@ -94,9 +98,9 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
     cell: historyCell,
   },
   roles: {
-    label: 'Other roles',
-    track: 'minmax(7rem,.9fr)',
-    cell: ({ member }) => textCell(otherRoles(member)),
+    label: 'Roles',
+    track: 'minmax(10.5rem,1.2fr)',
+    cell: ({ member }) => textCell(member.roles),
   },
   'failure-domain': {
     label: 'Failure domain',
@@ -115,23 +119,73 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
     cell: ({ member }) => textCell([member.description]),
   },
   url: { label: 'URL', track: 'minmax(12rem,1.2fr)', cell: ({ member }) => textCell([member.url]) },
+  message: {
+    label: 'Message',
+    track: 'minmax(12rem,1.6fr)',
+    narrow: 'max-md:order-8 max-md:w-full max-md:text-sm',
+    cell: (row) => wrappedCell(messageOf(row)),
+  },
 };
 
+const WIDE_STATUS_TRACK = 'minmax(13rem,1.2fr)';
+const OWN_HOST_LABEL_REM = 5.25;
+
+const widestRem = (texts: readonly string[]): number =>
+  texts.reduce((widest, text) => Math.max(widest, textWidthRem(text)), 0);
+
+/** A long URL gets no more than this, so that the other columns stay in view. */
+const MAX_URL_REM = 24;
+
+const urlRemOf = ({ members }: ClusterSnapshot): number =>
+  Math.min(Math.ceil(widestRem(members.map(({ url }) => url))), MAX_URL_REM);
+
+/**
+ * Whether the URLs fit beside `columns` and the whole names. It assumes the wide Status column, so that the URLs do
+ * not vanish when a member fails.
+ */
+export function hasRoomForUrl(
+  snapshot: ClusterSnapshot,
+  columns: readonly Column[],
+  tableRem: number,
+): boolean {
+  const { members, cluster } = snapshot;
+  const nameRem = widestRem(members.map(({ server_name }) => server_name));
+  const tracks: Partial<Record<Column, string>> = {
+    name: `${Math.max(4, nameRem + (cluster.ownHost ? OWN_HOST_LABEL_REM : 0))}rem`,
+    status: WIDE_STATUS_TRACK,
+    url: `${urlRemOf(snapshot)}rem`,
+  };
+  const sized = [...columns, 'url' as const].map((column) => ({
+    track: tracks[column] ?? MEMBER_COLUMN_DEFS[column].track,
+  }));
+  return minWidthRem(sized) <= tableRem;
+}
+
 /** Widens the columns in which some row has more to say than usual. */
-export function columnDefsFor(rows: readonly MemberRow[]): ColumnDefs {
-  const { name, status, seen, version, history } = MEMBER_COLUMN_DEFS;
+export function columnDefsFor(rows: readonly MemberRow[], columns: readonly Column[]): ColumnDefs {
+  const { name, status, seen, version, history, url } = MEMBER_COLUMN_DEFS;
   const snapshot = rows[0]?.snapshot;
   const period = snapshot ? describeTrendPeriod(snapshot.recording.firstMs, snapshot.observedAtMs) : '24 h';
-  const hasNote = rows.some(({ conclusion }) => conclusion.note !== null);
+  const hasMessageColumn = columns.includes('message');
+  const hasNote = rows.some(
+    (row) => row.conclusion.note !== null || (!hasMessageColumn && unusualMessageOf(row) !== ''),
+  );
   return {
     ...MEMBER_COLUMN_DEFS,
-    name: rows.some(({ hostsRollcall }) => hostsRollcall) ? { ...name, besideNameRem: 5.25 } : name,
+    name: rows.some(({ hostsRollcall }) => hostsRollcall)
+      ? { ...name, besideNameRem: OWN_HOST_LABEL_REM }
+      : name,
     version:
       snapshot && versionsDiffer(snapshot)
         ? { ...version, narrow: 'max-md:order-1 max-md:text-sm' }
         : version,
     history: { ...history, label: `Last ${period}` },
-    status: hasNote ? { ...status, track: 'minmax(13rem,1.2fr)' } : status,
+    status: {
+      ...status,
+      ...(hasNote && { track: WIDE_STATUS_TRACK }),
+      ...(hasMessageColumn && { cell: statusCell }),
+    },
+    url: snapshot ? { ...url, track: `${Math.max(4, urlRemOf(snapshot))}rem` } : url,
     seen: rows.every(showsOnlyLatency) ? seen : { ...seen, track: 'minmax(7.5rem,12rem)' },
   };
 }
@@ -157,6 +211,10 @@ function textCell(items: readonly string[]): ReactNode {
   return text === '' ? <span className="text-faint">–</span> : <UntrustedText text={text} />;
 }
 
+const wrappedCell = (text: string): ReactNode => (
+  <span className="line-clamp-3 whitespace-normal wrap-anywhere">{textCell([text])}</span>
+);
+
 function historyCell(row: MemberRow, nowMs: number): ReactNode {
   if (row.history === undefined) return null;
   if (row.history === null)
@@ -177,6 +235,16 @@ function statusCell({ conclusion: { shape, word, since, note } }: MemberRow, now
     <StatusLabel shape={shape} word={word} strong={shape !== 'online' && shape !== 'unknown'}>
       {note === null ? since && <ElapsedTime since={since} nowMs={nowMs} /> : <UntrustedText text={note} />}
     </StatusLabel>
+  );
+}
+
+function statusAndMessageCell(row: MemberRow, nowMs: number): ReactNode {
+  const message = unusualMessageOf(row);
+  return (
+    <>
+      {statusCell(row, nowMs)}
+      {message !== '' && <div className="pl-5 text-sm text-soft max-md:max-w-44">{wrappedCell(message)}</div>}
+    </>
   );
 }
 

@@ -4,6 +4,7 @@ import { databaseRole } from '~domain/database/roles.ts';
 import { type MemberConclusion, conclusionOf } from '~domain/members/conclusion.ts';
 import { isWaiting, reportedStatusOf, probeStatusOf, memberSeverity } from '~domain/members/member-status.ts';
 import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
+import { plainMessage } from '~domain/text/plain-message.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import type { ClusterSnapshot, Member, SnapshotFrame } from '~wire/snapshot.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../../lib/rows.ts';
@@ -49,17 +50,6 @@ export function isUnreachable(member: Member, frame: SnapshotFrame, nowMs: numbe
   return state !== 'answering' && reportedStatusOf(member, frame, nowMs).shape === 'offline';
 }
 
-/** Roles that the Database column already covers. */
-const DATABASE_ROLES: ReadonlySet<string> = new Set([
-  'database',
-  'database-leader',
-  'database-voter',
-  'database-standby',
-]);
-
-export const otherRoles = (member: Member): string[] =>
-  member.roles.filter((role) => !DATABASE_ROLES.has(role));
-
 const PROBE_STATES: ReadonlySet<string> = new Set(['silent', 'wrong', 'waiting']);
 
 /**
@@ -86,6 +76,7 @@ const searchFieldsOf = (member: Member): string[] => [
   member.server_name,
   member.status,
   member.message,
+  plainMessage(member.message),
   member.url,
   member.architecture,
   member.failure_domain,
@@ -113,7 +104,7 @@ const SORT_KEYS: Readonly<Record<Exclude<Column, 'status'>, (member: Member) => 
   instances: ({ vitals }) =>
     (vitals.instances?.unknown ?? 0) > 0 ? null : (vitals.instances?.running ?? null),
   uptime: ({ vitals }) => vitals.uptimeS,
-  roles: (member) => otherRoles(member).join(', '),
+  roles: (member) => member.roles.join(', '),
   'failure-domain': (member) => member.failure_domain,
   groups: (member) => member.groups.toSorted(compareNatural).join(', '),
   version: (member) => versionOf(member) ?? '',
@@ -122,6 +113,7 @@ const SORT_KEYS: Readonly<Record<Exclude<Column, 'status'>, (member: Member) => 
   architecture: (member) => member.architecture,
   description: (member) => member.description,
   url: (member) => member.url,
+  message: (member) => plainMessage(member.message),
 };
 
 /** Ties are sorted by name. */

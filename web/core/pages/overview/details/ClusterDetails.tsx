@@ -1,0 +1,78 @@
+import { useQuery } from '@tanstack/react-query';
+import { productName } from '~domain/members/member-status.ts';
+import { isStandalone } from '~domain/members/standalone.ts';
+import type { ClusterIdentity, ClusterSnapshot } from '~wire/snapshot.ts';
+import { describeVersions } from '../../../../lib/status/member-version.ts';
+import { formatFull } from '../../../../lib/time/instant.ts';
+import { Modal } from '../../../../ui/Modal.tsx';
+import { thresholdsQuery } from '../../../api/cluster-details.ts';
+import { FactList, TextFact } from '../../../components/FactList.tsx';
+import { useAt } from '../../../url/at.tsx';
+import { useZone } from '../../../url/display.tsx';
+import {
+  describeHealing,
+  describeLeader,
+  describeOfflineThreshold,
+  describeResponder,
+} from './cluster-facts.ts';
+import { MemberConfig } from './MemberConfig.tsx';
+
+type ClusterDetailsProps = { snapshot: ClusterSnapshot; nowMs: number; onClose(): void };
+
+/** The cluster object of the API, and the other facts that belong to no single member. */
+export function ClusterDetails({ snapshot, nowMs, onClose }: ClusterDetailsProps) {
+  const at = useAt();
+  const zone = useZone();
+  const { cluster, members, certificates } = snapshot;
+  const standalone = members.length === 0 ? cluster.clustered === false : isStandalone(snapshot);
+  const expiresAtMs = certificates.serverNotAfterMs;
+  const reported = cluster.product && `${productName(cluster)} ${cluster.serverVersion ?? ''}`;
+  return (
+    <Modal label="Cluster details" onClose={onClose}>
+      <div
+        data-modal="wide"
+        role="group"
+        aria-label="Cluster facts"
+        tabIndex={0}
+        className="overflow-y-auto wrap-anywhere -outline-offset-2"
+      >
+        <FactList>
+          {/* The dialog covers the banner that names the selected time. */}
+          {at !== 'live' && <TextFact label="As of" text={formatFull(at, zone)} />}
+          <TextFact label="Version" text={describeVersions(snapshot, members) ?? reported} />
+          <TextFact
+            label="Clustering"
+            text={cluster.clustered === null ? null : standalone ? 'Not enabled' : 'Enabled'}
+          />
+          {!standalone && <TextFact label="Reported by" text={describeResponder(snapshot, nowMs)} />}
+          {!standalone && <TextFact label="Leader" text={describeLeader(snapshot, nowMs)} />}
+          <TextFact
+            label="Cluster certificate"
+            text={
+              expiresAtMs === null
+                ? null
+                : `${expiresAtMs > nowMs ? 'Expires' : 'Expired'} ${formatFull(expiresAtMs, zone)}`
+            }
+          />
+          {!standalone && <ThresholdFacts cluster={cluster} />}
+        </FactList>
+        <MemberConfig cluster={cluster} isStandalone={standalone} nowMs={nowMs} />
+      </div>
+    </Modal>
+  );
+}
+
+function ThresholdFacts({ cluster }: { cluster: ClusterIdentity }) {
+  const { data, error } = useQuery(thresholdsQuery(cluster.key, useAt()));
+  const thresholds = error === null ? data : undefined;
+  const missing = error === null ? 'Loading…' : `Failed to load: ${error.message}`;
+  return (
+    <>
+      <TextFact
+        label="Offline threshold"
+        text={thresholds ? describeOfflineThreshold(thresholds, cluster) : missing}
+      />
+      <TextFact label="Healing" text={thresholds ? describeHealing(thresholds, cluster) : missing} />
+    </>
+  );
+}

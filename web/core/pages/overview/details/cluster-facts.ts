@@ -1,0 +1,50 @@
+/** Words the facts about a cluster that can be unknown, out of date or taken from another source. */
+
+import { isFresh } from '~domain/freshness.ts';
+import { canHeal } from '~domain/server-behavior.ts';
+import { formatPreciseDuration } from '~domain/text/duration.ts';
+import type { ClusterThresholds } from '~wire/cluster-details.ts';
+import type { ClusterIdentity, ClusterSnapshot } from '~wire/snapshot.ts';
+import { isUnreachable } from '../member-rows.ts';
+
+const CONFIGURED = 'according to Rollcall’s configuration';
+const UNREADABLE = 'Rollcall cannot read this setting';
+
+const lastKnown = (text: string): string => `Unknown, last known: ${text}`;
+
+export function describeResponder(snapshot: ClusterSnapshot, nowMs: number): string | null {
+  const name = snapshot.cluster.answeringMember;
+  return name === null || isFresh(snapshot.parts.members, snapshot, nowMs) ? name : lastKnown(name);
+}
+
+/** The list keeps naming a dead leader until the election has ended. */
+export function describeLeader(snapshot: ClusterSnapshot, nowMs: number): string | null {
+  const name = snapshot.leadership?.member;
+  if (name === undefined) return null;
+  const leader = snapshot.members.find(({ server_name }) => server_name === name);
+  const isCurrent =
+    leader !== undefined &&
+    leader.roles.includes('database-leader') &&
+    isFresh(snapshot.parts.members, snapshot, nowMs) &&
+    !isUnreachable(leader, snapshot, nowMs);
+  return isCurrent ? name : lastKnown(name);
+}
+
+const asRead = (text: string, { failingSinceMs }: ClusterThresholds): string =>
+  failingSinceMs === null ? text : lastKnown(text);
+
+export function describeOfflineThreshold(thresholds: ClusterThresholds, cluster: ClusterIdentity): string {
+  if (thresholds.offlineThresholdMs !== null)
+    return asRead(formatPreciseDuration(thresholds.offlineThresholdMs), thresholds);
+  // The snapshot's value can also be a reading from before a restart, so its source is not named.
+  return cluster.offlineThresholdMs === undefined
+    ? UNREADABLE
+    : `${UNREADABLE}, and assumes ${formatPreciseDuration(cluster.offlineThresholdMs)}`;
+}
+
+export function describeHealing(thresholds: ClusterThresholds, cluster: ClusterIdentity): string {
+  const { healingThresholdMs: ms, configuredHealing } = thresholds;
+  if (!canHeal(cluster)) return 'Not supported by this server';
+  if (ms !== null) return asRead(ms === 0 ? 'Off' : `On, after ${formatPreciseDuration(ms)}`, thresholds);
+  return configuredHealing === null ? UNREADABLE : `${configuredHealing ? 'On' : 'Off'}, ${CONFIGURED}`;
+}
