@@ -23,10 +23,10 @@ const isDenied = (poll: QuietPoll, { cluster, trust }: ClusterSnapshot): boolean
 
 /** A daemon holds back its metrics until it has started its instances, which includes each `boot.autostart.delay`. */
 const isStartingInstances = (name: string, { members }: ClusterSnapshot): boolean =>
-  members.some(
-    ({ server_name, disruption }) =>
-      server_name === name && disruption?.phase === 'starting' && disruption.quietAtMs !== null,
-  );
+  members.some(({ server_name, disruption }) => {
+    const { phase, quietAtMs, outage } = disruption ?? {};
+    return server_name === name && phase === 'starting' && quietAtMs !== null && outage?.rebooted === true;
+  });
 
 type Details = Pick<MemberDetails, 'unreadPools'>;
 

@@ -309,8 +309,7 @@ describe('the workload of a member', () => {
   });
 
   describe('with a warning about a failed start', () => {
-    function failToStart(fields: Partial<Warning>, ageMs = 0): Scenario {
-      const s = begin();
+    function failToStart(fields: Partial<Warning>, ageMs = 0, s = begin()): Scenario {
       powerOff(s);
       boot(s);
       start(s, 'db');
@@ -345,6 +344,18 @@ describe('the workload of a member', () => {
       const s = failToStart(fields, ageMs);
       expect(s.problems).toMatchObject([{ name: 'web', kind: 'not-restarted' }]);
       expect(s.problems[0]?.failedStart).toBeUndefined();
+    });
+
+    it('does not call the instance queued during the delay of another', () => {
+      const s = failToStart({}, 0, begin({ autostartDelayS: 120 }));
+      expect(recordOf(s, 'workload/node-2')?.params).toMatchObject({ pending: ['web'] });
+      expect(recordOf(s, 'workload/node-2')?.params.queuedBehind).toBeUndefined();
+    });
+
+    it('shortens a long error, and keeps its cause', () => {
+      const error = failToStart({ last_message: `${'step: '.repeat(900)}no space` }).problems[0]?.failedStart
+        ?.error;
+      expect(error).toMatch(/^.{200,292}no space$/);
     });
 
     it('reports nothing for an instance that runs', () => {

@@ -81,7 +81,7 @@ function workloadsOf(
   { instances }: InstanceFindingsDeps,
   awaited: readonly InstanceRecord[],
   observe: Observe,
-  { pools, observedAtMs }: ClusterSnapshot,
+  snapshot: ClusterSnapshot,
 ): Map<string, Workload> {
   const workloads = new Map<string, Workload>();
   for (const [member, records] of Map.groupBy(awaited, (record) => record.member)) {
@@ -97,12 +97,13 @@ function workloadsOf(
       awaitsStop: (record) => awaitsStop(record, observe(record)),
       queuedBehind(pending) {
         const hosted = instances.byMember().get(member) ?? [];
-        const delaying = delayingInstance(pending.map(instances.lastReading), hosted, outage, observedAtMs);
+        const host = snapshot.members.find(({ server_name }) => server_name === member);
+        const delaying = delayingInstance(pending.map(instances.lastReading), hosted, host, snapshot);
         return delaying && qualifiedName(delaying);
       },
       isLocal(record) {
         const rootPool = instances.lastReading(record)?.placement?.rootPool;
-        return pools.some(({ name, remote }) => name === rootPool && remote === false);
+        return snapshot.pools.some(({ name, remote }) => name === rootPool && remote === false);
       },
     });
     if (workload) workloads.set(member, workload);

@@ -124,12 +124,12 @@ function toInvestigate({ ended, instances }: Account): readonly AccountProblem[]
   return observed.every(isSameOutage) ? [crash] : [];
 }
 
-/** A stall, or the server's reason for a failed start, gives the operator something new to do. */
+/** A stall gives the operator something new to do, and so does the first error of a member's failed starts. */
 function stepIdOf(problem: AccountProblem): string {
   const { key, subject, params } = problem;
   if (needsRestore(problem)) return `restore/${subject.member ?? ''}`;
   if (params.isStalled) return `${key}/stalled`;
-  return params.startError ? `${key}/failed-start` : key;
+  return params.startError ? `failed-start/${subject.member ?? ''}` : key;
 }
 
 /** Returns a step for each problem that has one, most urgent first. */

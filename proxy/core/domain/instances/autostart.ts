@@ -1,16 +1,20 @@
 /** Finds out why a member that has booted has not started an instance. See `instancesStart` in lxd/instances.go. */
 
-import type { Outage } from '../../wire/disruption.ts';
 import type { InstanceProblem } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
-import type { Member } from '../../wire/snapshot.ts';
+import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { Warning } from '../../wire/warning.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
+import { abridge } from '../text/abridge.ts';
+import { missingResource } from './instance-problems.ts';
 import { isRunningStatus } from './instance.ts';
 
 /** LXD 6 has reworded the type. See `InstanceAutostartFailure` in lxd/db/warningtype/warning_type.go. */
 const AUTOSTART_FAILURE = /^Failed (?:to autostart|autostarting) instance$/;
+
+/** A message quotes up to three errors, and Discord allows 2,000 characters. */
+const MAX_ERROR_CHARS = 300;
 
 const isAbout = ({ type, project, entity_url, location }: Warning, instance: Instance): boolean =>
   AUTOSTART_FAILURE.test(type) &&
@@ -33,7 +37,10 @@ export function failedStartOf(
 ): InstanceProblem['failedStart'] {
   const warning = warnings.find((each) => isAbout(each, instance));
   const found = warning
-    ? { atMs: warning.lastSeenAtMs ?? 0, error: warning.last_message.replaceAll(/\s+/g, ' ').trim() }
+    ? {
+        atMs: warning.lastSeenAtMs ?? 0,
+        error: abridge(warning.last_message.replaceAll(/\s+/g, ' ').trim(), MAX_ERROR_CHARS),
+      }
     : known;
   const earliestMs = Math.max(
     Math.min(lastRunningAtMs, since.afterMs ?? since.atMs),
@@ -47,14 +54,20 @@ export function failedStartOf(
 export function delayingInstance(
   pending: readonly (MonitoredInstance | undefined)[],
   hosted: readonly Instance[],
-  outage: Outage | undefined,
-  nowMs: number,
+  host: Member | undefined,
+  { warnings, observedAtMs: nowMs }: ClusterSnapshot,
 ): Instance | undefined {
-  const willStart = pending.every((each) => each?.status === 'Stopped' && !each.placement?.noAutostart);
-  if (!willStart || !outage?.restarted) return undefined;
-  return hosted.find(({ status, lastUsedAtMs, autostartDelayS }) => {
+  const outage = host?.disruption?.outage;
+  if (!outage?.restarted) return undefined;
+  const willStart = (instance: MonitoredInstance | undefined): boolean =>
+    instance?.status === 'Stopped' &&
+    !instance.placement?.noAutostart &&
+    missingResource(instance, host) === undefined &&
+    failedStartOf(outage, undefined, { instance, host, warnings }) === undefined;
+  const delaying = hosted.find(({ status, lastUsedAtMs, autostartDelayS }) => {
     if (!isRunningStatus(status) || lastUsedAtMs === null || autostartDelayS === undefined) return false;
     const nextStartAtMs = lastUsedAtMs + autostartDelayS * 1000 + GRACE_MS.lateEvent;
     return lastUsedAtMs > outage.since.atMs && nowMs < nextStartAtMs;
   });
+  return delaying && pending.every(willStart) ? delaying : undefined;
 }
