@@ -31,7 +31,8 @@ test('adds the URL where there is room, unless the user chose the columns', asyn
   await expect(headers).toHaveText([
     'Name',
     'Status',
-    'Roles',
+    'Database',
+    'Other roles',
     'Failure domain',
     'Architecture',
     'Description',
@@ -39,7 +40,7 @@ test('adds the URL where there is room, unless the user chose the columns', asyn
     'Message',
   ]);
   await expect(board.cell('node-1', 'Message')).toHaveText('Fully operational');
-  await expect(board.table).toContainText('database-leader');
+  await expect(board.table).toContainText('leader');
   await page.setViewportSize({ width: 1440, height: 900 });
   await board.open('/clusters/prod?columns=name,status');
   await expect(headers).toHaveText(['Name', 'Status']);

@@ -38,10 +38,11 @@ export const DEFAULT_COLUMNS: readonly Column[] = [
   'history',
 ];
 
-/** The columns of `lxc cluster list` and `incus cluster list`. */
+/** The columns of `lxc cluster list` and `incus cluster list`, whose roles take two columns here. */
 export const CLI_COLUMNS: readonly Column[] = [
   'name',
   'status',
+  'database',
   'roles',
   'failure-domain',
   'architecture',

@@ -138,7 +138,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
       tools={
         <>
           <Versions snapshot={snapshot} />
-          <DetailsLink />
+          <DetailsLink isFiltered={filter.text !== ''} />
           {!standalone && tools}
         </>
       }
@@ -180,7 +180,8 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
   );
 }
 
-function DetailsLink() {
+/** On a phone, the filter needs the link's room while it is in use. */
+function DetailsLink({ isFiltered }: { isFiltered: boolean }) {
   const [params] = useSearchParams();
   return (
     <Link
@@ -188,7 +189,7 @@ function DetailsLink() {
       replace
       preventScrollReset
       aria-label="Cluster details"
-      className="text-sm leading-6 text-accent hover:underline"
+      className={`text-sm leading-6 text-accent hover:underline max-sm:[header:has(input[type=search]:focus)_&]:hidden ${isFiltered ? 'max-sm:hidden' : ''}`}
     >
       <span className="max-md:hidden">Cluster details</span>
       <span className="md:hidden">Details</span>

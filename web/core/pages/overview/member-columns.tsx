@@ -2,6 +2,7 @@ import { type ReactNode, lazy } from 'react';
 import { Link, useParams } from 'react-router';
 import { databaseRole } from '~domain/database/roles.ts';
 import { type StatusShapeKind, formatLatency, isWaiting } from '~domain/members/member-status.ts';
+import { abridge } from '~domain/text/abridge.ts';
 import { describeTrendPeriod } from '~domain/trend-ranges.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { versionOf, versionsDiffer } from '../../../lib/status/member-version.ts';
@@ -15,7 +16,7 @@ import { ElapsedTime } from '../../components/time/Timestamp.tsx';
 import type { Column } from '../../url/overview.ts';
 import { usePaths } from '../../url/paths.ts';
 import { messageOf, unusualMessageOf } from './member-message.ts';
-import type { MemberRow } from './member-rows.ts';
+import { type MemberRow, otherRoles } from './member-rows.ts';
 import { instancesCell, loadCell, memoryCell, storageCell, uptimeCell } from './metric-cells.tsx';
 
 const StatusStrip = lazy(async () => ({ default: (await import('./member-strip-cell.tsx')).StatusStrip }));
@@ -98,9 +99,9 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
     cell: historyCell,
   },
   roles: {
-    label: 'Roles',
+    label: 'Other roles',
     track: 'minmax(10.5rem,1.2fr)',
-    cell: ({ member }) => textCell(member.roles),
+    cell: ({ member }) => textCell(otherRoles(member)),
   },
   'failure-domain': {
     label: 'Failure domain',
@@ -211,8 +212,13 @@ function textCell(items: readonly string[]): ReactNode {
   return text === '' ? <span className="text-faint">–</span> : <UntrustedText text={text} />;
 }
 
+/** What three lines of the narrowest column hold. The member's page has the whole message. */
+const MAX_MESSAGE_CHARS = 75;
+
 const wrappedCell = (text: string): ReactNode => (
-  <span className="line-clamp-3 whitespace-normal wrap-anywhere">{textCell([text])}</span>
+  <span className="line-clamp-3 whitespace-normal wrap-anywhere">
+    {textCell([abridge(text, MAX_MESSAGE_CHARS)])}
+  </span>
 );
 
 function historyCell(row: MemberRow, nowMs: number): ReactNode {

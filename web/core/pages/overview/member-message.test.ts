@@ -40,6 +40,12 @@ it.each([
   expect(unusualMessageOf(rowOf(subject))).toBe(subject.message);
 });
 
+it('leaves the message of an outdated member to the Version column during an upgrade', () => {
+  const subject = blocked('x', OLDER, { upgrade: 'outdated' });
+  const members = [subject, member('y', { upgrade: 'waiting' })];
+  expect(unusualMessageOf(toRow(subject, snapshotOf({ members }), NOW_MS))).toBe('');
+});
+
 it('shows no message from an outdated member list', () => {
   const row = rowOf(blocked('x', OLDER), NOW_MS + TOO_OLD_MS);
   expect([messageOf(row), unusualMessageOf(row)]).toEqual(['', '']);

@@ -50,6 +50,17 @@ export function isUnreachable(member: Member, frame: SnapshotFrame, nowMs: numbe
   return state !== 'answering' && reportedStatusOf(member, frame, nowMs).shape === 'offline';
 }
 
+/** Roles that the Database column already covers. */
+const DATABASE_ROLES: ReadonlySet<string> = new Set([
+  'database',
+  'database-leader',
+  'database-voter',
+  'database-standby',
+]);
+
+export const otherRoles = (member: Member): string[] =>
+  member.roles.filter((role) => !DATABASE_ROLES.has(role));
+
 const PROBE_STATES: ReadonlySet<string> = new Set(['silent', 'wrong', 'waiting']);
 
 /**
@@ -104,7 +115,7 @@ const SORT_KEYS: Readonly<Record<Exclude<Column, 'status'>, (member: Member) => 
   instances: ({ vitals }) =>
     (vitals.instances?.unknown ?? 0) > 0 ? null : (vitals.instances?.running ?? null),
   uptime: ({ vitals }) => vitals.uptimeS,
-  roles: (member) => member.roles.join(', '),
+  roles: (member) => otherRoles(member).join(', '),
   'failure-domain': (member) => member.failure_domain,
   groups: (member) => member.groups.toSorted(compareNatural).join(', '),
   version: (member) => versionOf(member) ?? '',
