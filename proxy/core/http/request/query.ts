@@ -36,10 +36,11 @@ export const rejectUnknownParams =
     const given = typeof query === 'object' && query !== null ? Object.keys(query) : [];
     const unknown = given.find((name) => !Object.hasOwn(shape, name));
     if (unknown === undefined) return undefined;
+    const known = Object.keys(shape);
     const error = apiError(
       'unknown-parameter',
       `Unknown query parameter ${quoted(unknown)}.`,
-      `Use ${Object.keys(shape).join(', ')}.`,
+      known.length === 0 ? 'Remove it. This route has no parameters.' : `Use ${known.join(', ')}.`,
     );
     return sendError(request, reply, 400, error);
   };

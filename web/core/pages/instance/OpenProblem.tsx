@@ -5,6 +5,7 @@ import { instanceError, openRecordOf } from '~domain/problems/kinds/instances.ts
 import { formatDuration } from '~domain/text/duration.ts';
 import type { InstanceProblem, InstanceRef } from '~wire/instance-problem.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
+import { focusMain } from '../../../lib/focus-main.ts';
 import { formatBetween, formatInstant } from '../../../lib/time/instant.ts';
 import { Failure } from '../../../ui/Failure.tsx';
 import { GatedButton } from '../../../ui/GatedButton.tsx';
@@ -60,7 +61,8 @@ export function DismissButton({ cluster, problem, what = 'problem', isOperator }
         look="tool"
         disabledReason={isOperator ? null : 'Only operators can dismiss problems.'}
         disabled={dismissal.isPending || dismissal.isSuccess}
-        onClick={() => dismissal.mutate()}
+        // The button disappears with its problem.
+        onClick={() => dismissal.mutate(undefined, { onSuccess: () => focusMain({ preventScroll: true }) })}
       >
         {what === 'problem' ? 'Dismiss' : 'Dismiss notice'}
       </GatedButton>

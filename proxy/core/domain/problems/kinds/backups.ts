@@ -20,5 +20,5 @@ export const backupFailed: ProblemKind = {
       ? `A backup of ${names[0]} failed: ${error}`
       : `Backups of ${nameList(names)} failed. The error for ${names[0]}: ${error}`;
   },
-  nextStep: () => "Back it up again, or dismiss the notice on the instance's page.",
+  nextStep: () => 'Back it up again, or dismiss the notice.',
 };
