@@ -25,6 +25,8 @@ const InstancePlacement = z.object({
   evacuate: optionalText,
   /** `boot.autostart` is false, as opposed to unset. */
   noAutostart: z.exactOptional(z.literal(true)),
+  /** `boot.autostart.priority` or `boot.autostart.delay` is set. */
+  hasBootOrder: z.exactOptional(z.literal(true)),
   /** `security.protection.start` is true. */
   startProtected: z.exactOptional(z.literal(true)),
   clusterGroup: optionalText,

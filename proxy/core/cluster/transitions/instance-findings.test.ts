@@ -295,18 +295,24 @@ describe('the workload of a member', () => {
   });
 
   it.each([
-    [{}, 'db'],
-    [{ placement: { rootPool: 'local', noAutostart: true } } as const, undefined],
-  ])('calls an instance with %j queued behind %s while that delay lasts', (fields, expected) => {
-    const s = begin({ autostartDelayS: 120 }, fields);
-    powerOff(s);
-    boot(s);
-    start(s, 'db');
-    wait(s, 110 * SECOND);
-    expect(recordOf(s, 'workload/node-2')?.params.queuedBehind).toBe(expected);
-    wait(s, 20 * SECOND);
-    expect(recordOf(s, 'workload/node-2')?.params.queuedBehind).toBeUndefined();
-  });
+    ['lxd', {}, 'db'],
+    ['lxd', { noAutostart: true }, undefined],
+    ['incus', {}, undefined],
+    ['incus', { hasBootOrder: true }, 'db'],
+  ] as const)(
+    'on %s, calls an instance with %j queued behind %s for its delay',
+    (product, fields, expected) => {
+      const s = begin({ autostartDelayS: 120 }, { placement: { rootPool: 'local', ...fields } });
+      s.product = product;
+      powerOff(s);
+      boot(s);
+      start(s, 'db');
+      wait(s, 110 * SECOND);
+      expect(recordOf(s, 'workload/node-2')?.params.queuedBehind).toBe(expected);
+      wait(s, 20 * SECOND);
+      expect(recordOf(s, 'workload/node-2')?.params.queuedBehind).toBeUndefined();
+    },
+  );
 
   describe('with a warning about a failed start', () => {
     function failToStart(fields: Partial<Warning>, ageMs = 0, s = begin()): Scenario {
@@ -347,7 +353,7 @@ describe('the workload of a member', () => {
     });
 
     it('does not call the instance queued during the delay of another', () => {
-      const s = failToStart({}, 0, begin({ autostartDelayS: 120 }));
+      const s = failToStart({}, 0, Object.assign(begin({ autostartDelayS: 120 }), { product: 'lxd' }));
       expect(recordOf(s, 'workload/node-2')?.params).toMatchObject({ pending: ['web'] });
       expect(recordOf(s, 'workload/node-2')?.params.queuedBehind).toBeUndefined();
     });

@@ -55,13 +55,15 @@ export function delayingInstance(
   pending: readonly (MonitoredInstance | undefined)[],
   hosted: readonly Instance[],
   host: Member | undefined,
-  { warnings, observedAtMs: nowMs }: ClusterSnapshot,
+  { cluster, warnings, observedAtMs: nowMs }: ClusterSnapshot,
 ): Instance | undefined {
   const outage = host?.disruption?.outage;
   if (!outage?.restarted) return undefined;
   const willStart = (instance: MonitoredInstance | undefined): boolean =>
     instance?.status === 'Stopped' &&
     !instance.placement?.noAutostart &&
+    // Incus 7 starts the others first. See `bulkStartInstances` in cmd/incusd/instances.go.
+    (cluster.product !== 'incus' || instance.placement?.hasBootOrder === true) &&
     missingResource(instance, host) === undefined &&
     failedStartOf(outage, undefined, { instance, host, warnings }) === undefined;
   const delaying = hosted.find(({ status, lastUsedAtMs, autostartDelayS }) => {

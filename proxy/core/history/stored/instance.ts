@@ -19,6 +19,7 @@ const StoredPlacement = z.object({
   devices: z.exactOptional(z.array(StoredDevice)),
   evacuate: optionalText,
   noAutostart: z.exactOptional(z.literal(true)),
+  hasBootOrder: z.exactOptional(z.literal(true)),
   startProtected: z.exactOptional(z.literal(true)),
   clusterGroup: optionalText,
   placementGroup: optionalText,

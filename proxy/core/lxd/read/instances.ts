@@ -81,6 +81,7 @@ const internPlacement = createInterner<InstancePlacement>();
 const Options = z.object({
   'boot.autostart': option,
   'boot.autostart.delay': option,
+  'boot.autostart.priority': option,
   'user.rollcall.watch': option,
   'limits.cpu': option,
   'limits.memory': option,
@@ -133,11 +134,13 @@ function placementOf(all: Device[], config: Options | null, clusterGroup: string
   if (root === undefined) return null;
   const others = all.filter((device) => device !== root && device.type !== 'none').map(placementDeviceOf);
   const [evacuate, placementGroup] = [config?.['cluster.evacuate'], config?.['placement.group']];
+  const hasBootOrder = Boolean(config?.['boot.autostart.priority'] || config?.['boot.autostart.delay']);
   return internPlacement({
     rootPool: root.pool,
     ...(others.length > 0 && { devices: others }),
     ...(evacuate && evacuate !== 'auto' && { evacuate }),
     ...(isFalse(config?.['boot.autostart'] ?? '') && { noAutostart: true }),
+    ...(hasBootOrder && { hasBootOrder }),
     ...(isTrue(config?.['security.protection.start'] ?? '') && { startProtected: true }),
     ...(clusterGroup && { clusterGroup }),
     ...(placementGroup && { placementGroup }),
