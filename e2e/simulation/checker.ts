@@ -45,7 +45,7 @@ export type CheckResult = {
   /** The chat messages of each incident, oldest first. */
   messages: Delivery[][];
   /** The changes of the truth and of Rollcall's statements, oldest first. */
-  timeline: { atMs: number; source: 'truth' | 'rollcall'; text: string }[];
+  timeline: { atMs: number; source: 'truth' | 'rollcall' | 'decision'; text: string }[];
   /** Everything that a person would read, as Markdown. */
   transcript?: string;
 };

@@ -9,13 +9,13 @@ import { systemFiles } from '../../proxy/core/config/files.ts';
 import { DEFAULT_FILE, parseConfig } from '../../proxy/core/config/parse-config.ts';
 import { formatProblem } from '../../proxy/core/config/problems.ts';
 import { openStore } from '../../proxy/core/history/open.ts';
-import { createLog } from '../../proxy/core/util/log.ts';
 import { VERSION } from '../../proxy/core/util/version.ts';
 import { type Random, seededRandom } from '../../proxy/sim/random.ts';
 import type { PemPair } from '../../proxy/sim/sim.ts';
 import { STUB_ENROLLER } from '../../proxy/testing/stub-enroller.ts';
-import { type Api, CHAT_CHANNEL, CLUSTER } from './checker.ts';
+import { type Api, CHAT_CHANNEL, CLUSTER, type CheckResult } from './checker.ts';
 import type { Scenario } from './scenario.ts';
+import { createTimelineLog } from './timeline-log.ts';
 
 /** `actions` must differ from `client`. Null disables actions. */
 export type Connection = {
@@ -34,6 +34,7 @@ export class Rollcall {
   #service: Service | null = null;
   /** True while a killed service closes. Its notifications must be discarded. */
   isBeingKilled = false;
+  readonly decisions: CheckResult['timeline'] = [];
 
   constructor(connection: Connection, webhookUrl: string, { seed, setup }: Scenario) {
     this.#config = configure(this.#directory, connection, webhookUrl, setup.runsOn);
@@ -61,7 +62,7 @@ export class Rollcall {
     const config = this.#config;
     this.#service = await serve({
       config,
-      log: createLog(config.logLevel, process.stderr),
+      log: createTimelineLog(config.logLevel, this.decisions),
       version: VERSION,
       staticDir: null,
       enrolling: STUB_ENROLLER,

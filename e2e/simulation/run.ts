@@ -69,7 +69,8 @@ export async function runScenario(
       startedAtMs,
       signal,
     });
-    return { ...checked, log, startedAtMs, endedAtMs: trueNow() };
+    const timeline = [...checked.timeline, ...rollcall.decisions].toSorted((a, b) => a.atMs - b.atMs);
+    return { ...checked, timeline, log, startedAtMs, endedAtMs: trueNow() };
   } finally {
     ended.abort();
     await rollcall.remove();

@@ -63,7 +63,7 @@ type WatchedCluster = NamedCluster & {
   showIncident(incident: LiveIncident | null, outOfService?: OutOfServiceMembers): void;
 };
 
-export type AlertingDeps = Pick<TrackerDeps, 'clockJumpMs' | 'timeZone'> & {
+export type AlertingDeps = Pick<TrackerDeps, 'clockJumpMs' | 'timeZone' | 'logDecisions'> & {
   settings: AlertSettings;
   clusters: { all(): readonly WatchedCluster[] };
   store: Pick<HistoryStore, 'records' | 'putRecords'>;

@@ -2,6 +2,7 @@ import { createRecordParser } from '../../core/history/read/record-parser.ts';
 import type { Feature } from '../../core/http/feature.ts';
 import { measureClockJumps } from '../../core/util/monotonic-clock.ts';
 import { startAlerting } from './alerting.ts';
+import { createDecisionLog } from './decision-log.ts';
 import { channelGauges } from './gauges.ts';
 import { backfillImpacts } from './impact/backfill.ts';
 import { createImpactDerivation } from './impact/derive.ts';
@@ -15,6 +16,7 @@ export const alertsFeature: Feature = async (app, deps) => {
   const { alerts: settings, publicUrl, timeZone } = config;
   const { channels } = settings;
   const alerting = await startAlerting({
+    logDecisions: createDecisionLog(deps.log),
     ...deps,
     settings,
     publicUrl,

@@ -16,6 +16,7 @@ import { withMovedTimes } from '../../core/util/moved-times.ts';
 import type { Alert, Silence } from '../../core/wire/alerts.ts';
 import type { Incident } from '../../core/wire/incident.ts';
 import type { ClusterSnapshot } from '../../core/wire/snapshot.ts';
+import type { DecisionLog } from './decision-log.ts';
 import { mergeStates } from './merge-states.ts';
 import {
   type Context,
@@ -58,6 +59,7 @@ export type TrackerDeps = {
   timeZone: string;
   buffer: RecordBuffer;
   notify(queued: StoredMessage): void;
+  logDecisions?: DecisionLog;
   onDuplicate(duplicateId: string, keptId: string): void;
   /** Returns the jump of the system clock since its previous call, or else 0. */
   clockJumpMs?(): number;
@@ -125,14 +127,19 @@ export function createTracker(deps: TrackerDeps): Tracker {
         notify({ channel, message, ...listedOn });
     }
   };
-  const advance = (row: StoredClusterState, run: (state: IncidentState) => IncidentTransition): void => {
+  const advance = (
+    row: StoredClusterState,
+    run: (state: IncidentState) => IncidentTransition,
+  ): IncidentTransition => {
     const stepped = row.duplicates.map(({ state, alertIds }) => ({ outcome: run(state), alertIds }));
     for (const { outcome, alertIds } of stepped) endDuplicate(outcome, alertIds, row.state.incident?.id);
     const duplicates = stepped.flatMap(({ outcome: { state }, alertIds }) =>
       state.incident === null ? [] : { state, alertIds },
     );
     const hasChanged = stepped.some(({ outcome }) => outcome.changed);
-    apply({ ...row, duplicates }, run(row.state), hasChanged);
+    const outcome = run(row.state);
+    apply({ ...row, duplicates }, outcome, hasChanged);
+    return outcome;
   };
 
   const merge = (stored: StoredClusterState): void => {
@@ -192,7 +199,8 @@ export function createTracker(deps: TrackerDeps): Tracker {
       for (const [cluster, snapshot] of snapshots) {
         const row = rows.get(cluster) ?? rowOf(cluster, initialState(cluster));
         const isAdopted = row.revision === 0 && row.state.incident !== null;
-        advance(isAdopted ? claim(row) : row, (state) => step(state, snapshot, context));
+        const outcome = advance(isAdopted ? claim(row) : row, (state) => step(state, snapshot, context));
+        deps.logDecisions?.(snapshot, outcome);
       }
       for (const row of [...rows.values()])
         if (!snapshots.has(row.cluster) && (row.state.incident !== null || row.duplicates.length > 0))

@@ -45,13 +45,19 @@ const isAdverse = ({ code, level, planned }: ProblemRecord): boolean =>
 const wasRoutine = (problem: ProblemRecord): boolean =>
   problem.code === 'electing' && endOf(problem) - problem.since.atMs < ROUTINE_ELECTION_MS;
 
-/** Whether the problem can open an incident. Any other adverse problem only prolongs that of its cause. */
-export function isFault(problem: ProblemRecord): boolean {
+export type NoFaultReason = 'planned' | 'notice' | 'routine-election' | 'never-notified' | 'has-cause';
+
+/** Returns null if the problem can open an incident. One with a cause only prolongs that of its cause. */
+export function whyNoFault(problem: ProblemRecord): NoFaultReason | null {
   const { notifies } = KINDS[problem.code];
+  if (!isAdverse(problem)) return problem.planned ? 'planned' : 'notice';
+  if (wasRoutine(problem)) return 'routine-election';
+  if (notifies === 'none') return 'never-notified';
   const needsNoCause = notifies === 'uncaused' || notifies === 'with-cause';
-  if (!isAdverse(problem) || wasRoutine(problem)) return false;
-  return needsNoCause ? problem.causedBy === undefined : notifies !== 'none';
+  return needsNoCause && problem.causedBy !== undefined ? 'has-cause' : null;
 }
+
+export const isFault = (problem: ProblemRecord): boolean => whyNoFault(problem) === null;
 
 export const isConsequence = (problem: ProblemRecord): boolean =>
   problem.causedBy !== undefined && isAdverse(problem) && !isFault(problem);

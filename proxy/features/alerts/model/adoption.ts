@@ -11,9 +11,10 @@ import type { Situation } from '../../../core/domain/problems/situation.ts';
 import type { IncidentState, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { Alert } from '../../../core/wire/alerts.ts';
 import type { ProblemRecord } from '../../../core/wire/problem.ts';
+import { isNotified } from './problem-update.ts';
 import { type Recipient, concerns } from './routing.ts';
 import { createProblem, descriptionOf, hasKind, severityOf } from './tracked-problem.ts';
-import { type RecordsByKey, isNotified } from './tracking.ts';
+import type { RecordsByKey } from './tracked-problem.ts';
 
 export type LegacyAlert = Alert & { keys: readonly string[] };
 

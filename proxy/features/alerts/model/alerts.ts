@@ -20,7 +20,7 @@ import {
 } from './dispatch.ts';
 import { idOf, revisionsOf } from './ids.ts';
 import type { Recipient } from './routing.ts';
-import type { Changes, EndedProblem } from './tracking.ts';
+import type { Changes, EndedProblem } from './tracked-problem.ts';
 import { type Report, type Wording, describeAlert, wordEnd, wordState } from './wording.ts';
 
 const toAlert = ({

@@ -19,8 +19,11 @@ import {
 } from './adoption.ts';
 import { acknowledgePages, joinCauses } from './alerts.ts';
 import { announceRun } from './announcements.ts';
+import { type Decision, aboutIncident } from './decisions.ts';
 import type { Addressed, Dispatch } from './dispatch.ts';
+import { findReplacedOutages } from './ending.ts';
 import { notifyChanges, notifyStatus } from './notifications.ts';
+import { isOrphan } from './opening.ts';
 import {
   describeOutlook,
   describePastOutages,
@@ -30,9 +33,11 @@ import {
   withBlackoutAsProgress,
   withoutReported,
 } from './past-outages.ts';
+import { isNotified } from './problem-update.ts';
 import { hasAcknowledgment, updateRecord, withEntry } from './record.ts';
 import { type Recipient, markSilenced } from './routing.ts';
-import { type Changes, findReplacedOutages, isNotified, isOrphan, track } from './tracking.ts';
+import type { Changes } from './tracked-problem.ts';
+import { track } from './tracking.ts';
 import {
   type Report,
   type Wording,
@@ -63,6 +68,7 @@ export type IncidentTransition = {
   incidents: Incident[];
   alerts: Alert[];
   messages: Addressed[];
+  decisions: Decision[];
 };
 
 export const initialState = (cluster: string): IncidentState => ({
@@ -85,7 +91,7 @@ function outcomeOf(
 ): IncidentTransition {
   // A cluster without problems needs no stored state, so its name alone is not a change.
   const changed = !isDeepStrictEqual({ ...before, name: state.name }, state);
-  return { state, changed, incidents: [], alerts: [], messages: [], ...results };
+  return { state, changed, incidents: [], alerts: [], messages: [], decisions: [], ...results };
 }
 
 function dispatchOf(
@@ -173,7 +179,7 @@ function apply(
       ? checkAcknowledgment(current)
       : withEntry(noted, { atMs: nowMs, kind: 'resolved', text: describeResolution(current) });
   const dispatch = { ...current, incident };
-  const { problems, lastSent, openAlerts, changedAlerts, messages, hasNewAlert } = notifyChanges(
+  const { problems, lastSent, openAlerts, changedAlerts, messages, decisions, hasNewAlert } = notifyChanges(
     state.alerts,
     changes.ended,
     dispatch,
@@ -206,6 +212,7 @@ function apply(
     incidents,
     alerts: changedAlerts,
     messages,
+    decisions,
   });
 }
 
@@ -239,7 +246,14 @@ function advance(
   const changes = track(state.problems, byKey, { afterMs, nowMs, situation });
   const ended = [...state.ended, ...findReplacedOutages(state.problems, byKey, nowMs)];
   const problems = markSilenced(changes.problems, silences, state.cluster, nowMs);
-  return apply(before, joinCauses({ ...state, problems, ended }, changes.ended), changes, situation, context);
+  const outcome = apply(
+    before,
+    joinCauses({ ...state, problems, ended }, changes.ended),
+    changes,
+    situation,
+    context,
+  );
+  return { ...outcome, decisions: [...changes.decisions, ...outcome.decisions] };
 }
 
 /** An outage that is already over joins the open incident, or else is an incident that is resolved at once. */
@@ -280,6 +294,7 @@ function withPastOutages(
     incidents: [incident],
     alerts: [...outcome.alerts, ...alerts],
     messages: [...outcome.messages, ...messages],
+    decisions: [...outcome.decisions, ...ended.map(({ key }) => aboutIncident(key, 'found-afterward'))],
   };
 }
 

@@ -19,9 +19,10 @@ import type { LastSent, TrackedProblem } from '../../../core/history/stored/inci
 import type { AccountProblem } from '../../../core/wire/account.ts';
 import type { ProblemRecord } from '../../../core/wire/problem.ts';
 import type { Member } from '../../../core/wire/snapshot.ts';
+import { type MessageReason, isActedOn } from './decisions.ts';
 import { accountOfTracked, asObserved, isSideEffect, toAccountProblem } from './tracked-account.ts';
 import { isDamped } from './tracked-problem.ts';
-import type { EndedProblem } from './tracking.ts';
+import type { EndedProblem } from './tracked-problem.ts';
 
 /** What one channel knows of. `revised` has the problems that have escalated, or begun or ceased to flap. */
 export type ChannelView = {
@@ -33,8 +34,8 @@ export type ChannelView = {
 
 type Moment = { situation: Situation | null; nowMs: number; afterMs: number };
 
-/** `news` has the keys of the problems that a message is due for, and is null if none is due. */
-export type NewsDecision = { lastSent: LastSent; news: Set<string> | null };
+/** `news` has the keys of the problems that a message is due for. */
+export type NewsDecision = { lastSent: LastSent; reason: MessageReason; news: Set<string> };
 
 /** How long progress waits for a message that is sent anyway. It is a minute by default. */
 const progressDelayOf = (afterMs: number): number => Math.min(4 * afterMs, MINUTE_MS);
@@ -86,6 +87,21 @@ const isSettling = (open: readonly TrackedProblem[]): boolean =>
   open.some((each) => each.status === 'clear' && !isDamped(each) && each.follows === null) ||
   open.every((each) => (each.status === 'clear' || each.status === 'recovering') && !isDamped(each));
 
+/** A problem with a cause is only progress. The hosts of a cluster that returns are about to start their instances. */
+const needsOwnMessage = ({ follows, causedBy, code }: TrackedProblem): boolean =>
+  follows !== UNREACHABLE_KEY && (causedBy === undefined || code === 'workload-down' || code === 'electing');
+
+/** `sinceMs` is null if there has been no progress since the last message. */
+function decideProgress(
+  sinceMs: number | null,
+  open: readonly TrackedProblem[],
+  { nowMs, afterMs }: Moment,
+): MessageReason {
+  if (sinceMs === null) return 'nothing-new';
+  if (nowMs - sinceMs < progressDelayOf(afterMs)) return 'progress-waits';
+  return isSettling(open) ? 'recovery-unconfirmed' : 'progress';
+}
+
 /** `before` is undefined for the first message. */
 export function decideNews(before: LastSent | undefined, view: ChannelView, moment: Moment): NewsDecision {
   const { situation, nowMs, afterMs } = moment;
@@ -109,7 +125,7 @@ export function decideNews(before: LastSent | undefined, view: ChannelView, mome
     steps: [...steps.map(({ id }) => id), ...withoutDaemon.map(daemonStepOf)],
     pendingSinceMs: null,
   };
-  if (before === undefined) return { lastSent: current, news: new Set(keys) };
+  if (before === undefined) return { lastSent: current, reason: 'first', news: new Set(keys) };
 
   const [sentKeys, sentSteps, openKeys] = [new Set(before.keys), new Set(before.steps), new Set(keys)];
   const audible = new Set(open.flatMap(({ key, isSilenced }) => (isSilenced ? [] : key)));
@@ -127,19 +143,15 @@ export function decideNews(before: LastSent | undefined, view: ChannelView, mome
         (member) => sentSteps.has(daemonStepOf(member)) && isHostLost(member, moment),
       ),
     );
-  const urgent = [
-    // The hosts of a cluster that returns are about to start their instances.
-    ...added
-      .filter(({ follows }) => follows !== UNREACHABLE_KEY)
-      .filter(
-        ({ causedBy, code }) => causedBy === undefined || code === 'workload-down' || code === 'electing',
-      ),
-    ...view.revised,
-    ...withLostHost,
-    ...steps.filter(
-      ({ id, key, isDue }) => isDue && !sentSteps.has(id) && audible.has(key) && !isConfirmed(key),
-    ),
-  ].map(({ key }) => key);
+  const newSteps = steps.filter(
+    ({ id, key, isDue }) => isDue && !sentSteps.has(id) && audible.has(key) && !isConfirmed(key),
+  );
+  const urgent: [reason: MessageReason, subjects: readonly { key: string }[]][] = [
+    ['new-problem', added.filter(needsOwnMessage)],
+    ['revised', view.revised],
+    ['host-lost', withLostHost],
+    ['new-step', newSteps],
+  ];
   const wasNotifiedWithCause = ({ causedBy, firstSeenMs }: TrackedProblem): boolean =>
     open.some((cause) => cause.key === causedBy && firstSeenMs <= cause.firstSeenMs + afterMs);
   // An instance that takes over from its member's workload changes nothing for the reader. Neither does the end of
@@ -160,8 +172,10 @@ export function decideNews(before: LastSent | undefined, view: ChannelView, mome
     ...added.filter((each) => !isLeftDown(each) && !healsNothing(each, open)).map(({ key }) => key),
   ];
   const pendingSinceMs = progress.length === 0 ? null : Math.min(before.pendingSinceMs ?? nowMs, nowMs);
-  const isDue = nowMs - (pendingSinceMs ?? Infinity) >= progressDelayOf(afterMs) && !isSettling(open);
-  return urgent.length > 0 || isDue
-    ? { lastSent: current, news: new Set([...urgent, ...progress]) }
-    : { lastSent: { ...before, keys: known, pendingSinceMs }, news: null };
+  const reason =
+    urgent.find(([, subjects]) => subjects.length > 0)?.[0] ?? decideProgress(pendingSinceMs, open, moment);
+  if (!isActedOn(reason))
+    return { lastSent: { ...before, keys: known, pendingSinceMs }, reason, news: new Set() };
+  const urgentKeys = urgent.flatMap(([, subjects]) => subjects.map(({ key }) => key));
+  return { lastSent: current, reason, news: new Set([...urgentKeys, ...progress]) };
 }

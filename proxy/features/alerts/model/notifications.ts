@@ -5,6 +5,7 @@ import { instancesIn } from '../../../core/domain/instances/instance-lists.ts';
 import type { OpenAlert, LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { Alert } from '../../../core/wire/alerts.ts';
 import { latestEnd, updateAlerts } from './alerts.ts';
+import { type Decision, type MessageReason, isActedOn } from './decisions.ts';
 import {
   type Addressed,
   type Dispatch,
@@ -19,7 +20,7 @@ import {
 import { idOf, revisionsOf } from './ids.ts';
 import { decideNews } from './news.ts';
 import { type Recipient, accepts } from './routing.ts';
-import type { EndedProblem } from './tracking.ts';
+import type { EndedProblem } from './tracked-problem.ts';
 import { type Report, type Wording, wordState } from './wording.ts';
 
 /** Describes the incident as one alert, limited to the problems that a channel knows of. */
@@ -90,7 +91,7 @@ function updateFor(
   open: readonly TrackedProblem[],
   ended: readonly EndedProblem[],
   dispatch: Dispatch,
-): { lastSent: LastSent; messages: Addressed[] } {
+): { lastSent: LastSent; reason: MessageReason; messages: Addressed[] } {
   const { incident, introducedTo } = dispatch;
   const known = knownTo(channel, [...open, ...ended]);
   const revised = known.filter(
@@ -107,8 +108,8 @@ function updateFor(
           { ...view, open: open.filter((each) => known.includes(each) || each.follows !== null) },
           dispatch,
         ).lastSent);
-  const { lastSent, news } = decideNews(before, view, dispatch);
-  if (news === null) return { lastSent, messages: [] };
+  const { lastSent, reason, news } = decideNews(before, view, dispatch);
+  if (!isActedOn(reason)) return { lastSent, reason, messages: [] };
   const wording = wordState(reportFor(channel, dispatch), news);
   const isFirst = before === undefined && channel.type !== 'webhook';
   const isFlapping = open.some(({ key, change }) => change === 'flapping' && news.has(key));
@@ -120,6 +121,7 @@ function updateFor(
       : idOf(incident.id, revisionsOf(open), before?.keys, lastSent.steps, dispatch.ended.length);
   return {
     lastSent,
+    reason,
     messages: [
       createMessage(
         channel,
@@ -129,6 +131,17 @@ function updateFor(
       ),
     ],
   };
+}
+
+/** Explains a silence by what the channel has not heard of. `own` is the reason within the problems that it knows. */
+function whyUntold(channel: Recipient, dispatch: Dispatch, own: MessageReason | undefined): MessageReason {
+  if (own !== undefined && own !== 'nothing-new') return own;
+  const untold = dispatch.open.filter(
+    (each) =>
+      each.follows === null && each.status === 'present' && each.revision > notifiedRevision(each, channel),
+  );
+  if (untold.length === 0) return 'nothing-new';
+  return untold.some(({ isSilenced }) => isSilenced) ? 'silenced' : 'filtered';
 }
 
 /** Returns the messages, the changed alerts, and the open alerts and problems with what was sent. */
@@ -141,6 +154,7 @@ export function notifyChanges(
   const alerted = new Set(messages.map(({ channel }) => channel));
   const knownBy = new Map<TrackedProblem, string[]>();
   const lastSent: LastSent[] = [];
+  const decisions: Decision[] = [];
   for (const channel of dispatch.channels) {
     const scope = scopeOf(channel, dispatch);
     const update = scope.length > 0 ? updateFor(channel, scope, ended, dispatch) : null;
@@ -148,11 +162,20 @@ export function notifyChanges(
     // A change during a silence is reported when the silence ends.
     for (const problem of scope.filter((each) => isReportable(each) || each.follows !== null))
       knownBy.set(problem, [...(knownBy.get(problem) ?? []), channel.name]);
-    for (const addressed of update?.messages ?? endFor(channel, ended, dispatch)) {
-      const { kind } = addressed.message;
-      const isRedundant = channel.type === 'webhook' && kind === 'updated' && alerted.has(channel.name);
-      if (accepts(channel, kind) && !isRedundant) messages.push(addressed);
-    }
+    const due = update?.messages ?? endFor(channel, ended, dispatch);
+    const isAlerted = alerted.has(channel.name);
+    const accepted = due.filter(({ message: { kind } }) => {
+      const isRedundant = channel.type === 'webhook' && kind === 'updated' && isAlerted;
+      return accepts(channel, kind) && !isRedundant;
+    });
+    messages.push(...accepted);
+    const reasonOf = (): MessageReason => {
+      if (accepted.length > 0) return update?.reason ?? 'ended';
+      if (isAlerted) return 'alert';
+      if (due.length > 0) return 'kind-not-accepted';
+      return whyUntold(channel, dispatch, update?.reason);
+    };
+    decisions.push({ about: 'message', subject: channel.name, reason: reasonOf() });
   }
   const problems = dispatch.open.map((problem): TrackedProblem => {
     const { revision, notified, alertedRevision } = problem;
@@ -164,7 +187,15 @@ export function notifyChanges(
       notified: [...revisions].map(([channel, known]) => ({ channel, revision: known })),
     };
   });
-  return { problems, lastSent, openAlerts: open, changedAlerts, messages, hasNewAlert: fresh.size > 0 };
+  return {
+    problems,
+    lastSent,
+    openAlerts: open,
+    changedAlerts,
+    messages,
+    decisions,
+    hasNewAlert: fresh.size > 0,
+  };
 }
 
 /** Sends a message to the channels that know of an open problem. A silence suppresses only reminders. */

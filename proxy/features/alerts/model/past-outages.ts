@@ -29,8 +29,9 @@ import {
   reportFor,
 } from './dispatch.ts';
 import { idOf } from './ids.ts';
+import { fromRecord } from './problem-update.ts';
 import type { Recipient } from './routing.ts';
-import { type EndedProblem, fromRecord, isPending } from './tracking.ts';
+import { type EndedProblem, isPending } from './tracked-problem.ts';
 import { describeAlert, wordPastOutages } from './wording.ts';
 
 /** How long an outage waits until everything runs again, or until there is an incident that it can join. */

@@ -19,7 +19,7 @@ import { UNMATCHED } from './adoption.ts';
 import { idOf, revisionsOf } from './ids.ts';
 import { accountOfTracked, spanOf } from './tracked-account.ts';
 import { hasKind, hasRecurred } from './tracked-problem.ts';
-import type { Changes, EndedProblem } from './tracking.ts';
+import type { Changes, EndedProblem } from './tracked-problem.ts';
 import { describeChanges } from './wording.ts';
 
 /** Applies separately to open and to ended problems. */

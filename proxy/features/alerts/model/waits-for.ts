@@ -5,8 +5,7 @@ import { has } from '../../../core/domain/problems/kind.ts';
 import { formatDuration } from '../../../core/domain/text/duration.ts';
 import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { LiveIncident } from '../../../core/wire/incident.ts';
-import { hasKind, isDamped } from './tracked-problem.ts';
-import { dampingOf } from './tracking.ts';
+import { dampingOf, hasKind, isDamped } from './tracked-problem.ts';
 
 /** Only one is shown. The others take its place if it ends before the next evaluation. */
 const MAX_PROBLEMS = 5;

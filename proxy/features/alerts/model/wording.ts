@@ -14,7 +14,7 @@ import type { TrackedProblem } from '../../../core/history/stored/incident-state
 import type { Account } from '../../../core/wire/account.ts';
 import type { Acknowledgment, Incident } from '../../../core/wire/incident.ts';
 import { accountOfTracked, asObserved, isSideEffect, toAccountProblem } from './tracked-account.ts';
-import type { EndedProblem } from './tracking.ts';
+import type { EndedProblem } from './tracked-problem.ts';
 
 /** `news` has the keys of the problems that the message is sent for. */
 export type Wording = {
