@@ -33,14 +33,6 @@ def read(instance, model, documented):
     return {name: getattr(instance, name) for name in documented if name in model.__attributes__}
 
 
-class Session(requests.Session):
-    """As docs/access.md has it: pylxd makes its sessions itself, and all of them send the token."""
-
-    def __init__(self):
-        super().__init__()
-        self.headers["Authorization"] = "Bearer " + sys.argv[2]
-
-
 def main(endpoint):
     client = pylxd.Client(endpoint=endpoint)
     assert client.trusted
@@ -57,5 +49,8 @@ def main(endpoint):
 
 
 if len(sys.argv) > 2:
-    requests.Session = Session
+    # As docs/access.md has it for Debian's pylxd, whose Client takes no session.
+    session = requests.Session()
+    session.headers["Authorization"] = "Bearer " + sys.argv[2]
+    requests.Session = lambda: session
 main(sys.argv[1])
