@@ -4,7 +4,7 @@ import { describeAction } from '../../core/domain/activity/action.ts';
 import { type ChronicleEntry, chronicle } from '../../core/domain/activity/chronicle.ts';
 import { foldMoveOccurrences } from '../../core/domain/instances/instance-events.ts';
 import { problemsWithin } from '../../core/domain/problems/interval.ts';
-import { problemsIn, redundantLines } from '../../core/domain/summary/summary.ts';
+import { problemsIn, summarizeAll } from '../../core/domain/summary/summary.ts';
 import { type Csv, csvOf, timeCell } from '../../core/domain/text/csv.ts';
 import { inTurn } from '../../core/util/take-turns.ts';
 import type { ReviewResponse } from '../../core/wire/review.ts';
@@ -116,10 +116,9 @@ export async function toReviewResponse(report: Report): Promise<ReviewResponse> 
     toMs,
     opening: await inTurn(() => openingParagraph(report)),
     ...(account && { account }),
-    summary: await inTurn(() => [
-      ...summaryOf(report),
-      ...(incident === null ? redundantLines(report.rangeHistory, fromMs, toMs) : []),
-    ]),
+    summary: await inTurn(() =>
+      incident === null ? summarizeAll(report.rangeHistory, fromMs, toMs) : summaryOf(report),
+    ),
     instances: findings.instances,
     instanceAccess: findings.instanceAccess,
     lanes,

@@ -27,8 +27,13 @@ export function indexByKey(
   records: readonly ProblemRecord[],
 ): (key: string, during: Timed) => ProblemRecord[] {
   const byKey = Map.groupBy(records, ({ key }) => key);
-  const indexes = new Map([...byKey].map(([key, own]) => [key, indexProblems(own)]));
-  return (key, during) => indexes.get(key)?.(during.since.atMs, endOf(during)) ?? [];
+  // Most callers ask for only a few of the keys.
+  const indexes = new Map<string, TimeIndex<ProblemRecord>>();
+  return (key, during) => {
+    const index = indexes.get(key) ?? indexProblems(byKey.get(key) ?? []);
+    indexes.set(key, index);
+    return index(during.since.atMs, endOf(during));
+  };
 }
 
 /** Returns the problems that overlap the range, each in its most serious phase. */

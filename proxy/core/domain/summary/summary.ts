@@ -42,7 +42,12 @@ export const problemsIn = (
 const FAULTS = ['critical', 'outages', 'instances'] as const;
 
 /** An incident stands for the `covered` problems. The `others` are planned, or were too short to open one. */
-type Division = { incidents: IncidentSummary[]; covered: ProblemRecord[]; others: ProblemRecord[] };
+type Division = {
+  incidents: IncidentSummary[];
+  records: ProblemRecord[];
+  covered: ProblemRecord[];
+  others: ProblemRecord[];
+};
 
 function divideProblems(
   { statusHistory, incidents: all = [] }: RangeHistory,
@@ -57,22 +62,29 @@ function divideProblems(
     incidentsIn(problem.since.atMs, endOf(problem)).some(
       ({ startedAtMs }) => startedAtMs >= fromMs || problem.since.atMs < fromMs,
     );
-  const { covered = [], others = [] } = Object.groupBy(
-    withoutRepeats(problemsWithin(statusHistory, fromMs, toMs)),
-    (each) => (isCovered(each) ? 'covered' : 'others'),
+  const records = problemsWithin(statusHistory, fromMs, toMs);
+  const { covered = [], others = [] } = Object.groupBy(withoutRepeats(records), (each) =>
+    isCovered(each) ? 'covered' : 'others',
   );
   // A workload's record lasts from its detection, while the incident has the downtime of the instances.
-  return { incidents, covered: covered.filter(({ code }) => code !== 'workload-down'), others };
+  return { incidents, records, covered: covered.filter(({ code }) => code !== 'workload-down'), others };
 }
 
 /** The API has a line for every problem, also for those that the summary leaves out. */
-export function redundantLines(history: RangeHistory, fromMs: number, toMs: number): SummaryEntry[] {
+export function summarizeAll(history: RangeHistory, fromMs: number, toMs: number): SummaryEntry[] {
   const { statusHistory, changes } = history;
-  const { covered, others } = divideProblems(history, fromMs, toMs);
-  const listed = new Set([...covered, ...others].map(occurrenceId));
-  const rest = problemsWithin(statusHistory, fromMs, toMs).filter((each) => !listed.has(occurrenceId(each)));
+  const division = divideProblems(history, fromMs, toMs);
+  const listed = new Set([...division.covered, ...division.others].map(occurrenceId));
+  const rest = division.records.filter((each) => !listed.has(occurrenceId(each)));
   const linesOf = problemLines(rest, changes, fromMs, Math.min(toMs, statusHistory.nowMs));
-  return linesOf(...FAULTS, 'planned', 'minor').map((line) => ({ ...line, minor: true, redundant: true }));
+  return [
+    ...summaryLines(history, division, fromMs, toMs),
+    ...linesOf(...FAULTS, 'planned', 'minor').map((line): SummaryEntry => ({
+      ...line,
+      minor: true,
+      redundant: true,
+    })),
+  ];
 }
 
 /**
@@ -80,6 +92,15 @@ export function redundantLines(history: RangeHistory, fromMs: number, toMs: numb
  * history and no events.
  */
 export function summarize(history: RangeHistory, fromMs: number, toMs: number): SummaryEntry[] {
+  return summaryLines(history, divideProblems(history, fromMs, toMs), fromMs, toMs);
+}
+
+function summaryLines(
+  history: RangeHistory,
+  { incidents, records, covered, others }: Division,
+  fromMs: number,
+  toMs: number,
+): SummaryEntry[] {
   const { statusHistory, changes, occurrences, notes, unlisted = [] } = history;
   const within = <T extends { atMs: number }>(items: readonly T[]): T[] =>
     items.filter(({ atMs }) => atMs >= fromMs && atMs < toMs);
@@ -87,10 +108,9 @@ export function summarize(history: RangeHistory, fromMs: number, toMs: number): 
   const occurred = within(foldMoveOccurrences(occurrences));
   const events = eventLines(occurred, unlisted);
   const endMs = Math.min(toMs, statusHistory.nowMs);
-  const { incidents, covered, others } = divideProblems(history, fromMs, toMs);
   const problems = problemLines(others, changes, fromMs, endMs);
   return [
-    ...incidentLines(incidents, problemsWithin(statusHistory, fromMs, toMs), fromMs, endMs),
+    ...incidentLines(incidents, records, fromMs, endMs),
     ...problems(...FAULTS, 'planned'),
     ...actionLines(occurred),
     ...dataGapLines(statusHistory, fromMs, toMs),
