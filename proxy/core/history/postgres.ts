@@ -10,14 +10,13 @@ import { requireLease } from './sql/postgres/peers.ts';
 import { connectPostgres } from './sql/postgres/postgres.ts';
 import { bytesOf, exceeds } from './sql/postgres/size.ts';
 import { StoreError } from './sql/store-error.ts';
-import { createSqlStore } from './sql/store.ts';
-import type { HistoryStore } from './store.ts';
+import { type SqlStore, createSqlStore } from './sql/store.ts';
 
 /** Pool size for reads and small writes such as notes. */
 const POOL_SIZE = 6;
 const QUERY_TIMEOUT_MS = 15_000;
 
-export function openPostgres(location: PostgresLocation): HistoryStore {
+export function openPostgres(location: PostgresLocation): SqlStore {
   const connect = (maxConnections: number) =>
     connectPostgres(location, {
       writes: true,

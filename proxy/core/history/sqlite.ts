@@ -7,11 +7,11 @@ import Database from 'better-sqlite3';
 import { bytesOnDisk } from './location/location.ts';
 import { type Connection, type ConnectOptions, MEMORY, connect } from './sql/connect.ts';
 import { attempt } from './sql/store-error.ts';
-import { createSqlStore, type StoreBackend } from './sql/store.ts';
-import type { HistoryStore, StoreResult } from './store.ts';
+import { createSqlStore, type SqlStore, type StoreBackend } from './sql/store.ts';
+import type { StoreResult } from './store.ts';
 
 /** Creates the file and its directory if necessary. `:memory:` opens an in-memory database. */
-export const openSqlite = (path: string, options?: ConnectOptions): StoreResult<HistoryStore> =>
+export const openSqlite = (path: string, options?: ConnectOptions): StoreResult<SqlStore> =>
   attempt(() => {
     const connection = connect(path, options);
     return createSqlStore(connection.sql, createBackend(connection, path));

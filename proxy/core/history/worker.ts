@@ -7,6 +7,7 @@ import { EventEmitter } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import type { StoreLocation } from './location/location.ts';
 import type { HistoryStore, StoreFailure, StoreResult } from './store.ts';
+import { parsing } from './unparsed-facts.ts';
 import { reportDamagedRow } from './upkeep/damaged-rows.ts';
 import type { Args, Method } from './worker/calls.ts';
 
@@ -71,7 +72,7 @@ export function openInThread(location: StoreLocation, start = startThread): Hist
     last: (cluster) => call('last', cluster),
     lastChangeId: () => call('lastChangeId'),
     at: (cluster, kinds, atMs) => call('at', cluster, kinds, atMs),
-    over: (cluster, kinds, fromMs, toMs, name) => call('over', cluster, kinds, fromMs, toMs, name),
+    over: parsing((...args) => call('unparsedOver', ...args)),
     changes: (query) => call('changes', query),
     occurrences: (query) => call('occurrences', query),
     countOccurrences: (query) => call('countOccurrences', query),

@@ -5,6 +5,7 @@
 
 import { type RawBuilder, type SqlBool, sql } from 'kysely';
 import type { Fact, Json } from '../store.ts';
+import type { UnparsedFact } from '../unparsed-facts.ts';
 import { slices } from './slices.ts';
 import type { Sql } from './tables.ts';
 
@@ -86,12 +87,12 @@ export async function factsAt(
   kinds: readonly string[],
   atMs: number,
   name?: string,
-): Promise<Fact[]> {
+): Promise<UnparsedFact[]> {
   if (kinds.length === 0) return [];
   const rows = await db
     .selectFrom('entities')
     .innerJoin('facts', 'facts.entity', 'entities.id')
-    .select(['kind', 'name', 'from_ms', 'value'])
+    .select(['kind', 'name', 'from_ms as fromMs', 'value'])
     .where('cluster', '=', cluster)
     .where('kind', 'in', kinds)
     .where(isNamed(name))
@@ -100,7 +101,7 @@ export async function factsAt(
     .where(isLastBy(atMs))
     .where('value', 'is not', null)
     .execute();
-  return rows.map(toFact).toSorted(byKindNameTime);
+  return rows.toSorted(byKindNameTime);
 }
 
 const isNamed = (name: string | undefined): RawBuilder<SqlBool> =>
@@ -117,13 +118,13 @@ export async function factsOver(
   fromMs: number,
   toMs: number,
   name?: string,
-): Promise<Fact[]> {
+): Promise<UnparsedFact[]> {
   if (kinds.length === 0) return [];
   const initial = await factsAt(db, cluster, kinds, fromMs, name);
   const rows = await db
     .selectFrom('entities')
     .innerJoin('facts', 'facts.entity', 'entities.id')
-    .select(['kind', 'name', 'from_ms', 'value'])
+    .select(['kind', 'name', 'from_ms as fromMs', 'value'])
     .where('cluster', '=', cluster)
     .where('kind', 'in', kinds)
     .where(isNamed(name))
@@ -132,31 +133,13 @@ export async function factsOver(
     .where('from_ms', '>', fromMs)
     .where('from_ms', '<', toMs)
     .execute();
-  return [...initial, ...rows.map(toFact)].toSorted(byKindNameTime);
+  return [...initial, ...rows].toSorted(byKindNameTime);
 }
-
-type Row = { kind: string; name: string; from_ms: number; value: string | null };
 
 const toText = (value: Json): string | null => (value === null ? null : JSON.stringify(value));
 
-const toFact = ({ kind, name, from_ms, value }: Row): Fact => ({
-  kind,
-  name,
-  fromMs: from_ms,
-  value: value === null ? null : fromText(value),
-});
-
-/** Invalid JSON is returned as a string. It matches no schema, so readers count it as unreadable. */
-function fromText(text: string): Json {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return text;
-  }
-}
-
 /** Sorts by UTF-16 code units, because databases differ in their collation. */
-function byKindNameTime(a: Fact, b: Fact): number {
+function byKindNameTime(a: UnparsedFact, b: UnparsedFact): number {
   if (a.kind !== b.kind) return a.kind < b.kind ? -1 : 1;
   if (a.name !== b.name) return a.name < b.name ? -1 : 1;
   return a.fromMs - b.fromMs;

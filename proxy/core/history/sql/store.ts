@@ -6,6 +6,7 @@
 import type { Result } from '../../util/result.ts';
 import { err } from '../../util/result.ts';
 import type { Batch, HistoryStore, StoreFailure } from '../store.ts';
+import { type UnparsedOver, parseFact, parsing } from '../unparsed-facts.ts';
 import { addAudit, addEnding, listAudit, listEndings } from './audit-and-sessions.ts';
 import { countOccurrences } from './counts.ts';
 import { factsAt, factsOver } from './facts.ts';
@@ -38,12 +39,16 @@ export type StoreBackend = StoreSpace & {
   close(): void | Promise<void>;
 };
 
-export function createSqlStore(db: Sql, backend: StoreBackend): HistoryStore {
+export type SqlStore = HistoryStore & { unparsedOver: UnparsedOver };
+
+export function createSqlStore(db: Sql, backend: StoreBackend): SqlStore {
   let closed = false;
   const upkeep = createUpkeep(db, backend);
   const run = async <T>(work: () => Promise<T>): Promise<Result<T, StoreFailure>> =>
     closed ? err({ kind: 'closed', message: 'the history is closed' }) : attempt(work);
   const reading = <T>(work: (snapshot: Sql) => Promise<T>) => run(() => backend.reading(work));
+  const unparsedOver: UnparsedOver = (cluster, kinds, fromMs, toMs, name) =>
+    reading((snapshot) => factsOver(snapshot, cluster, kinds, fromMs, toMs, name));
 
   return {
     write: (batch) =>
@@ -65,9 +70,9 @@ export function createSqlStore(db: Sql, backend: StoreBackend): HistoryStore {
           .executeTakeFirst();
         return row?.id ?? 0;
       }),
-    at: (cluster, kinds, atMs) => run(() => factsAt(db, cluster, kinds, atMs)),
-    over: (cluster, kinds, fromMs, toMs, name) =>
-      reading((snapshot) => factsOver(snapshot, cluster, kinds, fromMs, toMs, name)),
+    at: (cluster, kinds, atMs) => run(async () => (await factsAt(db, cluster, kinds, atMs)).map(parseFact)),
+    over: parsing(unparsedOver),
+    unparsedOver,
     changes: (query) => run(() => listChanges(db, query)),
     occurrences: (query) => run(() => listOccurrences(db, query)),
     countOccurrences: (query) => run(() => countOccurrences(db, query)),

@@ -1,9 +1,9 @@
 /** Messages from the main thread to the store's worker thread. */
 
-import type { HistoryStore } from '../store.ts';
+import type { SqlStore } from '../sql/store.ts';
 
-export type Method = Exclude<keyof HistoryStore, 'close'>;
-export type Args = { [M in Method]: Parameters<HistoryStore[M]> };
+export type Method = Exclude<keyof SqlStore, 'close' | 'over'>;
+export type Args = { [M in Method]: Parameters<SqlStore[M]> };
 
 /** A call to a store method. The worker's reply carries the same `id`, and no call may follow `close`. */
 export type Call = { [M in Method]: { id: number; method: M; args: Args[M] } }[Method] | Close;

@@ -3,8 +3,9 @@
 import { statSync } from 'node:fs';
 import { type Result, err } from '../../util/result.ts';
 import { MEMORY } from '../sql/connect.ts';
+import type { SqlStore } from '../sql/store.ts';
 import { openSqlite } from '../sqlite.ts';
-import type { HistoryStore, StoreFailure, StoreFailureKind } from '../store.ts';
+import type { StoreFailure, StoreFailureKind } from '../store.ts';
 
 /** Failures that require a new connection, for example if the disk was read-only when the file was opened. */
 const REOPEN_AFTER: readonly StoreFailureKind[] = ['read-only', 'cannot-open', 'corrupt', 'failed'];
@@ -12,22 +13,22 @@ const REOPEN_AFTER: readonly StoreFailureKind[] = ['read-only', 'cannot-open', '
 export type StoreHandle = {
   use<T>(
     method: string,
-    work: (store: HistoryStore) => Promise<Result<T, StoreFailure>>,
+    work: (store: SqlStore) => Promise<Result<T, StoreFailure>>,
   ): Promise<Result<T, StoreFailure>>;
   close(): Promise<void>;
 };
 
 /** Tests pass `openFile` to control the attempts. */
 export function createStoreHandle(path: string, openFile = openSqlite): StoreHandle {
-  let store: HistoryStore | undefined;
+  let store: SqlStore | undefined;
   let identity: string | undefined;
   let needsReopen = false;
   /** Each wait blocks the thread, so waiting for the same lock in every call would delay the start by their sum. */
   let wasLocked = false;
   /** Concurrent calls share one attempt to open the file. */
-  let opening: Promise<Result<HistoryStore, StoreFailure>> | undefined;
+  let opening: Promise<Result<SqlStore, StoreFailure>> | undefined;
 
-  const open = async (): Promise<Result<HistoryStore, StoreFailure>> => {
+  const open = async (): Promise<Result<SqlStore, StoreFailure>> => {
     // The file was replaced. Close the old one first, or both would share the same `-wal` and `-shm` files.
     if (store !== undefined && identityOf(path) !== identity) {
       await store.close();
@@ -45,7 +46,7 @@ export function createStoreHandle(path: string, openFile = openSqlite): StoreHan
     return opened;
   };
 
-  const current = async (): Promise<Result<HistoryStore, StoreFailure>> => {
+  const current = async (): Promise<Result<SqlStore, StoreFailure>> => {
     if (store !== undefined && !needsReopen) return { ok: true, value: store };
     opening ??= open().finally(() => {
       opening = undefined;

@@ -7,7 +7,8 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { allowDistantServers } from '../../util/connection-attempts.ts';
 import type { Result } from '../../util/result.ts';
 import type { StoreLocation } from '../location/location.ts';
-import type { HistoryStore, StoreFailure } from '../store.ts';
+import type { SqlStore } from '../sql/store.ts';
+import type { StoreFailure } from '../store.ts';
 import { onDamagedRow } from '../upkeep/damaged-rows.ts';
 import type { Args, Call, Method } from './calls.ts';
 import { type StoreHandle, createStoreHandle } from './store-handle.ts';
@@ -19,7 +20,7 @@ const handle =
     ? createStoreHandle(location)
     : wrapStore((await import('../postgres.ts')).openPostgres(location));
 
-function wrapStore(store: HistoryStore): StoreHandle {
+function wrapStore(store: SqlStore): StoreHandle {
   return { use: (_method, work) => work(store), close: store.close };
 }
 
@@ -33,7 +34,7 @@ async function handleCall(call: Call): Promise<Result<unknown, StoreFailure>> {
 }
 
 function run<M extends Method>(
-  store: { [Each in Method]: (...args: Args[Each]) => ReturnType<HistoryStore[Each]> },
+  store: { [Each in Method]: (...args: Args[Each]) => ReturnType<SqlStore[Each]> },
   method: M,
   args: Args[M],
 ): Promise<Result<unknown, StoreFailure>> {
