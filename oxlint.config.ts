@@ -214,7 +214,7 @@ export default defineConfig({
     'typescript/only-throw-error': 'error',
     'typescript/no-non-null-assertion': 'error',
     'typescript/ban-ts-comment': 'error',
-    'import/no-cycle': 'error',
+    'import/no-cycle': ['error', { ignoreTypes: false }],
     'import/no-default-export': 'error',
     'no-restricted-imports': ['error', { patterns: GLOBAL_RESTRICTIONS }],
     // Reports exhaustive switches, which the compiler already checks.

@@ -8,7 +8,6 @@ import {
   failureLines,
   harmLines,
   harmfulKindsOf,
-  harmfulLines,
   kindsOf,
   messageLine,
   scenarioLines,
@@ -17,7 +16,7 @@ import {
   violationLines,
   violationsOf,
 } from './output.ts';
-import { type RunFindings, findRegressions } from './regressions.ts';
+import { type RunFindings, findRegressions, harmfulLines } from './regressions.ts';
 import type { RunResult } from './run.ts';
 import { RUN_COMPLETES, Runner } from './runner.ts';
 import { loadKnownFailures, loadScenario, saveScenario } from './scenario-file.ts';

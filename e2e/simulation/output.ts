@@ -4,7 +4,6 @@ import { HARMS, harmOf, worstHarm } from './check/harm.ts';
 import { isHarmful } from './check/lapse.ts';
 import { seconds } from './check/spans.ts';
 import type { InvariantResult, Violation } from './checker.ts';
-import type { RunFindings } from './regressions.ts';
 import type { RunResult } from './run.ts';
 import type { Scenario, Step } from './scenario.ts';
 
@@ -109,17 +108,6 @@ export const harmLines = (runs: readonly string[][]): string[] =>
     ([harm, meaning]) =>
       `Class (${harm}), ${meaning}: ${runs.filter((kinds) => worstHarm(kinds) === harm).length}`,
   );
-
-export function harmfulLines(runs: readonly RunFindings[]): string[] {
-  const harmful = runs.filter((run) => run.harmful.length > 0).toSorted((a, b) => a.seed - b.seed);
-  return [
-    `Harmful runs: ${harmful.length}`,
-    ...harmful.map(
-      ({ seed, gateway, harmful: kinds }) =>
-        `  Seed ${seed}${gateway === undefined ? '' : ` (gateway=${gateway})`}: ${kinds.join(', ')}`,
-    ),
-  ];
-}
 
 export const allViolations = (seed: number, result: RunResult): string[] =>
   result.invariants.flatMap(({ invariant }) => violationLines(seed, result, invariant));

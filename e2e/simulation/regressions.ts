@@ -23,6 +23,17 @@ const unknownHarmOf = ({ gateway, harmful }: RunFindings, known: readonly KnownF
       ),
   );
 
+export function harmfulLines(runs: readonly RunFindings[]): string[] {
+  const harmful = runs.filter((run) => run.harmful.length > 0).toSorted((a, b) => a.seed - b.seed);
+  return [
+    `Harmful runs: ${harmful.length}`,
+    ...harmful.map(
+      ({ seed, gateway, harmful: kinds }) =>
+        `  Seed ${seed}${gateway === undefined ? '' : ` (gateway=${gateway})`}: ${kinds.join(', ')}`,
+    ),
+  ];
+}
+
 /** Returns one line for each reason to fail. */
 export function findRegressions(
   runs: readonly RunFindings[],

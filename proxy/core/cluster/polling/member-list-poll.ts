@@ -22,7 +22,7 @@ import {
 import { mayBeStandalone, withStandaloneServer } from '../state/standalone.ts';
 import { createListScreening } from './list-screening.ts';
 import type { PollFailures } from './poll-failures.ts';
-import { MIN_REFRESH_GAP_MS } from './poll-scheduler.ts';
+import { MIN_REFRESH_GAP_MS, type PollOutcome } from './poll-scheduler.ts';
 import { UNSETTLED_MS } from './stale-view.ts';
 
 /** `/1.0` needs no database and normally responds within milliseconds, so the next server is tried soon. */
@@ -67,12 +67,6 @@ export type MemberListPollDeps = {
   failures: PollFailures;
   signal: AbortSignal;
 };
-
-/**
- * The result of one poll. `doubtful` means that the response may be stale, so an immediate retry may get a
- * better one.
- */
-export type PollOutcome = 'unanswered' | 'doubtful' | 'done';
 
 export type MemberListPoll = {
   /** Runs one poll. Never rejects. */

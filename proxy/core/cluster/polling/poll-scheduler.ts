@@ -5,7 +5,6 @@ import { type Clock, isWithin } from '../../util/clock.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { PolledClusterInfo } from '../state/snapshot.ts';
 import { pollDelayMs, alignDelay, probeDelayMs } from './backoff.ts';
-import type { PollOutcome } from './member-list-poll.ts';
 import type { Spacing } from './spacing.ts';
 
 /**
@@ -18,6 +17,12 @@ export const MIN_REFRESH_GAP_MS = 500;
  * results are published in one snapshot.
  */
 const PROBE_DUE_FRACTION = 0.9;
+
+/**
+ * The result of one poll. `doubtful` means that the response may be stale, so an immediate retry may get a
+ * better one.
+ */
+export type PollOutcome = 'unanswered' | 'doubtful' | 'done';
 
 export type PollSchedulerDeps = {
   cluster: PolledClusterInfo;
