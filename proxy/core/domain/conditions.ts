@@ -1,7 +1,7 @@
 /** The only definitions of a member's condition and of the quorum that remains without some members. */
 
 import type { ClusterSnapshot, Member } from '../wire/snapshot.ts';
-import { isHidden } from './database/cut-off.ts';
+import { mayBeBehindPartition } from './database/cut-off.ts';
 import { anyServerResponds, isDatabaseFailing, isMemberListCurrent } from './database/reachability.ts';
 import { isVoter, quorumOf } from './database/roles.ts';
 import { isHostSilent } from './disruptions/outage.ts';
@@ -41,7 +41,7 @@ export function memberCondition(member: Member, snapshot: ClusterSnapshot, nowMs
   }
   const isListedUp = shape === 'online' || shape === 'attention';
   if (state === 'pending') return isListedUp ? 'up' : 'unknown';
-  if (state === 'unknown' || isHidden(member, snapshot, nowMs)) return 'unknown';
+  if (state === 'unknown' || mayBeBehindPartition(member, snapshot, nowMs)) return 'unknown';
   const hasContact =
     anyServerResponds(snapshot, nowMs) ||
     (isHostSilent(member) && snapshot.members.some(({ upgrade }) => upgrade === 'waiting'));

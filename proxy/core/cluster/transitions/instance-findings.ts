@@ -1,7 +1,7 @@
 /** Derives `instanceProblems`, and the evidence for the kinds of problem, from the states of the instances. */
 
 import { GRACE_MS } from '../../domain/disruptions/grace.ts';
-import { isHidden } from '../../domain/instances/attribution.ts';
+import { isStatusMasked } from '../../domain/instances/attribution.ts';
 import { delayingInstance, failedStartOf } from '../../domain/instances/autostart.ts';
 import type {
   InstanceEvidence,
@@ -87,12 +87,12 @@ function workloadsOf(
   for (const [member, records] of Map.groupBy(awaited, (record) => record.member)) {
     const outage = records[0] && observe(records[0]).disruptionOf(member)?.outage;
     const workload = workloadOf(records, outage, {
-      isHidden(record) {
+      isStateUnknown(record) {
         const observed = observe(record);
         const { instance } = observed;
         // Around a daemon's restart, only the status Stopped shows that an instance is down.
         const isInDoubt = instance?.status !== 'Stopped' && !isByHost(record);
-        return instance === undefined || isInDoubt || (isHidden(observed) && !isShutDown(record));
+        return instance === undefined || isInDoubt || (isStatusMasked(observed) && !isShutDown(record));
       },
       awaitsStop: (record) => awaitsStop(record, observe(record)),
       queuedBehind(pending) {
@@ -263,7 +263,7 @@ export function deriveInstanceFindings(
     if (!jsonEqual(open, published)) published = open;
     states.commit();
     const hidden = new Set(
-      open.filter((each) => observe === null || isHidden(observe(each))).map(instanceId),
+      open.filter((each) => observe === null || isStatusMasked(observe(each))).map(instanceId),
     );
     const { awaited = [], excluded = [] } = observe === null ? {} : interruptedOf(deps, observe);
     const { watched = [], unwatched = [] } = Object.groupBy(unreadOf(deps, snapshot), (instance) =>

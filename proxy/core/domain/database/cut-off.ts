@@ -73,7 +73,7 @@ export function hiddenMembers(snapshot: ClusterSnapshot, nowMs: number): Member[
   return lost.length > 0 || record === undefined ? lost : awaitingProbe(others, record);
 }
 
-export const isHidden = (member: Member, snapshot: ClusterSnapshot, nowMs: number): boolean =>
+export const mayBeBehindPartition = (member: Member, snapshot: ClusterSnapshot, nowMs: number): boolean =>
   getsNoReply(member) && hiddenMembers(snapshot, nowMs).some(({ url }) => url === member.url);
 
 /** Whether a host's outage from `sinceMs` is a part of this outage of the database, which may have hidden it. */

@@ -16,7 +16,7 @@ import {
 import { firstStopOf, isCurrent, isRequested } from './stop-evidence.ts';
 
 /** The server lists the instances of an offline member as Error, whatever their state. */
-export const isHidden = ({ instance, host }: InstanceObservation): boolean =>
+export const isStatusMasked = ({ instance, host }: InstanceObservation): boolean =>
   instance?.status === UNKNOWN ||
   (instance?.status === 'Error' &&
     (host?.status === 'Offline' || (host?.disruption?.phase === 'away' && !isInService(host.status))));
@@ -70,7 +70,7 @@ function isStoppedByEvacuation(
     );
   if (!isEvacuation(home)) return by?.kind === 'evacuation' && cause !== 'unknown' && cause !== 'healing';
   if (phase === 'over' && !wasActive(home, record)) return false;
-  if (outage?.planned && (isHidden(observed) || by?.kind === 'outage'))
+  if (outage?.planned && (isStatusMasked(observed) || by?.kind === 'outage'))
     return !isRequested(evidence) || by !== undefined;
   if (by?.kind === 'outage' || (evidence.stop ?? evidence.seenDownAtMs) === undefined) return false;
   if (evidence.withMember) return true;
@@ -135,14 +135,14 @@ function byOutage(
   const outageAtMs = outage.since.atMs;
   if (known?.outageAtMs !== outageAtMs) {
     const isExplained =
-      isHidden(observed) ||
+      isStatusMasked(observed) ||
       outage.restarted ||
       evidence.withMember ||
       home.healed ||
       home.phase === 'stopping';
     const overlaps =
       (backAtMs ?? Infinity) > earliestStopMs(record) ||
-      ((home.phase === 'away' || observed.host?.status === 'Offline') && isHidden(observed));
+      ((home.phase === 'away' || observed.host?.status === 'Offline') && isStatusMasked(observed));
     const isLater = !isUndecided(record) && 'atMs' in state && outage.lastSeenAtMs >= state.atMs;
     if (!isExplained || !overlaps || isLater) return known;
   }

@@ -10,7 +10,7 @@ import { isWorkInDoubt } from '../disruptions/disruption.ts';
 import { GRACE_MS } from '../disruptions/grace.ts';
 import { evacuationBehind } from '../maintenance/maintenance.ts';
 import { isInService } from '../members/member-status.ts';
-import { attribute, awaitsRestore, isHidden, stoppedSince } from './attribution.ts';
+import { attribute, awaitsRestore, isStatusMasked, stoppedSince } from './attribution.ts';
 import { missingResource } from './instance-problems.ts';
 import { isRunningStatus } from './instance.ts';
 import {
@@ -143,7 +143,7 @@ function excuseOf(record: InstanceRecord, observed: Listed): InstanceState | und
   )
     return { is: 'excused', reason: { kind: 'planned-work', member: by.member } };
   const cannotBeJudged =
-    isHidden(observed) ||
+    isStatusMasked(observed) ||
     (lastRunningAtMs === null && awaitsItsHost(observed)) ||
     (disruption !== undefined && !isByWork(record) && mayStartWithHost(record, disruption, observed));
   if (cannotBeJudged) return { is: 'excused' };
@@ -325,7 +325,7 @@ function isSettled(before: InstanceRecord, record: InstanceRecord, observed: Lis
 function revised(record: InstanceRecord, observed: Listed): InstanceState {
   const { state } = record;
   const { status, unresponsive } = observed.instance;
-  if (!('diagnosis' in state) || isHidden(observed) || (status !== 'Stopped' && status !== 'Error'))
+  if (!('diagnosis' in state) || isStatusMasked(observed) || (status !== 'Stopped' && status !== 'Error'))
     return state;
   const is = unresponsive ? 'unreadable' : 'down';
   if ((state.diagnosis.kind === 'error') === (status === 'Error')) return { ...state, is };
@@ -377,7 +377,8 @@ export function nextRecord(before: InstanceRecord, observed: InstanceObservation
   const { instance, nowMs } = observed;
   const isOver = isFinished(before);
   if (instance === undefined) return isOver ? before : { ...before, state: whenUnlisted(before, observed) };
-  const evidence = isOver || isHidden(observed) ? before.evidence : withReading(before, instance, nowMs);
+  const evidence =
+    isOver || isStatusMasked(observed) ? before.evidence : withReading(before, instance, nowMs);
   const { by: known, ...rest } = { ...before, evidence };
   const by = diagnosisOf(before) ? known : attribute({ ...before, evidence }, observed);
   const isStillUp = !isOver && isRunningStatus(instance.status) && awaitsStop(before, observed);

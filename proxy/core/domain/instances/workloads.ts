@@ -53,11 +53,11 @@ export function workloadOf(
   all: readonly InstanceRecord[],
   outage: Outage | undefined,
   {
-    isHidden,
+    isStateUnknown,
     isLocal,
     awaitsStop,
     queuedBehind,
-  }: Record<'isHidden' | 'isLocal' | 'awaitsStop', (record: InstanceRecord) => boolean> & {
+  }: Record<'isStateUnknown' | 'isLocal' | 'awaitsStop', (record: InstanceRecord) => boolean> & {
     queuedBehind(pending: readonly InstanceRecord[]): string | undefined;
   },
 ): Workload | undefined {
@@ -75,7 +75,7 @@ export function workloadOf(
   // The workload then spans several outages, of which an instance may have survived only the last.
   if (lost.length > 0) results.delete('keptRunning');
   const params: Workload['params'] = {
-    unknownCount: results.get('pending')?.filter(isHidden).length ?? 0,
+    unknownCount: results.get('pending')?.filter(isStateUnknown).length ?? 0,
     hostRebooted:
       lost.some(({ bootAtMs }) => bootAtMs !== undefined) ||
       (outage?.rebooted ?? (results.has('keptRunning') ? false : null)),

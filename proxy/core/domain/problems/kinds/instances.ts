@@ -282,10 +282,10 @@ const instanceKind = (
       .map((problem) => {
         const { name, project, member, watched } = problem;
         // A snapshot that is published again has no new evidence, so its records still apply.
-        const isHidden =
+        const lacksReading =
           instanceEvidence?.hidden.has(instanceId(problem)) ??
           openRecordOf(problem, problems)?.state === 'unobserved';
-        const isObserved = !isHidden && isListReadable(situation);
+        const isObserved = !lacksReading && isListReadable(situation);
         return {
           subject: { kind: 'instance', name, project, member },
           level: watched ? 'degraded' : 'notice',

@@ -2,7 +2,7 @@
 
 import type { Member } from '../../../wire/snapshot.ts';
 import { memberCondition } from '../../conditions.ts';
-import { isHidden } from '../../database/cut-off.ts';
+import { mayBeBehindPartition } from '../../database/cut-off.ts';
 import { GRACE_MS } from '../../disruptions/grace.ts';
 import { hasRejoinedSince, isDaemonOnly } from '../../disruptions/outage.ts';
 import { awaitsHeartbeat, hasNoRoute, probeStatusOf } from '../../members/member-status.ts';
@@ -25,7 +25,7 @@ export const memberRecovery: ProblemKind['recovery'] = byMember((member, situati
     return isRoutine ? { outcome: 'superseded' } : 'recovering';
   }
   // The first probes fail before Rollcall can tell that its own host may be the cause.
-  if (since?.atMs === probe.since.atMs && isHidden(member, snapshot, nowMs))
+  if (since?.atMs === probe.since.atMs && mayBeBehindPartition(member, snapshot, nowMs))
     return { outcome: 'superseded', params: WITHDRAWN };
   // The cluster never reported a failure, and the failed probes are now known not to lead to this member.
   if (hasNoRoute(probe) && member.status !== 'Offline' && (since?.atMs ?? 0) >= statusSince.atMs)

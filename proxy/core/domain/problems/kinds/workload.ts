@@ -1,7 +1,7 @@
 /** A member's outage lasts until the instances that it ran are back. */
 
 import type { ProblemRecord } from '../../../wire/problem.ts';
-import { isHidden } from '../../database/cut-off.ts';
+import { mayBeBehindPartition } from '../../database/cut-off.ts';
 import { areInstancesLive } from '../../freshness.ts';
 import { countOf, namesIn } from '../../instances/instance-lists.ts';
 import { formatDuration } from '../../text/duration.ts';
@@ -48,7 +48,8 @@ function hasLostItsCause(record: ProblemRecord | undefined, situation: Situation
     return false;
   const member = situation.memberNamed(record.subject.member);
   return (
-    member?.probe.since.atMs === record.since.atMs && isHidden(member, situation.snapshot, situation.nowMs)
+    member?.probe.since.atMs === record.since.atMs &&
+    mayBeBehindPartition(member, situation.snapshot, situation.nowMs)
   );
 }
 
