@@ -28,6 +28,13 @@ const STATE_BY_PROBLEM: Readonly<Record<AccountProblem['state'], State | null>> 
   superseded: null,
 };
 
+/** Returns nothing if no instance is left. Those whose names are not recorded stay in the count. */
+export function withoutInstances(group: InstanceGroup, names: ReadonlySet<string>): InstanceGroup[] {
+  const instances = group.instances.filter((each) => !names.has(qualifiedName(each)));
+  const count = group.count - group.instances.length + instances.length;
+  return count === 0 ? [] : [{ ...group, instances, count }];
+}
+
 export function groupOfProblem(problem: AccountProblem): InstanceGroup[] {
   const { name, project = 'default', member } = problem.subject;
   const state = STATE_BY_PROBLEM[problem.state];
@@ -61,10 +68,8 @@ export function groupOfUnseen(
 ): InstanceGroup[] {
   if (problem.state !== 'present') return [];
   const listed = new Set(tally(known.filter(({ endedAtMs }) => endedAtMs === null)).names);
-  const all = instancesIn(problem, 'unseen', projects);
-  const instances = all.instances.filter((each) => !listed.has(qualifiedName(each)));
-  const count = all.count - all.instances.length + instances.length;
-  return count === 0 ? [] : [{ state: 'unknown', member: null, instances, count, ...spanOf(problem) }];
+  const unseen = instancesIn(problem, 'unseen', projects);
+  return withoutInstances({ state: 'unknown', member: null, ...unseen, ...spanOf(problem) }, listed);
 }
 
 /** What is known beside a workload's own record. `affected` is from the history, and empty for the present. */
@@ -190,9 +195,7 @@ export function withoutFalseSurvivors(groups: readonly InstanceGroup[]): Instanc
     if (group.state !== 'kept-running') return group;
     // Any of them can be among the instances whose names are not recorded.
     if (lost.some((each) => each.member === group.member && each.count > each.instances.length)) return [];
-    const instances = group.instances.filter((each) => !names.has(qualifiedName(each)));
-    const count = group.count - group.instances.length + instances.length;
-    return count === 0 ? [] : { ...group, instances, count };
+    return withoutInstances(group, names);
   });
 }
 

@@ -10,7 +10,7 @@ import { workloadDown } from '../problems/kinds/workload.ts';
 import { followsCrash, ownCrashOf } from '../problems/own-crash.ts';
 import { nameList } from '../problems/phrases.ts';
 import { reasonsOf } from '../problems/reasons.ts';
-import { isMemberOutage } from '../problems/record.ts';
+import { isMemberOutage, isRetrospective } from '../problems/record.ts';
 import type { FormatTime, Situation } from '../problems/situation.ts';
 import { type Clause, leading, paragraph, words } from '../text/clause.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
@@ -332,8 +332,8 @@ export function describeEnded(account: Account, { time, title }: MessageContext)
   const ends = others.filter(
     (each) => !isInstanceOutage(each) && each.state !== 'superseded' && !isInTitle(each) && !isMeasured(each),
   );
-  const isBound = ({ endedAfterMs, code }: AccountProblem): boolean =>
-    endedAfterMs !== undefined && code !== 'rebooted' && code !== 'cluster-down';
+  const isBound = (each: AccountProblem): boolean =>
+    each.endedAfterMs !== undefined && !isRetrospective(each);
   return paragraph(
     describeLosses(account, time),
     ...[...instanceResults(account), ...endClauses(ends, account).slice(0, MAX_GROUPS)].map((each) =>

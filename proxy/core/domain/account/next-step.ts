@@ -4,7 +4,7 @@ import type { Account, AccountProblem, NextStep } from '../../wire/account.ts';
 import { isLimitedToProjects } from '../access/grant.ts';
 import { isVoter } from '../database/roles.ts';
 import { adviceFor, isHostUp } from '../members/unreachable.ts';
-import { textParam } from '../problems/kind.ts';
+import { instanceRefOf, textParam } from '../problems/kind.ts';
 import { nameList } from '../problems/phrases.ts';
 import { isMemberOutage } from '../problems/record.ts';
 import { KINDS } from '../problems/registry.ts';
@@ -73,10 +73,7 @@ const isStartable = ({ code, params }: AccountProblem): boolean =>
   params.failed !== true;
 
 function startStep(problem: AccountProblem, startable: readonly AccountProblem[]): NextStep {
-  const instances = startable.map(({ subject: { project = 'default', name } }) => ({
-    project,
-    name: name ?? '',
-  }));
+  const instances = startable.map(instanceRefOf);
   // The advice to restore the member no longer applies.
   const { cause, ...params } = problem.params;
   const jobs = startable.every(isUnexpectedStop)

@@ -2,16 +2,15 @@
 
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
 import { actorClause } from '../activity/operator.ts';
-import { qualifiedName } from '../instances/instance-name.ts';
 import { predicateOf } from '../problems/describe.ts';
-import { type Predicate, did, textParam, was } from '../problems/kind.ts';
+import { type Predicate, did, instanceNameOf, textParam, was } from '../problems/kind.ts';
 import { nameList } from '../problems/phrases.ts';
 import { isMemberOutage } from '../problems/record.ts';
 import { POOL_USERS } from '../resources/pool-users.ts';
 import { type Clause, named, words } from '../text/clause.ts';
 import { isOpenSpan, longestFirst } from './account.ts';
 import { hasRebooted, isShutdown } from './hosts.ts';
-import { isInstanceOutage, tally } from './instance-groups.ts';
+import { isInstanceOutage, tally, withoutInstances } from './instance-groups.ts';
 import { lossesOf } from './losses.ts';
 import { needsRestore } from './next-step.ts';
 import {
@@ -47,11 +46,7 @@ export function movedClause(account: Account): Clause | null {
 /** An instance with a problem of its own is described by that, and not again with its member's workload. */
 function withoutOwn(groups: readonly InstanceGroup[], own: readonly InstanceGroup[]): InstanceGroup[] {
   const names = new Set(tally(own).names);
-  return groups.flatMap((group) => {
-    const instances = group.instances.filter((each) => !names.has(qualifiedName(each)));
-    const count = group.count - group.instances.length + instances.length;
-    return group.problem === undefined && count > 0 ? { ...group, instances, count } : [];
-  });
+  return groups.flatMap((group) => (group.problem === undefined ? withoutInstances(group, names) : []));
 }
 
 /** An instance that was down twice is described by the longer outage. */
@@ -174,7 +169,7 @@ export function actorClauses({ ended }: Account): Clause[] {
         : named(`${longList(names)} ${was('restored')[names.length === 1 ? 0 : 1]}`);
     }),
     ...byActor(started).map(([by, group]) => {
-      const names = group.map(({ subject }) => qualifiedName({ ...subject, name: subject.name ?? '' }));
+      const names = group.map(instanceNameOf);
       return actorClause(by, `started ${longList(names)}`);
     }),
   ];

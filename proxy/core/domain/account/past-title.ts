@@ -1,7 +1,6 @@
 /** Names a resolved incident. The title starts with what happened, so that a truncated one is still distinct. */
 
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
-import { countSubjects } from '../problems/describe.ts';
 import { textParam, was } from '../problems/kind.ts';
 import { nameList } from '../problems/phrases.ts';
 import { UPGRADE_KEY } from '../problems/record.ts';
@@ -12,12 +11,12 @@ import { isInstanceOutage, tally } from './instance-groups.ts';
 import { lossesOf } from './losses.ts';
 import { isClusterOutage } from './seriousness.ts';
 import {
-  clauseOfAlike,
   formatLongest,
   groupAlike,
   instanceClause,
   membersOf,
   pastPredicate,
+  shortClauseOf,
 } from './topics.ts';
 import { upgradeBehind } from './upgrade-behind.ts';
 import { isUnexpectedStop } from './why-down.ts';
@@ -92,12 +91,7 @@ function ofOutages(account: Account): Clause | null {
     ({ state, problem }) => state === 'restarted' || state === 'moved' || problem !== undefined,
   );
   if (lost.length === 0) {
-    const [{ subject }] = worst;
-    const predicate = pastPredicate(worst[0]);
-    const clause =
-      countSubjects(worst) > MAX_MEMBER_NAMES
-        ? words(`${countSubjects(worst)} ${subject.kind}s ${predicate[1]}`)
-        : clauseOfAlike(worst, predicate, nameList);
+    const clause = shortClauseOf(worst, pastPredicate(worst[0]), MAX_MEMBER_NAMES);
     return { ...clause, text: `${clause.text} for ${formatLongest(worst)}` };
   }
   const [hosts, own] = [ended.filter(isHostOutage), ended.filter(isInstanceOutage)];

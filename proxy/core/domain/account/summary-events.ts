@@ -2,8 +2,7 @@
 
 import type { Account, AccountProblem } from '../../wire/account.ts';
 import type { Span } from '../../wire/span.ts';
-import { qualifiedName } from '../instances/instance-name.ts';
-import { textParam } from '../problems/kind.ts';
+import { instanceNameOf, textParam } from '../problems/kind.ts';
 import { instanceCount } from '../problems/phrases.ts';
 import type { FormatTime } from '../problems/situation.ts';
 import { formatSpan } from '../summary/incident-span.ts';
@@ -152,9 +151,7 @@ function describeHosts(problems: Alike, account: Account, time: FormatTime): str
 function describeStop(problems: Alike, time: FormatTime): string {
   const [first] = problems;
   const { params, witnessed } = first;
-  const names = longList(
-    problems.map(({ subject }) => qualifiedName({ ...subject, name: subject.name ?? '' })).toSorted(),
-  );
+  const names = longList(problems.map(instanceNameOf).toSorted());
   const [place, start] = [longList(membersOf(problems)), startOf(problems, time)];
   if (params.operation !== undefined) {
     const [requestor, error] = [textParam(first, 'requestor'), textParam(first, 'error')];

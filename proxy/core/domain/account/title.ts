@@ -1,7 +1,7 @@
 /** Renders an account as a title: what is down, or what has recovered. */
 
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
-import { countSubjects, predicateOf } from '../problems/describe.ts';
+import { predicateOf } from '../problems/describe.ts';
 import { type Predicate, did, is, textParam, was } from '../problems/kind.ts';
 import { areAllDaemonsDown } from '../problems/kinds/access.ts';
 import { isInState } from '../problems/kinds/member-phase.ts';
@@ -19,7 +19,6 @@ import { isClusterOutage } from './seriousness.ts';
 import {
   type Alike,
   type Topics,
-  clauseOfAlike,
   currentPredicate,
   endsOf,
   groupAlike,
@@ -31,6 +30,7 @@ import {
   membersOf,
   restorePredicate,
   sharedWordOf,
+  shortClauseOf,
   topicsOf,
 } from './topics.ts';
 import { upgradeBehind } from './upgrade-behind.ts';
@@ -56,13 +56,11 @@ type Part = { keys: string[]; full: Clause; brief: Clause };
 export const MAX_TITLE_LENGTH = 80;
 const MAX_NAMES = 3;
 
-function problemPart(problems: Alike, predicate = currentPredicate(problems[0])): Part {
-  const length = countSubjects(problems);
-  const full = clauseOfAlike(problems, predicate, nameList);
-  const { kind } = problems[0].subject;
-  const brief = length === 1 ? full : words(`${length} ${kind}s ${predicate[1]}`);
-  return { keys: problems.map(({ key }) => key), full: length > MAX_NAMES ? brief : full, brief };
-}
+const problemPart = (problems: Alike, predicate = currentPredicate(problems[0])): Part => ({
+  keys: problems.map(({ key }) => key),
+  full: shortClauseOf(problems, predicate, MAX_NAMES),
+  brief: shortClauseOf(problems, predicate, 1),
+});
 
 function clusterPart(problems: Alike): Part {
   const [part, [first]] = [problemPart(problems), problems];
@@ -135,7 +133,7 @@ function affectedParts({ cluster, hosts, affected }: Topics, { open }: Account, 
       ? [{ ...countPart(affected), full: clause, brief: clause }]
       : [];
   }
-  const isExplained = open.some((each) => isMemberOutage(each) || each.key === UPGRADE_KEY);
+  const isExplained = open.some(isMemberOutage);
   return isExplained ? [] : [instancePart(affected, is('probably running'), maxNames)];
 }
 

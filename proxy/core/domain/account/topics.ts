@@ -2,7 +2,7 @@
 
 import type { Account, AccountProblem, InstanceGroup } from '../../wire/account.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
-import { innerClauseOf, predicateOf } from '../problems/describe.ts';
+import { countSubjects, innerClauseOf, predicateOf } from '../problems/describe.ts';
 import { type Predicate, is, was } from '../problems/kind.ts';
 import { failureWordOf } from '../problems/kinds/member-phase.ts';
 import { workloadKey } from '../problems/kinds/workload.ts';
@@ -150,6 +150,14 @@ export const clauseOfAlike = (
   innerClauseOf(problems, predicate, (names) =>
     list(names.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true }))),
   );
+
+/** Counts the subjects if there are more than `maxNames`. */
+export function shortClauseOf(problems: Alike, predicate: Predicate, maxNames: number): Clause {
+  const count = countSubjects(problems);
+  return count > maxNames
+    ? words(`${count} ${problems[0].subject.kind}s ${predicate[1]}`)
+    : clauseOfAlike(problems, predicate, nameList);
+}
 
 /** Returns a clause such as `db and web are down`, or `5 instances are down` if there are more than `maxNames`. */
 export function instanceClause(

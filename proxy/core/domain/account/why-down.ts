@@ -1,8 +1,7 @@
 /** Explanations that the chat and the pages share. */
 
 import type { AccountProblem, InstanceGroup } from '../../wire/account.ts';
-import { qualifiedName } from '../instances/instance-name.ts';
-import { type Predicate, did, has, textParam } from '../problems/kind.ts';
+import { type Predicate, did, has, instanceNameOf, textParam } from '../problems/kind.ts';
 import { afterCause, nameList } from '../problems/phrases.ts';
 
 export const NO_AUTOSTART = 'because boot.autostart is false';
@@ -34,9 +33,7 @@ export function describeErrors(problems: readonly AccountProblem[]): string[] {
     ({ params }) => params.startError,
   );
   const startErrors = [...byStartError].slice(0, MAX_START_ERRORS).map(([error, own]) => {
-    const names = own.map(({ subject: { name, project = 'default' } }) =>
-      qualifiedName({ name: name ?? '', project }),
-    );
+    const names = own.map(instanceNameOf);
     return `The start of ${nameList(names)} failed: "${error}".`;
   });
   const workErrors = new Set(problems.flatMap(({ params }) => params.workError ?? []));

@@ -13,6 +13,7 @@ import { runWarning } from '../maintenance/maintenance-run.ts';
 import { evacuationBehind } from '../maintenance/maintenance.ts';
 import { diagnoseUnreachable } from '../members/unreachable.ts';
 import type { Detected } from '../problems/finding.ts';
+import { resourceOn } from '../problems/kinds/unavailable.ts';
 import { earliest, instanceCount, nameList } from '../problems/phrases.ts';
 import { type ReasonGroup, currentRecords, openProblems, reasonGroups } from '../problems/reasons.ts';
 import { UPGRADE_KEY, isMemberOutage, isOpenProblem } from '../problems/record.ts';
@@ -96,10 +97,9 @@ function causeItem(
 
 /** Returns the instances that use an unavailable pool or network. */
 const dependentsOf = ({ open }: Account, { memberNamed }: Situation): InstanceGroup[] =>
-  open.flatMap(({ subject: { kind, name, project, member }, startedAtMs, witnessed }) => {
-    const users = memberNamed(member)?.unavailable?.find(
-      (each) => each.kind === kind && each.name === name && each.project === project,
-    )?.instances;
+  open.flatMap(({ subject, startedAtMs, witnessed }) => {
+    const { member } = subject;
+    const users = resourceOn(memberNamed(member), subject)?.instances;
     if (!users?.count) return [];
     const span = { startedAtMs, witnessed, endedAtMs: null };
     return { state: 'dependent' as const, member, instances: users.names, count: users.count, ...span };

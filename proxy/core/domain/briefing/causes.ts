@@ -25,10 +25,9 @@ const OUTAGE = 'outage';
 
 /** Returns the member whose disruption the problem is a part of. */
 function disruptedMember(problem: ProblemRecord): string | null {
-  const { key, subject } = problem;
   if (isInstanceOutage(problem)) return textParam(problem, 'causeMember') || null;
-  const isOwn = key === memberDownKey(subject.member) || needsRestore(problem) || listsInstances(problem);
-  return isOwn || problem.code === 'evacuation-incomplete' ? subject.member : null;
+  const isOwn = isMemberOutage(problem) || needsRestore(problem) || listsInstances(problem);
+  return isOwn || problem.code === 'evacuation-incomplete' ? problem.subject.member : null;
 }
 
 /** What the database goes through whenever a member leaves or returns. */

@@ -68,7 +68,7 @@ function isStoppedByEvacuation(
         wasActive(home, record) &&
         outage?.planned !== false)
     );
-  if (!isEvacuation(home)) return by?.kind === 'evacuation' && cause !== 'unknown' && cause !== 'healing';
+  if (!isEvacuation(home)) return by?.kind === 'evacuation' && cause === 'failure';
   if (phase === 'over' && !wasActive(home, record)) return false;
   if (outage?.planned && (isStatusMasked(observed) || by?.kind === 'outage'))
     return !isRequested(evidence) || by !== undefined;

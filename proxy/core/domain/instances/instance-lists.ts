@@ -25,6 +25,10 @@ export function listParams(list: string, names: readonly string[]): Params {
   };
 }
 
+/** Returns what `listParams` has recorded for the list. */
+export const recordedListParams = (problem: { params: Params } | undefined, list: string): Params =>
+  Object.fromEntries(Object.entries(problem?.params ?? {}).filter(([key]) => key.startsWith(list)));
+
 export function namesIn({ params }: { params: Params }, list: string): string[] {
   const names = params[list];
   return Array.isArray(names) ? names : [];

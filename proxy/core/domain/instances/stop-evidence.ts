@@ -79,7 +79,7 @@ const PRECEDENCE: readonly OperationEvidence['result'][] = ['running', 'failed',
 export function withOperations(record: InstanceRecord, listed: readonly Operation[]): StopEvidence {
   const { operation: known, ...evidence } = record.evidence;
   const covering = listed.filter((each) => coversStop(record, each));
-  const others = covering.filter((each) => !isStopRequest(each) || !isEffectiveStop(each)).map(toEvidence);
+  const others = covering.filter((each) => !isEffectiveStop(each)).map(toEvidence);
   if (known !== undefined && covering.every(({ id }) => id !== known.id))
     others.push(known.result === 'running' ? { ...known, result: 'unknown' } : known);
   const [operation] = others.toSorted((a, b) => PRECEDENCE.indexOf(a.result) - PRECEDENCE.indexOf(b.result));

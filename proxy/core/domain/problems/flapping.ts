@@ -4,7 +4,7 @@ import type { RecordedChange } from '../../wire/change.ts';
 import type { Flapping } from '../../wire/flapping.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { MAX_CHANGES } from '../activity/limits.ts';
-import { STABLE_MS, isFlapping, memberDownKey } from './record.ts';
+import { STABLE_MS, isFlapping, isMemberOutage } from './record.ts';
 
 const MIN_TIMES = 3;
 
@@ -20,7 +20,7 @@ export function flappingOf(
   // Ignore future timestamps, which occur after the clock is set back.
   const isRecent = (atMs: number): boolean => atMs <= nowMs && nowMs - atMs <= STABLE_MS;
   const recorded = (problems ?? [])
-    .filter((each) => isFlapping(each) && !each.planned && each.key === memberDownKey(each.subject.member))
+    .filter((each) => isFlapping(each) && !each.planned && isMemberOutage(each))
     .map(({ subject: { member }, earlierStarts = [], since, end }) => ({
       member,
       times: [...earlierStarts, since.atMs].filter(isRecent).length,

@@ -1,7 +1,7 @@
 import { qualifiedName } from '../instances/instance-name.ts';
 import type { Finding } from './finding.ts';
 import type { ProblemKind } from './kind.ts';
-import { isOpenProblem } from './record.ts';
+import { openWithCode } from './record.ts';
 import type { SensorCode, SensorReading, Symptom } from './sensor-reading.ts';
 
 type Identified = Pick<Finding, 'subject' | 'params'>;
@@ -24,8 +24,8 @@ export function fromSensor(
   };
   return {
     key,
-    detect({ snapshot: { readings, problems = [] } }) {
-      const open = problems.filter((problem) => problem.code === code && isOpenProblem(problem));
+    detect({ snapshot: { readings, problems } }) {
+      const open = openWithCode(code, { problems });
       // A snapshot that is published again has no readings, so its records still apply.
       if (readings === undefined)
         return open.flatMap((each) =>

@@ -1,10 +1,12 @@
 /** What every kind of problem defines. See "Add a kind of problem" in CONTRIBUTING.md. */
 
 import type { ProblemSubject } from '../../wire/incident.ts';
+import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { ParamName } from '../../wire/problem-params.ts';
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Since } from '../../wire/since.ts';
 import type { Member } from '../../wire/snapshot.ts';
+import { qualifiedName } from '../instances/instance-name.ts';
 import type { Described, Detected, Finding, PastFinding, Recovery } from './finding.ts';
 import type { Situation } from './situation.ts';
 
@@ -81,6 +83,14 @@ export const subjectOf = ({ server_name: name }: Member): ProblemSubject => ({
   name,
   member: name,
 });
+
+export const instanceRefOf = ({ subject }: Pick<Described, 'subject'>): InstanceRef => ({
+  project: subject.project ?? 'default',
+  name: subject.name ?? '',
+});
+
+export const instanceNameOf = (problem: Pick<Described, 'subject'>): string =>
+  qualifiedName(instanceRefOf(problem));
 
 export const seenAt = (atMs: number | null): Since | undefined =>
   atMs === null ? undefined : { atMs, witnessed: true };

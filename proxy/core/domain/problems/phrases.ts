@@ -26,6 +26,10 @@ export function nameList(
   return items.length === 0 ? last : `${items.join(', ')} and ${last}`;
 }
 
+/** Joins a capped list in a problem's parameters, and counts the names that it omits. */
+export const listedNames = (problem: Pick<ProblemRecord, 'params'>, list: string): string =>
+  nameList(namesIn(problem, list), { total: countOf(problem, list) });
+
 export const namesOf = (members: readonly Member[]): string =>
   nameList(members.map((member) => member.server_name));
 
@@ -33,15 +37,12 @@ export const namesOf = (members: readonly Member[]): string =>
  * Returns the text to append after the worst problem in views that show only one sentence. One additional
  * problem is included in full. Several are summarized as a count and the affected members.
  */
-export const otherProblemsSuffix = (worst: Reason, others: readonly Reason[]): string =>
-  others.length === 0 ? '' : ` ${describeOtherProblems(worst.members, others)}`;
-
-/** States a single problem in full, and counts several. `named` are the members that the reader already knows. */
-function describeOtherProblems(named: readonly string[], others: readonly Reason[]): string {
-  if (others.length <= 1) return others[0]?.text ?? '';
-  const mentioned = new Set(named);
+export function otherProblemsSuffix(worst: Reason, others: readonly Reason[]): string {
+  const [first, second] = others;
+  if (second === undefined) return first === undefined ? '' : ` ${first.text}`;
+  const mentioned = new Set(worst.members);
   const additional = new Set(others.flatMap(({ members }) => members).filter((name) => !mentioned.has(name)));
-  return `${others.length} more problems${additional.size === 0 ? '' : `, also affecting ${nameList([...additional])}`}.`;
+  return ` ${others.length} more problems${additional.size === 0 ? '' : `, also affecting ${nameList([...additional])}`}.`;
 }
 
 /** Picks the singular or plural form for the number of members. */

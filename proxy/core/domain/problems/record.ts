@@ -26,6 +26,14 @@ export const LEVEL_RANK: Readonly<Record<Level | 'notice', number>> = {
 
 export const isOpenProblem = ({ end }: ProblemRecord): boolean => end === undefined;
 
+type Recorded = { problems?: readonly ProblemRecord[] | undefined };
+
+export const openWithKey = (key: string, { problems }: Recorded): ProblemRecord | undefined =>
+  problems?.find((each) => each.key === key && isOpenProblem(each));
+
+export const openWithCode = (code: ProblemRecord['code'], { problems = [] }: Recorded): ProblemRecord[] =>
+  problems.filter((each) => each.code === code && isOpenProblem(each));
+
 /** The final parameters of a problem whose evidence turned out to prove nothing. History omits it. */
 export const WITHDRAWN: ProblemRecord['params'] = { isWithdrawn: true };
 export const isWithdrawn = ({ params }: ProblemRecord): boolean => params.isWithdrawn === true;
@@ -91,11 +99,7 @@ export const asUnobserved = (problem: ProblemRecord, atMs: number): ProblemRecor
 export const occurrenceId = ({ key, seenAtMs }: ProblemRecord): string => `${key} ${seenAtMs}`;
 
 /** Returns the last version of each problem, in its most serious phase. List the newer source last. */
-export const latestProblems = ({
-  problems = [],
-}: {
-  problems?: readonly ProblemRecord[] | undefined;
-}): ProblemRecord[] =>
+export const latestProblems = ({ problems = [] }: Recorded): ProblemRecord[] =>
   [...new Map(problems.map((each) => [occurrenceId(each), each])).values()]
     .filter((each) => !isWithdrawn(each))
     .map(atWorst);

@@ -1,6 +1,5 @@
-import { qualifiedName } from '../../instances/instance-name.ts';
 import { fromSensor } from '../from-sensor.ts';
-import { type ProblemKind, did, has, textParam } from '../kind.ts';
+import { type ProblemKind, did, has, instanceNameOf, textParam } from '../kind.ts';
 import { nameList } from '../phrases.ts';
 
 export const addressLost: ProblemKind = {
@@ -13,7 +12,7 @@ export const addressLost: ProblemKind = {
     resolved: has('an IP address again'),
   },
   sentence({ problems, first }) {
-    const names = problems.map(({ subject }) => qualifiedName({ ...subject, name: subject.name ?? '' }));
+    const names = problems.map(instanceNameOf);
     return names.length === 1
       ? `${names[0]} is running, but has lost its address ${textParam(first, 'address')}.`
       : `${nameList(names)} are running, but have lost their addresses.`;

@@ -1,7 +1,6 @@
-import { qualifiedName } from '../../instances/instance-name.ts';
 import { abridge } from '../../text/abridge.ts';
 import { fromSensor } from '../from-sensor.ts';
-import { type ProblemKind, did, has, textParam } from '../kind.ts';
+import { type ProblemKind, did, has, instanceNameOf, textParam } from '../kind.ts';
 import { nameList } from '../phrases.ts';
 
 export const backupFailed: ProblemKind = {
@@ -14,7 +13,7 @@ export const backupFailed: ProblemKind = {
     resolved: has('been backed up again'),
   },
   sentence({ problems, first }) {
-    const names = problems.map(({ subject }) => qualifiedName({ ...subject, name: subject.name ?? '' }));
+    const names = problems.map(instanceNameOf);
     const error = abridge(textParam(first, 'error'));
     return names.length === 1
       ? `A backup of ${names[0]} failed: ${error}`

@@ -18,7 +18,7 @@ import { MINUTE_MS } from '../../time.ts';
 import type { Finding } from '../finding.ts';
 import { type ProblemGroup, type ProblemKind, is, subjectOf, was } from '../kind.ts';
 import { namesOf, percentRange } from '../phrases.ts';
-import { isOpenProblem } from '../record.ts';
+import { openWithCode } from '../record.ts';
 import { RECOVERED, byMember, byReading } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
 
@@ -224,15 +224,9 @@ export const poolFull: ProblemKind = {
 const openRecordsOf = (
   code: ReasonCode,
   { name, member }: ProblemSubject,
-  { problems = [] }: ClusterSnapshot,
+  snapshot: ClusterSnapshot,
 ): ProblemRecord[] =>
-  problems.filter(
-    (each) =>
-      each.code === code &&
-      each.subject.name === name &&
-      each.subject.member === member &&
-      isOpenProblem(each),
-  );
+  openWithCode(code, snapshot).filter(({ subject }) => subject.name === name && subject.member === member);
 
 /** A figure that is only late must not turn a notice into a fault. One that stays missing excuses nothing. */
 function awaitsFigure(member: Member, { snapshot, nowMs }: Situation): boolean {

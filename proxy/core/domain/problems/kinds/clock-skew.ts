@@ -7,7 +7,7 @@ import { SECOND_MS } from '../../time.ts';
 import { fromSensor } from '../from-sensor.ts';
 import { type ProblemKind, did, has, subjectOf } from '../kind.ts';
 import { namesOf } from '../phrases.ts';
-import { isOpenProblem } from '../record.ts';
+import { openWithKey } from '../record.ts';
 import { RECOVERED } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
 
@@ -22,7 +22,7 @@ export function clockParams(key: string, { snapshot }: Situation): ProblemRecord
   const isCompared = (member: Member): boolean =>
     reading?.recovery({ code: 'clock-skew', subject: subjectOf(member), params: {} }) === RECOVERED;
   const clocksAgree =
-    snapshot.problems?.find((each) => each.key === key && isOpenProblem(each))?.params.clocksAgree ??
+    openWithKey(key, snapshot)?.params.clocksAgree ??
     (reading !== undefined &&
       snapshot.members.every((member) => failsProbe(member.probe) || isCompared(member)));
   return clocksAgree ? { clocksAgree } : {};

@@ -24,7 +24,7 @@ import {
 } from '../../database/quorum.ts';
 import { isDatabaseFailing } from '../../database/reachability.ts';
 import { isVoter, usesVoterRole } from '../../database/roles.ts';
-import { countOf, listParams, namesIn } from '../../instances/instance-lists.ts';
+import { countOf, listParams, namesIn, recordedListParams } from '../../instances/instance-lists.ts';
 import { isUpgradeDisruptive } from '../../members/upgrade.ts';
 import { ROUTINE_RESTART_MS, ELECTION_LIMIT_MS } from '../../server-timings.ts';
 import { formatDuration } from '../../text/duration.ts';
@@ -135,7 +135,8 @@ export const describeDoubt = (problem: Described): string =>
 /** The hidden members are not blamed, so their instances are listed here instead of in a problem of their own. */
 function unseenInstances(hidden: ReadonlySet<string>, { snapshot }: Situation): ProblemParams {
   const workloads = snapshot.instanceEvidence?.workloads;
-  if (!workloads) return databaseRecord(snapshot)?.end ? {} : unseenOf(databaseRecord(snapshot));
+  if (!workloads)
+    return databaseRecord(snapshot)?.end ? {} : recordedListParams(databaseRecord(snapshot), 'unseen');
   const names = [...hidden].flatMap((member) => namesIn(workloads.get(member) ?? { params: {} }, 'pending'));
   const count = [...hidden].reduce(
     (sum, each) => sum + countOf(workloads.get(each) ?? { params: {} }, 'pending'),
@@ -143,9 +144,6 @@ function unseenInstances(hidden: ReadonlySet<string>, { snapshot }: Situation): 
   );
   return count === 0 ? {} : { ...listParams('unseen', names), unseenCount: count };
 }
-
-const unseenOf = (record: Described | undefined): ProblemParams =>
-  Object.fromEntries(Object.entries(record?.params ?? {}).filter(([key]) => key.startsWith('unseen')));
 
 /** It is critical because quorum may be lost. */
 export const cutOff: ProblemKind = {

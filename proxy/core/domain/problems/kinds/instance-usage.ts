@@ -1,15 +1,10 @@
 /** Running instances that lack memory or disk space. */
 
-import { qualifiedName } from '../../instances/instance-name.ts';
-import type { Described } from '../finding.ts';
 import { fromSensor } from '../from-sensor.ts';
-import { type ProblemGroup, type ProblemKind, did, has, is, was } from '../kind.ts';
+import { type ProblemGroup, type ProblemKind, did, has, instanceNameOf, is, was } from '../kind.ts';
 import { nameList, percentRange } from '../phrases.ts';
 
-const nameOf = ({ subject: { name, project = 'default' } }: Pick<Described, 'subject'>): string =>
-  qualifiedName({ name: name ?? '', project });
-
-const namesIn = ({ problems }: ProblemGroup): string => nameList(problems.map(nameOf));
+const namesIn = ({ problems }: ProblemGroup): string => nameList(problems.map(instanceNameOf));
 
 export const oomKills: ProblemKind = {
   ...fromSensor('oom-kills'),
@@ -21,7 +16,7 @@ export const oomKills: ProblemKind = {
     resolved: has('no more OOM kills'),
   },
   sentence: (group) => `Processes in ${namesIn(group)} were repeatedly killed for lack of memory.`,
-  nextStep: (problem) => `Raise the memory limit of ${nameOf(problem)} or reduce its memory use.`,
+  nextStep: (problem) => `Raise the memory limit of ${instanceNameOf(problem)} or reduce its memory use.`,
 };
 
 export const instanceMemoryFull: ProblemKind = {
@@ -39,7 +34,7 @@ export const instanceMemoryFull: ProblemKind = {
 
 export const instanceDiskFull: ProblemKind = {
   // A file system other than the root disk keeps its problem, whichever instance reports it.
-  ...fromSensor('instance-disk-full', (problem) => problem.params?.id ?? nameOf(problem)),
+  ...fromSensor('instance-disk-full', (problem) => problem.params?.id ?? instanceNameOf(problem)),
   notifies: 'faults',
   label: 'low disk space',
   wording: {
@@ -60,7 +55,7 @@ export const instanceDiskFull: ProblemKind = {
   nextStep(problem) {
     const { path } = problem.params;
     return path === undefined
-      ? `Delete files in ${nameOf(problem)}, or enlarge its root disk.`
-      : `Delete files under ${path} in ${nameOf(problem)}, or enlarge that file system.`;
+      ? `Delete files in ${instanceNameOf(problem)}, or enlarge its root disk.`
+      : `Delete files under ${path} in ${instanceNameOf(problem)}, or enlarge that file system.`;
   },
 };

@@ -12,7 +12,7 @@ import { stepsToEvacuateAgain, workErrorOf } from '../../maintenance/maintenance
 import { isOutOfSpace, poolSpacesOf } from '../../resources/pools.ts';
 import { timeRange } from '../../text/time-range.ts';
 import type { Described } from '../finding.ts';
-import { type ProblemKind, is, textParam, was } from '../kind.ts';
+import { type ProblemKind, instanceNameOf, instanceRefOf, is, textParam, was } from '../kind.ts';
 import { afterCause, nameList } from '../phrases.ts';
 import { WITHDRAWN, isOpenProblem, withDoubt } from '../record.ts';
 import { byMember, byReading, isListReadable } from '../recovery.ts';
@@ -92,9 +92,6 @@ function memorySuffix(problems: Group): string {
   if (affected.length === 0) return '';
   return affected.length === problems.length ? ' (out of memory)' : ` (out of memory: ${namesOf(affected)})`;
 }
-
-const nameOf = ({ subject: { name, project = 'default' } }: Described): string =>
-  qualifiedName({ name: name ?? '', project });
 
 const paramsOf = ({
   cause,
@@ -187,7 +184,7 @@ const byList = byMember((_member, { snapshot: { rings: slowPolls }, nowMs }) =>
 const recovery: ProblemKind['recovery'] = (problem, situation) => {
   const { instanceEvidence, instanceProblems } = situation.snapshot;
   const { name, project = 'default' } = problem.subject;
-  const end = instanceEvidence?.ends.get(instanceId({ project, name: name ?? '' }));
+  const end = instanceEvidence?.ends.get(instanceId(instanceRefOf(problem)));
   if (end !== undefined)
     return end.by === undefined ? end : { ...end, params: { ...problem.params, by: end.by } };
   // A notice has its own key, so the record changes when the instance becomes watched or unwatched.
@@ -204,7 +201,7 @@ function amend(
 ): ProblemRecord['params'] | undefined {
   if (snapshot.instanceEvidence === undefined || end?.outcome !== 'recovered') return undefined;
   const { guestReboots, undecided } = snapshot.instanceEvidence;
-  const id = instanceId({ project: subject.project ?? 'default', name: subject.name ?? '' });
+  const id = instanceId(instanceRefOf({ subject }));
   const wasReboot =
     code === 'instance-stopped' &&
     guestReboots.get(id) === since.atMs &&
@@ -246,7 +243,7 @@ function causedBy(
 /** Returns the step that removes the cause, if the problem has one that needs action. */
 function stepForCause(problem: Described): string | undefined {
   const { cause, needs, failed } = problem.params;
-  const [name, member] = [nameOf(problem), textParam(problem, 'causeMember')];
+  const [name, member] = [instanceNameOf(problem), textParam(problem, 'causeMember')];
   if (needs !== undefined)
     return `Make ${resourceOf(problem)} available on ${problem.subject.member}, then start ${name}.`;
   if (problem.params.startError !== undefined && problem.params.status === undefined)
@@ -304,7 +301,7 @@ const instanceKind = (
   amend,
   causedBy,
   // An instance has one problem at a time, and keeps it when it moves to another member.
-  key: (problem) => `instance/${nameOf(problem)}`,
+  key: (problem) => `instance/${instanceNameOf(problem)}`,
   notifies: 'faults',
   wording: {
     present: (problem) => is(stateOf(problem, state, defaultCause)),
@@ -315,7 +312,7 @@ const instanceKind = (
     params: { isVm: _isVm, outOfMemory: _oom, noAutostart: _noAutostart, startError: _error, ...described },
   }) => described,
   sentence({ first: described, problems }, { snapshot: { instanceProblems = [] }, formatTime }) {
-    const names = new Set(problems.map(nameOf));
+    const names = new Set(problems.map(instanceNameOf));
     const [first, ...others] = instanceProblems.filter((problem) => names.has(qualifiedName(problem)));
     return first === undefined
       ? null
@@ -329,8 +326,8 @@ export const instanceStopped: ProblemKind = {
   nextStep: (problem) =>
     stepForCause(problem) ??
     (problem.params.outOfMemory !== undefined
-      ? `Raise the memory limit of ${nameOf(problem)} or reduce its memory use, then start it.`
-      : `Check the log of ${nameOf(problem)}, then start it. If the stop was intended, dismiss the problem. If it is a job that exits by itself, choose Unwatch on its page.`),
+      ? `Raise the memory limit of ${instanceNameOf(problem)} or reduce its memory use, then start it.`
+      : `Check the log of ${instanceNameOf(problem)}, then start it. If the stop was intended, dismiss the problem. If it is a job that exits by itself, choose Unwatch on its page.`),
 };
 
 export const instanceNotRestarted: ProblemKind = {
@@ -339,14 +336,14 @@ export const instanceNotRestarted: ProblemKind = {
   nextStep: (problem) =>
     stepForCause(problem) ??
     (problem.params.noAutostart !== undefined
-      ? `Start ${nameOf(problem)}.`
-      : `Start ${nameOf(problem)}, and check its log to see why it did not start.`),
+      ? `Start ${instanceNameOf(problem)}.`
+      : `Start ${instanceNameOf(problem)}, and check its log to see why it did not start.`),
 };
 
 /** The server refuses to start, restart or cleanly stop an instance in Error. */
 function stepForError(problem: Described): string {
   const { params, subject } = problem;
-  const name = nameOf(problem);
+  const name = instanceNameOf(problem);
   const restart = `force a stop of ${name}, which loses its unsaved data, and start it.`;
   if (params.unresponsive !== undefined)
     return `Check the ${params.isVm === true ? 'QEMU process' : 'processes'} and the storage of ${name} on ${subject.member}. If it stays unresponsive, ${restart}`;
@@ -373,7 +370,7 @@ export const instanceFrozen: ProblemKind = {
   ...instanceKind('frozen', 'frozen'),
   label: 'frozen',
   nextStep: (problem) =>
-    `Start ${nameOf(problem)} to resume it. An interrupted snapshot or copy can have left it frozen. If this is intended, dismiss the problem.`,
+    `Start ${instanceNameOf(problem)} to resume it. An interrupted snapshot or copy can have left it frozen. If this is intended, dismiss the problem.`,
 };
 
 export const instanceRestartLoop: ProblemKind = {
@@ -381,6 +378,6 @@ export const instanceRestartLoop: ProblemKind = {
   label: 'restarting',
   nextStep: (problem) =>
     problem.params.outOfMemory !== undefined
-      ? `Raise the memory limit of ${nameOf(problem)} or reduce its memory use.`
-      : `Check the ${problem.params.isVm === true ? 'logs' : 'console log'} of ${nameOf(problem)} to see why it keeps restarting.`,
+      ? `Raise the memory limit of ${instanceNameOf(problem)} or reduce its memory use.`
+      : `Check the ${problem.params.isVm === true ? 'logs' : 'console log'} of ${instanceNameOf(problem)} to see why it keeps restarting.`,
 };

@@ -35,7 +35,7 @@ import {
   namesWithHave,
   singularOrPlural,
 } from '../phrases.ts';
-import { WITHDRAWN, isOpenProblem, memberDownKey } from '../record.ts';
+import { WITHDRAWN, memberDownKey, openWithKey } from '../record.ts';
 import { byMember } from '../recovery.ts';
 import { type Situation, membersWhere } from '../situation.ts';
 import { clockParams } from './clock-skew.ts';
@@ -138,8 +138,7 @@ function operationParams({ server_name }: Member, { snapshot }: Situation): Find
   const operation =
     [...snapshot.operations, ...(snapshot.vanishedOperations ?? [])].findLast(
       (each) => each.location === server_name && isRunning(each),
-    )?.description ??
-    snapshot.problems?.find((each) => each.key === key && isOpenProblem(each))?.params.operation;
+    )?.description ?? openWithKey(key, snapshot)?.params.operation;
   return operation ? { operation } : {};
 }
 

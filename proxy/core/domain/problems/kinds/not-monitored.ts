@@ -1,11 +1,10 @@
 /** A poll that keeps failing, and whose failure no other problem reports. */
 
-import { countOf, namesIn } from '../../instances/instance-lists.ts';
 import { capitalize } from '../../text/clause.ts';
 import type { Described } from '../finding.ts';
 import { fromSensor } from '../from-sensor.ts';
 import { type ProblemKind, is, textParam, was } from '../kind.ts';
-import { nameList } from '../phrases.ts';
+import { listedNames } from '../phrases.ts';
 
 /** `per` is the subject of one request. `what` is the singular subject of a sentence. */
 export const QUIET_POLLS = {
@@ -33,7 +32,7 @@ function nameOf(problem: Described): string {
   const id = textParam(problem, 'id');
   if (!isQuietPoll(id)) return id;
   const { per, what } = QUIET_POLLS[id];
-  const subjects = nameList(namesIn(problem, 'subjects'), { total: countOf(problem, 'subjects') });
+  const subjects = listedNames(problem, 'subjects');
   return per === 'cluster' ? what : `${what} ${per === 'member' ? 'on' : 'of'} ${subjects}`;
 }
 

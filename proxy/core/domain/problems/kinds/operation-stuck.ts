@@ -1,8 +1,7 @@
-import { qualifiedName } from '../../instances/instance-name.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { MINUTE_MS } from '../../time.ts';
 import { fromSensor } from '../from-sensor.ts';
-import { type ProblemKind, did, has, textParam } from '../kind.ts';
+import { type ProblemKind, did, has, instanceNameOf, textParam } from '../kind.ts';
 import { nameList } from '../phrases.ts';
 
 export const STALLED_AFTER_MS = 30 * MINUTE_MS;
@@ -18,9 +17,7 @@ export const operationStuck: ProblemKind = {
   },
   groupBy: ({ params }) => params.description,
   sentence({ first, problems }) {
-    const names = problems.map(({ subject: { name, project = 'default' } }) =>
-      name === null ? 'the cluster' : qualifiedName({ name, project }),
-    );
+    const names = problems.map((each) => (each.subject.name === null ? 'the cluster' : instanceNameOf(each)));
     return `"${textParam(first, 'description')}" on ${nameList([...new Set(names)])} has reported no progress for over ${formatDuration(STALLED_AFTER_MS)}.`;
   },
   nextStep: (problem) => `Check the server's log for operation ${textParam(problem, 'id')}.`,

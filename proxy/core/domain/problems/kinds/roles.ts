@@ -31,7 +31,7 @@ import {
   was,
 } from '../kind.ts';
 import { namesWithBe, namesWithHave, singularOrPlural } from '../phrases.ts';
-import { isOpenProblem, memberDownKey } from '../record.ts';
+import { memberDownKey, openWithCode } from '../record.ts';
 import { atOnce, byMemberList } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
 
@@ -95,7 +95,7 @@ const candidatesByCause = (situation: Situation): Map<Cause, Member[]> =>
 function awaitsProbe(members: readonly Member[], snapshot: ClusterSnapshot): boolean {
   const { problems, probeIntervalMs, observedAtMs } = snapshot;
   if (problems === undefined || members.length === 0 || !usesVoterRole(snapshot.members)) return false;
-  const open = problems.filter((each) => each.code === 'few-voters' && isOpenProblem(each));
+  const open = openWithCode('few-voters', snapshot);
   const vacantSinceMs = Math.min(observedAtMs, ...open.map(({ seenAtMs }) => seenAtMs));
   return (
     open.every(({ level }) => level === 'notice') &&

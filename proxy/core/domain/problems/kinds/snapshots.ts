@@ -1,6 +1,5 @@
-import { qualifiedName } from '../../instances/instance-name.ts';
 import { fromSensor } from '../from-sensor.ts';
-import { type ProblemKind, did, has } from '../kind.ts';
+import { type ProblemKind, did, has, instanceNameOf } from '../kind.ts';
 import { nameList } from '../phrases.ts';
 
 export const snapshotOverdue: ProblemKind = {
@@ -13,7 +12,7 @@ export const snapshotOverdue: ProblemKind = {
     resolved: has('a recent snapshot again'),
   },
   sentence({ problems }) {
-    const names = problems.map(({ subject }) => qualifiedName({ ...subject, name: subject.name ?? '' }));
+    const names = problems.map(instanceNameOf);
     return `Scheduled snapshots of ${nameList(names)} are overdue.`;
   },
   nextStep: ({ subject: { member } }) =>

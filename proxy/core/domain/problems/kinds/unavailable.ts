@@ -10,11 +10,11 @@ import { type ProblemKind, is, was } from '../kind.ts';
 import { namesOf } from '../phrases.ts';
 import { RECOVERED, byMember } from '../recovery.ts';
 
-const resourceOn = (
-  { unavailable }: Member,
+export const resourceOn = (
+  member: Member | undefined,
   { kind, name, project }: ProblemSubject,
 ): UnavailableResource | undefined =>
-  unavailable?.find((each) => each.kind === kind && each.name === name && each.project === project);
+  member?.unavailable?.find((each) => each.kind === kind && each.name === name && each.project === project);
 
 /** Omits the projects unless all dependent instances are known. */
 const projectParamsOf = (instances: UnavailableResource['instances']): ProblemRecord['params'] =>

@@ -2,7 +2,7 @@
 
 import type { ClusterSnapshot, Member } from '../../../wire/snapshot.ts';
 import { isReadingFresh } from '../../freshness.ts';
-import { countOf, listParams } from '../../instances/instance-lists.ts';
+import { countOf, listParams, recordedListParams } from '../../instances/instance-lists.ts';
 import { allowsDowntime, isWorkingOnMember } from '../../maintenance/maintenance-run.ts';
 import {
   isDeniedOperations,
@@ -34,7 +34,7 @@ import {
   namesWithHave,
   singularOrPlural,
 } from '../phrases.ts';
-import { isOpenProblem, memberDownKey } from '../record.ts';
+import { memberDownKey, openWithCode } from '../record.ts';
 import { byMemberList, byRestore } from '../recovery.ts';
 import { type Situation, membersWhere } from '../situation.ts';
 
@@ -191,10 +191,7 @@ function waitingParams(
   { snapshot }: Situation,
 ): Described['params'] {
   const evidence = snapshot.instanceEvidence;
-  if (!evidence?.workloads)
-    return Object.fromEntries(
-      Object.entries(open?.params ?? {}).filter(([key]) => key.startsWith('leftStopped')),
-    );
+  if (!evidence?.workloads) return recordedListParams(open, 'leftStopped');
   const names = evidence.leftStopped?.(name) ?? [];
   return names.length === 0 ? {} : listParams('leftStopped', names);
 }
@@ -203,9 +200,7 @@ function waitingParams(
 function findOverdue(member: Member, situation: Situation): Finding[] {
   const { snapshot, nowMs } = situation;
   const { server_name: name, statusSince, host } = member;
-  const open = snapshot.problems?.find(
-    (each) => each.code === 'evacuated-too-long' && each.subject.member === name && isOpenProblem(each),
-  );
+  const open = openWithCode('evacuated-too-long', snapshot).find(({ subject }) => subject.member === name);
   const params = waitingParams(name, open, situation);
   const finding: Finding = { subject: subjectOf(member), level: 'degraded', params };
   if (countOf({ params }, 'leftStopped') > 0 && isLeftToOperator(member, snapshot)) {

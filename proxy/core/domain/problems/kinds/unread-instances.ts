@@ -1,22 +1,17 @@
-import { countOf, listParams, namesIn } from '../../instances/instance-lists.ts';
+import { listParams } from '../../instances/instance-lists.ts';
 import { MINUTE_MS } from '../../time.ts';
-import type { Described } from '../finding.ts';
 import { CLUSTER, type ProblemKind, is, was } from '../kind.ts';
-import { nameList } from '../phrases.ts';
-import { isOpenProblem } from '../record.ts';
+import { listedNames } from '../phrases.ts';
+import { openWithCode } from '../record.ts';
 import { byMemberList, hasUnwatched, isListReadable } from '../recovery.ts';
-
-const listed = (problem: Described): string =>
-  nameList(namesIn(problem, 'unread'), { total: countOf(problem, 'unread') });
 
 /** Doubt about a watched instance is not OK. */
 export const instancesUnreadable: ProblemKind = {
   detect(situation) {
-    const { instanceEvidence, problems = [] } = situation.snapshot;
+    const { instanceEvidence } = situation.snapshot;
     if (!isListReadable(situation)) return [];
     // A snapshot that is published again has no new evidence, so its record still applies.
-    if (instanceEvidence === undefined)
-      return problems.filter((each) => each.code === 'instances-unreadable' && isOpenProblem(each));
+    if (instanceEvidence === undefined) return openWithCode('instances-unreadable', situation.snapshot);
     const { unread } = instanceEvidence;
     const params = listParams('unread', unread);
     return unread.length === 0 ? [] : [{ subject: CLUSTER, level: 'degraded', params }];
@@ -32,8 +27,8 @@ export const instancesUnreadable: ProblemKind = {
   // The first list after an outage of the cluster can take a while.
   delayMs: MINUTE_MS,
   label: 'instances unknown',
-  name: (problem) => `the state of ${listed(problem)}`,
+  name: (problem) => `the state of ${listedNames(problem, 'unread')}`,
   wording: { present: is('unknown'), past: was('unknown'), resolved: is('known again') },
-  sentence: ({ first }) => `Rollcall cannot read the state of ${listed(first)}.`,
+  sentence: ({ first }) => `Rollcall cannot read the state of ${listedNames(first, 'unread')}.`,
   nextStep: () => "List the instances on a member, and check the daemon's log for the error.",
 };

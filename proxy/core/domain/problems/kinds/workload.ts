@@ -7,7 +7,7 @@ import { countOf, namesIn } from '../../instances/instance-lists.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Described, Finding } from '../finding.ts';
 import { type Predicate, type ProblemKind, did } from '../kind.ts';
-import { instanceCount, nameList } from '../phrases.ts';
+import { instanceCount, listedNames } from '../phrases.ts';
 import {
   DATABASE_KEY,
   UNREACHABLE_KEY,
@@ -17,6 +17,8 @@ import {
   isOpenProblem,
   isWithdrawn,
   memberDownKey,
+  openWithCode,
+  openWithKey,
   withDoubt,
 } from '../record.ts';
 import { hasUnwatched } from '../recovery.ts';
@@ -53,17 +55,13 @@ function hasLostItsCause(record: ProblemRecord | undefined, situation: Situation
   );
 }
 
-function listed(problem: Described, list: string): string {
-  return nameList(namesIn(problem, list), { total: countOf(problem, list) });
-}
-
 const isSeenDown = (problem: Described): boolean => countOf(problem, 'unknown') === 0;
 
 function healingSentence(problem: Described, product: string): string {
   const count = countOf(problem, 'pending');
   const after = formatDuration(Number(problem.params.healedAfterMs));
   const remaining = `${instanceCount(count)} ${count === 1 ? 'is' : 'are'} still down`;
-  return `${product} restarted ${listed(problem, 'healed')} on ${listed(problem, 'healedTo')} after ${after}. ${remaining}.`;
+  return `${product} restarted ${listedNames(problem, 'healed')} on ${listedNames(problem, 'healedTo')} after ${after}. ${remaining}.`;
 }
 
 const RESULTS = {
@@ -76,7 +74,7 @@ const RESULTS = {
 
 function resultsOf(problem: Described): string {
   const results = Object.entries(RESULTS).flatMap(([list, result]) =>
-    countOf(problem, list) === 0 ? [] : `${listed(problem, list)} ${result}`,
+    countOf(problem, list) === 0 ? [] : `${listedNames(problem, list)} ${result}`,
   );
   const all = [
     ...(problem.params.hostRebooted === true ? [`${problem.subject.member} rebooted`] : []),
@@ -96,7 +94,7 @@ const wasDown = (problem: Described): boolean =>
 function presentOf(problem: Described): Predicate {
   if (!hasAny(problem, 'pending')) return did(`are ${wasDown(problem) ? 'down' : 'unreachable'}`);
   const state = isSeenDown(problem) ? 'still down' : 'not known to be running';
-  return did(`are ${state} (${listed(problem, 'pending')})`);
+  return did(`are ${state} (${listedNames(problem, 'pending')})`);
 }
 
 function pastOf(problem: Described): Predicate {
@@ -115,9 +113,7 @@ export const workloadDown: ProblemKind = {
     const workloads = snapshot.instanceEvidence?.workloads ?? null;
     // A snapshot that is published again has no new evidence, so its records still apply.
     if (workloads === null)
-      return (snapshot.problems ?? []).filter(
-        (problem) => problem.code === 'workload-down' && isOpenProblem(problem) && !problem.awaitsEvidence,
-      );
+      return openWithCode('workload-down', snapshot).filter(({ awaitsEvidence }) => !awaitsEvidence);
     if (workloads.size === 0) return [];
     const records = recordsOf(situation);
     const state = areInstancesLive(snapshot.rings.instances, nowMs) ? 'present' : 'unobserved';
@@ -134,13 +130,13 @@ export const workloadDown: ProblemKind = {
   recovery(problem, situation) {
     const { key, subject } = problem;
     const { snapshot, nowMs } = situation;
-    const { instanceEvidence, rings: slowPolls, problems } = snapshot;
+    const { instanceEvidence, rings: slowPolls } = snapshot;
     if (hasLostItsCause(recordsOf(situation).get(key), situation))
       return { outcome: 'superseded', params: WITHDRAWN };
     if (slowPolls.instances.status === 'refused') return { outcome: 'unmonitored' };
     if (!instanceEvidence?.workloads) {
       // After a crash, an incident can list a problem whose record was never stored.
-      const isRecorded = problems?.some((each) => each.key === key && isOpenProblem(each));
+      const isRecorded = openWithKey(key, snapshot) !== undefined;
       return isRecorded || !areInstancesLive(slowPolls.instances, nowMs)
         ? 'unobserved'
         : { outcome: 'superseded' };
@@ -180,7 +176,7 @@ export const workloadDown: ProblemKind = {
     if (countOf(first, 'healed') > 0) return healingSentence(first, situation.product);
     // The sentence about the outage covers the instances for as long as it lasts.
     if (outageBehind(member, Infinity, recordsOf(situation)) !== undefined) return null;
-    const names = listed(first, 'pending');
+    const names = listedNames(first, 'pending');
     return isSeenDown(first) && situation.memberNamed(member)?.probe.state === 'answering'
       ? `${member} is back. Still down: ${names}.`
       : `Not yet seen running after the outage of ${member}: ${names}.`;
