@@ -52,6 +52,8 @@ export type TitleOptions = {
 /** `brief` counts the subjects that `full` names. */
 type Part = { keys: string[]; full: Clause; brief: Clause };
 
+type IsNews = (key: string) => boolean;
+
 /** This fits the lock screen of a phone. */
 export const MAX_TITLE_LENGTH = 80;
 const MAX_NAMES = 3;
@@ -115,77 +117,81 @@ function hostPart(problems: Alike, isOld: boolean): Part {
   };
 }
 
-function countPart(groups: readonly InstanceGroup[]): Part {
-  const count = words(`${instanceCount(tally(groups).total)} affected`);
-  return { keys: groups.map(keyOfGroup), full: count, brief: count };
-}
+const fixedPart = (keys: string[], text: string): Part => ({ keys, full: words(text), brief: words(text) });
+
+const countPart = (groups: readonly InstanceGroup[]): Part =>
+  fixedPart(groups.map(keyOfGroup), `${instanceCount(tally(groups).total)} affected`);
 
 /** States the instances whose state is unknown. That they are probably running is no news beside its cause. */
 function affectedParts({ cluster, hosts, affected }: Topics, { open }: Account, maxNames: number): Part[] {
-  if (affected.length === 0) return [];
   const isUp = hosts.length + cluster.length === 0;
-  if (isUp && open.some(({ key }) => key === UPGRADE_KEY)) return [];
-  if (affected.some(({ state }) => state !== 'probably-running'))
+  const isUpgrading = isUp && open.some(({ key }) => key === UPGRADE_KEY);
+  const isAnyUnknown = affected.some(({ state }) => state !== 'probably-running');
+  const isCauseStated = cluster.length > 0 || open.some(isMemberOutage);
+
+  if (affected.length === 0 || isUpgrading) return [];
+  if (isAnyUnknown)
     return [isUp ? instancePart(affected, is('not yet seen running'), maxNames) : countPart(affected)];
-  if (cluster.length > 0) {
-    const clause = words('their hosts are up');
-    return cluster.flat().some(areAllDaemonsDown)
-      ? [{ ...countPart(affected), full: clause, brief: clause }]
-      : [];
-  }
-  const isExplained = open.some(isMemberOutage);
-  return isExplained ? [] : [instancePart(affected, is('probably running'), maxNames)];
+  if (cluster.flat().some(areAllDaemonsDown))
+    return [fixedPart(affected.map(keyOfGroup), 'their hosts are up')];
+  return isCauseStated ? [] : [instancePart(affected, is('probably running'), maxNames)];
 }
 
+function hostPhaseOf([first]: Alike): 'starting' | 'shutdowns' | 'failures' {
+  if (first.starting && !first.flapping) return 'starting';
+  return isShutdown(first) ? 'shutdowns' : 'failures';
+}
+
+function roleOfOther([first]: Alike, { open }: Account): 'back' | 'implied' | 'rest' {
+  if (first.state !== 'recovering' || first.flapping) return 'rest';
+  if (isMemberOutage(first)) return 'back';
+  // "All daemons are back" must not stand beside a member that is not.
+  return areAllDaemonsDown(first) && open.some(isMemberOutage) ? 'implied' : 'rest';
+}
+
+/** A member that has left the title must not reappear when a later member starts. */
+function returningParts(returning: readonly AccountProblem[]): Part[] {
+  const latest = returning.filter(({ startedEarlier }) => !startedEarlier);
+  return groupAlike(latest.length > 0 ? latest : returning).map((each) => problemPart(each));
+}
+
+function otherPart(problems: Alike): Part {
+  const awaitsRestore = needsRestore(problems[0]) && problems[0].state === 'present';
+  if (!awaitsRestore) return problemPart(problems);
+  const { brief } = problemPart(problems, restorePredicate(problems, 0));
+  return { ...problemPart(problems, restorePredicate(problems, 2)), brief };
+}
+
+/** Returns the parts about what is open, the most important first. */
 function openParts(account: Account, { news, maxInstanceNames = MAX_NAMES }: TitleOptions): Part[] {
   const topics = topicsOf(account);
   const { cluster, hosts, down, others } = topics;
-  const isOld = (problems: Alike): boolean =>
-    news !== undefined && problems.every(({ key }) => !news.has(key)) && down.length === 0;
-  const {
-    shutdowns = [],
-    failures = [],
-    starting = [],
-  } = Object.groupBy(hosts, ([first]) =>
-    first.starting && !first.flapping ? 'starting' : isShutdown(first) ? 'shutdowns' : 'failures',
-  );
-  const { back = [], rest = [] } = Object.groupBy(others, ([first]) => {
-    if (first.state !== 'recovering' || first.flapping) return 'rest';
-    if (isMemberOutage(first)) return 'back';
-    // "All daemons are back" must not stand beside a member that is not.
-    return areAllDaemonsDown(first) && account.open.some(isMemberOutage) ? 'implied' : 'rest';
-  });
-  // The return of a member does not change the title while another one is away.
-  const isAnyAway = cluster.length + shutdowns.length + failures.length > 0;
-  const onTheirWay = [...starting, ...back].flat();
-  // A member that has left the title must not reappear when a later member starts.
-  const latest = onTheirWay.filter(({ startedEarlier }) => !startedEarlier);
-  const returning = isAnyAway ? [] : groupAlike(latest.length > 0 ? latest : onTheirWay);
-  // Count the instances of a shutdown to keep the title short. The message body names them.
-  const maxNames = shutdowns.length > 0 ? Math.min(1, maxInstanceNames) : maxInstanceNames;
-  const stopping = inState(account, 'stopping').filter(isOpenSpan);
-  const returned = failures.length > 0 ? membersOf(onTheirWay) : [];
+  const { shutdowns = [], failures = [], starting = [] } = Object.groupBy(hosts, hostPhaseOf);
+  const { back = [], rest = [] } = Object.groupBy(others, (each) => roleOfOther(each, account));
+  const returning = [...starting, ...back].flat();
+  const returned = failures.length > 0 ? membersOf(returning) : [];
   const { awaited = [], lost = [] } = Object.groupBy(down, ({ member, problem }) =>
     problem === undefined && returned.includes(member ?? '') ? 'awaited' : 'lost',
   );
+  const stopping = inState(account, 'stopping').filter(isOpenSpan);
+  const hasShutdown = shutdowns.length > 0;
+  const isAnyAway = cluster.length + shutdowns.length + failures.length > 0;
+  const isOld = (problems: Alike): boolean =>
+    news !== undefined && problems.every(({ key }) => !news.has(key)) && down.length === 0;
+
   // A failure needs the operator more than a shutdown does.
-  const [leading, following] = shutdowns.length > 0 ? [[...failures, ...shutdowns], []] : [[], failures];
+  const away = [...failures, ...shutdowns].map((each) => hostPart(each, isOld(each)));
+  // Count the instances of a shutdown to keep the title short. The message body names them.
+  const maxNames = hasShutdown ? Math.min(1, maxInstanceNames) : maxInstanceNames;
   const stopped = lost.length > 0 ? [downPart(lost, account, maxNames)] : [];
+  const impact = stopping.length > 0 ? [countPart([...down, ...stopping])] : stopped;
   return [
     ...cluster.map(clusterPart),
-    ...returning.map((each) => problemPart(each)),
-    ...leading.map((each) => hostPart(each, isOld(each))),
-    ...(stopping.length > 0 ? [countPart([...down, ...stopping])] : stopped),
-    ...following.map((each) => hostPart(each, isOld(each))),
+    // The return of a member does not change the title while another one is away.
+    ...(isAnyAway ? [] : returningParts(returning)),
+    ...(hasShutdown ? [...away, ...impact] : [...impact, ...away]),
     ...affectedParts({ ...topics, affected: [...topics.affected, ...awaited] }, account, maxInstanceNames),
-    ...rest.map((each) =>
-      needsRestore(each[0]) && each[0].state === 'present'
-        ? {
-            ...problemPart(each, restorePredicate(each, 2)),
-            brief: problemPart(each, restorePredicate(each, 0)).brief,
-          }
-        : problemPart(each),
-    ),
+    ...rest.map(otherPart),
     ...usersPart(account),
   ];
 }
@@ -194,8 +200,7 @@ function openParts(account: Account, { news, maxInstanceNames = MAX_NAMES }: Tit
 function usersPart(account: Account): Part[] {
   const { total } = tally(inState(account, 'dependent').filter(isOpenSpan));
   const isAlone = account.open.length === 1 && account.open[0]?.state === 'present';
-  const clause = words(usersClause(total));
-  return total > 0 && isAlone ? [{ keys: [], full: clause, brief: clause }] : [];
+  return total > 0 && isAlone ? [fixedPart([], usersClause(total))] : [];
 }
 
 /** Returns a clause such as `h2, h3 and their 8 instances are back`. */
@@ -207,7 +212,8 @@ function backPart(hosts: Alike, account: Account): Part {
   const isReboot =
     ![...account.open, ...account.instances].some(isOpenSpan) &&
     hosts.every((each) => isNamedReboot(each, account));
-  if (total === 0 || groups.some(isOpenSpan) || back.length < groups.length)
+  const areAllRestarted = total > 0 && back.length === groups.length && !groups.some(isOpenSpan);
+  if (!areAllRestarted)
     return problemPart(hosts, isReboot ? ['rebooted and is back', 'rebooted and are back'] : is('back'));
   const instances = `${names.length === 1 ? 'its' : 'their'} ${total === 1 ? 'instance' : instanceCount(total)}`;
   const rest = isReboot
@@ -222,8 +228,11 @@ function backPart(hosts: Alike, account: Account): Part {
   };
 }
 
-function lossPart(outages: Alike, groups: readonly InstanceGroup[]): Part {
-  const hosts = problemPart(outages, was('removed'));
+function lossPart(account: Account, isNews: IsNews): Part | undefined {
+  const { outages, groups } = lossesOf(account);
+  const [first, ...others] = outages;
+  if (first === undefined || !outages.some(({ key }) => isNews(key))) return undefined;
+  const hosts = problemPart([first, ...others], was('removed'));
   const lost = instancePart(groups, was(`lost with ${membersOf(outages).length === 1 ? 'it' : 'them'}`));
   const joined = (form: 'full' | 'brief'): Clause => ({
     ...hosts[form],
@@ -232,49 +241,59 @@ function lossPart(outages: Alike, groups: readonly InstanceGroup[]): Part {
   return { keys: [...hosts.keys, ...lost.keys], full: joined('full'), brief: joined('brief') };
 }
 
-/** Returns the most important of the recoveries and other ends. */
-function endedPart(account: Account, news: TitleOptions['news']): Part | undefined {
-  const isNews = (key: string): boolean => news?.has(key) ?? true;
-  const losses = lossesOf(account);
-  const [removed, ...alsoRemoved] = losses.outages;
-  if (removed && losses.outages.some(({ key }) => isNews(key)))
-    return lossPart([removed, ...alsoRemoved], losses.groups);
-  const all = endsOf(account).filter(({ key }) => isNews(key));
-  // A problem that another one has replaced has not recovered.
-  const ends = all.some(({ state }) => state !== 'superseded')
-    ? all.filter(({ state }) => state !== 'superseded')
-    : all;
-  const groups = groupAlike(ends);
-  const upgrade = upgradeBehind(account);
-  if (upgrade) return problemPart([upgrade]);
-  // No message has said that the cluster went down, so it cannot be announced as back.
-  if (groups[0]?.[0].code === 'cluster-down' && account.open.length > 0)
-    return problemPart(groups[0], was('down'));
-  const outage = groups.find(([first]) => isClusterOutage(first));
-  const worstHosts = groups.find(([first]) => isHostOutage(first));
-  // The last message covers every host of the incident, also those that were back before the previous message.
-  const [firstBack, ...othersBack] = endsOf(account).filter(
-    (each) => isHostOutage(each) && each.state === 'recovered' && !each.flapping,
-  );
-  const isAllBack =
-    account.open.length === 0 &&
-    (worstHosts ? worstHosts[0].state === 'recovered' && !worstHosts[0].flapping : outage !== undefined);
-  const hosts: Alike | undefined = isAllBack && firstBack ? [firstBack, ...othersBack] : worstHosts;
+/** No message has said that the cluster went down, so it cannot be announced as back. */
+const unannouncedPart = (worst: Alike | undefined, { open }: Account): Part | undefined =>
+  worst?.[0].code === 'cluster-down' && open.length > 0 ? problemPart(worst, was('down')) : undefined;
+
+const isBack = ({ state, flapping }: AccountProblem): boolean => state === 'recovered' && !flapping;
+
+/** The last message covers every host of the incident, also those that were back before the previous message. */
+function endedHostsOf(ends: readonly Alike[], account: Account): Alike | undefined {
+  const worst = ends.find(([first]) => isHostOutage(first));
+  const hasRecovered = worst ? isBack(worst[0]) : ends.some(([first]) => isClusterOutage(first));
+  const [firstBack, ...othersBack] = endsOf(account).filter((each) => isHostOutage(each) && isBack(each));
+  return account.open.length === 0 && hasRecovered && firstBack ? [firstBack, ...othersBack] : worst;
+}
+
+function endedOutagePart(ends: readonly Alike[], account: Account): Part | undefined {
+  const cluster = ends.find(([first]) => isClusterOutage(first));
+  const hosts = endedHostsOf(ends, account);
+  if (hosts === undefined) return cluster && problemPart(cluster);
+  if (cluster && (account.open.length > 0 || areAllDaemonsDown(cluster[0]))) return problemPart(cluster);
+  return isBack(hosts[0]) ? backPart(hosts, account) : problemPart(hosts);
+}
+
+function restartedPart(account: Account, isNews: IsNews): Part | undefined {
   const started = inState(account, 'restarted').filter(
     (each) => isNews(keyOfGroup(each)) && !isOpenSpan(each),
   );
-  if (outage && (account.open.length > 0 || hosts === undefined || areAllDaemonsDown(outage[0])))
-    return problemPart(outage);
-  if (hosts)
-    return hosts[0].state === 'recovered' && !hosts[0].flapping
-      ? backPart(hosts, account)
-      : problemPart(hosts);
   // The instances with a problem of their own were the last ones down.
   const last = started.filter(({ problem }) => problem !== undefined);
-  if (started.length > 0) return instancePart(last.length > 0 ? last : started, is('running again'));
-  if (groups[0]) return problemPart(groups[0]);
+  return started.length > 0 ? instancePart(last.length > 0 ? last : started, is('running again')) : undefined;
+}
+
+/** A problem that another one has replaced has not recovered. */
+function preferUnreplaced(ends: readonly AccountProblem[]): readonly AccountProblem[] {
+  const unreplaced = ends.filter(({ state }) => state !== 'superseded');
+  return unreplaced.length > 0 ? unreplaced : ends;
+}
+
+/** Returns the most important of the recoveries and other ends. */
+function endedPart(account: Account, news: TitleOptions['news']): Part | undefined {
+  const isNews: IsNews = (key) => news?.has(key) ?? true;
+  const ends = groupAlike(preferUnreplaced(endsOf(account).filter(({ key }) => isNews(key))));
+  const [worst] = ends;
+  const upgrade = upgradeBehind(account);
   const kept = inState(account, 'kept-running');
-  return kept.length > 0 ? instancePart(kept, did('kept running')) : undefined;
+  return (
+    lossPart(account, isNews) ??
+    (upgrade && problemPart([upgrade])) ??
+    unannouncedPart(worst, account) ??
+    endedOutagePart(ends, account) ??
+    restartedPart(account, isNews) ??
+    (worst && problemPart(worst)) ??
+    (kept.length > 0 ? instancePart(kept, did('kept running')) : undefined)
+  );
 }
 
 function join(parts: readonly Part[], form: 'full' | 'brief'): Title {

@@ -11,6 +11,7 @@ import {
   type Attribution,
   type InstanceObservation,
   type InstanceRecord,
+  type StopEvidence,
   isUndecided,
 } from './interruption.ts';
 import { firstStopOf, isCurrent, isRequested } from './stop-evidence.ts';
@@ -51,55 +52,74 @@ function isStoppedByRestore(record: InstanceRecord, origin: Disruption | undefin
   return isDuring && (stop === undefined || isRequested(record.evidence));
 }
 
+const wasSeenDown = ({ stop, seenDownAtMs }: StopEvidence): boolean => (stop ?? seenDownAtMs) !== undefined;
+
 /** An evacuation marks the instances that it stops, although a slow server can take long to do so. */
+function mayAwaitMark(record: InstanceRecord, { work }: Disruption): boolean {
+  if (work === undefined) return false;
+  const isUnfinished = work.end === null || (work.failed && work.end.atMs >= earliestStopMs(record));
+  return isUnfinished && stoppedSince(record).atMs >= work.startedAtMs;
+}
+
+/** The restore can begin before Rollcall has read the mark of the evacuation. */
+const isMarkReadLate = (record: InstanceRecord, restore: Disruption): boolean =>
+  record.by === undefined &&
+  record.evidence.withMember === true &&
+  wasActive(restore, record) &&
+  restore.outage?.planned !== false;
+
 function isStoppedByEvacuation(
   record: InstanceRecord,
   home: Disruption,
   observed: InstanceObservation,
 ): boolean {
   const { evidence, by } = record;
-  const { work, phase, cause, outage } = home;
-  if (isCurrent(evidence.stopOperationAtMs, evidence)) return false;
-  if (cause === 'restore')
-    return (
-      by?.kind === 'evacuation' ||
-      (by === undefined &&
-        evidence.withMember === true &&
-        wasActive(home, record) &&
-        outage?.planned !== false)
-    );
-  if (!isEvacuation(home)) return by?.kind === 'evacuation' && cause === 'failure';
-  if (phase === 'over' && !wasActive(home, record)) return false;
-  if (outage?.planned && (isStatusMasked(observed) || by?.kind === 'outage'))
-    return !isRequested(evidence) || by !== undefined;
-  if (by?.kind === 'outage' || (evidence.stop ?? evidence.seenDownAtMs) === undefined) return false;
-  if (evidence.withMember) return true;
-  const isUnfinished =
-    work !== undefined && (work.end === null || (work.failed && work.end.atMs >= earliestStopMs(record)));
-  return isUnfinished && stoppedSince(record).atMs >= work.startedAtMs;
+  const [wasByEvacuation, wasByOutage] = [by?.kind === 'evacuation', by?.kind === 'outage'];
+  const hasStopOperation = isCurrent(evidence.stopOperationAtMs, evidence);
+  const hadEndedBefore = home.phase === 'over' && !wasActive(home, record);
+  const isInPlannedOutage = home.outage?.planned === true && (isStatusMasked(observed) || wasByOutage);
+  const isUsersStop = isRequested(evidence) && by === undefined;
+
+  if (hasStopOperation) return false;
+  if (home.cause === 'restore') return wasByEvacuation || isMarkReadLate(record, home);
+  if (home.cause === 'failure') return wasByEvacuation;
+  if (!isEvacuation(home) || hadEndedBefore) return false;
+  if (isInPlannedOutage) return !isUsersStop;
+  if (wasByOutage || !wasSeenDown(evidence)) return false;
+  return evidence.withMember === true || mayAwaitMark(record, home);
+}
+
+/** The daemon exits after it has stopped the last instance, unless it is killed. */
+function isStoppedByShutdown(
+  { evidence, lastUsedAtMs }: InstanceRecord,
+  { shutDownAtMs, contact }: Outage,
+  { instance }: InstanceObservation,
+): boolean {
+  const hasExited = contact !== 'responding';
+  const hasSurvived = isRunningStatus(instance?.status ?? '') && instance?.lastUsedAtMs === lastUsedAtMs;
+  return shutDownAtMs !== undefined && (wasSeenDown(evidence) || (hasExited && !hasSurvived));
 }
 
 /** Without an uptime, only the instance itself shows whether it survived. */
-function wentDown(
-  record: InstanceRecord,
-  outage: Outage,
+function showsReboot(
+  { evidence, lastUsedAtMs, member }: InstanceRecord,
+  { restarted, silentSince, backAtMs }: Outage,
   { instance, disruptionOf }: InstanceObservation,
 ): boolean {
-  const { evidence, lastUsedAtMs } = record;
-  const { rebooted, restarted, silentSince } = outage;
-  if (outage.shutDownAtMs !== undefined) {
-    if ((evidence.stop ?? evidence.seenDownAtMs) !== undefined) return true;
-    // The daemon exits after it has stopped the last instance, unless it is killed.
-    const hasSurvived = isRunningStatus(instance?.status ?? '') && instance?.lastUsedAtMs === lastUsedAtMs;
-    if (outage.contact !== 'responding' && !hasSurvived) return true;
-  }
-  if (rebooted === true || (restarted && (evidence.withMember ?? evidence.stop) !== undefined)) return true;
-  if (rebooted === false) return false;
-  const hasStopped = instance?.status === 'Stopped' || (instance && instance.lastUsedAtMs !== lastUsedAtMs);
-  const isHealed = disruptionOf(record.member)?.cause !== 'failure' && instance?.location !== record.member;
+  if (instance === undefined) return false;
   // A daemon can get the same process ID after a reboot.
-  if (evidence.withMember && outage.backAtMs !== null && instance?.location === record.member) return true;
-  return hasStopped === true && silentSince !== null && (restarted || isHealed);
+  const isMarkedAfterReturn =
+    evidence.withMember === true && backAtMs !== null && instance.location === member;
+  const hasStopped = instance.status === 'Stopped' || instance.lastUsedAtMs !== lastUsedAtMs;
+  const isHealed = disruptionOf(member)?.cause !== 'failure' && instance.location !== member;
+  return isMarkedAfterReturn || (hasStopped && silentSince !== null && (restarted || isHealed));
+}
+
+function wentDown(record: InstanceRecord, outage: Outage, observed: InstanceObservation): boolean {
+  const { withMember, stop } = record.evidence;
+  const isStoppedWithDaemon = outage.restarted && (withMember ?? stop) !== undefined;
+  if (isStoppedByShutdown(record, outage, observed) || isStoppedWithDaemon) return true;
+  return outage.rebooted ?? showsReboot(record, outage, observed);
 }
 
 /** Dates a stop that had no event. It followed the host's last response, unless the instance was seen down before. */
@@ -122,76 +142,93 @@ function shutDownSince(
   return unseenSince(Math.min(...bounds), lastRunningAtMs ?? 0);
 }
 
+function downSinceOf(record: InstanceRecord, outage: Outage, nowMs: number): Since {
+  if (record.evidence.stop) return stoppedSince(record);
+  return outage.shutDownAtMs === undefined ? lostSince(record, outage) : shutDownSince(record, outage, nowMs);
+}
+
+function isCaughtInOutage(
+  record: InstanceRecord,
+  { phase, healed }: Disruption,
+  outage: Outage,
+  observed: InstanceObservation,
+): boolean {
+  const { evidence, state } = record;
+  const isMasked = isStatusMasked(observed);
+  const isExplained =
+    isMasked || outage.restarted || evidence.withMember === true || healed || phase === 'stopping';
+  const hasOutlastedStop = (outage.backAtMs ?? Infinity) > earliestStopMs(record);
+  const isStillMasked = isMasked && (phase === 'away' || observed.host?.status === 'Offline');
+  const wasDecidedBefore = !isUndecided(record) && 'atMs' in state && outage.lastSeenAtMs >= state.atMs;
+  return isExplained && (hasOutlastedStop || isStillMasked) && !wasDecidedBefore;
+}
+
 function byOutage(
   record: InstanceRecord,
   home: Disruption | undefined,
   observed: InstanceObservation,
 ): Attribution | undefined {
-  const { member, evidence, state } = record;
   const known = record.by?.kind === 'outage' ? record.by : undefined;
   if (home?.outage === undefined) return known;
   const { outage } = home;
-  const { bootAtMs, backAtMs, shutDownAtMs } = outage;
+  const { bootAtMs, shutDownAtMs, lastSeenAtMs } = outage;
   const outageAtMs = outage.since.atMs;
-  if (known?.outageAtMs !== outageAtMs) {
-    const isExplained =
-      isStatusMasked(observed) ||
-      outage.restarted ||
-      evidence.withMember ||
-      home.healed ||
-      home.phase === 'stopping';
-    const overlaps =
-      (backAtMs ?? Infinity) > earliestStopMs(record) ||
-      ((home.phase === 'away' || observed.host?.status === 'Offline') && isStatusMasked(observed));
-    const isLater = !isUndecided(record) && 'atMs' in state && outage.lastSeenAtMs >= state.atMs;
-    if (!isExplained || !overlaps || isLater) return known;
-  }
-  const since = known?.since ?? (evidence.stop ? stoppedSince(record) : outage.since);
-  // It has been down since an earlier outage.
-  if (known?.downSince && known.downSince.atMs < Math.min(outage.lastSeenAtMs, shutDownAtMs ?? Infinity))
-    return { ...known, outageAtMs };
-  const by: Attribution = {
+  const isSameOutage = known?.outageAtMs === outageAtMs;
+  const isDownSinceEarlierOutage =
+    known?.downSince !== undefined && known.downSince.atMs < Math.min(lastSeenAtMs, shutDownAtMs ?? Infinity);
+
+  if (!isSameOutage && !isCaughtInOutage(record, home, outage, observed)) return known;
+  if (isDownSinceEarlierOutage) return { ...known, outageAtMs };
+  return {
     kind: 'outage',
-    member,
+    member: record.member,
     outageAtMs,
-    since,
+    since: known?.since ?? (record.evidence.stop ? stoppedSince(record) : outage.since),
     ...(bootAtMs !== null && { bootAtMs }),
     ...(shutDownAtMs !== undefined && { isShutdown: true }),
-  };
-  if (!wentDown(record, outage, observed)) return by;
-  if (evidence.stop) return { ...by, downSince: stoppedSince(record) };
-  return {
-    ...by,
-    downSince: by.isShutdown ? shutDownSince(record, outage, observed.nowMs) : lostSince(record, outage),
+    ...(wentDown(record, outage, observed) && { downSince: downSinceOf(record, outage, observed.nowMs) }),
   };
 }
 
-export function attribute(record: InstanceRecord, observed: InstanceObservation): Attribution | undefined {
-  const { member, origin, by, lastRunningAtMs } = record;
-  if (lastRunningAtMs === null) return undefined;
-  // What seemed to be a shutdown has turned out to be none.
-  if (
-    by?.kind === 'outage' &&
-    by.isShutdown &&
-    observed.host?.server_name === member &&
-    observed.host.disruption?.outage === undefined &&
-    isUndecided(record)
-  ) {
-    const { by: _by, ...rest } = record;
-    return attribute(rest, observed);
-  }
+/** What seemed to be a shutdown can turn out to be none, and its member then has no outage. */
+function withoutFalseShutdown(record: InstanceRecord, { host }: InstanceObservation): InstanceRecord {
+  const { by, ...rest } = record;
+  const wasByShutdown = by?.kind === 'outage' && by.isShutdown === true;
+  const hasNoOutage = host?.server_name === record.member && host.disruption?.outage === undefined;
+  return wasByShutdown && hasNoOutage && isUndecided(record) ? rest : record;
+}
+
+function byRestore(record: InstanceRecord, { disruptionOf }: InstanceObservation): Attribution | undefined {
+  const { member, origin, by } = record;
   if (by?.kind === 'restore') return by;
-  if (origin !== undefined && by === undefined && isStoppedByRestore(record, observed.disruptionOf(origin)))
+  if (origin !== undefined && by === undefined && isStoppedByRestore(record, disruptionOf(origin)))
     return { kind: 'restore', member: origin, planned: false };
-  const home = observed.disruptionOf(member);
+  const home = disruptionOf(member);
   // Without its operation, a failed restore looks like another evacuation, so remember that a start was due.
-  if (by?.kind === 'evacuation' && home?.cause === 'restore' && home.work?.result === 'unknown')
-    return { ...by, kind: 'restore' };
-  return home !== undefined && isStoppedByEvacuation(record, home, observed)
-    ? {
-        kind: 'evacuation',
-        member,
-        planned: awaitsRestore(home) || (by?.kind === 'evacuation' && by.planned),
-      }
-    : byOutage(record, home, observed);
+  const mayHaveFailed = home?.cause === 'restore' && home.work?.result === 'unknown';
+  return by?.kind === 'evacuation' && mayHaveFailed ? { ...by, kind: 'restore' } : undefined;
+}
+
+function byEvacuation(
+  record: InstanceRecord,
+  home: Disruption | undefined,
+  observed: InstanceObservation,
+): Attribution | undefined {
+  if (home === undefined || !isStoppedByEvacuation(record, home, observed)) return undefined;
+  const { member, by } = record;
+  return {
+    kind: 'evacuation',
+    member,
+    planned: awaitsRestore(home) || (by?.kind === 'evacuation' && by.planned),
+  };
+}
+
+export function attribute(before: InstanceRecord, observed: InstanceObservation): Attribution | undefined {
+  const wasRunning = before.lastRunningAtMs !== null;
+  if (!wasRunning) return undefined;
+  const record = withoutFalseShutdown(before, observed);
+  const home = observed.disruptionOf(record.member);
+  return (
+    byRestore(record, observed) ?? byEvacuation(record, home, observed) ?? byOutage(record, home, observed)
+  );
 }
