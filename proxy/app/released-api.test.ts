@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { z } from 'zod';
 import { makeApp } from '../testing/app.ts';
 import { makeDist } from '../testing/dist.ts';
@@ -133,13 +133,17 @@ function breakingChanges(then: Constraints, now: Constraints): string[] {
 
 const released = (release: Release) => constraintsOf(readReleasedJson('openapi.json', release));
 
-it.each(RELEASES)('the API is compatible with %s', async (release) => {
+let current: ReturnType<typeof constraintsOf>;
+beforeAll(async () => {
   const dist = await makeDist();
   const app = await makeApp({ staticDir: dist.dir });
-  const now = constraintsOf((await app.inject('/api/openapi.json')).json());
+  current = constraintsOf((await app.inject('/api/openapi.json')).json());
   await app.close();
   await dist.remove();
-  expect(breakingChanges(released(release), now)).toEqual([]);
+});
+
+it.each(RELEASES)('the API is compatible with %s', (release) => {
+  expect(breakingChanges(released(release), current)).toEqual([]);
 });
 
 it('detects removed, changed and newly required fields', () => {

@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import { createOpenAuthenticator } from '../../core/auth/authenticator.ts';
 import { OPEN_VIEWER } from '../../core/auth/viewer.ts';
 import { createMemberDetails } from '../../core/cluster/state/member-details.ts';
@@ -38,10 +38,10 @@ const startApp = (visibleClusters: 'all' | readonly string[] = 'all'): Promise<F
     },
     access: { ...createOpenAuthenticator(), viewerOf: () => ({ ...OPEN_VIEWER, clusters: visibleClusters }) },
   });
-beforeEach(async () => {
+beforeAll(async () => {
   app = await startApp();
 });
-afterEach(() => app.close());
+afterAll(() => app.close());
 
 const find = async (query: string, of = app): Promise<SearchResponse> =>
   SearchResponse.parse((await of.inject(`/api/search?${query}`)).json());

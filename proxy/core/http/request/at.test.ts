@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { makeApp } from '../../../testing/app.ts';
 import { FIRST_MS, type TestHistory, makeHistory } from '../../../testing/history.ts';
 import { MINUTE, NOW_MS, SECOND, pendingPart } from '../../domain/testing/snapshots.ts';
@@ -26,9 +26,8 @@ const series: Series = {
 
 let history: TestHistory;
 let app: FastifyInstance;
-let asked: unknown[];
-beforeEach(async () => {
-  asked = [];
+let asked: unknown[] = [];
+beforeAll(async () => {
   const recorded =
     <T>(value: T) =>
     async (...question: unknown[]) => {
@@ -43,7 +42,11 @@ beforeEach(async () => {
   });
   app = await makeApp({ history });
 });
-afterEach(async () => {
+afterEach(() => {
+  asked = [];
+  history.fail(null);
+});
+afterAll(async () => {
   await app.close();
   await history.store.close();
 });

@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it } from 'vitest';
 import { makeApp } from '../../../testing/app.ts';
 import { FIRST_MS, type TestHistory, makeHistory } from '../../../testing/history.ts';
 import { createOpenAuthenticator } from '../../auth/authenticator.ts';
@@ -43,7 +43,7 @@ const startApp = (visibleClusters: 'all' | readonly string[] = 'all'): Promise<F
     }),
     access: { ...createOpenAuthenticator(), viewerOf: () => ({ ...OPEN_VIEWER, clusters: visibleClusters }) },
   });
-beforeEach(async () => {
+beforeAll(async () => {
   history = await makeHistory();
   for (const [cluster, changes] of Object.entries(CHANGES)) {
     const facts = [{ kind: 'frame', name: '', fromMs: FIRST_MS, value: {} }];
@@ -52,7 +52,7 @@ beforeEach(async () => {
   }
   app = await startApp();
 });
-afterEach(async () => {
+afterAll(async () => {
   await app.close();
   await history.store.close();
 });

@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { makeApp } from '../../../testing/app.ts';
 import { FIRST_MS, type TestHistory, makeHistory } from '../../../testing/history.ts';
 import { change, happened, operationEnded, warned } from '../../domain/testing/history.ts';
@@ -30,14 +30,15 @@ const OCCURRENCES: NewOccurrence[] = [
 
 let history: TestHistory;
 let app: FastifyInstance;
-beforeEach(async () => {
+beforeAll(async () => {
   history = await makeHistory();
   const facts = [{ kind: 'frame', name: '', fromMs: FIRST_MS, value: {} }];
   const batch = { cluster: 'prod', run: 'a', seq: 1, atMs: NOW_MS, facts, samples: [] };
   await history.store.write({ ...batch, changes: CHANGES, occurrences: OCCURRENCES });
   app = await makeApp({ history });
 });
-afterEach(async () => {
+afterEach(() => history.fail(null));
+afterAll(async () => {
   await app.close();
   await history.store.close();
 });

@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { makeApp } from '../../../testing/app.ts';
 import { FIRST_MS, type TestHistory, makeHistory } from '../../../testing/history.ts';
 import { DAY, MINUTE, NOW_MS, SECOND } from '../../domain/testing/snapshots.ts';
@@ -44,14 +44,14 @@ const pool: Sample = {
 
 let history: TestHistory;
 let app: FastifyInstance;
-beforeEach(async () => {
+beforeAll(async () => {
   history = await makeHistory();
   const facts = [{ kind: 'frame', name: '', fromMs: FIRST_MS, value: {} }];
   const batch = { cluster: 'prod', run: 'a', seq: 1, atMs: NOW_MS, facts, changes: [], occurrences: [] };
   await history.store.write({ ...batch, samples: [...latency, load, pool] });
   app = await makeApp({ history });
 });
-afterEach(async () => {
+afterAll(async () => {
   await app.close();
   await history.store.close();
 });
