@@ -34,7 +34,8 @@ beforeAll(async () => {
   dist = await makeDist();
 });
 afterAll(() => dist.remove());
-beforeEach(async () => {
+
+async function start(): Promise<void> {
   history = await makeHistory();
   clusters = createTestClusters([cluster('prod'), cluster('lab')], (key) => ({
     ...(key === 'prod' && { history: history.past(key) }),
@@ -49,11 +50,12 @@ beforeEach(async () => {
     beatMs: 20,
   });
   port = await listen(app);
-});
-afterEach(async () => {
+}
+
+async function stop(): Promise<void> {
   await app.close();
   await history.store.close();
-});
+}
 
 type Who = keyof typeof VIEWERS | 'nobody';
 const as = (who: Who) => ({ [VIEWER_HEADER]: who });
@@ -85,6 +87,10 @@ const DATA = [
 const LXD = ['/1.0', '/1.0/cluster', '/lxd/lab/1.0', '/lxd/nope/1.0', '/lxd', '/1.0/nonsense', '/1.0/events'];
 
 describe('an unauthenticated client', () => {
+  // These requests change nothing, so they share one app.
+  beforeAll(start);
+  afterAll(stop);
+
   it.each(DATA)('gets 401 for %s', async (url) => {
     for (const method of ['GET', 'HEAD'] as const) {
       const answer = await app.inject({ method, url });
@@ -140,6 +146,9 @@ describe('an unauthenticated client', () => {
 });
 
 describe('roles', () => {
+  beforeEach(start);
+  afterEach(stop);
+
   const note = (who: Who, method: 'POST' | 'PUT' | 'DELETE', path = '') =>
     app.inject({
       method,
@@ -179,6 +188,9 @@ describe('roles', () => {
 });
 
 describe('a cluster hidden from the viewer', () => {
+  beforeEach(start);
+  afterEach(stop);
+
   it.each(CLUSTER_ROUTES)('returns the same 404 as an unknown cluster: %s', async (path) => {
     const [hidden, unknown] = [
       await get(`/api/clusters/prod${path}`, 'lea'),
@@ -231,6 +243,9 @@ describe('a cluster hidden from the viewer', () => {
 });
 
 describe('long-lived connections', () => {
+  beforeEach(start);
+  afterEach(stop);
+
   it('a stream ends when its session ends', async () => {
     const [ana, ben] = ['ana', 'ben'].map((who) => openStream(port, '', [`${VIEWER_HEADER}: ${who}`]));
     await until(() => [ana, ben].every((client) => client?.events().some(({ event }) => event === 'hello')));
@@ -279,7 +294,7 @@ describe('a route', () => {
 });
 
 it('allows anonymous reads if no login is configured', async () => {
-  const open = await makeApp({ history });
+  const open = await makeApp();
   for (const url of ['/api/clusters', '/api/clusters/prod', '/api/openapi.json', '/healthz'])
     expect((await open.inject(url)).statusCode).toBe(200);
   await open.close();
