@@ -16,9 +16,9 @@ const alias = {
   '~features': `${import.meta.dirname}/proxy/features`,
 };
 
-/** These files take minutes. They start first to shorten the whole run. */
+/** These files take the longest. They start first to shorten the whole run. */
 const LONG_RUNNING =
-  /\.slow\.|\/lxd\.contract\.ts$|\/simulation\.test\.ts$|\/(?:package|release|launcher|actions|disturbed-actions|outage|postgres-proxies|postgres-takeover)\.system\.ts$|\/(?:placement|rolling-maintenance|instance-monitoring)\/[^/]+\.system\.ts$/;
+  /\.slow\.|\/(?:lxd|simulation)\.integration\.|\/transcripts\.test\.ts$|\/(?:package|release|launcher|actions|disturbed-actions|outage|postgres-proxies|postgres-takeover)\.system\.ts$|\/(?:placement|rolling-maintenance|instance-monitoring)\/[^/]+\.system\.ts$/;
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -41,18 +41,8 @@ const NEEDS: Readonly<Record<string, readonly Need[]>> = {
 /** Contract tests mostly wait for real clusters, so they run beside the unit tests. */
 const GROUPS = [['unit', 'contract'], ['specs']];
 const FULL = [...GROUPS, ['system']];
-/** The Vitest files of the integration tier. They need root, or take minutes. */
-const INTEGRATION_FILES = [
-  'e2e/contract/lxd.contract.ts',
-  'e2e/simulation/simulation.test.ts',
-  'e2e/transcripts/released-webhooks.test.ts',
-  'e2e/transcripts/blackouts.test.ts',
-  'e2e/transcripts/second-faults.test.ts',
-  'e2e/transcripts/servers.test.ts',
-  'e2e/transcripts/upgrades.test.ts',
-];
 const LEFT_OUT = `
-Not run: the contract on real LXD, the simulation's scenarios and most browser tests (npm run test:integration),
+Not run: the files named *.integration.* and most browser tests (npm run test:integration),
 and the slow and system tests (npm run test:full). Both need root for real clusters.`;
 const REPORTS = join(ROOT, '.cache/reports');
 
@@ -136,8 +126,8 @@ async function vitest(
   const args = [
     ...projects.map((project) => `--project=${project}`),
     ...(tier === 'all' ? [] : ['--exclude=**/*.slow.*', '--tags-filter=!slow']),
-    ...(tier === 'quick' ? INTEGRATION_FILES.map((file) => `--exclude=${file}`) : []),
-    ...(tier === 'integration' ? INTEGRATION_FILES : []),
+    ...(tier === 'quick' ? ['--exclude=**/*.integration.*'] : []),
+    ...(tier === 'integration' ? ['.integration.'] : []),
     ...(changedSince === undefined ? [] : [`--changed=${changedSince}`, '--passWithNoTests']),
     '--reporter=default',
     '--reporter=json',

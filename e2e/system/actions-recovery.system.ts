@@ -1,4 +1,4 @@
-// Recovery from an evacuation that fails partway on a real daemon. Simulated versions: proxy/features/actions/recovery.test.ts.
+// Recovery from an evacuation that fails partway on a real daemon. Simulated versions: proxy/features/actions/recovery.integration.test.ts.
 
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod/mini';

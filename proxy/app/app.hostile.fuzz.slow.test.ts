@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { sendHostileRequests } from '../testing/hostile-run.ts';
 
 const CASES = 6000;
-/** Differs from the seed in app.hostile.fuzz.test.ts. */
+/** Differs from the seed in app.hostile.fuzz.integration.test.ts. */
 const SEED = 2;
 
 it('fuzzed requests neither bypass the allowlist nor leak secrets', async () => {
