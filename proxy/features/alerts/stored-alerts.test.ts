@@ -151,6 +151,64 @@ it('sends the queued messages of 9add86ba once, to the recipients that lack them
   ]);
 });
 
+const LATEST = z
+  .object({
+    incidents: z.tuple([Incident], Incident),
+    alerts: z.tuple([Alert], Alert),
+    silences: z.array(Silence),
+    undelivered: z.object({ message: AlertMessage }),
+    repeated: z.tuple([z.string()]),
+  })
+  .parse(readReleasedJson('expected.json', 'aa509cd3'));
+
+it.each([
+  ['after the message that it overtook', '', [LATEST.undelivered.message.id]],
+  [
+    'if the overtaken message was delivered just before the upgrade',
+    `delete from records where kind = 'message' and id like '%-began %'`,
+    [],
+  ],
+])(
+  'continues the incident of aa509cd3, and repeats its acknowledgment once %s',
+  async (_when, sql, first) => {
+    const { incidents, alerts, silences, repeated } = LATEST;
+    const [{ id, startedAtMs, acknowledgment, history }] = incidents;
+    const store = await openReleased('aa509cd3', sql);
+    const test = new AlertingHarness();
+    test.cluster.nowMs = startedAtMs;
+    test.cluster.stop('node-2').nowMs += 60_000;
+    const cluster = {
+      key: 'lxd',
+      view: () => ({ snapshot: test.cluster.snapshot() }),
+      members: { instances: { annotated: () => null } },
+      showIncident: () => {},
+    };
+    const hook = channel('webhook', { name: 'hook', extraKinds: ['acknowledged'] });
+    const start = () => test.start([hook], { store, clusters: { all: () => [cluster] } });
+    const alerting = await start();
+    await test.pass(60);
+    await expect.poll(() => test.received.map((each) => each.id)).toEqual([...first, ...repeated]);
+    expect(alerting.state()).toMatchObject({ alerts, silences, channels: [{ waiting: 0 }] });
+
+    await test.pass(5);
+    await alerting.stop();
+    const restarted = await start();
+    test.cluster.start('node-2');
+    await test.pass(30);
+    await expect
+      .poll(() => test.received.map((each) => each.id))
+      .toEqual([...first, ...repeated, `${alerts[0].id}-ended`]);
+    expect(valueOf(await restarted.incidents.get(id))).toMatchObject({
+      startedAtMs,
+      endedAtMs: expect.any(Number),
+      acknowledgment,
+      history: expect.arrayContaining(history),
+    });
+    expect(await listIncidents(restarted, { clusters: ['lxd'] })).toHaveLength(incidents.length);
+    expect(test.logged).toEqual([]);
+  },
+);
+
 it('logs and counts each unreadable row once, and reads the others', async () => {
   const { test, alerting } = await startOnReleased(`
     insert into records values
