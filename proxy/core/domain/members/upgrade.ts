@@ -3,6 +3,7 @@
  * the members' versions and the status Blocked.
  */
 
+import type { Outage } from '../../wire/disruption.ts';
 import type { Since } from '../../wire/since.ts';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import type { Upgrade, UpgradeRole } from '../../wire/upgrade.ts';
@@ -204,14 +205,23 @@ function isSettled({ snapshot, before }: Evidence): boolean {
 const isListReadable = (snapshot: ClusterSnapshot): boolean =>
   isMemberListCurrent(snapshot, snapshot.observedAtMs) && !isDatabaseFailing(snapshot, snapshot.observedAtMs);
 
-/** Returns when each daemon stopped that has just been restarted. */
-const restartsOf = (members: readonly Member[], nowMs: number): Since[] =>
+/** Returns the outage of each daemon that has just been restarted. */
+const restartsOf = (members: readonly Member[], nowMs: number): Outage[] =>
   members.flatMap(({ disruption }) => {
     const { phase, outage } = disruption ?? {};
     const isRecent =
       (phase === 'away' || phase === 'starting') && nowMs - (outage?.since.atMs ?? 0) < UPGRADE_RESTART_MS;
-    return outage && isRecent && isDaemonOnly(outage) && outage.since.witnessed ? outage.since : [];
+    return outage && isRecent && isDaemonOnly(outage) && outage.since.witnessed ? outage : [];
   });
+
+/**
+ * Returns when each daemon stopped to be replaced. One that stayed down for long can have crashed before the upgrade,
+ * and a member can have been cut off before its daemon stopped.
+ */
+const replacementsOf = (members: readonly Member[], nowMs: number): Since[] =>
+  restartsOf(members, nowMs)
+    .filter((each) => (each.acceptingAtMs ?? each.backAtMs ?? nowMs) - each.lastSeenAtMs <= GRACE_MS.start)
+    .map(({ lastSeenAtMs }) => ({ atMs: lastSeenAtMs, witnessed: true }));
 
 /** A member that waited has responded, or all have returned with a new version. */
 function phaseAtEnd(evidence: Evidence): 'starting' | undefined {
@@ -251,7 +261,10 @@ function startOf(roles: UpgradeDecision['roles'], { snapshot, previous, before }
   const blocked = members.flatMap(({ status, statusSince }) => (status === 'Blocked' ? statusSince : []));
   const witnessed = members.every((each) => (previous(each)?.probe.observedAtMs ?? 0) >= watchedSinceMs);
   const waiting = newer.filter((each) => roles.get(each) === 'waiting');
-  const starts = before ? restartsOf(waiting, atMs) : [...restartsOf(newer, atMs), ...blocked];
+  const known = before ? replacementsOf(waiting, atMs) : [...replacementsOf(newer, atMs), ...blocked];
+  // Only its restarts can date an upgrade that shows at its end, however long they took.
+  const isSeenAtEnd = known.length === 0 && waiting.length === 0 && before === undefined;
+  const starts = isSeenAtEnd ? restartsOf(newer, atMs).map(({ since }) => since) : known;
   const [first = { atMs, witnessed }] = starts.toSorted((a, b) => a.atMs - b.atMs);
   return first;
 }

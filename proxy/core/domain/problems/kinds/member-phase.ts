@@ -19,9 +19,12 @@ export const memberRecovery: ProblemKind['recovery'] = byMember((member, situati
   const condition = memberCondition(member, snapshot, nowMs);
   const isResponding = probeStatusOf(probe, snapshot, nowMs).state === 'answering';
   if (condition === 'planned') return { outcome: 'maintenance' };
-  if (member.upgrade === 'waiting' && isDaemonOnly(member.disruption?.outage)) {
-    // The upgrade takes over from a routine restart. A longer outage lasts until the member responds.
-    const isRoutine = state !== 'recovering' && nowMs - (since?.atMs ?? nowMs) <= GRACE_MS.start;
+  const { outage } = member.disruption ?? {};
+  if (outage && member.upgrade === 'waiting' && isDaemonOnly(outage)) {
+    // The upgrade takes over from a routine restart. A longer or earlier outage lasts until the member responds.
+    const beganWithStop = outage.since.atMs >= outage.lastSeenAtMs;
+    const isRoutine =
+      beganWithStop && state !== 'recovering' && nowMs - (since?.atMs ?? nowMs) <= GRACE_MS.start;
     return isRoutine ? { outcome: 'superseded' } : 'recovering';
   }
   // The first probes fail before Rollcall can tell that its own host may be the cause.
