@@ -21,6 +21,7 @@ import {
   type RecordsByKey,
   causesOf,
   delayOf,
+  isDaemonOutage,
   isOutage,
   isPending,
   openByKey,
@@ -91,9 +92,13 @@ function decideOpening(problems: readonly TrackedProblem[], moment: Moment): Map
     isOutage(problem) || (problem.subject.kind === 'member' && failing.has(problem.subject.name))
       ? 'outage'
       : problem.cause;
-  const due = new Set(alone.flatMap(({ problem, reason }) => (isActedOn(reason) ? failureOf(problem) : [])));
+  const due = alone.flatMap(({ problem, reason }) => (isActedOn(reason) ? problem : []));
+  const dueFailures = new Set(due.map(failureOf));
+  // A daemon that is down is expected during an upgrade, so the upgrade's message does not shorten its delay.
+  const dueBesideUpgrade = new Set(due.filter(({ key }) => key !== UPGRADE_KEY).map(failureOf));
   const isTakenAlong = (problem: TrackedProblem): boolean =>
-    due.has(failureOf(problem)) && remainingDelayMs(problem, moment) <= moment.afterMs;
+    (isDaemonOutage(problem) ? dueBesideUpgrade : dueFailures).has(failureOf(problem)) &&
+    remainingDelayMs(problem, moment) <= moment.afterMs;
   return new Map(
     alone.map(({ problem, reason }) => [
       problem.key,

@@ -102,3 +102,6 @@ export const isOutage = (problem: TrackedProblem): boolean =>
   isClusterOutage(problem) ||
   problem.code === 'electing' ||
   problem.key === UPGRADE_KEY;
+
+export const isDaemonOutage = (problem: TrackedProblem): boolean =>
+  isMemberOutage(problem) && problem.params.isDaemonOnly === true;

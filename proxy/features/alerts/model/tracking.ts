@@ -1,7 +1,7 @@
 /** Takes the tracked problems one step further: updates them from their records, opens them and ends them. */
 
 import { isClusterOutage } from '../../../core/domain/account/seriousness.ts';
-import { UPGRADE_KEY } from '../../../core/domain/problems/record.ts';
+import { UPGRADE_KEY, isMemberOutage } from '../../../core/domain/problems/record.ts';
 import type { TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { ProblemRecord } from '../../../core/wire/problem.ts';
 import type { Decision } from './decisions.ts';
@@ -13,6 +13,7 @@ import {
   type Moment,
   type RecordsByKey,
   dampingOf,
+  isDaemonOutage,
   isOutage,
   isPending,
   revise,
@@ -57,8 +58,12 @@ function withInheritedDelays(
     lineageOf,
   );
   return problems.map((problem) => {
-    const earlier = isPending(problem) ? replaced.get(lineageOf(problem)) : undefined;
-    if (earlier === undefined) return problem;
+    const candidates = isPending(problem) ? replaced.get(lineageOf(problem)) : undefined;
+    if (candidates === undefined) return problem;
+    // The upgrade takes over from one member's restart. The next member's outage does not.
+    const earlier = candidates.filter(
+      (each) => !(isMemberOutage(problem) && isDaemonOutage(each) && each.outcome === 'superseded'),
+    );
     return {
       ...problem,
       firstSeenMs: earlier.reduce((ms, each) => Math.min(ms, each.firstSeenMs), problem.firstSeenMs),
