@@ -9,7 +9,7 @@ import { awaitsHeartbeat, hasNoRoute, probeStatusOf } from '../../members/member
 import type { Described, Finding } from '../finding.ts';
 import { type Predicate, type ProblemKind, has, is, subjectOf, was } from '../kind.ts';
 import { downSince } from '../phrases.ts';
-import { WITHDRAWN, memberDownKey } from '../record.ts';
+import { WITHDRAWN, isMemberOutage, isOpenProblem, memberDownKey } from '../record.ts';
 import { RECOVERED, byMember, hasStatuses } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
 
@@ -21,10 +21,14 @@ export const memberRecovery: ProblemKind['recovery'] = byMember((member, situati
   if (condition === 'planned') return { outcome: 'maintenance' };
   const { outage } = member.disruption ?? {};
   if (outage && member.upgrade === 'waiting' && isDaemonOnly(outage)) {
-    // The upgrade takes over from a routine restart. A longer or earlier outage lasts until the member responds.
+    // The upgrade takes over from a routine restart. Any other outage lasts until the member responds.
     const beganWithStop = outage.since.atMs >= outage.lastSeenAtMs;
-    const isRoutine =
-      beganWithStop && state !== 'recovering' && nowMs - (since?.atMs ?? nowMs) <= GRACE_MS.start;
+    const isShort = state !== 'recovering' && nowMs - (since?.atMs ?? nowMs) <= GRACE_MS.start;
+    // A restart that overlaps the loss of a host can have been notified with it.
+    const isHostLost = snapshot.problems?.some(
+      (each) => isOpenProblem(each) && isMemberOutage(each) && each.params.isDaemonOnly !== true,
+    );
+    const isRoutine = beganWithStop && isShort && isHostLost !== true;
     return isRoutine ? { outcome: 'superseded' } : 'recovering';
   }
   // The first probes fail before Rollcall can tell that its own host may be the cause.
