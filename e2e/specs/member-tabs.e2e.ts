@@ -189,6 +189,8 @@ test.describe('with full read access', () => {
       await page.goto(tab('instances'));
       const table = page.getByRole('table', { name: 'Instances' });
       await expect(table).toHaveAttribute('aria-rowcount', '1001');
+      // This notice moves the table down, so it must not appear between leaving the page and Back.
+      await expect(page.getByRole('main')).toContainText('are in Error on node-1');
       await expectVirtualized(table);
       const scroller = page.getByRole('group', { name: 'Instances' });
       await scroller.focus();

@@ -24,7 +24,7 @@ test(
     const readMembers = async () => ClusterResponse.parse(await get('')).snapshot.members;
     const isTroubled = async (): Promise<boolean> =>
       (await readMembers()).some(({ status }) => status !== 'Online');
-    await expect.poll(isTroubled, { interval: 250 }).toBe(true);
+    await expect.poll(isTroubled, { interval: 250, timeout: TIMEOUT_MS }).toBe(true);
 
     const id = randomUUID();
     const members = (await readMembers()).map(({ server_name }) => server_name);
