@@ -44,7 +44,7 @@ export function isOrphan(record: ProblemRecord, tracked: readonly TrackedProblem
   );
 }
 
-/** What the open incident already says. `away` has the keys of its members' outages. */
+/** The causes, failed instances and member outages of the open incident. */
 type Notified = { causes: ReadonlySet<string>; failed: ReadonlySet<string>; away: ReadonlySet<string> };
 
 const notifiedIn = (open: readonly TrackedProblem[]): Notified => ({

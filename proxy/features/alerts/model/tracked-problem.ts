@@ -1,4 +1,4 @@
-/** A problem as the alerts see it: what they copy from its record, and what the rules ask about it. */
+/** Creates tracked problems from records, and has the predicates that the alert rules share. */
 
 import { isClusterOutage } from '../../../core/domain/account/seriousness.ts';
 import { causeOf } from '../../../core/domain/problems/describe.ts';
