@@ -147,4 +147,11 @@ describe('rendering per viewer', () => {
     expect(await shownAt('/clusters/prod', { host: 'localhost:9002', cookie })).toBe(plain);
     expect(await shownAt('/clusters/prod', { host: 'localhost:9001', cookie })).not.toBe(plain);
   });
+
+  it.each([80, 443])('finds the appearance if a reverse proxy adds port %i to the host', async (port) => {
+    await start();
+    const cookie = 'rollcall-appearance_default=zone=local';
+    const plain = await shownAt('/clusters/prod');
+    expect(await shownAt('/clusters/prod', { host: `localhost:${port}`, cookie })).not.toBe(plain);
+  });
 });

@@ -89,7 +89,9 @@ export function createRenderer<Result>(deps: RendererDeps<Result>): Renderer<Res
 
 /** If a reverse proxy rewrites the Host header, the browser's port is that of the public URL. */
 function appearanceOf({ headers, server }: FastifyRequest): string {
-  const [cookie] = [`http://${headers.host}`, server.publicOrigin].flatMap((origin) => {
+  // The header can include the default port of either scheme, which the browser omits.
+  const origins = [`http://${headers.host}`, `https://${headers.host}`, server.publicOrigin];
+  const [cookie] = origins.flatMap((origin) => {
     const url = URL.parse(origin ?? '');
     return url === null ? [] : listCookies(headers, `${appearanceCookieName(url.port)}=`);
   });
