@@ -4,6 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { pino } from 'pino';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
+import { createOpenAuthenticator } from '../core/auth/authenticator.ts';
 import { startAuthenticator } from '../core/auth/login-authenticator.ts';
 import { cheapHash } from '../core/auth/testing/cheap-hash.ts';
 import { openTokens } from '../core/auth/tokens.ts';
@@ -128,6 +129,11 @@ it('a tunnel past the reverse proxy still logs in over HTTP', async () => {
   expect(answer.headers['set-cookie']).not.toContain('Secure');
   const read = await app.inject({ url: '/api/clusters', headers: { host, cookie: cookieOf(answer) } });
   expect(read.statusCode).toBe(200);
+});
+
+it('without login, a page on plain HTTP at the public host name is not taken for HTTPS', () => {
+  const { clientOf } = createOpenAuthenticator([], 'https://board.example');
+  expect(clientOf({ headers: { host: 'board.example' }, socket: {} }).secure).toBe(false);
 });
 
 it('logs a refused socket', async () => {

@@ -59,7 +59,7 @@ export const createOpenAuthenticator = (
   trustedProxies: readonly string[] = [],
   publicUrl: string | null = null,
 ): Authenticator => {
-  const clientOf = createClientOf(trustedProxies, publicUrl);
+  const clientOf = createClientOf(trustedProxies, null);
   const root = basePathOf(publicUrl);
   return {
     loginMethods: [],
