@@ -120,6 +120,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
           )}
           <RowTools kind="cluster" />
         </div>
+        <DetailsLink className="min-[22.5rem]:hidden" />
       </Popover>
       <div className="flex items-center gap-x-3 max-md:hidden">
         {arrangement === 'table' && (
@@ -138,7 +139,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
       tools={
         <>
           <Versions snapshot={snapshot} />
-          <DetailsLink isFiltered={filter.text !== ''} />
+          <DetailsLink className={standalone ? '' : besideFilter(filter.text !== '')} />
           {!standalone && tools}
         </>
       }
@@ -180,8 +181,11 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
   );
 }
 
-/** On a phone, the filter needs the link's room while it is in use. */
-function DetailsLink({ isFiltered }: { isFiltered: boolean }) {
+/** On a phone, the filter needs the link's room while it is in use. On the narrowest, the link is in the options. */
+const besideFilter = (isFiltered: boolean): string =>
+  `max-sm:-ml-1 max-[22.5rem]:hidden max-sm:[header:has(input[type=search]:focus)_&]:hidden ${isFiltered ? 'max-sm:hidden' : ''}`;
+
+function DetailsLink({ className }: { className: string }) {
   const [params] = useSearchParams();
   return (
     <Link
@@ -189,7 +193,7 @@ function DetailsLink({ isFiltered }: { isFiltered: boolean }) {
       replace
       preventScrollReset
       aria-label="Cluster details"
-      className={`text-sm leading-6 text-accent hover:underline max-sm:[header:has(input[type=search]:focus)_&]:hidden ${isFiltered ? 'max-sm:hidden' : ''}`}
+      className={`text-sm leading-6 text-accent hover:underline ${className}`}
     >
       <span className="max-md:hidden">Cluster details</span>
       <span className="md:hidden">Details</span>

@@ -100,7 +100,7 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
   },
   roles: {
     label: 'Other roles',
-    track: 'minmax(10.5rem,1.2fr)',
+    track: 'minmax(7rem,.9fr)',
     cell: ({ member }) => textCell(otherRoles(member)),
   },
   'failure-domain': {
