@@ -3,6 +3,7 @@
 import { isOutOfService } from '../../../core/domain/maintenance/maintenance.ts';
 import { shapeOf } from '../../../core/domain/members/member-status.ts';
 import type { Detected } from '../../../core/domain/problems/finding.ts';
+import { serverMessages } from '../../../core/domain/problems/kinds/unknown-status.ts';
 import { namesWithBe } from '../../../core/domain/problems/phrases.ts';
 import { openProblems, reasonsOf } from '../../../core/domain/problems/reasons.ts';
 import { situationOf } from '../../../core/domain/problems/situation.ts';
@@ -95,8 +96,10 @@ export function incidentGate(
       message: `An incident is open: ${polled.incident.title}. ${remedy}`,
     };
   }
-  const listed = members.flatMap(({ server_name, status }) =>
-    status === 'Online' || shapeOf(status) === 'evacuated' ? [] : `${server_name} is ${status}.`,
+  const listed = members.flatMap((member) =>
+    member.status === 'Online' || shapeOf(member.status) === 'evacuated'
+      ? []
+      : `${member.server_name} is ${member.status}${serverMessages([member])}.`,
   );
   if (problems.length > 0 || listed.length > 0)
     return {
