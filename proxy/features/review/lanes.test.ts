@@ -97,6 +97,11 @@ it('gives a bound for an outage that spans a data gap', () => {
   expect(lanes({ problems, gaps, nowMs: 60_000 })[0]?.outage).toBe('up to 50 s');
 });
 
+it('draws an upgrade as degraded, although nothing responded during its last restart', () => {
+  const upgrade = problemInterval('blocked', CLUSTER, 0, 50, { level: 'unknown' });
+  expect(lanes({ problems: [upgrade] })[0]?.bars).toEqual([{ state: 'degraded', fromMs: 0, toMs: 50 }]);
+});
+
 it('draws each occurrence of a flapping problem', () => {
   const records = [problemInterval('offline', 'node-2', 0, 10), problemInterval('offline', 'node-2', 40, 50)];
   expect(chart({ records })).toEqual(['node-2, down 0-10, down 40-50']);

@@ -17,7 +17,7 @@ import {
 } from '../../core/domain/problems/interval.ts';
 import { areAllDaemonsDown } from '../../core/domain/problems/kinds/access.ts';
 import { failureWordOf } from '../../core/domain/problems/kinds/member-phase.ts';
-import { endOf, knownUntil, isMemberOutage } from '../../core/domain/problems/record.ts';
+import { UPGRADE_KEY, endOf, knownUntil, isMemberOutage } from '../../core/domain/problems/record.ts';
 import { KINDS } from '../../core/domain/problems/registry.ts';
 import { isFromSensor } from '../../core/domain/problems/sensor-reading.ts';
 import { POOL_USERS } from '../../core/domain/resources/pool-users.ts';
@@ -63,7 +63,8 @@ function mayUse(instance: AffectedInstance, problem: ProblemRecord): boolean {
 
 function stateOf(problem: ProblemRecord): ReviewBar['state'] {
   if (areAllDaemonsDown(problem)) return 'down';
-  if (problem.level === 'unknown') return 'unknown';
+  // An upgrade reaches the unknown level only during its last restart.
+  if (problem.level === 'unknown' && problem.key !== UPGRADE_KEY) return 'unknown';
   if (problem.subject.kind === 'instance') return isFromSensor(problem) ? 'degraded' : 'down';
   return isOutage(problem) || isUnavailable(problem) || problem.level === 'critical' ? 'down' : 'degraded';
 }

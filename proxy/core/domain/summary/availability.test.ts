@@ -46,6 +46,13 @@ describe('availability of a member', () => {
     },
   );
 
+  it('has no uptime for a member without a route, even if it has waited for an upgrade', () => {
+    const unprobed = (fromMs: number) => span(fromMs, 'Online', 'pending');
+    const spans = [unprobed(0), { ...unprobed(HOUR), isWaiting: true } as const, unprobed(2 * HOUR)];
+    const history = statusHistoryOf({ toMs: 4 * HOUR, nowMs: 4 * HOUR, members: { 'node-1': spans } });
+    expect(availability(history, 0, 4 * HOUR).members[0]?.upShare).toBeNull();
+  });
+
   it('counts a Blocked member that responds as available', () => {
     expect(ofNode({ members: { a: [span(0, 'Blocked')] } })?.upShare).toBe(1);
   });

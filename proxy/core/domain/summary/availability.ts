@@ -253,6 +253,13 @@ function withOutages<Class extends string>(
   );
 }
 
+/**
+ * A waiting member is known to serve no requests, whatever its probe suggests. Without a route to it, the wait would be
+ * its only measured time.
+ */
+const isProbedAndWaiting = (span: StatusSpan | null | undefined): boolean =>
+  span?.isWaiting === true && span.ours !== 'pending';
+
 function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
   const outages = problemsWithin(history, fromMs, toMs).filter(isRetrospective);
   const byMember = Map.groupBy(history.problems ?? [], ({ subject }) => subject.member);
@@ -272,10 +279,9 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
     members: Object.entries(history.members).map(([member, spans]) => {
       const intervals = intervalsOf(spans, history, fromMs, toMs);
       const problems = [...shared, ...(byMember.get(member) ?? [])];
-      // A waiting member is known to serve no requests, whatever its probe and its status suggest.
       const probes = withoutHidden(reachability(intervals, member, problems), member, problems).map(
         (each, index): TimeInterval<ProbeClass> =>
-          intervals[index]?.value?.isWaiting ? { ...each, value: 'silent' } : each,
+          isProbedAndWaiting(intervals[index]?.value) ? { ...each, value: 'silent' } : each,
       );
       // A member still responds while it shuts down.
       const shutdowns = problems.filter((each) => isMemberOutage(each) && atWorst(each).params.isShutdown);
