@@ -90,6 +90,36 @@ test('behind a gateway, an upgrade of Incus is not assumed to work', async () =>
   ]);
 });
 
+describe('during an upgrade of LXD behind', () => {
+  const behind = (gateway: 'port' | 'balancer') =>
+    chatOf([heldBack(150)], { runsOn: undefined, gateway }, { isChecked: false });
+
+  test('a forwarded port, the instances of waiting members cause no message', async () => {
+    expect(await behind('port')).toMatchObject([
+      { title: 'lab: the cluster is being upgraded' },
+      { title: expect.stringContaining('waits for node-1') },
+      { title: expect.stringContaining('LXD 6.10.2 on all members') },
+    ]);
+  });
+
+  test('a load balancer, no message is repeated or names the old version', async () => {
+    const chat = await behind('balancer');
+    expect(chat).toHaveLength(3);
+    expect(chat.at(-1)?.title).toMatch(
+      /^lab: resolved, the cluster (is no longer held up|runs LXD 6\.10\.2)/,
+    );
+  });
+});
+
+test('an instance that stops on a waiting member is reported as soon as that member is back', async () => {
+  const chat = await chatOf([heldBack(30), { kind: 'instance-dies', atS: 60, instance: 'dns-2', forS: 45 }]);
+  expect(chat).toMatchObject([
+    { title: 'lab: the cluster is being upgraded' },
+    { atS: expect.toSatisfy((atS: number) => atS <= 100), title: expect.stringContaining('dns-2') },
+    { title: expect.stringContaining('resolved') },
+  ]);
+});
+
 test('an upgrade that ends while Rollcall is not running has a bound as its length', async () => {
   const chat = await chatOf([heldBack(60), { kind: 'restart-rollcall', atS: 60, clean: true, forS: 300 }]);
   expect(chat.at(-1)).toMatchObject({
@@ -106,7 +136,11 @@ test('an upgrade with waiting members escalates after an hour', { tags: 'slow' }
 test('an upgrade in which all members work is reported only after an hour', { tags: 'slow' }, async () => {
   const chat = await chatOf([heldBack(3700, true)], INCUS);
   expect(chat).toMatchObject([
-    { atS: expect.closeTo(3635, -2), title: 'lab: the upgrade waits for node-1' },
-    { title: expect.stringContaining('on all members') },
+    {
+      atS: expect.closeTo(3635, -2),
+      title: 'lab: the upgrade waits for node-1',
+      text: expect.stringContaining('The upgrade began 1 h'),
+    },
+    { title: expect.stringContaining('on all members'), text: expect.stringContaining('for at least') },
   ]);
 });

@@ -8,6 +8,7 @@ import {
   SECOND,
   type SnapshotOverrides,
   answering,
+  blocked,
   evacuated,
   failed,
   offline,
@@ -42,6 +43,19 @@ it('records the phases of an outage as one interval that ends with the first res
   );
   expect(snapshot.problems).toMatchObject([{ since: { atMs: NOW_MS - MINUTE }, worst: { code: 'offline' } }]);
   expect(snapshot.problems?.[0]?.end).toEqual({ atMs: NOW_MS - 8 * SECOND, outcome: 'recovered' });
+});
+
+it('keeps a Blocked member that was reported before the upgrade was recognized until it is unblocked', () => {
+  const cluster = { ...snapshotOf().cluster, product: 'incus' as const };
+  const behind = snapshotOf({ cluster, ...third(blocked('node-3', 'Needs updating to newer version')) });
+  expect(behind.upgrade?.phase).toBe('working');
+  const { upgrade: _upgrade, ...unrecognized } = behind;
+  const reported = trackProblems(snapshotOf(), unrecognized);
+  const continued = trackProblems(reported, behind);
+  expect(recordOf(continued, 'blocked/node-3')?.state).toBe('present');
+  expect(recordOf(continued, 'blocked/node-3')?.end).toBeUndefined();
+  const unblocked = trackProblems(continued, snapshotOf({ cluster }));
+  expect(recordOf(unblocked, 'blocked/node-3')?.end?.outcome).toBe('recovered');
 });
 
 it('keeps the verdict degraded until a full pool has been read again', () => {

@@ -26,6 +26,15 @@ export const LEVEL_RANK: Readonly<Record<Level | 'notice', number>> = {
 
 export const isOpenProblem = ({ end }: ProblemRecord): boolean => end === undefined;
 
+/** Whether this is a member's workload of which no instance is known to be down. */
+export const isUnknownWorkload = ({
+  code,
+  params,
+}: {
+  code: string;
+  params: ProblemRecord['params'];
+}): boolean => code === 'workload-down' && params['unknownCount'] === params['pendingCount'];
+
 type Recorded = { problems?: readonly ProblemRecord[] | undefined };
 
 export const openWithKey = (key: string, { problems }: Recorded): ProblemRecord | undefined =>

@@ -11,6 +11,7 @@ import {
   UNREACHABLE_KEY,
   UPGRADE_KEY,
   isMemberOutage,
+  isUnknownWorkload,
   memberDownKey,
 } from '../../../core/domain/problems/record.ts';
 import type { Situation } from '../../../core/domain/problems/situation.ts';
@@ -67,6 +68,10 @@ function confirmsDoubt(
     problems.some((record) => sentKeys.has(record.key) && hasHidden(record))
   );
 }
+
+/** The message about an upgrade has already said that its members restart, and that their instances cannot be read. */
+const isExpectedInUpgrade = (problem: TrackedProblem): boolean =>
+  problem.follows === UPGRADE_KEY && (problem.params.isDaemonOnly === true || isUnknownWorkload(problem));
 
 /** Records that a message reported the member's host as up, so that its later loss is notified. */
 const daemonStepOf = ({ server_name }: Member): string => `daemon/${server_name}`;
@@ -131,9 +136,7 @@ export function decideNews(before: LastSent | undefined, view: ChannelView, mome
   const audible = new Set(open.flatMap(({ key, isSilenced }) => (isSilenced ? [] : key)));
   const unsent = present.filter(({ key }) => !sentKeys.has(key) && audible.has(key));
   const { confirmed = [], added = [] } = Object.groupBy(unsent, (each) =>
-    confirmsDoubt(each, sentKeys, situation) || (each.follows === UPGRADE_KEY && each.params.isDaemonOnly)
-      ? 'confirmed'
-      : 'added',
+    confirmsDoubt(each, sentKeys, situation) || isExpectedInUpgrade(each) ? 'confirmed' : 'added',
   );
   const isConfirmed = (key: string): boolean => confirmed.some((each) => each.key === key);
   const withLostHost = outages

@@ -9,6 +9,7 @@ import {
   UPGRADE_KEY,
   isMemberOutage,
   isOpenProblem,
+  isUnknownWorkload,
   memberDownKey,
 } from '../../../core/domain/problems/record.ts';
 import { KINDS } from '../../../core/domain/problems/registry.ts';
@@ -39,9 +40,12 @@ const standsFor = (problem: TrackedProblem, { params }: ProblemRecord): boolean 
 export function isOrphan(record: ProblemRecord, tracked: readonly TrackedProblem[]): boolean {
   if (KINDS[record.code].notifies !== 'with-cause' || !isOpenProblem(record) || !isConsequence(record))
     return false;
-  return !tracked.some(
-    (each) => (each.isOpen || isPending(each)) && (each.key === record.causedBy || standsFor(each, record)),
-  );
+  // The instances of a member that waits for an upgrade cannot be read.
+  const covers = (problem: TrackedProblem): boolean =>
+    problem.key === record.causedBy ||
+    standsFor(problem, record) ||
+    (problem.key === UPGRADE_KEY && isUnknownWorkload(record));
+  return !tracked.some((each) => (each.isOpen || isPending(each)) && covers(each));
 }
 
 /** The causes, failed instances and member outages of the open incident. */
@@ -55,9 +59,10 @@ const notifiedIn = (open: readonly TrackedProblem[]): Notified => ({
 
 /** An instance that an open outage left down has already lasted for the delay, even if its cause is unknown. */
 function isLeftDown({ code, causedBy = '', subject }: TrackedProblem, { causes, failed }: Notified): boolean {
-  if (code === 'instance-not-restarted') return causes.has(causedBy);
   const { project = 'default', name } = subject;
-  return code === 'instance-stopped' && failed.has(qualifiedName({ project, name: name ?? '' }));
+  const hasFailed = failed.has(qualifiedName({ project, name: name ?? '' }));
+  if (code === 'instance-not-restarted') return hasFailed || causes.has(causedBy);
+  return code === 'instance-stopped' && hasFailed;
 }
 
 /** The election after the leader's notified outage is no news. One that outlasts its limit becomes `database-silent`. */

@@ -7,6 +7,7 @@ import type { Upgrade } from '../../../wire/upgrade.ts';
 import { isDatabaseFailing } from '../../database/reachability.ts';
 import { GRACE_MS } from '../../disruptions/grace.ts';
 import { countOf, listParams, namesIn } from '../../instances/instance-lists.ts';
+import { hasNoRoute } from '../../members/member-status.ts';
 import {
   areAllProbed,
   compareVersions,
@@ -28,7 +29,7 @@ import {
   namesWithHave,
   singularOrPlural,
 } from '../phrases.ts';
-import { UPGRADE_KEY, isMemberOutage, isOpenProblem } from '../record.ts';
+import { UPGRADE_KEY, isMemberOutage, isOpenProblem, isUnknownWorkload, openWithKey } from '../record.ts';
 import { byMemberList, isListReadable } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
 import { accessFailure } from './access.ts';
@@ -56,18 +57,34 @@ const stalledParams = (situation: Situation): ProblemParams => ({
 /** An upgrade is one problem of the cluster. Only members that wait for over an hour get their own. */
 function findUpgrade(upgrade: Upgrade, situation: Situation): Finding[] {
   const { snapshot, nowMs } = situation;
-  const finding: Finding = { subject: CLUSTER, level: 'degraded', members: namesOfAll(snapshot.members) };
-  if (upgrade.phase === 'working') {
-    const members = namesOfAll(leftOf(situation));
-    return isOverdue(upgrade, nowMs) ? [{ ...finding, members, params: stalledParams(situation) }] : [];
-  }
+  const { since } = upgrade;
+  const finding: Finding = {
+    subject: CLUSTER,
+    level: 'degraded',
+    members: namesOfAll(snapshot.members),
+    since,
+  };
+  if (isOverdue(upgrade, nowMs))
+    return [
+      {
+        ...finding,
+        members: namesOfAll(leftOf(situation)),
+        // The first hour was only a notice, so this time is just a bound for the start of the upgrade.
+        since: { atMs: (upgrade.blockedAtMs ?? nowMs) + OVERDUE_MS, witnessed: false },
+        params: stalledParams(situation),
+      },
+    ];
+  // A member that was reported as blocked, as by release 1.4.0, has not recovered until it is seen unblocked.
+  if (upgrade.phase === 'working')
+    return withUnusualStatus(situation, true).filter(
+      ({ subject }) => openWithKey(`blocked/${subject.member}`, snapshot) !== undefined,
+    );
   if (!areAllProbed(snapshot) && snapshot.members.every(({ status }) => status !== 'Blocked')) return [];
   const failure = accessFailure(situation);
   // Another problem says why the cluster cannot be read.
   if (failure !== null && failure !== 'blocked' && failure !== 'list-failing') return [];
   const level = failure === 'blocked' ? 'unknown' : 'degraded';
-  const { since } = upgrade;
-  if (upgrade.phase === 'starting') return [{ ...finding, level, since, state: 'recovering' }];
+  if (upgrade.phase === 'starting') return [{ ...finding, level, state: 'recovering' }];
   // Once it needs an operator, it keeps naming the members that are left.
   const wasStalled = snapshot.problems?.some(
     (each) => each.key === UPGRADE_KEY && isOpenProblem(each) && isStalled(each),
@@ -87,7 +104,6 @@ function findUpgrade(upgrade: Upgrade, situation: Situation): Finding[] {
       ...finding,
       members: namesOfAll(involved),
       level,
-      since,
       ...(isHeldUp && { params: stalledParams(situation) }),
     },
     ...overdue.map((member): Finding => ({
@@ -111,8 +127,7 @@ export function isPartOfUpgrade(
   const { outage } = member.disruption ?? {};
   const isBack = outage?.backAtMs !== null && outage?.rebooted !== true && outage?.shutDownAtMs === undefined;
   if (!isRestarting(member) && !isBack) return false;
-  if (problem.code === 'workload-down')
-    return problem.params['unknownCount'] === problem.params['pendingCount'];
+  if (problem.code === 'workload-down') return isUnknownWorkload(problem);
   return (
     isMemberOutage(problem) &&
     (problem.state !== 'present' || nowMs - member.probe.since.atMs < GRACE_MS.start)
@@ -123,12 +138,14 @@ export function isPartOfUpgrade(
 const withVersion: ProblemKind['recovery'] = (problem, situation) => {
   const { snapshot, product } = situation;
   if (!isUpgrade(problem))
-    return snapshot.upgrade?.phase === 'working'
+    return snapshot.upgrade !== undefined && isOverdue(snapshot.upgrade, situation.nowMs)
       ? { outcome: 'superseded' }
       : byMemberList(problem, situation);
   const recovery = isUpgradeDisruptive(snapshot) ? 'unobserved' : byMemberList(problem, situation);
   if (typeof recovery === 'string') return recovery;
-  const [version, other] = new Set(snapshot.members.flatMap(({ probe }) => probe.version ?? []));
+  // Behind a load balancer, a member keeps the version from the last time that it happened to respond.
+  const probes = snapshot.members.map(({ probe }) => probe).filter((probe) => !hasNoRoute(probe));
+  const [version, other] = new Set(probes.flatMap((probe) => probe.version ?? []));
   const isComplete = version !== undefined && other === undefined && snapshot.upgrade === undefined;
   return {
     ...recovery,
