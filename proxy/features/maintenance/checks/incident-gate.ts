@@ -96,10 +96,10 @@ export function incidentGate(
       message: `An incident is open: ${polled.incident.title}. ${remedy}`,
     };
   }
-  const listed = members.flatMap((member) =>
-    member.status === 'Online' || shapeOf(member.status) === 'evacuated'
+  const listed = members.flatMap((each) =>
+    each.status === 'Online' || shapeOf(each.status) === 'evacuated'
       ? []
-      : `${member.server_name} is ${member.status}${serverMessages([member])}.`,
+      : `${each.server_name} is ${each.status}${serverMessages([each])}.`,
   );
   if (problems.length > 0 || listed.length > 0)
     return {
