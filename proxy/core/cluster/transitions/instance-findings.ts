@@ -27,8 +27,8 @@ import {
 import { awaitsStop, isShutDown } from '../../domain/instances/shutdown.ts';
 import { isGuestReboot, restartOf } from '../../domain/instances/stop-evidence.ts';
 import { resultOf, workloadOf } from '../../domain/instances/workloads.ts';
-import { hasNoRoute } from '../../domain/members/member-status.ts';
 import { jsonEqual } from '../../domain/members/same-listing.ts';
+import { waitsUnprobed } from '../../domain/members/upgrade.ts';
 import type { Outage } from '../../wire/disruption.ts';
 import type { InstanceProblem, InstanceRef } from '../../wire/instance-problem.ts';
 import type { InstanceReason } from '../../wire/instance-reason.ts';
@@ -117,9 +117,8 @@ function unreadOf({ instances, states }: InstanceFindingsDeps, snapshot: Cluster
   const { rings: slowPolls, members, observedAtMs, watchedSinceMs } = snapshot;
   const isFailing = slowPolls.instances.status === 'failed';
   if (!isFailing && instances.outdatedMembers().length === 0) return [];
-  // Without a route, no probe shows that a Blocked member has stopped serving for an upgrade.
-  const away = members.flatMap(({ server_name, disruption, status, probe }) =>
-    disruption?.phase === 'away' || (status === 'Blocked' && hasNoRoute(probe)) ? server_name : [],
+  const away = members.flatMap((member) =>
+    member.disruption?.phase === 'away' || waitsUnprobed(member) ? member.server_name : [],
   );
   return instances.lastKnown().filter((instance) => {
     const { status, atMs } = instance.lastKnown ?? {

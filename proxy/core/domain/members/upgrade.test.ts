@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClusterSnapshot, Member } from '../../wire/snapshot.ts';
 import { assessmentOf } from '../briefing/assessment.ts';
 import { MINUTE, answering, blocked, offline, online, silent, snapshotOf } from '../testing/snapshots.ts';
-import { nextUpgrade, withUpgrade } from './upgrade.ts';
+import { nextUpgrade, waitsUnprobed, withUpgrade } from './upgrade.ts';
 
 const on = (version: string): Partial<Member> => ({ probe: { ...answering(), version } });
 const behind = (name: string, version: string): Member =>
@@ -24,6 +24,15 @@ function after(...lists: Member[][]): ClusterSnapshot {
     snapshotOf({ cluster, members: [] }),
   );
 }
+
+it.each([
+  ['LXD version is newer than other members', true],
+  ['LXD version is older than other members', false],
+  ['Needs updating to newer version', false],
+])('a Blocked member without a route and with the message "%s" waits: %s', (message, waits) => {
+  const probe = { ...silent(), state: 'pending' } as const;
+  expect(waitsUnprobed(blocked('node-2', message, { probe }))).toBe(waits);
+});
 
 describe('on Incus, where Blocked members keep working', () => {
   const leader = online('node-1', ['database-leader', 'database'], on('7.0.2'));

@@ -18,6 +18,10 @@ import { hasNoRoute, isSilence } from './member-status.ts';
 const NEWER = /\bis newer than\b/;
 const OLDER = /\bis older than\b/;
 
+/** Without a route, only LXD's list shows that a member has stopped serving for an upgrade. */
+export const waitsUnprobed = ({ message, probe }: Member): boolean =>
+  hasNoRoute(probe) && NEWER.test(message);
+
 export type UpgradeObservation = {
   snapshot: ClusterSnapshot;
   /** The member as it was last decided, with its role. */
