@@ -45,6 +45,20 @@ test('the details fit on a phone', { tag: '@slow' }, async ({ page }) => {
   await expectAccessibleInBothThemes(page, 'cluster details on a phone');
 });
 
+test(
+  'on the narrowest phones, the details open from the options',
+  { tag: '@slow' },
+  async ({ board, page }) => {
+    await board.open('/clusters/prod');
+    await expect(board.header).toContainText('live');
+    await page.setViewportSize({ width: 320, height: 640 });
+    await page.getByRole('button', { name: 'Options' }).click();
+    await page.getByRole('link', { name: 'Cluster details' }).click();
+    await expect(dialogOf(page)).toBeVisible();
+    await expect(page.getByRole('group', { name: 'Member options' })).toBeHidden();
+  },
+);
+
 test('a missing permission differs from an empty list', { tag: '@slow' }, async ({ page }) => {
   const failure = { kind: 'forbidden', message: 'GET /1.0/cluster: 403 Forbidden' };
   await page.route(MEMBER_CONFIG, (route) => route.fulfill({ json: { state: 'refused', failure } }));

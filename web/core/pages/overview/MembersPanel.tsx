@@ -14,7 +14,7 @@ import { Choice } from '../../../ui/Choice.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { USUAL_WIDTH_REM } from '../../../ui/LongTable.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
-import { Popover } from '../../../ui/Popover.tsx';
+import { Popover, closePopover } from '../../../ui/Popover.tsx';
 import { Suspense } from '../../../ui/Suspense.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useWidthRem } from '../../../ui/useWidthRem.ts';
@@ -192,6 +192,7 @@ function DetailsLink({ className }: { className: string }) {
       to={{ search: withParam(params, DETAILS, 'cluster').toString() }}
       replace
       preventScrollReset
+      onClick={closePopover}
       aria-label="Cluster details"
       className={`text-sm leading-6 text-accent hover:underline ${className}`}
     >
