@@ -78,7 +78,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
   const all = snapshot.members.length;
   const count = members.length === all ? String(all) : `${members.length} of ${all}`;
   const tools = (
-    <div className="member-tools flex min-w-0 flex-1 items-center justify-end gap-x-2 text-soft">
+    <div className="member-tools order-last flex min-w-0 flex-1 items-center justify-end gap-x-2 text-soft">
       <TextFilter
         label="Filter members"
         text={filter.text}
@@ -138,9 +138,9 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
       count={standalone ? 'standalone' : count}
       tools={
         <>
-          <Versions snapshot={snapshot} />
-          <DetailsLink className={standalone ? '' : besideFilter(filter.text !== '')} />
+          <DetailsLink className={`order-1 ${standalone ? '' : besideFilter(filter.text !== '')}`} />
           {!standalone && tools}
+          <Versions snapshot={snapshot} />
         </>
       }
     >
