@@ -43,14 +43,18 @@ export function connect(path: string, { waitsForLock = true }: ConnectOptions = 
   return connectionOf(database);
 }
 
-function tryWriteLock(database: Database.Database): void {
-  database.exec('BEGIN IMMEDIATE; ROLLBACK');
+/** Writes a page and discards it, because SQLite grants the transaction alone even on a read-only file. */
+function tryWrite(database: Database.Database): void {
+  database.exec(`BEGIN IMMEDIATE; PRAGMA user_version = ${versionOf(database)}; ROLLBACK`);
 }
 
-/** Detects a read-only file now rather than at the first write. Another writer is no obstacle to reading. */
+/**
+ * Rejects a read-only file. Later connections would share this one's read-only `-shm` file, even once the disk is
+ * writable again. Another writer is no obstacle to reading.
+ */
 function requireWritable(database: Database.Database): void {
   try {
-    tryWriteLock(database);
+    tryWrite(database);
   } catch (error) {
     if (toStoreFailure(error).kind !== 'busy') throw error;
   }
@@ -61,7 +65,7 @@ function backUpBeforeMigration(database: Database.Database, path: string): void 
   const version = olderVersionOf(database);
   if (version === null) return;
   // Fail before the copy, which would otherwise be repeated for as long as a lock prevents the migration.
-  tryWriteLock(database);
+  tryWrite(database);
   const copy = `${path}.format-${version}`;
   // Overwrite an existing backup, which is either incomplete or identical to the new one.
   rmSync(copy, { force: true });
