@@ -63,7 +63,7 @@ function mayUse(instance: AffectedInstance, problem: ProblemRecord): boolean {
 
 function stateOf(problem: ProblemRecord): ReviewBar['state'] {
   if (areAllDaemonsDown(problem)) return 'down';
-  // An upgrade reaches the unknown level only during its last restart.
+  // A short time without a response must not make the whole upgrade unknown.
   if (problem.level === 'unknown' && problem.key !== UPGRADE_KEY) return 'unknown';
   if (problem.subject.kind === 'instance') return isFromSensor(problem) ? 'degraded' : 'down';
   return isOutage(problem) || isUnavailable(problem) || problem.level === 'critical' ? 'down' : 'degraded';

@@ -26,7 +26,7 @@ export const LEVEL_RANK: Readonly<Record<Level | 'notice', number>> = {
 
 export const isOpenProblem = ({ end }: ProblemRecord): boolean => end === undefined;
 
-/** Whether this is a member's workload of which no instance is known to be down. */
+/** Whether this is a member's workload in which the state of every pending instance is unknown. */
 export const isUnknownWorkload = ({
   code,
   params,
