@@ -2,6 +2,7 @@
 
 import type { ProblemRecord } from '../../wire/problem.ts';
 import type { Level } from '../../wire/verdict.ts';
+import { countOf } from '../instances/instance-lists.ts';
 import { MINUTE_MS } from '../time.ts';
 
 export const DATABASE_KEY = 'cluster/database';
@@ -26,14 +27,14 @@ export const LEVEL_RANK: Readonly<Record<Level | 'notice', number>> = {
 
 export const isOpenProblem = ({ end }: ProblemRecord): boolean => end === undefined;
 
-/** Whether this is a member's workload in which the state of every pending instance is unknown. */
-export const isUnknownWorkload = ({
-  code,
-  params,
-}: {
-  code: string;
-  params: ProblemRecord['params'];
-}): boolean => code === 'workload-down' && params['unknownCount'] === params['pendingCount'];
+type Counted = Pick<ProblemRecord, 'params'>;
+
+/** Whether a workload has a pending instance that was seen down. The state of the others is unknown. */
+export const hasInstanceDown = (workload: Counted): boolean =>
+  countOf(workload, 'pending') > countOf(workload, 'unknown');
+
+export const isUnknownWorkload = (problem: Counted & { code: string }): boolean =>
+  problem.code === 'workload-down' && !hasInstanceDown(problem);
 
 type Recorded = { problems?: readonly ProblemRecord[] | undefined };
 

@@ -14,6 +14,7 @@ import {
   UPGRADE_KEY,
   WITHDRAWN,
   atWorst,
+  hasInstanceDown,
   isOpenProblem,
   isWithdrawn,
   memberDownKey,
@@ -42,12 +43,7 @@ const recordsOf = ({ snapshot }: Situation): Map<string, ProblemRecord> =>
 
 /** Whether the member's outage, which was the only evidence of this problem, has been withdrawn. */
 function hasLostItsCause(record: ProblemRecord | undefined, situation: Situation): boolean {
-  if (
-    record === undefined ||
-    !isOpenProblem(record) ||
-    countOf(record, 'pending') > countOf(record, 'unknown')
-  )
-    return false;
+  if (record === undefined || !isOpenProblem(record) || hasInstanceDown(record)) return false;
   const member = situation.memberNamed(record.subject.member);
   return (
     member?.probe.since.atMs === record.since.atMs &&
@@ -87,8 +83,7 @@ const hasAny = (problem: Described, ...lists: string[]): boolean =>
   lists.some((list) => countOf(problem, list) > 0);
 
 const wasDown = (problem: Described): boolean =>
-  hasAny(problem, 'restarted', 'healed', 'failed') ||
-  countOf(problem, 'pending') > countOf(problem, 'unknown');
+  hasAny(problem, 'restarted', 'healed', 'failed') || hasInstanceDown(problem);
 
 /** An incident also lists the present tense of a problem that has ended, when no instance is pending. */
 function presentOf(problem: Described): Predicate {
@@ -120,7 +115,7 @@ export const workloadDown: ProblemKind = {
     return [...workloads].flatMap(([member, { since, params, end }]): Finding[] => {
       const known = records.get(workloadKey(member));
       const isOutage =
-        countOf({ params }, 'pending') > countOf({ params }, 'unknown') ||
+        hasInstanceDown({ params }) ||
         (known !== undefined && isOpenProblem(known)) ||
         outageBehind(member, since.atMs, records) !== undefined;
       if (end !== undefined || !isOutage || hasLostItsCause(known, situation)) return [];
