@@ -7,8 +7,10 @@ const TIMEOUT_MS = 60_000;
 const EXPECT_OPTIONS = { poll: { timeout: 30_000, interval: 20 } };
 /** Allows for a few heartbeat timeouts of a real cluster. A test that scripts a whole outage sets its own. */
 const CLUSTER_TIMEOUT_MS = 120_000;
+/** A simulated hour can take more than a minute while four workers share two cores. */
+const SLOW_TIMEOUT_MS = 600_000;
 
-const tags = [{ name: 'slow', description: 'Runs only in `npm run test:full`.' }];
+const tags = [{ name: 'slow', description: 'Runs only in `npm run test:full`.', timeout: SLOW_TIMEOUT_MS }];
 
 const alias = {
   '~wire': `${import.meta.dirname}/proxy/core/wire`,

@@ -5,7 +5,7 @@ const CASES = 6000;
 /** Differs from the seed in app.hostile.fuzz.integration.test.ts. */
 const SEED = 2;
 
-it('fuzzed requests neither bypass the allowlist nor leak secrets', async () => {
+it('fuzzed requests neither bypass the allowlist nor leak secrets', { tags: 'slow' }, async () => {
   const { asked, statuses } = await sendHostileRequests(CASES, SEED);
   for (const path of [
     '/1.0',
