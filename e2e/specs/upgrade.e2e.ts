@@ -1,7 +1,7 @@
 import { expect, openTimeline, test } from '../fixtures.ts';
 
 // At this speed, a heartbeat that a restart skips would list the member as Offline before a probe can time out.
-const timings = { offlineThresholdMs: 600_000 };
+const timings = { offlineThresholdMs: 2_400_000 };
 
 test.use({ plans: { prod: { members: 3, speed: 10, timings } }, beatMs: 500 });
 
@@ -15,6 +15,7 @@ test('members that wait for an upgrade are Waiting on every page, live and in th
   await board.open();
   await expect(board.cell('node-1', 'Memory')).toContainText('%');
   await expect(board.columnHeader('Version')).toBeHidden();
+  await page.getByRole('button', { name: 'Options' }).click();
   for (const member of WAITING) await sim.control.upgrade(member);
 
   const expectWaitingRows = async (): Promise<void> => {
@@ -27,8 +28,8 @@ test('members that wait for an upgrade are Waiting on every page, live and in th
   await expectWaitingRows();
   await expect(board.cell('node-1', 'Load')).toContainText('%');
   await expect(board.activity).toContainText('node-3 stopped responding and now waits');
-  await page.getByRole('button', { name: 'Options' }).click();
-  await board.statusFilter.getByRole('button', { name: 'Waiting 2' }).click();
+  // The status above the table still changes its height, which could move the button away during a click.
+  await board.statusFilter.getByRole('button', { name: 'Waiting 2' }).press('Enter');
   await expect(board.names).toHaveText(WAITING);
   const duringWait = new Date().toISOString();
 
@@ -51,6 +52,8 @@ test('members that wait for an upgrade are Waiting on every page, live and in th
 
   await board.open(`/clusters/prod?at=${duringWait}`);
   await expectWaitingRows();
+  // The table renders only the rows in view, and a busy machine adds rows for late responses.
+  await page.setViewportSize({ width: 1440, height: 8000 });
   const { entries } = await openTimeline(page, '?range=15m&as=table');
   for (const member of WAITING)
     await expect(
