@@ -48,6 +48,25 @@ function wordIn({ members, leadership }: ClusterResponse['snapshot'], { kind, me
   return kind === 'status' ? found?.status : found?.probe.state;
 }
 
+/**
+ * LXD 5.0 has one database connection, and some of its queries have no deadline. A member that is running one when
+ * the leader freezes serves nothing until the leader thaws, so Rollcall's requests must finish first.
+ */
+async function freezeBetweenQueries({ cluster, proxy }: OutageFixture, leader: string): Promise<void> {
+  const followers = cluster.memberNames.filter((name) => name !== leader);
+  proxy.freeze();
+  try {
+    await Promise.all(
+      followers.map((name) =>
+        connectToServer(cluster, name).request('GET', '/1.0/cluster/members?recursion=1'),
+      ),
+    );
+    await cluster.freeze(leader);
+  } finally {
+    proxy.thaw();
+  }
+}
+
 async function playSteps(fixture: OutageFixture) {
   const { cluster, proxy, live } = fixture;
   const at = async (atMs: number) => ClusterResponse.parse(await proxy.ask(`?at=${isoOf(atMs)}`));
@@ -112,7 +131,7 @@ async function playSteps(fixture: OutageFixture) {
   await live().until(({ verdict }) => verdict.quorum.headroom > 0, { what: 'a spare voter' });
 
   const frozenMs = Date.now();
-  await cluster.freeze(leader);
+  await freezeBetweenQueries(fixture, leader);
   const silent = await turn(frozenMs, 'answering', leader, 'silent');
   const successor = await soon(async () => {
     const name = await cluster.leader();
