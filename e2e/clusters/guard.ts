@@ -1,10 +1,15 @@
 // Cleanup process: `node guard.ts DIR`. When standard input closes, it kills every daemon that logs below DIR
-// and their containers, then removes DIR. Daemons are identified by their log path rather than a stored PID.
+// and their containers, saves their output and removes DIR. Daemons are identified by their log path rather
+// than a stored PID.
 
-import { readFile, readdir, rm } from 'node:fs/promises';
-import { sep } from 'node:path';
+import { globSync } from 'node:fs';
+import { cp, readFile, readdir, rm } from 'node:fs/promises';
+import { basename, join, sep } from 'node:path';
 import { argv, stdin } from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
+
+/** The next browser test run empties `test-results`. */
+const SAVED_OUTPUT = join(import.meta.dirname, '../../test-results/daemons');
 
 const dir = argv[2];
 if (dir === undefined) throw new Error('usage: node guard.ts DIR');
@@ -16,7 +21,16 @@ for (let pids = await daemonsOf(dir); pids.length > 0; pids = await daemonsOf(di
   for (const pid of pids) kill(pid);
   await sleep(10);
 }
-await rm(dir, { recursive: true, force: true, maxRetries: 3 });
+try {
+  await saveOutput(dir);
+} finally {
+  await rm(dir, { recursive: true, force: true, maxRetries: 3 });
+}
+
+async function saveOutput(home: string): Promise<void> {
+  for (const name of globSync('*.out', { cwd: home }))
+    await cp(join(home, name), join(SAVED_OUTPUT, basename(home), name));
+}
 
 async function daemonsOf(home: string): Promise<number[]> {
   const pids = (await readdir('/proc')).filter((name) => /^\d+$/.test(name)).map(Number);

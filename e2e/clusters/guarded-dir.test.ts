@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { access, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { access, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { makeGuardedDir } from './guarded-dir.ts';
 
@@ -41,6 +41,15 @@ describe.runIf(process.platform === 'linux')('a guarded directory (requires Linu
     expect(other.child.signalCode).toBeNull();
     other.child.kill();
     await guarded.release();
+  });
+
+  it("saves the daemons' output in the test results", async ({ onTestFinished }) => {
+    const guarded = await makeGuardedDir();
+    const saved = join(import.meta.dirname, '../../test-results/daemons', basename(guarded.path));
+    onTestFinished(() => rm(saved, { recursive: true, force: true }));
+    await writeFile(join(guarded.path, 'm1.out'), 'panic');
+    await guarded.release();
+    expect(await readFile(join(saved, 'm1.out'), 'utf8')).toBe('panic');
   });
 
   it('is removed when its owner process is killed', async () => {

@@ -15,6 +15,9 @@ import { eventually as retry } from '../contract/eventually.ts';
 import { runProxy } from '../proxy-process.ts';
 import { startRestartableProxy } from './restartable-proxy.ts';
 
+/** Longer than the timeouts of commands and requests, so that a failure names the one that hangs. */
+const TIMEOUT_MS = 400_000;
+
 const eventually = <T>(attempt: () => Promise<T>): Promise<T> => retry(attempt, { withinMs: 40_000 });
 
 const products = [
@@ -128,6 +131,6 @@ for (const [label, software] of products) {
         expect(members['founder']?.map(({ ours: probe }) => probe)).toContain('silent');
       });
     },
-    180_000,
+    TIMEOUT_MS,
   );
 }
