@@ -2,7 +2,7 @@ import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Only catches hangs. It is long so that tests pass on a busy machine. */
-const TIMEOUT_MS = 60_000;
+const TIMEOUT_MS = 120_000;
 /** Shorter than the test timeout, so that a failure names the condition. */
 const EXPECT_OPTIONS = { poll: { timeout: 30_000, interval: 20 } };
 /** Allows for a few heartbeat timeouts of a real cluster. A test that scripts a whole outage sets its own. */

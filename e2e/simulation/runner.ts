@@ -18,9 +18,16 @@ const SCRATCH_ROOT = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
 export class Runner {
   readonly #scratch = mkdtempSync(join(SCRATCH_ROOT, 'rollcall-simulation-'));
   #worker: Worker | undefined;
+  #previous: Promise<unknown> = Promise.resolve();
 
-  /** Runs one scenario at a time. */
-  async run(scenario: Scenario): Promise<RunResult> {
+  /** Runs one scenario at a time, so that a test never receives the result of an earlier one that timed out. */
+  run(scenario: Scenario): Promise<RunResult> {
+    const result = this.#previous.then(() => this.#runInWorker(scenario));
+    this.#previous = Promise.allSettled([result]);
+    return result;
+  }
+
+  async #runInWorker(scenario: Scenario): Promise<RunResult> {
     this.#worker ??= new Worker(new URL('thread.ts', import.meta.url), {
       // The rest of the environment is omitted, so that a variable such as HTTP_PROXY cannot change a run.
       env: { TMPDIR: this.#scratch, ROLLCALL_LOG_LEVEL: process.env['ROLLCALL_LOG_LEVEL'] ?? 'silent' },

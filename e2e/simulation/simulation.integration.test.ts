@@ -40,6 +40,14 @@ test('gives the same result in a new thread and in a used one', { tags: 'slow' }
   expect(await runner.run(scenario)).toEqual(first);
 });
 
+test('gives each of two overlapping calls its own result', { tags: 'slow' }, async () => {
+  const base = scenarioOf(1, { setup: { members: 3, access: 'admin', healing: false } });
+  const steps = ['node-2', 'node-3'].map((member) => ({ atS: 5, kind: 'crash', member, forS: 10 }) as const);
+  const results = await Promise.all(steps.map((step) => runner.run({ ...base, steps: [step] })));
+  for (const [index, { log }] of results.entries())
+    expect(log.steps.map(({ step }) => step)).toContainEqual(steps[index]);
+});
+
 test.each(filesIn('regressions'))('%s no longer violates its invariant', async (file) => {
   expect(await replay(file)).toEqual([]);
 });
