@@ -50,7 +50,7 @@ function wordIn({ members, leadership }: ClusterResponse['snapshot'], { kind, me
 
 /**
  * LXD 5.0 has one database connection, and some of its queries have no deadline. A member that is running one when
- * the leader freezes serves nothing until the leader thaws, so Rollcall's requests must finish first.
+ * the leader freezes cannot use the database until the thaw, so Rollcall's requests must finish first.
  */
 async function freezeBetweenQueries({ cluster, proxy }: OutageFixture, leader: string): Promise<void> {
   const followers = cluster.memberNames.filter((name) => name !== leader);
