@@ -58,7 +58,8 @@ export type Setup = {
 /**
  * Restarts every daemon with the next version, beginning with that of `first`. Each is down for `downS`, and the
  * next one stops `pauseS` later, or earlier if that is negative. The last one is held back for `holdS` more. With
- * `keepsSchema`, which only Incus has, the upgraded members do not wait.
+ * `keepsSchema`, which only Incus has, the upgraded members do not wait. A member with another fault is upgraded
+ * after that has ended. With `startsStopped`, a daemon that is down starts with the new version in its turn instead.
  */
 export type UpgradeStep = {
   kind: 'upgrade';
@@ -67,6 +68,7 @@ export type UpgradeStep = {
   pauseS: number;
   holdS?: number;
   keepsSchema?: true;
+  startsStopped?: true;
 };
 
 /** Steps with `forS` are undone after that many seconds. */

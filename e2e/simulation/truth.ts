@@ -9,8 +9,11 @@ export type MemberTruth = {
   isDaemonUp: boolean;
   /** Set from the signal until the daemon exits. It still responds, but the member is out of service. */
   isShuttingDown?: boolean;
-  /** The daemon restarts with a new version, or waits for the others to do so. It is not up in either phase. */
-  upgrade?: 'restarting' | 'waiting';
+  /**
+   * The daemon restarts with a new version, waits for the others to do so, or rejects every client because they went
+   * on without it. It is not up in any of these phases.
+   */
+  upgrade?: 'restarting' | 'waiting' | 'left-behind';
   /** The member cannot reach the other members. */
   isPartitioned: boolean;
   /** Rollcall's network path to the member is blocked. */

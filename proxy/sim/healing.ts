@@ -47,7 +47,7 @@ export function heal(member: Member, context: Context): boolean {
     const leader = world.leader();
     if (leader && crashesDaemon(instance, context)) {
       // The member is already Evacuated at this point, so the next leader does not heal it again.
-      member.evacuation = 'evacuated';
+      world.setEvacuation(member, 'evacuated');
       context.crash(leader);
       return false;
     }
@@ -57,7 +57,7 @@ export function heal(member: Member, context: Context): boolean {
     if (afterError !== 'continue') break;
   }
   const isHealed = errors.length === 0;
-  if (isHealed || staysEvacuatedAfterFailure) member.evacuation = 'evacuated';
+  if (isHealed || staysEvacuatedAfterFailure) world.setEvacuation(member, 'evacuated');
   world.reviewVotes();
   if (isHealed)
     events.lifecycle('cluster-member-healed', `/1.0/cluster/members/${member.name}`, world.actor());

@@ -46,7 +46,7 @@ export function maintain(
     operations.finish(operation.id, error);
     return operation;
   }
-  member.evacuation = phases[action].during;
+  world.setEvacuation(member, phases[action].during);
   world.reviewVotes();
   const queue = action === 'evacuate' ? instancesToEvacuate(run) : instancesToRestore(run);
   const startedAtMs = clock.nowMs();
@@ -155,7 +155,7 @@ function settle(job: Job, state: Evacuation, result: 'done' | 'failed'): void {
   member.evacuationResult = result;
   if (result === 'failed' || action === 'restore') markLeftStopped(job);
   if (rulesOf(context).hasTransitionalStates || member.evacuation === phases[action].during)
-    member.evacuation = state;
+    context.world.setEvacuation(member, state);
   context.world.reviewVotes();
 }
 

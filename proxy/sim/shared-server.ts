@@ -130,7 +130,8 @@ export class SharedServer {
       return undefined;
     }
     const { cluster, log } = options;
-    const client = cluster.trust.clientOf(socket, node.member);
+    const hasTrustStore = node.member.hasTrustStore && !cluster.world.upgrades.isLeftBehind(node.member);
+    const client = cluster.trust.clientOf(socket, hasTrustStore);
     const { trust } = client;
     if (log.length >= maxLoggedRequests) log.shift();
     log.push({ atMs: cluster.clock.nowMs(), member: node.member.name, trust, method, path: url });

@@ -1,5 +1,4 @@
 import type { TLSSocket } from 'node:tls';
-import type { Member } from './member.ts';
 
 /**
  * A client's access level. `viewer` is a read-only identity, and `powerless` is an identity without
@@ -49,9 +48,9 @@ export class TrustStore {
     this.trusted = trusted;
   }
 
-  clientOf(socket: TLSSocket, member: Member): Client {
+  clientOf(socket: TLSSocket, hasTrustStore: boolean): Client {
     const presented = this.#peerCertificate(socket);
-    const isUntrusted = presented === undefined || this.refusesAll || !member.hasTrustStore;
+    const isUntrusted = presented === undefined || this.refusesAll || !hasTrustStore;
     const grant = isUntrusted ? undefined : this.trusted.get(presented.fingerprint)?.grant;
     return {
       ...accessOf(grant),

@@ -8,7 +8,10 @@ import type { SimulatedVersion } from './versions.ts';
  */
 export class Upgrades {
   readonly #members: () => readonly Member[];
-  /** Resolves when all members have the same version. */
+  readonly #isEvacuated: (member: Member) => boolean;
+  /** The number of upgrades that the database has been migrated to. */
+  #schema = 0;
+  /** Resolves at the next migration. */
   #isOver = Promise.withResolvers<void>();
   /**
    * Used to skip version comparisons until the first upgrade. With 1,000 members, they add a second to each
@@ -18,10 +21,16 @@ export class Upgrades {
   /** Unless the database schema changes, an upgraded Incus serves requests at once. The others are still Blocked. */
   changesSchema = true;
 
-  constructor(members: () => readonly Member[]) {
+  constructor(members: () => readonly Member[], isEvacuated: (member: Member) => boolean) {
+    this.#isEvacuated = isEvacuated;
     this.#members = members;
   }
 
+  get schema(): number {
+    return this.#schema;
+  }
+
+  /** Evacuated members count here, so a member can be Blocked while it serves (`ToAPI` in lxd/db/node.go). */
   gapOf(member: Member): VersionGap {
     if (!this.#hasStarted) return undefined;
     const counts = this.#members().map(({ upgrades }) => upgrades);
@@ -49,7 +58,12 @@ export class Upgrades {
   }
 
   isWaiting(member: Member): boolean {
-    return this.changesSchema && this.gapOf(member) === 'newer';
+    return this.changesSchema && member.upgrades > this.#schema;
+  }
+
+  /** The others have migrated the database without this member, which can no longer use it. */
+  isLeftBehind(member: Member): boolean {
+    return this.changesSchema && member.upgrades < this.#schema;
   }
 
   /** Resolves immediately unless the member is waiting for others to upgrade. */
@@ -58,11 +72,14 @@ export class Upgrades {
   }
 
   /**
-   * Checks whether the upgrade has finished. Call this after a membership change too, because the last
-   * outdated member may have left.
+   * Migrates the database once only evacuated members are outdated (`selectNodesVersions` in db/cluster/query.go
+   * of LXD and Incus). Call this after a removal or an evacuation too.
    */
   checkComplete(): void {
-    if (this.#members().some((member) => this.gapOf(member) !== undefined)) return;
+    const members = this.#members();
+    const newest = Math.max(...members.map(({ upgrades }) => upgrades));
+    if (members.some((member) => member.upgrades < newest && !this.#isEvacuated(member))) return;
+    this.#schema = newest;
     this.#isOver.resolve();
     this.#isOver = Promise.withResolvers();
   }

@@ -3,7 +3,7 @@ import type { Clock } from '../core/util/clock.ts';
 import { Database } from './database.ts';
 import type { DatabaseWaitResult, LossReason, DatabaseTimeout } from './database.ts';
 import type { EventBus } from './lifecycle.ts';
-import { acceptsHeartbeats, memberFrom } from './member.ts';
+import { acceptsHeartbeats, isInMaintenance, memberFrom } from './member.ts';
 import type { Member, NewMember } from './member.ts';
 import type { Random } from './random.ts';
 import { rebalance } from './roles.ts';
@@ -42,7 +42,10 @@ export class World {
   readonly #members = new Map<number, Member>();
   /** Descriptions by group name. */
   readonly groups = new Map([['default', 'Default cluster group']]);
-  readonly upgrades = new Upgrades(() => this.members());
+  readonly upgrades = new Upgrades(
+    () => this.members(),
+    (member) => isInMaintenance(member, this.version),
+  );
   isClustered = true;
   #nextId = 1;
 
@@ -160,6 +163,11 @@ export class World {
     this.#setResponsive(member, 'partition');
   }
 
+  setEvacuation(member: Member, evacuation: Member['evacuation']): void {
+    member.evacuation = evacuation;
+    this.upgrades.checkComplete();
+  }
+
   /** Returns false if there is no leader or the member cannot become leader. */
   changeLeader(to: Member | undefined): boolean {
     if (to && to.id === this.#database.leaderId) return true;
@@ -197,6 +205,7 @@ export class World {
     const member = this.#insert(newMember);
     member.heartbeatAtMs = this.#clock.nowMs();
     member.changedAtMs = member.heartbeatAtMs;
+    member.upgrades = this.upgrades.schema;
     member.hasTrustStore = this.version.name !== 'lxd-5.0';
     this.#rebalance(this.leader()?.id);
     this.#events.lifecycle('cluster-member-added', `/1.0/cluster/members/${member.name}`, member.name);

@@ -13,6 +13,7 @@ import {
   isHealthy,
   isHostDown,
   isWatched,
+  mayBeDown,
   memberIn,
   receivesEvents,
   responds,
@@ -78,7 +79,7 @@ function isTroubled(frame: Frame, name: string): boolean {
   return (
     member.fullPools.length + member.unavailablePools.length > 0 ||
     ['failed', 'healed'].includes(member.evacuation) ||
-    (member.evacuation === 'done' ? hosted.some(({ stopped }) => !stopped) : !isHealthy(member)) ||
+    (mayBeDown(member) ? hosted.some(({ stopped }) => !stopped) : !isHealthy(member)) ||
     hosted.some(({ stopped }) => stopped !== null && stopped !== 'requested' && stopped !== 'planned') ||
     truth.areResponsesSlow
   );
@@ -104,7 +105,7 @@ function isRestoreOverdue({ frames, setup }: Evidence, name: string, atMs: numbe
 /** The downtime of an evacuated member is a fault only if quorum is lost meanwhile. */
 const isMaintenance = (frames: readonly Frame[], outage: Outage): boolean =>
   during(frames, outage).every(
-    (frame) => memberIn(frame, outage.label)?.evacuation === 'done' && frame.truth.database !== 'lost',
+    (frame) => mayBeDown(memberIn(frame, outage.label)) && frame.truth.database !== 'lost',
   );
 
 /** A restart can be too short for a frame to show the instance as stopped. */

@@ -30,6 +30,10 @@ export const responds = (member: MemberTruth): boolean =>
 
 export const isHealthy = (member: MemberTruth): boolean => isInService(member) && !member.isBlocked;
 
+/** An evacuation announces that the member may go down, but not that an upgrade leaves it behind. */
+export const mayBeDown = (member: MemberTruth | undefined): boolean =>
+  member?.evacuation === 'done' && member.upgrade !== 'left-behind';
+
 export const isHostDown = (frame: Frame, name: string): boolean => memberIn(frame, name)?.isHostUp === false;
 
 export const isVisible = ({ access }: Setup, { project }: { project: string }): boolean =>

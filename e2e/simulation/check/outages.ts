@@ -13,6 +13,7 @@ import {
   isInService,
   isVisible,
   isWatched,
+  mayBeDown,
   memberIn,
   receivesEvents,
   responds,
@@ -109,7 +110,7 @@ function memberOutages(frames: readonly Frame[], name: string, setup: Setup): Ou
   const parts = partsOf(
     frames,
     ({ truth }) => truth.members.some((m) => m.name === name && !isHealthy(m)),
-    ({ truth }) => truth.members.some((m) => m.name === name && !isInService(m) && m.evacuation !== 'done'),
+    ({ truth }) => truth.members.some((m) => m.name === name && !isInService(m) && !mayBeDown(m)),
   );
   const isUpgrade = (part: Part): boolean =>
     Boolean(

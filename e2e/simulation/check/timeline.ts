@@ -8,9 +8,15 @@ import type { Frame } from './observability.ts';
 
 type Entry = CheckResult['timeline'][number];
 
+const UPGRADE_PHASES = {
+  restarting: 'daemon down',
+  waiting: 'upgraded and waiting',
+  'left-behind': 'left behind',
+};
+
 function describeMember(member: MemberTruth): string {
   const up = member.isShuttingDown ? 'shutting down' : 'up';
-  const down = member.upgrade === 'waiting' ? 'upgraded and waiting' : 'daemon down';
+  const down = member.upgrade ? UPGRADE_PHASES[member.upgrade] : 'daemon down';
   const daemon = member.isDaemonUp ? up : down;
   return [
     member.isHostUp ? daemon : 'host down',

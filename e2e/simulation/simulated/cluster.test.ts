@@ -3,6 +3,7 @@ import { afterEach, expect, it } from 'vitest';
 import { settingsOf } from '../../../proxy/sim/instances/settings.ts';
 import { startSim } from '../../../proxy/sim/sim.ts';
 import type { Sim } from '../../../proxy/sim/sim.ts';
+import { sendRequest } from '../../../proxy/sim/testing/client.ts';
 import { fakeClock } from '../../../proxy/sim/testing/fake-clock.ts';
 import type { ClusterStep, InstanceSetup, Setup } from '../scenario.ts';
 import type { TestedCluster } from '../truth.ts';
@@ -80,6 +81,36 @@ it('keeps a host off when an earlier crash ends', async () => {
   await apply({ kind: 'power-loss', members: ['node-2'], forS: 1 });
   await finish(undo?.());
   expect(member()?.isHostUp).toBe(false);
+});
+
+it.each([
+  ['lxd-5.21', 'Blocked'],
+  ['incus-7', 'Online'],
+] as const)('leaves an evacuated member behind until it is upgraded on %s', async (version, status) => {
+  await start({ version });
+  const auth = (): Promise<unknown[]> =>
+    Promise.all(
+      sim.endpoints.map(
+        async (url) =>
+          Object((await sendRequest(`${url}/1.0`, { client: sim.restricted })).json).metadata.auth,
+      ),
+    );
+  await apply({ kind: 'evacuate', member: 'node-2', forS: 1, fails: null });
+  for (const name of ['node-3', 'node-1']) await finish(sim.control.upgrade(name));
+  clock.advance(60_000);
+  expect(member()).toMatchObject({ isDaemonUp: false, upgrade: 'left-behind' });
+  expect((await sim.control.members()).map((each) => each.status)).toEqual([status, 'Evacuated', status]);
+  await finish(sim.control.restore('node-2'));
+  expect(await auth()).toEqual(['trusted', 'untrusted', 'trusted']);
+  await finish(sim.control.upgrade('node-2'));
+  expect(await auth()).toEqual(['trusted', 'trusted', 'trusted']);
+});
+
+it('starts a stopped daemon with the new version', async () => {
+  await start();
+  await apply({ kind: 'crash', member: 'node-2', forS: 1 });
+  await apply({ kind: 'upgrade', first: 'node-2', downS: 1, pauseS: 1, startsStopped: true });
+  expect(member()?.isDaemonUp).toBe(true);
 });
 
 it('keeps the identity of an instance across a rename and a move', async () => {

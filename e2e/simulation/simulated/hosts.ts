@@ -54,16 +54,27 @@ export class Hosts {
     return undo;
   }
 
-  /** Waits for each member that has another fault, because the cluster works only once all are upgraded. */
-  async upgrade({ first, downS, pauseS, holdS = 0, keepsSchema }: UpgradeStep): Promise<boolean> {
+  /** Resolves once every member has been upgraded. */
+  async upgrade({
+    first,
+    downS,
+    pauseS,
+    holdS = 0,
+    keepsSchema,
+    startsStopped,
+  }: UpgradeStep): Promise<boolean> {
     const { stop, upgrade, state } = this.#control;
     const { world, clock } = state();
-    const isReady = (member: Member): boolean => member.responsive && !this.#changing.has(member);
+    const canStart = (member: Member): boolean =>
+      startsStopped === true && member.power === 'down' && !member.isHostOff;
+    const isReady = (member: Member): boolean =>
+      (member.responsive || canStart(member)) && !this.#changing.has(member);
     const head = world.members().find(({ name }) => name === first);
     if (this.upgrading || !head) return false;
     world.upgrades.changesSchema = keepsSchema !== true || world.version.product !== 'incus';
     const restarting = new Set<string>();
     const replace = async (member: Member): Promise<void> => {
+      this.#faults.delete(member);
       this.upgrading = { restarting: restarting.add(member.name) };
       await this.#change(member, [stop, () => sleep(clock, downS * 1000), upgrade]);
       restarting.delete(member.name);

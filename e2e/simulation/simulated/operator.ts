@@ -43,7 +43,8 @@ export class Operator {
   canManage(member: Member | undefined): boolean {
     const { world } = this.#cluster;
     if (!member?.responsive || member.removed || member.isShuttingDown) return false;
-    return !world.upgrades.isWaiting(member) && world.databaseState() === 'ready';
+    if (world.upgrades.isWaiting(member) || world.upgrades.isLeftBehind(member)) return false;
+    return world.databaseState() === 'ready';
   }
 
   async start(id: string): Promise<boolean> {

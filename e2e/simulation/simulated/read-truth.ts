@@ -42,12 +42,14 @@ function memberTruth(member: Member, { world, pools }: Cluster): MemberTruth {
   } as const;
   const isRunning = member.power === 'up' && !member.frozen;
   const isWaiting = world.upgrades.isWaiting(member);
+  const isLeftBehind = world.upgrades.isLeftBehind(member);
   return {
     name: member.name,
     isHostUp: !member.isHostOff,
-    isDaemonUp: isRunning && !member.awaitsQuorum && !isWaiting,
+    isDaemonUp: isRunning && !member.awaitsQuorum && !isWaiting && !isLeftBehind,
     isShuttingDown: member.isShuttingDown,
     ...(isRunning && isWaiting && { upgrade: 'waiting' }),
+    ...(isRunning && isLeftBehind && { upgrade: 'left-behind' }),
     isPartitioned: member.isPartitioned,
     isBlocked: member.isPathBlocked,
     isVoter: member.role === 'voter',
