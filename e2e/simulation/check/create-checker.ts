@@ -23,6 +23,7 @@ import { problemsHaveIncidents } from './invariants/problems-have-incidents.ts';
 import { quietFailuresAreReported } from './invariants/quiet-failures-are-reported.ts';
 import { rebootsAreReported } from './invariants/reboots-are-reported.ts';
 import { resolvedMeansRecovered } from './invariants/resolved-means-recovered.ts';
+import { upgradeOutagesAreNotified } from './invariants/upgrade-outages-are-notified.ts';
 import { viewsAgree } from './invariants/views-agree.ts';
 import { type Frame, isVisible } from './observability.ts';
 import { outagesOf } from './outages.ts';
@@ -45,6 +46,7 @@ const INVARIANTS: Readonly<Record<string, Invariant>> = {
   'resolved-means-recovered': resolvedMeansRecovered,
   'one-outage-one-incident': oneOutageIsOneIncident,
   'every-notification-arrives': everyNotificationArrives,
+  'upgrade-outages-are-notified': upgradeOutagesAreNotified,
   'problems-have-incidents': problemsHaveIncidents,
   'messages-are-news': messagesAreNews,
   'views-agree': viewsAgree,

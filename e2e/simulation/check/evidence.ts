@@ -111,7 +111,7 @@ const CAUSES: Readonly<Record<string, string>> = {
   'list-failing': 'cluster-unreadable',
 };
 
-const causeOf = ({ key, code, subject }: AccountProblem): string =>
+export const causeOf = ({ key, code, subject }: AccountProblem): string =>
   key.startsWith('member-down/') || (code === 'unreachable' && subject.member !== null)
     ? 'member-down'
     : (CAUSES[key] ?? CAUSES[code] ?? code);

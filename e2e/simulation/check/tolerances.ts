@@ -48,6 +48,8 @@ export const RESUBSCRIBE_MS = 30_000 + FRESH_MS;
 export const POOL_CHECK_MS = 10 * MINUTE_MS + FRESH_MS;
 /** Settings: `alerts.after`. */
 export const ALERT_MS = 15_000 + FRESH_MS;
+/** Server: restarts overlap in a routine upgrade, so a short time without service precedes `alerts.after`. */
+export const UPGRADE_OUTAGE_MS = MINUTE_MS;
 /** Settings: the slowest poll finds the recovery, which must then last for `alerts.after`. */
 export const RECOVERY_MS = SERVER_STATUS_MS + INSTANCE_POLL_MS + ALERT_MS;
 
