@@ -207,7 +207,9 @@ export function createDispatcher(deps: DispatcherDeps): Dispatcher {
     isBlocked(channel) {
       const newest = [...waiting.values()].findLast((queued) => queued.channel === channel.name);
       // A channel that has accepted its newest message works, although it refuses an earlier one.
-      if (newest === undefined || (newest.repeatTo?.length && !newest.failures?.length)) return false;
+      const isWorking = (recipient: string): boolean =>
+        !newest?.failures?.some((each) => each.recipient === recipient);
+      if (newest === undefined || newest.repeatTo?.some(isWorking)) return false;
       return statuses.failuresOf(channel).length === recipientsOf(channel).length;
     },
   };
