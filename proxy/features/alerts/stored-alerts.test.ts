@@ -171,7 +171,8 @@ it.each([
 ])(
   'continues the incident of aa509cd3, and repeats its acknowledgment once %s',
   async (_when, sql, first) => {
-    const { incidents, alerts, silences, repeated } = LATEST;
+    const { incidents, alerts, silences } = LATEST;
+    const repeated = LATEST.repeated.map((each) => `${each}-repeat-0`);
     const [{ id, startedAtMs, acknowledgment, history }] = incidents;
     const store = await openReleased('aa509cd3', sql);
     const test = new AlertingHarness();

@@ -90,6 +90,10 @@ export class Backlog {
     if (wasAccepted(entry)) this.#overtake(entry);
   }
 
+  undeliveredBefore(entry: Entry): Entry[] {
+    return this.#entries.slice(0, this.#entries.indexOf(entry)).filter((each) => !wasAccepted(each));
+  }
+
   /** Returns the last message on the topic that follows `entry` and matches. */
   latestAfter(entry: Entry, topic: string, matches: (later: Entry) => boolean): Entry | undefined {
     return this.#entries

@@ -10,6 +10,7 @@ import {
   type Receiver,
   type Reply,
   type Request,
+  aboutAlert,
   incidentsOf,
   play,
   randomOf,
@@ -33,7 +34,13 @@ type Outage = (request: Request) => boolean;
  * - A kind of message: the receiver always fails on those.
  */
 type Fault = 'clear' | 'ambiguous' | 'half up' | AlertMessage['kind'];
-type Kind = { fault: Fault; create(isDown: Outage): Receiver };
+type Kind = {
+  fault: Fault;
+  create(isDown: Outage): Receiver;
+  dropsRepeatedIds?: true;
+  /** Messages that follow the seeded ones. */
+  later?: AlertMessage[];
+};
 
 const down = (fault: Fault, reply: Reply): Kind => ({
   fault,
@@ -87,6 +94,36 @@ const RECEIVERS: Record<string, Kind> = {
     { ...BAD_GATEWAY, acts: true },
     BAD_GATEWAY,
   ),
+  'drops repeated IDs, and recovers just in time for a resolution': {
+    fault: 'half up',
+    dropsRepeatedIds: true,
+    create() {
+      let isBack = false;
+      return ({ message, atMs }) => {
+        isBack ||= message.kind === 'ended' || atMs > 4 * HOUR_MS;
+        return isBack ? GOOD : BAD_GATEWAY;
+      };
+    },
+  },
+  'drops repeated IDs, and fails half of all requests': {
+    ...halfUp(({ roll }) => roll < 0.5),
+    dropsRepeatedIds: true,
+  },
+  'drops repeated IDs, acts on alerts and resets the connection': {
+    ...failsOn('began', CRASHES),
+    dropsRepeatedIds: true,
+  },
+  'fails on one resolution, and later on everything for a while': {
+    fault: 'ended',
+    later: [aboutAlert('accepted', 'began', 4.2 * HOUR_MS), aboutAlert('delayed', 'began', 4.5 * HOUR_MS)],
+    create() {
+      let stuckId: string | undefined;
+      return ({ message: { id, kind }, atMs }) => {
+        const isStuck = kind === 'ended' && id === (stuckId ??= id);
+        return isStuck || (atMs >= 4.5 * HOUR_MS && atMs < 6 * HOUR_MS) ? BAD_GATEWAY : GOOD;
+      };
+    },
+  },
 };
 
 const MAIL_SERVERS: Record<string, Kind> = {
@@ -113,12 +150,18 @@ const CHANNELS = {
 
 /** The pause has stopped growing after this time. */
 const LASTING_MS = 15 * MINUTE_MS;
+/** An hour, and the pause until the next attempt. */
+const REPORTED_WITHIN_MS = HOUR_MS + 15 * MINUTE_MS;
 const MAX_ATTEMPTS_AFTER_REPLACEMENT = 25;
 
 /** Returns the invariants that the run breaks. */
-async function check(type: keyof typeof CHANNELS, { fault, create }: Kind, seed: number): Promise<string[]> {
+async function check(
+  type: keyof typeof CHANNELS,
+  { fault, create, dropsRepeatedIds, later: extra = [] }: Kind,
+  seed: number,
+): Promise<string[]> {
   const [channel, random] = [CHANNELS[type], randomOf(seed)];
-  const messages = incidentsOf(random, channel);
+  const messages = [...incidentsOf(random, channel), ...extra];
   const fromMs = random() * HOUR_MS;
   const toMs = fromMs + random() ** 2 * 6 * HOUR_MS;
   const restartsMs = seed % 2 === 0 ? [2, 4].map((hours) => Math.round(random() * hours * HOUR_MS)) : [];
@@ -143,6 +186,13 @@ async function check(type: keyof typeof CHANNELS, { fault, create }: Kind, seed:
     const accepted = requests.filter(({ error }) => error === null).map(({ message }) => message.id);
     const processed = requests
       .filter(({ error, acts }) => error === null || acts)
+      // Only a webhook is advised to drop repeated IDs.
+      .filter(
+        ({ sentId }, index, all) =>
+          !dropsRepeatedIds ||
+          type !== 'webhook' ||
+          all.findIndex((each) => each.sentId === sentId) === index,
+      )
       .map(({ message }) => message);
     const laterOf = (message: AlertMessage) =>
       messages.slice(messages.indexOf(message) + 1).filter(({ alert }) => alert?.id === message.alert?.id);
@@ -166,6 +216,9 @@ async function check(type: keyof typeof CHANNELS, { fault, create }: Kind, seed:
         isExcused ||
         isRestartIn(atMs, deadlineMs), '1: a new message is attempted within a minute');
       require(kind === fault || acceptedMs(message) !== undefined, '3: nothing is lost');
+      require(of(message).every(
+        (each) => each.sentId === id || each.atMs > (acceptedMs(message) ?? Infinity),
+      ), '3: a retry keeps its ID');
       require(kind !== 'ended' || !run.discarded.has(id), '4: a resolution is never given up');
       if (!laterOf(message).some(canProcess) && canProcess(message))
         require(processed.findLast(({ alert }) => alert?.id === message.alert?.id)?.id ===
@@ -179,6 +232,18 @@ async function check(type: keyof typeof CHANNELS, { fault, create }: Kind, seed:
         require(run.discarded.has(id) && run.reports.length > 0, '5: giving up is recorded and reported');
       }
     }
+    // A period lasts from the first message after an accepted one until that or a later one is accepted.
+    for (const [index, { atMs }] of messages.entries()) {
+      const previous = messages[index - 1];
+      const startsPeriod = previous === undefined || (acceptedMs(previous) ?? Infinity) < atMs - 1000;
+      const endMs = Math.min(untilMs, ...messages.slice(index).map((each) => acceptedMs(each) ?? Infinity));
+      if (startsPeriod && endMs - atMs > REPORTED_WITHIN_MS)
+        require(run.reports.some(
+          (each) => each.atMs > atMs && each.atMs <= atMs + REPORTED_WITHIN_MS,
+        ), '6: each failing period is reported');
+    }
+    if (messages.slice(-1).some(({ id }) => accepted.includes(id)))
+      require(!run.isBlocked, '7: alerts.alive is pinged once the newest message is accepted');
     const ids = messages.map(({ id }) => id);
     const arrivals = [...new Set(accepted)];
     // An ambiguous outage can end between two requests of one round. The order is then restored by repeats.
@@ -197,9 +262,9 @@ async function check(type: keyof typeof CHANNELS, { fault, create }: Kind, seed:
   }
 
   const logins = [...new Map(run.requests.map((each) => [each.index, each])).values()];
-  const arrivalsMs = messages.flatMap(
-    ({ id }) => logins.find(({ message, error }) => message.id === id && error === null)?.atMs ?? [],
-  );
+  const arrivalMsOf = (id: string): number =>
+    logins.find(({ message, error }) => message.id === id && error === null)?.atMs ?? Infinity;
+  const arrivalsMs = messages.map(({ id }) => arrivalMsOf(id));
   const changesMs = [
     ...messages.map(({ atMs }) => atMs),
     ...arrivalsMs,
@@ -216,7 +281,16 @@ async function check(type: keyof typeof CHANNELS, { fault, create }: Kind, seed:
       !isFailing ||
       !isLasting(atMs, sixthMs), '2: a lasting failure causes at most five requests in five minutes');
   }
-  const periods = run.reports.map(({ atMs }) => run.emptiedMs.filter((each) => each < atMs).length);
+  const overtakingMs = messages.flatMap(({ id, atMs }, index) => {
+    const arrivalMs = arrivalMsOf(id);
+    return messages.slice(0, index).some((earlier) => arrivalMsOf(earlier.id) > arrivalMs) ? atMs : [];
+  });
+  // A report belongs to the period of the message that it is about, which can have ended by then.
+  const periods = run.reports.map(({ id, atMs }) => {
+    const sinceMs = messages.find((each) => id.startsWith(`${each.id}-`))?.atMs ?? 0;
+    return [...run.emptiedMs.filter((each) => each < atMs), ...overtakingMs.filter((each) => each < sinceMs)]
+      .length;
+  });
   const mailboxes = run.requests.some(({ error }) => error?.suspect === 'address') ? 3 : 1;
   require([...Map.groupBy(periods, Number).values()].every(
     ({ length }) => length <= mailboxes,

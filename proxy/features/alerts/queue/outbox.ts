@@ -128,8 +128,9 @@ export function createOutbox(deps: OutboxDeps): Outbox {
   };
   const deliver = async (own: ChannelQueue, group: readonly Due[]): Promise<void> => {
     const { channel } = own;
-    const entry = group[0]?.turn.entry;
-    if (entry === undefined) return;
+    const [first] = group;
+    if (first === undefined) return;
+    const { entry } = first.turn;
     const { message } = entry;
     await entry.stored;
     if (signal.aborted) return;
@@ -140,7 +141,9 @@ export function createOutbox(deps: OutboxDeps): Outbox {
     }
     const startedMs = performance.now();
     const recipients = group.map(({ lane }) => lane.queue.recipient);
-    const noted = withDeliveryNote(channel, message, wasAccepted(entry), now());
+    // Other receivers could take a new ID for a new alert.
+    const id = channel.type === 'webhook' ? first.lane.queue.uniqueIdOf(first.turn) : message.id;
+    const noted = withDeliveryNote(channel, { ...message, id }, wasAccepted(entry), now());
     const sent = await send(channel, noted, signal, { recipients });
     own.hasOtherWorkRun = false;
     for (const { lane } of group) lane.triedMs = startedMs;

@@ -104,6 +104,20 @@ export class RecipientQueue {
       this.#round.turns = this.#round.turns.filter(({ entry }) => isNew(entry));
   }
 
+  /**
+   * The ID for a webhook that drops repeated IDs. Each earlier message can disturb its order only once, so a repeat is
+   * numbered by how many are left. That number survives a restart, and a failed retry does not change it.
+   */
+  uniqueIdOf({ entry }: Turn): string {
+    const { id, kind, alert } = entry.message;
+    // Nothing about an alert precedes `began`, and a new ID would page again.
+    if (!wasAccepted(entry) || kind === 'began') return id;
+    const earlier = this.#backlog
+      .undeliveredBefore(entry)
+      .filter(({ message }) => message.alert?.id === alert?.id);
+    return `${id}-repeat-${earlier.length}`;
+  }
+
   /** Removes a message without an attempt. */
   skip({ entry }: Turn): void {
     this.#remove(entry);

@@ -19,8 +19,18 @@ export type Random = () => number;
 /** `acts` is set if the receiver processes the message although the request fails. */
 export type Reply = { error: DeliveryError | null; takesMs?: number; acts?: boolean };
 
-/** `index` counts the requests. All recipients of one request see the same `roll`. */
-export type Request = { message: AlertMessage; recipient: string; atMs: number; index: number; roll: number };
+/**
+ * `message` has the ID under which it was queued, and `sentId` is the one that the receiver sees. `index` counts the
+ * requests. All recipients of one request see the same `roll`.
+ */
+export type Request = {
+  message: AlertMessage;
+  sentId: string;
+  recipient: string;
+  atMs: number;
+  index: number;
+  roll: number;
+};
 
 export type Receiver = (request: Request) => Reply;
 
@@ -42,6 +52,8 @@ export type Run = {
   /** The times at which no undelivered message was left. A repeat has been delivered before. */
   emptiedMs: number[];
   left: StoredMessage[];
+  /** Whether the channel stops the pings of `alerts.alive` at the end. */
+  isBlocked: boolean;
 };
 
 export function randomOf(seed: number): Random {
@@ -91,7 +103,14 @@ const MAX_REQUESTS = 50_000;
 
 export async function play({ channel, receiver, messages, restartsMs, untilMs, random }: Plan): Promise<Run> {
   vi.useFakeTimers({ now: 0, toFake: ['setTimeout', 'clearTimeout', 'Date', 'performance'] });
-  const run: Run = { requests: [], reports: [], discarded: new Set(), emptiedMs: [], left: [] };
+  const run: Run = {
+    requests: [],
+    reports: [],
+    discarded: new Set(),
+    emptiedMs: [],
+    left: [],
+    isBlocked: false,
+  };
   const rows = new Map<string, StoredRecord>();
   const bodiesOf = (kind: string): unknown[] =>
     [...rows.values()].flatMap((row) => (row.kind === kind ? JSON.parse(JSON.stringify(row.body)) : []));
@@ -139,7 +158,14 @@ export async function play({ channel, receiver, messages, restartsMs, untilMs, r
       async send({ name }, message, signal, { recipients = [] } = {}) {
         if (name !== channel.name) return ok(void run.reports.push(message));
         if ((index += 1) > MAX_REQUESTS) dispatcher.setSending(false);
-        const shared = { message, atMs: Date.now(), index, roll: random() };
+        const id = message.id.replace(/-repeat-\d+$/, '');
+        const shared = {
+          message: { ...message, id },
+          sentId: message.id,
+          atMs: Date.now(),
+          index,
+          roll: random(),
+        };
         const replies = recipients.map((recipient) => {
           const request = { ...shared, recipient };
           return { ...request, ...receiver(request) };
@@ -176,7 +202,7 @@ export async function play({ channel, receiver, messages, restartsMs, untilMs, r
       }, atMs);
     await vi.advanceTimersByTimeAsync(untilMs);
     dispatcher.setSending(false);
-    return { ...run, left: queued() };
+    return { ...run, left: queued(), isBlocked: dispatcher.isBlocked(channel) };
   } finally {
     vi.useRealTimers();
   }
