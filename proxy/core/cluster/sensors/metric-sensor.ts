@@ -74,9 +74,11 @@ export function scanMetrics(scan: Sensor): Sensor {
   };
 }
 
+/** With `outlastsStop`, the problem of a watched instance waits through a stop as it does for unreadable metrics. */
 export function createMetricSensor(
   { instances, usage }: MetricSources,
   rule: (input: MetricInput) => MetricResult,
+  { outlastsStop = false }: { outlastsStop?: boolean } = {},
 ): Sensor {
   let symptoms = new Map<string, Symptom>();
   let scans = new Map<string, MemberScan>();
@@ -94,7 +96,8 @@ export function createMetricSensor(
       key: string,
       reading: MemberCounters | undefined,
     ): MetricResult => {
-      if (instance.status === 'Stopped') return { outcome: 'unmonitored' };
+      if (instance.status === 'Stopped')
+        return outlastsStop && isWatched(instance, config.watch) ? 'unobserved' : { outcome: 'unmonitored' };
       const counters = reading?.counters.get(key);
       if (reading === undefined || counters === undefined) return 'unobserved';
       const member = members.get(instance.location);

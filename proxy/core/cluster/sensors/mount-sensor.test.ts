@@ -67,7 +67,8 @@ describe('a full shared volume', () => {
     ['its instance is deleted while another runs', [a], 'a present'],
     ['a reading omits it', [{ ...b, mounts: [] }], 'b unobserved'],
     ['the other instance has no reading yet', [{ ...a, mounts: [] }, stopped(b)], 'b unobserved'],
-    ['all of its instances stop', [stopped(a), stopped(b)], 'b unmonitored'],
+    ['all of its instances stop', [stopped(a), stopped(b)], 'b unobserved'],
+    ['it is detached from a stopped instance', [{ ...stopped(b), disks: [] }], 'b unmonitored'],
     ['it is detached', [{ ...b, disks: [], mounts: [] }], 'b unmonitored'],
     ['space is freed', [sharing('b', { avail: 5e7 })], 'b recovered'],
   ])('is followed when %s, with or without a restart of Rollcall', (_title, users, expected) => {

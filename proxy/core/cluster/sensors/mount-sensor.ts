@@ -241,7 +241,8 @@ export function createMountSensor(sources: MetricSources): Sensor {
   ): Recovery => {
     const named = sources.instances.lastReading(refOf(problem));
     if (named?.status === UNKNOWN) return 'unobserved';
-    if (named !== undefined && isMonitored(named, config)) {
+    // A stop frees no space, so the problem waits for the instance to start again.
+    if (named !== undefined && isWatched(named, config.watch)) {
       const own = deviceAt(named, problem.params.path ?? '');
       // A VM can mount a file system without a device.
       if (own === undefined ? named.type !== 'container' : !own.readonly) return 'unobserved';

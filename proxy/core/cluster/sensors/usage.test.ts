@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { MonitoringConfig } from '../../config/config.ts';
 import { MINUTE, NOW_MS, instance, member, snapshotOf, vitals } from '../../domain/testing/snapshots.ts';
 import type { InstanceCounters } from '../../lxd/read/metrics.ts';
@@ -126,6 +126,40 @@ test.each([
 ])('reports a full device %s', (_title, type, count) => {
   const list = ['a', 'b'].map((name) => ({ ...DB, name, type }));
   expect(setUp(list).pass(6, WITH_VOLUME)).toHaveLength(count);
+});
+
+describe.each([
+  ['root disk', { rootDisk: { type: 'ext4', size: 1000, avail: 10 } }],
+  ['volume', WITH_VOLUME],
+])('the problem of a full %s', (_disk, full) => {
+  const running: MonitoredInstance = { ...DB, disks: [{ path: '/srv', pool: 'data', source: 'files' }] };
+  const stopped: MonitoredInstance = { ...running, status: 'Stopped' };
+
+  test('outlasts repeated backups that stop the instance, and a restart of Rollcall', () => {
+    const { pass, instances, restart } = setUp([running]);
+    const open = pass(6, full);
+    for (const backup of [1, 2, 3]) {
+      instances.replace([stopped]);
+      if (backup === 3) restart();
+      expect(outcomes(pass(8, {}))).toEqual(['unobserved']);
+      instances.replace([running]);
+      expect(outcomes(pass(1, {}))).toEqual(['unobserved']);
+      expect(pass(1, full)).toEqual(open);
+    }
+  });
+
+  test.each<[string, MonitoredInstance[], number, string]>([
+    ['is deleted', [], 1, 'removed'],
+    ['is no longer watched', [{ ...stopped, watch: false }], 1, 'unmonitored'],
+    ['stays stopped', [stopped], 10, 'unmonitored'],
+  ])('ends if the stopped instance %s', (_title, list, minutes, outcome) => {
+    const { pass, instances } = setUp([running]);
+    pass(6, full);
+    instances.replace([stopped]);
+    pass(1, {});
+    instances.replace(list);
+    expect(outcomes(pass(minutes, {}))).toEqual([outcome]);
+  });
 });
 
 test('leaves a volume without a quota to the problem of its pool', () => {

@@ -49,7 +49,9 @@ function withOwnKey(root: Symptom, { problems = [] }: ClusterSnapshot): Symptom 
 }
 
 function createDiskSensor(sources: MetricSources): Sensor {
-  const [readRoots, readMounts] = [createMetricSensor(sources, rootRule), createMountSensor(sources)];
+  // A stop frees an instance's memory, but not its disk.
+  const readRoots = createMetricSensor(sources, rootRule, { outlastsStop: true });
+  const readMounts = createMountSensor(sources);
   return (snapshot, config) => {
     const [roots, mounts] = [readRoots(snapshot, config), readMounts(snapshot, config)];
     return {
