@@ -10,6 +10,7 @@ import { diagnoseUnreachable } from '../members/unreachable.ts';
 import { isOutweighed } from '../problems/kinds/ceph-health.ts';
 import { DATABASE_KEY, isMemberOutage } from '../problems/record.ts';
 import type { Situation } from '../problems/situation.ts';
+import { explainsClusterOutage } from './hosts.ts';
 import {
   groupOfProblem,
   groupOfUnseen,
@@ -84,10 +85,13 @@ function withUnawaited(groups: readonly InstanceGroup[], situation: Situation | 
 }
 
 /** The outage that was seen stands for the reboot behind it, unless it does not name the member. */
-const isSeenReboot = ({ code, causedBy }: AccountProblem, all: readonly AccountProblem[]): boolean =>
-  code === 'rebooted' &&
-  causedBy !== DATABASE_KEY &&
-  all.some((each) => each.key === causedBy && each.code !== 'cluster-down');
+const isSeenReboot = (problem: AccountProblem, all: readonly AccountProblem[]): boolean =>
+  problem.code === 'rebooted' &&
+  problem.causedBy !== DATABASE_KEY &&
+  all.some(
+    (each) =>
+      each.key === problem.causedBy && each.code !== 'cluster-down' && !explainsClusterOutage(problem, each),
+  );
 
 /** The database can fail a moment before the probes show the members that caused it. */
 const onsetOf = ({ key, code, startedAtMs }: AccountProblem): number =>

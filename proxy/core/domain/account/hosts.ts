@@ -3,6 +3,7 @@
 import type { Account, AccountProblem } from '../../wire/account.ts';
 import type { Span } from '../../wire/span.ts';
 import { isMemberOutage } from '../problems/record.ts';
+import { isClusterOutage } from './seriousness.ts';
 
 export const isHostOutage = (problem: AccountProblem): boolean =>
   isMemberOutage(problem) || problem.code === 'rebooted';
@@ -23,6 +24,17 @@ export const revealsStartOf = (
   !found.witnessed &&
   past.startedAtMs <= found.startedAtMs &&
   found.startedAtMs <= (past.endedAtMs ?? Infinity);
+
+/**
+ * Whether `past` can have been going on when Rollcall started and found an outage of the cluster. It counts from its
+ * earliest start, because an unseen reboot is dated by the boot, which can come after Rollcall's start.
+ */
+export const explainsClusterOutage = (
+  past: Pick<Span, 'startedAtMs' | 'startedAfterMs' | 'endedAtMs'>,
+  found: Pick<AccountProblem, 'key' | 'subject' | 'severity' | 'startedAtMs' | 'witnessed'>,
+): boolean =>
+  isClusterOutage(found) &&
+  revealsStartOf({ ...past, startedAtMs: past.startedAfterMs ?? past.startedAtMs }, found);
 
 /** A host has failed only if it fell silent without stopping its instances, or took Rollcall down uncleanly. */
 export function hostEventOf(problem: AccountProblem, account: Account): 'rebooted' | 'shut down' | 'failed' {

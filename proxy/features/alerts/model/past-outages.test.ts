@@ -6,6 +6,8 @@ import { trackDisruptions } from '../../../core/cluster/transitions/disruptions.
 import { deriveInstanceFindings } from '../../../core/cluster/transitions/instance-findings.ts';
 import { trackInstanceStates } from '../../../core/cluster/transitions/instance-tracker.ts';
 import { batchReboots } from '../../../core/cluster/transitions/reboot-batches.ts';
+import { accountOf } from '../../../core/domain/account/account.ts';
+import { fromRecord } from '../../../core/domain/account/recorded.ts';
 import { availability } from '../../../core/domain/summary/availability.ts';
 import {
   NOW_MS,
@@ -14,6 +16,7 @@ import {
   ok,
   online,
   pollState,
+  silent,
   snapshotOf,
   vitals,
 } from '../../../core/domain/testing/snapshots.ts';
@@ -244,6 +247,28 @@ describe('a data gap', () => {
       { title: expect.stringMatching(/resolved, 3 members rebooted/) },
     ]);
     expect(hosts.downtime()).toEqual({ cluster: 0, members: [0, 0, 0] });
+  });
+
+  test.each([
+    [{ 'node-1': -5 }, 'node-1 rebooted'],
+    [{ 'node-1': -20, 'node-2': 5, 'node-3': -20 }, '3 members rebooted'],
+  ])('names the boots at %j s from a start that finds the cluster unreachable', (boots, title) => {
+    const hosts = new Hosts();
+    hosts.nowMs += 75_000;
+    const startMs = hosts.nowMs;
+    const probe = { ...silent(), observedAtMs: startMs, since: { atMs: startMs, witnessed: false } };
+    hosts.memberOverrides = Object.fromEntries(NAMES.map((name) => [name, { probe }]));
+    hosts.canListInstances = false;
+    const during = hosts.stop(...NAMES).gap(false);
+    for (const [name, atS] of Object.entries(boots)) hosts.boots.set(name, startMs + atS * 1000);
+    Object.assign(hosts, { memberOverrides: {}, canListInstances: true });
+    expect([...during, ...hosts.start(...NAMES).run(40)]).toMatchObject([
+      { title: expect.stringContaining('unreachable') },
+      { title: expect.stringContaining(`resolved, ${title}`) },
+    ]);
+    // The report of a time range reads the records, not the incident.
+    const { ended } = accountOf((hosts.last.problems ?? []).map(fromRecord));
+    expect(ended.filter(({ code }) => code === 'rebooted')).toHaveLength(Object.keys(boots).length);
   });
 
   test("is planned if Rollcall's host was evacuated before it", () => {

@@ -1,6 +1,6 @@
 /** Reports the outages that were over when they were recorded, such as a fast reboot, in one notification. */
 
-import { revealsStartOf } from '../../../core/domain/account/hosts.ts';
+import { explainsClusterOutage } from '../../../core/domain/account/hosts.ts';
 import { isClusterOutage, worstSeverity } from '../../../core/domain/account/seriousness.ts';
 import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
 import { isFault } from '../../../core/domain/problems/interval.ts';
@@ -14,6 +14,7 @@ import {
   isMemberOutage,
   memberDownKey,
 } from '../../../core/domain/problems/record.ts';
+import { spanBetween } from '../../../core/domain/summary/incident-span.ts';
 import { MINUTE_MS } from '../../../core/domain/time.ts';
 import type { IncidentState, LastSent, TrackedProblem } from '../../../core/history/stored/incident-state.ts';
 import type { Alert } from '../../../core/wire/alerts.ts';
@@ -65,13 +66,22 @@ export function findPastOutages(
     records.some(
       (each) => each.key === memberDownKey(subject.member) && !each.since.witnessed && isOpenProblem(each),
     );
+  // An outage of the cluster that Rollcall found at its start names no host, so the reboots join its incident.
+  const isExplainedBy = ({ since, end }: ProblemRecord, { key }: ProblemRecord): boolean =>
+    problems.some(
+      (each) => each.key === key && each.isOpen && explainsClusterOutage(spanBetween(since, end), each),
+    );
   const due = added
     .flatMap((record) => {
       const { causedBy: _causedBy, ...uncaused } = record;
       if (isOmitted(record)) return uncaused;
-      return reported.some((each) => coversReboot(each, record.subject.member, record.since.atMs))
-        ? []
-        : record;
+      const covering = reported.filter((each) =>
+        coversReboot(each, record.subject.member, record.since.atMs),
+      );
+      if (covering.length === 0) return record;
+      return record.code === 'rebooted' && covering.every((each) => isExplainedBy(record, each))
+        ? uncaused
+        : [];
     })
     .map((record) => ({ ...fromRecord(record, nowMs), endedAtMs: endOf(record) }));
   // A slow store can restore the records of the previous process at any time before they expire.
@@ -114,12 +124,11 @@ const isBlackout = ({ key, causedBy }: EndedProblem): boolean =>
 
 /** Whether Rollcall found the problem when it started again, as a part of the outage that the uptimes now reveal. */
 const isRemainderOf = (outage: EndedProblem, problem: TrackedProblem): boolean =>
-  isClusterOutage(problem)
-    ? revealsStartOf(outage, problem)
-    : isBlackout(outage) &&
-      isMemberOutage(problem) &&
-      !problem.witnessed &&
-      problem.startedAtMs >= outage.startedAtMs;
+  explainsClusterOutage(outage, problem) ||
+  (isBlackout(outage) &&
+    isMemberOutage(problem) &&
+    !problem.witnessed &&
+    problem.startedAtMs >= outage.startedAtMs);
 
 /** A channel that has only heard of a host that is still away learns of the blackout as progress. */
 export function withBlackoutAsProgress(outages: readonly EndedProblem[], dispatch: Dispatch): LastSent[] {
