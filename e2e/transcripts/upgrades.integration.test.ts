@@ -75,6 +75,46 @@ test('a crash of all outdated daemons is not taken for their upgrade', async () 
   expect(chat.find(({ title }) => title.includes('daemons are down'))?.atS).toBeLessThanOrEqual(90 + 25);
 });
 
+test('a download of two minutes is not a stall', async () => {
+  expect(await chatOf([heldBack(120)])).toHaveLength(2);
+});
+
+test('a daemon that was down before the upgrade is to be brought back first', async () => {
+  const upgrade: Step = { kind: 'upgrade', atS: 60, first: 'node-3', downS: 6, pauseS: 30 };
+  const [, began, standstill, resolved] = await chatOf([...crashes(['node-1'], 5, 140), upgrade]);
+  expect(began?.text).toMatch(
+    /node-2 still runs .* node-1 does not respond, and holds up .* Bring node-1 back first/,
+  );
+  expect(standstill?.text).toMatch(/^No member serves requests\. node-1 does not respond\./);
+  expect(standstill?.text).not.toContain('still runs');
+  expect(standstill?.atS).toBeLessThanOrEqual(96 + 25);
+  expect(resolved?.text).toContain('All daemons were down');
+});
+
+test('no message advises an upgrade while quorum is lost', async () => {
+  const upgrade: Step = { kind: 'upgrade', atS: 10, first: 'node-5', downS: 6, pauseS: 14 };
+  const chat = await chatOf([upgrade, ...crashes(['node-2', 'node-3'], 45, 220)], { members: 5 });
+  expect(chat.filter(({ atS }) => atS > 45 && atS < 265)).toMatchObject([
+    { text: expect.stringMatching(/Start the daemon on node-2 or node-3\.$/) },
+  ]);
+});
+
+test.each([
+  ['', []],
+  [', also after a restart of Rollcall', [{ kind: 'restart-rollcall', atS: 90, clean: true, forS: 5 }]],
+] as const)('an evacuated member is named first, and alone once it is left behind%s', async (_also, more) => {
+  const evacuation: Step = { kind: 'evacuate', member: 'node-1', atS: 5, forS: 200, fails: null };
+  const chat = await chatOf([evacuation, { ...heldBack(90), atS: 30 }, ...more], { runsOn: undefined });
+  expect(chat).toMatchObject([
+    { text: expect.stringContaining('Upgrade node-1 next, and then node-2') },
+    {
+      title: 'lab: the upgrade waits for node-1',
+      text: expect.not.stringMatching(/no requests|certificate/),
+    },
+    { title: expect.stringContaining('on all members') },
+  ]);
+});
+
 test('the resolution includes the crash of a waiting daemon', async () => {
   const chat = await chatOf([heldBack(150), ...crashes(['node-2'], 60, 50)], INCUS);
   expect(chat.at(-1)?.text).toMatch(/node-2 was (unreachable|offline)/);
@@ -83,7 +123,7 @@ test('the resolution includes the crash of a waiting daemon', async () => {
 // No probe shows when a member without a route stops serving, so the checker would fault its availability.
 test('behind a gateway, an upgrade of Incus is not assumed to work', async () => {
   const setup = { ...INCUS, runsOn: undefined, gateway: 'port' } as const;
-  expect(await chatOf([heldBack(60)], setup, { isChecked: false })).toMatchObject([
+  expect(await chatOf([heldBack(210)], setup, { isChecked: false })).toMatchObject([
     { title: 'lab: the cluster is being upgraded' },
     { title: 'lab: the upgrade waits for node-1' },
     { title: expect.stringContaining('on all members') },
@@ -92,7 +132,7 @@ test('behind a gateway, an upgrade of Incus is not assumed to work', async () =>
 
 describe('during an upgrade of LXD behind', () => {
   const behind = (gateway: 'port' | 'balancer') =>
-    chatOf([heldBack(150)], { runsOn: undefined, gateway }, { isChecked: false });
+    chatOf([heldBack(210)], { runsOn: undefined, gateway }, { isChecked: false });
 
   test('a forwarded port, the instances of waiting members cause no message', async () => {
     expect(await behind('port')).toMatchObject([

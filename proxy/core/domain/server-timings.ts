@@ -71,10 +71,17 @@ export const DATABASE_DEADLINE_MS = 35 * SECOND_MS;
 
 /** Most daemons are replaced within this time. Measured: 6 to 11 s from LXD 5.21.7 to 6.9, and up to 9 s on Incus 7. */
 export const ROUTINE_RESTART_MS = 20 * SECOND_MS;
-/** The last one also migrates the database. The limit is Rollcall's choice, and allows for a large one. */
+/**
+ * How long an upgrade explains that the cluster serves nothing. The limit is Rollcall's choice:
+ * with the default alert delay, a longer outage is notified within a minute.
+ */
+export const UPGRADE_PAUSE_MS = 30 * SECOND_MS;
+/** A restart can date an upgrade that shows this much later, which allows for the migration of a large database. */
 export const UPGRADE_RESTART_MS = 10 * MINUTE_MS;
-/** The snap follows an upgrade within 30 s (lxd/cluster/upgrade.go), so a member that takes this long needs an operator. */
+/** The snap queues its refresh within this time (lxd/cluster/upgrade.go). Measured: 15 to 41 s from 5.21.7 to 6.9. */
 export const SNAP_FOLLOWS_MS = MINUTE_MS;
+/** It then has to be downloaded. The limit is Rollcall's choice, and a member that takes longer needs an operator. */
+export const UPGRADE_STALL_MS = 3 * MINUTE_MS;
 
 // Clocks
 

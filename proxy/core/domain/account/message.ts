@@ -12,6 +12,7 @@ import { nameList } from '../problems/phrases.ts';
 import { reasonsOf } from '../problems/reasons.ts';
 import { isMemberOutage, isRetrospective } from '../problems/record.ts';
 import type { FormatTime, Situation } from '../problems/situation.ts';
+import { describeStandstill } from '../problems/upgrade-progress.ts';
 import { type Clause, leading, paragraph, words } from '../text/clause.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { timeRange } from '../text/time-range.ts';
@@ -168,7 +169,8 @@ function describeProblems(
   const isElecting = first.code === 'electing' && title?.keys.has(first.key) === true;
   if ((first.code === 'quorum-lost' || isElecting) && !first.flapping)
     return `No changes to the cluster are possible since ${start}.`;
-  if (areAllDaemonsDown(first) && !first.flapping)
+  const isStandstill = situation !== null && describeStandstill(situation) !== null;
+  if (areAllDaemonsDown(first) && !first.flapping && !isStandstill)
     return `The members began to refuse connections at ${start}.`;
   if (followsCrash(first) && title?.keys.has(first.key) && !first.flapping) return '';
   if (first.code === 'cut-off' && title?.keys.has(first.key) && !first.flapping)

@@ -9,9 +9,11 @@ import { nameList } from '../problems/phrases.ts';
 import { isMemberOutage } from '../problems/record.ts';
 import { KINDS } from '../problems/registry.ts';
 import { type Situation, cannotSeeInstances } from '../problems/situation.ts';
+import { orderAdvice, standstillAdvice } from '../problems/upgrade-progress.ts';
 import { isShutdown } from './hosts.ts';
 import { tally } from './instance-groups.ts';
 import { isRemoval, lossesOf } from './losses.ts';
+import { isClusterOutage } from './seriousness.ts';
 import { isUnexpectedStop } from './why-down.ts';
 
 /**
@@ -121,6 +123,16 @@ function toInvestigate({ ended, instances }: Account): readonly AccountProblem[]
   return observed.every(isSameOutage) ? [crash] : [];
 }
 
+/** The order matters during an upgrade, because each member stops serving requests when it is upgraded. */
+function upgradeAdvice({ code, host, subject }: AccountProblem, situation: Situation): string | null {
+  if (code === 'unreachable') return standstillAdvice(situation);
+  if (code === 'blocked') return orderAdvice(situation);
+  const isOutdated = situation.memberNamed(subject.member)?.upgrade === 'restarting';
+  return host === 'daemon-down' && isOutdated && situation.snapshot.upgrade?.phase === 'waiting'
+    ? `Start the daemon on ${subject.member} with the newer version. A reboot would stop its instances.`
+    : null;
+}
+
 /** A stall gives the operator something new to do, and so does the first error of a member's failed starts. */
 function stepIdOf(problem: AccountProblem): string {
   const { key, subject, params } = problem;
@@ -151,10 +163,13 @@ export function stepsOf(account: Account, situation: Situation | null): Step[] {
     const member = situation?.memberNamed(subject.member);
     return member !== undefined && isVoter(member.roles);
   });
+  const isClusterDown = open.some((each) => isClusterOutage(each) && each.state === 'present');
   let start: NextStep | undefined;
 
   const specificStepOf = (problem: AccountProblem): NextStep | null => {
     const { code, subject } = problem;
+    const advice = situation && upgradeAdvice(problem, situation);
+    if (advice !== null) return { text: advice, action: null };
     if (isMemberOutage(problem)) return outageStep(problem, hosts);
     if (code === 'quorum-lost') return quorumStep(voters, account);
     // Nobody would retry an evacuation that the cluster began by itself.
@@ -182,7 +197,7 @@ export function stepsOf(account: Account, situation: Situation | null): Step[] {
       {
         id: stepIdOf(problem),
         key,
-        isDue: state === 'present' || open.length === 0,
+        isDue: (state === 'present' && !(code === 'blocked' && isClusterDown)) || open.length === 0,
         step: specificStepOf(problem) ?? { text, action },
       },
     ];

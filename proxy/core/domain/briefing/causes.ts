@@ -6,7 +6,7 @@ import { isInstanceOutage } from '../account/instance-groups.ts';
 import { needsRestore } from '../account/next-step.ts';
 import { listsInstances } from '../account/recorded.ts';
 import { isReturning } from '../disruptions/phase.ts';
-import { isUpgradeDisruptive } from '../members/upgrade.ts';
+import { isUpgradeDisruptive } from '../members/upgrade-roles.ts';
 import { identify } from '../problems/detect.ts';
 import { subjectOf, textParam } from '../problems/kind.ts';
 import { isPartOfUpgrade } from '../problems/kinds/versions.ts';

@@ -13,6 +13,7 @@ import { GRACE_MS } from '../disruptions/grace.ts';
 import { isDaemonOnly, isHostSilent } from '../disruptions/outage.ts';
 import { ELECTION_LIMIT_MS, UPGRADE_RESTART_MS } from '../server-timings.ts';
 import { hasNoRoute, isSilence } from './member-status.ts';
+import { isSkipped } from './upgrade-roles.ts';
 
 /** Since LXD 5.21.4 and 6.4, the message of a Blocked member compares its version with the others. */
 const NEWER = /\bis newer than\b/;
@@ -33,17 +34,6 @@ export type UpgradeObservation = {
 export type UpgradeDecision = { upgrade: Upgrade; roles: ReadonlyMap<Member, UpgradeRole | undefined> };
 
 export const compareVersions = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
-
-export const membersIn = ({ members }: ClusterSnapshot, ...roles: UpgradeRole[]): Member[] =>
-  members.filter(({ upgrade }) => upgrade !== undefined && roles.includes(upgrade));
-
-/** Whether the upgrade keeps members from serving requests. */
-export const isUpgradeDisruptive = ({ upgrade }: Pick<ClusterSnapshot, 'upgrade'>): boolean =>
-  upgrade !== undefined && upgrade.phase !== 'working';
-
-/** Whether the upgrade, and no problem of its own, explains that the member does not respond. */
-export const isAwayForUpgrade = ({ upgrade }: Member, snapshot: Pick<ClusterSnapshot, 'upgrade'>): boolean =>
-  upgrade === 'waiting' || (upgrade === 'restarting' && snapshot.upgrade?.phase === 'waiting');
 
 const responds = ({ probe }: Member): boolean => probe.state === 'answering' || hasNoRoute(probe);
 
@@ -67,8 +57,10 @@ export const areAllProbed = ({ members, watchedSinceMs }: ClusterSnapshot): bool
 type Evidence = UpgradeObservation & {
   before: Upgrade | undefined;
   isLxd: boolean;
-  /** The member list shows a mismatch, and no member has come back with another version since it was read. */
+  /** The member list shows a mismatch. On LXD, no member has served requests with the newer version yet. */
   isListedMixed: boolean;
+  /** The newer members of LXD serve requests, although it still lists them as Blocked. */
+  isMigrated: boolean;
   /** The highest version that any member has reported, if some member has or had another. */
   newest: string | undefined;
   /** The members that respond with that version. */
@@ -110,6 +102,19 @@ function newestOf(
   return known.length > 1 || hadUpgraded ? known.at(-1) : undefined;
 }
 
+/** Returns the members that LXD lists as newer, and that have responded with that version. */
+function servingNewer({ snapshot: { members }, previous, currentVersion }: UpgradeObservation): Member[] {
+  const older = new Set(members.flatMap(({ message, probe }) => (OLDER.test(message) ? probe.version : [])));
+  return members.filter((member) => {
+    const [last, version] = [previous(member), currentVersion(member)];
+    if (last === undefined || !NEWER.test(member.message) || version === null || older.has(version))
+      return false;
+    // The list can show the new daemon while the last response is still that of the old one.
+    const hasRespondedAgain = (member.probe.observedAtMs ?? 0) > (last.probe.observedAtMs ?? 0);
+    return NEWER.test(last.message) && (last.upgrade === 'upgraded' || hasRespondedAgain);
+  });
+}
+
 /**
  * LXD lists both sides as Blocked, unless they are Evacuated or Offline. Incus lists only the members with fewer API
  * extensions or an older schema. See `ToAPI` in lxd/db/node.go.
@@ -119,22 +124,33 @@ function evidenceOf(before: Upgrade | undefined, observed: UpgradeObservation): 
   const { members, cluster, parts } = snapshot;
   const isLxd = cluster.product !== 'incus';
   const isUnseen = hasUnseenVersion(observed);
-  const newest = isUnseen ? undefined : newestOf(before, observed);
+  const [serving] = servingNewer(observed);
+  const newest = isUnseen ? undefined : (newestOf(before, observed) ?? serving?.probe.version ?? undefined);
+  // A member that is listed as older shows that the next upgrade has begun.
+  const wasMigrated =
+    before !== undefined &&
+    before.blockedAtMs !== null &&
+    members.some((each) => NEWER.test(each.message) && previous(each)?.upgrade === 'upgraded') &&
+    !members.some(({ message }) => OLDER.test(message));
+  const isMigrated = serving !== undefined || wasMigrated;
   const renewed = newest === undefined ? [] : members.filter((each) => currentVersion(each) === newest);
   const renewedAtMs = Math.min(...renewed.map(({ probe }) => probe.since.atMs));
   const isListed = (status: string): boolean => members.some((each) => each.status === status);
   const isListOutdated = isLxd && renewed.length > 0 && renewedAtMs >= (parts.members.observedAtMs ?? 0);
   // The last daemon can be replaced between two probes, so an older response proves nothing.
-  const isOldSeenSince = members.some(
-    (each) => (currentVersion(each) ?? newest) !== newest && (each.probe.observedAtMs ?? 0) > renewedAtMs,
-  );
+  const isOldSeenSince = members
+    .filter((each) => before === undefined || before.blockedAtMs === null || !isSkipped(each, snapshot))
+    .some(
+      (each) => (currentVersion(each) ?? newest) !== newest && (each.probe.observedAtMs ?? 0) > renewedAtMs,
+    );
   const wasCompatible =
     before?.phase === 'working' && members.some((each) => previous(each)?.upgrade === 'upgraded');
   return {
     ...observed,
     before,
     isLxd,
-    isListedMixed: isListed('Blocked') && !(isLxd && isListed('Online')) && !isListOutdated,
+    isListedMixed: isListed('Blocked') && !(isLxd && isListed('Online')) && !isListOutdated && !isMigrated,
+    isMigrated,
     newest,
     renewed,
     isCompatible: !isUnseen && (isOldSeenSince || wasCompatible),
@@ -159,6 +175,8 @@ function hasExited(member: Member, last: Member | undefined): boolean {
   return !hasNeverAccepted;
 }
 
+const hidesBlocked = ({ status }: Member): boolean => status === 'Evacuated' || status === 'Offline';
+
 /** Whether the member's daemon is the newer version, and has not served a request yet. */
 function isWaiting(member: Member, evidence: Evidence): boolean {
   const { previous, currentVersion, isLxd, isListedMixed, isCompatible, snapshot } = evidence;
@@ -169,10 +187,22 @@ function isWaiting(member: Member, evidence: Evidence): boolean {
     return role === 'waiting' && currentVersion(member) === null && !hasNoRoute(member.probe);
   if (!accepts(member) || isCompatible) return false;
   if (role === 'waiting' || listed === 'newer') return true;
-  // Evacuated and Offline hide Blocked, and so does a list from before the restart.
+  // A daemon that waits has heartbeats. One without them hangs, if another member explains the mismatch.
+  const isHung = member.status === 'Offline' && member.disruption?.outage?.acceptingAtMs === undefined;
+  if (isHung && snapshot.members.some((each) => isLxd && listedAs(each, evidence) === 'newer')) return false;
+  // A list from before the restart also hides Blocked.
   const hasList = snapshot.parts.members.status === 'ok';
-  if (role === undefined) return listed === undefined && ((isListedMixed && hasList) || isRestarting(member));
+  if (role === undefined || (role === 'outdated' && member.status === 'Evacuated'))
+    return listed === undefined && ((isListedMixed && hasList) || isRestarting(member));
   return role === 'restarting' && (listed === undefined || !hasList);
+}
+
+/** Whether a member whose status hides its version has not changed since another one began to wait. */
+function isUntouched(member: Member, { before, snapshot }: Evidence): boolean {
+  const { probe } = member;
+  const beganAtMs = before?.phase === 'waiting' ? before.since.atMs : snapshot.observedAtMs;
+  if (!hidesBlocked(member) || hasNoRoute(probe)) return false;
+  return probe.state === 'silent' ? probe.version !== null && probe.since.atMs < beganAtMs : true;
 }
 
 function isOutdated(member: Member, evidence: Evidence): boolean {
@@ -185,12 +215,17 @@ function isOutdated(member: Member, evidence: Evidence): boolean {
   return listed === 'older' || role === 'outdated' || role === 'restarting';
 }
 
-function roleOf(member: Member, evidence: Evidence): UpgradeRole | undefined {
-  if (isWaiting(member, evidence)) return 'waiting';
-  const isRenewed = evidence.renewed.includes(member) && !(evidence.isLxd && evidence.isListedMixed);
-  if (isRenewed) return 'upgraded';
-  if (isOutdated(member, evidence)) return isRestarting(member) ? 'restarting' : 'outdated';
-  return evidence.previous(member)?.upgrade === 'upgraded' ? 'upgraded' : undefined;
+/** Returns the role of a member that does not wait. */
+function roleOf(member: Member, evidence: Evidence, isAnyWaiting: boolean): UpgradeRole | undefined {
+  const { renewed, isLxd, isListedMixed, isMigrated, previous } = evidence;
+  const isRenewed = renewed.includes(member) && !(isLxd && isListedMixed);
+  if (isRenewed || (isMigrated && NEWER.test(member.message))) return 'upgraded';
+  // Without a route, only the mismatch that remains shows that a member was left behind.
+  if (hasNoRoute(member.probe) && isSkipped(member, evidence.snapshot))
+    return isMigrated ? 'outdated' : undefined;
+  if (isOutdated(member, evidence) || (isAnyWaiting && isListedMixed && isUntouched(member, evidence)))
+    return isRestarting(member) ? 'restarting' : 'outdated';
+  return previous(member)?.upgrade === 'upgraded' ? 'upgraded' : undefined;
 }
 
 /** After a restart, a member is listed as Offline for a moment, and its resources and instances are read again. */
@@ -242,11 +277,11 @@ function phaseAtEnd(evidence: Evidence): 'starting' | undefined {
 
 /** Returns undefined once there is evidence that the upgrade is over. */
 function phaseOf(roles: UpgradeDecision['roles'], evidence: Evidence): Upgrade['phase'] | undefined {
-  const { before, snapshot, isLxd, isListedMixed, isCompatible, newest, renewed } = evidence;
+  const { before, snapshot, isLxd, isListedMixed, isMigrated, isCompatible, newest, renewed } = evidence;
   if (isLxd && isListedMixed) return 'waiting';
   if (before !== undefined && !areAllProbed(snapshot)) return before.phase;
   if (!isCompatible && (renewed.length > 0 || before?.phase === 'starting'))
-    return phaseAtEnd(evidence) ?? (isListedMixed ? 'working' : undefined);
+    return phaseAtEnd(evidence) ?? (isListedMixed || isMigrated ? 'working' : undefined);
   if ([...roles.values()].includes('waiting')) return 'waiting';
   if (isListedMixed && evidence.mayWaitUnseen && !isCompatible) return 'waiting';
   // A member that is Offline may still be Blocked.
@@ -254,7 +289,8 @@ function phaseOf(roles: UpgradeDecision['roles'], evidence: Evidence): Upgrade['
     ([{ status }, role]) =>
       (role === 'outdated' || role === 'restarting') && (newest !== undefined || status === 'Offline'),
   );
-  const isOver = !isListedMixed && !isAnyLeft && isListReadable(snapshot) && isSettled(evidence);
+  const isOver =
+    !isListedMixed && !isMigrated && !isAnyLeft && isListReadable(snapshot) && isSettled(evidence);
   if (isOver) return undefined;
   return isCompatible ? 'working' : (before?.phase ?? 'working');
 }
@@ -282,7 +318,10 @@ export function nextUpgrade(
   if (members.length < 2) return null;
   const evidence = evidenceOf(before, observed);
   if (before === undefined && !evidence.isListedMixed && evidence.newest === undefined) return null;
-  const roles = new Map(members.map((each) => [each, roleOf(each, evidence)]));
+  const waiting = new Set(members.filter((each) => isWaiting(each, evidence)));
+  const roles: UpgradeDecision['roles'] = new Map(
+    members.map((each) => [each, waiting.has(each) ? 'waiting' : roleOf(each, evidence, waiting.size > 0)]),
+  );
   const phase = phaseOf(roles, evidence);
   if (phase === undefined) return null;
   const hasFollowed = members.some(

@@ -3,7 +3,7 @@
 import type { Cluster } from '../../../core/cluster/cluster.ts';
 import { isFresh } from '../../../core/domain/freshness.ts';
 import { productName } from '../../../core/domain/members/member-status.ts';
-import { membersIn } from '../../../core/domain/members/upgrade.ts';
+import { membersIn } from '../../../core/domain/members/upgrade-roles.ts';
 import type { Member } from '../../../core/wire/snapshot.ts';
 import { listNames } from '../../actions/preview/findings.ts';
 

@@ -11,8 +11,8 @@ import { isFresh } from '../../freshness.ts';
 import { failureLabel, hasNoRoute } from '../../members/member-status.ts';
 import { isStandalone } from '../../members/standalone.ts';
 import { diagnoseUnreachable, isHostUp } from '../../members/unreachable.ts';
-import { isUpgradeDisruptive } from '../../members/upgrade.ts';
-import { ROUTINE_RESTART_MS, SNAP_FOLLOWS_MS, UPGRADE_RESTART_MS } from '../../server-timings.ts';
+import { isUpgradeDisruptive, missingMembers } from '../../members/upgrade-roles.ts';
+import { ROUTINE_RESTART_MS, SNAP_FOLLOWS_MS, UPGRADE_PAUSE_MS } from '../../server-timings.ts';
 import { paragraph } from '../../text/clause.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Described, Detected, Finding } from '../finding.ts';
@@ -22,6 +22,7 @@ import { namesOf, singularOrPlural } from '../phrases.ts';
 import { UNREACHABLE_KEY, memberDownKey } from '../record.ts';
 import { RECOVERED, byMemberList, isListReadable } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
+import { describeStandstill } from '../upgrade-progress.ts';
 import { memberRecovery } from './member-phase.ts';
 import { standaloneOutage, standaloneSentence } from './standalone.ts';
 
@@ -44,12 +45,15 @@ export function accessFailure(situation: Situation): ReasonCode | null {
 /** No member responds while the last outdated ones are replaced. A silent host or a longer outage has another cause. */
 function isLastRestartOfUpgrade({ snapshot, nowMs }: Situation): boolean {
   const silentMs = nowMs - (lastResponseTime(snapshot) ?? -Infinity);
-  // Several daemons restart together only while the snap follows. The last one can take long to migrate the database.
+  // Several daemons restart together only while the snap follows. The last one also migrates the database.
   const isRecent =
     snapshot.members.filter(refusesConnections).length > 1
       ? silentMs <= ROUTINE_RESTART_MS && nowMs - (snapshot.upgrade?.since.atMs ?? 0) <= SNAP_FOLLOWS_MS
-      : silentMs <= UPGRADE_RESTART_MS;
-  return isUpgradeDisruptive(snapshot) && isRecent && !snapshot.members.some(isHostSilent);
+      : silentMs <= UPGRADE_PAUSE_MS;
+  const isAnyDown =
+    snapshot.members.some(isHostSilent) ||
+    missingMembers(snapshot).some(({ probe }) => nowMs - probe.since.atMs > UPGRADE_PAUSE_MS);
+  return isUpgradeDisruptive(snapshot) && isRecent && !isAnyDown;
 }
 
 /**
@@ -235,6 +239,8 @@ export const unreachable: ProblemKind = {
   },
   sentence(group, situation) {
     const { snapshot, nowMs } = situation;
+    const standstill = describeStandstill(situation);
+    if (standstill !== null) return standstill;
     if (areAllDaemonsDown(group.first)) return refusedText(group.first, situation);
     const { gateway } = group.first.params;
     if (typeof gateway === 'string')

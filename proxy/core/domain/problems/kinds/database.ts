@@ -25,8 +25,8 @@ import {
 import { isDatabaseFailing } from '../../database/reachability.ts';
 import { isVoter, usesVoterRole } from '../../database/roles.ts';
 import { countOf, listParams, namesIn, recordedListParams } from '../../instances/instance-lists.ts';
-import { isUpgradeDisruptive } from '../../members/upgrade.ts';
-import { ROUTINE_RESTART_MS, ELECTION_LIMIT_MS } from '../../server-timings.ts';
+import { isBeingReplaced, isUpgradeDisruptive } from '../../members/upgrade-roles.ts';
+import { ELECTION_LIMIT_MS, UPGRADE_PAUSE_MS } from '../../server-timings.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Described, Finding } from '../finding.ts';
 import { isHandoverOfRun, precedingOutage } from '../handover.ts';
@@ -46,7 +46,7 @@ function databaseFailure({ snapshot, quorum, nowMs }: Situation): ReasonCode | n
   // With no known voters, an election is indistinguishable from lost quorum, and `list-failing` applies.
   if (quorum.voters === 0) return null;
   // Every restart of the leader causes an election, and the last one also a migration of the database.
-  if (isUpgradeDisruptive(snapshot)) return null;
+  if (isUpgradeDisruptive(snapshot) && electingMs(snapshot, nowMs) <= UPGRADE_PAUSE_MS) return null;
   return isRegainingQuorum(snapshot, nowMs) ? 'quorum-recovering' : 'electing';
 }
 
@@ -83,12 +83,11 @@ function wasRefused({ snapshot }: Situation): boolean {
 
 /** Whether quorum returns as soon as the daemons that are being replaced do, and that is not overdue. */
 function areVotersBeingUpgraded({ snapshot, nowMs }: Situation): boolean {
-  const isOnTime = ({ upgrade, probe }: Member): boolean =>
-    upgrade === 'restarting' && nowMs - probe.since.atMs < ROUTINE_RESTART_MS;
   return (
     isUpgradeDisruptive(snapshot) &&
     snapshot.members.every(
-      (each) => !isVoter(each.roles) || isOnTime(each) || voteOf(each, snapshot, nowMs) !== 'gone',
+      (each) =>
+        !isVoter(each.roles) || isBeingReplaced(each, nowMs) || voteOf(each, snapshot, nowMs) !== 'gone',
     )
   );
 }

@@ -22,7 +22,7 @@ import {
 import { statusStart } from '../../members/outage-start.ts';
 import { isStandalone } from '../../members/standalone.ts';
 import { adviceFor } from '../../members/unreachable.ts';
-import { isAwayForUpgrade } from '../../members/upgrade.ts';
+import { isAwayForUpgrade, leftBehind } from '../../members/upgrade-roles.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Finding } from '../finding.ts';
 import { type ProblemKind, textParam } from '../kind.ts';
@@ -201,7 +201,7 @@ function unreachableWhere(situation: Situation, test: (lxd: ReportedStatus) => b
   return membersWhere(situation, (lxd, { state }) => state === 'silent' && test(lxd)).filter(
     (member) =>
       ['suspect', 'down'].includes(memberCondition(member, snapshot, nowMs)) &&
-      !isAwayForUpgrade(member, snapshot),
+      !isAwayForUpgrade(member, snapshot, nowMs),
   );
 }
 
@@ -309,6 +309,8 @@ export const wrongAnswer: ProblemKind = {
       const failure = member.probe.failure?.kind ?? null;
       const params = { failure };
       if (failure !== 'pin-mismatch' && failure !== 'untrusted') return outageOf(member, { params });
+      // An outdated daemon cannot read the identities from the migrated database. The upgrade reports it.
+      if (failure === 'untrusted' && leftBehind(snapshot).includes(member)) return [];
       // A certificate that fails everywhere is one problem of the cluster, and no part of a member's outage.
       const isClusterWide =
         (failure === 'pin-mismatch' && changedCertificate(snapshot) !== null) ||

@@ -4,19 +4,12 @@ import type { ProblemParams } from '../../../wire/problem-params.ts';
 import type { ProblemRecord } from '../../../wire/problem.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import type { Upgrade } from '../../../wire/upgrade.ts';
-import { isDatabaseFailing } from '../../database/reachability.ts';
 import { GRACE_MS } from '../../disruptions/grace.ts';
 import { countOf, listParams, namesIn } from '../../instances/instance-lists.ts';
 import { hasNoRoute } from '../../members/member-status.ts';
-import {
-  areAllProbed,
-  compareVersions,
-  isRestarting,
-  isUpgradeDisruptive,
-  membersIn,
-} from '../../members/upgrade.ts';
-import { SNAP_FOLLOWS_MS } from '../../server-timings.ts';
-import { paragraph } from '../../text/clause.ts';
+import { isUpgradeDisruptive, leftBehind, membersIn, membersToUpgrade } from '../../members/upgrade-roles.ts';
+import { areAllProbed, compareVersions, isRestarting } from '../../members/upgrade.ts';
+import { UPGRADE_STALL_MS } from '../../server-timings.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { HOUR_MS } from '../../time.ts';
 import type { Described, Finding } from '../finding.ts';
@@ -32,6 +25,7 @@ import {
 import { UPGRADE_KEY, isMemberOutage, isOpenProblem, isUnknownWorkload, openWithKey } from '../record.ts';
 import { byMemberList, isListReadable } from '../recovery.ts';
 import type { Situation } from '../situation.ts';
+import { describeLeftBehind, describeProgress, isUndecided } from '../upgrade-progress.ts';
 import { accessFailure } from './access.ts';
 import { serverMessages, withUnusualStatus } from './unknown-status.ts';
 
@@ -39,9 +33,7 @@ import { serverMessages, withUnusualStatus } from './unknown-status.ts';
 const OVERDUE_MS = HOUR_MS;
 
 const namesOfAll = (members: readonly Member[]): string[] => members.map(({ server_name }) => server_name);
-const leftOf = ({ snapshot }: Situation): Member[] => membersIn(snapshot, 'outdated', 'restarting');
-/** Before LXD 5.21.4 and 6.4, the list does not say which side a Blocked member is on. */
-const isUndecided = ({ status, upgrade }: Member): boolean => status === 'Blocked' && upgrade === undefined;
+const leftOf = ({ snapshot }: Situation): Member[] => membersToUpgrade(snapshot);
 const isUpgrade = ({ subject }: Described): boolean => subject.member === null;
 const isStalled = ({ params }: Described): boolean => params.isStalled === true;
 
@@ -64,7 +56,8 @@ function findUpgrade(upgrade: Upgrade, situation: Situation): Finding[] {
     members: namesOfAll(snapshot.members),
     since,
   };
-  if (isOverdue(upgrade, nowMs))
+  const behind = leftBehind(snapshot);
+  if (behind.length === 0 && isOverdue(upgrade, nowMs))
     return [
       {
         ...finding,
@@ -75,7 +68,7 @@ function findUpgrade(upgrade: Upgrade, situation: Situation): Finding[] {
       },
     ];
   // A member that was reported as blocked, as by release 1.4.0, has not recovered until it is seen unblocked.
-  if (upgrade.phase === 'working')
+  if (behind.length === 0 && upgrade.phase === 'working')
     return withUnusualStatus(situation, true).filter(
       ({ subject }) => openWithKey(`blocked/${subject.member}`, snapshot) !== undefined,
     );
@@ -89,7 +82,9 @@ function findUpgrade(upgrade: Upgrade, situation: Situation): Finding[] {
   const wasStalled = snapshot.problems?.some(
     (each) => each.key === UPGRADE_KEY && isOpenProblem(each) && isStalled(each),
   );
-  const isHeldUp = wasStalled === true || nowMs - upgrade.progressAtMs >= SNAP_FOLLOWS_MS;
+  // While the cluster does not work, the operator has something more urgent to do.
+  const isLate = isListReadable(situation) && nowMs - upgrade.progressAtMs >= UPGRADE_STALL_MS;
+  const isHeldUp = wasStalled === true || isLate || behind.some(({ probe }) => probe.state === 'wrong');
   const waiting = membersIn(snapshot, 'waiting');
   const involved = snapshot.members.filter(
     (each) => isUndecided(each) || (each.upgrade ?? 'upgraded') !== 'upgraded',
@@ -163,27 +158,6 @@ function describeVersions({ snapshot }: Situation): string {
     : 'Members run different versions.';
 }
 
-/** The newer version is unknown, because a waiting daemon reports nothing. */
-function describeProgress(situation: Situation, isImpactStated: boolean): string {
-  const { snapshot, product, nowMs } = situation;
-  const [waiting, outdated] = [membersIn(snapshot, 'waiting'), membersIn(snapshot, 'outdated')];
-  const [restarting, undecided] = [membersIn(snapshot, 'restarting'), snapshot.members.filter(isUndecided)];
-  const [version, other] = new Set(outdated.map(({ probe }) => probe.version));
-  const oldVersion = version && other === undefined ? `${product} ${version}` : 'the older version';
-  const impact = `, and ${singularOrPlural(waiting, 'serves', 'serve')} no requests until all members do`;
-  return paragraph(
-    waiting.length === 0
-      ? 'Members run different versions.'
-      : `${namesOf(waiting)} ${singularOrPlural(waiting, 'runs', 'run')} a newer version${isImpactStated ? '' : impact}.`,
-    outdated.length === 0
-      ? ''
-      : `${namesOf(outdated)} still ${singularOrPlural(outdated, 'runs', 'run')} ${oldVersion}.`,
-    undecided.length === 0 ? '' : `${namesWithBe(undecided)} blocked.`,
-    restarting.length === 0 ? '' : `The daemon is down on ${namesOf(restarting)}.`,
-    isDatabaseFailing(snapshot, nowMs) ? 'The cluster database does not respond.' : '',
-  );
-}
-
 const listIn = (problem: Described, list: string): string =>
   nameList(namesIn(problem, list), { total: countOf(problem, list) });
 
@@ -235,7 +209,8 @@ export const blocked: ProblemKind = {
     if (upgrade === undefined || upgrade.phase === 'starting') return 'The upgraded members are starting.';
     return upgrade.phase === 'waiting'
       ? describeProgress(situation, false)
-      : `${describeVersions(situation)} The upgrade began ${formatDuration(nowMs - upgrade.since.atMs)} ago.`;
+      : describeLeftBehind(situation) ||
+          `${describeVersions(situation)} The upgrade began ${formatDuration(nowMs - upgrade.since.atMs)} ago.`;
   },
   nextStep(problem) {
     if (isStalled(problem) && countOf(problem, 'outdated') > 0)
@@ -251,7 +226,7 @@ export const mixedVersions: ProblemKind = {
     const { snapshot, nowMs } = situation;
     const { upgrade } = snapshot;
     if (upgrade?.phase !== 'working' || isOverdue(upgrade, nowMs) || !isListReadable(situation)) return [];
-    if (leftOf(situation).length === 0) return [];
+    if (leftOf(situation).length === 0 || leftBehind(snapshot).length > 0) return [];
     // Incus can list the higher version as Blocked, because it counts API extensions.
     const params = listParams('outdated', namesOfAll(leftOf(situation)));
     return [{ subject: CLUSTER, level: 'notice', since: upgrade.since, params }];
