@@ -125,6 +125,7 @@ test('behind a gateway, an upgrade of Incus is not assumed to work', async () =>
   const setup = { ...INCUS, runsOn: undefined, gateway: 'port' } as const;
   expect(await chatOf([heldBack(210)], setup, { isChecked: false })).toMatchObject([
     { title: 'lab: the cluster is being upgraded' },
+    { title: 'lab: the state of backup, ci-runner and 5 others is unknown' },
     { title: 'lab: the upgrade waits for node-1' },
     { title: expect.stringContaining('on all members') },
   ]);

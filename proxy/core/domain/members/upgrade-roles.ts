@@ -23,9 +23,8 @@ export const isBeingReplaced = ({ upgrade, probe }: Member, nowMs: number): bool
 export const isAwayForUpgrade = (member: Member, { upgrade }: ClusterSnapshot, nowMs: number): boolean =>
   member.upgrade === 'waiting' || (upgrade?.phase === 'waiting' && isBeingReplaced(member, nowMs));
 
-/** LXD does not wait for an evacuated member (`selectNodesVersions` in lxd/db/cluster/query.go). */
-export const isSkipped = ({ status }: Member, { cluster }: ClusterSnapshot): boolean =>
-  status === 'Evacuated' && cluster.product !== 'incus';
+/** No member waits for an evacuated one (`selectNodesVersions` in lxd/db/cluster/query.go, and the same in Incus). */
+export const isSkipped = ({ status }: Member): boolean => status === 'Evacuated';
 
 /** Without a route, only the member list shows a failure. */
 export const isResponsive = ({ probe, status }: Member): boolean =>
@@ -33,13 +32,13 @@ export const isResponsive = ({ probe, status }: Member): boolean =>
 
 /** Returns the members that the upgrade needs, and that neither respond nor wait for it. */
 export const missingMembers = (snapshot: ClusterSnapshot): Member[] =>
-  snapshot.members.filter(
-    (each) => !isResponsive(each) && each.upgrade !== 'waiting' && !isSkipped(each, snapshot),
-  );
+  snapshot.members.filter((each) => !isResponsive(each) && each.upgrade !== 'waiting' && !isSkipped(each));
 
 /** Returns the evacuated members without which the others have finished an upgrade that had blocked them. */
 export function leftBehind(snapshot: ClusterSnapshot): Member[] {
-  const { upgrade } = snapshot;
+  const { upgrade, cluster } = snapshot;
+  // On Incus, Blocked members usually keep working beside the newer ones.
+  if (cluster.product === 'incus') return [];
   if (upgrade === undefined || upgrade.phase === 'waiting' || upgrade.blockedAtMs === null) return [];
-  return membersToUpgrade(snapshot).filter((each) => isSkipped(each, snapshot));
+  return membersToUpgrade(snapshot).filter(isSkipped);
 }

@@ -126,10 +126,10 @@ function evidenceOf(before: Upgrade | undefined, observed: UpgradeObservation): 
   const isUnseen = hasUnseenVersion(observed);
   const [serving] = servingNewer(observed);
   const newest = isUnseen ? undefined : (newestOf(before, observed) ?? serving?.probe.version ?? undefined);
+  const wasLxdBlocked = isLxd && before !== undefined && before.blockedAtMs !== null;
   // A member that is listed as older shows that the next upgrade has begun.
   const wasMigrated =
-    before !== undefined &&
-    before.blockedAtMs !== null &&
+    wasLxdBlocked &&
     members.some((each) => NEWER.test(each.message) && previous(each)?.upgrade === 'upgraded') &&
     !members.some(({ message }) => OLDER.test(message));
   const isMigrated = serving !== undefined || wasMigrated;
@@ -139,7 +139,7 @@ function evidenceOf(before: Upgrade | undefined, observed: UpgradeObservation): 
   const isListOutdated = isLxd && renewed.length > 0 && renewedAtMs >= (parts.members.observedAtMs ?? 0);
   // The last daemon can be replaced between two probes, so an older response proves nothing.
   const isOldSeenSince = members
-    .filter((each) => before === undefined || before.blockedAtMs === null || !isSkipped(each, snapshot))
+    .filter((each) => !(wasLxdBlocked && isSkipped(each)))
     .some(
       (each) => (currentVersion(each) ?? newest) !== newest && (each.probe.observedAtMs ?? 0) > renewedAtMs,
     );
@@ -221,8 +221,7 @@ function roleOf(member: Member, evidence: Evidence, isAnyWaiting: boolean): Upgr
   const isRenewed = renewed.includes(member) && !(isLxd && isListedMixed);
   if (isRenewed || (isMigrated && NEWER.test(member.message))) return 'upgraded';
   // Without a route, only the mismatch that remains shows that a member was left behind.
-  if (hasNoRoute(member.probe) && isSkipped(member, evidence.snapshot))
-    return isMigrated ? 'outdated' : undefined;
+  if (isLxd && hasNoRoute(member.probe) && isSkipped(member)) return isMigrated ? 'outdated' : undefined;
   if (isOutdated(member, evidence) || (isAnyWaiting && isListedMixed && isUntouched(member, evidence)))
     return isRestarting(member) ? 'restarting' : 'outdated';
   return previous(member)?.upgrade === 'upgraded' ? 'upgraded' : undefined;

@@ -35,7 +35,7 @@ export function describeProgress(situation: Situation, isImpactStated: boolean):
   } = Object.groupBy(membersToUpgrade(snapshot), (each) => {
     if (isResponsive(each)) return 'outdated';
     if (isAwayForUpgrade(each, snapshot, nowMs)) return 'restarting';
-    return isSkipped(each, snapshot) ? 'skipped' : 'down';
+    return isSkipped(each) ? 'skipped' : 'down';
   });
   const [version, other] = new Set(outdated.map(({ probe }) => probe.version));
   const oldVersion = version && other === undefined ? `${product} ${version}` : 'the older version';
@@ -97,7 +97,7 @@ export function orderAdvice({ snapshot, nowMs }: Situation): string | null {
   const down = missingMembers(snapshot).filter((each) => !isAwayForUpgrade(each, snapshot, nowMs));
   if (down.length > 0) return `${bringBack(down)} Do not upgrade another member until then.`;
   const { skipped = [], awaited = [] } = Object.groupBy(membersIn(snapshot, 'outdated'), (each) =>
-    isSkipped(each, snapshot) ? 'skipped' : 'awaited',
+    isSkipped(each) ? 'skipped' : 'awaited',
   );
   if (skipped.length === 0) return null;
   const rest = awaited.length === 0 ? '' : `, and then ${namesOf(awaited)}`;

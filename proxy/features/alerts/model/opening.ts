@@ -85,7 +85,11 @@ function decideAlone(problem: TrackedProblem, notified: Notified, moment: Moment
 }
 
 /** Decides about each problem that is not open. One that is due takes along the younger ones of the same failure. */
-function decideOpening(problems: readonly TrackedProblem[], moment: Moment): Map<string, IncidentReason> {
+function decideOpening(
+  problems: readonly TrackedProblem[],
+  unexcused: readonly TrackedProblem[],
+  moment: Moment,
+): Map<string, IncidentReason> {
   const { open = [], waiting = [] } = Object.groupBy(problems, ({ isOpen }) => (isOpen ? 'open' : 'waiting'));
   const notified = notifiedIn(open);
   const alone = waiting.map((problem) => ({ problem, reason: decideAlone(problem, notified, moment) }));
@@ -97,7 +101,7 @@ function decideOpening(problems: readonly TrackedProblem[], moment: Moment): Map
     isOutage(problem) || (problem.subject.kind === 'member' && failing.has(problem.subject.name))
       ? 'outage'
       : problem.cause;
-  const due = alone.flatMap(({ problem, reason }) => (isActedOn(reason) ? problem : []));
+  const due = [...unexcused, ...alone.flatMap(({ problem, reason }) => (isActedOn(reason) ? problem : []))];
   const dueFailures = new Set(due.map(failureOf));
   // A daemon that is down is expected during an upgrade, so the upgrade's message does not shorten its delay.
   const dueBesideUpgrade = new Set(due.filter(({ key }) => key !== UPGRADE_KEY).map(failureOf));
@@ -161,13 +165,17 @@ function findConsequences(
   });
 }
 
-/** Opens the problems that are due, and adds what follows from the open ones. */
+/**
+ * Opens the problems that are due, and adds what follows from the open ones. `unexcused` are open problems that an
+ * upgrade has just ceased to explain, and that are notified now.
+ */
 export function openDue(
   problems: readonly TrackedProblem[],
+  unexcused: readonly TrackedProblem[],
   records: RecordsByKey,
   moment: Moment,
 ): { problems: TrackedProblem[]; decisions: Decision[] } {
-  const reasons = decideOpening(problems, moment);
+  const reasons = decideOpening(problems, unexcused, moment);
   const all = new Map(problems.map((problem) => [problem.key, problem]));
   for (const problem of problems) {
     const reason = reasons.get(problem.key);

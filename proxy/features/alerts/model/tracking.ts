@@ -115,7 +115,9 @@ export function track(
     .map((problem) => update(problem, records.get(problem.key), nowMs, orphans.has(problem.key)))
     .map((problem) => settle(clampTimes(problem, nowMs), moment));
   const current = withInheritedDelays([...updated, ...added], before);
-  const { problems: all, decisions } = openDue(current, records, moment);
+  const excused = new Set(before.flatMap(({ key, follows }) => (follows === UPGRADE_KEY ? key : [])));
+  const unexcused = current.filter((each) => excused.has(each.key) && isChanged(each));
+  const { problems: all, decisions } = openDue(current, unexcused, records, moment);
   const ending = new Set(findEnded(all, records, moment));
   const ended = [...ending].map((problem) => asEnded(problem, nowMs));
   const problems = all.filter((problem) => !ending.has(problem));
