@@ -85,10 +85,27 @@ test('a daemon that was down before the upgrade is to be brought back first', as
   expect(began?.text).toMatch(
     /node-2 still runs .* node-1 does not respond, and holds up .* Bring node-1 back first/,
   );
-  expect(standstill?.text).toMatch(/^No member serves requests\. node-1 does not respond\./);
+  expect(standstill?.text).toMatch(/^node-1 does not respond\. node-2 and node-3 wait .* serve no requests/);
   expect(standstill?.text).not.toContain('still runs');
   expect(standstill?.atS).toBeLessThanOrEqual(96 + 25);
   expect(resolved?.text).toContain('All daemons were down');
+});
+
+test('a member that fails after its upgrade does not hold up the others', async () => {
+  const chat = await chatOf([heldBack(200), ...crashes(['node-3'], 60, 180)], {}, { isChecked: false });
+  expect(chat.find(({ title }) => title.includes('waits for node-1'))?.text).toContain('Upgrade node-1, or');
+});
+
+test('an evacuated member whose daemon is down is to be upgraded next', async () => {
+  const chat = await chatOf(
+    [
+      { kind: 'evacuate', member: 'node-1', atS: 5, forS: 240, fails: null },
+      ...crashes(['node-1'], 30, 90),
+      { kind: 'upgrade', atS: 60, first: 'node-3', downS: 6, pauseS: 40 },
+    ],
+    { runsOn: undefined },
+  );
+  expect(chat[0]?.text).toContain('Upgrade node-1 next, and then node-2');
 });
 
 test('no message advises an upgrade while quorum is lost', async () => {

@@ -136,7 +136,13 @@ function evidenceOf(before: Upgrade | undefined, observed: UpgradeObservation): 
   const renewed = newest === undefined ? [] : members.filter((each) => currentVersion(each) === newest);
   const renewedAtMs = Math.min(...renewed.map(({ probe }) => probe.since.atMs));
   const isListed = (status: string): boolean => members.some((each) => each.status === status);
-  const isListOutdated = isLxd && renewed.length > 0 && renewedAtMs >= (parts.members.observedAtMs ?? 0);
+  // A list that was read before the migration can arrive after it.
+  const isListContradicted =
+    wasLxdBlocked &&
+    before.phase === 'starting' &&
+    members.every((each) => !OLDER.test(each.message) || renewed.includes(each));
+  const isListOutdated =
+    isLxd && renewed.length > 0 && (renewedAtMs >= (parts.members.observedAtMs ?? 0) || isListContradicted);
   // The last daemon can be replaced between two probes, so an older response proves nothing.
   const isOldSeenSince = members
     .filter((each) => !(wasLxdBlocked && isSkipped(each)))

@@ -2,6 +2,7 @@
 
 import type { Member } from '../../wire/snapshot.ts';
 import { isDatabaseFailing } from '../database/reachability.ts';
+import { isHostSilent } from '../disruptions/outage.ts';
 import {
   isAwayForUpgrade,
   isResponsive,
@@ -64,12 +65,16 @@ export const describeLeftBehind = ({ snapshot }: Situation): string =>
 export function describeStandstill({ snapshot }: Situation): string | null {
   const [waiting, missing] = [membersIn(snapshot, 'waiting'), missingMembers(snapshot)];
   if (waiting.length === 0) return null;
+  if (missing.length === 0)
+    return sentenceAbout(waiting, 'has', 'have', 'not responded since restarting for the upgrade');
   return paragraph(
-    'No member serves requests.',
     sentenceAbout(missing, 'does', 'do', 'not respond'),
-    missing.length > 0
-      ? sentenceAbout(waiting, 'waits', 'wait', 'for the upgrade')
-      : sentenceAbout(waiting, 'has', 'have', 'not responded since restarting for the upgrade'),
+    sentenceAbout(
+      waiting,
+      'waits for the upgrade, and serves',
+      'wait for the upgrade, and serve',
+      'no requests',
+    ),
   );
 }
 
@@ -77,10 +82,10 @@ export function describeStandstill({ snapshot }: Situation): string | null {
 const bringBack = (members: readonly Member[]): string =>
   `Bring ${namesOf(members)} back first, with the newer version.`;
 
-/** Returns null unless members wait for an upgrade. */
+/** Returns null unless members wait for an upgrade. A silent host gets the usual advice, because it may only be cut off. */
 export function standstillAdvice({ snapshot }: Situation): string | null {
-  if (membersIn(snapshot, 'waiting').length === 0) return null;
   const missing = missingMembers(snapshot);
+  if (membersIn(snapshot, 'waiting').length === 0 || missing.some(isHostSilent)) return null;
   return missing.length > 0
     ? bringBack(missing)
     : "Check the daemons' logs. One may be migrating the database, or still have the older version.";
@@ -94,9 +99,13 @@ export function orderAdvice({ snapshot, nowMs }: Situation): string | null {
       ? null
       : `Upgrade ${namesOf(behind)}, or check the daemon's log if that was done.`;
   }
-  const down = missingMembers(snapshot).filter((each) => !isAwayForUpgrade(each, snapshot, nowMs));
+  const left = membersToUpgrade(snapshot).filter((each) => !isAwayForUpgrade(each, snapshot, nowMs));
+  // A member that failed after its upgrade holds up nothing. One that has never responded may.
+  const down = missingMembers(snapshot).filter(
+    (each) => left.includes(each) || (each.upgrade === undefined && each.probe.version === null),
+  );
   if (down.length > 0) return `${bringBack(down)} Do not upgrade another member until then.`;
-  const { skipped = [], awaited = [] } = Object.groupBy(membersIn(snapshot, 'outdated'), (each) =>
+  const { skipped = [], awaited = [] } = Object.groupBy(left, (each) =>
     isSkipped(each) ? 'skipped' : 'awaited',
   );
   if (skipped.length === 0) return null;
