@@ -97,6 +97,18 @@ test('does not report a few seconds without a route to a member that waits for t
   expect(titles).toEqual((await play([upgrade(60)])).titles);
 });
 
+test("does not count the time without Rollcall's network as the downtime of a reboot", async () => {
+  const { titles } = await play(
+    [
+      { kind: 'restart-rollcall', clean: true, atS: 10, forS: 30 },
+      { kind: 'lose-network', atS: 15, forS: 150 },
+      { ...reboot(20), atS: 110 },
+    ],
+    { runsOn: undefined },
+  );
+  expect(titles.at(-1)).toContain('the cluster is reachable again');
+});
+
 test('leads with a failed host, not with one that shuts down', async () => {
   const { titles } = await play(
     [

@@ -10,7 +10,7 @@ import { diagnoseUnreachable } from '../members/unreachable.ts';
 import { isOutweighed } from '../problems/kinds/ceph-health.ts';
 import { DATABASE_KEY, isMemberOutage } from '../problems/record.ts';
 import type { Situation } from '../problems/situation.ts';
-import { explainsClusterOutage } from './hosts.ts';
+import { isPartOfFoundOutage } from './hosts.ts';
 import {
   groupOfProblem,
   groupOfUnseen,
@@ -90,7 +90,13 @@ const isSeenReboot = (problem: AccountProblem, all: readonly AccountProblem[]): 
   problem.causedBy !== DATABASE_KEY &&
   all.some(
     (each) =>
-      each.key === problem.causedBy && each.code !== 'cluster-down' && !explainsClusterOutage(problem, each),
+      each.key === problem.causedBy &&
+      each.code !== 'cluster-down' &&
+      !isPartOfFoundOutage(
+        problem,
+        each,
+        all.filter(({ code }) => code === 'rebooted'),
+      ),
   );
 
 /** The database can fail a moment before the probes show the members that caused it. */

@@ -36,6 +36,13 @@ export const explainsClusterOutage = (
   isClusterOutage(found) &&
   revealsStartOf({ ...past, startedAtMs: past.startedAfterMs ?? past.startedAtMs }, found);
 
+/** Unless one of the `reboots` preceded Rollcall's start, it may have been only Rollcall's network that was down. */
+export const isPartOfFoundOutage = (
+  reboot: Span,
+  found: Parameters<typeof explainsClusterOutage>[1],
+  reboots: readonly Span[],
+): boolean => explainsClusterOutage(reboot, found) && reboots.some((each) => revealsStartOf(each, found));
+
 /** A host has failed only if it fell silent without stopping its instances, or took Rollcall down uncleanly. */
 export function hostEventOf(problem: AccountProblem, account: Account): 'rebooted' | 'shut down' | 'failed' {
   // A problem that has recurred describes only its last outage, which the instances may have survived.

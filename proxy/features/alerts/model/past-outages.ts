@@ -1,6 +1,6 @@
 /** Reports the outages that were over when they were recorded, such as a fast reboot, in one notification. */
 
-import { explainsClusterOutage } from '../../../core/domain/account/hosts.ts';
+import { explainsClusterOutage, isPartOfFoundOutage } from '../../../core/domain/account/hosts.ts';
 import { isClusterOutage, worstSeverity } from '../../../core/domain/account/seriousness.ts';
 import { beganWithDatabase } from '../../../core/domain/database/cut-off.ts';
 import { isFault } from '../../../core/domain/problems/interval.ts';
@@ -66,10 +66,14 @@ export function findPastOutages(
     records.some(
       (each) => each.key === memberDownKey(subject.member) && !each.since.witnessed && isOpenProblem(each),
     );
+  const reboots = records.flatMap(({ code, since, end }) =>
+    code === 'rebooted' ? spanBetween(since, end) : [],
+  );
   // An outage of the cluster that Rollcall found at its start names no host, so the reboots join its incident.
   const isExplainedBy = ({ since, end }: ProblemRecord, { key }: ProblemRecord): boolean =>
     problems.some(
-      (each) => each.key === key && each.isOpen && explainsClusterOutage(spanBetween(since, end), each),
+      (each) =>
+        each.key === key && each.isOpen && isPartOfFoundOutage(spanBetween(since, end), each, reboots),
     );
   const due = added
     .flatMap((record) => {
