@@ -112,7 +112,13 @@ function memberOutages(frames: readonly Frame[], name: string, setup: Setup): Ou
     ({ truth }) => truth.members.some((m) => m.name === name && !isHealthy(m)),
     ({ truth }) => truth.members.some((m) => m.name === name && !isInService(m) && !mayBeDown(m)),
   );
+  // A member can be down for maintenance first, and return to find that it was left behind.
+  const isLeftBehind = ({ unplanned }: Part): boolean =>
+    during(frames, unplanned)
+      .slice(0, 1)
+      .some((frame) => memberIn(frame, name)?.upgrade === 'left-behind');
   const isUpgrade = (part: Part): boolean =>
+    isLeftBehind(part) ||
     Boolean(
       during(frames, part)
         .map((frame) => memberIn(frame, name))

@@ -4,6 +4,7 @@ import type { Account, AccountProblem, NextStep } from '../../wire/account.ts';
 import { isLimitedToProjects } from '../access/grant.ts';
 import { isVoter } from '../database/roles.ts';
 import { adviceFor, isHostUp } from '../members/unreachable.ts';
+import { membersToUpgrade } from '../members/upgrade-roles.ts';
 import { instanceRefOf, textParam } from '../problems/kind.ts';
 import { nameList } from '../problems/phrases.ts';
 import { isMemberOutage } from '../problems/record.ts';
@@ -127,9 +128,10 @@ function toInvestigate({ ended, instances }: Account): readonly AccountProblem[]
 function upgradeAdvice({ code, host, subject }: AccountProblem, situation: Situation): string | null {
   if (code === 'unreachable') return standstillAdvice(situation);
   if (code === 'blocked') return orderAdvice(situation);
-  const isOutdated = situation.memberNamed(subject.member)?.upgrade === 'restarting';
-  return host === 'daemon-down' && isOutdated && situation.snapshot.upgrade?.phase === 'waiting'
-    ? `Start the daemon on ${subject.member} with the newer version. A reboot would stop its instances.`
+  const { snapshot } = situation;
+  const isOutdated = membersToUpgrade(snapshot).some(({ server_name }) => server_name === subject.member);
+  return host?.startsWith('daemon-down') && isOutdated && snapshot.upgrade?.phase === 'waiting'
+    ? `Start the daemon on ${subject.member} with the newer version.`
     : null;
 }
 
