@@ -131,6 +131,17 @@ export const IncidentFacts = z.object({
 });
 export type IncidentFacts = z.infer<typeof IncidentFacts>;
 
+/**
+ * The times at which the dashboard shows the cluster before an incident, at its worst and after its recovery. Each is
+ * null if the history has no such moment, or does not have it yet.
+ */
+export const IncidentMoments = z.object({
+  beforeAtMs: z.nullable(z.number()),
+  duringAtMs: z.nullable(z.number()),
+  afterAtMs: z.nullable(z.number()),
+});
+export type IncidentMoments = z.infer<typeof IncidentMoments>;
+
 export const ReviewResponse = z.object({
   fromMs: z.number(),
   toMs: z.number(),
@@ -144,6 +155,9 @@ export const ReviewResponse = z.object({
   /** The cluster first, then each member with what it hosts, longest downtime first. */
   lanes: z.array(ReviewLane),
   facts: z.exactOptional(IncidentFacts),
+  moments: z.exactOptional(IncidentMoments),
+  /** Up to five changes to an incident's subjects from the hour before it, oldest first. */
+  earlierChanges: z.exactOptional(z.array(ReviewLogEntry)),
   log: z.exactOptional(z.array(ReviewLogEntry)),
   /** Oldest first. */
   transitions: z.array(ProblemTransition),

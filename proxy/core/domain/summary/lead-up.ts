@@ -1,0 +1,37 @@
+/** What the review of an incident looks back on: its subjects, and the time before it. */
+
+import type { Incident, IncidentSummary, ProblemSubject } from '../../wire/incident.ts';
+import type { LeadUpRange } from '../../wire/lead-up.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../time.ts';
+
+const MIN_LEAD_MS = 10 * MINUTE_MS;
+
+/** An instance stays the same subject when it moves. A local pool or a network is one subject on each member. */
+export const subjectKey = ({ kind, name, project = 'default', member }: ProblemSubject): string =>
+  JSON.stringify([kind, project, name, kind === 'pool' || kind === 'network' ? member : null]);
+
+/**
+ * Returns what the incident is about, in the order of its problems. What another problem took down is only impact, and
+ * the cluster is the subject only if nothing more specific is known.
+ */
+export function subjectsOf({ problems }: Pick<Incident, 'problems'>): ProblemSubject[] {
+  const specific = problems.filter(({ subject }) => subject.kind !== 'cluster');
+  const keys = new Set(specific.map(({ key }) => key));
+  const causes = specific.filter(({ causedBy }) => causedBy === undefined || !keys.has(causedBy));
+  const leading = causes.length > 0 ? causes : problems;
+  return [...new Map(leading.map(({ subject }) => [subjectKey(subject), subject])).values()];
+}
+
+/** Returns the time axis that an incident's lanes and charts share. It never extends into the future. */
+export function leadUpBounds(
+  { startedAtMs, startedAfterMs, endedAtMs }: IncidentSummary,
+  range: LeadUpRange,
+  nowMs: number,
+): { fromMs: number; toMs: number } {
+  const [startMs, endMs] = [startedAfterMs ?? startedAtMs, Math.max(endedAtMs ?? nowMs, startedAtMs + 1)];
+  // Whole steps keep the start of an open incident's axis in place.
+  const fitMs = Math.min(HOUR_MS, Math.ceil((2 * (endMs - startMs)) / MIN_LEAD_MS) * MIN_LEAD_MS);
+  const fromMs = startMs - { fit: fitMs, hour: HOUR_MS, day: DAY_MS }[range];
+  const tailMs = Math.round((endMs - fromMs) / 10);
+  return { fromMs, toMs: Math.max(endMs, Math.min(endMs + tailMs, nowMs)) };
+}

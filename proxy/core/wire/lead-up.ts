@@ -1,0 +1,47 @@
+/** Schemas for what preceded an incident. Names and texts can come from the cluster. */
+
+import * as z from 'zod/mini';
+import { ListedIncident, ProblemSubject } from './incident.ts';
+
+/** How far the charts reach back from the incident's start. `fit` keeps its bars readable. */
+export const LeadUpRange = z.enum(['fit', 'hour', 'day']);
+export type LeadUpRange = z.infer<typeof LeadUpRange>;
+
+/** Value `i` covers the interval that starts at `fromMs + i * stepMs`. Gaps are null. */
+export const LeadUpLine = z.object({
+  subject: ProblemSubject,
+  fromMs: z.number(),
+  stepMs: z.number(),
+  values: z.array(z.nullable(z.number())),
+  /** The first and the last value of the range that were measured before the incident. Null if none was. */
+  before: z.nullable(z.object({ first: z.number(), last: z.number() })),
+});
+export type LeadUpLine = z.infer<typeof LeadUpLine>;
+
+/** One metric, with a line for each subject of its kind. */
+export const LeadUpChart = z.object({
+  metric: z.enum(['memory', 'load', 'latency', 'instance-cpu', 'instance-memory', 'pool']),
+  /** A `share` of 1 is the whole capacity, which a load can exceed. */
+  unit: z.enum(['share', 'number', 'ms', 'cores', 'bytes']),
+  /** For example `Memory of h3`. */
+  title: z.string(),
+  lines: z.array(LeadUpLine),
+  /** A sentence that says why there are no lines. */
+  missing: z.exactOptional(z.string()),
+});
+export type LeadUpChart = z.infer<typeof LeadUpChart>;
+
+/** Response to `GET /api/clusters/:cluster/lead-up?incident=ID&range=RANGE`. */
+export const LeadUpResponse = z.object({
+  fromMs: z.number(),
+  toMs: z.number(),
+  charts: z.array(LeadUpChart),
+});
+export type LeadUpResponse = z.infer<typeof LeadUpResponse>;
+
+/** Response to `GET /api/incidents/:id/earlier`: up to five incidents that share one of `subjects`, newest first. */
+export const EarlierIncidents = z.object({
+  subjects: z.array(ProblemSubject),
+  items: z.array(z.extend(ListedIncident, { noteCount: z.number() })),
+});
+export type EarlierIncidents = z.infer<typeof EarlierIncidents>;
