@@ -1,50 +1,9 @@
-/** Formats quantities, with a no-break space between the number and its unit. */
+/** The units of the pages. Those that reports use too are defined in the proxy. */
 
 import { formatDuration } from '~domain/text/duration.ts';
+import { SPACE, THREE_DIGITS } from '~domain/text/quantities.ts';
 
-const SPACE = '\u00a0';
-const BYTE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB', 'ZiB', 'YiB'] as const;
-const COUNTS = new Intl.NumberFormat('en');
-
-/** Values at or above this limit would round to four digits. */
-const THREE_DIGITS = 999.5;
-
-/**
- * Formats with three significant digits (`1.00`, `12.4`, `124`), so that the width is nearly constant. The
- * value must be below 999.5.
- */
-const threeDigits = (value: number): string => value.toPrecision(3);
-
-/**
- * Uses binary units and three significant digits: `12.4 GiB`, and `0.977 GiB` rather than `1000 MiB`. Small
- * values are exact: `512 B`. Negative values are shown as zero.
- */
-export function formatBytes(bytes: number): string {
-  const clamped = Math.max(0, bytes);
-  if (Math.round(clamped) < 1000) return `${Math.round(clamped)}${SPACE}B`;
-  let value = clamped;
-  let unit = 0;
-  while (value >= THREE_DIGITS && unit < BYTE_UNITS.length - 1) {
-    value /= 1024;
-    unit += 1;
-  }
-  const digits = value < THREE_DIGITS ? threeDigits(value) : COUNTS.format(Math.round(value));
-  return `${digits}${SPACE}${BYTE_UNITS[unit]}`;
-}
-
-/** Formats a number with thousands separators, such as `5,000`. */
-export const formatCount = (count: number): string => COUNTS.format(count);
-
-/**
- * Formats a fraction from 0 to 1 as a whole percentage. `0%` and `100%` are exact; values close to them
- * become `<1%` and `>99%`.
- */
-export function formatShare(share: number): string {
-  const percent = share * 100;
-  if (percent > 0 && percent < 1) return '<1%';
-  if (percent > 99 && percent < 100) return '>99%';
-  return `${Math.round(percent)}%`;
-}
+export { formatBytes, formatCount, formatCpu, formatLoad, formatShare } from '~domain/text/quantities.ts';
 
 /** Formats a frequency, such as `800 MHz` or `3.40 GHz`. */
 export const formatMegahertz = (megahertz: number): string =>
@@ -60,12 +19,3 @@ export const formatMegabits = (megabits: number): string =>
   megabits < 1000 ? `${megabits}${SPACE}Mbit/s` : `${megabits / 1000}${SPACE}Gbit/s`;
 
 export const formatUptime = (seconds: number): string => formatDuration(seconds * 1000);
-
-/** Two decimals, like the `uptime` command. */
-export const formatLoad = (load: number): string => load.toFixed(2);
-
-/** Formats a number of busy CPU cores as `top` does: 100% is one core. */
-export const formatCpu = (cores: number): string =>
-  cores < 0.0995 && cores !== 0
-    ? `${(cores * 100).toFixed(1)}%`
-    : `${COUNTS.format(Math.round(cores * 100))}%`;
