@@ -1,6 +1,6 @@
 /** What the review of an incident looks back on: its subjects, and the time before it. */
 
-import type { Incident, IncidentSummary, ProblemSubject } from '../../wire/incident.ts';
+import type { Incident, IncidentSummary, Problem, ProblemSubject } from '../../wire/incident.ts';
 import type { LeadUpRange } from '../../wire/lead-up.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../time.ts';
 
@@ -11,13 +11,25 @@ export const subjectKey = ({ kind, name, project = 'default', member }: ProblemS
   JSON.stringify([kind, project, name, kind === 'pool' || kind === 'network' ? member : null]);
 
 /**
+ * If Rollcall did not see a host fail, the problems of its instances have no cause, or one that is not in the incident.
+ */
+function wentDownWith(outage: Problem, { subject, causedBy, startedAtMs }: Problem): boolean {
+  if (subject.kind !== 'instance' || subject.member !== outage.subject.member) return false;
+  const hadEnded = outage.endedAtMs !== null && outage.endedAtMs < startedAtMs;
+  return causedBy !== undefined || (outage.startedAtMs <= startedAtMs && !hadEnded);
+}
+
+/**
  * Returns what the incident is about, in the order of its problems. What another problem took down is only impact, and
  * the cluster is the subject only if nothing more specific is known.
  */
 export function subjectsOf({ problems }: Pick<Incident, 'problems'>): ProblemSubject[] {
   const specific = problems.filter(({ subject }) => subject.kind !== 'cluster');
   const keys = new Set(specific.map(({ key }) => key));
-  const causes = specific.filter(({ causedBy }) => causedBy === undefined || !keys.has(causedBy));
+  const outages = specific.filter(({ cause }) => cause === 'member-down' || cause === 'rebooted');
+  const causes = specific
+    .filter(({ causedBy }) => causedBy === undefined || !keys.has(causedBy))
+    .filter((problem) => !outages.some((outage) => wentDownWith(outage, problem)));
   const leading = causes.length > 0 ? causes : problems;
   return [...new Map(leading.map(({ subject }) => [subjectKey(subject), subject])).values()];
 }
