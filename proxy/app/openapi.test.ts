@@ -178,6 +178,7 @@ describe('the OpenAPI document', () => {
       'post /api/alerts/silences': [201, 400, 401, 403, 413, 415, 503],
       '/api/incidents': [200, 304, 400, 401, 403, 503],
       '/api/incidents/{id}': [200, 304, 401, 403, 404, 503],
+      '/api/incidents/{id}/earlier': [200, 304, 401, 403, 404, 503],
       'post /api/incidents/{id}/acknowledge': [200, 400, 401, 403, 404, 409, 413, 415, 503],
       'post /api/alerts/test': [200, 400, 401, 403],
       'delete /api/displays/{id}': [200, 400, 401, 403, 404, 503],

@@ -29,9 +29,10 @@ export const alertsFeature: Feature = async (app, deps) => {
   peers?.onRoleChange((isActive) => void alerting.setActive(isActive));
   const { incidents, isActive } = alerting;
   const derive = createImpactDerivation({ ...deps, incidents });
-  const impactsOf = createImpactReader({ ...deps, derive, parse: createRecordParser(deps.log) });
+  const parse = createRecordParser(deps.log);
+  const impactsOf = createImpactReader({ ...deps, derive, parse });
   registerAlerts(app, { ...deps, alerting, channels });
-  registerIncidents(app, { ...deps, alerting, channels, incidents, derive, impactsOf });
+  registerIncidents(app, { ...deps, alerting, channels, incidents, derive, impactsOf, parse });
   gauges.push(...channelGauges(alerting, channels));
   const stopped = new AbortController();
   return {

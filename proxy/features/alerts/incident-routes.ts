@@ -24,6 +24,8 @@ import {
   LastIncident,
   Severity,
 } from '../../core/wire/incident.ts';
+import { EarlierIncidents } from '../../core/wire/lead-up.ts';
+import { type EarlierSources, readEarlierIncidents } from './earlier-incidents.ts';
 import type { DeriveImpact } from './impact/derive.ts';
 import { type ImpactSources, listWithImpact, searchIncidents } from './impact/search.ts';
 import type { IncidentsQuery } from './incident-queries.ts';
@@ -47,7 +49,7 @@ const BODY_LIMIT = 4096;
 
 export function registerIncidents(
   app: FastifyInstance,
-  deps: AlertRoutesDeps & ImpactSources & { derive: DeriveImpact },
+  deps: AlertRoutesDeps & ImpactSources & EarlierSources & { derive: DeriveImpact },
 ): void {
   const { alerting, channels, clusters, audit, incidents } = deps;
 
@@ -144,6 +146,28 @@ export function registerIncidents(
       if (!found.ok) return reply.code(503).send(historyUnavailable(found.error));
       if (found.value === null) return reply.code(404).send(UNKNOWN_INCIDENT);
       return sendWithEtag(request, reply, jsonBody(await withAccount(found.value)));
+    },
+  );
+
+  app.get(
+    '/api/incidents/:id/earlier',
+    {
+      config: { access: 'viewer' },
+      schema: {
+        tags: ['alerts'],
+        summary: 'List up to five earlier incidents with the same subject, newest first',
+        description:
+          '`subjects` is what the incident is about, without the instances that it took down. Each item is from the same cluster and shares at least one subject. `noteCount` is the number of notes that overlap it.',
+        response: { 200: EarlierIncidents, 304: z.null(), 404: ApiError, 503: ApiError },
+      },
+    },
+    async (request, reply) => {
+      const found = await readVisible(Params.parse(request.params).id, viewerOf(request));
+      if (!found.ok) return reply.code(503).send(historyUnavailable(found.error));
+      if (found.value === null) return reply.code(404).send(UNKNOWN_INCIDENT);
+      const earlier = await readEarlierIncidents(deps, found.value, request.signal);
+      if (!earlier.ok) return reply.code(503).send(historyUnavailable(earlier.error));
+      return sendWithEtag(request, reply, jsonBody(earlier.value));
     },
   );
 

@@ -10,6 +10,7 @@ import type { PastIncident } from '../../core/history/stored/incident-records.ts
 import { ok } from '../../core/util/result.ts';
 import { AlertsResponse } from '../../core/wire/alerts.ts';
 import { IncidentResponse, IncidentsResponse } from '../../core/wire/incident.ts';
+import { EarlierIncidents } from '../../core/wire/lead-up.ts';
 import { testChannel } from '../../testing/alert-channel.ts';
 import { AlertingHarness, STORE_DOWN } from '../../testing/alerting-harness.ts';
 import { makeApp } from '../../testing/app.ts';
@@ -86,7 +87,11 @@ async function start(pastCount = 4) {
         },
       };
     },
-    store: { ...test.store, addAudit: async ({ kind }) => ok(void audited.push(kind)) },
+    store: {
+      ...test.store,
+      notes: history.store.notes,
+      addAudit: async ({ kind }) => ok(void audited.push(kind)),
+    },
     config: { alerts: { ...DEFAULT_ALERTS, channels: CHANNELS } },
     access: { ...createOpenAuthenticator(), viewerOf: () => viewer },
     now: () => test.cluster.nowMs,
@@ -98,7 +103,7 @@ async function start(pastCount = 4) {
     IncidentsResponse.parse((await app.inject(`/api/incidents?${query}`)).json());
   const ids = async (query = '') => (await list(query)).items.map(({ id }) => (id === openId ? 'open' : id));
   const actAs = (overrides: Partial<Viewer>): void => void (viewer = { ...viewer, ...overrides });
-  return { app, store: test.store, openId, audited, write, list, ids, actAs };
+  return { app, store: test.store, addNote: history.store.addNote, openId, audited, write, list, ids, actAs };
 }
 
 describe('GET /api/incidents', () => {
@@ -160,6 +165,64 @@ it('returns the latest end of an incident, even if another one started later', a
   expect(await last()).toEqual({ endedAtMs: pastIncident(0).endedAtMs });
   await store.putRecords(incidentRecords({ ...pastIncident(8), endedAtMs: NOW_MS }), NOW_MS);
   expect(await last()).toEqual({ endedAtMs: NOW_MS });
+});
+
+function outageOf(name: string, index: number): PastIncident {
+  const incident = pastIncident(index);
+  const subject = { kind: 'member', name, member: name } as const;
+  const fields = { key: `member-down/${name}`, cause: 'member-down', subject };
+  return { ...incident, problems: incident.problems.map((each) => ({ ...each, ...fields })) };
+}
+
+async function startWith(incidents: PastIncident[], pastCount = 0) {
+  const started = await start(pastCount);
+  await started.store.putRecords(incidents.flatMap(incidentRecords), NOW_MS);
+  const read = (id: string) => started.app.inject(`/api/incidents/${id}/earlier`);
+  const earlier = async (id: string) => EarlierIncidents.parse((await read(id)).json()).items;
+  return { ...started, read, earlier };
+}
+
+describe('GET /api/incidents/:id/earlier', () => {
+  it('omits later incidents, other clusters and similar names', async () => {
+    const { earlier } = await startWith([
+      ...[0, 2, 3, 6].map((index) => outageOf('h1', index)),
+      outageOf('h10', 4),
+    ]);
+    expect(await earlier('past-2')).toMatchObject([{ id: 'past-6' }]);
+    expect(await earlier('past-4')).toEqual([]);
+  });
+
+  it('finds the latest five among many others, also for an open incident', async () => {
+    const indexes = [0, 198, 200, 202, 410, 412];
+    const { earlier, openId } = await startWith(
+      indexes.map((index) => outageOf('node-4', index)),
+      420,
+    );
+    expect(await earlier(openId)).toMatchObject(
+      indexes.slice(0, 5).map((index) => ({ id: `past-${index}` })),
+    );
+  });
+
+  it('counts the notes from the start of an incident to its end', async () => {
+    const { earlier, addNote } = await startWith([0, 2, 4].map((index) => outageOf('h1', index)));
+    const { startedAtMs, endedAtMs } = pastIncident(2);
+    const note = { toMs: null, text: 'Fan', author: null, createdAtMs: NOW_MS, editedAtMs: NOW_MS };
+    for (const fromMs of [startedAtMs, endedAtMs ?? 0]) await addNote('prod', { ...note, fromMs });
+    expect(await earlier('past-0')).toMatchObject([{ noteCount: 2 }, { noteCount: 0 }]);
+  });
+
+  it('treats the incident of a hidden cluster as unknown', async () => {
+    const { read, actAs } = await startWith([], 2);
+    actAs({ role: 'viewer', clusters: ['lab'] });
+    const responses = await Promise.all(['past-1', 'past-0', 'none', '%00'].map(read));
+    expect(responses.map(({ statusCode }) => statusCode)).toEqual([200, 404, 404, 404]);
+  });
+
+  it('fails instead of finding none while the store is unavailable', async () => {
+    const { read, store, openId } = await startWith([]);
+    store.fail(STORE_DOWN);
+    expect((await read(openId)).statusCode).toBe(503);
+  });
 });
 
 describe('acknowledging', () => {

@@ -1,0 +1,110 @@
+import { queryOptions, useQuery } from '@tanstack/react-query';
+import { Link } from 'react-router';
+import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { nameList } from '~domain/problems/phrases.ts';
+import { formatSpan } from '~domain/summary/incident-span.ts';
+import { subjectKey, subjectsOf } from '~domain/summary/lead-up.ts';
+import { SECOND_MS } from '~domain/time.ts';
+import type { Incident, ProblemSubject } from '~wire/incident.ts';
+import type { EarlierIncidents as EarlierResponse } from '~wire/lead-up.ts';
+import { get } from '../../../core/api/client.ts';
+import { INCIDENTS_KEY } from '../../../core/api/queries.ts';
+import { withBasePath } from '../../../core/url/base-path.ts';
+import { useZone } from '../../../core/url/display.tsx';
+import { withParam } from '../../../core/url/param.ts';
+import { usePaths } from '../../../core/url/paths.ts';
+import { keepUnits } from '../../../lib/text/keep-units.ts';
+import { formatClock, formatDay, formatFull } from '../../../lib/time/instant.ts';
+import { Panel } from '../../../ui/Panel.tsx';
+import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { INCIDENT_FILTER, NO_FILTER } from '../url/incident-filter.ts';
+
+const RETRY_MS = 15 * SECOND_MS;
+
+/** An open incident can gain subjects. Each visit reads the list again, because notes can have been added. */
+const earlierQuery = (incident: Incident) =>
+  queryOptions({
+    queryKey: [...INCIDENTS_KEY, 'earlier', incident.id, subjectsOf(incident).map(subjectKey)],
+    queryFn: ({ signal }) =>
+      get<EarlierResponse>(withBasePath(`/api/incidents/${encodeURIComponent(incident.id)}/earlier`), signal),
+    staleTime: 0,
+    refetchInterval: ({ state }) => state.status === 'error' && RETRY_MS,
+  });
+
+function labelOf(subject: ProblemSubject): string {
+  const { kind, name, member } = subject;
+  if (name === null) return 'the cluster';
+  const qualified = qualifiedName({ ...subject, name });
+  if (kind === 'member' || kind === 'instance') return qualified;
+  return `${kind} ${qualified}${member === null ? '' : ` on ${member}`}`;
+}
+
+/** The list of incidents can search for only one member or instance. */
+function searchFor([subject, ...others]: readonly ProblemSubject[]): string | null {
+  const isSearchable = subject?.kind === 'member' || subject?.kind === 'instance';
+  return isSearchable && others.length === 0 ? labelOf(subject) : null;
+}
+
+/** Renders nothing without earlier incidents. A failure is shown, because it would otherwise read as none. */
+export function EarlierIncidents({ incident }: { incident: Incident }) {
+  const [paths, zone] = [usePaths(), useZone()];
+  const { data, errorUpdateCount } = useQuery(earlierQuery(incident));
+  if (data === undefined && errorUpdateCount > 0)
+    return (
+      <Panel title="Earlier incidents">
+        <p className="px-5 py-3 text-soft">The incidents could not be loaded. Retrying automatically.</p>
+      </Panel>
+    );
+  if (data === undefined || data.items.length === 0) return null;
+  const { subjects, items } = data;
+  const filter = { ...NO_FILTER, cluster: incident.cluster, q: searchFor(subjects) };
+  const all = (
+    <Link
+      to={`${paths.incidents}?${withParam('', INCIDENT_FILTER, filter)}`}
+      aria-label="All incidents"
+      className="ml-auto text-accent hover:underline print:hidden"
+    >
+      All
+    </Link>
+  );
+  return (
+    <Panel
+      title={`Earlier incidents of ${nameList(subjects.map(labelOf))}`}
+      tools={all}
+      className="wrap-anywhere"
+    >
+      <ol className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-4 px-5 py-2 md:gap-x-9">
+        {items.map((item) => {
+          const { id, startedAtMs, row, pastTitle, title, noteCount } = item;
+          // Unlike the cause, the past title includes the length.
+          const details = [
+            ...(row?.cause || pastTitle === undefined ? [formatSpan(item)] : []),
+            ...(noteCount > 0 ? [`${noteCount} ${noteCount === 1 ? 'note' : 'notes'}`] : []),
+          ];
+          return (
+            <li key={id} className="col-span-full grid grid-cols-subgrid">
+              <Link
+                to={paths.incident(id)}
+                className="group col-span-full grid grid-cols-subgrid py-1.25 leading-6"
+              >
+                <time
+                  dateTime={new Date(startedAtMs).toISOString()}
+                  title={formatFull(startedAtMs, zone)}
+                  className="whitespace-nowrap text-accent group-hover:underline"
+                >
+                  {formatDay(startedAtMs, zone, incident.startedAtMs) ?? formatClock(startedAtMs, zone)}
+                </time>{' '}
+                <span>
+                  <UntrustedText text={row?.cause ?? pastTitle ?? title} />
+                  <span className="text-faint">
+                    {details.map((text) => ` · ${keepUnits(text)}`).join('')}
+                  </span>
+                </span>
+              </Link>
+            </li>
+          );
+        })}
+      </ol>
+    </Panel>
+  );
+}
