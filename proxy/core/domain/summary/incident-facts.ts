@@ -1,7 +1,11 @@
 /** The lines about an incident that the browser completes with local times and ticking durations. */
 
+import type { Account } from '../../wire/account.ts';
 import type { Incident, IncidentSummary } from '../../wire/incident.ts';
-import type { IncidentFact, IncidentFacts } from '../../wire/review.ts';
+import type { IncidentFact, IncidentFacts, ReviewResponse } from '../../wire/review.ts';
+import { hasRebooted, hostEventOf, isHostOutage } from '../account/hosts.ts';
+import { lossesOf } from '../account/losses.ts';
+import { nameList } from '../problems/phrases.ts';
 import type { FormatTime } from '../problems/situation.ts';
 import { capitalize } from '../text/clause.ts';
 import { formatDuration } from '../text/duration.ts';
@@ -14,6 +18,63 @@ function describeAcknowledgment({ acknowledgment, history, startedAtMs }: Incide
       : 'Not acknowledged';
   const { by, atMs } = acknowledgment;
   return `Acknowledged${by === null ? '' : ` by ${by}`} after ${formatDuration(atMs - startedAtMs)}`;
+}
+
+/** The parameters that say why an instance was down. Of the page's parts, only the paragraph states them. */
+const REASONS = ['error', 'noAutostart'];
+
+/** Whether the review's paragraph says something that the title, the lanes and the log do not. */
+export function needsParagraph({ account, summary, instanceAccess }: ReviewResponse): boolean {
+  if (account === undefined) return false;
+  const hasGap = summary.some(({ kind }) => kind === 'blind' || kind === 'unrecorded');
+  const hasReason = [...account.open, ...account.ended].some(
+    ({ subject, params }) => subject.kind === 'instance' && REASONS.some((name) => name in params),
+  );
+  return hasGap || hasReason || instanceAccess !== 'all' || lossesOf(account).groups.length > 0;
+}
+
+/** Says what became of the hosts of a resolved incident, unless its title does. */
+function describeHosts(account: Account): string | null {
+  const outages = account.ended.filter(isHostOutage);
+  const members = new Set(outages.map(({ subject }) => subject.member));
+  if (members.size === 0) return null;
+  if (outages.every(({ params }) => params.isDaemonOnly === true))
+    return `Only the ${members.size === 1 ? 'daemon was' : 'daemons were'} down`;
+  const rebooted = outages.filter((each) => hasRebooted(each, account));
+  if (rebooted.every((each) => hostEventOf(each, account) === 'rebooted')) return null;
+  if (rebooted.length < outages.length) return `${nameList(account.rebooted)} rebooted`;
+  return `The ${members.size === 1 ? 'host' : 'hosts'} rebooted`;
+}
+
+function describeCourse({ account, facts }: ReviewResponse): (string | null)[] {
+  if (account === undefined) return [];
+  const killed = new Set(
+    account.ended.flatMap(({ subject, params }) => ('outOfMemory' in params ? (subject.name ?? []) : [])),
+  );
+  return [
+    describeHosts(account),
+    killed.size === 0 ? null : `${nameList([...killed])} ran out of memory`,
+    // Without an actor, the resolution only repeats the title.
+    facts?.resolutionHasActor === true ? facts.resolution : null,
+  ];
+}
+
+/** Returns the line below the title. It leaves out what the title, the next step or the paragraph says. */
+export function subtitleOf(incident: Incident, review: ReviewResponse | undefined): string {
+  const hasCourse = review !== undefined && incident.endedAtMs !== null && !needsParagraph(review);
+  return [...(hasCourse ? describeCourse(review) : []), describeAcknowledgment(incident)]
+    .flatMap((text) => (text === null ? [] : `${text}.`))
+    .join(' ');
+}
+
+/** Returns a phrase such as `17:20:55 to 17:58:59 CET`. `zone` follows the last time, and can be empty. */
+export function describePeriod(incident: Incident, time: FormatTime, zone = ''): string {
+  const { startedAtMs, startedAfterMs, endedAtMs, endedAfterMs, problems } = incident;
+  const last = (atMs: number): string => `${time(atMs)} ${zone}`.trimEnd();
+  const doubt = problems[0]?.witnessed === false ? ' or earlier' : '';
+  if (endedAtMs === null) return `since ${last(startedAtMs)}${doubt}`;
+  if (startedAfterMs !== undefined) return `between ${time(startedAfterMs)} and ${last(endedAtMs)}`;
+  return `${time(startedAtMs)}${doubt} to ${last(endedAtMs)}${endedAfterMs === undefined ? '' : ' or earlier'}`;
 }
 
 /** `missing` stands for a fact that the review does not have. */
