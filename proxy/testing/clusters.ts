@@ -107,6 +107,7 @@ const NO_PAST: HistoryReader = {
   trends: nothing,
   statusHistory: nothing,
   problems: nothing,
+  shownProblems: nothing,
   transitions: nothing,
   changes: nothing,
   occurrences: nothing,

@@ -67,6 +67,7 @@ export async function makeHistory(overrides: Partial<HistoryReader> = {}): Promi
     trends: (_members, atMs) =>
       told({ fromMs: atMs, stepMs: MINUTE, load: [], memory: [], fullestPool: [], runningInstances: [] }),
     problems: () => told([]),
+    shownProblems: () => told([]),
     transitions: () => told({ interruptions: [], members: [] }),
     statusHistory: (fromMs, toMs, nowMs, member) =>
       told(

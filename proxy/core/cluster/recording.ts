@@ -91,6 +91,7 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
         (await flushUpTo(toMs)).statusHistory(fromMs, toMs, ...rest),
       problems: async (fromMs, toMs, recordedByMs) =>
         (await flushUpTo(recordedByMs)).problems(fromMs, toMs, recordedByMs),
+      shownProblems: async (query) => (await flushUpTo(query.toMs)).shownProblems(query),
       transitions: async (fromMs, toMs, ...rest) =>
         (await flushUpTo(toMs)).transitions(fromMs, toMs, ...rest),
       changes: async (query) => (await flushUpTo(query.toMs)).changes(query),

@@ -17,6 +17,7 @@ import type { ProblemRecord } from '../wire/problem.ts';
 import type { Series, SeriesRange, StatusHistory } from '../wire/series.ts';
 import type { Member } from '../wire/snapshot.ts';
 import type { Trends } from '../wire/trends.ts';
+import type { ShownProblem, ShownProblemsQuery } from './read/shown-problems.ts';
 import type { Transitions } from './read/transitions.ts';
 import type { StoreFailure, SamplesQuery, SampleRow, Page, ParsedRows, ListQuery } from './store.ts';
 import type { PlacementFact } from './stored/placement.ts';
@@ -77,6 +78,8 @@ export type HistoryReader = InstanceReader & {
    * the cost does not grow with the history after that time.
    */
   problems(fromMs: number, toMs: number, recordedByMs: number): ReadResult<ProblemRecord[]>;
+  /** Returns every version of the problems in the range, including those that were recorded after it. */
+  shownProblems(query: ShownProblemsQuery): ReadResult<ShownProblem[]>;
   /** Returns the disruptions of members and the interruptions of instances, as they were recorded by `toMs`. */
   transitions(
     fromMs: number,

@@ -103,7 +103,7 @@ export type ReviewLane = z.infer<typeof ReviewLane>;
 export const ProblemTransition = z.object({
   atMs: z.number(),
   witnessed: z.boolean(),
-  /** The time for a link to the dashboard, which shows a problem only from its detection. */
+  /** The time for a link to the dashboard, which shows a start or an end only once it was recorded. */
   visibleAtMs: z.number(),
   /** `ok` for a recovery, and null for any other end. */
   level: z.nullable(z.enum(['ok', ...Severity.options])),

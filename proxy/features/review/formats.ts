@@ -16,6 +16,7 @@ import { openingParagraph } from './opening.ts';
 import type { Report } from './report-data.ts';
 import { incidentReport, summaryOf } from './report.ts';
 import { transitionsOf } from './transitions.ts';
+import { visibilityOf } from './visibility.ts';
 import type { ExportResponse } from './wire/export.ts';
 
 export type Format = 'md' | 'csv' | 'json';
@@ -105,6 +106,8 @@ export async function toReviewResponse(report: Report): Promise<ReviewResponse> 
     findings,
     rangeHistory: { statusHistory },
     madeAtMs: nowMs,
+    moments,
+    visibility = visibilityOf([]),
   } = report;
   const problems = findings.episodes.flatMap((episode) => episode.problems);
   const records = problemsWithin(statusHistory, fromMs, toMs);
@@ -122,12 +125,13 @@ export async function toReviewResponse(report: Report): Promise<ReviewResponse> 
     instances: findings.instances,
     instanceAccess: findings.instanceAccess,
     lanes,
+    ...(moments && { moments }),
     ...(incident &&
       account && {
         facts: factsOf(account, lanes, findings, nowMs),
-        log: logOf({ account, problems, records, actions }),
+        log: logOf({ account, problems, records, actions, visibility }),
       }),
-    transitions: await inTurn(() => transitionsOf(problems, records)),
+    transitions: await inTurn(() => transitionsOf(problems, visibility)),
     actions: actions.map(({ action }) => ({
       startedAtMs: action.startedAtMs,
       text: describeAction(action),

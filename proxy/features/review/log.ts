@@ -16,6 +16,7 @@ import type { ProblemRecord } from '../../core/wire/problem.ts';
 import type { ReviewLogEntry } from '../../core/wire/review.ts';
 import type { ActionEvent } from './actions.ts';
 import { transitionsOf } from './transitions.ts';
+import type { Visibility } from './visibility.ts';
 
 /** `problems` are those of the incident, and `records` all that were recorded during it. */
 type LogSources = {
@@ -23,6 +24,7 @@ type LogSources = {
   problems: readonly EpisodeProblem[];
   records: readonly ProblemRecord[];
   actions: readonly ActionEvent[];
+  visibility: Visibility;
 };
 
 const MAX_NAMES = 6;
@@ -35,7 +37,7 @@ const supersedes = (later: InstanceGroup, group: InstanceGroup): boolean =>
   isDeepStrictEqual(later.instances, group.instances);
 
 /** Names the instances that started after their member's outage, at the time when the last of them did. */
-function returnsOf(account: Account): ReviewLogEntry[] {
+function returnsOf(account: Account, visibility: Visibility): ReviewLogEntry[] {
   const groups = inState(account, 'restarted', 'moved').filter(({ problem }) => problem === undefined);
   const alike = Map.groupBy(
     groups.filter((each) => !groups.some((other) => supersedes(other, each))),
@@ -49,7 +51,7 @@ function returnsOf(account: Account): ReviewLogEntry[] {
     return {
       atMs: first.endedAtMs,
       witnessed: first.endedAfterMs === undefined,
-      visibleAtMs: first.endedAtMs,
+      visibleAtMs: visibility.ofReturn(instances, first.endedAtMs),
       level: 'ok',
       text: leading(clause),
       problems: [keyOfGroup(first)],
@@ -73,8 +75,21 @@ const isEndedBy = (problem: ProblemRecord, { atMs, action }: ActionEvent): boole
   action.startedAtMs <= endOf(problem) &&
   problem.since.atMs < atMs;
 
-export function logOf({ account, problems, records, actions }: LogSources): ReviewLogEntry[] {
-  const returns = returnsOf(account);
+/** An action's entry states its result, which includes the recoveries during it. */
+function resultVisibleAt(
+  event: ActionEvent,
+  problems: readonly ProblemRecord[],
+  { ofEnd }: Visibility,
+): number {
+  const { atMs, action } = event;
+  const ended = problems.filter(
+    (each) => isEndedBy(each, event) || (action.startedAtMs <= endOf(each) && endOf(each) <= atMs),
+  );
+  return Math.max(atMs, ...ended.flatMap((each) => ofEnd(each) ?? []));
+}
+
+export function logOf({ account, problems, records, actions, visibility }: LogSources): ReviewLogEntry[] {
+  const returns = returnsOf(account, visibility);
   const returned = new Set(returns.flatMap((each) => each.problems));
   const stated = problems
     .filter(({ code, key }) => code !== 'workload-down' || !returned.has(key))
@@ -92,14 +107,14 @@ export function logOf({ account, problems, records, actions }: LogSources): Revi
     return {
       atMs,
       witnessed: true,
-      visibleAtMs: atMs,
+      visibleAtMs: resultVisibleAt(event, problems, visibility),
       level: null,
       text: describeAction(event.action),
       problems: problems.flatMap((each) => (isEndedBy(each, event) ? each.key : [])),
       ...(message !== null && { error: message }),
     };
   });
-  return [...transitionsOf(stated, records, reboots), ...returns, ...actionEntries].toSorted(
+  return [...transitionsOf(stated, visibility, reboots), ...returns, ...actionEntries].toSorted(
     (a, b) => a.atMs - b.atMs,
   );
 }

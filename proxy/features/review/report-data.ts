@@ -1,9 +1,11 @@
 import type { RangeHistory } from '../../core/domain/summary/summary.ts';
 import type { Interruption } from '../../core/history/read/transitions.ts';
 import type { IncidentResponse } from '../../core/wire/incident.ts';
+import type { IncidentMoments } from '../../core/wire/review.ts';
 import type { ClusterIdentity } from '../../core/wire/snapshot.ts';
 import type { Verdict } from '../../core/wire/verdict.ts';
 import type { Findings } from './findings.ts';
+import type { Visibility } from './visibility.ts';
 
 export type Report = {
   cluster: ClusterIdentity;
@@ -22,6 +24,10 @@ export type Report = {
   interruptions?: Interruption[];
   /** The incident that the range belongs to, or null for a report of a time range. */
   incident: IncidentResponse | null;
+  /** Set for an incident. */
+  moments?: IncidentMoments;
+  /** Read only for an incident and for a review. */
+  visibility?: Visibility;
   rollCallIntervalMs: number;
   probeIntervalMs: number;
   /** Absolute links to the matching dashboard pages. */

@@ -2,10 +2,11 @@
 
 import type { FastifyBaseLogger, FastifyInstance, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
+import type { Cluster } from '../../core/cluster/cluster.ts';
 import type { Clusters } from '../../core/cluster/clusters.ts';
 import { situationOf } from '../../core/domain/problems/situation.ts';
 import { formatRfc3339 } from '../../core/domain/text/rfc3339.ts';
-import { SECOND_MS } from '../../core/domain/time.ts';
+import { catchStoreErrors } from '../../core/history/read/store-reads.ts';
 import type { HistoryStore } from '../../core/history/store.ts';
 import { viewerOf } from '../../core/http/plugins/authorize.ts';
 import { apiError } from '../../core/http/plugins/errors.ts';
@@ -16,10 +17,10 @@ import { type Range, parseRangeParams } from '../../core/http/request/range.ts';
 import { type Result, err, ok } from '../../core/util/result.ts';
 import { resolveTimeZone } from '../../core/util/time-zone.ts';
 import { ApiError } from '../../core/wire/api.ts';
-import type { IncidentResponse } from '../../core/wire/incident.ts';
 import { ReviewResponse } from '../../core/wire/review.ts';
 import { collectExportData } from './collect.ts';
 import { type Format, WRITERS, toReviewResponse } from './formats.ts';
+import { readIncidentScope } from './moments.ts';
 import { readClusterIncident } from './read-incident.ts';
 import type { Report } from './report-data.ts';
 import { ExportResponse } from './wire/export.ts';
@@ -46,8 +47,8 @@ export type ExportRoutesDeps = {
   now(): number;
 };
 
-/** A recovery and the restart behind it are recorded shortly after the response that ends a problem. */
-const RECORDING_LAG_MS = 3000;
+/** What a report covers. */
+type Scope = Pick<Report, 'fromMs' | 'toMs' | 'incident' | 'moments' | 'visibility'>;
 
 type Rejection = { status: 400 | 404 | 503; body: ApiError };
 const ERRORS = { 400: ApiError, 404: ApiError, 503: ApiError };
@@ -96,7 +97,7 @@ export function registerExport(app: FastifyInstance, deps: ExportRoutesDeps): vo
       },
     },
     async (request, reply) => {
-      const report = await loadReport(request, deps, { hasChart: true });
+      const report = await loadReport(request, deps, { hasChart: true, hasTransitions: true });
       if (!report.ok) return reply.code(report.error.status).send(report.error.body);
       return reply.header('cache-control', 'no-store').send(await toReviewResponse(report.value));
     },
@@ -106,7 +107,7 @@ export function registerExport(app: FastifyInstance, deps: ExportRoutesDeps): vo
 async function loadReport(
   request: FastifyRequest,
   deps: ExportRoutesDeps,
-  { hasChart }: { hasChart: boolean },
+  { hasChart, hasTransitions = false }: { hasChart: boolean; hasTransitions?: boolean },
 ): Promise<Result<Report, Rejection>> {
   const { signal } = request;
   const { zone: named = deps.timeZone } = ScopeQuery.parse(request.query);
@@ -122,39 +123,41 @@ async function loadReport(
   if (!cluster.ok) return err({ status: 404, body: cluster.error });
   const { key, view } = cluster.value;
   const nowMs = deps.now();
-  const scope = await resolveScope(request, key, nowMs, deps);
+  const scope = await resolveScope(request, cluster.value, nowMs, deps);
   if (!scope.ok) return scope;
-  const { range, incident } = scope.value;
+  const { fromMs, toMs, incident } = scope.value;
+  const range = { fromMs, toMs };
   const { snapshot } = view();
   const situation = incident?.endedAtMs === null ? situationOf(snapshot, nowMs) : null;
   const collected = await collectExportData(cluster.value, deps.store, range, nowMs, incident, {
     situation,
     hasChart,
+    hasTransitions,
     signal,
   });
   if (!collected.ok) return err({ status: 503, body: historyUnavailable(collected.error) });
   return ok({
-    ...range,
+    ...scope.value,
     ...collected.value,
     zone,
     cluster: snapshot.cluster,
     rollCallIntervalMs: snapshot.rollCallIntervalMs,
     probeIntervalMs: snapshot.probeIntervalMs,
-    links: linksTo(request, deps.root, key, range, incident),
+    links: linksTo(request, deps.root, key, scope.value),
     madeAtMs: nowMs,
   });
 }
 
 async function resolveScope(
   request: FastifyRequest,
-  cluster: string,
+  { key: cluster, history, view }: Cluster,
   nowMs: number,
   deps: ExportRoutesDeps,
-): Promise<Result<{ range: Range; incident: IncidentResponse | null }, Rejection>> {
+): Promise<Result<Scope, Rejection>> {
   const { incident: id, from, to } = ScopeQuery.parse(request.query);
   if (id === undefined) {
     const range = parseRangeParams({ from, to }, nowMs);
-    return range.ok ? ok({ range: range.value, incident: null }) : err({ status: 400, body: range.error });
+    return range.ok ? ok({ ...range.value, incident: null }) : err({ status: 400, body: range.error });
   }
   if (from !== undefined || to !== undefined) {
     const body = apiError(
@@ -167,8 +170,8 @@ async function resolveScope(
   const read = await readClusterIncident(deps, cluster, id, viewerOf(request));
   if (!read.ok) return err({ status: 503, body: historyUnavailable(read.error) });
   const incident = read.value;
-  const snapshot = deps.clusters.get(cluster)?.view().snapshot;
-  if (incident === null && (snapshot?.incident?.id === id || snapshot?.recording.state === 'failing')) {
+  const { snapshot } = view();
+  if (incident === null && (snapshot.incident?.id === id || snapshot.recording.state === 'failing')) {
     const message = `the incident has not been stored (${snapshot.recording.reason ?? 'the write is pending'})`;
     return err({ status: 503, body: historyUnavailable({ kind: 'failed', message }) });
   }
@@ -179,8 +182,10 @@ async function resolveScope(
       body: apiError('unknown-incident', message, 'See /api/incidents for the IDs.'),
     });
   }
-  const toMs = Math.min(nowMs, (incident.endedAtMs ?? nowMs) + RECORDING_LAG_MS);
-  return ok({ range: { fromMs: incident.startedAtMs, toMs }, incident });
+  const scope = await catchStoreErrors(() => readIncidentScope(history, incident, nowMs, request.signal));
+  return scope.ok
+    ? ok({ ...scope.value, incident })
+    : err({ status: 503, body: historyUnavailable(scope.error) });
 }
 
 const FILE = {
@@ -223,20 +228,27 @@ function linksTo(
   request: FastifyRequest,
   root: string,
   cluster: string,
-  { fromMs, toMs }: Range,
-  incident: IncidentResponse | null,
+  { fromMs, toMs, incident, moments }: Scope,
 ): Report['links'] {
   const origin = originFor(request) + root;
   const base = `${origin}/clusters/${encodeURIComponent(cluster)}`;
-  const second = (atMs: number, round: (seconds: number) => number): string =>
-    formatRfc3339(round(atMs / SECOND_MS) * SECOND_MS);
-  const [from, to] = [second(fromMs, Math.floor), second(toMs, Math.floor)];
+  const dashboard = (when: string, atMs: number | null): Report['links'] =>
+    atMs === null ? [] : [{ label: `Cluster ${when}`, url: `${base}?at=${formatRfc3339(atMs)}` }];
+  const timeline = {
+    label: 'Timeline for this range',
+    url: `${base}/timeline?from=${formatRfc3339(fromMs)}&to=${formatRfc3339(toMs)}`,
+  };
+  if (incident === null || moments === undefined)
+    return [
+      timeline,
+      ...dashboard('at the start of the range', fromMs),
+      ...dashboard('at the end of the range', toMs),
+    ];
   return [
-    ...(incident === null
-      ? []
-      : [{ label: 'Incident page', url: `${origin}/incidents/${encodeURIComponent(incident.id)}` }]),
-    { label: 'Timeline for this range', url: `${base}/timeline?from=${from}&to=${to}` },
-    { label: 'Cluster at the start of the range', url: `${base}?at=${second(fromMs, Math.ceil)}` },
-    { label: 'Cluster at the end of the range', url: `${base}?at=${to}` },
+    { label: 'Incident page', url: `${origin}/incidents/${encodeURIComponent(incident.id)}` },
+    timeline,
+    ...dashboard('before the incident', moments.beforeAtMs),
+    ...dashboard('during the incident', moments.duringAtMs),
+    ...dashboard('after the incident', moments.afterAtMs),
   ];
 }

@@ -3,14 +3,14 @@
 import { isInstanceOutage } from '../../core/domain/account/instance-groups.ts';
 import { needsRestore } from '../../core/domain/account/next-step.ts';
 import { clauseOf, predicateOf } from '../../core/domain/problems/describe.ts';
-import { indexByKey } from '../../core/domain/problems/interval.ts';
 import { type Predicate, did, is, textParam, was } from '../../core/domain/problems/kind.ts';
 import { describeOutcome } from '../../core/domain/problems/outcomes.ts';
 import { nameList } from '../../core/domain/problems/phrases.ts';
-import { isRetrospective, isMemberOutage } from '../../core/domain/problems/record.ts';
+import { UNREACHABLE_KEY, isRetrospective, isMemberOutage } from '../../core/domain/problems/record.ts';
 import { SECOND_MS } from '../../core/domain/time.ts';
 import type { ProblemRecord } from '../../core/wire/problem.ts';
 import type { ProblemTransition } from '../../core/wire/review.ts';
+import type { Visibility } from './visibility.ts';
 
 type Edge = Omit<ProblemTransition, 'text' | 'problems'> & { problem: ProblemRecord; predicate: Predicate };
 
@@ -37,7 +37,14 @@ function eventOf(problem: ProblemRecord): Predicate {
   return predicateOf(problem, 'present');
 }
 
-function edgesOf(problem: ProblemRecord, seenAtMs: number, hasRebooted: boolean): Edge[] {
+/** The dashboard shows these outages through the problems of the members too, so those must have ended as well. */
+function endVisibleAt(problem: ProblemRecord, { ofEnd, caughtUpAt }: Visibility): number | null {
+  const atMs = ofEnd(problem);
+  const hasParts = isRetrospective(problem) || problem.key === UNREACHABLE_KEY;
+  return atMs !== null && hasParts ? (caughtUpAt(atMs) ?? atMs) : atMs;
+}
+
+function edgesOf(problem: ProblemRecord, visibility: Visibility, hasRebooted: boolean): Edge[] {
   const { code, level, since, end } = problem;
   const edges: Edge[] = [];
   // A workload goes down with its member, so only its return is news.
@@ -45,7 +52,7 @@ function edgesOf(problem: ProblemRecord, seenAtMs: number, hasRebooted: boolean)
     edges.push({
       atMs: since.atMs,
       witnessed: since.witnessed,
-      visibleAtMs: isRetrospective(problem) ? since.atMs : Math.max(since.atMs, seenAtMs),
+      visibleAtMs: visibility.ofStart(problem, (version) => eventOf(version)[0] === eventOf(problem)[0]),
       level: level === 'notice' ? 'degraded' : level,
       problem,
       predicate: eventOf(problem),
@@ -54,7 +61,7 @@ function edgesOf(problem: ProblemRecord, seenAtMs: number, hasRebooted: boolean)
     edges.push({
       atMs: end.atMs,
       witnessed: end.afterMs === undefined,
-      visibleAtMs: end.atMs,
+      visibleAtMs: endVisibleAt(problem, visibility) ?? end.atMs,
       level: end.outcome === 'recovered' ? 'ok' : null,
       problem,
       predicate:
@@ -75,19 +82,15 @@ const isSameEntry = (first: Edge, { atMs, level, problem }: Edge): boolean =>
   atMs - first.atMs < (level === 'ok' && problem.subject.kind === 'instance' ? START_SPREAD_MS : SECOND_MS);
 
 /**
- * Subjects with the same transition share an entry, at the last of their times. `records` have the detection
- * times, and `reboots` are the outages in which a host rebooted.
+ * Subjects with the same transition share an entry, at the last of their times. `reboots` are the outages in
+ * which a host rebooted.
  */
 export function transitionsOf(
   problems: readonly ProblemRecord[],
-  records: readonly ProblemRecord[],
+  visibility: Visibility,
   reboots: readonly ProblemRecord[] = [],
 ): ProblemTransition[] {
-  const recordsOf = indexByKey(records);
-  const edges = problems.flatMap((problem) => {
-    const [record] = recordsOf(problem.key, problem);
-    return edgesOf(problem, (record ?? problem).seenAtMs, reboots.includes(problem));
-  });
+  const edges = problems.flatMap((problem) => edgesOf(problem, visibility, reboots.includes(problem)));
   const groups: Edge[][] = [];
   const latest = new Map<string, Edge[]>();
   for (const edge of edges.toSorted((a, b) => a.atMs - b.atMs || rankOf(a) - rankOf(b))) {
@@ -105,6 +108,7 @@ export function transitionsOf(
   const transitions = groups.flatMap((group) =>
     group.slice(-1).map(({ problem: _problem, predicate, ...last }) => ({
       ...last,
+      visibleAtMs: Math.max(...group.map(({ visibleAtMs }) => visibleAtMs)),
       text: clauseOf(
         group.map(({ problem }) => problem),
         predicate,

@@ -27,6 +27,7 @@ import { createProblemReader } from './problem-reader.ts';
 import { readingsOf } from './readings.ts';
 import { type PastTime, detailAt, hardwareAt, instancesAt, snapshotAt } from './rehydrate.ts';
 import { seriesOf, stepsOf } from './series.ts';
+import { shownProblemsOf } from './shown-problems.ts';
 import { type MemberRename, dataGapsOf, buildStatusHistory } from './status-history.ts';
 import { catchStoreErrors, unwrap } from './store-reads.ts';
 import { transitionsOf } from './transitions.ts';
@@ -301,6 +302,14 @@ export function createHistoryReader({
         const firstMs = (await unwrap(store.last(cluster)))?.firstMs ?? null;
         return readProblems({ fromMs, toMs, nowMs: now(), firstMs, recordedByMs }, unreadable);
       }),
+    shownProblems: (query) =>
+      read((unreadable) =>
+        shownProblemsOf(
+          weeklyFacts(store, cluster, ['problem'], { ...query, toMs: now() + 1 }),
+          query,
+          unreadable,
+        ),
+      ),
     transitions: (fromMs, toMs, kinds = ['instance-state', 'member'], signal) =>
       read(async (unreadable) =>
         transitionsOf(weeklyFacts(store, cluster, kinds, { fromMs, toMs: toMs + 1, signal }), unreadable),
