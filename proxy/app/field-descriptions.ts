@@ -259,10 +259,12 @@ export function registerFieldDescriptions(): void {
     stepMs: '1 min for `hour`, 5 min for `day`, otherwise 1 h. It can be longer for older usage.',
   });
   describeFields(Series, {
-    stepMs: '10 s for `hour`, 3 min for `day`, 15 min for `week` and 1 h for `month`. Gaps are null.',
+    stepMs:
+      '10 s for `hour`, 3 min for `day`, 15 min for `week` and 1 h for `month`, or the finest that is still stored. Gaps are null.',
   });
   describeFields(Trends, {
-    stepMs: '15 min over 24 hours, and less for a shorter `range`. Values are means, and gaps are null.',
+    stepMs:
+      '15 min over 24 hours, and less for a shorter `range` while that is stored. Values are means, and gaps are null.',
     load: 'The one-minute load average per logical CPU.',
     memory: 'The used fraction of all memory.',
     fullestPool: 'The used fraction of the fullest pool.',

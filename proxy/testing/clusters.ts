@@ -112,4 +112,6 @@ const NO_PAST: HistoryReader = {
   changes: nothing,
   occurrences: nothing,
   samples: nothing,
+  sampleSteps: nothing,
+  instanceUsage: nothing,
 };

@@ -96,9 +96,12 @@ export function recordCluster(deps: RecordingDeps): ClusterRecording {
         (await flushUpTo(toMs)).transitions(fromMs, toMs, ...rest),
       changes: async (query) => (await flushUpTo(query.toMs)).changes(query),
       occurrences: async (query) => (await flushUpTo(query.toMs)).occurrences(query),
+      instanceUsage: async (instance, fromMs, toMs) =>
+        (await flushUpTo(toMs)).instanceUsage(instance, fromMs, toMs),
       // These reads do not wait for pending writes, because samples are only recorded once a minute.
       series: past.series,
       samples: past.samples,
+      sampleSteps: past.sampleSteps,
       trends: past.trends,
       usage: past.usage,
       instanceSeries: past.instanceSeries,

@@ -19,7 +19,16 @@ import type { Member } from '../wire/snapshot.ts';
 import type { Trends } from '../wire/trends.ts';
 import type { ShownProblem, ShownProblemsQuery } from './read/shown-problems.ts';
 import type { Transitions } from './read/transitions.ts';
-import type { StoreFailure, SamplesQuery, SampleRow, Page, ParsedRows, ListQuery } from './store.ts';
+import type {
+  StoreFailure,
+  SamplesQuery,
+  SampleRow,
+  Page,
+  ParsedRows,
+  ListQuery,
+  Steps,
+  UsagePoint,
+} from './store.ts';
 import type { PlacementFact } from './stored/placement.ts';
 
 type ReadResult<T> = Promise<Result<T, StoreFailure>>;
@@ -47,6 +56,8 @@ export type InstanceReader = {
   /** Returns true if the instance was recorded at any time on a current member. */
   hasInstance(instance: InstanceRef): ReadResult<boolean>;
   usage(atMs: number, member?: string): ReadResult<InstanceUsageResponse>;
+  /** Returns the usage at its stored resolution, including that under earlier names. */
+  instanceUsage(instance: InstanceRef, fromMs: number, toMs: number): ReadResult<UsagePoint[]>;
   instanceSeries(instance: InstanceRef, range: SeriesRange, atMs: number): ReadResult<InstanceSeries>;
 };
 
@@ -94,5 +105,7 @@ export type HistoryReader = InstanceReader & {
   occurrences(
     query: RangeQuery & { kinds?: readonly OccurrenceKind[] | undefined },
   ): ReadResult<Page<Occurrence> & ParsedRows<Occurrence>>;
+  /** Returns the finest steps, from `wanted` up, in which `samples` still has the range. */
+  sampleSteps(wanted: Steps): ReadResult<Steps>;
   samples(query: Omit<SamplesQuery, 'cluster'>): ReadResult<SampleRow[]>;
 };

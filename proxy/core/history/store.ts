@@ -181,6 +181,9 @@ export type RecordsQuery = {
 /** The aggregated samples of one time step, in the integer units of `METRICS`. */
 export type SampleRow = Sample;
 
+/** A time range in whole steps, which are aligned to the Unix epoch. */
+export type Steps = { fromMs: number; toMs: number; stepMs: number };
+
 export type SamplesQuery = {
   cluster: string;
   members?: readonly string[] | undefined;
@@ -249,6 +252,11 @@ export type HistoryStore = {
    * covers the whole range.
    */
   samples(query: SamplesQuery): StoreResult<SampleRow[]>;
+  /**
+   * Returns `wanted` if its resolution is still stored for the whole range, and otherwise the finest steps that are.
+   * Whatever chooses its own step asks this before it reads `samples`.
+   */
+  sampleSteps(wanted: Steps): StoreResult<Steps>;
   /** Returns the last sample of each metric at `atMs`, if it is at most `withinMs` old. */
   samplesAt(cluster: string, atMs: number, withinMs: number, member?: string): StoreResult<SampleRow[]>;
   /** Returns the instance usage of the steps that overlap the range, at the resolution that is stored. */

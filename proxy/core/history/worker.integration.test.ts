@@ -47,6 +47,7 @@ const CALLS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryStore
   countOccurrences: (store) => store.countOccurrences({ cluster: 'prod', fromMs: 0, toMs: 2 * DAY_0 }),
   operationsUnderWay: (store) => store.operationsUnderWay('prod', DAY_0 + 1),
   samples: (store) => store.samples({ ...DURING, stepMs: HOUR }),
+  sampleSteps: (store) => store.sampleSteps({ ...DURING, stepMs: HOUR }),
   samplesAt: (store) => store.samplesAt('prod', DAY_0, HOUR, 'node-2'),
   usage: (store) => store.usage(DURING),
   addNote: (store) => store.addNote('prod', { ...NOTE, createdAtMs: DAY_0 }),

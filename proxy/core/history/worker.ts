@@ -78,6 +78,7 @@ export function openInThread(location: StoreLocation, start = startThread): Hist
     countOccurrences: (query) => call('countOccurrences', query),
     operationsUnderWay: (cluster, atMs) => call('operationsUnderWay', cluster, atMs),
     samples: (query) => call('samples', query),
+    sampleSteps: (wanted) => call('sampleSteps', wanted),
     samplesAt: (cluster, atMs, withinMs, member) => call('samplesAt', cluster, atMs, withinMs, member),
     usage: (query) => call('usage', query),
     notes: (cluster, fromMs, toMs, deleted) => call('notes', cluster, fromMs, toMs, deleted),

@@ -4,7 +4,7 @@ import * as z from 'zod/mini';
 import { DataGap } from './history-point.ts';
 import { ProblemRecord } from './problem.ts';
 
-/** The resolution is 10 s for `hour`, 3 min for `day`, 15 min for `week` and 1 h for `month` (30 days). */
+/** The finest resolution is 10 s for `hour`, 3 min for `day`, 15 min for `week` and 1 h for `month` (30 days). */
 export const SeriesRange = z.enum(['hour', 'day', 'week', 'month']);
 export type SeriesRange = z.infer<typeof SeriesRange>;
 

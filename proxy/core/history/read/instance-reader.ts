@@ -153,6 +153,20 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
     );
   };
 
+  const usageOf = async (
+    instance: InstanceRef,
+    range: { fromMs: number; toMs: number },
+    unreadable: UnreadableRow[],
+  ): Promise<UsagePoint[]> => {
+    const names = await readNames(instance, await unwrap(store.at(cluster, ['lane'], range.toMs - 1)), range);
+    const points = await Promise.all(
+      names
+        .toReversed()
+        .map(({ ref, fromMs, toMs }) => readUsage({ instance: ref, fromMs, toMs }, unreadable)),
+    );
+    return points.flat();
+  };
+
   /** Returns a function that reads an instance's spans. What all instances share is read once. */
   const spanReader = async (fromMs: number, atMs: number, unreadable: UnreadableRow[]) => {
     const [last, context] = await Promise.all([
@@ -259,16 +273,12 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
         const isPending = points.length === 0 && now() - atMs + (atMs % MINUTE_MS) < USAGE_WRITE_DELAY_MS;
         return usageResponseOf(isPending ? await at(atMs - MINUTE_MS) : points);
       }),
+    instanceUsage: (instance, fromMs, toMs) =>
+      read((unreadable) => usageOf(instance, { fromMs, toMs }, unreadable)),
     instanceSeries: (instance, range, atMs) =>
       read(async (unreadable) => {
         const whole = { fromMs: atMs - INSTANCE_RANGES[range].lengthMs, toMs: atMs + 1 };
-        const names = await readNames(instance, await unwrap(store.at(cluster, ['lane'], atMs)), whole);
-        const points = await Promise.all(
-          names
-            .toReversed()
-            .map(({ ref, fromMs, toMs }) => readUsage({ instance: ref, fromMs, toMs }, unreadable)),
-        );
-        return instanceSeriesOf(range, atMs, points.flat());
+        return instanceSeriesOf(range, atMs, await usageOf(instance, whole, unreadable));
       }),
   };
 }

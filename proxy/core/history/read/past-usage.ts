@@ -6,6 +6,7 @@ import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../domain/time.ts';
 import type { InstanceSeries, InstanceUsageResponse } from '../../wire/instance-usage.ts';
 import type { SeriesRange } from '../../wire/series.ts';
 import type { UsagePoint } from '../store.ts';
+import { coveringSteps, meansOf } from './steps.ts';
 
 export const INSTANCE_RANGES = {
   hour: { lengthMs: HOUR_MS, stepMs: MINUTE_MS },
@@ -37,24 +38,14 @@ export function instanceSeriesOf(
 ): InstanceSeries {
   const { lengthMs, stepMs: finestMs } = INSTANCE_RANGES[range];
   const stepMs = points.reduce((max, point) => Math.max(max, point.stepMs), finestMs);
-  const fromMs = (Math.floor(atMs / stepMs) + 1) * stepMs - lengthMs;
-  const byStep = Map.groupBy(points, (point) => Math.floor((point.atMs - fromMs) / stepMs));
-  const column = (field: 'cpuCores' | 'memoryBytes', digits: number): (number | null)[] =>
-    Array.from({ length: lengthMs / stepMs }, (_, index) => {
-      let [sum, weight] = [0, 0];
-      for (const point of byStep.get(index) ?? []) {
-        const value = point[field];
-        if (value === null) continue;
-        sum += value * point.stepMs;
-        weight += point.stepMs;
-      }
-      return weight === 0 ? null : Number((sum / weight).toFixed(digits));
-    });
+  // A coarser step at the start can hold most of the range, so it is included.
+  const fromMs = atMs - lengthMs + (stepMs === finestMs ? stepMs : 0);
+  const steps = coveringSteps({ fromMs, toMs: atMs + 1 }, stepMs);
   return {
     nowMs: atMs,
     stepMs,
-    fromMs,
-    cpuCores: column('cpuCores', 3),
-    memoryBytes: column('memoryBytes', 0),
+    fromMs: steps.fromMs,
+    cpuCores: meansOf(steps, points, ({ cpuCores }) => cpuCores, 3),
+    memoryBytes: meansOf(steps, points, ({ memoryBytes }) => memoryBytes, 0),
   };
 }

@@ -250,6 +250,7 @@ export function createHistoryReader({
     ...createInstanceReader({ store, cluster, read, trailingGap, now }),
     changes: (query) => reportUnreadable(store.changes({ cluster, ...query })),
     occurrences: (query) => reportUnreadable(store.occurrences({ cluster, ...query })),
+    sampleSteps: (wanted) => store.sampleSteps(wanted),
     samples: (query) => store.samples({ cluster, ...query }),
     view,
     detail: (member, atMs) =>
@@ -282,12 +283,14 @@ export function createHistoryReader({
             totalBytes === null ? [] : [[name, totalBytes]],
           ),
         );
-        const rows = await unwrap(store.samples({ cluster, members: [member], ...stepsOf(range, atMs) }));
-        return seriesOf(range, atMs, rows, totals);
+        const steps = await unwrap(store.sampleSteps(stepsOf(range, atMs)));
+        const rows = await unwrap(store.samples({ cluster, members: [member], ...steps }));
+        return seriesOf(steps, atMs, rows, totals);
       }),
     trends: (members, atMs, name) =>
       read(async (unreadable) => {
-        const [range, capacities] = [trendRange(atMs, name), capacitiesOf(members)];
+        const range = await unwrap(store.sampleSteps(trendRange(atMs, name)));
+        const capacities = capacitiesOf(members);
         const metrics = [...new Set([...capacities.values()].flatMap((each) => [...each.keys()]))];
         const [last, samples, facts] = await Promise.all([
           unwrap(store.last(cluster)),

@@ -6,7 +6,7 @@ import {
   poolOfMetric,
 } from '../../domain/resources/metrics.ts';
 import type { Series, SeriesRange } from '../../wire/series.ts';
-import type { SampleRow } from '../store.ts';
+import type { SampleRow, Steps } from '../store.ts';
 
 /**
  * The resolution of each chart range. The hour and day ranges match the live charts, and the week and month
@@ -20,7 +20,7 @@ const RANGES = {
 } as const satisfies Record<SeriesRange, { stepMs: number; length: number }>;
 
 /** Returns the bounds of the range whose last step contains `atMs`. */
-export function stepsOf(range: SeriesRange, atMs: number): { stepMs: number; fromMs: number; toMs: number } {
+export function stepsOf(range: SeriesRange, atMs: number): Steps {
   const { stepMs, length } = RANGES[range];
   const toMs = (Math.floor(atMs / stepMs) + 1) * stepMs;
   return { stepMs, fromMs: toMs - length * stepMs, toMs };
@@ -32,13 +32,12 @@ const rounded = (value: number, digits: number): number => Number(value.toFixed(
 
 /** `totals` gives each pool's capacity in bytes. Pools without a total are omitted. */
 export function seriesOf(
-  range: SeriesRange,
+  { fromMs, toMs, stepMs }: Steps,
   atMs: number,
   rows: readonly SampleRow[],
   totals: ReadonlyMap<string, number>,
 ): Series {
-  const { stepMs, fromMs } = stepsOf(range, atMs);
-  const { length } = RANGES[range];
+  const length = (toMs - fromMs) / stepMs;
   const byMetric = Map.groupBy(rows, ({ metric }) => metric);
   const column = (metric: Metric, value: (row: SampleRow) => number): Column => {
     const values: Column = Array.from({ length }, () => null);
@@ -74,11 +73,14 @@ export function seriesOf(
   };
 }
 
-/** Fills the gaps in `live` from `past`. Both must cover the same range. */
-export function fillGaps(live: Series, past: Series): Series {
-  if (live.stepMs !== past.stepMs || live.fromMs !== past.fromMs) return live;
+/** Fills the gaps in `live` from `past`. Coarser steps would hide short outages, so they end at `liveSinceMs`. */
+export function fillGaps(live: Series, past: Series, liveSinceMs: number): Series {
   const fill = (own: Column | undefined, other: Column | undefined): Column =>
-    Array.from({ length: live.answered.length }, (_, index) => own?.[index] ?? other?.[index] ?? null);
+    live.answered.map((_, index) => {
+      const atMs = live.fromMs + index * live.stepMs;
+      const stored = other?.[Math.floor((atMs - past.fromMs) / past.stepMs)] ?? null;
+      return own?.[index] ?? (past.stepMs === live.stepMs || atMs < liveSinceMs ? stored : null);
+    });
   const names = new Set([...Object.keys(live.pools), ...Object.keys(past.pools)]);
   return {
     ...live,

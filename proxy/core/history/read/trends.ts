@@ -7,12 +7,10 @@ import type { DataGap } from '../../wire/history-point.ts';
 import type { Member } from '../../wire/snapshot.ts';
 import type { LoadTrends } from '../../wire/trends.ts';
 import { type Trends } from '../../wire/trends.ts';
-import type { Fact, SampleRow } from '../store.ts';
+import type { Fact, SampleRow, Steps } from '../store.ts';
 import { SlowPollsFact } from '../stored/cluster.ts';
 import { CountsFact } from '../stored/member.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
-
-type Steps = { fromMs: number; toMs: number; stepMs: number };
 
 export function trendRange(atMs: number, range: TrendRange = '24h'): Steps {
   const { lengthMs, stepMs } = TREND_RANGES[range];

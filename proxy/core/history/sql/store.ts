@@ -13,7 +13,7 @@ import { factsAt, factsOver } from './facts.ts';
 import { listChanges, listOccurrences, operationsUnderWay } from './lists.ts';
 import { addNote, listNotes, listRevisions, reviseNote } from './notes.ts';
 import { listRecords, putRecords } from './records.ts';
-import { readSamples, readSamplesAt } from './samples/sample-reads.ts';
+import { readSampleSteps, readSamples, readSamplesAt } from './samples/sample-reads.ts';
 import { readUsage } from './samples/usage-reads.ts';
 import { sizeOf } from './size.ts';
 import { attempt } from './store-error.ts';
@@ -78,6 +78,7 @@ export function createSqlStore(db: Sql, backend: StoreBackend): SqlStore {
     countOccurrences: (query) => run(() => countOccurrences(db, query)),
     operationsUnderWay: (cluster, atMs) => run(() => operationsUnderWay(db, cluster, atMs)),
     samples: (query) => reading((snapshot) => readSamples(snapshot, query)),
+    sampleSteps: (wanted) => reading((snapshot) => readSampleSteps(snapshot, wanted)),
     samplesAt: (cluster, atMs, withinMs, member) =>
       reading((snapshot) => readSamplesAt(snapshot, cluster, atMs, withinMs, member)),
     usage: (query) => reading((snapshot) => readUsage(snapshot, query)),

@@ -157,6 +157,7 @@ export function openMemory(): MemoryStore {
           stepMs,
         ),
       ),
+    sampleSteps: (wanted) => stored(wanted),
     samplesAt: (cluster, atMs, withinMs, wanted) => {
       const matches = new Map<string, Sample>();
       for (const sample of of(cluster).samples) {

@@ -16,6 +16,7 @@ export function unavailable(failure: StoreFailure): HistoryStore {
     countOccurrences: refuse,
     operationsUnderWay: refuse,
     samples: refuse,
+    sampleSteps: refuse,
     samplesAt: refuse,
     usage: refuse,
     notes: refuse,

@@ -26,5 +26,7 @@ export async function recentSeries(
   });
   const stored = await Promise.race([history.series(member, range, nowMs), timeout]);
   clearTimeout(timer);
-  return stored?.ok === true && stored.value !== undefined ? fillGaps(live, stored.value) : live;
+  return stored?.ok === true && stored.value !== undefined
+    ? fillGaps(live, stored.value, watchedSinceMs)
+    : live;
 }

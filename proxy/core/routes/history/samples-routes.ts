@@ -5,7 +5,8 @@ import * as z from 'zod/mini';
 import { METRICS, fromStoredValue, isMetric } from '../../domain/resources/metrics.ts';
 import { type CsvCell, type Csv, timeCell } from '../../domain/text/csv.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
-import type { SampleRow } from '../../history/store.ts';
+import { coveringSteps } from '../../history/read/steps.ts';
+import type { SampleRow, Steps } from '../../history/store.ts';
 import { apiError } from '../../http/plugins/errors.ts';
 import { historyUnavailable } from '../../http/request/at.ts';
 import { resolveCluster } from '../../http/request/cluster.ts';
@@ -54,7 +55,7 @@ export function registerSamples(app: FastifyInstance, { clusters, now }: History
         description:
           'The `from` and `to` parameters (RFC 3339) select up to 400 days; the default is the last day. Values for `metric`: ' +
           `${Object.keys(METRICS).join(', ')}, pool:NAME. Values for \`step\`: ${Object.keys(STEPS).join(', ')}, or auto, which selects the ` +
-          `smallest step that gives at most ${MAX_STEPS} steps.`,
+          `smallest step that is still stored and gives at most ${MAX_STEPS} steps.`,
         querystring: SamplesQuery,
         response: { 200: csvOr(SamplesResponse), ...LIST_RESPONSES },
       },
@@ -63,11 +64,17 @@ export function registerSamples(app: FastifyInstance, { clusters, now }: History
       const cluster = resolveCluster(request, clusters);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
       const nowMs = now();
-      const parsed = parseSamplesQuery(SamplesQuery.parse(request.query), nowMs);
+      const query = SamplesQuery.parse(request.query);
+      const parsed = parseSamplesQuery(query, nowMs);
       if (!parsed.ok) return reply.code(400).send(parsed.error);
-      const as = parseResponseFormat(request, SamplesQuery.parse(request.query).format);
+      const as = parseResponseFormat(request, query.format);
       if (!as.ok) return reply.code(400).send(as.error);
-      const { fromMs, toMs, stepMs, startMs, members, metrics } = parsed.value;
+      const { wanted, members, metrics } = parsed.value;
+      const steps = isAuto(query.step) ? await cluster.value.history.sampleSteps(wanted) : ok(wanted);
+      if (!steps.ok) return reply.code(503).send(historyUnavailable(steps.error));
+      const { fromMs, toMs, stepMs } = steps.value;
+      const startMs = parsePageStart(query.cursor, steps.value);
+      if (startMs === null) return reply.code(400).send(badCursor());
       const expected =
         (members?.length ?? cluster.value.view().snapshot.members.length) *
         (metrics?.length ?? ESTIMATED_METRICS);
@@ -96,10 +103,8 @@ export function registerSamples(app: FastifyInstance, { clusters, now }: History
   );
 }
 
-type SamplesRequest = Range & {
-  stepMs: number;
-  /** The start of the current page. */
-  startMs: number;
+type SamplesRequest = {
+  wanted: Steps;
   members: string[] | undefined;
   metrics: string[] | undefined;
 };
@@ -110,9 +115,6 @@ function parseSamplesQuery(query: z.infer<typeof SamplesQuery>, nowMs: number): 
   if (!range.ok) return range;
   const step = parseStep(query.step, range.value);
   if (!step.ok) return step;
-  const stepMs = step.value;
-  const fromMs = Math.floor(range.value.fromMs / stepMs) * stepMs;
-  const toMs = Math.ceil(range.value.toMs / stepMs) * stepMs;
   const members = valuesOf(query.member);
   const metrics = valuesOf(query.metric);
   const unknown = metrics.find((metric) => !isMetric(metric));
@@ -120,22 +122,25 @@ function parseSamplesQuery(query: z.infer<typeof SamplesQuery>, nowMs: number): 
     const hint = `Use ${Object.keys(METRICS).join(', ')} or pool:NAME.`;
     return err(apiError('unknown-metric', `There is no metric ${quoted(unknown)}.`, hint));
   }
-  const startMs =
-    query.cursor === undefined ? fromMs : /^\d{1,15}$/.test(query.cursor) ? Number(query.cursor) : NaN;
-  if (!(startMs >= fromMs && startMs < toMs && startMs % stepMs === 0)) return err(badCursor());
   return ok({
-    fromMs,
-    toMs,
-    stepMs,
-    startMs,
+    wanted: coveringSteps(range.value, step.value),
     members: members.length === 0 ? undefined : members,
     metrics: metrics.length === 0 ? undefined : metrics,
   });
 }
 
+function parsePageStart(cursor: string | undefined, { fromMs, toMs, stepMs }: Steps): number | null {
+  if (cursor === undefined) return fromMs;
+  const startMs = /^\d{1,15}$/.test(cursor) ? Number(cursor) : NaN;
+  return startMs >= fromMs && startMs < toMs && startMs % stepMs === 0 ? startMs : null;
+}
+
+const isAuto = (step: string | undefined): step is 'auto' | undefined =>
+  step === undefined || step === 'auto';
+
 function parseStep(step: string | undefined, { fromMs, toMs }: Range): ApiResult<number> {
   const steps = Object.entries(STEPS);
-  if (step === undefined || step === 'auto') {
+  if (isAuto(step)) {
     const fitting = steps.find(([, stepMs]) => (toMs - fromMs) / stepMs <= MAX_STEPS);
     return ok(fitting?.[1] ?? STEPS['1d']);
   }

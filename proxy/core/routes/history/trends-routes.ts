@@ -68,10 +68,12 @@ export function registerTrends(app: FastifyInstance, { clusters, now }: HistoryR
       if (!cluster.ok) return reply.code(404).send(cluster.error);
       const { members, recording } = cluster.value.view().snapshot;
       const names = members.slice(0, MAX_DETAILED_MEMBERS).map(({ server_name }) => server_name);
-      const steps = trendRange(now(), fittingRange(recording.firstMs, now()));
-      const rows = await cluster.value.history.samples({ members: names, metrics: ['load1'], ...steps });
+      const { history } = cluster.value;
+      const steps = await history.sampleSteps(trendRange(now(), fittingRange(recording.firstMs, now())));
+      if (!steps.ok) return sendReadError(reply, steps.error);
+      const rows = await history.samples({ members: names, metrics: ['load1'], ...steps.value });
       if (!rows.ok) return sendReadError(reply, rows.error);
-      return sendWithEtag(request, reply, jsonBody(loadTrendsOf(steps, names, rows.value)));
+      return sendWithEtag(request, reply, jsonBody(loadTrendsOf(steps.value, names, rows.value)));
     },
   );
 

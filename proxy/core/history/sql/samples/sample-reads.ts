@@ -1,11 +1,21 @@
 import { isMetric } from '../../../domain/resources/metrics.ts';
-import type { SampleRow, SamplesQuery } from '../../store.ts';
+import { coveringSteps } from '../../read/steps.ts';
+import type { SampleRow, SamplesQuery, Steps } from '../../store.ts';
 import type { Sql } from '../tables.ts';
 import { type Point, rollUp } from './points.ts';
 import { readTierCutoffs, readChunks, readLastPoints } from './sample-chunks.ts';
 import { RAW, TIERS, type Tier, ceilTo, finerThan, floorTo } from './tiers.ts';
 
 type TierCutoffs = (tier: Tier) => number;
+
+/** The cutoffs say what was deleted. The configured retention does not, because it can change and the size is limited. */
+export async function readSampleSteps(db: Sql, wanted: Steps): Promise<Steps> {
+  const cutoff = await readTierCutoffs(db);
+  // A coarser step gains nothing for the time that no tier has.
+  const fromMs = Math.max(wanted.fromMs, Math.min(...TIERS.map(cutoff)));
+  const finest = TIERS.find((tier) => cutoff(tier) <= fromMs) ?? RAW;
+  return coveringSteps(wanted, ceilTo(wanted.stepMs, finest.stepMs));
+}
 
 /** Reads the samples in the query's time range, which is first widened to multiples of `stepMs`. */
 export async function readSamples(db: Sql, query: SamplesQuery): Promise<SampleRow[]> {
@@ -140,16 +150,21 @@ export async function readSamplesAt(
 ): Promise<SampleRow[]> {
   const cutoff = await readTierCutoffs(db);
   const sinceMs = atMs - withinMs;
-  const tier = TIERS.find((each) => cutoff(each) <= sinceMs) ?? TIERS.at(-1) ?? RAW;
   const series = await seriesOf(db, { cluster, members: member === undefined ? undefined : [member] });
   const last = new Map<number, Point>();
-  const oldestMs = floorTo(sinceMs - tier.stepMs, tier.chunkMs);
-  // Most series have their last point in the newest chunk. Search older chunks only for the other series.
-  for (let fromMs = floorTo(atMs, tier.chunkMs); fromMs >= oldestMs; fromMs -= tier.chunkMs) {
-    const missing = series.flatMap(({ id }) => (last.has(id) ? [] : [id]));
-    if (missing.length === 0) break;
-    for (const { series: id, point } of await readLastPoints(db, tier, missing, fromMs, atMs))
-      if (point.atMs + tier.stepMs > sinceMs) last.set(id, point);
+  // Each tier is searched only for the time that the finer ones no longer have.
+  let untilMs = atMs;
+  for (const tier of TIERS) {
+    if (untilMs < sinceMs) break;
+    const oldestMs = Math.max(cutoff(tier), floorTo(sinceMs - tier.stepMs, tier.chunkMs));
+    // Most series have their last point in the newest chunk. Search older chunks only for the other series.
+    for (let fromMs = floorTo(untilMs, tier.chunkMs); fromMs >= oldestMs; fromMs -= tier.chunkMs) {
+      const missing = series.flatMap(({ id }) => (last.has(id) ? [] : [id]));
+      if (missing.length === 0) break;
+      for (const { series: id, point } of await readLastPoints(db, tier, missing, fromMs, untilMs))
+        if (point.atMs + tier.stepMs > sinceMs) last.set(id, point);
+    }
+    untilMs = Math.min(untilMs, cutoff(tier) - 1);
   }
   return series.flatMap(({ id, member: of, metric }) => {
     const point = last.get(id);
