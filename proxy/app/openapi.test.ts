@@ -126,6 +126,7 @@ describe('the OpenAPI document', () => {
       '/api/clusters/{cluster}/changes': past,
       '/api/clusters/{cluster}/events': past,
       '/api/clusters/{cluster}/export': [200, 400, 401, 403, 404, 503],
+      '/api/clusters/{cluster}/lead-up': [200, 400, 401, 403, 404, 503],
       '/api/clusters/{cluster}/review': [200, 400, 401, 403, 404, 503],
       '/api/clusters/{cluster}/instance-matches': [200, 400, 401, 403, 404],
       '/api/clusters/{cluster}/instance-spans': past,

@@ -148,7 +148,7 @@ async function loadReport(
   });
 }
 
-async function resolveScope(
+export async function resolveScope(
   request: FastifyRequest,
   { key: cluster, history, view }: Cluster,
   nowMs: number,

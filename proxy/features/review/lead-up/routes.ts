@@ -1,0 +1,40 @@
+/** `/api/clusters/:cluster/lead-up`: the metrics of an incident's subjects. */
+
+import type { FastifyInstance } from 'fastify';
+import * as z from 'zod/mini';
+import { resolveCluster } from '../../../core/http/request/cluster.ts';
+import { ApiError } from '../../../core/wire/api.ts';
+import { LeadUpRange, LeadUpResponse } from '../../../core/wire/lead-up.ts';
+import { type ExportRoutesDeps, resolveScope } from '../routes.ts';
+import { readLeadUp } from './charts.ts';
+
+const LeadUpQuery = z.object({ incident: z.string(), range: z.optional(LeadUpRange) });
+
+export function registerLeadUp(app: FastifyInstance, deps: ExportRoutesDeps): void {
+  app.get(
+    '/api/clusters/:cluster/lead-up',
+    {
+      config: { access: 'viewer' },
+      schema: {
+        tags: ['history'],
+        summary: "Get the metrics of an incident's subjects before and during it",
+        description:
+          'The `range` parameter is the time before the incident: `hour`, `day` or `fit` (the default), which is 10 to 60 minutes.',
+        querystring: LeadUpQuery,
+        response: { 200: LeadUpResponse, 400: ApiError, 404: ApiError, 503: ApiError },
+      },
+    },
+    async (request, reply) => {
+      const { range = 'fit' } = LeadUpQuery.parse(request.query);
+      const cluster = resolveCluster(request, deps.clusters);
+      if (!cluster.ok) return reply.code(404).send(cluster.error);
+      const nowMs = deps.now();
+      const scope = await resolveScope(request, cluster.value.key, nowMs, deps);
+      if (!scope.ok) return reply.code(scope.error.status).send(scope.error.body);
+      const { incident } = scope.value;
+      if (incident === null) return reply.callNotFound();
+      const leadUp = await readLeadUp(cluster.value, deps.store, incident, range, nowMs);
+      return reply.header('cache-control', 'no-store').send(leadUp);
+    },
+  );
+}
