@@ -1,5 +1,6 @@
 /** Groups the changes and events of each evacuation or restore into one activity entry. */
 
+import { type NearbyInstances, nameOf } from '~domain/activity/format-event.ts';
 import {
   MIGRATED,
   STOP_EVENTS,
@@ -11,7 +12,6 @@ import { isMaintenanceStart } from '~domain/maintenance/maintenance.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { RecordedEvent } from '~wire/event.ts';
 import type { InstanceRef } from '~wire/instance-problem.ts';
-import { type NearbyInstances, nameOf } from './format-event.ts';
 
 export type MaintenanceGroup = {
   /**

@@ -2,8 +2,8 @@
 
 import { isMoveCopy } from '~domain/instances/instance-events.ts';
 import { instanceLabel } from '~domain/instances/instance.ts';
+import { decodePathSegment } from '~domain/text/path-segment.ts';
 import type { Operation } from '~wire/operation.ts';
-import { decodePathSegment } from '../text/untrusted-text.ts';
 
 const PERCENT = /(\d{1,3}(?:\.\d+)?)\s?%/;
 

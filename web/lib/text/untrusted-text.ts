@@ -8,15 +8,6 @@ export function clip(text: string, max: number): string {
   return `${half ? cut.slice(0, -1) : cut}…`;
 }
 
-/** Decodes a URL path segment. Returns it unchanged if the encoding is invalid. */
-export function decodePathSegment(part: string): string {
-  try {
-    return decodeURIComponent(part);
-  } catch {
-    return part;
-  }
-}
-
 /** A part of a sentence: plain text or a name. */
 export type SentencePart = { text: string; name: boolean };
 

@@ -1,5 +1,6 @@
 import { Fragment, memo, useDeferredValue, useMemo } from 'react';
 import { distinctActivity } from '~domain/activity/distinct.ts';
+import { type NearbyInstances, describeEvents, nameOf } from '~domain/activity/format-event.ts';
 import { actorOf } from '~domain/activity/operator.ts';
 import { foldMoves, instanceOf, instancesIn } from '~domain/instances/instance-events.ts';
 import { parseQualifiedName } from '~domain/instances/instance-name.ts';
@@ -11,7 +12,6 @@ import type { Member } from '~wire/snapshot.ts';
 import type { Healing } from '../../../lib/activity/activity-healing.ts';
 import { type Activity, mergeActivity, rendersSame } from '../../../lib/activity/activity.ts';
 import { FAILOVER_TITLE, type RoleMove, describeMove } from '../../../lib/activity/failovers.ts';
-import { type NearbyInstances, describeEvents, nameOf } from '../../../lib/activity/format-event.ts';
 import { DocLink } from '../../../ui/DocLink.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';

@@ -1,8 +1,8 @@
 import { describeChange } from '~domain/activity/change.ts';
+import { type NearbyInstances } from '~domain/activity/format-event.ts';
 import { actorOf } from '~domain/activity/operator.ts';
 import { isMaintenanceFailure, isMaintenanceStart } from '~domain/maintenance/maintenance.ts';
 import { instanceCount } from '~domain/problems/phrases.ts';
-import { type NearbyInstances } from '../../../lib/activity/format-event.ts';
 import { type MaintenanceGroup, instanceSteps } from '../../../lib/activity/maintenance-activity.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { InstanceLink } from '../instances/InstanceLink.tsx';

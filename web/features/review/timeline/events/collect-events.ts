@@ -1,6 +1,7 @@
 /** Merges changes, lifecycle events, operations, warnings and incidents into one list of timeline events. */
 
 import { describeChange } from '~domain/activity/change.ts';
+import { type NearbyInstances, describeEvents } from '~domain/activity/format-event.ts';
 import { actorOf } from '~domain/activity/operator.ts';
 import { PROBLEM_CHANGES } from '~domain/activity/problem-changes.ts';
 import { foldMoves, instancesIn } from '~domain/instances/instance-events.ts';
@@ -12,7 +13,6 @@ import type { LifecycleEvent } from '~wire/event.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { levelShape } from '../../../../core/components/lanes/member-lanes.ts';
-import { type NearbyInstances, describeEvents } from '../../../../lib/activity/format-event.ts';
 import type { TimelineKind } from '../../url/timeline-filter.ts';
 import type { EventSources } from './event-sources.ts';
 import { foldRuns } from './maintenance-runs.ts';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { actorOf, requestorLabel } from '~domain/activity/operator.ts';
-import { lifecycle } from '~domain/testing/snapshots.ts';
-import { type LifecycleEvent } from '~wire/event.ts';
+import { type LifecycleEvent } from '../../wire/event.ts';
+import { lifecycle } from '../testing/snapshots.ts';
 import { describeEvents } from './format-event.ts';
+import { actorOf, requestorLabel } from './operator.ts';
 
 const FINGERPRINT = '5aefa2e81b155f8e295575b16611e111895db2c96d12f831e165d62a3391ad7c';
 

@@ -1,12 +1,12 @@
 /** Describes LXD lifecycle events. */
 
-import { shortFingerprint } from '~domain/access/trust.ts';
-import { isFingerprint } from '~domain/activity/operator.ts';
-import { MIGRATED, describeMove } from '~domain/instances/instance-events.ts';
-import { instanceLabel } from '~domain/instances/instance.ts';
-import type { LifecycleEvent } from '~wire/event.ts';
-import type { Instance } from '~wire/instance.ts';
-import { decodePathSegment } from '../text/untrusted-text.ts';
+import type { LifecycleEvent } from '../../wire/event.ts';
+import type { Instance } from '../../wire/instance.ts';
+import { shortFingerprint } from '../access/trust.ts';
+import { MIGRATED, describeMove } from '../instances/instance-events.ts';
+import { instanceLabel } from '../instances/instance.ts';
+import { decodePathSegment } from '../text/path-segment.ts';
+import { isFingerprint } from './operator.ts';
 
 /**
  * An event description, split around the resource name so that the name can be rendered as untrusted text.
