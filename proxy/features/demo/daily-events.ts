@@ -6,7 +6,7 @@ import type { LifecycleEvent } from '../../core/wire/event.ts';
 import type { Instance } from '../../core/wire/instance.ts';
 import type { Operation } from '../../core/wire/operation.ts';
 import { type Random, pick, seededRandom, seededUuid } from '../../sim/random.ts';
-import { ABSENCES, UNEXPECTED_STOP } from './story.ts';
+import { ABSENCES, OVERLOAD, UNEXPECTED_STOP, isAbout, leadUpOf, raisedLimitsOf } from './story.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 
 const UPDATES_A_DAY = 5;
@@ -26,7 +26,7 @@ type OperationSpec = {
 
 export function dailyEvents(now: DemoClusterState, past: DemoTimeline, endMs: number): NewOccurrence[] {
   const random = seededRandom(endMs);
-  const events: NewOccurrence[] = [];
+  const events = leadUpEvents(now, endMs).map(occurrenceOf);
   const running = now.instances.filter(({ status }) => status === 'Running');
   /** Picks an instance that is known to run at `atMs` and one minute later. */
   const pickInstance = (atMs: number): Instance | undefined =>
@@ -78,10 +78,23 @@ export function dailyEvents(now: DemoClusterState, past: DemoTimeline, endMs: nu
   return events.filter(wasRecorded).toSorted((a, b) => a.atMs - b.atMs);
 }
 
+function leadUpEvents({ instances }: DemoClusterState, endMs: number): LifecycleEvent[] {
+  const raised = raisedLimitsOf(endMs);
+  return [
+    { story: UNEXPECTED_STOP, atMs: leadUpOf(UNEXPECTED_STOP, endMs).fromMs, username: 'ben' },
+    { story: OVERLOAD, atMs: raised.fromMs, username: 'ana' },
+    { story: OVERLOAD, atMs: raised.toMs, username: 'ben' },
+  ].flatMap(({ story, atMs, username }) =>
+    instances
+      .filter((instance) => isAbout(story, instance))
+      .map((instance) => eventOf('instance-updated', instance, atMs, { ...REQUESTOR, username })),
+  );
+}
+
 /** The events from which Rollcall concludes that an instance has stopped without a request. */
 export function unexpectedStopEvents(now: DemoClusterState, past: DemoTimeline): LifecycleEvent[] {
   return now.instances
-    .filter(({ project, name }) => project === 'default' && name === UNEXPECTED_STOP.name)
+    .filter((instance) => isAbout(UNEXPECTED_STOP, instance))
     .flatMap((instance) => [
       eventOf('instance-shutdown', instance, past.unexpectedStop.fromMs, null),
       eventOf('instance-started', instance, past.unexpectedStop.toMs),

@@ -94,6 +94,43 @@ describe('an incident of the demo', () => {
   });
 });
 
+/** Returns the 40 minutes before the latest incident with this title, in whole steps of five minutes. */
+async function timeBefore(title: RegExp): Promise<{ fromMs: number; toMs: number }> {
+  const { startedAtMs = 0 } = (await listIncidents()).find((each) => title.test(each.title)) ?? {};
+  const toMs = startedAtMs - (startedAtMs % 300_000);
+  return { fromMs: toMs - 40 * 60_000, toMs };
+}
+
+describe('the lead-up in the demo', () => {
+  test.each([
+    [/^elm is/, 'render-1'],
+    [/backup-2/, 'backup-2'],
+  ])('of %s has a change to %s', async (title, subject) => {
+    const query = { ...(await timeBefore(title)), kinds: ['lifecycle'] as const, limit: 100 };
+    const event = expect.objectContaining({ action: 'instance-updated', subject });
+    expect(valueOf(await pastOf().occurrences(query)).items).toContainEqual(
+      expect.objectContaining({ event }),
+    );
+  });
+
+  test('of a host failure has rising memory without gaps', async () => {
+    const query = { ...(await timeBefore(/^elm is/)), members: ['elm'], stepMs: 60_000 };
+    const read = async () => valueOf(await pastOf().samples({ ...query, metrics: ['memoryUsed'] }));
+    await expect.poll(read, { timeout: 60_000 }).toHaveLength(40);
+    const rows = await read();
+    expect(rows.at(-1)?.max).toBeGreaterThan(1.25 * (rows[0]?.max ?? NaN));
+  });
+
+  test('of a crash has rising memory', async () => {
+    const instance = { project: 'default', name: 'backup-2' };
+    const query = { ...(await timeBefore(/backup-2/)), cluster: 'demo', instance };
+    const read = async () => valueOf(await store.usage(query)).items;
+    await expect.poll(read, { timeout: 60_000 }).toHaveLength(8);
+    const points = await read();
+    expect(points.at(-1)?.memoryBytes).toBeGreaterThan(1.25 * (points[0]?.memoryBytes ?? NaN));
+  });
+});
+
 describe('the demo history', () => {
   test('has one quorum loss, with a matching verdict and a note', async () => {
     const past = pastOf();
@@ -119,7 +156,7 @@ describe('the demo history', () => {
         .filter((incident) => title.test(incident.title))
         .map(({ startedAtMs, endedAtMs }) => Math.round(((endedAtMs ?? 0) - startedAtMs) / 60_000));
     expect(minutesOf(/quorum/i)).toEqual([7]);
-    expect(minutesOf(/^elm is unreachable/)).toEqual([38]);
+    expect(minutesOf(/^elm is unreachable/)).toEqual([38, 12]);
     expect(minutesOf(/backup-2/)).toEqual([23]);
   });
 
@@ -137,13 +174,13 @@ describe('the demo history', () => {
   test('has only the reboots of its story', async () => {
     const range = { fromMs: endMs - 30 * DAY_MS, toMs: endMs + 1, limit: 1000 };
     const reboots = valueOf(await pastOf().changes(range)).items.filter(({ kind }) => kind === 'reboot');
-    expect(reboots.map(({ member }) => member)).toEqual(['rowan', 'elm', 'cedar', 'birch']);
+    expect(reboots.map(({ member }) => member)).toEqual(['rowan', 'elm', 'elm', 'cedar', 'birch']);
   });
 
   test('ends with the uptimes and last starts of the live cluster', async () => {
     const live = await readOnce(demo.cluster, { key: 'demo', name: 'demo', demo: true, ...BEATS });
     const days = live?.snapshot.members.map(({ vitals }) => ((vitals.uptimeS ?? 0) / 86_400).toFixed(1));
-    expect(days?.slice(1)).toEqual(['25.3', '10.2', '4.2', '0.2']);
+    expect(days?.slice(1)).toEqual(['25.3', '10.2', '0.4', '0.2']);
     const onRowan = live?.instances.filter(
       ({ location, status }) => location === 'rowan' && status === 'Running',
     );

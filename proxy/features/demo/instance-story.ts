@@ -5,7 +5,18 @@ import { asUnknown } from '../../core/domain/instances/unknown-instances.ts';
 import { MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
 import type { Instance } from '../../core/wire/instance.ts';
 import type { Member } from '../../core/wire/snapshot.ts';
-import { ABSENCES, HEALING, LOST_POOL, UNEXPECTED_STOP, healingOf, isIn, periodOf } from './story.ts';
+import {
+  ABSENCES,
+  HEALING,
+  LOST_POOL,
+  OVERLOAD,
+  UNEXPECTED_STOP,
+  healingOf,
+  isAbout,
+  isIn,
+  periodOf,
+  raisedLimitsOf,
+} from './story.ts';
 
 /** A state of an instance, which lasts until the next one. */
 type Phase = { atMs: number; instance: Instance };
@@ -21,6 +32,7 @@ const isOnSharedPool = ({ pools }: Instance): boolean =>
 /** `instances` are the instances at `endMs`, the end of the generated history. */
 export function createInstanceStory(instances: readonly Instance[], endMs: number) {
   const unexpectedStop = periodOf(UNEXPECTED_STOP, endMs);
+  const raisedLimits = raisedLimitsOf(endMs);
   const healing = healingOf(endMs);
   const rebootedAtMs = periodOf(LOST_POOL, endMs).fromMs + LOST_POOL.rebootMinutes * MINUTE_MS;
   const lostPool = { fromMs: rebootedAtMs, toMs: rebootedAtMs + LOST_POOL.minutes * MINUTE_MS };
@@ -56,7 +68,7 @@ export function createInstanceStory(instances: readonly Instance[], endMs: numbe
         start((isHealed ? healing.restore.fromMs : awaitsPool ? lostPool.toMs : toMs) + delayMs);
       }
     }
-    if (live.project === 'default' && live.name === UNEXPECTED_STOP.name) {
+    if (isAbout(UNEXPECTED_STOP, live)) {
       list(unexpectedStop.fromMs, { ...current, status: 'Stopped' });
       start(unexpectedStop.toMs);
     }
@@ -66,10 +78,17 @@ export function createInstanceStory(instances: readonly Instance[], endMs: numbe
 
   return {
     unexpectedStop,
-    changes: [unexpectedStop, lostPool].flatMap(({ fromMs, toMs }) => [{ atMs: fromMs }, { atMs: toMs }]),
+    changes: [unexpectedStop, lostPool, raisedLimits].flatMap(({ fromMs, toMs }) => [
+      { atMs: fromMs },
+      { atMs: toMs },
+    ]),
 
-    instanceAt: (instance: Instance, atMs: number): Instance =>
-      phases.get(instance)?.findLast((phase) => phase.atMs <= atMs)?.instance ?? instance,
+    instanceAt(live: Instance, atMs: number): Instance {
+      const instance = phases.get(live)?.findLast((phase) => phase.atMs <= atMs)?.instance ?? live;
+      return instance.limits && isAbout(OVERLOAD, instance) && isIn(raisedLimits, atMs)
+        ? { ...instance, limits: { ...instance.limits, ...OVERLOAD.limits } }
+        : instance;
+    },
 
     memberFields(member: string, atMs: number): Pick<Member, 'unavailable'> {
       if (member !== LOST_POOL.member || !isIn(lostPool, atMs)) return {};

@@ -8,11 +8,11 @@ import { ok } from '../../core/util/result.ts';
 import type { Instance } from '../../core/wire/instance.ts';
 import { demoSeed } from '../../sim/demo.ts';
 import { seededUsage } from '../../sim/instances/usage.ts';
-import { UNEXPECTED_STOP } from './story.ts';
+import { type LeadUp, OVERLOAD, UNEXPECTED_STOP, isAbout, leadUpOf, progressIn } from './story.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 
-/** How long memory grows before the unexpected stop. */
-const LEAK_MS = 9 * HOUR_MS;
+/** The additional CPU use just before the unexpected stop. */
+const LEAK_CORES = 2;
 
 const floorTo = (atMs: number, stepMs: number): number => atMs - (atMs % stepMs);
 
@@ -29,7 +29,7 @@ export function* usageBatches(
         now.instances
           .map((instance) => past.instanceAt(instance, atMs))
           .filter(({ status }) => status === 'Running')
-          .map((instance) => ({ ...sampleOf(instance, atMs, stepMs, past, endMs), stepMs })),
+          .map((instance) => ({ ...sampleOf(instance, atMs, stepMs, endMs), stepMs })),
       );
   const minutesFromMs = floorTo(endMs - HOUR_MS, HOUR_MS);
   const hoursToMs = floorTo(endMs - DAY_MS, HOUR_MS);
@@ -63,29 +63,23 @@ function countersAt(instance: Instance, atMs: number): InstanceCounters {
 /** The simulator's limits are whole gibibytes. */
 const memoryLimitOf = ({ limits }: Instance): number => Number.parseInt(limits?.memory ?? '1', 10) * 2 ** 30;
 
-function sampleOf(
-  instance: Instance,
-  atMs: number,
-  stepMs: number,
-  past: DemoTimeline,
-  endMs: number,
-): UsageSample {
+function sampleOf(instance: Instance, atMs: number, stepMs: number, endMs: number): UsageSample {
   const { project, name, location } = instance;
   const usage = seededUsage(instance, demoSeed, atMs, atMs + stepMs);
   const memoryTotalBytes = memoryLimitOf(instance);
   // The daily cycle is zero at the end, where the live values take over.
   const cycle = Math.sin((2 * Math.PI * (atMs - endMs)) / DAY_MS);
   const usual = usage.memoryBytes * (1 + 0.1 * cycle);
-  const untilStopMs = past.unexpectedStop.fromMs - atMs;
-  const isLeaking = name === UNEXPECTED_STOP.name && untilStopMs > 0 && untilStopMs < LEAK_MS;
-  const leaked = isLeaking ? (memoryTotalBytes - usual) * (1 - untilStopMs / LEAK_MS) : 0;
+  const progressOf = (story: LeadUp): number =>
+    isAbout(story, instance) ? progressIn(leadUpOf(story, endMs), atMs) : 0;
+  const [leak, overload] = [progressOf(UNEXPECTED_STOP), progressOf(OVERLOAD)];
   return {
     project,
     name,
     member: location,
     atMs,
-    cpuCores: usage.cpuCores * (1 + 0.4 * cycle),
-    memoryBytes: usual + leaked,
+    cpuCores: usage.cpuCores * (1 + 0.4 * cycle) + leak * LEAK_CORES + overload * OVERLOAD.addedCores,
+    memoryBytes: usual + leak * (memoryTotalBytes - usual) + overload * OVERLOAD.addedBytes,
     memoryTotalBytes,
   };
 }

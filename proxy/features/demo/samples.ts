@@ -1,16 +1,14 @@
 import { totalInstances } from '../../core/domain/instances/instance.ts';
 import { type Metric, poolMetric, toStoredValue } from '../../core/domain/resources/metrics.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../core/domain/time.ts';
+import { DAY_MS, HOUR_MS } from '../../core/domain/time.ts';
+import { MINUTE, QUARTER, RAW, floorTo } from '../../core/history/sql/samples/tiers.ts';
 import type { Sample } from '../../core/history/store.ts';
 import { type Random, seededRandom } from '../../sim/random.ts';
+import { OVERLOAD, leadUpOf, progressIn } from './story.ts';
 import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 
-/** Sample resolution by age, as needed by the hour, day, week and month charts. */
-const STEPS = [
-  { fromAgoMs: Number.POSITIVE_INFINITY, stepMs: 15 * MINUTE_MS },
-  { fromAgoMs: DAY_MS, stepMs: 3 * MINUTE_MS },
-  { fromAgoMs: HOUR_MS, stepMs: 10 * SECOND_MS },
-];
+/** The response time just before the overloaded member hangs. */
+const PEAK_LATENCY_MS = 840;
 
 /**
  * The demo needs high-resolution samples only for the last hour and day, so it retains them no longer than
@@ -26,18 +24,26 @@ export function* samplesByDay(now: DemoClusterState, past: DemoTimeline, endMs: 
       times.filter((atMs) => atMs < past.stopped.fromMs || atMs >= past.stopped.toMs),
       now,
       past,
+      endMs,
     );
   }
 }
 
-function samplesAt(times: readonly number[], now: DemoClusterState, past: DemoTimeline): Sample[] {
+function samplesAt(
+  times: readonly number[],
+  now: DemoClusterState,
+  past: DemoTimeline,
+  endMs: number,
+): Sample[] {
+  const leadUp = leadUpOf(OVERLOAD, endMs);
   const random = seededRandom(times[0] ?? 0);
   const samples: Sample[] = [];
   for (const { server_name: member } of now.snapshot.members) {
     const baseline = baselineOf(now, member);
     for (const atMs of times) {
       const isReachable = past.answers(member, atMs);
-      const measured = isReachable ? measuredAt(baseline, atMs, random) : [];
+      const overload = member === OVERLOAD.member ? progressIn(leadUp, atMs) : 0;
+      const measured = isReachable ? measuredAt(baseline, atMs, overload, random) : [];
       const pools = isReachable ? poolsAt(now, past, member, atMs) : [];
       for (const [metric, value] of [['answered', isReachable ? 1 : 0] as const, ...measured, ...pools]) {
         const stored = toStoredValue(metric, value);
@@ -48,12 +54,18 @@ function samplesAt(times: readonly number[], now: DemoClusterState, past: DemoTi
   return samples;
 }
 
+/** The finest step that the store keeps for that time. With fewer samples, a chart would show gaps. */
+function stepAt(atMs: number, endMs: number): number {
+  if (atMs >= floorTo(endMs - DEMO_RETENTION.rawMs, MINUTE.chunkMs)) return RAW.stepMs;
+  return atMs >= floorTo(endMs - DEMO_RETENTION.minuteMs, QUARTER.chunkMs) ? MINUTE.stepMs : QUARTER.stepMs;
+}
+
 function timesBetween(fromMs: number, toMs: number, endMs: number): number[] {
   const times: number[] = [];
   let atMs = fromMs;
   while (atMs < toMs) {
     times.push(atMs);
-    const step = STEPS.findLast(({ fromAgoMs }) => endMs - atMs <= fromAgoMs)?.stepMs ?? MINUTE_MS;
+    const step = stepAt(atMs, endMs);
     atMs = atMs - (atMs % step) + step;
   }
   return times;
@@ -80,17 +92,19 @@ function baselineOf({ snapshot, detail }: DemoClusterState, name: string): Basel
 
 type Value = readonly [Metric, number];
 
-/** Load follows a daily cycle, and the values get random jitter. */
-function measuredAt(baseline: Baseline, atMs: number, random: Random): Value[] {
+/** Load follows a daily cycle, and the values get random jitter. `overload` is between 0 and 1. */
+function measuredAt(baseline: Baseline, atMs: number, overload: number, random: Random): Value[] {
   const daylight = 1 + 0.5 * Math.sin((2 * Math.PI * (atMs % DAY_MS)) / DAY_MS - Math.PI / 2);
   const jitter = (value: number, spread: number): number => value * (1 + spread * (random() - 0.5));
   const load = baseline.load * daylight;
-  const moved = jitter(baseline.memoryBytes, 0.06) - baseline.memoryBytes;
+  const moved = jitter(baseline.memoryBytes, 0.02) - baseline.memoryBytes + overload * OVERLOAD.addedBytes;
+  const addedLoad = overload * OVERLOAD.addedCores;
   return [
-    ['latency', jitter(3, 0.8)],
-    ['load1', jitter(load, 0.9)],
-    ['load5', jitter(load, 0.4)],
-    ['load15', jitter(load, 0.2)],
+    // The daemon slows down only when the memory is almost used up.
+    ['latency', jitter(3, 0.8) + overload ** 40 * PEAK_LATENCY_MS],
+    ['load1', jitter(load, 0.5) + addedLoad],
+    ['load5', jitter(load, 0.3) + addedLoad],
+    ['load15', jitter(load, 0.2) + overload * addedLoad],
     ['memoryUsed', baseline.memoryBytes + moved],
     ['memoryFree', Math.max(0, baseline.freeBytes - moved)],
     ['processes', jitter(baseline.processes, 0.1)],

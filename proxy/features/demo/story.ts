@@ -39,8 +39,51 @@ export const NO_QUORUM: StoryPeriod = { daysAgo: 11.6, minutes: 7 };
 /** The member reboots, and comes back without the pool for `minutes`. */
 export const LOST_POOL = { member: 'cedar', pool: 'remote', daysAgo: 10.2, rebootMinutes: 3, minutes: 41 };
 
-/** The instance runs out of memory and stays stopped for `minutes`. It is in the default project. */
-export const UNEXPECTED_STOP = { name: 'backup-2', daysAgo: 0.7, minutes: 23 };
+/** An instance's configuration is changed `leadMinutes` before an incident, and its usage rises from then on. */
+export type LeadUp = StoryPeriod & { project: string; name: string; leadMinutes: number };
+
+export function leadUpOf(story: LeadUp, endMs: number): DemoPeriod {
+  const { fromMs } = periodOf(story, endMs);
+  return { fromMs: fromMs - story.leadMinutes * MINUTE_MS, toMs: fromMs };
+}
+
+/** Rises from 0 to 1 during the period, quickly at first. It is 0 outside the period. */
+export const progressIn = (period: DemoPeriod, atMs: number): number =>
+  isIn(period, atMs) ? 1 - ((period.toMs - atMs) / (period.toMs - period.fromMs)) ** 2 : 0;
+
+export const isAbout = (story: LeadUp, { project, name }: { project: string; name: string }): boolean =>
+  project === story.project && name === story.name;
+
+/** The instance runs out of memory and stays stopped for `minutes`. */
+export const UNEXPECTED_STOP = {
+  project: 'default',
+  name: 'backup-2',
+  daysAgo: 0.7,
+  minutes: 23,
+  leadMinutes: 36,
+};
+
+/**
+ * The instance gets higher `limits` and fills its member's memory, until the host hangs for `minutes`. This lies within
+ * the last day, because older samples are too coarse to show the rise.
+ */
+export const OVERLOAD = {
+  member: 'elm',
+  project: 'batch',
+  name: 'render-1',
+  limits: { cpu: '8', memory: '16GiB' },
+  addedBytes: 8.3 * 2 ** 30,
+  addedCores: 6,
+  daysAgo: 0.4,
+  minutes: 38,
+  leadMinutes: 28,
+};
+
+/** The limits are set back soon after the member's return. */
+export const raisedLimitsOf = (endMs: number): DemoPeriod => ({
+  fromMs: leadUpOf(OVERLOAD, endMs).fromMs,
+  toMs: periodOf(OVERLOAD, endMs).toMs + 15 * MINUTE_MS,
+});
 
 /** The member loses power for `minutes`. The cluster restarts its instances on `targets`, except the local ones. */
 export const HEALING = { member: 'rowan', targets: ['ash', 'birch'], daysAgo: 0.2, minutes: 3.25 };
@@ -73,8 +116,9 @@ export const ABSENCES: readonly MemberAbsence[] = [
     minutes: LOST_POOL.rebootMinutes,
   },
   { member: 'rowan', kind: 'evacuated', daysAgo: 8.9, minutes: 50 },
-  { member: 'elm', kind: 'rebooted', daysAgo: 4.2, minutes: 38 },
+  { member: 'elm', kind: 'rebooted', daysAgo: 4.2, minutes: 12 },
   { member: 'elm', kind: 'evacuated', daysAgo: 1.7, minutes: 35 },
+  { ...OVERLOAD, kind: 'rebooted' },
   { ...HEALING, kind: 'rebooted' },
 ];
 
@@ -82,7 +126,7 @@ export const ABSENCES: readonly MemberAbsence[] = [
 export const ACKNOWLEDGMENTS: readonly (StoryPeriod & { by: string; comment: string })[] = [
   { daysAgo: NO_QUORUM.daysAgo, minutes: 1.5, by: 'ben', comment: 'Calling the network team' },
   { daysAgo: LOST_POOL.daysAgo, minutes: 9.2, by: 'ana', comment: '' },
-  { daysAgo: 4.2, minutes: 4.4, by: 'ben', comment: 'On my way to hall A' },
+  { daysAgo: OVERLOAD.daysAgo, minutes: 4.4, by: 'ben', comment: 'On my way to hall A' },
   { daysAgo: HEALING.daysAgo, minutes: 5.6, by: 'ana', comment: 'Checking the power supply first' },
 ];
 
@@ -131,4 +175,5 @@ export const NOTES: readonly (StoryPeriod & { text: string })[] = [
     text: 'cedar rebooted without its storage VLAN, so the pool **remote** did not mount. Restored the VLAN.',
   },
   { daysAgo: 6.3, minutes: 4, text: 'Rollcall updated.' },
+  { daysAgo: 4.2, minutes: 12, text: 'elm hung during a render job, and had to be reset. No cause found.' },
 ];
