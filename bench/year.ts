@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DAY_MS } from '../proxy/core/domain/time.ts';
-import { writeIncidents } from './actors/incident-history.ts';
+import { INCIDENTS, SEARCH, writeIncidents } from './actors/incident-history.ts';
 import { CLUSTER_KEY, type RollcallActor, startRollcall } from './actors/rollcall.ts';
 import { startSimulated } from './actors/upstream.ts';
 import { VERSIONS, type Version, prepareCheckouts } from './harness/baseline.ts';
@@ -11,10 +11,6 @@ import { runBenchmark } from './harness/command.ts';
 import type { BenchmarkResults } from './harness/report.ts';
 import { runRounds } from './harness/rounds.ts';
 import { inScope } from './harness/scope.ts';
-
-const INCIDENTS = 2000;
-/** A search without a match reads every incident. */
-const SEARCH = '/api/incidents?q=no-such-name';
 
 type RequestCost = { seconds: number; cpuS: number; peakMib: number; stallS: number };
 type Sample = Record<'search' | 'report', RequestCost>;

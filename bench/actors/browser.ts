@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Browser, type BrowserContext, chromium } from 'playwright';
 import type { Scope } from '../harness/scope.ts';
+import { reportCharts } from '../page/charts.ts';
 import { reportFirstRow } from '../page/first-row.ts';
 import { CHROMIUM } from './programs.ts';
 
@@ -15,7 +16,7 @@ const CHROMIUM_FLAGS = [
   // Chromium otherwise rounds the heap size, which hides small growth.
   '--enable-precise-memory-info',
 ];
-const FIRST_ROW_DEADLINE_MS = 30_000;
+const PAINT_DEADLINE_MS = 30_000;
 const BUILT_PAGE = join(import.meta.dirname, '../../dist/index.html');
 
 function requireBuiltPage(): void {
@@ -43,14 +44,29 @@ export async function newVisitor(browser: Browser): Promise<BrowserContext> {
  * console.
  */
 const FIRST_ROW = 'bench: first row painted, ms';
+const CHARTS = 'bench: charts painted, ms';
 
-/** Opens the URL in an empty tab and measures the time from navigation start to the first painted member row. */
+async function reportedMs(visitor: BrowserContext, label: string): Promise<number> {
+  const message = await visitor.waitForEvent('console', {
+    predicate: (each) => each.text().startsWith(label),
+    timeout: PAINT_DEADLINE_MS,
+  });
+  return Number(message.text().slice(label.length));
+}
+
+/** Opens the URL in an empty tab and measures the time from navigation start to the first painted row or title. */
 export async function openUntilRows(visitor: BrowserContext, url: string): Promise<number> {
   const page = await visitor.newPage();
-  const painted = page.waitForEvent('console', {
-    predicate: (message) => message.text().startsWith(FIRST_ROW),
-    timeout: FIRST_ROW_DEADLINE_MS,
-  });
-  const [message] = await Promise.all([painted, page.goto(url, { waitUntil: 'commit' })]);
-  return Number(message.text().slice(FIRST_ROW.length));
+  const [ms] = await Promise.all([reportedMs(visitor, FIRST_ROW), page.goto(url, { waitUntil: 'commit' })]);
+  return ms;
+}
+
+/** Opens an incident's page. Both times are in milliseconds since navigation start. */
+export async function openUntilCharts(
+  visitor: BrowserContext,
+  url: string,
+): Promise<{ title: number; charts: number }> {
+  await visitor.addInitScript(reportCharts, CHARTS);
+  const [charts, title] = await Promise.all([reportedMs(visitor, CHARTS), openUntilRows(visitor, url)]);
+  return { title, charts };
 }

@@ -3,16 +3,21 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
-import { DAY_MS } from '../../proxy/core/domain/time.ts';
+import { toStoredValue } from '../../proxy/core/domain/resources/metrics.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../proxy/core/domain/time.ts';
 import { VIEW_KINDS, instanceKind } from '../../proxy/core/history/facts.ts';
 import { historyFile } from '../../proxy/core/history/location/location.ts';
 import { incidentRecords } from '../../proxy/core/history/read/incidents.ts';
 import { unwrap } from '../../proxy/core/history/read/store-reads.ts';
 import { openSqlite } from '../../proxy/core/history/sqlite.ts';
-import type { Fact } from '../../proxy/core/history/store.ts';
+import type { Fact, Sample, UsageSample } from '../../proxy/core/history/store.ts';
 import { INCIDENT_KIND, PastIncident } from '../../proxy/core/history/stored/incident-records.ts';
 import { batch } from '../../proxy/core/history/testing/batches.ts';
 import { readReleased } from '../../proxy/testing/released.ts';
+
+export const INCIDENTS = 2000;
+/** A search without a match reads every incident. */
+export const SEARCH = '/api/incidents?q=no-such-name';
 
 const MEMBERS = ['node-1', 'node-2', 'node-3', 'node-4', 'node-5'];
 
@@ -42,20 +47,64 @@ function moved(recording: Recording, startMs: number): Recording {
   return JSON.parse(JSON.stringify(recording), move);
 }
 
-export async function writeIncidents(directory: string, cluster: string, count: number): Promise<void> {
+const READINGS = [
+  ['answered', 1],
+  ['latency', 3],
+  ['load1', 2],
+  ['memoryUsed', 2 ** 32],
+  ['memoryFree', 2 ** 32],
+] as const;
+
+/** Fills the charts of the recording's incidents, at the steps that the store has after a day. */
+function measurementsOf({ incidents, lastMs }: Recording): { samples: Sample[]; usage: UsageSample[] } {
+  const times = (stepMs: number): number[] =>
+    Array.from({ length: HOUR_MS / stepMs }, (_, index) => lastMs - HOUR_MS + (index + 1) * stepMs);
+  const samples = times(10 * SECOND_MS).flatMap((atMs) =>
+    READINGS.flatMap(([metric, reading]) => {
+      const value = toStoredValue(metric, reading);
+      return MEMBERS.map((member) => ({
+        member,
+        metric,
+        atMs,
+        count: 1,
+        min: value,
+        sum: value,
+        max: value,
+      }));
+    }),
+  );
+  const used = { stepMs: 5 * MINUTE_MS, cpuCores: 0.5, memoryBytes: 2 ** 29, memoryTotalBytes: 2 ** 30 };
+  const usage = incidents
+    .flatMap(({ problems }) => problems)
+    .flatMap(({ subject: { kind, project = 'default', name, member } }) =>
+      kind === 'instance' && name !== null && member !== null
+        ? times(used.stepMs).map((atMs) => ({ project, name, member, atMs, ...used }))
+        : [],
+    );
+  return { samples, usage };
+}
+
+/** Returns the ID of the latest incident. Only the last hour of the history has measurements. */
+export async function writeIncidents(directory: string, cluster: string, count: number): Promise<string> {
   const recording = await readRecording(directory);
   const copies = Math.ceil(count / recording.incidents.length);
   const store = await unwrap(openSqlite(historyFile(directory)));
   const nowMs = Date.now();
   for (let seq = 1; seq <= copies; seq += 1) {
     const startMs = nowMs - DAY_MS - Math.floor((364 * DAY_MS * (copies - seq)) / copies);
-    const { facts, incidents, firstMs, lastMs } = moved(recording, startMs);
+    const copy = moved(recording, startMs);
+    const { facts, incidents, firstMs, lastMs } = copy;
     const ends = facts.flatMap((fact) =>
       fact.kind === 'problem' || fact.kind === 'instance-state'
         ? { ...fact, fromMs: lastMs + 1, value: null }
         : [],
     );
-    const contents = { cluster, facts: [...facts, ...ends], ...(seq === 1 && { beginsMs: firstMs }) };
+    const contents = {
+      cluster,
+      facts: [...facts, ...ends],
+      ...(seq === 1 && { beginsMs: firstMs }),
+      ...(seq === copies && measurementsOf(copy)),
+    };
     await unwrap(store.write(batch(seq, lastMs + 1, contents)));
     const records = incidents.flatMap((each) =>
       incidentRecords({ ...each, id: `${each.id}-${seq}`, cluster }),
@@ -67,4 +116,5 @@ export async function writeIncidents(directory: string, cluster: string, count: 
   const database = new Database(historyFile(directory));
   database.pragma(`user_version = ${RECORDED.format}`);
   database.close();
+  return `${recording.incidents.at(-1)?.id}-${copies}`;
 }

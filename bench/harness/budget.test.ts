@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compared } from './budget.ts';
+import { compared, withinRatio } from './budget.ts';
 
 test.each([
   ['a rise of a steady cost', [100, 101, 99], [110, 111, 109], false],
@@ -20,4 +20,13 @@ test.each([
   const baseline = [100, 105, 95];
   const current = baseline.map((each) => each * ratio);
   expect(compared('CPU', '%', (version) => ({ baseline, current })[version], 1.05)).toMatchObject(expected);
+});
+
+test.each([
+  [1.9, true],
+  [2.1, false],
+])('judges %d times a steady cost that may double', (ratio, met) => {
+  const baseline = [100, 101, 99];
+  const current = baseline.map((each) => each * ratio);
+  expect(withinRatio('time', 'ms', (version) => ({ baseline, current })[version], 2).met).toBe(met);
 });

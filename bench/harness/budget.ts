@@ -19,12 +19,13 @@ export function compared(
   unit: string,
   samplesOf: (version: Version) => number[],
   maxRatio = MAX_RATIO,
+  acceptedRatio = 1 + MIN_NOISE,
 ): Comparison {
   const [before, after] = [samplesOf('baseline'), samplesOf('current')];
   const ratio = meanOf(after) / meanOf(before);
   const error = Math.hypot(standardErrorOf(before), standardErrorOf(after)) / meanOf(before);
   const noise = STANDARD_ERRORS * error;
-  const limit = Math.min(maxRatio, 1 + MIN_NOISE + noise);
+  const limit = Math.min(maxRatio, acceptedRatio + noise);
   const isClear = Math.abs(ratio - maxRatio) >= noise;
   return {
     metric,
@@ -34,3 +35,11 @@ export function compared(
     isClear,
   };
 }
+
+/** Checks a cost that may rise up to `maxRatio`, however steady it is. */
+export const withinRatio = (
+  metric: string,
+  unit: string,
+  samplesOf: (version: Version) => number[],
+  maxRatio: number,
+): Comparison => compared(metric, unit, samplesOf, maxRatio, maxRatio);

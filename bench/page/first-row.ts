@@ -1,6 +1,6 @@
 /**
- * Logs `label` and the milliseconds since navigation start when the first member row, wall tile or member
- * heading is painted. Runs in the browser before the page's scripts, so it must be self-contained.
+ * Logs `label` and the milliseconds since navigation start when the first member row, wall tile, member
+ * heading or incident title is painted. Runs in the browser before the page's scripts, so it must be self-contained.
  */
 export function reportFirstRow(label: string): void {
   const { pathname } = location;
@@ -8,7 +8,9 @@ export function reportFirstRow(label: string): void {
     ? '[data-form] li'
     : pathname.includes('/members/')
       ? 'main:not(#meanwhile) :is(h1:not(.sr-only), h2)'
-      : 'tbody tr a[href*="/members/"]';
+      : pathname.startsWith('/incidents/')
+        ? 'main:not(#meanwhile) h1'
+        : 'tbody tr a[href*="/members/"]';
   new PerformanceObserver((list, observer) => {
     console.debug(`${label} ${list.getEntries()[0]?.startTime}`);
     observer.disconnect();
