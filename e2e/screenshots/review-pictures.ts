@@ -38,7 +38,8 @@ export async function captureIncident(page: Page, url: string, incident: Inciden
   await visit(`${url}/incidents`, /Incidents/);
   const incidentPath = await page.locator('main a[href^="/incidents/"]').last().getAttribute('href');
   await visit(`${url}${incidentPath}`, /./);
-  await page.getByRole('region', { name: 'Impact' }).waitFor();
+  await page.getByRole('list', { name: 'Impact' }).waitFor();
+  await page.getByRole('img', { name: /^Response time/ }).waitFor();
   await capture(page, 'review-incident.png', false);
   await visit(`${timeline}&${query({ sel: marked })}`, /Timeline/);
   await page.getByRole('list', { name: 'Summary of events' }).waitFor();

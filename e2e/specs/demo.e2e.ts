@@ -75,10 +75,10 @@ test(
     await checkedStep(page, 'the latest incident has its outcome and its notifications', async () => {
       await page.goto('/incidents');
       await page.getByRole('link', { name: 'rowan failed', exact: true }).first().click();
-      await expect(page.getByRole('region', { name: 'Summary' })).toContainText('ana restored rowan');
+      await expect(page.locator('main > header')).toContainText('ana restored rowan');
       await expect(page.getByRole('region', { name: 'Impact' })).toContainText('restarted on');
       const log = page.getByRole('region', { name: 'Log' }).getByRole('listitem');
-      await expect(log.first()).toHaveText(/rowan is unreachable · Slack notified at/);
+      await expect(log).toContainText([/rowan is unreachable · Slack notified at/]);
       await expectAccessible(page, 'a resolved incident');
     });
 

@@ -31,24 +31,21 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await sim.control.kill('node-3');
   await page.goto(`/incidents/${await waitForIncident(rollcall)}?zone=Asia/Tokyo`);
   const panel = (name: string) => page.getByRole('region', { name, exact: true });
-  await expect(panel('Summary')).toContainText(/node-3 stopped responding at \S+ GMT\+9 .*still open/);
-  await expect(page.getByRole('main')).toContainText('times in GMT+9');
-  const facts = panel('Summary').getByRole('definition');
-  await expect(facts).toContainText([
-    'node-3 stopped responding',
-    'Still down',
-    'Still open',
-    'Not acknowledged',
-  ]);
+  const header = page.locator('main > header');
+  await expect(header).toContainText(/Open, .* since \S+ GMT\+9 · .*so far.*node-3.*Not acknowledged/);
   const downNow = page.getByRole('list', { name: 'Down now' });
   await expect(downNow).toContainText(/(?:Start|Check) .*node-3/);
   await expect(downNow.getByRole('link').first()).toHaveAttribute('href', /^\/clusters\/prod\/instances\//);
-  const lanes = panel('Impact').getByRole('listitem').getByRole('link');
+  const lanes = page.getByRole('list', { name: 'Impact' }).getByRole('link');
   await expect(lanes.first()).toHaveText('node-3');
   await expect(lanes.nth(1)).toHaveAttribute('href', /^\/clusters\/prod\/instances\//);
+  await expect(lanes.first()).toHaveAttribute('href', '/clusters/prod/members/node-3');
   const instance = await lanes.nth(1).innerText();
   const log = panel('Log').getByRole('listitem');
   await expect(log).toHaveText([/node-3 is .* · slack notified at/]);
+  await page.setViewportSize({ width: 390, height: 664 });
+  await expect(page.getByRole('button', { name: 'Acknowledge' })).toBeInViewport({ ratio: 1 });
+  await expect(downNow.getByText(/(?:Start|Check) .*node-3/)).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: 'Acknowledge' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Acknowledge' }).click();
   await expect(log.last()).toHaveText(/Acknowledged.* · slack notified at/);
@@ -61,12 +58,10 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await expectNoHorizontalScroll(page, 'open incident');
 
   await sim.control.start('node-3');
-  await expect(panel('Summary')).toContainText(
-    /node-3 was unreachable from .* to .*, because its daemon was down/,
-  );
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await expect(header).toContainText(/Resolved.*Only the daemon was down\. Acknowledged after/);
   await expect(downNow).toHaveCount(0);
-  await expect(facts).toContainText([/^Acknowledged after/]);
-  await expect(panel('Summary')).not.toContainText('Resolution');
+  await expect(panel('Summary')).toHaveCount(0);
   await page.context().grantPermissions(['clipboard-write']);
   await page.getByRole('button', { name: 'Copy summary' }).click();
   await expect(page.getByRole('status').filter({ hasText: 'Copied' })).toBeVisible();
@@ -119,9 +114,7 @@ test.describe('with actions and a failing channel', () => {
         .getByRole('dialog')
         .getByRole('button', { name: /^Restore/ })
         .click();
-      await expect(page.getByRole('region', { name: 'Summary' }).getByRole('definition')).toContainText([
-        /^An operator restored node-3$/,
-      ]);
+      await expect(page.locator('main > header')).toContainText('An operator restored node-3.');
     },
   );
 });

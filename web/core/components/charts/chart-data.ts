@@ -15,6 +15,13 @@ export type ChartData = {
 };
 
 export const BINARY_STEPS = Array.from({ length: 30 }, (_, power) => 2 ** (20 + power));
+/** The lines of one chart differ in their dashes too, so that color is never the only cue. */
+export const LINE_STYLES: readonly Pick<ChartLine, 'color' | 'dash'>[] = [
+  { color: '--color-chart-1' },
+  { color: '--color-chart-2', dash: [9, 3] },
+  { color: '--color-chart-3', dash: [3, 2] },
+  { color: '--color-chart-4', dash: [9, 3, 2, 3] },
+];
 /** The style of a reference line. */
 export const LIMIT = { color: '--color-faint', dash: [5, 4] } as const;
 

@@ -1,10 +1,7 @@
-import { Link } from 'react-router';
 import { formatSpan } from '~domain/summary/incident-span.ts';
 import type { IncidentResponse } from '~wire/incident.ts';
 import type { SummaryEntry } from '~wire/review.ts';
-import { useDisplay } from '../../../core/url/display.tsx';
-import { pagePaths } from '../../../core/url/paths.ts';
-import { reviewPaths } from '../../../core/url/review-paths.ts';
+import { useZone } from '../../../core/url/display.tsx';
 import { formatInstant } from '../../../lib/time/instant.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 
@@ -12,9 +9,9 @@ type EvidenceProps = { incident: IncidentResponse; summary: readonly SummaryEntr
 
 /** The records behind the rest of the page. */
 export function Evidence({ incident, summary, nowMs }: EvidenceProps) {
-  const { cluster, startedAtMs, endedAtMs, omittedProblems = 0 } = incident;
-  const display = useDisplay();
-  const time = (atMs: number): string => formatInstant(atMs, display.zone, nowMs);
+  const { omittedProblems = 0 } = incident;
+  const zone = useZone();
+  const time = (atMs: number): string => formatInstant(atMs, zone, nowMs);
   const problems = incident.problems.map((problem) => {
     const { text, pastText = text, severity, flaps, silenced } = problem;
     const facts = [
@@ -36,7 +33,7 @@ export function Evidence({ incident, summary, nowMs }: EvidenceProps) {
   };
   return (
     <details className="panel rounded-md border border-line bg-surface">
-      <summary className="cursor-pointer px-5 py-3 font-semibold marker:text-faint">Evidence</summary>
+      <summary className="cursor-pointer px-5 py-2 font-semibold marker:text-faint">Evidence</summary>
       <div className="flex flex-col gap-4 border-t border-line px-5 py-3 text-sm wrap-anywhere">
         {Object.entries(lists).map(([title, lines]) => (
           <div key={title} hidden={lines.length === 0}>
@@ -50,10 +47,6 @@ export function Evidence({ incident, summary, nowMs }: EvidenceProps) {
             </ul>
           </div>
         ))}
-        <p className="flex gap-x-4 text-accent *:py-1 *:hover:underline">
-          <Link to={pagePaths(display, startedAtMs - 1).cluster(cluster)}>Dashboard before</Link>
-          <Link to={reviewPaths.compare(cluster, startedAtMs - 1, endedAtMs)}>Compare with before</Link>
-        </p>
       </div>
     </details>
   );

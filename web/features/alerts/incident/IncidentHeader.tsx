@@ -1,12 +1,14 @@
 import { Link } from 'react-router';
+import { describeIncidentLength, describePeriod, subtitleOf } from '~domain/summary/incident-facts.ts';
 import type { Incident } from '~wire/incident.ts';
+import type { ReviewResponse } from '~wire/review.ts';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { useDisplay } from '../../../core/url/display.tsx';
 import { pagePaths } from '../../../core/url/paths.ts';
 import { reviewApiPaths } from '../../../core/url/review-paths.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { keepUnits } from '../../../lib/text/keep-units.ts';
-import { formatDate, zoneName } from '../../../lib/time/instant.ts';
+import { formatClockOn, formatDate, zoneName } from '../../../lib/time/instant.ts';
 import { ButtonAnchor } from '../../../ui/Button.tsx';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
@@ -16,8 +18,16 @@ import { SilenceButton } from '../components/SilenceButton.tsx';
 import { SilenceNote } from '../components/SilenceNote.tsx';
 import { useClusterName } from '../components/useClusterName.ts';
 
-/** `summary` is undefined until it has loaded. */
-export function IncidentHeader({ incident, summary }: { incident: Incident; summary: string | undefined }) {
+type IncidentHeaderProps = {
+  incident: Incident;
+  /** The review and its paragraph are undefined until they have loaded. */
+  review: ReviewResponse | undefined;
+  summary: string | undefined;
+  nowMs: number;
+  isStale: boolean;
+};
+
+export function IncidentHeader({ incident, review, summary, nowMs, isStale }: IncidentHeaderProps) {
   const { id, cluster, severity, currentSeverity, startedAtMs, endedAtMs } = incident;
   const display = useDisplay();
   const { zone } = display;
@@ -37,10 +47,15 @@ export function IncidentHeader({ incident, summary }: { incident: Incident; summ
     }));
   const { shape, label } = LEVEL_STYLES[currentSeverity ?? severity];
   const worst = LEVEL_STYLES[severity].label.toLowerCase();
+  const startZone = zoneName(startedAtMs, zone);
+  // After a change to or from daylight saving time, the end names its own zone.
+  const sharedZone = zoneName(endedAtMs ?? startedAtMs, zone) === startZone ? startZone : '';
+  const period = describePeriod(incident, (atMs) => formatClockOn(atMs, zone, startedAtMs), sharedZone);
+  // On a phone, the parts are rows of the page, so that the exports can come last.
   return (
     <header className="max-md:contents">
-      <div className="flex flex-wrap items-center justify-between gap-x-6 gap-y-3 max-md:contents">
-        <div className="min-w-0 max-md:order-first md:flex-[1_1_28rem]">
+      <div className="flex flex-wrap items-center gap-2 max-md:contents">
+        <div className="min-w-0 md:flex-[1_1_28rem] md:pr-4">
           <p className="text-soft">
             <StatusShape shape={isOpen ? shape : 'online'} className="mr-1.5 inline size-3 align-[-0.06em]" />
             <span role="status">
@@ -54,15 +69,21 @@ export function IncidentHeader({ incident, summary }: { incident: Incident; summ
             >
               <UntrustedText text={name} />
             </Link>
-            {` · ${formatDate(startedAtMs, zone)}, times in ${zoneName(startedAtMs, zone)}`}
+            {` · ${formatDate(startedAtMs, zone)}, ${period}`}
+            {isOpen && ` · ${keepUnits(describeIncidentLength(incident, nowMs, isStale))}`}
           </p>
           <h1 className="text-[length:min(var(--text-verdict),1.875rem)] leading-tight font-medium tracking-[-0.012em] wrap-anywhere">
             <UntrustedText text={keepUnits(title)} />
           </h1>
+          <p className="text-[1rem] leading-6 text-soft">
+            <UntrustedText text={keepUnits(subtitleOf(incident, review))} />
+          </p>
         </div>
-        <div className="flex flex-wrap items-center gap-2 font-medium">
+        <div className="flex flex-wrap items-center gap-2 font-medium empty:hidden print:hidden">
           <AcknowledgeButton incident={incident} look="secondary" className="bg-surface" />
           {isOpen && <SilenceButton cluster={cluster} members={[...new Set(members)]} />}
+        </div>
+        <div className="flex flex-wrap items-center gap-2 font-medium max-md:order-last md:min-w-72 md:justify-end print:hidden">
           {summary !== undefined && (
             <CopyButton look="secondary" label="Copy summary" caption="Copy summary" text={summary} />
           )}

@@ -20,7 +20,7 @@ import { NoteEditor } from '../../notes/NoteEditor.tsx';
 import { notesRangeOf, notesWithin } from '../../notes/notes-range.ts';
 import { pinsOf } from '../../notes/pins.ts';
 import { rangeOf, withMargin } from './incident-range.ts';
-import { changeEntry, historyEntry, noteEntry, withDeliveries } from './log-entries.tsx';
+import { changeEntry, earlierEntry, historyEntry, noteEntry, withDeliveries } from './log-entries.tsx';
 import { Rows } from './Rows.tsx';
 import type { LoadedReview } from './useReview.ts';
 
@@ -39,7 +39,7 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
   // An open incident's own history is available even if the store is not.
   const changes = error === null ? data?.log : undefined;
   const isLoading = data === undefined && error === null;
-  const entries = withDeliveries(
+  const own = withDeliveries(
     [
       ...(changes ?? []).map(changeEntry),
       ...history
@@ -51,6 +51,8 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
     ],
     isLoading ? [] : deliveries,
   );
+  const earlier = (data?.earlierChanges ?? []).map((each) => earlierEntry(each, startedAtMs));
+  const entries = [...earlier, ...own].toSorted((a, b) => a.atMs - b.atMs);
   const marked = entries.filter(({ level }) => level !== null);
   const emphasized = [marked[0], endedAtMs === null ? undefined : marked.at(-1)];
   const preview = entries.filter(
@@ -101,15 +103,16 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
       <Rows
         items={entries}
         preview={preview}
-        className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-4 md:gap-x-9"
+        className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-4 px-5 py-2 md:gap-x-6"
+        footerClassName="border-t border-line px-5 py-2"
       >
         {(entry, index) => {
           const { atMs, visibleAtMs = atMs, level, body } = entry;
           return (
-            <li key={index} className="col-span-full grid grid-cols-subgrid items-baseline py-1.25 leading-6">
+            <li key={index} className="col-span-full grid grid-cols-subgrid items-baseline py-1 leading-6">
               <Link
                 to={pagePaths(display, Math.ceil(visibleAtMs)).cluster(cluster)}
-                className="text-faint hover:text-accent hover:underline max-md:max-w-24"
+                className="text-accent hover:underline max-md:max-w-24"
               >
                 <span className="sr-only">Dashboard at </span>
                 {formatClockOn(atMs, display.zone, startedAtMs)}

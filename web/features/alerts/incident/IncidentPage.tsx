@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link, useParams } from 'react-router';
+import { needsParagraph } from '~domain/summary/incident-facts.ts';
 import type { IncidentResponse } from '~wire/incident.ts';
 import { ProxyFailure } from '../../../core/api/client.ts';
 import { incidentQuery } from '../../../core/api/incidents.ts';
@@ -10,14 +11,14 @@ import { keepUnits } from '../../../lib/text/keep-units.ts';
 import { Prose } from '../../../ui/Prose.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
+import { EarlierIncidents } from './EarlierIncidents.tsx';
 import { Evidence } from './Evidence.tsx';
-import { ImpactChart } from './ImpactChart.tsx';
-import { rangeOf } from './incident-range.ts';
-import { IncidentFacts } from './IncidentFacts.tsx';
+import { ImpactPanel } from './impact/ImpactPanel.tsx';
 import { IncidentHeader } from './IncidentHeader.tsx';
 import { IncidentLog } from './IncidentLog.tsx';
 import { IncidentSteps } from './IncidentSteps.tsx';
 import { useReview } from './useReview.ts';
+import './print.css';
 
 /** The review of one incident. It updates while the incident is open. */
 export function IncidentPage() {
@@ -73,44 +74,40 @@ function IncidentReview({ incident, staleSinceMs }: IncidentReviewProps) {
   return (
     <main
       data-stale={isStale || undefined}
-      className="mx-auto flex w-full max-w-[78rem] flex-col gap-3 px-3 py-4 md:px-6 md:py-5"
+      className="incident-page mx-auto flex w-full max-w-[110rem] flex-col gap-3 px-3 py-4 md:px-6"
     >
-      <IncidentHeader incident={incident} summary={summary} />
+      <IncidentHeader
+        incident={incident}
+        review={review.data}
+        summary={summary}
+        nowMs={seenMs}
+        isStale={isStale}
+      />
       {isStale && (
-        <p
-          role="alert"
-          className="rounded-md border-2 border-unknown bg-surface px-5 py-2.5 font-semibold max-md:order-first"
-        >
+        <p role="alert" className="rounded-md border-2 border-unknown bg-surface px-5 py-2.5 font-semibold">
           Stale data: last update <Timestamp atMs={staleSinceMs} nowMs={nowMs} />. Retrying automatically.
         </p>
       )}
-      <section
-        aria-label="Summary"
-        className="panel rounded-md border border-line bg-surface max-md:order-first"
-      >
-        <IncidentFacts incident={incident} review={review} nowMs={seenMs} />
-        {isOpen && !isStale && <IncidentSteps cluster={incident.cluster} />}
-        <div className="flex flex-col gap-2 border-t border-line px-5 py-3.5 *:max-w-[100ch]">
-          {review.error !== null && (
-            <p role="alert" className="font-semibold">
-              The summary could not be {summary === undefined ? 'loaded' : 'updated'}:{' '}
-              <bdi>{review.error.message}</bdi>
-            </p>
-          )}
-          <p className="text-[0.9375rem] leading-6 text-pretty wrap-anywhere empty:hidden">
-            <UntrustedText text={keepUnits(summary ?? (review.error === null ? 'Loading …' : ''))} full />
-          </p>
-        </div>
-      </section>
-      {review.data !== undefined && review.data.lanes.length > 0 && (
-        <ImpactChart
-          cluster={incident.cluster}
-          lanes={review.data.lanes}
-          range={rangeOf(incident, review.data.toMs)}
-          nowMs={nowMs}
-        />
+      {isOpen && !isStale && <IncidentSteps cluster={incident.cluster} />}
+      {review.error !== null && (
+        <p role="alert" className="font-semibold">
+          The summary could not be {summary === undefined ? 'loaded' : 'updated'}:{' '}
+          <bdi>{review.error.message}</bdi>
+        </p>
       )}
-      <IncidentLog incident={incident} review={review} nowMs={nowMs} />
+      {review.data !== undefined && needsParagraph(review.data) && (
+        <section
+          aria-label="Summary"
+          className="panel rounded-md border border-line bg-surface px-5 py-2.5 text-pretty"
+        >
+          <UntrustedText text={keepUnits(summary ?? '')} full />
+        </section>
+      )}
+      <ImpactPanel incident={incident} review={review.data} nowMs={seenMs} />
+      <div className="grid gap-3 lg:auto-cols-[minmax(0,1fr)] lg:grid-flow-col lg:grid-cols-[minmax(0,2fr)] lg:items-start">
+        <IncidentLog incident={incident} review={review} nowMs={nowMs} />
+        <EarlierIncidents incident={incident} />
+      </div>
       <Evidence incident={incident} summary={review.data?.summary ?? []} nowMs={seenMs} />
     </main>
   );

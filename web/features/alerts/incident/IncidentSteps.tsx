@@ -23,19 +23,22 @@ function LiveSteps({ cluster }: { cluster: string }) {
   const items = board.briefing.filter(isFaultItem).slice(0, MAX_ITEMS);
   return (
     <>
-      <ol aria-label="Down now" className="empty:hidden">
+      <ol
+        aria-label="Down now"
+        className="panel divide-y divide-line rounded-md border border-line bg-surface not-has-[dl,p,bdi,button,a]:hidden print:hidden"
+      >
         {items.map((item, index) => (
           <li
             key={item.key}
-            className="flex flex-wrap items-center justify-between gap-x-6 gap-y-2 border-t border-line px-5 py-3.5 not-has-[dl,p,bdi,button,a]:hidden"
+            className="flex flex-wrap items-center justify-between gap-x-6 gap-y-2 px-5 py-3 not-has-[dl,p,bdi,button,a]:hidden"
           >
             <div className="flex min-w-0 flex-[1_1_24rem] flex-col gap-2 empty:hidden">
               {items.length > 1 && <UntrustedText text={item.title} className="leading-6 font-semibold" />}
+              <NextStepText board={board} item={item} />
               <AffectedInstances
                 groups={item.instances.filter(({ endedAtMs }) => endedAtMs === null)}
                 member={undefined}
               />
-              <NextStepText board={board} item={item} />
             </div>
             <NextStepButton board={board} item={item} look={index === 0 ? 'primary' : 'small'} />
           </li>

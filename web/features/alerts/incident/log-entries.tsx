@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
 import { type Reportable, entryReportedBy } from '~domain/account/deliveries.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import type { Note } from '~wire/history.ts';
 import type { Delivery, IncidentEntry } from '~wire/incident.ts';
 import type { ReviewLogEntry } from '~wire/review.ts';
@@ -24,6 +25,18 @@ export const changeEntry = ({ text, witnessed, error, ...change }: ReviewLogEntr
         <UntrustedText prefix=" · " text={error ?? null} full />
       </span>
     </>
+  ),
+});
+
+/** A change from before the incident. It has no mark, because it is not known to be a cause. */
+export const earlierEntry = (change: ReviewLogEntry, startedAtMs: number): LogEntry => ({
+  ...change,
+  level: null,
+  body: (
+    <span className="text-soft">
+      {changeEntry(change).body}
+      <span className="text-faint"> · {formatDuration(startedAtMs - change.atMs)} before</span>
+    </span>
   ),
 });
 

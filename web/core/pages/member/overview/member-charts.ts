@@ -8,6 +8,7 @@ import {
   BINARY_STEPS,
   type ChartData,
   LIMIT,
+  LINE_STYLES,
   timeAxisOf,
   valueAt,
 } from '../../../components/charts/chart-data.ts';
@@ -30,12 +31,6 @@ export type MemberChartScale = {
 /** A chart shows at most this many pools, because there are no more distinguishable line styles. */
 const MAX_POOLS = 4;
 const MIN_LATENCY_SCALE_MS = 5;
-const POOL_STYLES = [
-  { color: '--color-chart-1' },
-  { color: '--color-chart-2', dash: [9, 3] },
-  { color: '--color-chart-3', dash: [3, 2] },
-  { color: '--color-chart-4', dash: [9, 3, 2, 3] },
-] as const;
 
 /** Returns the charts in display order, including those without data. */
 export function chartsOf(
@@ -133,7 +128,7 @@ function storageChart({ pools }: Series, lineOf: (values: (number | null)[]) => 
       label,
       values: lineOf(values),
       color: '--color-chart-1',
-      ...POOL_STYLES[index],
+      ...LINE_STYLES[index],
     })),
     atLeast: 1,
     format: formatShare,

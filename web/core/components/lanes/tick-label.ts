@@ -1,0 +1,10 @@
+import { MINUTE_MS } from '~domain/time.ts';
+import { type Zone, formatClock, formatDate } from '../../../lib/time/instant.ts';
+import type { Tick } from '../../../lib/time/time-ticks.ts';
+
+/** A tick at midnight shows the date instead of the time. */
+export function tickLabel({ atMs, midnight }: Tick, stepMs: number, zone: Zone): string {
+  if (midnight) return formatDate(atMs, zone);
+  const clock = formatClock(atMs, zone);
+  return stepMs < MINUTE_MS ? clock : clock.slice(0, 5);
+}

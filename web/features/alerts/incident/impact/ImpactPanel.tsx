@@ -1,0 +1,140 @@
+import { useMemo } from 'react';
+import { subjectsOf } from '~domain/summary/lead-up.ts';
+import type { Incident } from '~wire/incident.ts';
+import type { LeadUpRange } from '~wire/lead-up.ts';
+import type { ReviewLane, ReviewResponse } from '~wire/review.ts';
+import { TrackTextures } from '../../../../core/components/lanes/Track.tsx';
+import { enumParam, useParam } from '../../../../core/url/param.ts';
+import { textWidthRem } from '../../../../lib/text/short-names.ts';
+import { Choice } from '../../../../ui/Choice.tsx';
+import { Panel } from '../../../../ui/Panel.tsx';
+import { rangeOf } from '../incident-range.ts';
+import { ChangesRow } from './ChangesRow.tsx';
+import { previewOf } from './lane-course.ts';
+import { LaneLegend, LaneRows } from './LaneRows.tsx';
+import { MomentLinks } from './MomentLinks.tsx';
+import { MissingPlot, PlotRow } from './PlotRow.tsx';
+import { nameOf, plotsOf } from './plots.ts';
+import { changesAt, figureAt, stateAt } from './readings.ts';
+import { SharedAxis } from './SharedAxis.tsx';
+import { useCourses } from './useCourses.ts';
+import { useLeadUp } from './useLeadUp.ts';
+import './impact.css';
+
+const RANGES = ['fit', 'hour', 'day'] as const;
+const RANGE = enumParam<LeadUpRange>('range', RANGES, { fit: 'fit', hour: '1h', day: '24h' });
+const RANGE_LABELS = { fit: 'Fit', hour: '1 h', day: '24 h' };
+
+/** The number of charts for each kind of subject. Their space is reserved while they load. */
+const CHART_COUNTS = { cluster: 3, member: 3, instance: 2, pool: 1, network: 0 };
+/** With more lanes and charts than this, the rows are lower. */
+const MAX_ROOMY_ROWS = 8;
+const NO_LANES: readonly ReviewLane[] = [];
+
+const columnFor = (texts: readonly string[], minRem: number): string =>
+  `${Math.max(minRem, ...texts.map((text) => textWidthRem(text) + 2))}rem`;
+
+type ImpactPanelProps = { incident: Incident; review: ReviewResponse | undefined; nowMs: number };
+
+/** Shows what was down and what preceded it. The lanes and the charts load independently. */
+export function ImpactPanel({ incident, review, nowMs }: ImpactPanelProps) {
+  const [range, setRange] = useParam(RANGE);
+  const {
+    bounds: loaded,
+    query: { data, error, isPending, isPlaceholderData },
+  } = useLeadUp(incident, range, nowMs);
+  // The review can have a bar that began after the last step of the axis.
+  const [fromMs, toMs] = [loaded.fromMs, Math.max(loaded.toMs, review?.toMs ?? loaded.toMs)];
+  const bounds = useMemo(() => ({ fromMs, toMs }), [fromMs, toMs]);
+  const lanes = review?.lanes ?? NO_LANES;
+  const span = rangeOf(incident, toMs);
+  const courses = useCourses(incident.cluster, lanes, loaded, span.toMs);
+  const plots = useMemo(() => plotsOf(data?.charts ?? [], lanes, bounds), [data, lanes, bounds]);
+  const changes = [
+    ...(review?.earlierChanges ?? []),
+    ...(review?.actions ?? []).map(({ startedAtMs, text }) => ({ atMs: startedAtMs, text })),
+  ];
+  const preview = previewOf(courses);
+  const subjects = subjectsOf(incident);
+  const kinds = new Set(subjects.map(({ kind }) => kind));
+  const chartCount = [...kinds].reduce((sum, kind) => sum + CHART_COUNTS[kind], 0);
+  const isDense = preview.length + chartCount > MAX_ROOMY_ROWS;
+  const names = [...incident.problems, ...preview].flatMap(({ subject }) => [
+    nameOf({ ...subject, member: null }),
+    subject.member ?? '',
+  ]);
+  const tools = (
+    <>
+      <Choice
+        label="Time before the incident"
+        options={RANGES}
+        labels={RANGE_LABELS}
+        selected={range}
+        onSelect={setRange}
+        className="max-sm:ml-auto print:hidden"
+      />
+      <LaneLegend courses={courses} bounds={bounds} />
+      <MomentLinks incident={incident} moments={review?.moments} bounds={bounds} />
+    </>
+  );
+  return (
+    <Panel title="Impact and lead-up" tools={tools}>
+      <TrackTextures />
+      <SharedAxis
+        bounds={bounds}
+        span={span}
+        marksMs={[
+          ...changes.map(({ atMs }) => atMs),
+          ...preview.flatMap(({ bars }) => bars.map((bar) => bar.fromMs)),
+        ]}
+        sizes={{
+          '--names': columnFor(names, 13),
+          '--notes': columnFor(
+            preview.map(({ label }) => label),
+            19,
+          ),
+          '--lane': isDense ? '1.5rem' : '1.8125rem',
+          '--plot': isDense ? '3rem' : '3.625rem',
+        }}
+        readingsAt={(atMs) => [
+          ...changesAt(changes, bounds, atMs),
+          ...preview.map((course) => `${nameOf(course.subject)}: ${stateAt(course, atMs)}`),
+          ...plots.flatMap(({ title, unit, lines }) =>
+            lines.map(
+              (line) => `${title}${lines.length > 1 ? ` (${line.name})` : ''}: ${figureAt(line, unit, atMs)}`,
+            ),
+          ),
+        ]}
+      >
+        {(view) => (
+          <>
+            {review && <LaneRows incident={incident} review={review} courses={courses} view={view} />}
+            <ul aria-label="Lead-up" aria-busy={isPending || isPlaceholderData}>
+              {review?.earlierChanges && <ChangesRow changes={changes} view={view} />}
+              {plots.map((plot) => (
+                <PlotRow
+                  key={plot.metric}
+                  plot={plot}
+                  subjects={subjects}
+                  view={view}
+                  isFirst={plot === plots.find(({ lines }) => lines.length > 0)}
+                />
+              ))}
+              {isPending && chartCount > 0 && (
+                <li
+                  style={{ height: `calc(${chartCount} * var(--plot))` }}
+                  className="late flex items-center text-faint"
+                >
+                  Loading the charts…
+                </li>
+              )}
+              {error !== null && (
+                <MissingPlot title="Charts" reason={`Could not be loaded: ${error.message}`} />
+              )}
+            </ul>
+          </>
+        )}
+      </SharedAxis>
+    </Panel>
+  );
+}

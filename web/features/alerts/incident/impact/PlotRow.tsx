@@ -1,0 +1,132 @@
+import { type SVGProps, memo } from 'react';
+import { formatFigure } from '~domain/summary/lead-up-figures.ts';
+import { formatDuration } from '~domain/text/duration.ts';
+import type { ProblemSubject } from '~wire/incident.ts';
+import { LIMIT, LINE_STYLES } from '../../../../core/components/charts/chart-data.ts';
+import { shortenNames } from '../../../../lib/text/short-names.ts';
+import type { Bounds } from '../../../../lib/time/intervals.ts';
+import { ShortNamesContext, UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { AxisRow, type AxisView, Reading } from './AxisRow.tsx';
+import { PLOT_SIZE, type Plot, type PlotLine, isCoarse, pathsOf } from './plots.ts';
+import { figureAt } from './readings.ts';
+
+const NAME_REM = 8.5;
+/** A share from here on is emphasized. */
+const HIGH_SHARE = 0.9;
+
+function strokeOf({ style }: PlotLine): SVGProps<SVGPathElement> {
+  const { color, dash } = LINE_STYLES[style] ?? LIMIT;
+  return { stroke: `var(${color})`, strokeDasharray: dash?.join(' '), strokeWidth: 1.5, fill: 'none' };
+}
+
+/** The first chart says which time the figures of all of them cover. */
+type PlotRowProps = { plot: Plot; view: AxisView; subjects: readonly ProblemSubject[]; isFirst: boolean };
+
+export function PlotRow({ plot, view: { bounds, cursorMs }, subjects, isFirst }: PlotRowProps) {
+  const { title, unit, lines, missing = 'No data in this range.' } = plot;
+  if (lines.length === 0) return <MissingPlot title={title} reason={missing} />;
+  // The title names only a single subject. Of several, just one may have data.
+  const isShared = subjects.filter(({ kind }) => kind === lines[0]?.subject.kind).length !== 1;
+  const stepMs = Math.max(...lines.map((line) => line.stepMs));
+  const name = (
+    <p className="text-soft">
+      <UntrustedText text={title} />{' '}
+      {isCoarse(stepMs, bounds) && (
+        <span className="text-sm whitespace-nowrap text-faint sm:block">
+          one value per {formatDuration(stepMs)}
+        </span>
+      )}
+    </p>
+  );
+  const note = (
+    <ShortNamesContext
+      value={shortenNames(
+        lines.map((line) => line.name),
+        NAME_REM,
+      )}
+    >
+      <div
+        className={
+          isShared
+            ? 'grid grid-cols-[auto_auto_1fr] items-center gap-x-2 py-1 text-sm max-sm:w-screen max-sm:max-w-full'
+            : undefined
+        }
+      >
+        {lines.map((line) => (
+          <div key={line.name} className="contents">
+            {isShared && (
+              <>
+                <svg aria-hidden="true" width="22" height="4">
+                  <path d="M0 2H22" {...strokeOf(line)} />
+                </svg>
+                <UntrustedText text={line.name} className="text-left" />
+              </>
+            )}
+            <Reading text={cursorMs === null ? null : figureAt(line, unit, cursorMs)}>
+              <Figures
+                line={line}
+                unit={unit}
+                suffix={isFirst ? ` before${isShared ? '' : ' the incident'}` : ''}
+              />
+            </Reading>
+          </div>
+        ))}
+      </div>
+    </ShortNamesContext>
+  );
+  return (
+    <AxisRow name={name} note={note}>
+      <Drawing plot={plot} bounds={bounds} />
+    </AxisRow>
+  );
+}
+
+export const MissingPlot = ({ title, reason }: { title: string; reason: string }) => (
+  <li className="axis-row">
+    <UntrustedText text={title} className="text-soft" />
+    <UntrustedText text={reason} className="col-span-2 cursor-auto! p-0! text-left! text-faint" />
+  </li>
+);
+
+function Figures({ line: { before }, unit, suffix }: { line: PlotLine; unit: Plot['unit']; suffix: string }) {
+  if (before === null) return 'No value before';
+  const [first, last] = [formatFigure(before.first, unit), formatFigure(before.last, unit)];
+  const isHigh = unit === 'share' && before.last >= HIGH_SHARE;
+  return (
+    <>
+      {first !== last && `${first} to `}
+      {isHigh ? <strong className="font-semibold text-attention">{last}</strong> : last}
+      {suffix}
+    </>
+  );
+}
+
+const Drawing = memo(function Drawing({
+  plot: { title, unit, lines, top },
+  bounds,
+}: {
+  plot: Plot;
+  bounds: Bounds;
+}) {
+  return (
+    <svg
+      role="img"
+      aria-label={`${title}, on a scale from 0 to ${formatFigure(top, unit)}`}
+      viewBox={`0 0 ${PLOT_SIZE} ${PLOT_SIZE}`}
+      preserveAspectRatio="none"
+      strokeLinejoin="round"
+      className="h-(--plot) w-full overflow-visible py-1.5 **:[vector-effect:non-scaling-stroke]"
+    >
+      <path d={`M0 ${PLOT_SIZE}H${PLOT_SIZE}`} className="stroke-line" />
+      {lines.map((each) => {
+        const { line, area } = pathsOf(each, top, bounds);
+        return (
+          <g key={each.name}>
+            <path d={area} className={lines.length === 1 ? 'fill-accent/10' : 'fill-accent/4'} />
+            <path d={line} {...strokeOf(each)} />
+          </g>
+        );
+      })}
+    </svg>
+  );
+});

@@ -1,0 +1,61 @@
+import { expect, it } from 'vitest';
+import type { Problem } from '~wire/incident.ts';
+import type { ReviewBar, ReviewLane } from '~wire/review.ts';
+import { courseOf, momentOf, previewOf } from './lane-course.ts';
+
+const DOWN: ReviewBar = { state: 'down', fromMs: 100, toMs: 200 };
+const lane = (member: string, name = member): ReviewLane => ({
+  subject: { kind: name === member ? 'member' : 'instance', name, member },
+  label: '',
+  bars: [DOWN],
+});
+
+it('lays the worst bar over the recorded states, and leaves unread time blank', () => {
+  const recorded = [{ fromMs: 50, toMs: 120, value: { shape: 'online', label: 'Online' } }] as const;
+  const bars: ReviewBar[] = [
+    { ...DOWN, state: 'degraded' },
+    DOWN,
+    { state: 'unknown', fromMs: 300, toMs: null },
+  ];
+  expect(
+    courseOf(bars, recorded, 400).map(({ fromMs, toMs, value }) => `${fromMs}-${toMs} ${value.label}`),
+  ).toEqual(['50-100 Online', '100-120 Down', '120-200 Down', '300-400 Unknown']);
+});
+
+it('links a lane to a time after the detection, or to the present while the incident is open', () => {
+  const problem: Problem = {
+    key: 'a',
+    subject: lane('h1').subject,
+    cause: 'member-down',
+    severity: 'degraded',
+    text: '',
+    startedAtMs: 100,
+    witnessed: true,
+    endedAtMs: 200,
+  };
+  const at = (own: ReviewLane, visibleAtMs: number, endedAtMs: number | null = 200) =>
+    momentOf(
+      own,
+      { problems: [problem], endedAtMs },
+      {
+        log: [{ atMs: 100, visibleAtMs, witnessed: true, level: 'degraded', text: '', problems: ['a'] }],
+        moments: { beforeAtMs: 99, duringAtMs: visibleAtMs, afterAtMs: 230 },
+      },
+    );
+  expect(at(lane('h1'), 110)).toBe(150);
+  expect(at(lane('h1', 'web'), 190)).toBe(190);
+  expect(at({ ...lane('h1', 'web'), bars: [] }, 110)).toBe(230);
+  expect(at(lane('h1'), 110, null)).toBe('live');
+});
+
+it('shows instances of every member in the collapsed list', () => {
+  const lanes = ['a', 'b'].flatMap((member) => [
+    lane(member),
+    ...Array.from({ length: 10 }, (_, index) => lane(member, `${member}${index}`)),
+  ]);
+  expect(
+    previewOf(lanes)
+      .map(({ subject }) => subject.name)
+      .join(' '),
+  ).toBe('a a0 a1 a2 a3 b b0 b1 b2');
+});

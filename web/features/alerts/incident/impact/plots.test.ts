@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import type { ReviewBar } from '~wire/review.ts';
+import { pathsOf, plotsOf } from './plots.ts';
+
+const BOUNDS = { fromMs: 0, toMs: 1000 };
+const subject = { kind: 'member', name: 'h1', member: 'h1' } as const;
+
+function draw(stepMs: number, values: (number | null)[], bars: ReviewBar[] = []): string {
+  const line = { subject, fromMs: 0, stepMs, values, before: null };
+  return plotsOf(
+    [{ metric: 'load', unit: 'share', title: '', lines: [line] }],
+    [{ subject, label: '', bars }],
+    BOUNDS,
+  )
+    .flatMap(({ lines, top }) => lines.map((each) => pathsOf(each, top, BOUNDS).line))
+    .join();
+}
+
+it('joins adjacent values, and breaks at a gap', () => {
+  expect(draw(10, [0.5, 1, null, 1])).toBe('M0 500L5 500L15 0L20 0M30 0L35 0L40 0');
+});
+
+it('draws coarse values as steps, on a scale that fits the highest', () => {
+  expect(draw(500, [1, 2])).toBe('M0 500L500 500L500 0L1000 0');
+});
+
+it('leaves out an outage that is shorter than a value', () => {
+  expect(draw(6000, [0.5], [{ state: 'down', fromMs: 800, toMs: 900 }])).toBe(
+    'M0 500L800 500M900 500L1000 500',
+  );
+});
+
+it('keeps a value that was measured during an outage', () => {
+  expect(draw(100, [null, 1], [{ state: 'down', fromMs: 50, toMs: null }])).toBe('M100 0L200 0');
+});

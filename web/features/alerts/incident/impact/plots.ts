@@ -1,0 +1,116 @@
+/** Places the samples of the lead-up on the lanes' axis. */
+
+import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { subjectKey } from '~domain/summary/lead-up.ts';
+import type { ProblemSubject } from '~wire/incident.ts';
+import type { LeadUpChart, LeadUpLine } from '~wire/lead-up.ts';
+import type { ReviewLane } from '~wire/review.ts';
+import { type Bounds, type ValueInterval, toPx } from '../../../../lib/time/intervals.ts';
+
+type Sample = ValueInterval<number>;
+
+/** `style` is the same for a subject in all charts. */
+export type PlotLine = LeadUpLine & { name: string; style: number; samples: Sample[] };
+
+/** The y-axis extends from zero to `top`. */
+export type Plot = Omit<LeadUpChart, 'lines'> & { lines: PlotLine[]; top: number };
+
+/** The width and height of a plot's viewBox. */
+export const PLOT_SIZE = 1000;
+
+/** Keeps small variations small. */
+const MIN_TOPS: Readonly<Record<LeadUpChart['unit'], number>> = {
+  share: 1,
+  number: 1,
+  ms: 50,
+  cores: 0.1,
+  bytes: 2 ** 24,
+};
+
+/** With fewer values on the axis, a slope between two of them would suggest a course that was not measured. */
+const MIN_SMOOTH_VALUES = 30;
+
+export const isCoarse = (stepMs: number, { fromMs, toMs }: Bounds): boolean =>
+  stepMs * MIN_SMOOTH_VALUES > toMs - fromMs;
+
+export function nameOf({ kind, name, project = 'default', member }: ProblemSubject): string {
+  if (name === null) return 'Cluster';
+  const isLocal = (kind === 'pool' || kind === 'network') && member !== null;
+  return `${qualifiedName({ project, name })}${isLocal ? ` on ${member}` : ''}`;
+}
+
+/** A value that reaches into an outage says nothing about it. One that lies within it was measured then. */
+function without(sample: Sample, outage: Bounds): Sample[] {
+  const parts = [
+    { ...sample, toMs: Math.min(sample.toMs, outage.fromMs) },
+    { ...sample, fromMs: Math.max(sample.fromMs, outage.toMs) },
+  ].filter(({ fromMs, toMs }) => fromMs < toMs);
+  return parts.length === 0 ? [sample] : parts;
+}
+
+function samplesOf(
+  { subject, fromMs, stepMs, values }: LeadUpLine,
+  lanes: readonly ReviewLane[],
+  bounds: Bounds,
+): Sample[] {
+  // A pool that is full counts as down, and is still measured.
+  const lane =
+    subject.kind === 'pool'
+      ? undefined
+      : lanes.find((each) => subjectKey(each.subject) === subjectKey(subject));
+  let samples = values.flatMap((value, index): Sample[] =>
+    value === null ? [] : [{ fromMs: fromMs + index * stepMs, toMs: fromMs + (index + 1) * stepMs, value }],
+  );
+  for (const bar of lane?.bars.filter(({ state }) => state !== 'degraded') ?? [])
+    samples = samples.flatMap((each) => without(each, { ...bar, toMs: bar.toMs ?? Infinity }));
+  return samples
+    .map((each) => ({
+      ...each,
+      fromMs: Math.max(each.fromMs, bounds.fromMs),
+      toMs: Math.min(each.toMs, bounds.toMs),
+    }))
+    .filter((each) => each.fromMs < each.toMs);
+}
+
+export function plotsOf(
+  charts: readonly LeadUpChart[],
+  lanes: readonly ReviewLane[],
+  bounds: Bounds,
+): Plot[] {
+  const subjects = charts.flatMap(({ lines }) => lines.map(({ subject }) => subject));
+  const styleOf = (subject: ProblemSubject): number =>
+    [...new Set(subjects.filter(({ kind }) => kind === subject.kind).map(subjectKey))].indexOf(
+      subjectKey(subject),
+    );
+  return charts.map((chart) => {
+    const lines = chart.lines.map((line) => ({
+      ...line,
+      name: nameOf(line.subject),
+      style: styleOf(line.subject),
+      samples: samplesOf(line, lanes, bounds),
+    }));
+    const values = lines.flatMap(({ samples }) => samples.map(({ value }) => value));
+    return { ...chart, lines, top: Math.max(MIN_TOPS[chart.unit], ...values) };
+  });
+}
+
+/** Returns SVG paths that break at every gap. A coarse value is level across its whole interval. */
+export function pathsOf(
+  { samples, stepMs }: PlotLine,
+  top: number,
+  bounds: Bounds,
+): { line: string; area: string } {
+  const x = (atMs: number): number => Math.round(toPx(atMs, bounds, PLOT_SIZE) * 10) / 10;
+  const paths = { line: '', area: '' };
+  for (const [index, { fromMs, toMs, value }] of samples.entries()) {
+    const y = Math.round(PLOT_SIZE * (1 - value / top));
+    const [isFirst, isLast] = [samples[index - 1]?.toMs !== fromMs, samples[index + 1]?.fromMs !== toMs];
+    const timesMs = isCoarse(stepMs, bounds)
+      ? [fromMs, toMs]
+      : [...(isFirst ? [fromMs] : []), (fromMs + toMs) / 2, ...(isLast ? [toMs] : [])];
+    const points = timesMs.map((atMs) => `${x(atMs)} ${y}`).join('L');
+    paths.line += `${isFirst ? 'M' : 'L'}${points}`;
+    paths.area += `${isFirst ? `M${x(fromMs)} ${PLOT_SIZE}` : ''}L${points}${isLast ? `V${PLOT_SIZE}z` : ''}`;
+  }
+  return paths;
+}

@@ -1,0 +1,80 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { useMemo } from 'react';
+import { qualifiedName } from '~domain/instances/instance-name.ts';
+import type { ProblemSubject } from '~wire/incident.ts';
+import type { InstanceSpans } from '~wire/instance-history.ts';
+import type { ReviewLane } from '~wire/review.ts';
+import type { StatusHistory } from '~wire/series.ts';
+import { rangeStatusHistoryQuery } from '../../../../core/api/history-queries.ts';
+import { instanceSpansQuery } from '../../../../core/api/instance-queries.ts';
+import { toSpanIntervals } from '../../../../core/components/instances/span-states.ts';
+import {
+  type LaneStates,
+  memberStates,
+  problemsByMember,
+} from '../../../../core/components/lanes/lane-states.ts';
+import { endLane, lanesOf } from '../../../../core/components/lanes/member-lanes.ts';
+import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
+import { type Bounds, endedAt, toIntervals } from '../../../../lib/time/intervals.ts';
+import { SHAPE_LABELS, courseOf, previewOf } from './lane-course.ts';
+
+export type Course = ReviewLane & { states: LaneStates };
+
+/** The names are part of a URL. Further instances have only their bars. */
+const MAX_INSTANCES = 40;
+
+/** Pools and networks have no record of being healthy. */
+function recordedStates(
+  { kind, name, project = 'default' }: ProblemSubject,
+  history: StatusHistory | undefined,
+  spans: InstanceSpans | undefined,
+): LaneStates {
+  if (kind === 'instance')
+    return toSpanIntervals(
+      spans?.instances.find((each) => each.name === name && each.project === project)?.spans ?? [],
+    );
+  if (history === undefined || kind === 'pool' || kind === 'network') return [];
+  const { toMs, levels, members, problems = [] } = history;
+  if (name === null)
+    return endedAt(
+      toIntervals(levels, ({ level }) => LEVEL_STYLES[level]),
+      LEVEL_STYLES.unknown,
+      toMs,
+      toMs,
+    );
+  const lane = endLane(lanesOf(members)(name), { lxdMs: toMs, probeMs: toMs }, toMs);
+  return memberStates(lane, problemsByMember(problems)(name), toMs, (_problem, shape) => SHAPE_LABELS[shape]);
+}
+
+/** Adds the states around the incident to its lanes. Until these have been read, a lane has only its bars. */
+export function useCourses(
+  cluster: string,
+  lanes: readonly ReviewLane[],
+  range: Bounds,
+  endMs: number,
+): Course[] {
+  const names = [...new Set([...previewOf(lanes), ...lanes])]
+    .flatMap(({ subject: { kind, name, project = 'default' } }) =>
+      kind === 'instance' && name !== null ? qualifiedName({ project, name }) : [],
+    )
+    .slice(0, MAX_INSTANCES);
+  const { data: history } = useQuery({
+    ...rangeStatusHistoryQuery(cluster, { ...range, tail: null }),
+    enabled: lanes.some(({ subject }) => subject.kind === 'member' || subject.kind === 'cluster'),
+    placeholderData: keepPreviousData,
+    gcTime: 0,
+  });
+  const { data: spans } = useQuery({
+    ...instanceSpansQuery(cluster, range, names),
+    enabled: names.length > 0,
+    placeholderData: keepPreviousData,
+  });
+  return useMemo(
+    () =>
+      lanes.map((lane) => ({
+        ...lane,
+        states: courseOf(lane.bars, recordedStates(lane.subject, history, spans), endMs),
+      })),
+    [lanes, history, spans, endMs],
+  );
+}

@@ -1,0 +1,34 @@
+import { type UseQueryResult, keepPreviousData, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import { leadUpBounds, subjectKey, subjectsOf } from '~domain/summary/lead-up.ts';
+import { SECOND_MS } from '~domain/time.ts';
+import type { Incident } from '~wire/incident.ts';
+import type { LeadUpRange, LeadUpResponse } from '~wire/lead-up.ts';
+import { get } from '../../../../core/api/client.ts';
+import { apiPaths } from '../../../../core/url/paths.ts';
+import type { Bounds } from '../../../../lib/time/intervals.ts';
+
+const REFETCH_MS = 15 * SECOND_MS;
+
+type LeadUp = { bounds: Bounds; query: UseQueryResult<LeadUpResponse> };
+
+/** An axis that ends at the current time grows in steps, and each step reloads its data. */
+export function useLeadUp(incident: Incident, range: LeadUpRange, nowMs: number): LeadUp {
+  const { id, cluster } = incident;
+  const [openedMs] = useState(nowMs);
+  const bounds = leadUpBounds(
+    incident,
+    range,
+    openedMs + Math.floor((nowMs - openedMs) / REFETCH_MS) * REFETCH_MS,
+  );
+  const path = `${apiPaths.cluster(cluster)}/lead-up?${new URLSearchParams({ incident: id, range })}`;
+  const query = useQuery({
+    queryKey: ['lead-up', path, bounds, subjectsOf(incident).map(subjectKey)],
+    queryFn: ({ signal }) => get<LeadUpResponse>(path, signal),
+    placeholderData: keepPreviousData,
+    refetchInterval: ({ state }) => (state.error === null ? false : REFETCH_MS),
+    staleTime: Infinity,
+    gcTime: 0,
+  });
+  return { bounds, query };
+}
