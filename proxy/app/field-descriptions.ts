@@ -178,6 +178,7 @@ export function registerFieldDescriptions(): void {
   });
   describeFields(ReviewResponse, {
     account: 'The account of the incident, or of the worst one in the range.',
+    earlierChanges: "Up to five changes to an incident's subjects from the hour before it, oldest first.",
     facts: 'The trigger, longest outage and resolution. Set only for an incident.',
     log: 'The changes, oldest first. Set only for an incident.',
   });

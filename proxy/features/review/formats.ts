@@ -125,6 +125,7 @@ export async function toReviewResponse(report: Report): Promise<ReviewResponse> 
     instances: findings.instances,
     instanceAccess: findings.instanceAccess,
     lanes,
+    ...(report.earlierChanges && { earlierChanges: report.earlierChanges }),
     ...(moments && { moments }),
     ...(incident &&
       account && {

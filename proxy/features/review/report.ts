@@ -28,6 +28,7 @@ import type { Verdict } from '../../core/wire/verdict.ts';
 import { incidentSections, instanceTable, problemTable } from './incident-sections.ts';
 import { lanesOfReport } from './lanes.ts';
 import { type Clock, clockOf, section, table } from './layout.ts';
+import { leadUpSection } from './lead-up/report-section.ts';
 import { markdownQuote, markdownText } from './markdown-text.ts';
 import { headlineOf, openingParagraph } from './opening.ts';
 import type { Report } from './report-data.ts';
@@ -41,6 +42,7 @@ export async function incidentReport(report: Report): Promise<string> {
     openingParagraph(report).map(formatPassage).join(' '),
     head(report, clock),
     ...(await inTurn(() => problemSections(report, clock))),
+    leadUpSection(report, clock),
     ...(incident === null ? [] : incidentSections(incident, clock)),
     section(
       'Affected instances',

@@ -17,9 +17,12 @@ import { type Range, parseRangeParams } from '../../core/http/request/range.ts';
 import { type Result, err, ok } from '../../core/util/result.ts';
 import { resolveTimeZone } from '../../core/util/time-zone.ts';
 import { ApiError } from '../../core/wire/api.ts';
+import type { IncidentResponse } from '../../core/wire/incident.ts';
 import { ReviewResponse } from '../../core/wire/review.ts';
 import { collectExportData } from './collect.ts';
 import { type Format, WRITERS, toReviewResponse } from './formats.ts';
+import { readLeadUp } from './lead-up/charts.ts';
+import { readEarlierChanges } from './lead-up/earlier-changes.ts';
 import { readIncidentScope } from './moments.ts';
 import { readClusterIncident } from './read-incident.ts';
 import type { Report } from './report-data.ts';
@@ -74,7 +77,10 @@ export function registerExport(app: FastifyInstance, deps: ExportRoutesDeps): vo
         const message = `The format ${quoted(format)} is not supported.`;
         return reply.code(400).send(apiError('bad-format', message, 'Use md, csv or json.'));
       }
-      const report = await loadReport(request, deps, { hasChart: format === 'md' });
+      const report = await loadReport(request, deps, {
+        hasChart: format === 'md',
+        hasFigures: format === 'md',
+      });
       if (!report.ok) return reply.code(report.error.status).send(report.error.body);
       const name = fileName(report.value.cluster.key, report.value, format);
       return reply
@@ -107,7 +113,11 @@ export function registerExport(app: FastifyInstance, deps: ExportRoutesDeps): vo
 async function loadReport(
   request: FastifyRequest,
   deps: ExportRoutesDeps,
-  { hasChart, hasTransitions = false }: { hasChart: boolean; hasTransitions?: boolean },
+  {
+    hasChart,
+    hasTransitions = false,
+    hasFigures = false,
+  }: { hasChart: boolean; hasTransitions?: boolean; hasFigures?: boolean },
 ): Promise<Result<Report, Rejection>> {
   const { signal } = request;
   const { zone: named = deps.timeZone } = ScopeQuery.parse(request.query);
@@ -136,9 +146,17 @@ async function loadReport(
     signal,
   });
   if (!collected.ok) return err({ status: 503, body: historyUnavailable(collected.error) });
+  const earlier =
+    incident && hasChart
+      ? await catchStoreErrors(() => readEarlierChanges(cluster.value.history, incident))
+      : null;
+  if (earlier?.ok === false) return err({ status: 503, body: historyUnavailable(earlier.error) });
   return ok({
     ...scope.value,
     ...collected.value,
+    ...(earlier && { earlierChanges: earlier.value }),
+    ...(incident &&
+      hasFigures && { leadUp: await readLeadUp(cluster.value, deps.store, incident, 'fit', nowMs) }),
     zone,
     cluster: snapshot.cluster,
     rollCallIntervalMs: snapshot.rollCallIntervalMs,
@@ -148,9 +166,9 @@ async function loadReport(
   });
 }
 
-export async function resolveScope(
+async function resolveScope(
   request: FastifyRequest,
-  { key: cluster, history, view }: Cluster,
+  cluster: Cluster,
   nowMs: number,
   deps: ExportRoutesDeps,
 ): Promise<Result<Scope, Rejection>> {
@@ -167,6 +185,23 @@ export async function resolveScope(
     );
     return err({ status: 400, body });
   }
+  const read = await resolveIncident(request, cluster, id, deps);
+  if (!read.ok) return read;
+  const incident = read.value;
+  const scope = await catchStoreErrors(() =>
+    readIncidentScope(cluster.history, incident, nowMs, request.signal),
+  );
+  return scope.ok
+    ? ok({ ...scope.value, incident })
+    : err({ status: 503, body: historyUnavailable(scope.error) });
+}
+
+export async function resolveIncident(
+  request: FastifyRequest,
+  { key: cluster, view }: Cluster,
+  id: string,
+  deps: ExportRoutesDeps,
+): Promise<Result<IncidentResponse, Rejection>> {
   const read = await readClusterIncident(deps, cluster, id, viewerOf(request));
   if (!read.ok) return err({ status: 503, body: historyUnavailable(read.error) });
   const incident = read.value;
@@ -182,10 +217,7 @@ export async function resolveScope(
       body: apiError('unknown-incident', message, 'See /api/incidents for the IDs.'),
     });
   }
-  const scope = await catchStoreErrors(() => readIncidentScope(history, incident, nowMs, request.signal));
-  return scope.ok
-    ? ok({ ...scope.value, incident })
-    : err({ status: 503, body: historyUnavailable(scope.error) });
+  return ok(incident);
 }
 
 const FILE = {

@@ -5,7 +5,7 @@ import * as z from 'zod/mini';
 import { resolveCluster } from '../../../core/http/request/cluster.ts';
 import { ApiError } from '../../../core/wire/api.ts';
 import { LeadUpRange, LeadUpResponse } from '../../../core/wire/lead-up.ts';
-import { type ExportRoutesDeps, resolveScope } from '../routes.ts';
+import { type ExportRoutesDeps, resolveIncident } from '../routes.ts';
 import { readLeadUp } from './charts.ts';
 
 const LeadUpQuery = z.object({ incident: z.string(), range: z.optional(LeadUpRange) });
@@ -25,15 +25,12 @@ export function registerLeadUp(app: FastifyInstance, deps: ExportRoutesDeps): vo
       },
     },
     async (request, reply) => {
-      const { range = 'fit' } = LeadUpQuery.parse(request.query);
+      const { incident: id, range = 'fit' } = LeadUpQuery.parse(request.query);
       const cluster = resolveCluster(request, deps.clusters);
       if (!cluster.ok) return reply.code(404).send(cluster.error);
-      const nowMs = deps.now();
-      const scope = await resolveScope(request, cluster.value.key, nowMs, deps);
-      if (!scope.ok) return reply.code(scope.error.status).send(scope.error.body);
-      const { incident } = scope.value;
-      if (incident === null) return reply.callNotFound();
-      const leadUp = await readLeadUp(cluster.value, deps.store, incident, range, nowMs);
+      const incident = await resolveIncident(request, cluster.value, id, deps);
+      if (!incident.ok) return reply.code(incident.error.status).send(incident.error.body);
+      const leadUp = await readLeadUp(cluster.value, deps.store, incident.value, range, deps.now());
       return reply.header('cache-control', 'no-store').send(leadUp);
     },
   );

@@ -1,0 +1,328 @@
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { createMemberDetails } from '../../../core/cluster/state/member-details.ts';
+import { createSamples } from '../../../core/cluster/state/samples.ts';
+import { NOW_MS, instance, lifecycle, member, snapshotOf } from '../../../core/domain/testing/snapshots.ts';
+import type { HistoryReader } from '../../../core/history/history.ts';
+import { incidentRecords } from '../../../core/history/read/incidents.ts';
+import type { Batch, NewOccurrence } from '../../../core/history/store.ts';
+import {
+  DAY,
+  MINUTE,
+  SECOND,
+  batch,
+  change,
+  fact,
+  sample,
+  usageSample,
+} from '../../../core/history/testing/batches.ts';
+import { err, ok } from '../../../core/util/result.ts';
+import type { LifecycleEvent } from '../../../core/wire/event.ts';
+import type { Incident, ProblemSubject } from '../../../core/wire/incident.ts';
+import { LeadUpResponse } from '../../../core/wire/lead-up.ts';
+import { ReviewResponse } from '../../../core/wire/review.ts';
+import { makeApp } from '../../../testing/app.ts';
+import { makeHistory } from '../../../testing/history.ts';
+import { readLeadUp } from './charts.ts';
+import { readEarlierChanges } from './earlier-changes.ts';
+
+/** The incidents start 5 s after `at(0)`, in the middle of a step. */
+const at = (seconds: number): number => NOW_MS - (NOW_MS % MINUTE) - 5 * MINUTE + seconds * SECOND;
+const host = (name: string): ProblemSubject => ({ kind: 'member', name, member: name });
+const WEB: ProblemSubject = { kind: 'instance', name: 'web-1', project: 'default', member: 'node-1' };
+const PART = { status: 'ok', failure: null, failingSinceMs: null, observed: 'fresh' };
+
+function incidentOf(...subjects: ProblemSubject[]): Incident {
+  const common = { severity: 'degraded', startedAtMs: at(5), endedAtMs: at(65) } as const;
+  const problems = subjects.map((subject) => ({
+    ...common,
+    key: `member-down/${subject.name}`,
+    subject,
+    cause: 'member-down',
+    text: 'down',
+    witnessed: true,
+  }));
+  return {
+    ...common,
+    id: 'abc',
+    cluster: 'prod',
+    title: 'down',
+    currentSeverity: null,
+    acknowledgment: null,
+    problems,
+    history: [],
+  };
+}
+const INCIDENT = incidentOf(host('node-1'));
+
+async function start(records: Partial<Batch>, reader: Partial<HistoryReader> = {}, snapshot = snapshotOf()) {
+  const view = { seq: 0, snapshot, changes: [], events: [], flapping: [] };
+  const history = await makeHistory({
+    view: async (atMs) =>
+      ok({ view, moment: { atMs, state: 'recorded', blind: null, firstMs: 0, unreadable: 0 } }),
+    instances: async () =>
+      ok({ part: snapshot.parts.members, value: [instance('web-1', 'node-1', { profiles: ['web'] })] }),
+    ...reader,
+  });
+  onTestFinished(() => history.store.close());
+  await history.store.write(batch(1, NOW_MS, records));
+  const cluster = {
+    key: 'prod',
+    history: history.past('prod'),
+    members: createMemberDetails(),
+    view: () => view,
+  };
+  return {
+    history,
+    cluster,
+    charts: async (incident = INCIDENT, nowMs = NOW_MS) =>
+      (await readLeadUp(cluster, history.store, incident, 'fit', nowMs)).charts,
+    changes: async (incident = INCIDENT) =>
+      (await readEarlierChanges(cluster.history, incident)).map(({ text }) => text),
+  };
+}
+
+const threads = (seconds: number, cpuThreads: number) =>
+  fact(
+    'node-1',
+    at(seconds),
+    { state: PART, resources: PART, sysinfo: null, cpuThreads, memoryBytes: null },
+    'host',
+  );
+const load = (seconds: number, value: number) =>
+  sample(at(seconds), { min: value * 100, sum: value * 100, max: value * 100 });
+const probed = (seconds: number, sum: number) =>
+  sample(at(seconds), { metric: 'answered', min: sum, sum, max: sum });
+const RISING = {
+  facts: [threads(-900, 4), threads(60, 8)],
+  samples: [load(-500, 1), load(-10, 3), load(0, 4), load(70, 4)],
+};
+
+function event(
+  seconds: number,
+  action: string,
+  path = 'instances/web-1',
+  more: Partial<LifecycleEvent> = {},
+): NewOccurrence {
+  const [atMs, subject] = [at(seconds), path.split('/').at(-1) ?? ''];
+  return {
+    kind: 'lifecycle',
+    atMs,
+    member: 'node-1',
+    event: lifecycle(1, { atMs, action, source: `/1.0/${path}`, subject, ...more }),
+  };
+}
+const UNREQUESTED = { requestor: { username: '', protocol: '', address: '' } };
+
+describe('the charts of a lead-up', () => {
+  it('are shares of the capacity at each time', async () => {
+    const [, chart] = await (await start(RISING)).charts();
+    expect(chart?.unit).toBe('share');
+    expect(chart?.lines[0]?.values.filter((value) => value !== null)).toEqual([0.25, 0.75, 1, 0.5]);
+  });
+
+  it.each([MINUTE, 20 * DAY])('take their figures from before an incident of %d ms', async (ms) => {
+    const [, chart] = await (await start(RISING)).charts({ ...INCIDENT, endedAtMs: null }, at(5) + ms);
+    expect(chart?.lines[0]?.before).toEqual({ first: 0.25, last: 0.75 });
+  });
+
+  it.each([
+    ['between two polls', [probed(-590, 1)], 1],
+    ['in an outage', [probed(-590, 0)], null],
+    ['in a data gap', [], null],
+  ])('continue a reading only while the member responds: %s', async (_name, probes, value) => {
+    const [, chart] = await (
+      await start({ samples: [load(-600, 1), probed(-600, 1), ...probes, load(-580, 2)] })
+    ).charts();
+    expect(chart?.lines[0]?.values.slice(0, 3)).toEqual([1, value, 2]);
+  });
+
+  it('include the samples that are not stored yet', async () => {
+    const { cluster, charts } = await start({});
+    const live = createSamples();
+    live.probed({ ...member('node-1').probe, observedAtMs: at(-3), latencyMs: 840 });
+    cluster.members.series = (_name, range, nowMs) => live.series(range, nowMs);
+    expect((await charts({ ...INCIDENT, endedAtMs: null }, at(20)))[2]?.lines[0]?.before?.last).toBe(840);
+  });
+
+  it('show some members of a large cluster, and say so', async () => {
+    const names = ['a', 'b', 'c', 'd', 'e', 'f'];
+    const samples = names.map((name) => sample(at(-10), { member: name }));
+    const { charts } = await start(
+      { samples },
+      {},
+      { ...snapshotOf(), members: names.map((name) => member(name)) },
+    );
+    const [, chart] = await charts(incidentOf({ kind: 'cluster', name: null, member: null }));
+    expect([chart?.title, chart?.lines.length]).toEqual(['Load of 4 of 6 members', 4]);
+  });
+
+  it('say why they are missing', async () => {
+    const { rings, ...rest } = snapshotOf();
+    const { charts } = await start(
+      {},
+      {},
+      {
+        ...rest,
+        rings: {
+          ...rings,
+          resources: { ...rings.resources, status: 'refused' },
+          state: { ...rings.state, status: 'unsupported' },
+        },
+      },
+    );
+    expect((await charts()).map(({ missing }) => missing)).toEqual(
+      ['not permitted', 'did not report', 'no data'].map((text) => expect.stringContaining(text)),
+    );
+  });
+
+  it('fail one by one', async () => {
+    const { charts } = await start(
+      {},
+      {
+        samples: async () => err({ kind: 'busy', message: 'locked' }),
+        instanceUsage: async () => ok([{ ...usageSample(at(-60)), stepMs: MINUTE }]),
+      },
+    );
+    expect(await charts(incidentOf(WEB, { kind: 'pool', name: 'local', member: 'node-1' }))).toMatchObject([
+      { title: 'CPU of web-1', lines: [{ before: { last: 0.5 } }] },
+      { title: 'Memory of web-1', unit: 'bytes' },
+      { metric: 'pool', missing: 'The history could not be read.' },
+    ]);
+  });
+});
+
+describe('the earlier changes', () => {
+  const restart = {
+    id: 'a',
+    verb: 'restart',
+    what: 'web-1',
+    by: 'ana',
+    startedAtMs: at(-100),
+    state: 'done',
+    message: null,
+    instances: null,
+  } as const;
+  const ownPath = 'cluster/members/node-1';
+  it.each<[string, Partial<Batch>, string[]]>([
+    [
+      'omit reads, other members, other times and the onset',
+      {
+        occurrences: [
+          event(-3700, 'instance-updated'),
+          event(-90, 'instance-file-retrieved'),
+          event(-80, 'instance-updated', 'instances/db', { location: 'node-2' }),
+          event(-70, 'profile-updated', 'profiles/unused'),
+          event(1, 'instance-shutdown', undefined, UNREQUESTED),
+          event(9, 'instance-updated'),
+        ],
+        changes: [change(1, at(0), { kind: 'roles', before: 'database', after: '' })],
+      },
+      [],
+    ],
+    [
+      'are found behind many commands',
+      {
+        occurrences: [
+          event(-2000, 'profile-updated', 'profiles/web'),
+          ...Array.from({ length: 1001 }, (_, index) => event(-index, 'instance-exec')),
+        ],
+      },
+      ['Profile web changed by ops'],
+    ],
+    [
+      'join repetitions and bulk commands',
+      {
+        occurrences: [
+          event(-900, 'instance-updated'),
+          event(-600, 'instance-updated'),
+          event(-61, 'instance-stopped'),
+          event(-60, 'instance-stopped', 'instances/db'),
+        ],
+      },
+      ['web-1 changed 2 times by ops', '2 instances stopped by ops (db and web-1)'],
+    ],
+    [
+      'list a move once',
+      {
+        occurrences: [
+          event(-62, 'instance-shutdown', undefined, { location: 'node-2' }),
+          event(-61, 'instance-migrated', undefined, { ...UNREQUESTED, location: 'node-2' }),
+          event(-60, 'instance-started'),
+        ],
+      },
+      ['web-1 moved from node-2 to node-1'],
+    ],
+    [
+      'list an action once',
+      {
+        occurrences: [
+          event(-95, 'instance-restarted', undefined, { operator: 'ana' }),
+          { kind: 'action', atMs: at(-94), member: null, action: restart },
+        ],
+      },
+      ['ana restarted web-1'],
+    ],
+    [
+      'list an evacuation once',
+      {
+        occurrences: [
+          event(-95, 'instance-migrated', undefined, { maintenanceOf: 'node-1' }),
+          event(-90, 'cluster-member-evacuated', ownPath),
+        ],
+        changes: [
+          change(1, at(-99), { kind: 'maintenance', after: 'evacuation started' }),
+          change(2, at(-89), { kind: 'maintenance', after: 'evacuation finished' }),
+        ],
+      },
+      ['Member node-1 evacuated by ops'],
+    ],
+    [
+      'say who edited a member, and what',
+      {
+        occurrences: [event(-20, 'cluster-member-updated', ownPath)],
+        changes: [change(1, at(-19), { kind: 'roles', before: '', after: 'event-hub' })],
+      },
+      ['node-1 became event-hub, by ops'],
+    ],
+    [
+      'are the latest five, preferring those of users',
+      {
+        occurrences: ['a', 'b', 'c', 'd', 'e', 'f'].map((name, index) =>
+          event(-900 + 60 * index, 'instance-started', `instances/${name}`, index === 0 ? {} : UNREQUESTED),
+        ),
+      },
+      ['a started by ops', 'c started', 'd started', 'e started', 'f started'],
+    ],
+  ])('%s', async (_name, records, texts) => {
+    expect(await (await start(records)).changes()).toEqual(texts);
+  });
+
+  it('of an instance omit its neighbors and namesakes', async () => {
+    const occurrences = [
+      event(-300, 'instance-updated'),
+      event(-200, 'instance-updated', 'instances/db'),
+      event(-100, 'instance-updated', undefined, { project: 'shop' }),
+    ];
+    expect(await (await start({ occurrences })).changes(incidentOf(WEB))).toEqual(['web-1 changed by ops']);
+  });
+});
+
+it('serves the lead-up in its route, the review and the report', async () => {
+  const { history } = await start({
+    ...RISING,
+    occurrences: [event(-60, 'instance-updated', 'instances/a|b')],
+  });
+  await history.store.putRecords(incidentRecords(INCIDENT), NOW_MS);
+  const app = await makeApp({ history });
+  onTestFinished(() => app.close());
+  const get = (path: string) => app.inject(`/api/clusters/prod/${path}`);
+  expect(LeadUpResponse.parse((await get('lead-up?incident=abc&range=day')).json()).fromMs).toBe(at(5) - DAY);
+  expect(ReviewResponse.parse((await get('review?incident=abc')).json()).earlierChanges).toHaveLength(1);
+  expect((await get('export?incident=abc')).body).toMatch(
+    /a&#124;b changed by ops.*Load of node-1: 25% to 75%/s,
+  );
+  const rejected = await Promise.all(
+    ['', '?incident=abc&range=year', '?incident=x'].map((query) => get(`lead-up${query}`)),
+  );
+  expect(rejected.map(({ statusCode }) => statusCode)).toEqual([400, 400, 404]);
+});
