@@ -44,6 +44,8 @@ test('compares two times field by field and summarizes the interval', async ({
   const { row, before: first, after: last } = compareOf(page);
   await expect(row('node-3', 'status')).toContainText(/Online\s*→\s*Offline/);
   await expect(row('node-3', 'reachable')).toContainText(/yes\s*→\s*no/);
+  const href = await compareOf(page).differs.getByRole('link', { name: 'node-3' }).getAttribute('href');
+  expect(Date.parse(new URL(href ?? '', page.url()).searchParams.get('at') ?? '')).toBe(Math.trunc(after));
   await expect(first).toContainText('OK');
   await expect(last).toContainText('Degraded');
   await expect(first).toContainText('UTC');
@@ -65,6 +67,40 @@ test('compares two times field by field and summarizes the interval', async ({
   await expect(page).toHaveURL(/\/clusters\/prod\/members\/node-3$/);
 });
 
+test.describe('with access to instances', () => {
+  test.use({ certificate: 'viewer' });
+
+  test(
+    'names the instances that changed, and links a deleted one to the earlier time',
+    { tag: '@slow' },
+    async ({ page, rollcall, sim }) => {
+      const create = (name: string) =>
+        sim.control.createInstance({ project: 'default', name, member: 'node-2', status: 'Running' });
+      await create('legacy');
+      await page.goto('/clusters/prod/instances?q=legacy');
+      await expect(page.getByRole('row', { name: /legacy/ })).toContainText('Running');
+      const before = Date.now();
+      await expect
+        .poll(async () => (await rollcall.cluster('prod')).snapshot.observedAtMs)
+        .toBeGreaterThan(before);
+      await page.goto(`/clusters/prod/compare?from=${iso(before)}&to=now`);
+      const changes = page.getByRole('region', { name: 'Instance changes' });
+      await expect(changes).toContainText('No changes');
+
+      await sim.control.deleteInstance({ project: 'default', name: 'legacy' });
+      await Promise.all(Array.from({ length: 10 }, (_, index) => create(`job-${index}`)));
+      await expect(changes).toContainText(/Disappeared 1legacy.*Appeared 10/);
+      await changes.getByRole('button', { name: 'Show 2 more' }).click();
+      await expect(changes.getByRole('link', { name: 'job-' })).toHaveCount(10);
+      await expectAccessible(page, 'changed instances');
+      await changes.getByRole('link', { name: 'legacy' }).click();
+      await expect(page.getByRole('region', { name: 'State', exact: true })).toContainText(
+        'legacy is running',
+      );
+    },
+  );
+});
+
 test(
   'handles equal, live, unrecorded, missing and timeline-selected times',
   { tag: '@slow' },
@@ -74,7 +110,7 @@ test(
 
     await checkedStep(page, 'comparing a time with itself shows no differences', async () => {
       await page.goto(`/clusters/prod/compare?from=${iso(atMs)}&to=${iso(atMs)}`);
-      await expect(compareOf(page).differs).toContainText('No differences.');
+      await expect(compareOf(page).differs).toContainText('No differences in the cluster or its members.');
     });
 
     await checkedStep(page, '"Compare with now" shows live differences', async () => {

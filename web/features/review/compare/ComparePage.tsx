@@ -1,9 +1,10 @@
 import { type QueryClient, useSuspenseQuery } from '@tanstack/react-query';
-import { useMemo } from 'react';
 import { type LoaderFunction, Link, useParams } from 'react-router';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
+import { clusterInstancesQuery } from '../../../core/api/member-queries.ts';
+import { prefetchLoader } from '../../../core/api/prefetch-loader.ts';
 import { clusterQuery } from '../../../core/api/queries.ts';
 import { ClusterTitle } from '../../../core/components/ClusterTitle.tsx';
 import { TimeField } from '../../../core/components/moment/TimeField.tsx';
@@ -14,16 +15,27 @@ import { Button, ButtonLink } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
 import { type ComparedTimes, COMPARED } from '../url/compare.ts';
-import { compare } from './compare.ts';
 import { ComparisonSide } from './ComparisonSide.tsx';
 import { Differences } from './Differences.tsx';
+import { InstanceChanges } from './InstanceChanges.tsx';
+import { useSide } from './useSide.ts';
+
+const prefetchInstances = prefetchLoader(({ queryClient, cluster, params }) => {
+  const { before, after } = COMPARED.read(params);
+  if (before === null) return [];
+  return [before, after].map((at) => queryClient.prefetchQuery(clusterInstancesQuery(cluster, at)));
+});
 
 export const loadCompare =
   (queryClient: QueryClient): LoaderFunction =>
-  async ({ params: { cluster = '' }, request }) => {
-    const { before, after } = COMPARED.read(new URL(request.url).searchParams);
+  async (args) => {
+    const { cluster = '' } = args.params;
+    const { before, after } = COMPARED.read(new URL(args.request.url).searchParams);
     const times = before === null ? [after] : [before, after];
-    await Promise.all(times.map((at) => queryClient.ensureQueryData(clusterQuery(cluster, at))));
+    await Promise.all([
+      ...times.map((at) => queryClient.ensureQueryData(clusterQuery(cluster, at))),
+      prefetchInstances(queryClient)(args),
+    ]);
     return null;
   };
 
@@ -60,11 +72,9 @@ type ComparisonProps = {
 
 function Comparison({ cluster, before, after, onChange }: ComparisonProps) {
   const presentMs = useNow('live');
-  const { data: beforeView } = useSuspenseQuery(clusterQuery(cluster, before));
-  const { data: afterView } = useSuspenseQuery(clusterQuery(cluster, after));
-  const differences = useMemo(() => compare(beforeView, afterView), [beforeView, afterView]);
+  const sides = { cluster, before: useSide(cluster, before), after: useSide(cluster, after) };
   const range = { fromMs: before, toMs: after === 'live' ? presentMs : after };
-  const unrecorded = [beforeView, afterView].some(({ moment }) => moment?.state === 'before');
+  const unrecorded = [sides.before, sides.after].some(({ view }) => view.moment?.state === 'before');
   return (
     <>
       <div className="grid gap-4 md:grid-cols-2">
@@ -105,7 +115,10 @@ function Comparison({ cluster, before, after, onChange }: ComparisonProps) {
           </EmptyState>
         </div>
       ) : (
-        <Differences differences={differences} />
+        <>
+          <InstanceChanges {...sides} />
+          <Differences {...sides} />
+        </>
       )}
     </>
   );

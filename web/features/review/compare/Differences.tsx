@@ -1,14 +1,19 @@
 import { useMemo, useState } from 'react';
-import { MemberLink } from '../../../core/components/MemberLink.tsx';
+import { useZone } from '../../../core/url/display.tsx';
 import { Button } from '../../../ui/Button.tsx';
 import { LongText } from '../../../ui/LongText.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import type { Difference } from './difference.ts';
+import { compare } from './compare.ts';
+import { ComparisonGroup, ComparisonRow, ComparisonTable, NameLink } from './ComparisonTable.tsx';
 import { type DifferenceGroup, groupByMember } from './groups.ts';
+import type { ComparedSides } from './useSide.ts';
 
 /** Lists state differences and significant metric changes in separate panels. */
-export function Differences({ differences }: { differences: readonly Difference[] }) {
+export function Differences(sides: ComparedSides) {
+  const { before, after } = sides;
+  const zone = useZone();
+  const differences = useMemo(() => compare(before.view, after.view, zone), [before.view, after.view, zone]);
   const facts = useMemo(
     () => groupByMember(differences.filter(({ kind }) => kind === 'fact')),
     [differences],
@@ -20,14 +25,16 @@ export function Differences({ differences }: { differences: readonly Difference[
   return (
     <>
       <GroupsPanel
+        sides={sides}
         title="Differences"
         groups={facts}
-        emptyMessage="No differences. Significant changes in load, memory and storage are listed separately below."
+        emptyMessage="No differences in the cluster or its members."
       />
       <GroupsPanel
+        sides={sides}
         title="Metric changes"
         groups={metrics}
-        emptyMessage="No significant changes in load, memory, storage or instances."
+        emptyMessage="No significant changes in load, memory, storage or latency."
       />
     </>
   );
@@ -36,9 +43,14 @@ export function Differences({ differences }: { differences: readonly Difference[
 /** Additional groups are hidden until the user expands the list. */
 const INITIAL_GROUPS = 100;
 
-type GroupsPanelProps = { title: string; groups: readonly DifferenceGroup[]; emptyMessage: string };
+type GroupsPanelProps = {
+  sides: ComparedSides;
+  title: string;
+  groups: readonly DifferenceGroup[];
+  emptyMessage: string;
+};
 
-function GroupsPanel({ title, groups, emptyMessage }: GroupsPanelProps) {
+function GroupsPanel({ sides, title, groups, emptyMessage }: GroupsPanelProps) {
   const [all, setAll] = useState(false);
   const visible = all ? groups : groups.slice(0, INITIAL_GROUPS);
   const count = groups.reduce((sum, group) => sum + group.differences.length, 0);
@@ -47,18 +59,11 @@ function GroupsPanel({ title, groups, emptyMessage }: GroupsPanelProps) {
       {count === 0 ? (
         <p className="px-5 py-4 text-soft">{emptyMessage}</p>
       ) : (
-        <table className="block w-full text-left">
-          <thead className="sr-only">
-            <tr>
-              <th scope="col">Field</th>
-              <th scope="col">Before</th>
-              <th scope="col">After</th>
-            </tr>
-          </thead>
+        <ComparisonTable subject="Field">
           {visible.map((group) => (
-            <GroupRows key={group.member ?? ''} group={group} />
+            <GroupRows key={group.member ?? ''} {...sides} group={group} />
           ))}
-        </table>
+        </ComparisonTable>
       )}
       {visible.length < groups.length && (
         <Button look="link" onClick={() => setAll(true)} className="border-t border-line px-5 py-2 text-left">
@@ -69,34 +74,26 @@ function GroupsPanel({ title, groups, emptyMessage }: GroupsPanelProps) {
   );
 }
 
-const ROW =
-  'grid grid-cols-2 gap-x-5 gap-y-0.5 px-5 py-1.5 md:grid-cols-[minmax(12rem,0.7fr)_minmax(0,1fr)_minmax(0,1fr)]';
-
-function GroupRows({ group: { member, differences } }: { group: DifferenceGroup }) {
+function GroupRows({
+  cluster,
+  group: { member, differences },
+  ...sides
+}: ComparedSides & { group: DifferenceGroup }) {
+  const hasLeft = !sides.after.view.snapshot.members.some(({ server_name }) => server_name === member);
+  const { paths } = hasLeft ? sides.before : sides.after;
   return (
-    <tbody className="block border-t border-line py-1.5 first-of-type:border-t-0">
-      <tr className="block px-5 py-1">
-        <th scope="rowgroup" colSpan={3} className="block font-semibold">
-          {member === null ? 'Cluster' : <MemberLink name={member} />}
-        </th>
-      </tr>
+    <ComparisonGroup
+      title={member === null ? 'Cluster' : <NameLink name={member} to={paths.member(cluster, member)} />}
+    >
       {differences.map(({ path, label, before, after }) => (
-        <tr key={path.join('\n')} className={ROW}>
-          <th scope="row" className="min-w-0 font-normal text-soft max-md:col-span-2 max-md:text-sm">
-            <UntrustedText text={label} />
-          </th>
-          <td className="min-w-0">
-            <Value text={before} of={`${label}, before`} />
-          </td>
-          <td className="min-w-0">
-            <span aria-hidden="true" className="mr-2 text-faint">
-              →
-            </span>
-            <Value text={after} of={`${label}, after`} />
-          </td>
-        </tr>
+        <ComparisonRow
+          key={path.join('\n')}
+          label={<UntrustedText text={label} className="max-md:text-sm" />}
+          before={<Value text={before} of={`${label}, before`} />}
+          after={<Value text={after} of={`${label}, after`} />}
+        />
       ))}
-    </tbody>
+    </ComparisonGroup>
   );
 }
 

@@ -27,7 +27,8 @@ import { NO_METRICS } from '~wire/member-metrics.ts';
 import type { ClusterSnapshot, LxdMember } from '~wire/snapshot.ts';
 import { compare as compareThen } from './compare.ts';
 
-const compare = (a: ClusterSnapshot, b: ClusterSnapshot) => compareThen({ snapshot: a }, { snapshot: b });
+const compare = (a: ClusterSnapshot, b: ClusterSnapshot) =>
+  compareThen({ snapshot: a }, { snapshot: b }, 'Europe/Berlin');
 /** Formats each difference as `member, label: before → after`. */
 const told = (a: ClusterSnapshot, b: ClusterSnapshot): string[] =>
   compare(a, b).map(
@@ -167,7 +168,9 @@ describe('member comparison', () => {
 
   it('detects a reboot from the uptime, but ignores clock adjustments', () => {
     const [a, b] = [oneOf({ vitals: vitals() }), oneOf({ vitals: vitals({ uptimeS: 60 }) })];
-    expect(told(a, b)).toEqual(['node-1, host booted: 2026-10-13T03:12:07.000Z → 2026-11-23T03:11:07.000Z']);
+    expect(told(a, b)).toEqual([
+      'node-1, host booted: 13 Oct 2026, 05:12:07 CEST → 23 Nov 2026, 04:11:07 CET',
+    ]);
     expect(told(a, oneOf({ vitals: vitals({ uptimeS: 41 * 86_400 + 59 }) }))).toEqual([]);
   });
 });
@@ -183,22 +186,12 @@ describe('metric comparison', () => {
         load: [2.5, 1, 1],
         memory: { totalBytes: 64 * GIB, usedBytes: 32 * GIB, freeBytes: 1 },
         fullestPool: { name: 'local', usedBytes: 250 * GIB, totalBytes: 1000 * GIB },
-        instances: {
-          running: 1,
-          stopped: 1,
-          frozen: 0,
-          error: 2,
-          other: 0,
-          containers: 3,
-          virtualMachines: 1,
-        },
       },
     );
     expect(found.map(({ kind, label, before, after }) => [kind, label, before, after])).toEqual([
-      ['number', 'load', '0.50', '2.50'],
+      ['number', 'load', '6%', '31%'],
       ['number', 'memory used', '25%', '50%'],
       ['number', 'fullest pool', 'local, 20%', 'local, 25%'],
-      ['number', 'instances', '4, 3 running, 1 stopped', '4, 1 running, 1 stopped, 2 error'],
     ]);
     expect(told(oneOf(), oneOf({ probe: { ...answering(), latencyMs: 60 } }))).toEqual([
       'node-1, latency: 2.4 ms → 60 ms',
@@ -219,7 +212,7 @@ describe('metric comparison', () => {
       { cpuThreads: null },
       { cpuThreads: null, load: [2.6, 1, 1] as [number, number, number] },
     ];
-    expect(between(a, b).map(({ label }) => label)).toEqual(['load']);
+    expect(between(a, b).map(({ label, after }) => [label, after])).toEqual([['load', '2.60']]);
   });
 });
 
@@ -239,11 +232,10 @@ describe('cluster comparison', () => {
     });
     expect(told(a, b).filter((line) => !line.startsWith('cluster status'))).toEqual([
       'server version: 6.1 → 6.2',
-      'responding member: node-1 → node-2',
       'leader: node-1 → node-2',
       'cluster group list: ok → failed',
       'instance list: ok → refused',
-      'cluster certificate expires: - → 2027-12-28T03:12:07.000Z',
+      'cluster certificate expires: - → 28 Dec 2027, 04:12:07 CET',
     ]);
   });
 
@@ -260,6 +252,16 @@ describe('cluster comparison', () => {
     ]);
     expect(lines(changed, accepted)[0]).toBe(`pinned certificate: ${PIN} → ${OTHER_PIN}`);
     expect(lines(snapshotOf(), a)).toEqual([]);
+  });
+
+  it('omits a verdict that reads the same at both times', () => {
+    fc.assert(
+      fc.property(snapshots, snapshots, (a, b) => {
+        expect(
+          compare(a, b).filter(({ path, before, after }) => path[0] === 'verdict' && before === after),
+        ).toEqual([]);
+      }),
+    );
   });
 
   it('reports a stale member list', () => {

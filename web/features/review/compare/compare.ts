@@ -9,22 +9,26 @@ import { assess, assessAtTime } from '~domain/verdict/assess.ts';
 import type { ClusterResponse } from '~wire/api.ts';
 import type { ClusterGroup, ClusterSnapshot, Member, PoolTotal } from '~wire/snapshot.ts';
 import type { Warning } from '~wire/warning.ts';
-import { type Difference, type Fact, differences, isoTime, measuredShare, yesNo } from './difference.ts';
+import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { type Zone, formatFull } from '../../../lib/time/instant.ts';
+import { type Difference, type Fact, differences, measuredShare, yesNo } from './difference.ts';
 import { memberFacts } from './member-facts.ts';
 
-type SnapshotAtTime = Pick<ClusterResponse, 'snapshot'> & Partial<Pick<ClusterResponse, 'moment'>>;
+export type SnapshotAtTime = Pick<ClusterResponse, 'snapshot'> &
+  Partial<Pick<ClusterResponse, 'moment' | 'briefing'>>;
 
 /** Members are listed in the order of the later snapshot, followed by those that left. */
-export function compare(before: SnapshotAtTime, after: SnapshotAtTime): Difference[] {
+export function compare(before: SnapshotAtTime, after: SnapshotAtTime, zone: Zone): Difference[] {
   const [a, b] = [before.snapshot, after.snapshot];
   const members = [...b.members, ...a.members];
   const ofWarning = (warning: Warning): Fact => warningFact(warning, members);
   return [
-    ...differences(verdictFacts(before), verdictFacts(after)),
-    ...differences(clusterFacts(a), clusterFacts(b)),
+    // A notice can come or go without changing the sentence.
+    ...differences(verdictFacts(before), verdictFacts(after)).filter((each) => each.before !== each.after),
+    ...differences(clusterFacts(a, zone), clusterFacts(b, zone)),
     ...differences(a.groups.flatMap(groupFacts), b.groups.flatMap(groupFacts)),
     ...differences(a.pools.flatMap(poolFacts), b.pools.flatMap(poolFacts)),
-    ...compareMembers(a, b),
+    ...compareMembers(a, b, zone),
     ...differences(a.warnings.map(ofWarning), b.warnings.map(ofWarning)),
   ];
 }
@@ -41,7 +45,7 @@ function verdictFacts({ snapshot, moment = null }: SnapshotAtTime): Fact[] {
     {
       path: ['verdict'],
       label: 'cluster status',
-      text: `${level}: ${sentence}`,
+      text: `${LEVEL_STYLES[level].label}: ${sentence}`,
       data: [level, reasons.map(({ code, members }) => [code, members])],
     },
     {
@@ -69,7 +73,7 @@ const SLOW_POLLS = [
   ['events', 'events'],
 ] as const;
 
-function clusterFacts(snapshot: ClusterSnapshot): Fact[] {
+function clusterFacts(snapshot: ClusterSnapshot, zone: Zone): Fact[] {
   const { cluster, leadership, rings: slowPolls, trust, certificates } = snapshot;
   const { clientNotAfterMs, serverNotAfterMs } = certificates;
   const fact = (path: string, label: string, text: string | null): Fact => ({
@@ -81,14 +85,14 @@ function clusterFacts(snapshot: ClusterSnapshot): Fact[] {
     ...fact(path, label, text),
     measured: true,
   });
-  const formatExpiry = (atMs: number | null): string | null => (atMs === null ? null : isoTime(atMs));
+  const formatExpiry = (atMs: number | null): string | null =>
+    atMs === null ? null : formatFull(atMs, zone);
   const presented = changedCertificate(snapshot)?.fingerprint ?? trust.pin;
   return [
     fact('cluster.name', 'name', cluster.name),
     fact('cluster.product', 'product', cluster.product),
     fact('cluster.serverVersion', 'server version', cluster.serverVersion),
     fact('cluster.clustered', 'clustered', yesNo(cluster.clustered)),
-    fact('cluster.answeringMember', 'responding member', cluster.answeringMember),
     fact('leadership', 'leader', leadership?.member ?? null),
     ...PARTS.map(([part, label]) => fact(`parts.${part}`, label, partStatusLabel(snapshot, part))),
     // A pending poll, for example just after the proxy starts, is not a difference.
@@ -143,7 +147,7 @@ const poolFacts = ({ name, driver, usedBytes, totalBytes }: PoolTotal): Fact[] =
  * A member with a new name and the same URL was renamed. If either snapshot has no member list, members are
  * not compared.
  */
-function compareMembers(a: ClusterSnapshot, b: ClusterSnapshot): Difference[] {
+function compareMembers(a: ClusterSnapshot, b: ClusterSnapshot, zone: Zone): Difference[] {
   if ([a, b].some(({ parts }) => parts.members.observedAtMs === null)) return [];
   const remainingNames = new Set(b.members.map((member) => member.server_name));
   const byName = new Map(a.members.map((member) => [member.server_name, member]));
@@ -153,7 +157,7 @@ function compareMembers(a: ClusterSnapshot, b: ClusterSnapshot): Difference[] {
     if (old === undefined) return differences([], [presence(member)]);
     removed.delete(old);
     const name = member.server_name;
-    return differences(memberFacts(old, a, member, name), memberFacts(member, b, old, name));
+    return differences(memberFacts(old, a, member, name, zone), memberFacts(member, b, old, name, zone));
   });
   return [...changes, ...differences([...removed].map(presence), [])];
 }

@@ -1,5 +1,7 @@
 /** Compares two snapshots that have been flattened into lists of labeled values. */
 
+import { formatShare } from '../../../lib/text/units.ts';
+
 export type FactValue = {
   /** The display text, or null if the value is absent. */
   text: string | null;
@@ -60,8 +62,6 @@ function dataOf({ data, step, text }: FactValue): unknown {
 
 export const yesNo = (flag: boolean | null): string | null => (flag === null ? null : flag ? 'yes' : 'no');
 
-export const isoTime = (atMs: number): string => new Date(atMs).toISOString();
-
 /** Creates a numeric value that differs only when `isSignificant` returns true. */
 export const measured = (
   value: number | null,
@@ -80,9 +80,10 @@ const MIN_PERCENTAGE_POINTS = 5;
  */
 export const measuredShare = (share: number | null): FactValue => ({
   ...measured(
-    share === null ? null : Math.round(share * 100),
-    (percent) => `${percent}%`,
-    (previous, next) => Math.abs(next - previous) >= MIN_PERCENTAGE_POINTS,
+    share,
+    formatShare,
+    (previous, next) =>
+      Math.abs(Math.round(next * 100) - Math.round(previous * 100)) >= MIN_PERCENTAGE_POINTS,
   ),
   kind: 'number',
 });

@@ -1,6 +1,6 @@
 /** Lists the values of a member that the comparison covers: its LXD fields, probe results and metrics. */
 
-import { totalInstances } from '~domain/instances/instance.ts';
+import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
 import {
   type ProbeStatus,
   failureLabel,
@@ -10,10 +10,11 @@ import {
 } from '~domain/members/member-status.ts';
 import { share } from '~domain/resources/usage.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
-import type { InstanceCounts } from '~wire/member-metrics.ts';
 import { LxdMember, type Member, type SnapshotFrame } from '~wire/snapshot.ts';
 import { versionOf } from '../../../lib/status/member-version.ts';
-import { type Fact, type FactValue, isoTime, measured, measuredShare, yesNo } from './difference.ts';
+import { formatLoad, formatShare } from '../../../lib/text/units.ts';
+import { type Zone, formatFull } from '../../../lib/time/instant.ts';
+import { type Fact, type FactValue, measured, measuredShare, yesNo } from './difference.ts';
 
 /** `config` is excluded here because it is compared key by key. */
 const LXD_FIELDS = Object.keys(LxdMember.shape).filter((name) => name !== 'config');
@@ -43,10 +44,16 @@ const isSignificantLatencyChange = (previous: number, next: number): boolean =>
  * Returns the member's values to compare, listed under `name`. `other` is the same member in the other
  * snapshot.
  */
-export function memberFacts(member: Member, frame: SnapshotFrame, other: Member, name: string): Fact[] {
+export function memberFacts(
+  member: Member,
+  frame: SnapshotFrame,
+  other: Member,
+  name: string,
+  zone: Zone,
+): Fact[] {
   const { probe, vitals } = member;
   const config = new Map(Object.entries(member.config));
-  const { load, memory, fullestPool: pool, instances, stateAtMs, uptimeS } = vitals;
+  const { load, memory, fullestPool: pool, stateAtMs, uptimeS } = vitals;
   const cpuThreads = vitals.cpuThreads ?? other.vitals.cpuThreads;
   const loadThreshold = cpuThreads === null ? DEFAULT_LOAD_THRESHOLD : cpuThreads * LOAD_THRESHOLD_PER_CPU;
   const failure = probe.failure === null ? null : failureLabel(probe.failure.kind);
@@ -77,14 +84,15 @@ export function memberFacts(member: Member, frame: SnapshotFrame, other: Member,
       'host booted',
       measured(
         stateAtMs === null || uptimeS === null ? null : stateAtMs - uptimeS * 1000,
-        isoTime,
+        (atMs) => formatFull(atMs, zone),
         (previous, next) => Math.abs(next - previous) > BOOT_TOLERANCE_MS,
       ),
     ),
     fact(['vitals', 'load'], 'load', {
       ...measured(
-        load?.[0] ?? null,
-        (value) => value.toFixed(2),
+        // As in the member table, an unreachable member has no load, and the unit is the share of its CPUs.
+        unreachableSinceMs(member) === null ? (load?.[0] ?? null) : null,
+        (value) => (cpuThreads ? formatShare(value / cpuThreads) : formatLoad(value)),
         (previous, next) => Math.abs(next - previous) >= loadThreshold,
       ),
       kind: 'number',
@@ -95,12 +103,6 @@ export function memberFacts(member: Member, frame: SnapshotFrame, other: Member,
       measuredShare(memory && memory.usedBytes && share(memory.usedBytes, memory.totalBytes)),
     ),
     fact(['vitals', 'fullestPool'], 'fullest pool', poolValue(pool)),
-    fact(['vitals', 'instances'], 'instances', {
-      text: instances && formatInstanceCounts(instances),
-      data: instances,
-      measured: true,
-      kind: 'number',
-    }),
     fact(['probe', 'latencyMs'], 'latency', {
       ...measured(probe.latencyMs, formatLatency, isSignificantLatencyChange),
       kind: 'number',
@@ -134,11 +136,3 @@ function poolValue(pool: Member['vitals']['fullestPool']): FactValue {
     ? factValue
     : { ...factValue, text: `${pool.name}, ${factValue.text}`, data: pool.name };
 }
-
-const formatInstanceCounts = (counts: InstanceCounts): string =>
-  [
-    String(totalInstances(counts)),
-    ...(['running', 'stopped', 'frozen', 'error', 'other'] as const).flatMap((status) =>
-      counts[status] === 0 ? [] : `${counts[status]} ${status}`,
-    ),
-  ].join(', ');
