@@ -24,6 +24,7 @@ async function write(notes: ReturnType<typeof notesOf>, text: string): Promise<v
   await notes.text.fill(text);
   await notes.save.click();
   await expect(notes.text).toBeHidden();
+  await expect(notes.write).toBeFocused();
 }
 
 const POLL_INTERVAL_MS = 5000;
@@ -49,6 +50,7 @@ test.describe('with two concurrent users', () => {
       await expect(notes.text).toBeFocused();
       await page.keyboard.type(written);
       await page.keyboard.press('Control+Enter');
+      await expect(notes.write).toBeFocused();
       await expect(notes.items).toHaveCount(1);
       await expect(notes.items.locator('strong')).toHaveText('Power');
       await expect(notes.items.locator('code')).toHaveText('rack B2');
@@ -76,6 +78,7 @@ test.describe('with two concurrent users', () => {
       await act(notes.items, 'Keep mine');
       await notes.save.click();
       await expect(notes.items).toContainText('what I say');
+      await expect(notes.items.getByRole('button', { name: 'Edit' })).toBeFocused();
       await act(notes.items, 'Earlier versions (2)');
       const earlier = notes.panel.getByRole('list', { name: 'Earlier versions' });
       await expect(earlier).toContainText('what they say');

@@ -27,6 +27,10 @@ const PIN_LABELS = {
   selection: 'Selection',
   moment: 'Selected time',
   view: 'Visible range',
+  start: 'Start',
+  end: 'End',
+  now: 'Now',
+  incident: 'Whole incident',
 } as const;
 const MODES = ['write', 'preview'] as const;
 const MODE_LABELS = { write: 'Write', preview: 'Preview' } as const;
@@ -35,8 +39,9 @@ export function NoteEditor(props: NoteEditorProps) {
   const { label, initial, pins, saving, error, nowMs, onSave, onCancel } = props;
   const [text, setDraft] = useDraft(props.draftKey, initial);
   const kinds = PIN_KINDS.filter((kind) => pins.has(kind));
-  const [preferredKind, setPreferredKind] = useState([...pins.keys()][0] ?? 'view');
-  const kind = pins.has(preferredKind) ? preferredKind : 'view';
+  const [likeliest = 'view'] = pins.keys();
+  const [preferredKind, setPreferredKind] = useState(likeliest);
+  const kind = pins.has(preferredKind) ? preferredKind : likeliest;
   const pin = pins.get(kind);
   const [mode, setMode] = useState<(typeof MODES)[number]>('write');
   const field = useRef<HTMLTextAreaElement>(null);

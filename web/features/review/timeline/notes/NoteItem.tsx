@@ -14,6 +14,7 @@ import { Markdown } from '../../../notes/Markdown.tsx';
 import { NoteEditor } from '../../../notes/NoteEditor.tsx';
 import { PinnedTo } from '../../../notes/PinnedTo.tsx';
 import { type NotePin, pinsOf } from '../../../notes/pins.ts';
+import { useReturnFocus } from '../../../notes/useReturnFocus.ts';
 import { Revisions } from './Revisions.tsx';
 
 type NoteItemProps = {
@@ -29,6 +30,7 @@ export function NoteItem({ cluster, note, pinTargets, nowMs, onRemoved }: NoteIt
   const draft = `${cluster} ${note.id}`;
   /** The revision being edited, or null when the editor is closed. */
   const [baseRevision, setBaseRevision] = useState(() => (readDraft(draft) === null ? null : note.revision));
+  const editButton = useReturnFocus(baseRevision !== null);
   const [history, setHistory] = useState(false);
   const canWrite = useViewer()?.role !== 'viewer';
   const editing = useMutation(editNote(cluster));
@@ -95,7 +97,7 @@ export function NoteItem({ cluster, note, pinTargets, nowMs, onRemoved }: NoteIt
       {baseRevision === null && (
         <p className="-ml-1.5 flex flex-wrap items-center gap-x-1 text-sm text-soft">
           {canWrite && (
-            <Button look="ghost" onClick={() => setBaseRevision(revision)}>
+            <Button look="ghost" ref={editButton} onClick={() => setBaseRevision(revision)}>
               {deleted ? 'Restore' : 'Edit'}
             </Button>
           )}

@@ -13,6 +13,7 @@ import { readDraft } from '../../../notes/draft.ts';
 import { NoteEditor } from '../../../notes/NoteEditor.tsx';
 import { notesRangeOf, notesWithin } from '../../../notes/notes-range.ts';
 import { pinsOf } from '../../../notes/pins.ts';
+import { useReturnFocus } from '../../../notes/useReturnFocus.ts';
 import { keepPreviousForCluster } from '../../api/keep-previous.ts';
 import { NoteItem } from './NoteItem.tsx';
 
@@ -28,6 +29,7 @@ type NotesPanelProps = {
 export function NotesPanel({ cluster, bounds, selection, selectedMs, nowMs }: NotesPanelProps) {
   const draft = `${cluster} new`;
   const [writing, setWriting] = useState(() => readDraft(draft) !== null);
+  const addButton = useReturnFocus(writing);
   const [withDeleted, setWithDeleted] = useState(false);
   const query = useQuery({
     ...notesQuery(cluster, notesRangeOf(bounds), withDeleted),
@@ -50,6 +52,7 @@ export function NotesPanel({ cluster, bounds, selection, selectedMs, nowMs }: No
           </Button>
           <Button
             look="tool"
+            ref={addButton}
             disabled={writing || !canWrite}
             title={canWrite ? undefined : 'Only operators can add notes'}
             onClick={() => setWriting(true)}
