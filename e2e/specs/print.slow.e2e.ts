@@ -26,6 +26,9 @@ test('the timeline is printed as a report', async ({ board, page, sim }) => {
   await expect(report).toContainText(/node-3 was (?:offline|unreachable)/);
   await expect(report).toContainText('Somebody pulled the wrong cable.');
   await expect(report.getByRole('cell', { name: 'Online → Offline' })).toBeVisible();
+  const legend = report.getByRole('group', { name: 'Legend' });
+  await expect(legend).toContainText(/OK.*Down or critical.*Leader/);
+  await expect(legend).not.toContainText('Maintenance');
   // Printing always uses the light theme.
   await expect(report).toHaveCSS('color', 'rgb(19, 28, 37)');
   await expect(page.locator('html')).toHaveCSS('background-color', 'rgb(255, 255, 255)');

@@ -20,15 +20,31 @@ const SHAPES = [
 export function Legend({ timeline, bounds }: { timeline: TimelineData; bounds: Bounds }) {
   const { lanes, levels, leaders, gaps, headRows } = timeline;
   const events = eventsWithin(headRows.filter((row) => row !== 'verdict').flatMap(timeline.eventsIn), bounds);
-  const shapes = new Set([
+  const shapes = new Set<StatusShapeKind | null>([
     ...within(headRows.includes('verdict') ? levels : [], bounds).map(({ value }) => levelShape(value)),
     ...lanes.flatMap(({ states }) => within(states, bounds).map(({ value }) => value.shape)),
     ...events.map(({ shape }) => shape),
-    ...within(gaps, bounds).map(() => 'unknown'),
+    ...within(gaps, bounds).map(() => 'unknown' as const),
   ]);
   const hasLeader =
     timeline.showsTicks &&
     within(leaders, bounds).some(({ value }) => timeline.rows.some(({ name }) => name === value));
+  return (
+    <LegendEntries
+      shapes={shapes}
+      hasLeader={hasLeader}
+      hasEvents={events.some(({ shape }) => shape === null)}
+    />
+  );
+}
+
+type LegendEntriesProps = {
+  shapes: ReadonlySet<StatusShapeKind | null>;
+  hasLeader: boolean;
+  hasEvents: boolean;
+};
+
+export function LegendEntries({ shapes, hasLeader, hasEvents }: LegendEntriesProps) {
   return (
     <div role="group" aria-label="Legend" className="text-sm text-soft">
       <ul className="flex flex-wrap gap-x-4">
@@ -41,9 +57,7 @@ export function Legend({ timeline, bounds }: { timeline: TimelineData; bounds: B
             mark={<path d="M4 6l4 4l-4 4l-4-4zM0 9.25h16v1.5H0z" className="fill-ink" />}
           />
         )}
-        {events.some(({ shape }) => shape === null) && (
-          <Entry label="Event" mark={<path d="M7 5h2v10h-2z" className="fill-soft" />} />
-        )}
+        {hasEvents && <Entry label="Event" mark={<path d="M7 5h2v10h-2z" className="fill-soft" />} />}
       </ul>
     </div>
   );

@@ -4,29 +4,31 @@ import type { StatusHistory } from '~wire/series.ts';
 import { kindLabel } from '../../../../core/components/lanes/kind-label.ts';
 import { memberStates } from '../../../../core/components/lanes/lane-states.ts';
 import { Leadership } from '../../../../core/components/lanes/Leadership.tsx';
-import { wasMember } from '../../../../core/components/lanes/member-lanes.ts';
+import { levelShape, wasMember } from '../../../../core/components/lanes/member-lanes.ts';
 import { Grid } from '../../../../core/components/lanes/Overlays.tsx';
 import { PatternScope, TrackTextures } from '../../../../core/components/lanes/Track.tsx';
 import { compareNatural } from '../../../../lib/text/natural.ts';
-import { type Bounds, endedAt } from '../../../../lib/time/intervals.ts';
-import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { shortenNames, textWidthRem } from '../../../../lib/text/short-names.ts';
+import { type Bounds, endedAt, within } from '../../../../lib/time/intervals.ts';
+import { ShortNamesContext, UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { Axis } from '../lanes/Axis.tsx';
 import { Gaps } from '../lanes/Gaps.tsx';
 import { HEAD_ROW_PX } from '../lanes/geometry.ts';
+import { LegendEntries } from '../lanes/Legend.tsx';
 import { StateTrack } from '../lanes/StateTrack.tsx';
 import { useTicks } from '../lanes/useTicks.ts';
 import { VerdictRow } from '../lanes/VerdictRow.tsx';
 import { buildHistory } from '../timeline-data.ts';
 
-/** These two widths fill an A4 page between its margins at 96 px per inch. */
-const LABEL_PX = 110;
-const LINE_PX = 580;
+/** The width of an A4 page between its margins, at 96 px per inch. */
+const PAGE_PX = 690;
+const REM_PX = 16;
+/** The labels are as wide as the longest name, within these limits. */
+const LABEL_REM = { min: 7, max: 15 };
 const NO_FILTER = { member: '', text: '', kinds: [] };
 
 /** Renders the lanes for printing. They are not virtualized and can span several pages. */
 export function PrintLanes({ statusHistory, bounds }: { statusHistory: StatusHistory; bounds: Bounds }) {
-  const line = { bounds, widthPx: LINE_PX };
-  const { ticks, stepMs } = useTicks(line);
   const endMs = statusHistory.toMs;
   const sources = { changes: [], occurrences: [], problems: statusHistory.problems ?? [], live: null };
   const history = buildHistory(statusHistory, false, sources, NO_FILTER);
@@ -35,42 +37,56 @@ export function PrintLanes({ statusHistory, bounds }: { statusHistory: StatusHis
   const gaps = statusHistory.blind
     .filter(isUnrecordedGap)
     .map(({ fromMs, toMs, cause }) => ({ fromMs, toMs: toMs ?? endMs, value: cause }));
+  const lanes = Object.keys(statusHistory.members)
+    .toSorted(compareNatural)
+    .map((name) => history.laneOf(name))
+    .filter((lane) => wasMember(lane, bounds))
+    .map((lane) => ({
+      name: lane.name,
+      states: memberStates(lane, history.problemsOf(lane.name), endMs, kindLabel),
+    }));
+  const names = lanes.map(({ name }) => name);
+  const labelRem = Math.min(LABEL_REM.max, Math.max(LABEL_REM.min, ...names.map(textWidthRem)));
+  const widthPx = PAGE_PX - Math.ceil(labelRem * REM_PX);
+  const line = { bounds, widthPx };
+  const { ticks, stepMs } = useTicks(line);
+  const shapes = new Set([
+    ...within(levels, bounds).map(({ value }) => levelShape(value)),
+    ...lanes.flatMap(({ states }) => within(states, bounds).map(({ value }) => value.shape)),
+    ...within(gaps, bounds).map(() => 'unknown' as const),
+  ]);
+  const hasLeader = within(leaders, bounds).some(({ value }) => value !== null && names.includes(value));
   return (
     <PatternScope value="paper">
       <TrackTextures />
-      <Row label="">
+      <LegendEntries shapes={shapes} hasLeader={hasLeader} hasEvents={false} />
+      <Row label="" widthPx={widthPx}>
         <Axis {...line} ticks={ticks} stepMs={stepMs} />
       </Row>
-      <Row label="Cluster status">
+      <Row label="Cluster status" widthPx={widthPx}>
         <VerdictRow {...line} levels={levels} gaps={gaps} />
       </Row>
-      {Object.keys(statusHistory.members)
-        .toSorted(compareNatural)
-        .map((name) => history.laneOf(name))
-        .filter((lane) => wasMember(lane, bounds))
-        .map((row) => (
-          <Row key={row.name} label={<UntrustedText text={row.name} />}>
+      <ShortNamesContext value={shortenNames(names, labelRem)}>
+        {lanes.map((lane) => (
+          <Row key={lane.name} label={lane.name} widthPx={widthPx}>
             <Grid {...line} ticks={ticks} firstMs={bounds.fromMs} />
-            <StateTrack
-              {...line}
-              states={memberStates(row, history.problemsOf(row.name), endMs, kindLabel)}
-              events={[]}
-              rowPx={HEAD_ROW_PX}
-            />
-            <Leadership {...line} leaders={leaders} rows={[row]} rowPx={HEAD_ROW_PX} topPx={0} />
+            <StateTrack {...line} states={lane.states} events={[]} rowPx={HEAD_ROW_PX} />
+            <Leadership {...line} leaders={leaders} rows={[lane]} rowPx={HEAD_ROW_PX} topPx={0} />
             <Gaps {...line} gaps={gaps} />
           </Row>
         ))}
+      </ShortNamesContext>
     </PatternScope>
   );
 }
 
-const Row = ({ label, children }: { label: ReactNode; children: ReactNode }) => (
-  <div style={{ height: HEAD_ROW_PX }} className="keep-together flex">
-    <span style={{ width: LABEL_PX }} className="one-line shrink-0 pr-2">
-      {label}
+/** Paper has no tooltip, so a name that is still too long wraps. */
+const Row = ({ label, widthPx, children }: { label: string; widthPx: number; children: ReactNode }) => (
+  <div style={{ width: PAGE_PX }} className="keep-together flex items-center">
+    <span className="min-w-0 flex-1 pr-2 wrap-anywhere">
+      <UntrustedText text={label} />
     </span>
-    <div style={{ width: LINE_PX }} className="relative overflow-hidden">
+    <div style={{ width: widthPx, height: HEAD_ROW_PX }} className="relative overflow-hidden">
       {children}
     </div>
   </div>

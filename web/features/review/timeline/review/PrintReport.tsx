@@ -97,10 +97,6 @@ function ReportDocument(props: PrintReportProps) {
       )}
       <ReportText markdown={opening} />
       <h2>Lanes</h2>
-      <p className="text-sm text-soft">
-        Thin: OK. Hollow: maintenance. Striped: degraded. Solid: down or critical. Hatched: unknown. Line on
-        top: database leader.
-      </p>
       <div>
         <PrintLanes statusHistory={props.statusHistory} bounds={props.range} />
       </div>
