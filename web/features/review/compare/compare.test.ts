@@ -320,6 +320,21 @@ describe('cluster comparison', () => {
     ]);
   });
 
+  it('does not take unread groups, pools and warnings for removed ones', () => {
+    const read = snapshotOf({
+      groups: [{ name: 'gpu', description: '', members: [] }],
+      pools: [{ name: 'local', driver: 'zfs', remote: false, usedBytes: 10, totalBytes: 100, members: 3 }],
+      warnings: [warning('w')],
+    });
+    const unread = snapshotOf({
+      groups: [],
+      pools: [],
+      parts: { groups: failed('timeout', null) },
+      rings: { warnings: { ...pollState(), status: 'refused' } },
+    });
+    expect(told(read, unread)).toEqual(['cluster group list: ok → failed', 'warning list: ok → refused']);
+  });
+
   it('assigns a warning to the affected member, not the reporting one', () => {
     const b = snapshotOf({ warnings: [heartbeatWarning('w', 'node-3')] });
     expect(told(snapshotOf(), b)).toEqual([

@@ -22,14 +22,29 @@ export function compare(before: SnapshotAtTime, after: SnapshotAtTime, zone: Zon
   const [a, b] = [before.snapshot, after.snapshot];
   const members = [...b.members, ...a.members];
   const ofWarning = (warning: Warning): Fact => warningFact(warning, members);
+  /** A list that was not read is not empty. Its poll status has a row of its own. */
+  const ifRead = (
+    isRead: (snapshot: ClusterSnapshot) => boolean,
+    factsOf: (snapshot: ClusterSnapshot) => Fact[],
+  ): Difference[] => (isRead(a) && isRead(b) ? differences(factsOf(a), factsOf(b)) : []);
   return [
     // A notice can come or go without changing the sentence.
     ...differences(verdictFacts(before), verdictFacts(after)).filter((each) => each.before !== each.after),
     ...differences(clusterFacts(a, zone), clusterFacts(b, zone)),
-    ...differences(a.groups.flatMap(groupFacts), b.groups.flatMap(groupFacts)),
-    ...differences(a.pools.flatMap(poolFacts), b.pools.flatMap(poolFacts)),
+    ...ifRead(
+      ({ parts }) => parts.groups.status === 'ok',
+      ({ groups }) => groups.flatMap(groupFacts),
+    ),
+    // Pools are listed only once their usage has been sampled.
+    ...ifRead(
+      ({ rings, pools }) => rings.pools.status === 'ok' && pools.length > 0,
+      ({ pools }) => pools.flatMap(poolFacts),
+    ),
     ...compareMembers(a, b, zone),
-    ...differences(a.warnings.map(ofWarning), b.warnings.map(ofWarning)),
+    ...ifRead(
+      ({ rings }) => rings.warnings.status === 'ok',
+      ({ warnings }) => warnings.map(ofWarning),
+    ),
   ];
 }
 

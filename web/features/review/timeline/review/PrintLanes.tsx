@@ -22,7 +22,8 @@ import { buildHistory } from '../timeline-data.ts';
 
 /** The width of an A4 page between its margins, at 96 px per inch. */
 const PAGE_PX = 690;
-const REM_PX = 16;
+/** Text widths are estimated for the screen, and the printed font is smaller. */
+const REM_PX = 14.5;
 /** The labels are as wide as the longest name, within these limits. */
 const LABEL_REM = { min: 7, max: 15 };
 const NO_FILTER = { member: '', text: '', kinds: [] };

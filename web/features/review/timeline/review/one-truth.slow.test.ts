@@ -24,6 +24,7 @@ import { markdownText } from '../../../../../proxy/features/review/markdown-text
 import { incidentReport } from '../../../../../proxy/features/review/report.ts';
 import { histories, inTwoRuns } from '../../../../../proxy/testing/histories.ts';
 import { record } from '../../../../../proxy/testing/record.ts';
+import { LEVEL_STYLES } from '../../../../lib/status/levels.ts';
 import { compare } from '../../compare/compare.ts';
 
 type Words = { status: string | null; ours: string };
@@ -257,10 +258,11 @@ function checkComparison(pieces: readonly Piece[]): void {
   const recorded = pieces.filter(({ moment }) => moment.state !== 'before');
   const [a, b] = [recorded[0], recorded.at(-1)];
   if (a === undefined || b === undefined) return;
-  const differences = compare(a, b);
+  const differences = compare(a, b, 'UTC');
   const at = (...path: string[]) => differences.find((each) => each.path.join('/') === path.join('/'));
   if (a.verdict.level !== b.verdict.level) {
-    const said = ({ verdict: { level, sentence } }: StateAtTime): string => `${level}: ${sentence}`;
+    const said = ({ verdict: { level, sentence } }: StateAtTime): string =>
+      `${LEVEL_STYLES[level].label}: ${sentence}`;
     expect(at('verdict')).toMatchObject({ before: said(a), after: said(b) });
   }
   for (const name of new Set([...Object.keys(a.members), ...Object.keys(b.members)])) {
