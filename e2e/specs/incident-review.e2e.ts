@@ -53,6 +53,7 @@ test('follows an incident from its start to its report', async ({ board, page, r
   await page.getByLabel('Note text').fill('Replacing the **disk**');
   await page.getByRole('button', { name: 'Save' }).click();
   await expect(panel('Log').getByRole('list')).toContainText('Replacing the disk');
+  await expect(page.getByRole('button', { name: 'Add note' })).toBeFocused();
   await page.getByText('Evidence', { exact: true }).click();
   await expectAccessible(page, 'open incident');
   await expectNoHorizontalScroll(page, 'open incident');

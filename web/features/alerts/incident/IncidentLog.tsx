@@ -6,7 +6,6 @@ import { addNote } from '../../../core/api/actions.ts';
 import { notesQuery } from '../../../core/api/notes.ts';
 import { useIsOperator } from '../../../core/components/incidents/useIsOperator.ts';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
-import { useAt } from '../../../core/url/at.tsx';
 import { useDisplay } from '../../../core/url/display.tsx';
 import { pagePaths } from '../../../core/url/paths.ts';
 import { reviewPaths } from '../../../core/url/review-paths.ts';
@@ -18,7 +17,8 @@ import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { readDraft } from '../../notes/draft.ts';
 import { NoteEditor } from '../../notes/NoteEditor.tsx';
 import { notesRangeOf, notesWithin } from '../../notes/notes-range.ts';
-import { pinsOf } from '../../notes/pins.ts';
+import { incidentPins } from '../../notes/pins.ts';
+import { useReturnFocus } from '../../notes/useReturnFocus.ts';
 import { rangeOf, withMargin } from './incident-range.ts';
 import { changeEntry, earlierEntry, historyEntry, noteEntry, withDeliveries } from './log-entries.tsx';
 import { Rows } from './Rows.tsx';
@@ -30,12 +30,13 @@ type IncidentLogProps = { incident: IncidentResponse; review: LoadedReview; nowM
 
 export function IncidentLog({ incident, review: { data, error }, nowMs }: IncidentLogProps) {
   const { id, cluster, history, deliveries, startedAtMs, endedAtMs } = incident;
-  const [display, at, isOperator] = [useDisplay(), useAt(), useIsOperator()];
+  const [display, isOperator] = [useDisplay(), useIsOperator()];
   const range = rangeOf(incident, nowMs);
   const bounds = withMargin(range, nowMs);
   const notes = useQuery(notesQuery(cluster, notesRangeOf(bounds), false));
   const adding = useMutation(addNote(cluster));
   const [isWriting, setWriting] = useState(() => readDraft(id) !== null);
+  const addButton = useReturnFocus(isWriting);
   // An open incident's own history is available even if the store is not.
   const changes = error === null ? data?.log : undefined;
   const isLoading = data === undefined && error === null;
@@ -63,6 +64,7 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
       {deliveries.length === 0 && 'No notifications were sent'}
       <Button
         look="tool"
+        ref={addButton}
         disabled={isWriting || !isOperator}
         title={isOperator ? undefined : 'Only operators can add notes'}
         onClick={() => setWriting(true)}
@@ -79,11 +81,7 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
             draftKey={id}
             label="New note"
             initial=""
-            pins={pinsOf({
-              selectedMs: at === 'live' ? Math.floor(range.toMs) : at,
-              selection: null,
-              bounds: range,
-            })}
+            pins={incidentPins(range, endedAtMs === null)}
             saving={adding.isPending}
             error={adding.error?.message ?? null}
             nowMs={nowMs}
