@@ -32,6 +32,20 @@ describe('server-side rendering', () => {
     expect(text).toContain('Monitoring since');
   });
 
+  it.each([
+    ['/clusters/prod', '', '04:12:07 CET'],
+    ['/clusters/prod', 'theme=dark', '04:12:07 CET'],
+    ['/clusters/prod', 'zone=utc', '03:12:07 UTC'],
+    ['/wall/prod', '', '04:12:07 CET'],
+    ['/wall/prod?zone=UTC', '', '03:12:07 UTC'],
+  ])('with a configured zone, shows %s with the choices "%s" at %s', async (url, appearance, time) => {
+    const { html } = await renderPage(
+      firstPage(url, undefined, { appearance, timeZone: 'Europe/Berlin' }),
+      '',
+    );
+    expect(textOf(html)).toContain(time);
+  });
+
   it('shows the worst 60 of 1000 members, with a notice', async () => {
     const members = memberRow(1000, (name, number) => (number === 900 ? offline(name) : online(name)));
     const { html } = await renderPage(firstPage('/clusters/prod', members), '');

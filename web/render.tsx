@@ -9,7 +9,7 @@ import { appRoutes } from './app/routes.tsx';
 import type { LiveSources } from './core/api/live-context.tsx';
 import { createLive } from './core/api/live.ts';
 import { createUpdates } from './core/api/updates.ts';
-import { type Appearance, parseDisplay } from './core/url/display.tsx';
+import { type Appearance, parseDisplay, setDefaultZone } from './core/url/display.tsx';
 import { parseWallSettings } from './core/url/wall-settings.ts';
 import { extractInlineStyles } from './lib/rendered-styles.ts';
 import { createProxyClock } from './lib/time/clock.ts';
@@ -90,7 +90,9 @@ async function renderToHtml(app: ReactNode): Promise<string> {
 }
 
 /** Reads the viewer's display preferences and time zone from the appearance cookie. */
-function preferencesOf({ appearance }: FirstPage): { display: Appearance; localZone: Zone } {
+function preferencesOf({ appearance, timeZone }: FirstPage): { display: Appearance; localZone: Zone } {
+  // The configured zone is the same for all pages of a process.
+  setDefaultZone(timeZone);
   const cookie = new URLSearchParams(appearance);
   return {
     display: parseDisplay(cookie),

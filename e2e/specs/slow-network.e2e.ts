@@ -22,7 +22,7 @@ test(
     // The blocked scripts prevent the load event from firing.
     await page.goto(timeline, { waitUntil: 'commit' });
     const main = page.getByRole('main');
-    await expect(main.getByText(/^At \d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC:$/)).toBeVisible();
+    await expect(main.getByText(/^At \d+ \w+ \d{4}, \d\d:\d\d:\d\d UTC:$/)).toBeVisible();
     await expect(main.getByRole('listitem')).toHaveText(
       'OK: prod All 3 members are online and reachable. Instances are not monitored.',
     );

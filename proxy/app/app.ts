@@ -69,6 +69,7 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
   await registerStatic(app, {
     staticDir,
     root: access.root,
+    timeZone: config.timeZone,
     clusters,
     installationOf: (viewer) => installationFor(viewer, deps),
     now,

@@ -15,6 +15,8 @@ export type FirstPage = {
   installation: Installation;
   /** The viewer's time zone and theme, from a cookie. Untrusted input. */
   appearance: string;
+  /** The configured time zone. Defaults to UTC. */
+  timeZone?: string;
 };
 
 /** `css` contains the inline styles that were extracted from `html`. */

@@ -1,4 +1,4 @@
-import { THEMES, ZONES, useDisplay } from '../../core/url/display.tsx';
+import { THEMES, ZONES, useDisplay, defaultZone } from '../../core/url/display.tsx';
 import { zoneLabel } from '../../lib/time/zone-labels.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Choice } from '../../ui/Choice.tsx';
@@ -11,7 +11,7 @@ const ROW = 'flex flex-wrap items-center justify-between gap-x-3 gap-y-1 px-2.5 
 /** The entries of the user menu that select the theme and the time zone. */
 export function DisplaySwitches() {
   const display = useDisplay();
-  const zones = [...new Set([...ZONES, display.zone])];
+  const zones = [...new Set([defaultZone(), ...ZONES, display.zone])];
   return (
     <>
       <div className={ROW}>
@@ -29,7 +29,7 @@ export function DisplaySwitches() {
         <Choice
           label="Time zone"
           options={zones}
-          labels={{ [display.zone]: zoneLabel(display.zone), utc: 'UTC', local: 'Local' }}
+          labels={{ ...Object.fromEntries(zones.map((zone) => [zone, zoneLabel(zone)])), local: 'Local' }}
           selected={display.zone}
           onSelect={(zone) => display.choose({ zone })}
         />

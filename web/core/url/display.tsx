@@ -16,16 +16,28 @@ export const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
 /** The zones that are offered without searching. */
 export const ZONES: readonly Zone[] = ['utc', 'local'];
 
-const DEFAULT_APPEARANCE: Appearance = { zone: 'utc', theme: 'system' };
+const defaults: Appearance = { zone: 'utc', theme: 'system' };
 
-/** Missing or invalid values are taken from `fallback`. */
-export function parseDisplay(params: URLSearchParams, fallback = DEFAULT_APPEARANCE): Appearance {
-  const theme = params.get('theme');
-  return {
-    zone: toZone(params.get('zone') ?? '') ?? fallback.zone,
-    theme: THEMES.find((candidate) => candidate === theme) ?? fallback.theme,
-  };
+/** The configured `timeZone`, which applies unless the user or the URL selects another. */
+export const defaultZone = (): Zone => defaults.zone;
+
+/** Must run before anything is rendered. A zone that this browser does not know falls back to UTC. */
+export function setDefaultZone(name = ''): void {
+  defaults.zone = toZone(name) ?? 'utc';
 }
+
+/** Omits missing and invalid values. */
+function parseChoices(query: URLSearchParams | string | undefined): Partial<Appearance> {
+  const params = new URLSearchParams(query);
+  const zone = toZone(params.get('zone') ?? '');
+  const theme = THEMES.find((candidate) => candidate === params.get('theme'));
+  return { ...(theme && { theme }), ...(zone && { zone }) };
+}
+
+export const parseDisplay = (params: URLSearchParams): Appearance => ({
+  ...defaults,
+  ...parseChoices(params),
+});
 
 /** Returns a copy of `params` with the zone and theme replaced. Default values are omitted. */
 export const withDisplay = (params: URLSearchParams, display: Appearance): URLSearchParams =>
@@ -34,25 +46,33 @@ export const withDisplay = (params: URLSearchParams, display: Appearance): URLSe
 const DISPLAY: Param<Appearance> = {
   read: parseDisplay,
   write: ({ zone, theme }) => ({
-    zone: zone === DEFAULT_APPEARANCE.zone ? '' : zone,
-    theme: theme === DEFAULT_APPEARANCE.theme ? '' : theme,
+    zone: zone === defaults.zone ? '' : zone,
+    theme: theme === defaults.theme ? '' : theme,
   }),
 };
 
 const STORAGE_KEY = 'rollcall appearance';
 
-/** Reads this tab's preferences, falling back to the ones last saved by any tab. */
-function loadAppearance(): Appearance {
+/** Versions up to 1.5 saved their default zone along with a theme, although the user had not chosen it. */
+const parseStored = (text: string | undefined): Partial<Appearance> =>
+  parseChoices(text?.replace(/^zone=utc&(?!theme=system)/, ''));
+
+/** Reads this tab's choices, falling back to the ones last saved by any tab. */
+function loadChoices(): Partial<Appearance> {
   try {
-    return parseDisplay(new URLSearchParams(sessionStorage[STORAGE_KEY] ?? localStorage[STORAGE_KEY]));
+    return parseStored(sessionStorage[STORAGE_KEY] ?? localStorage[STORAGE_KEY]);
   } catch {
-    return DEFAULT_APPEARANCE;
+    return {};
   }
 }
 
-function saveAppearance(display: Appearance, inAllTabs: boolean): void {
+/** Saves only what was chosen, so that the rest keeps following the defaults. */
+function saveChoices(change: Partial<Appearance>, inAllTabs: boolean): void {
   try {
-    const text = String(new URLSearchParams(display));
+    const params = new URLSearchParams({ ...loadChoices(), ...change });
+    // With the zone last, `parseStored` can tell a choice of UTC from the former default.
+    params.sort();
+    const text = String(params);
     sessionStorage[STORAGE_KEY] = text;
     if (!inAllTabs) return;
     localStorage[STORAGE_KEY] = text;
@@ -63,15 +83,12 @@ function saveAppearance(display: Appearance, inAllTabs: boolean): void {
 }
 
 /**
- * Writes the saved appearance to a cookie for server-side rendering. Deletes the cookie if the defaults
- * apply.
+ * Writes the saved appearance to a cookie for server-side rendering. Deletes the cookie if nothing was
+ * chosen.
  */
 export function syncAppearanceCookie(): void {
   try {
-    const params = withDisplay(
-      new URLSearchParams(),
-      parseDisplay(new URLSearchParams(localStorage[STORAGE_KEY])),
-    );
+    const params = new URLSearchParams(parseStored(localStorage[STORAGE_KEY]));
     const maxAgeS = params.size === 0 ? 0 : 31_536_000;
     params.set('here', new Intl.DateTimeFormat().resolvedOptions().timeZone);
     document.cookie = `${appearanceCookieName(location.port)}=${params}; path=${BASE_PATH || '/'}; samesite=strict; max-age=${maxAgeS}`;
@@ -86,8 +103,8 @@ export function syncAppearanceCookie(): void {
 export function importAppearanceFromUrl(): void {
   const url = new URL(location.href);
   if (!/[?&](zone|theme)=/.test(url.search) || /^(\/help)?\/wall/.test(pagePath())) return;
-  saveAppearance(parseDisplay(url.searchParams, loadAppearance()), false);
-  url.search = String(withDisplay(url.searchParams, DEFAULT_APPEARANCE));
+  saveChoices(parseChoices(url.search), false);
+  url.search = String(withDisplay(url.searchParams, defaults));
   history.replaceState(null, '', url);
 }
 
@@ -96,16 +113,16 @@ type Display = Appearance & {
   choose(change: Partial<Appearance>): void;
 };
 
-const DisplayContext = createContext<Display>({ ...DEFAULT_APPEARANCE, choose() {} });
+const DisplayContext = createContext<Display>({ ...defaults, choose() {} });
 
 /** Null until first read from storage. */
 let current: Appearance | null = null;
-const getCurrent = (): Appearance => (current ??= loadAppearance());
+const getCurrent = (): Appearance => (current ??= { ...defaults, ...loadChoices() });
 const listeners = new Set<() => void>();
 
 function choose(change: Partial<Appearance>): void {
   current = { ...getCurrent(), ...change };
-  saveAppearance(current, true);
+  saveChoices(change, true);
   for (const listener of listeners) listener();
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import document from '../../../docs/wall.md?raw';
-import { THEMES } from './display.tsx';
+import { THEMES, defaultZone } from './display.tsx';
 import { WALL_DEFAULTS, WALL_PARTS, parseWallSettings, wallParams } from './wall-settings.ts';
 
 type Row = { name: string; values: string[]; usual: string | null };
@@ -44,8 +44,9 @@ describe('docs/wall.md', () => {
 
   it.each(rows)('states the default of $name', ({ name, usual }) => {
     if (usual === null) {
-      expect(['rotate', 'night']).toContain(name);
+      expect(['zone', 'rotate', 'night']).toContain(name);
       expect([WALL_DEFAULTS.rotateMs, WALL_DEFAULTS.night]).toEqual([null, null]);
+      expect(WALL_DEFAULTS.zone).toBe(defaultZone());
     } else {
       expect(read(name, usual)).toEqual({ settings: WALL_DEFAULTS, problems: [] });
     }

@@ -2,7 +2,7 @@
 
 import { suggest } from '~domain/text/suggest.ts';
 import { type Zone, toZone } from '../../lib/time/instant.ts';
-import { THEMES, type Theme } from './display.tsx';
+import { THEMES, type Theme, defaultZone } from './display.tsx';
 import { parseList } from './lists.ts';
 
 /** Optional sections. The verdict, the members and the data age are always shown. */
@@ -35,7 +35,9 @@ export type WallSettings = {
 export const WALL_DEFAULTS: WallSettings = {
   theme: 'dark',
   contrast: 'normal',
-  zone: 'utc',
+  get zone() {
+    return defaultZone();
+  },
   rotateMs: null,
   scale: 1,
   show: WALL_PARTS,

@@ -24,7 +24,7 @@ export function AboutSection({ settings: { program }, configOption, nowMs }: Sec
           <Setting label="Member poll">Every {formatInterval(rollCallIntervalMs)}</Setting>
           <Setting label="Probes">Every {formatInterval(probeIntervalMs)}</Setting>
           {timeZone !== undefined && (
-            <Setting label="Time zone" hint="Used for times in notifications and reports.">
+            <Setting label="Time zone" hint="Used in notifications, and by default on pages and in reports.">
               {timeZone}
             </Setting>
           )}

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { createParagraphClock, formatMessageTime } from '~domain/text/local-time.ts';
 import { zoneOffsetMs } from './instant.ts';
 import { parseTimeInput, formatTimeInput } from './time-input.ts';
 import { instantsOf } from './zone-clock.ts';
@@ -59,6 +60,11 @@ describe('parseTimeInput', () => {
     ['2026-11-20 03:12:07 UTC', '2026-11-20T03:12:07.000Z'],
     ['2026-11-20T03:12:07.250+05:30', '2026-11-19T21:42:07.250Z'],
     ['03:12:07', '2026-11-25T02:12:07.000Z'],
+    ['22:25 CET', '2026-11-24T21:25:00.000Z'],
+    ['since 02:25 GMT+9.', '2026-11-25T17:25:00.000Z'],
+    ['03:12 utc', '2026-11-25T03:12:00.000Z'],
+    ['25 Oct 2026, 02:30 CEST', '2026-10-25T00:30:00.000Z'],
+    ['2026-10-25 02:30:00 +01:00', '2026-10-25T01:30:00.000Z'],
     ['23:30', '2026-11-24T22:30:00.000Z'],
   ])('parses %s in Europe/Berlin', (typed, expected) => {
     const read = parseTimeInput(typed, 'Europe/Berlin', Date.UTC(2026, 10, 25, 18));
@@ -78,6 +84,16 @@ describe('parseTimeInput', () => {
     });
   });
 
+  it('reads the times of messages and reports from any zone', () => {
+    for (const zone of Intl.supportedValuesOf('timeZone')) {
+      for (const atMs of [Date.UTC(2026, 0, 4, 21, 25), Date.UTC(2026, 8, 4, 21, 25)]) {
+        const nowMs = atMs + HOUR;
+        for (const text of [formatMessageTime(atMs, zone, nowMs), createParagraphClock(zone)(atMs)])
+          expect(parseTimeInput(text, 'Asia/Tokyo', nowMs), text).toEqual({ kind: 'at', atMs });
+      }
+    }
+  });
+
   it('detects a future time', () => {
     expect(parseTimeInput('2026-11-25 19:01', 'Europe/Berlin', Date.UTC(2026, 10, 25, 18))).toEqual({
       kind: 'future',
@@ -89,6 +105,8 @@ describe('parseTimeInput', () => {
     'yesterday',
     '25:00',
     '03:60',
+    '03:12 XYZ',
+    '03:12 GMT+25',
     '2026-02-30 03:12',
     '31 Foo 2026',
     '3',

@@ -1,7 +1,7 @@
 /** Parses a time that the user entered, in the display time zone. */
 
 import { parseRfc3339 } from '~domain/text/rfc3339.ts';
-import { DAY_MS } from '~domain/time.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '~domain/time.ts';
 import { type Zone, zoneOffsetMs } from './instant.ts';
 import { instantsOf } from './zone-clock.ts';
 
@@ -41,14 +41,58 @@ function timeOfDay(text: string): number | null {
   return ((h * 60 + min) * 60 + s) * 1000 + Number(fraction.padEnd(3, '0'));
 }
 
+/** The abbreviations that `timePartsOf` writes, in hours ahead of UTC. Any other zone is written as an offset. */
+const ZONE_HOURS: Readonly<Record<string, number>> = {
+  UTC: 0,
+  GMT: 0,
+  WET: 0,
+  WEST: 1,
+  BST: 1,
+  CET: 1,
+  CEST: 2,
+  EET: 2,
+  EEST: 3,
+  GST: 4,
+};
+const ZONED_TIME = /^(.*:[\d.,]+) ?([a-z+-].*)$/i;
+const OFFSET = /^(?:GMT|UTC)?([+-])(0?\d|1[0-4])(?::?([0-5]\d))?$/i;
+
+/** Returns the UTC offset of `CET`, `GMT+5:30` or `+01:00`, or null if the zone is unknown. */
+function offsetOf(name: string): number | null {
+  const namedHours = ZONE_HOURS[name.toUpperCase()];
+  if (namedHours !== undefined) return namedHours * HOUR_MS;
+  const [, sign, hours, minutes = 0] = OFFSET.exec(name) ?? [];
+  if (sign === undefined) return null;
+  return (sign === '-' ? -1 : 1) * (Number(hours) * HOUR_MS + Number(minutes) * MINUTE_MS);
+}
+
+/** Removes what surrounds a time that was copied from a sentence, and puts its date first. */
+const normalize = (input: string): string =>
+  input
+    .trim()
+    .replace(/\s+/g, ' ')
+    .replace('−', '-')
+    .replace(/^(?:at|since|until) |[.,]$/gi, '')
+    .replace(/^(.+) on (.+)$/i, '$2 $1');
+
 /**
- * Accepts `2026-11-20 03:12:07`, `20 Nov 2026, 03:12`, a date without a time, `03:12` (its most recent
- * occurrence), and times with an explicit zone: `2026-11-20T03:12:07Z`, `2026-11-20 03:12 UTC`.
+ * Accepts `2026-11-20 03:12:07`, `20 Nov 2026, 03:12`, `03:12 on 20 Nov 2026`, a date without a time and `03:12`
+ * (its most recent occurrence). A zone after the time, as in `03:12 CET` or RFC 3339, overrides `zone`.
  */
 export function parseTimeInput(input: string, zone: Zone, nowMs: number): ParsedTime {
-  const text = input.trim().replace(/\s+/g, ' ');
+  const text = normalize(input);
   const exactMs = parseRfc3339(text.replace(/^(\d{4}-\d\d-\d\d) /, '$1T').replace(/ ?(?:utc|z)$/i, 'Z'));
   if (exactMs !== null) return classify([exactMs], nowMs);
+  const [, clock = '', zoneName] = ZONED_TIME.exec(text) ?? [];
+  if (zoneName === undefined) return parseLocalTime(text, zone, nowMs);
+  const offsetMs = offsetOf(zoneName);
+  if (offsetMs === null) return { kind: 'senseless' };
+  // A fixed offset has no clock changes, so it behaves like UTC with a shifted clock.
+  const shifted = parseLocalTime(clock, 'utc', nowMs + offsetMs);
+  return shifted.kind === 'at' ? { kind: 'at', atMs: shifted.atMs - offsetMs } : shifted;
+}
+
+function parseLocalTime(text: string, zone: Zone, nowMs: number): ParsedTime {
   const [, first = '', , second] = /^(.*?)(?:(T|,? )(\d{1,2}:.*))?$/i.exec(text) ?? [];
   if (second === undefined && first.includes(':')) return lastTime(timeOfDay(first), zone, nowMs);
   const [dayMs, timeMs] = [dayOf(first), timeOfDay(second ?? '00:00')];

@@ -32,7 +32,9 @@ export const RootOptions = z.strictObject({
     .describe('Addresses and CIDR ranges whose X-Forwarded-* headers are trusted.'),
   access: AccessOptions.optional().describe('Login methods. Without them, no login is required.'),
   alerts: AlertOptions.optional().describe('Where and when to send notifications.'),
-  timeZone: scalarOf(parseTimeZone).optional().describe('IANA time zone of notifications and reports.'),
+  timeZone: scalarOf(parseTimeZone)
+    .optional()
+    .describe('IANA time zone of pages, notifications and reports.'),
   data: optionalScalar.describe('Data directory. Defaults to "data" in the working directory.'),
   store: StoreOptions.optional().describe('Keeps the history in PostgreSQL instead of a SQLite file.'),
   clusters: z

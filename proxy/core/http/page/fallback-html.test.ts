@@ -9,8 +9,12 @@ const summary = (name: string, members = threeHealthy()) => {
 };
 
 test('lists the worst cluster first, states the time and escapes names', () => {
-  const html = fallbackHtml([summary('lab'), summary('<b>"a" & b', [offline('node-1')])], NOW_MS);
-  expect(html).toMatch(/^<p>At 2026-11-23 03:12:07 UTC:<\/p><ul><li><strong>Degraded: /);
+  const html = fallbackHtml(
+    [summary('lab'), summary('<b>"a" & b', [offline('node-1')])],
+    NOW_MS,
+    'Europe/Berlin',
+  );
+  expect(html).toMatch(/^<p>At 23 Nov 2026, 04:12:07 CET:<\/p><ul><li><strong>Degraded: /);
   expect(html).toContain('<bdi>&#60;b&#62;&#34;a&#34; &#38; b</bdi>');
   expect(html).toContain('OK: <bdi>lab</bdi></strong> <bdi>All 3 members are online and reachable.</bdi>');
 });
@@ -19,6 +23,7 @@ test('lists ten clusters and counts the rest', () => {
   const html = fallbackHtml(
     Array.from({ length: 12 }, (_, index) => summary(`c-${index}`)),
     NOW_MS,
+    'UTC',
   );
   expect(html.match(/<li>/g)).toHaveLength(11);
   expect(html).toContain('<li>and 2 more</li>');

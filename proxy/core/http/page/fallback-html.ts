@@ -1,6 +1,6 @@
 /** A plain HTML status summary, shown while the app loads and in browsers that cannot run it. */
 
-import { formatUtcTimestamp } from '../../domain/text/utc.ts';
+import { timePartsOf } from '../../domain/text/local-time.ts';
 import { CLUSTER_RANK } from '../../domain/verdict/cluster-order.ts';
 import type { ClusterSummary } from '../../wire/api.ts';
 import type { Level } from '../../wire/verdict.ts';
@@ -14,7 +14,7 @@ const LEVEL_LABELS: Readonly<Record<Level, string>> = {
   unknown: 'Unknown',
 };
 
-export function fallbackHtml(clusters: readonly ClusterSummary[], nowMs: number): string {
+export function fallbackHtml(clusters: readonly ClusterSummary[], nowMs: number, timeZone: string): string {
   const worstFirst = clusters.toSorted((a, b) => CLUSTER_RANK[b.level] - CLUSTER_RANK[a.level]);
   const items = worstFirst
     .slice(0, MAX_CLUSTERS)
@@ -24,7 +24,8 @@ export function fallbackHtml(clusters: readonly ClusterSummary[], nowMs: number)
     );
   const more = clusters.length - items.length;
   if (more > 0) items.push(`<li>and ${more} more</li>`);
-  return `<p>At ${formatUtcTimestamp(nowMs)}:</p><ul>${items.join('')}</ul>`;
+  const { day, time, zone } = timePartsOf(nowMs, timeZone);
+  return `<p>At ${day}, ${time} ${zone}:</p><ul>${items.join('')}</ul>`;
 }
 
 export const escapeHtml = (text: string): string =>

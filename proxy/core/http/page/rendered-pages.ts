@@ -40,6 +40,7 @@ type CacheEntry<Result> = { views: readonly unknown[]; response: Promise<Result 
 type RendererDeps<Result> = {
   staticDir: string;
   root: string;
+  timeZone: string;
   clusters: Clusters;
   installationOf(viewer: Viewer): Installation;
   now(): number;
@@ -59,7 +60,11 @@ export function createRenderer<Result>(deps: RendererDeps<Result>): Renderer<Res
   const createResponse = async (request: FastifyRequest, viewer: Viewer): Promise<Result | null> => {
     const content = await firstPageOf(request, viewer, clusters, now());
     if (content === null || !budget.hasTimeLeft()) return null;
-    const page: FirstPage = { ...content, installation: deps.installationOf(viewer) };
+    const page: FirstPage = {
+      ...content,
+      installation: deps.installationOf(viewer),
+      timeZone: deps.timeZone,
+    };
     bundle ??= import(pathToFileURL(file).href);
     const { attributesOf, renderPage } = await bundle;
     const render = (): ReturnType<PageRendering['render']> =>

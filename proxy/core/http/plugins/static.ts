@@ -13,7 +13,7 @@ import type { Viewer } from '../../auth/viewer.ts';
 import type { Clusters } from '../../cluster/clusters.ts';
 import { summariesOf } from '../../domain/verdict/cluster-summary.ts';
 import type { Installation } from '../../wire/installation.ts';
-import { fallbackHtml } from '../page/fallback-html.ts';
+import { escapeHtml, fallbackHtml } from '../page/fallback-html.ts';
 import { FALLBACK_PLACEHOLDER, streamPage, gzipped, replayable } from '../page/html-stream.ts';
 import { createRenderer } from '../page/rendered-pages.ts';
 import { apiError, isLxdPath, isPagePath, sendError } from './errors.ts';
@@ -57,6 +57,7 @@ export function readBuildId(staticDir: string | null): string | null {
 export type StaticDeps = {
   staticDir: string | null;
   root: string;
+  timeZone: string;
   clusters: Clusters;
   installationOf(viewer: Viewer): Installation;
   now(): number;
@@ -64,7 +65,7 @@ export type StaticDeps = {
 
 export async function registerStatic(
   app: FastifyInstance,
-  { staticDir, root, clusters, installationOf, now }: StaticDeps,
+  { staticDir, root, timeZone, clusters, installationOf, now }: StaticDeps,
 ): Promise<void> {
   const built = staticDir !== null && existsSync(indexPath(staticDir));
   if (built) {
@@ -82,13 +83,15 @@ export async function registerStatic(
         reply.header('cache-control', hashed ? 'public, max-age=31536000, immutable' : 'no-cache');
       },
     });
-    const html = withBasePath(root, readFileSync(indexPath(staticDir), 'utf8'));
+    const file = readFileSync(indexPath(staticDir), 'utf8');
+    const html = withBasePath(root, withDefaultZone(timeZone, file));
     const scripts = inlineContents(html, /<script(?: type="module")?>([^]*?)<\/script>/g);
     const styles = inlineContents(html, /<style>([^]*?)<\/style>/g);
     const policy = policyWith(scripts, styles);
     const render = createRenderer({
       staticDir,
       root,
+      timeZone,
       clusters,
       installationOf,
       now,
@@ -121,7 +124,7 @@ export async function registerStatic(
       }
       void reply.header('content-security-policy', policy);
       const fallback = html.includes(FALLBACK_PLACEHOLDER) ? fallbackFor(request) : null;
-      if (fallback === null && root === '')
+      if (fallback === null && html === file)
         return reply.sendFile('index.html', { cacheControl: false, ...options });
       return reply
         .type('text/html; charset=utf-8')
@@ -134,7 +137,7 @@ export async function registerStatic(
       if (viewer === null || /[?&]at=/.test(url)) return null;
       const visible = summariesOf(listVisibleClusters(clusters, viewer.clusters), now());
       const named = visible.filter(({ key }) => pathOf(url).split('/').includes(encodeURIComponent(key)));
-      return fallbackHtml(named.length > 0 ? named : visible, now());
+      return fallbackHtml(named.length > 0 ? named : visible, now(), timeZone);
     };
     app.get('/', { config: { access: 'public' } }, page);
     app.setNotFoundHandler((request, reply) => {
@@ -153,6 +156,10 @@ const withBasePath = (root: string, html: string): string =>
   root === ''
     ? html
     : html.replace('<html ', `<html data-root="${root}" `).replaceAll('"/assets/', `"${root}/assets/`);
+
+/** The zone is part of the HTML, so that no page shows another one while it waits for a response. */
+const withDefaultZone = (timeZone: string, html: string): string =>
+  timeZone === 'UTC' ? html : html.replace('<html ', `<html data-default-zone="${escapeHtml(timeZone)}" `);
 
 const inlineContents = (html: string, element: RegExp): string[] =>
   [...html.matchAll(element)].map(([, text = '']) => text);

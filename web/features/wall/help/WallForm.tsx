@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import type { ClusterSummary } from '~wire/api.ts';
+import { defaultZone } from '../../../core/url/display.tsx';
 import {
   SCALES,
   type SettingProblem,
@@ -36,7 +37,7 @@ export function WallForm({ choice, problems, clusters, onChange }: WallFormProps
   const { cluster, settings } = choice;
   const set = (change: Partial<WallSettings>): void =>
     onChange({ cluster, settings: { ...settings, ...change } });
-  const zones = useMemo(() => ['utc', 'local', ...Intl.supportedValuesOf('timeZone')], []);
+  const zones = useMemo(() => [defaultZone(), 'utc', 'local', ...Intl.supportedValuesOf('timeZone')], []);
   const errorOf = (name: string) => problemText(problems.find((problem) => problem.name === name));
   const names = clusters.toSorted((a, b) => compareNatural(a.name, b.name));
   const clusterExists = cluster === null || names.some(({ key }) => key === cluster);
