@@ -111,6 +111,8 @@ function launch({ cwd, env = {}, args = ['start'] }: ProxyOptions, port: number)
     cwd,
     env: {
       PATH: process.env['PATH'],
+      // Pages default to the host's zone.
+      TZ: 'UTC',
       NODE_COMPILE_CACHE: COMPILED,
       ROLLCALL_LISTEN: `127.0.0.1:${port}`,
       ...env,

@@ -29,6 +29,7 @@ export function DisplaySwitches() {
         <Choice
           label="Time zone"
           options={zones}
+          className="max-w-full *:truncate"
           labels={{ ...Object.fromEntries(zones.map((zone) => [zone, zoneLabel(zone)])), local: 'Local' }}
           selected={display.zone}
           onSelect={(zone) => display.choose({ zone })}

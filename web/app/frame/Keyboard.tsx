@@ -1,15 +1,16 @@
-import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
+import { type ReactNode, use, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useNavigate, useSearchParams } from 'react-router';
 import { preloadIcons } from '../../core/components/frame/useLevelIcon.ts';
 import { useNavItems } from '../../core/components/frame/useNavItems.ts';
 import { useNotifications } from '../../core/components/frame/useNotifications.ts';
-import { useAt, withAt } from '../../core/url/at.tsx';
+import { withAt } from '../../core/url/at.tsx';
 import { pagePath } from '../../core/url/base-path.ts';
 import { usePaths } from '../../core/url/paths.ts';
 import { type ShortcutAction, type PendingSequence, matchKeystroke } from '../../lib/keys.ts';
 import { stepRow } from '../../ui/row-focus.ts';
 import { Loading, Toast } from '../../ui/Toast.tsx';
+import { KeptAtContext } from '../../ui/useKeepAt.ts';
 
 type DialogName = 'palette' | 'help' | 'moment' | 'zones';
 /** `which` is null while a loading or error notice is shown instead of a dialog. */
@@ -33,7 +34,7 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
   const paths = usePaths();
   const { clusterItems } = useNavItems();
   const [params] = useSearchParams();
-  const at = useAt();
+  const at = use(KeptAtContext);
   const [dialog, setDialog] = useState<OpenDialog | null>(null);
   // Buffers text typed while a dialog is loading. Null if no dialog is loading.
   const pendingDialog = useRef<{ typed: string } | null>(null);

@@ -66,8 +66,8 @@ function Page() {
             fallback={<div className="moment-band" />}
             failure={
               <p role="alert" className="moment-band px-5 py-2.5 font-medium">
-                This page shows an earlier time. The time controls failed to load. Reload the page to try
-                again.
+                {at !== 'live' && 'This page shows an earlier time. '}The time controls failed to load. Reload
+                the page to try again.
               </p>
             }
           >

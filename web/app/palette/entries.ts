@@ -118,7 +118,12 @@ function pageEntries({
       page('Resilience', name, paths.resilience(cluster), 'what if failures capacity healing findings'),
       page('Maintenance', name, paths.maintenance(cluster), 'rolling reboot update patch runs'),
       page('Cluster details', name, detailsPath(paths.cluster(cluster)), 'member_config join token leader'),
-      page('Compare two times', name, reviewPaths.compare(cluster, null, null), 'differences diff'),
+      page(
+        'Compare two times',
+        name,
+        paths.other(reviewPaths.compare(cluster, null, null)),
+        'differences diff',
+      ),
       page('Wall', name, paths.wall(cluster)),
     );
   }
@@ -134,10 +139,10 @@ function pageEntries({
     page('Set up a wall display', 'settings, QR code', paths.wallHelp, 'tv kiosk screen alert sound'),
     ...(canAddCluster ? [page('Add cluster', '', paths.enrol, 'token enrol enroll new connect')] : []),
     page('Settings', 'clusters, access, storage', paths.settings, 'certificates endpoints actions rights'),
-    page('Access', 'settings', '/settings/access', 'log in login users accounts sso https tls'),
-    page('Tokens and displays', 'settings', '/settings/tokens', 'api links revoke'),
-    page('Storage', 'settings', '/settings/storage', 'database retention record history'),
-    page('About', 'settings', '/settings/about', 'version configuration'),
+    page('Access', 'settings', paths.other('/settings/access'), 'log in login users accounts sso https tls'),
+    page('Tokens and displays', 'settings', paths.other('/settings/tokens'), 'api links revoke'),
+    page('Storage', 'settings', paths.other('/settings/storage'), 'database retention record history'),
+    page('About', 'settings', paths.other('/settings/about'), 'version configuration'),
     page('Audit log', 'user activity', paths.audit),
     page('Help', '', paths.help, 'docs manual'),
   );

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { useMemo } from 'react';
+import { use, useMemo } from 'react';
 import { useParams } from 'react-router';
 import { addressesOf } from '~domain/instances/instance.ts';
 import { actionsQuery } from '../../core/api/cluster-actions.ts';
@@ -13,6 +13,7 @@ import { useAt } from '../../core/url/at.tsx';
 import { usePaths } from '../../core/url/paths.ts';
 import { canLogOut } from '../../lib/access/can-log-out.ts';
 import { pageAssessment } from '../../lib/status/page-assessment.ts';
+import { KeptAtContext } from '../../ui/useKeepAt.ts';
 import { useStableValue } from '../../ui/useStableValue.ts';
 import { type PaletteIndex, allEntries, actionEntries, toIndex } from './entries.ts';
 import { clusterPaletteActions, actionsForQuery } from './palette-actions.ts';
@@ -30,6 +31,7 @@ export function useEntries(typed: string): Entries {
   const cluster = useCluster() ?? null;
   const { data: list } = useQuery(clustersQuery());
   const at = useAt();
+  const past = use(KeptAtContext) !== 'live';
   const viewer = useViewer();
   const { canAddCluster } = useInstallation();
   const loggedIn = viewer !== null && canLogOut(viewer) ? (viewer.name ?? viewer.by) : null;
@@ -90,11 +92,11 @@ export function useEntries(typed: string): Entries {
     mayAct ? actionsForQuery(typed, instancesResponse?.value ?? [], offerContext, member) : [],
   );
   const baseIndex = useMemo(() => {
-    const here = { cluster, member, past: at !== 'live' };
+    const here = { cluster, member, past };
     return toIndex(
       allEntries({ clusters, instances, here, actions: paletteActions, loggedIn, canAddCluster, paths }),
     );
-  }, [clusters, instances, cluster, member, at, paletteActions, loggedIn, canAddCluster, paths]);
+  }, [clusters, instances, cluster, member, past, paletteActions, loggedIn, canAddCluster, paths]);
   const index = useMemo(
     () => [...baseIndex, ...toIndex(actionEntries(queryActions))],
     [baseIndex, queryActions],

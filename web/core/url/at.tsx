@@ -5,6 +5,7 @@
 import { type ReactNode, createContext, use } from 'react';
 import { useLocation } from 'react-router';
 import { formatRfc3339, parseRfc3339 } from '~domain/text/rfc3339.ts';
+import { KeptAtContext } from '../../ui/useKeepAt.ts';
 import { type Param, withParam } from './param.ts';
 
 /** The time that a page shows: `live`, or a timestamp in Unix milliseconds. */
@@ -30,9 +31,18 @@ export const withAt = (params: URLSearchParams, at: At): URLSearchParams => with
 /** Defaults to live outside an `AtProvider`. */
 const AtContext = createContext<At>('live');
 
+/** False for the pages that show the present, or times of their own. They only pass the selected time on. */
+export const dependsOnAt = (pathname: string): boolean =>
+  !/^\/(incidents|settings|help|docs|enrol|clusters\/[^/]+\/(maintenance|compare))/.test(pathname);
+
 export function AtProvider({ children }: { children: ReactNode }) {
-  const { search } = useLocation();
-  return <AtContext value={parseAt(new URLSearchParams(search))}>{children}</AtContext>;
+  const { pathname, search } = useLocation();
+  const at = parseAt(new URLSearchParams(search));
+  return (
+    <KeptAtContext value={at}>
+      <AtContext value={dependsOnAt(pathname) ? at : 'live'}>{children}</AtContext>
+    </KeptAtContext>
+  );
 }
 
 export const useAt = (): At => use(AtContext);

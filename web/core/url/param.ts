@@ -1,7 +1,7 @@
 /** Helpers for storing a page's filters, sort order and selections in the URL. */
 
 import { useMemo } from 'react';
-import { type NavigateOptions, useSearchParams } from 'react-router';
+import { type NavigateOptions, useNavigate, useSearchParams } from 'react-router';
 import type { Sort } from '../../lib/rows.ts';
 
 /** Maps a value to one query parameter, or to several related ones. */
@@ -26,8 +26,7 @@ export function withParam<T>(params: URLSearchParams | string, param: Param<T>, 
 
 /**
  * View changes do not add browser history entries. They render synchronously, so that a quick second click
- * sees the updated state. They also skip the route loaders, because the router updates the URL only after the
- * loaders finish, and a second change in that time would discard the first.
+ * sees the updated state. They also skip the route loaders, which would delay them.
  */
 const REPLACE_OPTIONS: NavigateOptions = {
   replace: true,
@@ -36,20 +35,31 @@ const REPLACE_OPTIONS: NavigateOptions = {
   defaultShouldRevalidate: false,
 };
 
+/** The last change, until its loaders have finished and the router has written it to the URL. */
+let pending: URLSearchParams | null = null;
+
+/** The query with all changes so far. A change that started from the rendered query would revert the others. */
+export const latestParams = (): URLSearchParams => pending ?? new URLSearchParams(location.search);
+
 /**
  * Reads and writes a value in the URL. The value keeps its identity until the query string changes. `update`
- * derives the new value from the URL, which is newer than the rendered value without `flushSync`.
+ * derives the new value from the latest one, which may not have loaded or rendered yet.
  */
 export function useParam<T>(
   param: Param<T>,
   options: NavigateOptions = REPLACE_OPTIONS,
 ): [value: T, set: (value: T) => void, update: (change: (current: T) => T) => void] {
-  const [params, setParams] = useSearchParams();
+  const [params] = useSearchParams();
+  const navigate = useNavigate();
   const value = useMemo(() => param.read(params), [param, params]);
-  // Start from `location.search`, because `params` lacks updates that have not rendered yet and would revert
-  // them.
-  const set = (next: T): void => setParams(withParam(location.search, param, next), options);
-  return [value, set, (change) => set(change(param.read(new URLSearchParams(location.search))))];
+  const set = (next: T): void => {
+    const changed = withParam(latestParams(), param, next);
+    pending = changed;
+    void Promise.resolve(navigate(`?${changed}`, options)).finally(() => {
+      if (pending === changed) pending = null;
+    });
+  };
+  return [value, set, (change) => set(change(param.read(latestParams())))];
 }
 
 /**

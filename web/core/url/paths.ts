@@ -1,7 +1,8 @@
 /** Page and API URLs needed in the initial bundle. The others are in the `*-paths.ts` files. */
 
-import { useMemo } from 'react';
-import { type At, useAt, withAt } from './at.tsx';
+import { use, useMemo } from 'react';
+import { KeptAtContext, pathAt } from '../../ui/useKeepAt.ts';
+import { type At, withAt } from './at.tsx';
 import { withBasePath } from './base-path.ts';
 import { type Appearance, useDisplay, withDisplay } from './display.tsx';
 
@@ -45,7 +46,7 @@ export type PagePaths = {
   instances(cluster: string, text?: string): string;
   instance(cluster: string, project: string, name: string): string;
   resilience(cluster: string): string;
-  /** Omit `run` for the list of runs. Maintenance is always live. */
+  /** Omit `run` for the list of runs. */
   maintenance(cluster: string, run?: string): string;
   /** Omit `cluster` for all clusters. */
   wall(cluster?: string): string;
@@ -57,6 +58,8 @@ export type PagePaths = {
   settings: string;
   audit: string;
   help: string;
+  /** Any page that is not listed here. */
+  other(path: string): string;
 };
 
 export function pagePaths(display: Appearance, at: At = 'live'): PagePaths {
@@ -79,20 +82,21 @@ export function pagePaths(display: Appearance, at: At = 'live'): PagePaths {
       `/clusters/${segment(cluster)}/instances/${segment(project)}/${segment(name)}${suffix}`,
     resilience: (cluster) => `/clusters/${segment(cluster)}/resilience${suffix}`,
     maintenance: (cluster, run) =>
-      `/clusters/${segment(cluster)}/maintenance${run === undefined ? '' : `/${segment(run)}`}`,
+      `/clusters/${segment(cluster)}/maintenance${run === undefined ? '' : `/${segment(run)}`}${suffix}`,
     wall: (cluster) => `/wall${cluster === undefined ? '' : `/${segment(cluster)}`}${wallSuffix}`,
-    wallHelp: `/help/wall${wallSuffix}`,
-    incidents: '/incidents',
-    incident: (id) => `/incidents/${segment(id)}`,
-    enrol: '/enrol',
-    settings: '/settings',
-    audit: '/settings/audit',
-    help: '/help',
+    wallHelp: pathAt(`/help/wall${wallSuffix}`, at),
+    incidents: `/incidents${suffix}`,
+    incident: (id) => `/incidents/${segment(id)}${suffix}`,
+    enrol: `/enrol${suffix}`,
+    settings: `/settings${suffix}`,
+    audit: `/settings/audit${suffix}`,
+    help: `/help${suffix}`,
+    other: (path) => pathAt(path, at),
   };
 }
 
 export function usePaths(): PagePaths {
   const display = useDisplay();
-  const at = useAt();
+  const at = use(KeptAtContext);
   return useMemo(() => pagePaths(display, at), [display, at]);
 }

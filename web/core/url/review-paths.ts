@@ -83,8 +83,8 @@ export const reviewPaths = {
       at,
     ),
   /** The timeline for `range`, with `pin` as the selection, or as the selected time if it has zero length. */
-  timelineAt: (cluster: string, range: ClosedRange, pin: ClosedRange): string =>
+  timelineAt: (cluster: string, range: ClosedRange, pin: ClosedRange, at?: At): string =>
     pin.fromMs === pin.toMs
       ? page(cluster, 'timeline', rangeParams(range), pin.fromMs)
-      : page(cluster, 'timeline', [...rangeParams(range), selected(pin)]),
+      : page(cluster, 'timeline', [...rangeParams(range), selected(pin)], at),
 };

@@ -1,8 +1,8 @@
 import type { MarkedToken, Token, Tokens } from 'marked';
 import { Fragment, type ReactNode } from 'react';
-import { Link } from 'react-router';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { MarkdownTokens } from '../../ui/MarkdownTokens.tsx';
+import { ManualLink } from './components/ManualLink.tsx';
 import { type ParsedPage, plainText } from './parse-page.ts';
 
 type ArticleProps = {
@@ -61,9 +61,9 @@ function renderOther(token: MarkedToken, children: ReactNode, props: ArticleProp
       const target = parsed.links.get(token);
       if (target === undefined) return children;
       return (
-        <Link to={target} rel="noreferrer" className={LINK}>
+        <ManualLink to={target} rel="noreferrer" className={LINK}>
           {children}
-        </Link>
+        </ManualLink>
       );
     }
     case 'def':
@@ -83,9 +83,9 @@ function Heading({ depth, anchor, children }: { depth: number; anchor: string; c
         : (['h4', 'mt-2'] as const);
   return (
     <Element id={anchor} className={`scroll-mt-28 font-semibold ${look}`}>
-      <Link to={{ hash: anchor }} className="underline-offset-3 hover:underline">
+      <ManualLink to={`#${anchor}`} className="underline-offset-3 hover:underline">
         {children}
-      </Link>
+      </ManualLink>
     </Element>
   );
 }

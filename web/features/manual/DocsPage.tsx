@@ -1,24 +1,27 @@
 import { useMemo } from 'react';
-import { Link, NavLink, useLocation, useParams, Navigate } from 'react-router';
+import { NavLink, useLocation, useParams, Navigate } from 'react-router';
 import { useInvocation } from '../../core/api/installation.ts';
 import { type ManualPage, isManualPage, manualTitle } from '../../lib/manual.ts';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { useKeepAt } from '../../ui/useKeepAt.ts';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { adaptCommands } from './adapt-commands.ts';
 import { Article } from './Article.tsx';
 import { GUIDE, type ManualEntry, ManualIndex, REFERENCE } from './components/ManualIndex.tsx';
+import { ManualLink } from './components/ManualLink.tsx';
 import { movedTo } from './moved.ts';
 import { type ParsedPage, parsePage, plainText } from './parse-page.ts';
 
 /** A page of the manual, or its index. */
 export function DocsPage() {
+  const keepAt = useKeepAt();
   const { page } = useParams();
   const { hash } = useLocation();
   // The proxy never renders the manual. This check keeps its text out of the server bundle.
   if (import.meta.env.SSR) return null;
   const moved = page && movedTo(page, hash);
-  if (moved) return <Navigate to={`/docs/${moved}`} replace />;
+  if (moved) return <Navigate to={keepAt(`/docs/${moved}`)} replace />;
   return page !== undefined && isManualPage(page) ? (
     <Page key={page} page={page} />
   ) : (
@@ -60,12 +63,12 @@ function Page({ page }: { page: ManualPage }) {
       <PageList />
       <main className="flex min-w-0 flex-1 flex-col gap-3.5 pb-10 leading-relaxed break-words">
         <header>
-          <Link
+          <ManualLink
             to="/docs"
             className="inline-block py-0.5 text-sm text-soft hover:text-accent hover:underline"
           >
             Manual
-          </Link>
+          </ManualLink>
           <span className="text-sm text-soft">
             {position === -1 ? ' / Reference' : ` / Guide, page ${position + 1} of ${GUIDE.length}`}
           </span>
@@ -100,10 +103,11 @@ const PageList = () => (
   </nav>
 );
 
-const renderPageLink = ([page]: ManualEntry) => (
+const renderPageLink = ([page]: ManualEntry) => <PageLink key={page} page={page} />;
+
+const PageLink = ({ page }: { page: ManualPage }) => (
   <NavLink
-    key={page}
-    to={`/docs/${page}`}
+    to={useKeepAt()(`/docs/${page}`)}
     className={`${ENTRY} aria-[current]:bg-accent-tint aria-[current]:font-medium aria-[current]:text-ink`}
   >
     {manualTitle(page)}
@@ -121,9 +125,9 @@ function HeadingList({ parsed: { anchors, files } }: { parsed: ParsedPage }) {
     <nav aria-label="On this page" className={`${SIDEBAR} w-48 max-xl:hidden`}>
       {headings.length > 0 && <p className="px-2 py-1 font-semibold">On this page</p>}
       {headings.map(({ name, anchor }) => (
-        <Link key={anchor} to={{ hash: anchor }} className={ENTRY}>
+        <ManualLink key={anchor} to={`#${anchor}`} className={ENTRY}>
           {name}
-        </Link>
+        </ManualLink>
       ))}
     </nav>
   );

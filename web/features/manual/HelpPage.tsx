@@ -45,7 +45,7 @@ export function HelpPage() {
         <dl className="grid gap-x-6 gap-y-2.5 px-5 py-4 sm:grid-cols-[12rem_minmax(0,1fr)]">
           {clusterItems.map(item)}
           {cluster !== undefined && (
-            <Item to={reviewPaths.compare(cluster, null, null)} word="Compare">
+            <Item to={paths.other(reviewPaths.compare(cluster, null, null))} word="Compare">
               Differences in the cluster between two points in time.
             </Item>
           )}

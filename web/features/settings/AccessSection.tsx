@@ -9,12 +9,14 @@ import { DocLink } from '../../ui/DocLink.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { useKeepAt } from '../../ui/useKeepAt.ts';
 import { NameList } from './NameList.tsx';
 import { Fingerprint, Setting, SettingList } from './parts.tsx';
 import type { SectionProps } from './sections.ts';
 
 /** Shows the authentication, network and TLS configuration. */
 export function AccessSection({ settings: { access }, nowMs }: SectionProps) {
+  const keepAt = useKeepAt();
   return (
     <div className="grid items-start gap-5 xl:grid-cols-2">
       <Panel title="Login">
@@ -22,7 +24,7 @@ export function AccessSection({ settings: { access }, nowMs }: SectionProps) {
           <EmptyState
             title="Login is disabled"
             action={
-              <ButtonLink look="primary" to="/docs/access">
+              <ButtonLink look="primary" to={keepAt('/docs/access')}>
                 Set up login
               </ButtonLink>
             }

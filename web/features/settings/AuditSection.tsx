@@ -19,6 +19,7 @@ import { Failure } from '../../ui/Failure.tsx';
 import { Select } from '../../ui/Field.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { useKeepAt } from '../../ui/useKeepAt.ts';
 import { auditQuery } from './api/audit.ts';
 import { AUDIT_DAYS, AUDIT_FILTER } from './url/audit.ts';
 
@@ -227,6 +228,7 @@ type ActionFilterBarProps = { entries: readonly AuditEntry[]; nowMs: number; onC
  * filter.
  */
 function ActionFilterBar({ entries, nowMs, onClear }: ActionFilterBarProps) {
+  const keepAt = useKeepAt();
   const [last, first] = [entries[0], entries.at(-1)];
   const cluster = last && actionOf(last)?.cluster;
   const endMs = last?.kind === 'action-ended' ? last.atMs : nowMs;
@@ -234,10 +236,12 @@ function ActionFilterBar({ entries, nowMs, onClear }: ActionFilterBarProps) {
     <p className="flex flex-wrap gap-x-4 border-b border-line px-5 py-2">
       {first !== undefined && cluster !== undefined && (
         <Link
-          to={reviewPaths.timelineOf(cluster, {
-            fromMs: first.atMs - MINUTE_MS,
-            toMs: Math.min(endMs + MINUTE_MS, nowMs),
-          })}
+          to={keepAt(
+            reviewPaths.timelineOf(cluster, {
+              fromMs: first.atMs - MINUTE_MS,
+              toMs: Math.min(endMs + MINUTE_MS, nowMs),
+            }),
+          )}
           className={linkClass}
         >
           View the <UntrustedText text={cluster} /> timeline for this action

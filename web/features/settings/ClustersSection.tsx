@@ -12,6 +12,7 @@ import { DocLink } from '../../ui/DocLink.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
+import { useKeepAt } from '../../ui/useKeepAt.ts';
 import { CertificateTable } from './CertificateTable.tsx';
 import { concernsOf } from './concerns.ts';
 import { NameList } from './NameList.tsx';
@@ -55,6 +56,7 @@ export function ClustersSection(props: SectionProps) {
 }
 
 function ClusterList({ settings, selected }: Pick<SectionProps, 'settings'> & { selected: string }) {
+  const keepAt = useKeepAt();
   const concerns = concernsOf(settings);
   return (
     <nav
@@ -67,7 +69,7 @@ function ClusterList({ settings, selected }: Pick<SectionProps, 'settings'> & { 
           <ButtonLink
             key={key}
             look="menu"
-            to={settingsPath('clusters', key)}
+            to={keepAt(settingsPath('clusters', key))}
             preventScrollReset
             aria-current={key === selected ? 'true' : undefined}
             className="max-w-full justify-between aria-[current]:bg-hover max-xl:w-auto"

@@ -2,12 +2,14 @@ import { Link } from 'react-router';
 import type { SettingsResponse } from '~wire/settings.ts';
 import { ReloadNote } from '../../core/components/frame/ReloadNote.tsx';
 import { settingsPath } from '../../core/url/settings-paths.ts';
+import { useKeepAt } from '../../ui/useKeepAt.ts';
 import { concernsOf } from './concerns.ts';
 import { StatusLine } from './parts.tsx';
 import { SECTION_LABELS } from './sections.ts';
 
 /** Lists the problems of the configuration, each with a link to its section. */
 export function Problems({ settings, isStale }: { settings: SettingsResponse; isStale: boolean }) {
+  const keepAt = useKeepAt();
   const concerns = concernsOf(settings);
   const { reloadProblem } = settings;
   return (
@@ -28,7 +30,7 @@ export function Problems({ settings, isStale }: { settings: SettingsResponse; is
               <StatusLine shape={shape}>
                 <bdi>{text}</bdi>{' '}
                 <Link
-                  to={settingsPath(section, clusters[0])}
+                  to={keepAt(settingsPath(section, clusters[0]))}
                   className="whitespace-nowrap text-accent underline underline-offset-3"
                 >
                   Review in {SECTION_LABELS[section]}

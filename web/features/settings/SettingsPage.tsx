@@ -66,7 +66,7 @@ export function SettingsPage() {
       </header>
       <Tabs label="Settings sections">
         {SETTINGS_SECTIONS.map((name) => (
-          <Tab key={name} to={settingsPath(name)} isCurrent={name === section}>
+          <Tab key={name} to={paths.other(settingsPath(name))} isCurrent={name === section}>
             <TabLabel section={name} />
           </Tab>
         ))}

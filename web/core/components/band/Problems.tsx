@@ -1,12 +1,13 @@
 /** The parts of the band below and beside its headline. */
 
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, lazy, useState } from 'react';
 import { Link } from 'react-router';
 import { isFaultItem } from '~domain/briefing/statement.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { Suspense } from '../../../ui/Suspense.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { AcknowledgedBy } from '../incidents/AcknowledgedBy.tsx';
 import { SilencedBy } from '../incidents/SilencedBy.tsx';
@@ -19,6 +20,8 @@ import { AffectedInstances } from './AffectedInstances.tsx';
 import { Evidence } from './Evidence.tsx';
 import { NextStepButton, NextStepText } from './NextStep.tsx';
 
+const PastIncident = lazy(async () => ({ default: (await import('./PastIncident.tsx')).PastIncident }));
+
 /** Further rows are collapsed, to keep the members in view. */
 const MAX_FAULTS = 3;
 /** Notices are shown only to fill this many rows. */
@@ -27,12 +30,17 @@ const MIN_ROWS = 2;
 type ItemProps = { board: ClusterDashboard; item: BriefingItem; member: string | undefined };
 
 export function HeadlineButtons({ board, item, member }: ItemProps) {
-  const { incident } = board.view.snapshot;
+  const { incident, cluster } = board.view.snapshot;
   const isRelated = member === undefined || isFaultItem(item);
   return (
     <>
       {incident && isRelated && (
         <OpenIncident incident={incident} stale={board.proxyLost} nowMs={board.nowMs} />
+      )}
+      {board.view.moment !== null && isRelated && (
+        <Suspense>
+          <PastIncident cluster={cluster.key} atMs={board.nowMs} />
+        </Suspense>
       )}
       <NextStepButton board={board} item={item} look="primary" />
     </>

@@ -5,9 +5,11 @@ import { Button } from '../../../ui/Button.tsx';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { Modal } from '../../../ui/Modal.tsx';
 import { useNow, useReadClock } from '../../api/live-context.tsx';
-import { useAt, withAt } from '../../url/at.tsx';
-import { useZone } from '../../url/display.tsx';
+import { dependsOnAt, parseAt, withAt } from '../../url/at.tsx';
+import { useDisplay } from '../../url/display.tsx';
+import { pagePaths } from '../../url/paths.ts';
 import { permalinkAt } from '../../url/permalink.ts';
+import { useCluster } from '../useCluster.tsx';
 import { TimeField } from './TimeField.tsx';
 
 const PRESETS = [
@@ -17,24 +19,30 @@ const PRESETS = [
   { label: '7 days ago', agoMs: 7 * 24 * HOUR_MS },
 ] as const;
 
-/** Lets the user enter a time or pick a preset, then shows the current page at that time. */
+/** Lets the user enter a time or pick a preset, then shows the current page or the overview at that time. */
 export function GoToTimeDialog({ onClose }: { onClose(): void }) {
   const navigate = useNavigate();
   const { pathname } = useLocation();
   const [params] = useSearchParams();
-  const at = useAt();
-  const zone = useZone();
+  const at = parseAt(params);
+  const cluster = useCluster();
+  const display = useDisplay();
   const presentMs = useNow('live');
   const readClock = useReadClock();
+  const staysOnPage = dependsOnAt(pathname);
   const go = (atMs: number): void => {
-    void navigate({ pathname, search: withAt(params, atMs).toString() }, { preventScrollReset: true });
+    const paths = pagePaths(display, atMs);
+    if (staysOnPage)
+      void navigate({ pathname, search: withAt(params, atMs).toString() }, { preventScrollReset: true });
+    else void navigate(cluster === undefined ? paths.home : paths.cluster(cluster));
     onClose();
   };
   return (
     <Modal label="Go to time" onClose={onClose}>
       <div className="flex flex-col gap-3 overflow-y-auto px-5 py-4">
         <p className="text-soft">
-          View this page at an earlier time. You can also paste a timestamp from a log.
+          View {staysOnPage ? 'this page' : 'the overview'} at an earlier time. You can also paste a time from
+          an alert or a log.
         </p>
         <TimeField inDialog onGo={go} {...(at !== 'live' && { atMs: at })} />
         <ul className="flex flex-wrap gap-2 pt-1">
@@ -42,7 +50,7 @@ export function GoToTimeDialog({ onClose }: { onClose(): void }) {
             <li key={label}>
               <Button
                 look="tool"
-                title={formatFull(presentMs - agoMs, zone)}
+                title={formatFull(presentMs - agoMs, display.zone)}
                 onClick={() => go(toSecond(presentMs - agoMs))}
               >
                 {label}
@@ -50,7 +58,7 @@ export function GoToTimeDialog({ onClose }: { onClose(): void }) {
             </li>
           ))}
         </ul>
-        {at === 'live' && (
+        {at === 'live' && staysOnPage && (
           <p className="flex flex-wrap items-center gap-3 border-t border-line pt-3 text-soft">
             Share this page at the current time:
             <CopyButton

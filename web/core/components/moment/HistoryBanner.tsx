@@ -1,13 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { Link, useNavigate, useParams, useSearchParams } from 'react-router';
+import { Link, useLocation, useNavigate, useParams, useSearchParams } from 'react-router';
 import { formatFull } from '../../../lib/time/instant.ts';
 import { formatRelative } from '../../../lib/time/relative.ts';
 import { Icon } from '../../../ui/Icon.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
+import { pathAt } from '../../../ui/useKeepAt.ts';
 import { useNow } from '../../api/live-context.tsx';
 import { clusterQuery } from '../../api/queries.ts';
-import { type At, invalidAt, useAt, withAt } from '../../url/at.tsx';
+import { type At, dependsOnAt, invalidAt, parseAt, withAt } from '../../url/at.tsx';
 import { useZone } from '../../url/display.tsx';
 import { reviewPaths } from '../../url/review-paths.ts';
 import { DataGapNote, DataAge, UnreadableNote } from './DataAge.tsx';
@@ -18,8 +19,33 @@ const link = 'underline decoration-current/50 underline-offset-3 hover:decoratio
 
 /** The banner on pages that show history: the selected time, the state of its data, and time navigation. */
 export function HistoryBanner() {
-  const at = useAt();
-  return at === 'live' ? <InvalidTimeBanner /> : <SelectedTimeBanner atMs={at} />;
+  const [params] = useSearchParams();
+  const { pathname } = useLocation();
+  const at = parseAt(params);
+  if (at === 'live') return <InvalidTimeBanner />;
+  return dependsOnAt(pathname) ? <SelectedTimeBanner atMs={at} /> : <KeptTimeBanner atMs={at} />;
+}
+
+function KeptTimeBanner({ atMs }: { atMs: number }) {
+  const zone = useZone();
+  const [params] = useSearchParams();
+  const { hash } = useLocation();
+  return (
+    <section
+      aria-label="Selected time"
+      className="flex min-h-12 flex-wrap items-center justify-between gap-x-5 border-b border-line bg-accent-tint px-4 py-2 text-sm md:px-6 print:hidden"
+    >
+      <p>
+        <time dateTime={new Date(atMs).toISOString()} className="font-semibold">
+          {formatFull(atMs, zone)}
+        </time>{' '}
+        stays selected, but does not apply to this page.
+      </p>
+      <Link to={{ search: withAt(params, 'live').toString(), hash }} className={`${link} font-semibold`}>
+        Return to live
+      </Link>
+    </section>
+  );
 }
 
 /** Shown when the time in the URL is invalid. The page then shows live data. */
@@ -76,7 +102,7 @@ function SelectedTimeBanner({ atMs }: { atMs: number }) {
           </Link>
         )}
         {cluster !== undefined && atMs < presentMs && (
-          <Link to={reviewPaths.compare(cluster, atMs, null)} className={link}>
+          <Link to={pathAt(reviewPaths.compare(cluster, atMs, null), atMs)} className={link}>
             Compare with now
           </Link>
         )}

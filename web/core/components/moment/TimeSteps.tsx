@@ -1,4 +1,4 @@
-import { useQuery } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { describeChange } from '~domain/activity/change.ts';
@@ -10,6 +10,7 @@ import { nextChangeQuery } from '../../api/next-change.ts';
 import { clusterQuery } from '../../api/queries.ts';
 import { withAt } from '../../url/at.tsx';
 import { useZone } from '../../url/display.tsx';
+import { type TimeStep, useTimeSteps } from './useTimeSteps.ts';
 
 type TimeStepsProps = {
   atMs: number;
@@ -33,33 +34,52 @@ const STEPS = [
  */
 export function TimeSteps({ atMs, presentMs, cluster, view }: TimeStepsProps) {
   const { data: now } = useQuery({ ...clusterQuery(cluster ?? ''), enabled: false });
-  const { data: next } = useQuery({
-    ...nextChangeQuery(cluster ?? '', {
-      atMs,
+  const client = useQueryClient();
+  const take = useTimeSteps();
+  const nextQuery = (fromMs: number) =>
+    nextChangeQuery(cluster ?? '', {
+      atMs: fromMs,
       firstMs: view?.moment?.firstMs ?? null,
       nowMs: presentMs,
       last: now?.changes[0]?.id ?? null,
-    }),
-    enabled: view !== undefined,
-  });
-  const previous = view?.changes.find((change) => change.atMs < atMs);
+    });
+  const { data: next, isLoading } = useQuery({ ...nextQuery(atMs), enabled: view !== undefined });
+  const toNext: TimeStep = async (fromMs) => (await client.fetchQuery(nextQuery(fromMs)))?.atMs;
+  const toPrevious: TimeStep = async (fromMs) =>
+    changeBefore(await client.ensureQueryData(clusterQuery(cluster ?? '', fromMs)), fromMs)?.atMs;
   return (
     <nav
       aria-label="Time navigation"
       className="flex items-stretch divide-x divide-current/30 rounded-sm border border-current/45 text-sm"
     >
       {cluster !== null && (
-        <ChangeStep change={previous ?? null} presentMs={presentMs} which="Previous">
+        <ChangeStep
+          change={changeBefore(view, atMs) ?? null}
+          onStep={() => take(toPrevious)}
+          presentMs={presentMs}
+          which="Previous"
+        >
           <Icon name="left" />
         </ChangeStep>
       )}
       {STEPS.map(({ byMs, label }) => (
-        <Step key={byMs} toMs={atMs + byMs} presentMs={presentMs}>
+        <Step
+          key={byMs}
+          toMs={atMs + byMs}
+          onStep={() => take((fromMs) => fromMs + byMs)}
+          presentMs={presentMs}
+        >
           {label}
         </Step>
       ))}
       {cluster !== null && (
-        <ChangeStep change={next ?? null} presentMs={presentMs} which="Next">
+        <ChangeStep
+          change={next ?? null}
+          isLoading={isLoading}
+          onStep={() => take(toNext)}
+          presentMs={presentMs}
+          which="Next"
+        >
           <Icon name="right" />
         </ChangeStep>
       )}
@@ -67,26 +87,32 @@ export function TimeSteps({ atMs, presentMs, cluster, view }: TimeStepsProps) {
   );
 }
 
+const changeBefore = (view: ClusterResponse | undefined, atMs: number): RecordedChange | undefined =>
+  view?.changes.find((change) => change.atMs < atMs);
+
 const stepClass = 'flex h-8 items-center gap-1 px-2 whitespace-nowrap';
 
 type StepProps = {
-  toMs: number;
+  /** Null while it is being looked up. */
+  toMs: number | null;
   presentMs: number;
   /** The accessible name, for a button that shows only an icon. */
   label?: string;
+  onStep(): void;
   children: ReactNode;
 };
 
-/**
- * A link to another time. It replaces the browser history entry, so that Back does not revisit every step.
- */
-function Step({ toMs, presentMs, label, children }: StepProps) {
+/** A link, so that it can be opened in a new tab. A plain click takes the step instead, as `toMs` may be outdated. */
+function Step({ toMs, presentMs, label, onStep, children }: StepProps) {
   const [params] = useSearchParams();
   return (
     <Link
-      to={{ search: withAt(params, toMs < presentMs ? toMs : 'live').toString() }}
-      replace
-      preventScrollReset
+      to={{ search: String(toMs === null ? params : withAt(params, toMs < presentMs ? toMs : 'live')) }}
+      onClick={(event) => {
+        if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+        event.preventDefault();
+        onStep();
+      }}
       aria-label={label}
       title={label}
       className={`${stepClass} hover:bg-surface/15`}
@@ -99,25 +125,30 @@ function Step({ toMs, presentMs, label, children }: StepProps) {
 type ChangeStepProps = {
   change: RecordedChange | null;
   presentMs: number;
+  isLoading?: boolean;
   which: 'Previous' | 'Next';
+  onStep(): void;
   children: ReactNode;
 };
 
-function ChangeStep({ change, presentMs, which, children }: ChangeStepProps) {
+function ChangeStep({ change, presentMs, isLoading = false, which, onStep, children }: ChangeStepProps) {
   const zone = useZone();
-  if (change === null) {
+  if (change === null && !isLoading) {
     return (
       <span aria-hidden="true" className={`${stepClass} opacity-40`}>
         {children}
       </span>
     );
   }
-  const description = `${change.member ?? ''} ${describeChange(change)}`.trim();
+  const description =
+    change &&
+    `${change.member ?? ''} ${describeChange(change)}, ${formatInstant(change.atMs, zone, presentMs)}`.trim();
   return (
     <Step
-      toMs={change.atMs}
+      toMs={change?.atMs ?? null}
+      onStep={onStep}
       presentMs={presentMs}
-      label={`${which} change: ${description}, ${formatInstant(change.atMs, zone, presentMs)}`}
+      label={description === null ? `${which} change` : `${which} change: ${description}`}
     >
       {children}
     </Step>

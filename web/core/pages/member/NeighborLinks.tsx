@@ -1,4 +1,4 @@
-import { useLocation } from 'react-router';
+import { useLocation, useNavigation } from 'react-router';
 import type { Member } from '~wire/snapshot.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import { ButtonLink } from '../../../ui/Button.tsx';
@@ -19,7 +19,10 @@ export function NeighborLinks({ members, current, cluster }: NeighborLinksProps)
     return { pathname: path, search };
   };
   const names = members.map((member) => member.server_name).toSorted(compareNatural);
-  const at = names.indexOf(current);
+  // While a neighbor's page loads, another click continues from that neighbor.
+  const loadingPath = useNavigation().location?.pathname;
+  const loading = loadingPath && names.find((name) => loadingPath.endsWith(to(name).pathname));
+  const at = names.indexOf(loading ?? current);
   const [before, after] = [names[at - 1], names[at + 1]];
   return (
     <nav

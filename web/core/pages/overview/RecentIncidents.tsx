@@ -19,7 +19,7 @@ export function RecentIncidents({ snapshot, nowMs }: { snapshot: ClusterSnapshot
   const incidents = data?.items.filter(({ endedAtMs }) => at === 'live' || (endedAtMs ?? Infinity) <= at);
   const all = (
     <Link
-      to={`${paths.incidents}?cluster=${encodeURIComponent(key)}`}
+      to={paths.other(`/incidents?cluster=${encodeURIComponent(key)}`)}
       aria-label="All incidents"
       className="ml-auto text-accent hover:underline"
     >

@@ -2,6 +2,7 @@ import { useInfiniteQuery } from '@tanstack/react-query';
 import { useParams } from 'react-router';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { prefetchLoader } from '../../../core/api/prefetch-loader.ts';
+import { clusterQuery } from '../../../core/api/queries.ts';
 import { useDashboard } from '../../../core/components/useDashboard.ts';
 import { usePaths } from '../../../core/url/paths.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
@@ -19,11 +20,12 @@ import { Plan } from './Plan.tsx';
 import { RunList } from './RunList.tsx';
 
 export const loadMaintenance = prefetchLoader(({ queryClient, cluster }) => [
+  queryClient.prefetchQuery({ ...clusterQuery(cluster), staleTime: 'static' }),
   queryClient.prefetchInfiniteQuery(runPagesQuery(cluster)),
 ]);
 
 export const MaintenancePage = () => (
-  <ResilienceFrame isLiveOnly title="Maintenance">
+  <ResilienceFrame namesCluster title="Maintenance">
     <Maintenance />
   </ResilienceFrame>
 );

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useParams } from 'react-router';
 import type { MaintenanceCommand, MaintenanceReport } from '~wire/maintenance-run.ts';
 import { prefetchLoader } from '../../../core/api/prefetch-loader.ts';
+import { clusterQuery } from '../../../core/api/queries.ts';
 import { useDashboard } from '../../../core/components/useDashboard.ts';
 import { usePaths } from '../../../core/url/paths.ts';
 import { ButtonLink } from '../../../ui/Button.tsx';
@@ -24,6 +25,7 @@ import { RunHeader } from './RunHeader.tsx';
 
 export const loadRun = prefetchLoader(({ queryClient, cluster, run }) => [
   queryClient.prefetchQuery(runQuery(cluster, run)),
+  queryClient.prefetchQuery({ ...clusterQuery(cluster), staleTime: 'static' }),
   queryClient.prefetchInfiniteQuery(runPagesQuery(cluster)),
 ]);
 
@@ -33,7 +35,7 @@ export function RunPage() {
   const paths = usePaths();
   const query = useQuery(runQuery(cluster, id));
   return (
-    <ResilienceFrame isLiveOnly title="Maintenance run">
+    <ResilienceFrame namesCluster title="Maintenance run">
       {isUnknownRun(query.error) ? (
         <EmptyState
           title="Run not found"

@@ -1,5 +1,5 @@
-import { Link } from 'react-router';
 import { type ManualPage, manualTitle } from '../../../lib/manual.ts';
+import { ManualLink } from './ManualLink.tsx';
 
 export type ManualEntry = readonly [page: ManualPage, summary: string];
 
@@ -92,9 +92,9 @@ export const ManualIndex = () => (
 
 const renderEntry = ([page, summary]: ManualEntry) => (
   <li key={page}>
-    <Link to={`/docs/${page}`} className="text-accent underline-offset-3 hover:underline">
+    <ManualLink to={`/docs/${page}`} className="text-accent underline-offset-3 hover:underline">
       {manualTitle(page)}
-    </Link>
+    </ManualLink>
     <p className="text-sm text-soft">{summary}</p>
   </li>
 );

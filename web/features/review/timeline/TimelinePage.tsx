@@ -20,7 +20,7 @@ import { Panel } from '../../../ui/Panel.tsx';
 import { Suspense } from '../../../ui/Suspense.tsx';
 import { useStableValue } from '../../../ui/useStableValue.ts';
 import { useTimelineView } from '../url/period.ts';
-import { presetIncluding } from './bounds.ts';
+import { extentOf, presetAt, presetIncluding } from './bounds.ts';
 import { HistoryNote } from './HistoryNote.tsx';
 import { laneHeightPx } from './lanes/geometry.ts';
 import { Lanes } from './lanes/Lanes.tsx';
@@ -28,6 +28,7 @@ import { Legend } from './lanes/Legend.tsx';
 import { NoLanes } from './lanes/NoLanes.tsx';
 import { useLanes } from './lanes/useLanes.ts';
 import type { DragMode } from './navigation/gesture.ts';
+import { useFollowAt } from './navigation/useFollowAt.ts';
 import { NotesRow } from './notes/NotesRow.tsx';
 import { countIncidents, describeImpact } from './range-headline.ts';
 import { TimelineTable } from './TimelineTable.tsx';
@@ -38,7 +39,7 @@ import { SelectionBar } from './toolbar/SelectionBar.tsx';
 import { ViewTools } from './toolbar/ViewTools.tsx';
 import { coversRange } from './useTimelineHistory.ts';
 
-/** The range for a URL without one. It is kept while the page is open, so that a new incident does not zoom it. */
+/** The live range for a URL without one. It is kept while the page is open, so that a new incident does not zoom it. */
 const defaultRangeQuery = (cluster: string) =>
   queryOptions({
     queryKey: ['timeline-range', cluster],
@@ -59,7 +60,8 @@ export const loadTimeline =
   (queryClient: QueryClient): LoaderFunction =>
   async ({ params: { cluster = '' }, request }) => {
     await queryClient.ensureQueryData(clusterQuery(cluster));
-    if (!/[?&](?:range|from)=/.test(request.url)) await queryClient.prefetchQuery(defaultRangeQuery(cluster));
+    if (!/[?&](?:range|from|at)=/.test(request.url))
+      await queryClient.prefetchQuery(defaultRangeQuery(cluster));
     return null;
   };
 
@@ -81,7 +83,10 @@ export function TimelinePage() {
   const { view: clusterView, verdict, nowMs } = dashboard;
   const { snapshot } = clusterView;
   useLevelTitle(verdict.level, 'Timeline', snapshot.cluster.name);
-  const view = useTimelineView(useQuery({ ...defaultRangeQuery(cluster), enabled: false }).data);
+  const { data: liveRange = '1h' } = useQuery({ ...defaultRangeQuery(cluster), enabled: false });
+  const view = useTimelineView(
+    useStableValue(presetAt(at === 'live' ? liveRange : '1h', at, extentOf(snapshot, nowMs))),
+  );
   const [dragMode, setDragMode] = useState<DragMode>('mark');
   const [showsOptions, setShowsOptions] = useState(false);
 
@@ -90,6 +95,7 @@ export function TimelinePage() {
     view,
     dashboard,
   );
+  useFollowAt(view, at, extent);
   const { sources, statusHistory, live } = loaded;
   const isLoading = loaded.failure === null && !coversRange(loaded, bounds);
   const count =

@@ -1,10 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { DAY_MS } from '~domain/time.ts';
 import type { Period } from '../url/period.ts';
 import {
   type HistoryExtent,
   periodBetween,
   boundsOf,
+  presetAt,
   zoomIn,
   shiftPeriod,
   panBounds,
@@ -118,5 +120,23 @@ describe('pointer navigation', () => {
       fromMs: hour.fromMs,
       toMs: hour.fromMs + 10_000,
     });
+  });
+});
+
+describe('presetAt', () => {
+  it('centers on a time that the preset does not reach', () => {
+    expect(presetAt('1h', 100 * MINUTE, memory)).toEqual({
+      kind: 'between',
+      fromMs: 70 * MINUTE,
+      toMs: 130 * MINUTE,
+    });
+  });
+
+  it.each(['live', 570 * MINUTE, 700 * MINUTE] as const)('ends now at %s', (at) => {
+    expect(presetAt('1h', at, memory)).toEqual({ kind: 'last', range: '1h' });
+  });
+
+  it('starts with the history for a time before it', () => {
+    expect(presetAt('1h', -DAY_MS, memory)).toEqual({ kind: 'between', fromMs: 0, toMs: 60 * MINUTE });
   });
 });

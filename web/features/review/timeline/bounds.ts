@@ -1,6 +1,8 @@
 /** Converts the time range in the URL to start and end timestamps, and computes pan and zoom steps. */
 
 import { DAY_MS, HOUR_MS, MAX_RANGE_MS, MINUTE_MS } from '~domain/time.ts';
+import type { SnapshotFrame } from '~wire/snapshot.ts';
+import type { At } from '../../../core/url/at.tsx';
 import type { Bounds } from '../../../lib/time/intervals.ts';
 import type { Period, Range } from '../url/period.ts';
 
@@ -23,6 +25,11 @@ const MIN_RANGE_MS = 10_000;
 
 /** The time range that can have data, from the first record to now. */
 export type HistoryExtent = { firstMs: number; nowMs: number };
+
+export const extentOf = ({ recording, watchedSinceMs }: SnapshotFrame, nowMs: number): HistoryExtent => ({
+  firstMs: recording.firstMs ?? watchedSinceMs,
+  nowMs,
+});
 
 /** The earliest time to request. The limit moves in whole hours, so that a request stays valid and is reused. */
 export const earliestOf = ({ firstMs, nowMs }: HistoryExtent): number =>
@@ -48,6 +55,21 @@ export function periodBetween(aMs: number, bMs: number, extent: HistoryExtent): 
   const lengthMs = Math.max(Math.abs(bMs - aMs), MIN_RANGE_MS);
   const middleMs = (aMs + bMs) / 2;
   return asPeriod(clampRange(middleMs - lengthMs / 2, lengthMs, extent));
+}
+
+/** Returns the preset up to now if that includes `at`, and otherwise a range of its length around `at`. */
+export function presetAt(range: Range, at: At, extent: HistoryExtent): Period {
+  const preset: Period = { kind: 'last', range };
+  return periodIncluding(preset, at, extent) ?? preset;
+}
+
+/** Centers the period on `at`, or on the closest recorded time. Returns null if it includes that time already. */
+export function periodIncluding(period: Period, at: At, extent: HistoryExtent): Period | null {
+  if (at === 'live') return null;
+  const atMs = Math.min(Math.max(at, earliestOf(extent)), extent.nowMs);
+  const { fromMs, toMs } = boundsOf(period, extent);
+  if (fromMs <= atMs && atMs <= toMs) return null;
+  return asPeriod(clampRange(atMs - (toMs - fromMs) / 2, toMs - fromMs, extent));
 }
 
 /** Returns the range of `lengthMs` within the history that starts closest to `fromMs`. */

@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import { formatRfc3339, parseRfc3339 } from '~domain/text/rfc3339.ts';
-import { AT } from '../../../core/url/at.tsx';
+import { AT, type At } from '../../../core/url/at.tsx';
 import { type Param, enumParam, useParam } from '../../../core/url/param.ts';
 import { TIMELINE_FILTER } from './timeline-filter.ts';
 
@@ -13,13 +13,15 @@ export type Range = (typeof RANGES)[number];
 /** `last` is a rolling range. `between` is fixed, so a shared link always shows the same range. */
 export type Period = { kind: 'last'; range: Range } | { kind: 'between'; fromMs: number; toMs: number };
 
+const LAST_HOUR: Period = { kind: 'last', range: '1h' };
+
 /** The timeline's time range, given either as `?range=24h` or as `?from=` and `?to=`. */
-export const periodParam = (defaultRange: Range = '1h'): Param<Period> => ({
+export const periodParam = (defaultPeriod: Period = LAST_HOUR): Param<Period> => ({
   read(params) {
     const [fromMs, toMs] = [parseRfc3339(params.get('from')), parseRfc3339(params.get('to'))];
     if (fromMs !== null && toMs !== null && fromMs < toMs) return { kind: 'between', fromMs, toMs };
-    const range = params.get('range');
-    return { kind: 'last', range: RANGES.find((candidate) => candidate === range) ?? defaultRange };
+    const range = RANGES.find((candidate) => candidate === params.get('range'));
+    return range === undefined ? defaultPeriod : { kind: 'last', range };
   },
   write: (period) =>
     period.kind === 'between'
@@ -69,9 +71,9 @@ const REPLACE_OPTIONS = { replace: true, preventScrollReset: true };
 /** Filters need no new data, and a running loader would delay the URL update. */
 const FILTER_OPTIONS = { ...REPLACE_OPTIONS, defaultShouldRevalidate: false };
 
-export function useTimelineView(defaultRange?: Range) {
-  const param = useMemo(() => periodParam(defaultRange), [defaultRange]);
-  const [period, setPeriod] = useParam(param, REPLACE_OPTIONS);
+export function useTimelineView(defaultPeriod?: Period) {
+  const param = useMemo(() => periodParam(defaultPeriod), [defaultPeriod]);
+  const [period, setPeriod, updatePeriod] = useParam(param, REPLACE_OPTIONS);
   const [selection, setSelection] = useParam(SELECTION, REPLACE_OPTIONS);
   const [form, setForm] = useParam(FORM, REPLACE_OPTIONS);
   const [lanes, setLanes] = useParam(LANES, REPLACE_OPTIONS);
@@ -91,7 +93,13 @@ export function useTimelineView(defaultRange?: Range) {
     toggleEvidence: (member: string) =>
       setExpanded((all) => (all.includes(member) ? all.filter((each) => each !== member) : [...all, member])),
     setPeriod,
-    setAt,
+    /** Pans or zooms from the latest range, which may not be drawn yet. A null result keeps the range. */
+    stepPeriod: (step: (latest: Period) => Period | null) => updatePeriod((latest) => step(latest) ?? latest),
+    setAt(at: At): void {
+      // The default range depends on the time, so write it to the URL to keep the lanes in place.
+      updatePeriod((latest) => latest);
+      setAt(at);
+    },
     setSelection,
     setForm,
     setLanes,

@@ -11,6 +11,7 @@ import { MINUTE_MS } from '~domain/time.ts';
 import { keepUnits } from '../../../../lib/text/keep-units.ts';
 import { within } from '../../../../lib/time/intervals.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
+import { useKeepAt } from '../../../../ui/useKeepAt.ts';
 import { statusHistoryQuery } from '../../../api/member-queries.ts';
 import { kindLabel } from '../../../components/lanes/kind-label.ts';
 import { memberStates, problemsByMember } from '../../../components/lanes/lane-states.ts';
@@ -46,6 +47,7 @@ export function useMemberHistory() {
 
 /** Shows the member's states over time, and a row for each outage or maintenance. */
 export function MemberOutages({ query, problems, outages }: ReturnType<typeof useMemberHistory>) {
+  const keepAt = useKeepAt();
   const { cluster, member, view, nowMs } = useMember();
   const name = member.server_name;
   const [range] = useParam(MEMBER_RANGE);
@@ -89,7 +91,7 @@ export function MemberOutages({ query, problems, outages }: ReturnType<typeof us
       count={typeof own?.upShare === 'number' ? `${formatShare(own.upShare)} reachable` : ''}
       tools={
         <Link
-          to={`${reviewPaths.timelineOf(cluster, bounds)}&member=${encodeURIComponent(name)}`}
+          to={keepAt(`${reviewPaths.timelineOf(cluster, bounds)}&member=${encodeURIComponent(name)}`)}
           className="ml-auto text-accent hover:underline"
         >
           Timeline

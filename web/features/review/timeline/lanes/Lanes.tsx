@@ -10,7 +10,7 @@ import { type Bounds, toMs, toPx } from '../../../../lib/time/intervals.ts';
 import { useSize } from '../../../../ui/useSize.ts';
 import { useVirtualRows } from '../../../../ui/useVirtualRows.ts';
 import type { TimelineView } from '../../url/period.ts';
-import { type HistoryExtent, periodBetween } from '../bounds.ts';
+import { type HistoryExtent, periodBetween, boundsOf } from '../bounds.ts';
 import { EventLinks } from '../events/EventLinks.tsx';
 import { eventsWithin } from '../events/timeline-event.ts';
 import { type Cursor, cursorMs } from '../navigation/cursor.ts';
@@ -124,7 +124,7 @@ export function Lanes({
         goTo(action.position);
         break;
       case 'period':
-        view.setPeriod(action.period);
+        view.stepPeriod((latest) => action.step(boundsOf(latest, extent)));
         break;
       case 'moment':
         view.setAt(Math.round(action.atMs));

@@ -7,7 +7,7 @@ import { compareNatural } from '../../../../lib/text/natural.ts';
 import { within } from '../../../../lib/time/intervals.ts';
 import { useStableValue } from '../../../../ui/useStableValue.ts';
 import type { TimelineView } from '../../url/period.ts';
-import { type HistoryExtent, boundsOf } from '../bounds.ts';
+import { boundsOf, extentOf } from '../bounds.ts';
 import { lastingWarnings } from '../events/lasting-warnings.ts';
 import { fetchRangeOf } from '../fetch-range.ts';
 import { matchesMember } from '../filter.ts';
@@ -18,8 +18,7 @@ import { useTimelineHistory } from '../useTimelineHistory.ts';
 export function useLanes(cluster: string, view: TimelineView, dashboard: ClusterDashboard) {
   const { view: clusterView, nowMs } = dashboard;
   const { snapshot } = clusterView;
-  const firstMs = snapshot.recording.firstMs ?? snapshot.watchedSinceMs;
-  const extent: HistoryExtent = { firstMs, nowMs };
+  const extent = extentOf(snapshot, nowMs);
   // Keep the object identity stable so that memoized children do not re-render.
   const bounds = useStableValue(boundsOf(view.period, extent));
   const loaded = useTimelineHistory(cluster, fetchRangeOf(bounds, extent), clusterView, nowMs);
@@ -29,7 +28,7 @@ export function useLanes(cluster: string, view: TimelineView, dashboard: Cluster
     () => buildHistory(statusHistory, live, sources, filter),
     [statusHistory, live, sources, filter],
   );
-  const recorded = { fromMs: Math.max(bounds.fromMs, firstMs), toMs: Math.min(bounds.toMs, nowMs) };
+  const recorded = { fromMs: Math.max(bounds.fromMs, extent.firstMs), toMs: Math.min(bounds.toMs, nowMs) };
   const lastingKeys = useStableValue(
     lastingWarnings(fullHistory.byRow.get('warnings') ?? [], recorded).map(({ key }) => key),
   );

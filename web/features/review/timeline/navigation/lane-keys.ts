@@ -15,7 +15,7 @@ export type LanePosition = { row: number; atMs: number };
 /** The `mark` action sets the start of a selection, or its end if one is in progress. */
 export type LaneKeyAction =
   | { kind: 'go'; position: LanePosition }
-  | { kind: 'period'; period: Period }
+  | { kind: 'period'; step(bounds: Bounds): Period | null }
   | { kind: 'moment'; atMs: number }
   | { kind: 'mark'; atMs: number }
   | { kind: 'zoom' }
@@ -39,8 +39,7 @@ export function actionForKey(
     position: { row: Math.min(Math.max(target, 0), headRows.length + lanes.length - 1), atMs },
   });
   const toTime = (targetMs: number): LaneKeyAction => ({ kind: 'go', position: { row, atMs: targetMs } });
-  const toPeriod = (period: Period | null): LaneKeyAction | null =>
-    period === null ? null : { kind: 'period', period };
+  const toPeriod = (step: (from: Bounds) => Period | null): LaneKeyAction => ({ kind: 'period', step });
   switch (key) {
     case 'ArrowUp':
       return toRow(row - 1);
@@ -52,16 +51,16 @@ export function actionForKey(
       return toRow(row + PAGE_ROWS);
     case 'ArrowLeft':
       return shift
-        ? toPeriod(shiftPeriod(bounds, -1, extent))
+        ? toPeriod((from) => shiftPeriod(from, -1, extent))
         : toTime(nextStop(stopsIn(row, timeline, bounds), atMs, -1));
     case 'ArrowRight':
       return shift
-        ? toPeriod(shiftPeriod(bounds, 1, extent))
+        ? toPeriod((from) => shiftPeriod(from, 1, extent))
         : toTime(nextStop(stopsIn(row, timeline, bounds), atMs, 1));
     case '[':
-      return toPeriod(shiftPeriod(bounds, -1, extent));
+      return toPeriod((from) => shiftPeriod(from, -1, extent));
     case ']':
-      return toPeriod(shiftPeriod(bounds, 1, extent));
+      return toPeriod((from) => shiftPeriod(from, 1, extent));
     case 'p':
       return toTime(nextStop(allStops(timeline, bounds), atMs, -1));
     case 'n':
@@ -72,9 +71,9 @@ export function actionForKey(
       return toTime(bounds.toMs - 1);
     case '+':
     case '=':
-      return toPeriod(zoomIn(bounds, atMs, extent));
+      return toPeriod((from) => zoomIn(from, atMs, extent));
     case '-':
-      return toPeriod(zoomOut(bounds, extent));
+      return toPeriod((from) => zoomOut(from, extent));
     case 'Enter':
       return { kind: 'moment', atMs };
     case 's':

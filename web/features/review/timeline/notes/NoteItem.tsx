@@ -5,6 +5,7 @@ import type { Note } from '~wire/history.ts';
 import { deleteNote, editNote } from '../../../../core/api/actions.ts';
 import { useViewer } from '../../../../core/api/live-context.tsx';
 import { RelativeTime } from '../../../../core/components/time/RelativeTime.tsx';
+import { useAt } from '../../../../core/url/at.tsx';
 import { reviewPaths } from '../../../../core/url/review-paths.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { Button } from '../../../../ui/Button.tsx';
@@ -27,6 +28,7 @@ type NoteItemProps = {
 };
 
 export function NoteItem({ cluster, note, pinTargets, nowMs, onRemoved }: NoteItemProps) {
+  const at = useAt();
   const draft = `${cluster} ${note.id}`;
   /** The revision being edited, or null when the editor is closed. */
   const [baseRevision, setBaseRevision] = useState(() => (readDraft(draft) === null ? null : note.revision));
@@ -54,9 +56,9 @@ export function NoteItem({ cluster, note, pinTargets, nowMs, onRemoved }: NoteIt
     <li className="flex flex-col gap-1.5 border-t border-line px-5 py-3 first:border-t-0">
       <p className="flex flex-wrap items-baseline gap-x-3 text-sm text-soft">
         <Link
-          to={reviewPaths.timelineAt(cluster, bounds, pinned)}
+          to={reviewPaths.timelineAt(cluster, bounds, pinned, at)}
           preventScrollReset
-          className="font-medium text-ink hover:text-accent hover:underline"
+          className="font-medium text-accent underline underline-offset-3"
         >
           <PinnedTo pin={note} nowMs={nowMs} />
         </Link>

@@ -11,6 +11,7 @@ import { reviewPaths } from '../../../../core/url/review-paths.ts';
 import { compareNatural } from '../../../../lib/text/natural.ts';
 import type { PixelSegment } from '../../../../lib/time/intervals.ts';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { useKeepAt } from '../../../../ui/useKeepAt.ts';
 import { useSize } from '../../../../ui/useSize.ts';
 import { useVirtualRows } from '../../../../ui/useVirtualRows.ts';
 import { StatusEntry } from '../lanes/Legend.tsx';
@@ -41,6 +42,7 @@ type Row = { name: string | null; shapes: readonly (StatusShapeKind | null)[] };
 
 /** Shows daily availability for each member. Days follow the selected time zone. */
 export function Calendar({ cluster, product, nowMs }: CalendarProps) {
+  const keepAt = useKeepAt();
   const zone = useZone();
   const navigate = useNavigate();
   const scroller = useRef<HTMLDivElement>(null);
@@ -62,7 +64,7 @@ export function Calendar({ cluster, product, nowMs }: CalendarProps) {
   };
   const activeDay = position === null ? undefined : days[position.day];
   const dayPath = (day: Availability): string =>
-    reviewPaths.timelineOf(cluster, { fromMs: day.fromMs, toMs: Math.min(day.toMs, nowMs) });
+    keepAt(reviewPaths.timelineOf(cluster, { fromMs: day.fromMs, toMs: Math.min(day.toMs, nowMs) }));
   const onKey = (key: string): boolean => {
     if (key === 'Enter' && activeDay !== undefined) {
       void navigate(dayPath(activeDay));

@@ -1,0 +1,8 @@
+import { Link, type LinkProps } from 'react-router';
+import { useKeepAt } from '../../../ui/useKeepAt.ts';
+
+/** Keeps the selected time, unless the link leads to another site. */
+export function ManualLink({ to, ...props }: LinkProps & { to: string }) {
+  const keepAt = useKeepAt();
+  return <Link to={URL.canParse(to) ? to : keepAt(to)} {...props} />;
+}
