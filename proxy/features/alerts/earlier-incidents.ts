@@ -37,7 +37,9 @@ async function findMatches(
     const batch: IncidentSummary[] = await unwrap(
       listResolvedIncidents(store, filter, { afterId: summaryId(last), limit: BATCH_SIZE }, parse),
     );
-    const rows = await unwrap(store.records({ kinds: [INCIDENT_KIND], id: batch.map(({ id }) => id) }));
+    // Without a limit, the rows are sorted by time, for which SQLite scans all incidents.
+    const query = { kinds: [INCIDENT_KIND], id: batch.map(({ id }) => id), limit: BATCH_SIZE };
+    const rows = await unwrap(store.records(query));
     const found = parse(PastIncident, rows).filter(sharesSubject);
     matches.push(...batch.filter(({ id }) => found.some((each) => each.id === id)));
     last = batch[BATCH_SIZE - 1];
