@@ -1,13 +1,12 @@
 /** The parts of the band below and beside its headline. */
 
-import { type ReactNode, lazy, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import { isFaultItem } from '~domain/briefing/statement.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { Suspense } from '../../../ui/Suspense.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { AcknowledgedBy } from '../incidents/AcknowledgedBy.tsx';
 import { SilencedBy } from '../incidents/SilencedBy.tsx';
@@ -19,8 +18,7 @@ import type { ClusterDashboard } from '../useDashboard.ts';
 import { AffectedInstances } from './AffectedInstances.tsx';
 import { Evidence } from './Evidence.tsx';
 import { NextStepButton, NextStepText } from './NextStep.tsx';
-
-const PastIncident = lazy(async () => ({ default: (await import('./PastIncident.tsx')).PastIncident }));
+import { PastIncident } from './PastIncident.tsx';
 
 /** Further rows are collapsed, to keep the members in view. */
 const MAX_FAULTS = 3;
@@ -37,11 +35,7 @@ export function HeadlineButtons({ board, item, member }: ItemProps) {
       {incident && isRelated && (
         <OpenIncident incident={incident} stale={board.proxyLost} nowMs={board.nowMs} />
       )}
-      {board.view.moment !== null && isRelated && (
-        <Suspense>
-          <PastIncident cluster={cluster.key} atMs={board.nowMs} />
-        </Suspense>
-      )}
+      {board.view.moment !== null && isRelated && <PastIncident cluster={cluster.key} atMs={board.nowMs} />}
       <NextStepButton board={board} item={item} look="primary" />
     </>
   );

@@ -13,6 +13,7 @@ import { useParam } from '../../../core/url/param.ts';
 import { reviewPaths } from '../../../core/url/review-paths.ts';
 import { Button, ButtonLink } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
+import { useKeepAt } from '../../../ui/useKeepAt.ts';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
 import { type ComparedTimes, COMPARED } from '../url/compare.ts';
 import { ComparisonSide } from './ComparisonSide.tsx';
@@ -71,6 +72,7 @@ type ComparisonProps = {
 };
 
 function Comparison({ cluster, before, after, onChange }: ComparisonProps) {
+  const keepAt = useKeepAt();
   const presentMs = useNow('live');
   const sides = { cluster, before: useSide(cluster, before), after: useSide(cluster, after) };
   const range = { fromMs: before, toMs: after === 'live' ? presentMs : after };
@@ -94,7 +96,7 @@ function Comparison({ cluster, before, after, onChange }: ComparisonProps) {
       <p className="flex flex-wrap items-baseline gap-x-4 text-soft">
         <span>{formatPreciseDuration(range.toMs - range.fromMs)} apart</span>
         {range.fromMs < range.toMs && !unrecorded && (
-          <Link to={reviewPaths.timelineOf(cluster, range)} className="text-accent hover:underline">
+          <Link to={keepAt(reviewPaths.timelineOf(cluster, range))} className="text-accent hover:underline">
             View timeline for this range
           </Link>
         )}
@@ -104,9 +106,7 @@ function Comparison({ cluster, before, after, onChange }: ComparisonProps) {
           <EmptyState
             title="Nothing to compare"
             action={
-              <ButtonLink
-                to={{ pathname: `/clusters/${encodeURIComponent(cluster)}/timeline`, search: 'range=all' }}
-              >
+              <ButtonLink to={keepAt(`/clusters/${encodeURIComponent(cluster)}/timeline?range=all`)}>
                 Show the recorded history
               </ButtonLink>
             }

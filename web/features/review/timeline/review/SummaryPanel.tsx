@@ -17,6 +17,7 @@ import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Panel } from '../../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
+import { useKeepAt } from '../../../../ui/useKeepAt.ts';
 import { collapseLines } from './collapse-lines.ts';
 
 type SummaryPanelProps = {
@@ -48,6 +49,7 @@ const SHAPES: Readonly<Partial<Record<SummaryLineKind, StatusShapeKind>>> = {
 };
 
 export function SummaryPanel(props: SummaryPanelProps) {
+  const keepAt = useKeepAt();
   const { cluster, lines, range, isSelection, completeFromMs, nowMs } = props;
   return (
     <Panel
@@ -55,7 +57,7 @@ export function SummaryPanel(props: SummaryPanelProps) {
       count={isSelection ? 'of the selection' : 'of the visible range'}
       tools={
         <Link
-          to={reviewPaths.compare(cluster, range.fromMs, range.toMs)}
+          to={keepAt(reviewPaths.compare(cluster, range.fromMs, range.toMs))}
           className="ml-auto text-sm text-accent hover:underline"
         >
           Compare start and end
