@@ -64,7 +64,8 @@ test('compares two times field by field and summarizes the interval', async ({
   await expect(lines).toContainText(/node-3 was (?:offline|unreachable) for /);
 
   await lines.getByRole('link', { name: 'node-3' }).first().click();
-  await expect(page).toHaveURL(/\/clusters\/prod\/members\/node-3$/);
+  await expect(page).toHaveURL(/\/clusters\/prod\/members\/node-3\?at=/);
+  await expect(page.getByRole('main')).toContainText(/node-3 is (?:offline|unreachable|not running)/);
 });
 
 test.describe('with access to instances', () => {

@@ -46,6 +46,8 @@ export const SummaryEntry = z.object({
   ms: z.nullable(z.number()),
   /** Set for a pool, network or instance problem. The times span all of its occurrences. */
   period: z.exactOptional(ProblemPeriod),
+  /** Set for a problem that has ended: when the page of its subject shows the last occurrence. */
+  visibleAtMs: z.exactOptional(z.number()),
   /** Set for an incident, whose title is the `text`. The times are not limited to the range. */
   incident: z.exactOptional(
     z.extend(z.pick(ProblemPeriod, { fromMs: true, witnessed: true, toMs: true, endedAfterMs: true }), {

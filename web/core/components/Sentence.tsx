@@ -13,13 +13,15 @@ type SentenceProps = {
   unlinked?: string | undefined;
   /** For pages whose URL names no cluster. */
   cluster?: string;
+  /** The time that the sentence describes, if that is not the page's. */
+  atMs?: number | undefined;
 };
 
 const PUNCTUATION = /^[.,:;)]+/;
 
 /** A status sentence in which member and instance names link to their pages. */
-export function Sentence({ text, members, subjects = [], unlinked, cluster: given }: SentenceProps) {
-  const paths = usePaths();
+export function Sentence({ text, members, subjects = [], unlinked, cluster: given, atMs }: SentenceProps) {
+  const paths = usePaths(atMs);
   const { cluster = given ?? '' } = useParams();
   const links = new Map<string, string | null>();
   for (const { kind, project = 'default', name } of subjects) {

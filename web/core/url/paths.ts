@@ -95,8 +95,9 @@ export function pagePaths(display: Appearance, at: At = 'live'): PagePaths {
   };
 }
 
-export function usePaths(): PagePaths {
+/** The paths keep the viewed time, unless `atMs` is given. */
+export function usePaths(atMs?: number): PagePaths {
   const display = useDisplay();
-  const at = use(KeptAtContext);
+  const at = atMs ?? use(KeptAtContext);
   return useMemo(() => pagePaths(display, at), [display, at]);
 }

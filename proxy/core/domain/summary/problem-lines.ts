@@ -112,6 +112,7 @@ export function problemLines(
         members: uniqueOf([...group.flatMap(({ members }) => members), ...down]),
         count: group.length,
         ms: length.minMs,
+        ...(last.end && last.subject.kind !== 'cluster' && { visibleAtMs: last.seenAtMs }),
         ...(period && { period: { ...period, fromMs: first.since.atMs, witnessed: first.since.witnessed } }),
       },
     ];

@@ -51,7 +51,14 @@ describe('problems', () => {
 
   it('totals the occurrences in one line', () => {
     expect(summary({ problems: twice })).toEqual([
-      { kind: 'offline', text: 'a was offline 2x, for 8 min', members: ['a'], count: 2, ms: 8 * MINUTE },
+      {
+        kind: 'offline',
+        text: 'a was offline 2x, for 8 min',
+        members: ['a'],
+        count: 2,
+        ms: 8 * MINUTE,
+        visibleAtMs: 6 * MINUTE,
+      },
     ]);
   });
 

@@ -113,7 +113,7 @@ function SummaryLines({ lines }: { lines: readonly SummaryEntry[] }) {
 }
 
 function SummaryLine({
-  line: { kind, text, members, period, incident, minor = false },
+  line: { kind, text, members, period, incident, visibleAtMs, minor = false },
 }: {
   line: SummaryEntry;
 }) {
@@ -136,7 +136,12 @@ function SummaryLine({
             <UntrustedText text={text} full />
           </Link>
         ) : (
-          <Sentence text={text} members={members} subjects={period && subjectsOf(period)} />
+          <Sentence
+            text={text}
+            members={members}
+            subjects={period && subjectsOf(period)}
+            atMs={visibleAtMs}
+          />
         )}
         {times && (
           <span className="block text-sm text-soft">
