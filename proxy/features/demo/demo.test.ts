@@ -14,6 +14,7 @@ import type { IncidentResponse, IncidentSummary } from '../../core/wire/incident
 import type { ReviewResponse } from '../../core/wire/review.ts';
 import { collectExportData } from '../review/collect.ts';
 import { toReviewResponse } from '../review/formats.ts';
+import { readIncidentScope } from '../review/moments.ts';
 import { type Demo, startDemo } from './demo.ts';
 import { readOnce } from './read-once.ts';
 
@@ -58,7 +59,7 @@ async function listIncidents(): Promise<IncidentSummary[]> {
 async function reviewOf(id: string): Promise<ReviewResponse & { incident: IncidentResponse }> {
   const incident = valueOf(await readIncident(store, id, parse));
   if (incident === null) throw new Error(`there is no incident ${id}`);
-  const range = { fromMs: incident.startedAtMs, toMs: (incident.endedAtMs ?? 0) + 3000 };
+  const range = await readIncidentScope(pastOf(), incident, endMs);
   const data = valueOf(
     await collectExportData({ key: 'demo', history: pastOf() }, store, range, endMs, incident),
   );
@@ -68,6 +69,11 @@ async function reviewOf(id: string): Promise<ReviewResponse & { incident: Incide
 }
 
 describe('an incident of the demo', () => {
+  test('has a moment before, during and after it', async () => {
+    for (const { id } of await listIncidents())
+      expect(Object.values((await reviewOf(id)).moments ?? [null]), id).not.toContain(null);
+  });
+
   test('has a known outcome for each instance that its member was running', async () => {
     const reviews = await Promise.all((await listIncidents()).map(({ id }) => reviewOf(id)));
     const instances = reviews.flatMap((each) => each.instances).filter(({ effect }) => effect === 'unknown');

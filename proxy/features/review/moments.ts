@@ -23,18 +23,23 @@ export async function readIncidentScope(
   signal?: AbortSignal,
 ): Promise<IncidentScope> {
   const { startedAtMs: fromMs, endedAtMs, history, problems } = incident;
-  const resolvedAtMs = Math.max(endedAtMs ?? nowMs, history.at(-1)?.atMs ?? fromMs);
+  const resolvedAtMs = Math.max(
+    endedAtMs ?? nowMs,
+    history.findLast(({ kind }) => kind === 'resolved')?.atMs ?? fromMs,
+  );
   const keys = new Set(problems.map(({ key }) => key));
   const shown = await unwrap(past.shownProblems({ fromMs, toMs: resolvedAtMs, keys, signal }));
   const visibility = visibilityOf(shown);
   const recoveredAtMs = recoveryOf(incident, visibility);
   const lastMs = recoveredAtMs ?? resolvedAtMs;
   const { beforeAtMs, firstMs } = await readBefore(past, firstSignOf(incident, visibility, lastMs));
+  // An incident can outlive its history.
+  const isRecorded = firstMs !== null && firstMs <= lastMs;
   const moments = {
     beforeAtMs,
     duringAtMs: worstOf(shown, keys, visibility, { fromMs, toMs: lastMs }),
-    // An incident can outlive its history.
-    afterAtMs: firstMs !== null && firstMs <= lastMs ? recoveredAtMs : null,
+    // A range that ends here must include the changes of the recovery.
+    afterAtMs: isRecorded && recoveredAtMs !== null ? recoveredAtMs + 1 : null,
   };
   const actionEnds = await readActionEnds(past, { fromMs: lastMs, toMs: resolvedAtMs + 1 });
   // The end of a range is exclusive.
@@ -94,7 +99,10 @@ function worstOf(
     const present = open.filter(({ state, awaitsEvidence }) => state !== 'recovering' && !awaitsEvidence);
     return {
       atMs,
-      rank: Math.max(-1, ...present.filter(({ key }) => keys.has(key)).map(rankOf)),
+      rank: Math.max(
+        -1,
+        ...present.filter(({ key }) => keys.has(key) || key === UNREACHABLE_KEY).map(rankOf),
+      ),
       subjects: present.reduce((sum, each) => sum + Math.max(1, countOf(each, 'pending')), 0),
       ms: (times[index + 1] ?? toMs) - atMs,
     };

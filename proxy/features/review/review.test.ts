@@ -131,6 +131,60 @@ const failure = (seconds: number, member: string, description: string): Occurren
   member,
 });
 
+describe('the links of an incident', () => {
+  const outage = problemInterval('offline', 'node-2', at(0), at(150));
+  const { end: _end, ...open } = outage;
+  const incident: Incident = {
+    ...INCIDENT,
+    problems: [down('node-2', 0, 150)],
+    history: [{ atMs: at(175), kind: 'resolved', text: '' }],
+  };
+  const reader: Partial<HistoryReader> = {
+    shownProblems: async () =>
+      ok([
+        { problem: open, fromMs: at(3), toMs: at(160) },
+        { problem: outage, fromMs: at(160), toMs: Infinity },
+      ]),
+  };
+
+  it('lead from its report to the recorded outage and recovery', async () => {
+    await start({ incident, reader });
+    const { body } = await app.inject('/api/clusters/prod/export?incident=abc');
+    const times = [...body.matchAll(/[?&](?:at|to)=([^>]+)>/g)].map(([, time = '']) => Date.parse(time));
+    expect(times).toEqual([at(160) + 1, at(0) - 1, at(3), at(160) + 1]);
+  });
+
+  it('are the same in the review of a range', async () => {
+    await start({ incident, reader });
+    expect((await review('')).transitions.at(-1)).toMatchObject({ atMs: at(150), visibleAtMs: at(160) });
+  });
+
+  it('have no afterward until the recovery is stored', async () => {
+    const shown = [{ problem: open, fromMs: at(3), toMs: Infinity }];
+    await start({ incident, reader: { shownProblems: async () => ok(shown) } });
+    expect((await review()).moments).toMatchObject({ duringAtMs: at(3), afterAtMs: null });
+  });
+
+  it('lead to the result of an action that outlasted the recovery', async () => {
+    const action = {
+      id: 'a',
+      verb: 'restore',
+      what: 'node-2',
+      by: 'ana',
+      startedAtMs: at(140),
+      state: 'done',
+      message: null,
+      instances: null,
+    } as const;
+    await start({
+      incident,
+      reader,
+      occurrences: [{ kind: 'action', atMs: at(170), member: 'node-2', action }],
+    });
+    expect((await review()).log?.[1]).toMatchObject({ atMs: at(140), visibleAtMs: at(170) });
+  });
+});
+
 describe('the review of an incident', () => {
   it('opens with the start, impact and resolution, and omits unrelated operations', async () => {
     await start({

@@ -161,7 +161,7 @@ async function loadReport(
     cluster: snapshot.cluster,
     rollCallIntervalMs: snapshot.rollCallIntervalMs,
     probeIntervalMs: snapshot.probeIntervalMs,
-    links: linksTo(request, deps.root, key, scope.value),
+    links: linksTo(request, deps.root, key, scope.value, nowMs),
     madeAtMs: nowMs,
   });
 }
@@ -261,11 +261,14 @@ function linksTo(
   root: string,
   cluster: string,
   { fromMs, toMs, incident, moments }: Scope,
+  nowMs: number,
 ): Report['links'] {
   const origin = originFor(request) + root;
   const base = `${origin}/clusters/${encodeURIComponent(cluster)}`;
   const dashboard = (when: string, atMs: number | null): Report['links'] =>
-    atMs === null ? [] : [{ label: `Cluster ${when}`, url: `${base}?at=${formatRfc3339(atMs)}` }];
+    atMs === null
+      ? []
+      : [{ label: `Cluster ${when}`, url: `${base}?at=${formatRfc3339(Math.min(atMs, nowMs))}` }];
   const timeline = {
     label: 'Timeline for this range',
     url: `${base}/timeline?from=${formatRfc3339(fromMs)}&to=${formatRfc3339(toMs)}`,

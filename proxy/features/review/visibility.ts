@@ -89,7 +89,9 @@ export function visibilityOf(shown: readonly ShownProblem[]): Visibility {
       const versions = isRetrospective(problem)
         ? [memberDownKey(subject.member), UNREACHABLE_KEY].flatMap((each) => versionsDuring(each, problem))
         : own;
-      const open = versions.filter((each) => isOpenProblem(each.problem) && each.toMs > since.atMs);
+      const open = versions
+        .filter((each) => isOpenProblem(each.problem) && each.toMs > since.atMs)
+        .toSorted((a, b) => a.fromMs - b.fromMs);
       const version = open.find((each) => agrees(each.problem)) ?? open[0] ?? own[0];
       return Math.max(since.atMs, version?.fromMs ?? seenAtMs);
     },
