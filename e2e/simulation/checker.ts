@@ -4,6 +4,7 @@ import type { AlertMessage } from '../../proxy/core/wire/alerts.ts';
 import type { ClusterResponse } from '../../proxy/core/wire/api.ts';
 import type { Delivery } from '../../proxy/core/wire/incident.ts';
 import type { MaintenancePlan } from '../../proxy/core/wire/maintenance-run.ts';
+import type { FollowedLink } from '../transcripts/links.ts';
 import type { Scenario, Step } from './scenario.ts';
 import type { Truth } from './truth.ts';
 
@@ -48,6 +49,8 @@ export type CheckResult = {
   timeline: { atMs: number; source: 'truth' | 'rollcall' | 'decision'; text: string }[];
   /** Everything that a person would read, as Markdown. */
   transcript?: string;
+  /** Set with `transcript`: where the links of each incident lead. */
+  links?: FollowedLink[];
 };
 
 export type Checker = {

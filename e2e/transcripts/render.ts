@@ -17,9 +17,15 @@ import {
   memberDowntime,
   wasLost,
 } from '../../proxy/core/domain/summary/downtime.ts';
-import { describeIncidentLength, factsShown } from '../../proxy/core/domain/summary/incident-facts.ts';
+import {
+  describeIncidentLength,
+  describePeriod,
+  needsParagraph,
+  subtitleOf,
+} from '../../proxy/core/domain/summary/incident-facts.ts';
 import { formatSpan } from '../../proxy/core/domain/summary/incident-span.ts';
 import { intervalsOf, unrecordedIn } from '../../proxy/core/domain/summary/intervals.ts';
+import { formatDuration } from '../../proxy/core/domain/text/duration.ts';
 import { timePartsOf } from '../../proxy/core/domain/text/local-time.ts';
 import type { AlertMessage } from '../../proxy/core/wire/alerts.ts';
 import type { BriefingItem } from '../../proxy/core/wire/briefing.ts';
@@ -86,8 +92,15 @@ function statesOf(views: Recording['views']): string[] {
   );
 }
 
-function logOf({ history }: IncidentResponse, { log = [] }: ReviewResponse): string[] {
+function logOf(
+  { history, startedAtMs }: IncidentResponse,
+  { log = [], earlierChanges = [] }: ReviewResponse,
+): string[] {
   const entries = [
+    ...earlierChanges.map(({ atMs, text }) => ({
+      atMs,
+      text: `${text} · ${formatDuration(startedAtMs - atMs)} before`,
+    })),
     ...log.map(({ atMs, text, witnessed, error }) => ({
       atMs,
       text: `${text}${witnessed ? '' : ' (at this time or earlier)'}${error === undefined ? '' : ` · ${error}`}`,
@@ -106,7 +119,6 @@ function incidentSections(
   review: ReviewResponse,
 ): string[] {
   const title = incident.pastTitle ?? incident.title;
-  const facts = factsShown(incident, review.facts, { time, nowMs: review.toMs, missing: 'Unknown' });
   const lanes = review.lanes.map(({ subject: { name, project = 'default' }, label, bars }) => [
     name === null ? 'Cluster' : qualifiedName({ project, name }),
     bars
@@ -119,11 +131,10 @@ function incidentSections(
     : listed.row?.otherInstances;
   return [
     `## Incident: ${title}`,
-    openingOf(review),
-    table(
-      ['Fact', 'Value', 'Detail'],
-      Object.entries(facts).map(([term, { value, detail }]) => [term, value, detail]),
-    ).join('\n'),
+    `- ${describePeriod(incident, time)}\n- ${subtitleOf(incident, review)}`,
+    section(`### Summary, ${needsParagraph(review) ? 'also on the page' : 'only to copy'}`, [
+      openingOf(review),
+    ]),
     section('### Row in the list', [
       `- **${(listed.endedAtMs === null ? undefined : listed.row?.cause) ?? listed.pastTitle ?? listed.title}**`,
       `- ${time(listed.startedAtMs)}, ${describeIncidentLength(listed, review.toMs, false)}`,

@@ -16,6 +16,10 @@ const violationsOf = (name: string): string[] =>
 async function compare(name: string, { title, scenario, knownFailure }: Event): Promise<void> {
   const result = await runner.run({ ...scenario, transcribe: true });
   await expect(`# ${title}\n\n${result.transcript}\n`).toMatchFileSnapshot(`${name}.md`);
+  expect(
+    result.links?.filter(({ isTrue }) => !isTrue),
+    'links that show something else',
+  ).toEqual([]);
   const known = knownFailure === undefined ? [] : violationsOf(knownFailure);
   expect(kindsOf(result.invariants), allViolations(scenario.seed, result).join('\n')).toEqual(known);
   expect(result.log.steps.map(({ step }) => step)).toEqual(expect.arrayContaining(scenario.steps));

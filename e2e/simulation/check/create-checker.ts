@@ -2,8 +2,9 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import type { AlertsResponse } from '../../../proxy/core/wire/alerts.ts';
+import { followLinks } from '../../transcripts/links.ts';
 import { renderTranscript } from '../../transcripts/render.ts';
-import type { CreateChecker } from '../checker.ts';
+import { CLUSTER, type CreateChecker } from '../checker.ts';
 import { evaluate } from './evaluate.ts';
 import type { Evidence, Invariant } from './evidence.ts';
 import { adviceIsSafe } from './invariants/advice-is-safe.ts';
@@ -120,7 +121,7 @@ export const createChecker: CreateChecker = ({ setup, transcribe }, readPage) =>
         invariants: Object.entries(INVARIANTS).map(([name, each]) => evaluate(name, each, evidence)),
         messages: records.incidents.map(chatMessagesOf),
         timeline,
-        ...(transcript && { transcript }),
+        ...(transcript && { transcript, links: await followLinks(CLUSTER, (path) => read(api, path)) }),
       };
     },
   };

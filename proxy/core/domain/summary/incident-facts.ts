@@ -2,12 +2,11 @@
 
 import type { Account } from '../../wire/account.ts';
 import type { Incident, IncidentSummary } from '../../wire/incident.ts';
-import type { IncidentFact, IncidentFacts, ReviewResponse } from '../../wire/review.ts';
+import type { ReviewResponse } from '../../wire/review.ts';
 import { hasRebooted, hostEventOf, isHostOutage } from '../account/hosts.ts';
 import { lossesOf } from '../account/losses.ts';
 import { nameList } from '../problems/phrases.ts';
 import type { FormatTime } from '../problems/situation.ts';
-import { capitalize } from '../text/clause.ts';
 import { formatDuration } from '../text/duration.ts';
 import { formatSpan, lengthOf } from './incident-span.ts';
 
@@ -75,44 +74,6 @@ export function describePeriod(incident: Incident, time: FormatTime, zone = ''):
   if (endedAtMs === null) return `since ${last(startedAtMs)}${doubt}`;
   if (startedAfterMs !== undefined) return `between ${time(startedAfterMs)} and ${last(endedAtMs)}`;
   return `${time(startedAtMs)}${doubt} to ${last(endedAtMs)}${endedAfterMs === undefined ? '' : ' or earlier'}`;
-}
-
-/** `missing` stands for a fact that the review does not have. */
-type FactsContext = { time: FormatTime; nowMs: number; missing: string };
-
-/** Returns the facts above the summary, by their heading. */
-export function factsShown(
-  incident: Incident,
-  facts: IncidentFacts | undefined,
-  { time, nowMs, missing }: FactsContext,
-): Record<string, IncidentFact> {
-  const { startedAtMs, endedAtMs, endedAfterMs, problems } = incident;
-  const bound = (atMs: number, isBound: boolean): string => `${time(atMs)}${isBound ? ' or earlier' : ''}`;
-  const start = bound(startedAtMs, problems[0]?.witnessed === false);
-  const { startedAfterMs } = incident;
-  const period =
-    endedAtMs === null
-      ? `Since ${start}`
-      : startedAfterMs === undefined
-        ? `${start} to ${bound(endedAtMs, endedAfterMs !== undefined)}`
-        : `Between ${time(startedAfterMs)} and ${time(endedAtMs)}`;
-  const unknown = { value: missing, detail: '' };
-  const detail = describeAcknowledgment(incident);
-  // Without an actor, the resolution only repeats the title.
-  const repeatsTitle = endedAtMs !== null && facts?.resolutionHasActor === false;
-  return {
-    Duration: {
-      value: capitalize(formatSpan(incident, nowMs)),
-      detail: period,
-    },
-    Trigger: facts?.trigger ?? unknown,
-    'Longest outage': facts?.longestOutage ?? unknown,
-    ...(repeatsTitle
-      ? incident.acknowledgment && { Response: { value: detail, detail: '' } }
-      : {
-          Resolution: { value: endedAtMs === null ? 'Still open' : (facts?.resolution ?? missing), detail },
-        }),
-  };
 }
 
 /** Returns a length such as `4 min 2 s` or `20 min so far`. `isStale` means that an open incident may have ended. */
