@@ -124,7 +124,7 @@ describe('the lead-up in the demo', () => {
     const read = async () => valueOf(await pastOf().samples({ ...query, metrics: ['memoryUsed'] }));
     await expect.poll(read, { timeout: 60_000 }).toHaveLength(40);
     const rows = await read();
-    expect(rows.at(-1)?.max).toBeGreaterThan(1.25 * (rows[0]?.max ?? NaN));
+    expect(rows.at(-1)?.max).toBeGreaterThan(1.1 * (rows[0]?.max ?? NaN));
   });
 
   test('of a crash has rising memory', async () => {

@@ -9,6 +9,8 @@ import type { DemoClusterState, DemoTimeline } from './timeline.ts';
 
 /** The response time just before the overloaded member hangs. */
 const PEAK_LATENCY_MS = 840;
+/** Just below the share that would open an incident of its own. */
+const PEAK_MEMORY_SHARE = 0.955;
 
 /**
  * The demo needs high-resolution samples only for the last hour and day, so it retains them no longer than
@@ -74,6 +76,7 @@ function timesBetween(fromMs: number, toMs: number, endMs: number): number[] {
 type Baseline = {
   load: number;
   memoryBytes: number;
+  totalBytes: number;
   freeBytes: number;
   processes: number;
   instances: number;
@@ -84,6 +87,7 @@ function baselineOf({ snapshot, detail }: DemoClusterState, name: string): Basel
   return {
     load: Math.max(0.3, vitals?.load?.[1] ?? 1),
     memoryBytes: vitals?.memory?.usedBytes ?? 0,
+    totalBytes: vitals?.memory?.totalBytes ?? 0,
     freeBytes: vitals?.memory?.freeBytes ?? 0,
     processes: detail(name)?.state.value?.sysinfo.processes ?? 0,
     instances: vitals?.instances ? totalInstances(vitals.instances) : 0,
@@ -97,7 +101,8 @@ function measuredAt(baseline: Baseline, atMs: number, overload: number, random: 
   const daylight = 1 + 0.5 * Math.sin((2 * Math.PI * (atMs % DAY_MS)) / DAY_MS - Math.PI / 2);
   const jitter = (value: number, spread: number): number => value * (1 + spread * (random() - 0.5));
   const load = baseline.load * daylight;
-  const moved = jitter(baseline.memoryBytes, 0.02) - baseline.memoryBytes + overload * OVERLOAD.addedBytes;
+  const addedBytes = overload * (PEAK_MEMORY_SHARE * baseline.totalBytes - baseline.memoryBytes);
+  const moved = jitter(baseline.memoryBytes, 0.02) - baseline.memoryBytes + addedBytes;
   const addedLoad = overload * OVERLOAD.addedCores;
   return [
     // The daemon slows down only when the memory is almost used up.

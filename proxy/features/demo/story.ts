@@ -72,7 +72,7 @@ export const OVERLOAD = {
   project: 'batch',
   name: 'render-1',
   limits: { cpu: '8', memory: '16GiB' },
-  addedBytes: 8.3 * 2 ** 30,
+  addedBytes: 9 * 2 ** 30,
   addedCores: 6,
   daysAgo: 0.4,
   minutes: 38,
