@@ -37,7 +37,7 @@ function incidentOf(...subjects: ProblemSubject[]): Incident {
     ...common,
     key: `member-down/${subject.name}`,
     subject,
-    cause: 'member-down',
+    cause: `${subject.kind}-down`,
     text: 'down',
     witnessed: true,
   }));
@@ -183,7 +183,7 @@ describe('the charts of a lead-up', () => {
         instanceUsage: async () => ok([{ ...usageSample(at(-60)), stepMs: MINUTE }]),
       },
     );
-    expect(await charts(incidentOf(WEB, { kind: 'pool', name: 'local', member: 'node-1' }))).toMatchObject([
+    expect(await charts(incidentOf(WEB, { kind: 'pool', name: 'local', member: 'node-2' }))).toMatchObject([
       { title: 'CPU of web-1', lines: [{ before: { last: 0.5 } }] },
       { title: 'Memory of web-1', unit: 'bytes' },
       { metric: 'pool', missing: 'The history could not be read.' },
