@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
-import { useKeepAt } from './useKeepAt.ts';
+import { useKeepAt } from '../lib/time/useKeepAt.ts';
 
 /** Links to the manual that Rollcall serves. `page` is a file in docs/ without `.md`, with an optional `#anchor`. */
 export const DocLink = ({ page, children }: { page: string; children: ReactNode }) => (

@@ -8,9 +8,9 @@ import { withAt } from '../../core/url/at.tsx';
 import { pagePath } from '../../core/url/base-path.ts';
 import { usePaths } from '../../core/url/paths.ts';
 import { type ShortcutAction, type PendingSequence, matchKeystroke } from '../../lib/keys.ts';
+import { KeptAtContext } from '../../lib/time/useKeepAt.ts';
 import { stepRow } from '../../ui/row-focus.ts';
 import { Loading, Toast } from '../../ui/Toast.tsx';
-import { KeptAtContext } from '../../ui/useKeepAt.ts';
 
 type DialogName = 'palette' | 'help' | 'moment' | 'zones';
 /** `which` is null while a loading or error notice is shown instead of a dialog. */

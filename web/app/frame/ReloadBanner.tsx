@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
 import { settingsQuery } from '../../core/api/settings.ts';
 import { ReloadNote } from '../../core/components/frame/ReloadNote.tsx';
-import { useKeepAt } from '../../ui/useKeepAt.ts';
+import { useKeepAt } from '../../lib/time/useKeepAt.ts';
 
 /** Shows operators the reload problem that the stream has announced. */
 export function ReloadBanner() {

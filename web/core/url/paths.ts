@@ -1,7 +1,7 @@
 /** Page and API URLs needed in the initial bundle. The others are in the `*-paths.ts` files. */
 
 import { use, useMemo } from 'react';
-import { KeptAtContext, pathAt } from '../../ui/useKeepAt.ts';
+import { KeptAtContext, pathAt } from '../../lib/time/useKeepAt.ts';
 import { type At, withAt } from './at.tsx';
 import { withBasePath } from './base-path.ts';
 import { type Appearance, useDisplay, withDisplay } from './display.tsx';

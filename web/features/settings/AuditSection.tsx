@@ -11,6 +11,7 @@ import { Timestamp } from '../../core/components/time/Timestamp.tsx';
 import { useParam } from '../../core/url/param.ts';
 import { reviewPaths } from '../../core/url/review-paths.ts';
 import { formatCount } from '../../lib/text/units.ts';
+import { useKeepAt } from '../../lib/time/useKeepAt.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DataTable } from '../../ui/DataTable.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
@@ -19,7 +20,6 @@ import { Failure } from '../../ui/Failure.tsx';
 import { Select } from '../../ui/Field.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
-import { useKeepAt } from '../../ui/useKeepAt.ts';
 import { auditQuery } from './api/audit.ts';
 import { AUDIT_DAYS, AUDIT_FILTER } from './url/audit.ts';
 

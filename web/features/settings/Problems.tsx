@@ -2,7 +2,7 @@ import { Link } from 'react-router';
 import type { SettingsResponse } from '~wire/settings.ts';
 import { ReloadNote } from '../../core/components/frame/ReloadNote.tsx';
 import { settingsPath } from '../../core/url/settings-paths.ts';
-import { useKeepAt } from '../../ui/useKeepAt.ts';
+import { useKeepAt } from '../../lib/time/useKeepAt.ts';
 import { concernsOf } from './concerns.ts';
 import { StatusLine } from './parts.tsx';
 import { SECTION_LABELS } from './sections.ts';

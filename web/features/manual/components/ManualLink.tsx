@@ -1,5 +1,5 @@
 import { Link, type LinkProps } from 'react-router';
-import { useKeepAt } from '../../../ui/useKeepAt.ts';
+import { useKeepAt } from '../../../lib/time/useKeepAt.ts';
 
 /** Keeps the selected time, unless the link leads to another site. */
 export function ManualLink({ to, ...props }: LinkProps & { to: string }) {

@@ -14,10 +14,10 @@ import { usePaths } from '../../../../core/url/paths.ts';
 import { reviewPaths } from '../../../../core/url/review-paths.ts';
 import { formatFull } from '../../../../lib/time/instant.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
+import { useKeepAt } from '../../../../lib/time/useKeepAt.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Panel } from '../../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
-import { useKeepAt } from '../../../../ui/useKeepAt.ts';
 import { collapseLines } from './collapse-lines.ts';
 
 type SummaryPanelProps = {
