@@ -29,7 +29,7 @@ export function DisplaySwitches() {
         <Choice
           label="Time zone"
           options={zones}
-          className="max-w-full *:truncate"
+          className="max-w-full *:first:truncate *:last:truncate"
           labels={{ ...Object.fromEntries(zones.map((zone) => [zone, zoneLabel(zone)])), local: 'Local' }}
           selected={display.zone}
           onSelect={(zone) => display.choose({ zone })}
