@@ -50,11 +50,14 @@ function describeCourse({ account, facts }: ReviewResponse): (string | null)[] {
   const killed = new Set(
     account.ended.flatMap(({ subject, params }) => ('outOfMemory' in params ? (subject.name ?? []) : [])),
   );
+  const isEndedByStart = account.ended.every(({ subject }) => subject.kind === 'instance');
   return [
     describeHosts(account),
-    killed.size === 0 ? null : `${nameList([...killed])} ran out of memory`,
-    // Without an actor, the resolution only repeats the title.
-    facts?.resolutionHasActor === true ? facts.resolution : null,
+    killed.size === 0
+      ? null
+      : `${account.ended.length === 1 ? 'It' : nameList([...killed])} ran out of memory`,
+    // Without an actor, the resolution only repeats the title. The lanes say who started an instance.
+    facts?.resolutionHasActor === true && !isEndedByStart ? facts.resolution : null,
   ];
 }
 

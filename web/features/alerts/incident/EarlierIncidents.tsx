@@ -62,7 +62,7 @@ export function EarlierIncidents({ incident }: { incident: Incident }) {
     <Link
       to={`${paths.incidents}?${withParam('', INCIDENT_FILTER, filter)}`}
       aria-label="All incidents"
-      className="ml-auto text-accent hover:underline print:hidden"
+      className="ml-auto shrink-0 text-accent hover:underline print:hidden"
     >
       All
     </Link>
@@ -71,9 +71,9 @@ export function EarlierIncidents({ incident }: { incident: Incident }) {
     <Panel
       title={`Earlier incidents of ${nameList(subjects.map(labelOf))}`}
       tools={all}
-      className="wrap-anywhere"
+      className="wrap-anywhere *:flex-nowrap"
     >
-      <ol className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-4 px-5 py-2 md:gap-x-9">
+      <ol className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-4 px-5 py-2 md:gap-x-6">
         {items.map((item) => {
           const { id, startedAtMs, row, pastTitle, title, noteCount } = item;
           // Unlike the cause, the past title includes the length.
@@ -85,7 +85,7 @@ export function EarlierIncidents({ incident }: { incident: Incident }) {
             <li key={id} className="col-span-full grid grid-cols-subgrid">
               <Link
                 to={paths.incident(id)}
-                className="group col-span-full grid grid-cols-subgrid py-1.25 leading-6"
+                className="group col-span-full grid grid-cols-subgrid py-1 leading-6"
               >
                 <time
                   dateTime={new Date(startedAtMs).toISOString()}

@@ -104,7 +104,7 @@ function IncidentReview({ incident, staleSinceMs }: IncidentReviewProps) {
         </section>
       )}
       <ImpactPanel incident={incident} review={review.data} nowMs={seenMs} />
-      <div className="grid gap-3 lg:auto-cols-[minmax(0,1fr)] lg:grid-flow-col lg:grid-cols-[minmax(0,2fr)] lg:items-start">
+      <div className="grid gap-3 md:auto-cols-[minmax(0,1fr)] md:grid-flow-col md:grid-cols-[minmax(0,2fr)] md:items-start">
         <IncidentLog incident={incident} review={review} nowMs={nowMs} />
         <EarlierIncidents incident={incident} />
       </div>

@@ -103,7 +103,7 @@ export function LaneLegend({ courses, bounds }: { courses: readonly Course[]; bo
   );
   if (shapes.every((shape) => shape === 'offline')) return null;
   return (
-    <p aria-hidden="true" className="flex flex-wrap gap-x-3 text-sm text-soft max-lg:order-last">
+    <p aria-hidden="true" className="flex flex-wrap gap-x-3 text-sm text-soft max-md:order-last">
       {shapes.map((shape) => (
         <span key={shape} className="flex items-center gap-1.5">
           <svg width={SWATCH_PX} height={TRACK_PX}>

@@ -41,7 +41,7 @@ export function MomentLinks({ incident, moments, bounds }: MomentLinksProps) {
   return (
     <nav
       aria-label="The cluster at the time"
-      className="flex flex-wrap gap-x-4 leading-7 *:flex *:gap-x-4 lg:ml-auto print:hidden"
+      className="flex flex-wrap gap-x-4 leading-7 *:flex *:gap-x-4 md:ml-auto print:hidden"
     >
       <div>
         <span className="text-faint">Dashboard</span>

@@ -46,11 +46,7 @@ export function PlotRow({ plot, view: { bounds, cursorMs }, subjects, isFirst }:
       )}
     >
       <div
-        className={
-          isShared
-            ? 'grid grid-cols-[auto_auto_1fr] items-center gap-x-2 py-1 text-sm max-sm:w-screen max-sm:max-w-full'
-            : undefined
-        }
+        className={isShared ? 'grid grid-cols-[auto_auto_1fr] items-center gap-x-2 py-1 text-sm' : undefined}
       >
         {lines.map((line) => (
           <div key={line.name} className="contents">

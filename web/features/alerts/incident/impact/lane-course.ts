@@ -17,6 +17,7 @@ export const SHAPE_LABELS: Readonly<Record<StatusShapeKind, string>> = {
   unknown: 'Unknown',
 };
 const SHAPES = { down: 'offline', degraded: 'attention', unknown: 'unknown' } as const;
+const UNOBSERVED = { shape: null, label: 'Not observed' };
 const WORST_FIRST: readonly ReviewBar['state'][] = ['down', 'degraded', 'unknown'];
 
 /** Ends the open bars at `endMs`. Of two bars with the same state, the longer comes first. */
@@ -38,7 +39,10 @@ export function courseOf(bars: readonly ReviewBar[], recorded: LaneStates, endMs
   return edges.flatMap((fromMs, index) => {
     const bar = sorted.find((each) => each.fromMs <= fromMs && fromMs < each.toMs);
     const shape = bar && SHAPES[bar.state];
-    const value = shape ? { shape, label: SHAPE_LABELS[shape] } : intervalAt(recorded, fromMs)?.value;
+    const state = intervalAt(recorded, fromMs)?.value;
+    // Only a bar is drawn as unknown, because the review can know that an unobserved instance kept running.
+    const around = state?.shape === 'unknown' ? UNOBSERVED : state;
+    const value = shape ? { shape, label: SHAPE_LABELS[shape] } : around;
     const toMs = edges[index + 1];
     return value === undefined || toMs === undefined ? [] : { fromMs, toMs, value };
   });

@@ -43,7 +43,9 @@ function recordedStates(
       toMs,
     );
   const lane = endLane(lanesOf(members)(name), { lxdMs: toMs, probeMs: toMs }, toMs);
-  return memberStates(lane, problemsByMember(problems)(name), toMs, (_problem, shape) => SHAPE_LABELS[shape]);
+  // The instances that a member waits for have their own lanes.
+  const own = problems.filter(({ code }) => code !== 'workload-down');
+  return memberStates(lane, problemsByMember(own)(name), toMs, (_problem, shape) => SHAPE_LABELS[shape]);
 }
 
 /** Adds the states around the incident to its lanes. Until these have been read, a lane has only its bars. */
