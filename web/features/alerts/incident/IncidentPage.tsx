@@ -103,7 +103,7 @@ function IncidentReview({ incident, staleSinceMs }: IncidentReviewProps) {
           <UntrustedText text={keepUnits(summary ?? '')} full />
         </section>
       )}
-      <ImpactPanel incident={incident} review={review.data} nowMs={seenMs} />
+      <ImpactPanel incident={incident} review={review} nowMs={seenMs} />
       <div className="grid gap-3 md:auto-cols-[minmax(0,1fr)] md:grid-flow-col md:grid-cols-[minmax(0,2fr)] md:items-start">
         <IncidentLog incident={incident} review={review} nowMs={nowMs} />
         <EarlierIncidents incident={incident} />

@@ -2,13 +2,14 @@ import { useMemo } from 'react';
 import { subjectsOf } from '~domain/summary/lead-up.ts';
 import type { Incident } from '~wire/incident.ts';
 import type { LeadUpRange } from '~wire/lead-up.ts';
-import type { ReviewLane, ReviewResponse } from '~wire/review.ts';
+import type { ReviewLane } from '~wire/review.ts';
 import { TrackTextures } from '../../../../core/components/lanes/Track.tsx';
 import { enumParam, useParam } from '../../../../core/url/param.ts';
 import { textWidthRem } from '../../../../lib/text/short-names.ts';
 import { Choice } from '../../../../ui/Choice.tsx';
 import { Panel } from '../../../../ui/Panel.tsx';
 import { rangeOf } from '../incident-range.ts';
+import type { LoadedReview } from '../useReview.ts';
 import { ChangesRow } from './ChangesRow.tsx';
 import { previewOf } from './lane-course.ts';
 import { LaneLegend, LaneRows } from './LaneRows.tsx';
@@ -34,10 +35,14 @@ const NO_LANES: readonly ReviewLane[] = [];
 const columnFor = (texts: readonly string[], minRem: number): string =>
   `${Math.max(minRem, ...texts.map((text) => textWidthRem(text) + 2))}rem`;
 
-type ImpactPanelProps = { incident: Incident; review: ReviewResponse | undefined; nowMs: number };
+type ImpactPanelProps = { incident: Incident; review: LoadedReview; nowMs: number };
 
 /** Shows what was down and what preceded it. The lanes and the charts load independently. */
-export function ImpactPanel({ incident, review, nowMs }: ImpactPanelProps) {
+export function ImpactPanel({
+  incident,
+  review: { data: review, error: reviewError },
+  nowMs,
+}: ImpactPanelProps) {
   const [range, setRange] = useParam(RANGE);
   const {
     bounds: loaded,
@@ -108,6 +113,14 @@ export function ImpactPanel({ incident, review, nowMs }: ImpactPanelProps) {
       >
         {(view) => (
           <>
+            {review === undefined && reviewError === null && (
+              <p
+                style={{ height: `calc(${kinds.has('member') ? 4 : 2} * var(--lane))` }}
+                className="late text-faint"
+              >
+                Loading the lanes…
+              </p>
+            )}
             {review && <LaneRows incident={incident} review={review} courses={courses} view={view} />}
             <ul aria-label="Lead-up" aria-busy={isPending || isPlaceholderData}>
               {review?.earlierChanges && <ChangesRow changes={changes} view={view} />}

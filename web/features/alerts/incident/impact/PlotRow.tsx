@@ -46,7 +46,11 @@ export function PlotRow({ plot, view: { bounds, cursorMs }, subjects, isFirst }:
       )}
     >
       <div
-        className={isShared ? 'grid grid-cols-[auto_auto_1fr] items-center gap-x-2 py-1 text-sm' : undefined}
+        className={
+          isShared
+            ? 'grid grid-cols-[auto_auto_1fr] items-center gap-x-2 py-1 text-sm max-sm:min-w-60'
+            : undefined
+        }
       >
         {lines.map((line) => (
           <div key={line.name} className="contents">
@@ -85,7 +89,7 @@ export const MissingPlot = ({ title, reason }: { title: string; reason: string }
 );
 
 function Figures({ line: { before }, unit, suffix }: { line: PlotLine; unit: Plot['unit']; suffix: string }) {
-  if (before === null) return 'No value before';
+  if (before === null) return 'Too few values';
   const [first, last] = [formatFigure(before.first, unit), formatFigure(before.last, unit)];
   const isHigh = unit === 'share' && before.last >= HIGH_SHARE;
   return (
