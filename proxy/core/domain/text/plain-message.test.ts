@@ -13,3 +13,10 @@ it.each([
 ])('%s', (message, plain) => {
   expect(plainMessage(message)).toBe(plain);
 });
+
+it.each([
+  ['2026-11-23 10:57:27 +0100', 'Last heartbeat 2026-11-23T09:57:27.000Z'],
+  ['2026-13-45 10:57:27 +0100', 'Last heartbeat 10:57:27 +0100'],
+])("converts %s to the reader's zone if it is a time", (time, plain) => {
+  expect(plainMessage(`No heartbeat for 20s (${time})`, (atMs) => new Date(atMs).toISOString())).toBe(plain);
+});

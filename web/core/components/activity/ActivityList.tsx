@@ -5,7 +5,14 @@ import { plainMessage } from '~domain/text/plain-message.ts';
 import type { ChangeKind, RecordedChange } from '~wire/change.ts';
 import { instanceOfChange } from '../../../lib/activity/instance-of-change.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { formatBetween, formatClock, formatDay, formatFull, zoneName } from '../../../lib/time/instant.ts';
+import {
+  formatBetween,
+  formatClock,
+  formatDay,
+  formatFull,
+  zoneName,
+  formatInstant,
+} from '../../../lib/time/instant.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { hideCutRow } from '../../../ui/whole-rows.ts';
 import { useZone } from '../../url/display.tsx';
@@ -106,7 +113,7 @@ export function ChangeDescription({
       )}
       {note !== null && note !== '' && !hidesNote && (
         <p className={`text-faint ${brief ? 'line-clamp-1' : 'line-clamp-2'}`}>
-          <UntrustedText text={plainMessage(note)} />
+          <UntrustedText text={plainMessage(note, (ms) => formatInstant(ms, zone, atMs))} />
         </p>
       )}
     </>

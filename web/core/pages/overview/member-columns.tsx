@@ -7,12 +7,14 @@ import { describeTrendPeriod } from '~domain/trend-ranges.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { versionOf, versionsDiffer } from '../../../lib/status/member-version.ts';
 import { textWidthRem } from '../../../lib/text/short-names.ts';
+import { formatInstant } from '../../../lib/time/instant.ts';
 import { minWidthRem } from '../../../ui/name-columns.ts';
 import { Suspense } from '../../../ui/Suspense.tsx';
 import type { TableColumn } from '../../../ui/TableRow.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
 import { ElapsedTime } from '../../components/time/Timestamp.tsx';
+import { useZone } from '../../url/display.tsx';
 import type { Column } from '../../url/overview.ts';
 import { usePaths } from '../../url/paths.ts';
 import { messageOf, unusualMessageOf } from './member-message.ts';
@@ -124,7 +126,7 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
     label: 'Message',
     track: 'minmax(12rem,1.6fr)',
     narrow: 'max-md:order-8 max-md:w-full max-md:text-sm',
-    cell: (row) => wrappedCell(messageOf(row)),
+    cell: (row, nowMs) => <MessageCell row={row} nowMs={nowMs} />,
   },
 };
 
@@ -205,6 +207,11 @@ function RowLink({ name }: { name: string }) {
       <UntrustedText text={name} />
     </Link>
   );
+}
+
+function MessageCell({ row, nowMs }: { row: MemberRow; nowMs: number }): ReactNode {
+  const zone = useZone();
+  return wrappedCell(messageOf(row, (atMs) => formatInstant(atMs, zone, nowMs)));
 }
 
 function textCell(items: readonly string[]): ReactNode {

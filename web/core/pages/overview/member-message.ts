@@ -23,7 +23,8 @@ const STANDARD_MESSAGES: readonly (readonly [message: RegExp, isRedundant: (row:
 ];
 
 /** Empty while the member list is too old to show. */
-export const messageOf = ({ member, lxd }: Row): string => (lxd.stale ? '' : plainMessage(member.message));
+export const messageOf = ({ member, lxd }: Row, format?: (atMs: number) => string): string =>
+  lxd.stale ? '' : plainMessage(member.message, format);
 
 /** Empty unless the message adds something to the row. */
 export function unusualMessageOf(row: Row): string {

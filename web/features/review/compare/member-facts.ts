@@ -64,7 +64,9 @@ export function memberFacts(
     ...factValue,
   });
   return [
-    ...LXD_FIELDS.map((field) => fact([field], field.replaceAll('_', ' '), lxdFieldValue(member, field))),
+    ...LXD_FIELDS.map((field) =>
+      fact([field], field.replaceAll('_', ' '), lxdFieldValue(member, field, zone)),
+    ),
     fact(['probe', 'state'], 'reachable', {
       text: REACHABLE_LABELS[probeStatusOf(probe, frame, frame.observedAtMs).state],
       measured: true,
@@ -111,9 +113,9 @@ export function memberFacts(
 }
 
 /** Arrays such as roles and groups are sorted, because their order is irrelevant. */
-function lxdFieldValue(member: Member, field: string): FactValue {
+function lxdFieldValue(member: Member, field: string, zone: Zone): FactValue {
   const value = new Map<string, unknown>(Object.entries(member)).get(field);
-  if (field === 'message') return { text: messageOf(member) };
+  if (field === 'message') return { text: messageOf(member, zone) };
   if (typeof value === 'boolean') return { text: yesNo(value) };
   if (!Array.isArray(value)) return { text: typeof value === 'string' ? value : null };
   const data = value.map(String).toSorted();
@@ -121,9 +123,11 @@ function lxdFieldValue(member: Member, field: string): FactValue {
 }
 
 /** The message is omitted for `Online` and `Evacuated`, where it only repeats the status. */
-function messageOf({ status, message }: Member): string | null {
+function messageOf({ status, message }: Member, zone: Zone): string | null {
   const shape = shapeOf(status);
-  return shape === 'online' || shape === 'evacuated' ? null : plainMessage(message);
+  return shape === 'online' || shape === 'evacuated'
+    ? null
+    : plainMessage(message, (atMs) => formatFull(atMs, zone));
 }
 
 /**

@@ -5,12 +5,14 @@ import { reportedStatusOf } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
 import { describeVersions } from '../../../../lib/status/member-version.ts';
+import { formatInstant } from '../../../../lib/time/instant.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { detailQuery } from '../../../api/member-queries.ts';
 import { Fact, FactList, TextFact } from '../../../components/FactList.tsx';
 import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
+import { useZone } from '../../../url/display.tsx';
 import { useMember } from '../member-context.tsx';
 import { Commands } from './Commands.tsx';
 import { ConfigTable } from './ConfigTable.tsx';
@@ -54,13 +56,17 @@ export function MemberFacts() {
 
 /** The fields of the member list, as the server sent them. */
 function ReportedFacts() {
+  const zone = useZone();
   const { member, view, nowMs } = useMember();
   const { database, status, message, roles, description } = member;
   const { stale } = reportedStatusOf(member, view.snapshot, nowMs);
   return (
     <>
       <TextFact label="Status" text={stale ? `Unknown, last known: ${status}` : status} />
-      <TextFact label="Message" text={stale ? null : plainMessage(message)} />
+      <TextFact
+        label="Message"
+        text={stale ? null : plainMessage(message, (atMs) => formatInstant(atMs, zone, nowMs))}
+      />
       <TextFact label="Database" text={`${database ? 'Yes' : 'No'}, ${databaseRole(roles)}`} />
       <TextFact label="Roles" text={roles.join(', ')} />
       {description !== '' && <TextFact label="Description" text={description} />}
