@@ -104,14 +104,13 @@ test(
     await test.step('a report links to the state at its start and end', async () => {
       await expect(board.verdict).toContainText('The host may be down');
       const observed = async () => (await rollcall.cluster('prod')).snapshot.observedAtMs;
-      // The links have whole seconds, which are rounded into the range.
-      const lostMs = Math.ceil((await observed()) / 1000) * 1000;
+      const lostMs = await observed();
       await expect.poll(observed).toBeGreaterThan(lostMs);
       const range = `from=${rfc(wellMs)}&to=${rfc(lostMs)}`;
       const report = await (await fetch(`${rollcall.url}/api/clusters/prod/export?${range}`)).text();
       expect(report).toMatch(/\n\n\*\*node-3 is (?:offline|unreachable)/);
       const links = [...report.matchAll(/\]\(<([^>]+\?at=([^>]+))>\)/g)];
-      expect(links.map(([, , at = '']) => Date.parse(at))).toEqual([Math.ceil(wellMs / 1000) * 1000, lostMs]);
+      expect(links.map(([, , at = '']) => Date.parse(at))).toEqual([wellMs, lostMs]);
       expect(report).toMatch(/\| degraded \| node-3 has been offline/);
       for (const [[, url = ''] = [], status, title] of [
         [links[0], 'Online', HEALTHY],

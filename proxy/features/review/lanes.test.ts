@@ -113,3 +113,14 @@ it('draws data gaps and an unobserved end as unknown', () => {
     'node-2, down 0-10, unknown 10-20, down 20-40, unknown 40-50',
   ]);
 });
+
+it.each([
+  [20_000, '50 s, quorum lost'],
+  [30_000, 'quorum lost, 2 times'],
+])('counts an outage that is recorded again at %d ms only after a recovery', (againAtMs, label) => {
+  const problems = [
+    problemInterval('quorum-lost', CLUSTER, 0, 20_000, { level: 'critical' }),
+    problemInterval('quorum-lost', CLUSTER, againAtMs, 50_000, { level: 'critical' }),
+  ];
+  expect(lanes({ problems, nowMs: 60_000 })).toMatchObject([{ label }]);
+});

@@ -166,8 +166,24 @@ function lengthOf(problem: ProblemRecord, { gaps, nowMs }: LaneSources): string 
   return `${isExact && hasGap ? 'up to ' : ''}${formatLength(problem, nowMs)}`;
 }
 
+/** An outage that is recorded again at the moment of its end was never over. */
+function joinAdjacent(records: readonly ProblemRecord[]): ProblemRecord[] {
+  const outages: ProblemRecord[] = [];
+  for (const record of records) {
+    const last = outages.at(-1);
+    const isContinued =
+      last?.key === record.key && last.end?.atMs === record.since.atMs && stateOf(last) === stateOf(record);
+    if (isContinued) {
+      const { end: _end, ...unended } = last;
+      outages.splice(-1, 1, { ...unended, ...(record.end && { end: record.end }) });
+    } else outages.push(record);
+  }
+  return outages;
+}
+
 /** Returns undefined without problems. */
-function courseOfProblems(problems: readonly ProblemRecord[], sources: LaneSources): Course | undefined {
+function courseOfProblems(records: readonly ProblemRecord[], sources: LaneSources): Course | undefined {
+  const problems = joinAdjacent(records);
   const { nowMs } = sources;
   const [worst] = problems.toSorted(worstFirst(nowMs));
   if (worst === undefined) return undefined;
@@ -180,7 +196,7 @@ function courseOfProblems(problems: readonly ProblemRecord[], sources: LaneSourc
       count > 1
         ? `${KINDS[worst.code].label}, ${count} times`
         : joined(lengthOf(worst, sources), wordOf(worst)),
-    bars: problems.flatMap((each) => barsOf(each)),
+    bars: records.flatMap((each) => barsOf(each)),
     ...(longest && { outage: lengthOf(longest, sources) }),
   };
 }

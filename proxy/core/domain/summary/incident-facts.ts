@@ -20,7 +20,7 @@ function describeAcknowledgment({ acknowledgment, history, startedAtMs }: Incide
 }
 
 /** The parameters that say why an instance was down. Of the page's parts, only the paragraph states them. */
-const REASONS = ['error', 'noAutostart'];
+const REASONS = ['error', 'startError', 'noAutostart'];
 
 /** Whether the review's paragraph says something that the title, the lanes and the log do not. */
 export function needsParagraph({ account, summary, instanceAccess }: ReviewResponse): boolean {

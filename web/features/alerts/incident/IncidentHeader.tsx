@@ -3,8 +3,8 @@ import { describeIncidentLength, describePeriod, subtitleOf } from '~domain/summ
 import type { Incident } from '~wire/incident.ts';
 import type { ReviewResponse } from '~wire/review.ts';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
-import { useDisplay } from '../../../core/url/display.tsx';
-import { pagePaths } from '../../../core/url/paths.ts';
+import { useZone } from '../../../core/url/display.tsx';
+import { usePaths } from '../../../core/url/paths.ts';
 import { reviewApiPaths } from '../../../core/url/review-paths.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { keepUnits } from '../../../lib/text/keep-units.ts';
@@ -29,8 +29,7 @@ type IncidentHeaderProps = {
 
 export function IncidentHeader({ incident, review, summary, nowMs, isStale }: IncidentHeaderProps) {
   const { id, cluster, severity, currentSeverity, startedAtMs, endedAtMs } = incident;
-  const display = useDisplay();
-  const { zone } = display;
+  const [zone, paths] = [useZone(), usePaths()];
   const name = useClusterName()(cluster);
   const isOpen = endedAtMs === null;
   const title = incident.pastTitle ?? incident.title;
@@ -63,10 +62,7 @@ export function IncidentHeader({ incident, review, summary, nowMs, isStale }: In
               {currentSeverity !== severity && `, was ${worst}`}
             </span>
             {' · '}
-            <Link
-              to={pagePaths(display).cluster(cluster)}
-              className="underline decoration-edge hover:text-accent"
-            >
+            <Link to={paths.cluster(cluster)} className="underline decoration-edge hover:text-accent">
               <UntrustedText text={name} />
             </Link>
             {` · ${formatDate(startedAtMs, zone)}, ${period}`}

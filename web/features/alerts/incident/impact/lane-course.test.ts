@@ -59,3 +59,11 @@ it('shows instances of every member in the collapsed list', () => {
       .join(' '),
   ).toBe('a a0 a1 a2 a3 b b0 b1 b2');
 });
+
+it.each([
+  [180, 180],
+  [210, 150],
+])('links a lane to the worst moment %d only if its bar includes it', (duringAtMs, atMs) => {
+  const moments = { beforeAtMs: 99, duringAtMs, afterAtMs: 230 };
+  expect(momentOf(lane('h1'), { problems: [], endedAtMs: 220 }, { log: [], moments })).toBe(atMs);
+});

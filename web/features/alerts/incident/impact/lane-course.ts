@@ -70,7 +70,10 @@ export function momentOf(
   const detectedMs =
     detectionOf(subject) ?? detectionOf({ kind: 'member', name: member, member }) ?? bar.fromMs;
   // A bar is backdated to the first evidence, so the pages do not show its beginning.
-  return Math.ceil(Math.max(detectedMs, (bar.fromMs + bar.toMs) / 2));
+  const middleMs = Math.max(detectedMs, (bar.fromMs + bar.toMs) / 2);
+  // Until the incident's worst moment, Rollcall may have been unable to tell which side had failed.
+  const worstMs = moments?.duringAtMs ?? middleMs;
+  return Math.ceil(worstMs < bar.toMs ? Math.max(middleMs, worstMs) : middleMs);
 }
 
 /** More lanes would push the log off a laptop's screen. */
