@@ -2,6 +2,7 @@
 
 import { countOf } from '../../core/domain/instances/instance-lists.ts';
 import { LEVEL_RANK, UNREACHABLE_KEY } from '../../core/domain/problems/record.ts';
+import { SECOND_MS } from '../../core/domain/time.ts';
 import type { HistoryReader } from '../../core/history/history.ts';
 import type { ShownProblem } from '../../core/history/read/shown-problems.ts';
 import { unwrap } from '../../core/history/read/store-reads.ts';
@@ -14,6 +15,9 @@ import { type Visibility, visibilityOf } from './visibility.ts';
 type Past = Pick<HistoryReader, 'view' | 'shownProblems' | 'occurrences'>;
 
 export type IncidentScope = Range & { moments: IncidentMoments; visibility: Visibility };
+
+/** The changes of a recovery, such as a restart or a finished restore, can be recorded after its problem has ended. */
+const RECORDING_LAG_MS = 3 * SECOND_MS;
 
 /** Call within `catchStoreErrors`. */
 export async function readIncidentScope(
@@ -35,15 +39,18 @@ export async function readIncidentScope(
   const { beforeAtMs, firstMs } = await readBefore(past, firstSignOf(incident, visibility, lastMs));
   // An incident can outlive its history.
   const isRecorded = firstMs !== null && firstMs <= lastMs;
+  const settledAtMs = Math.min(nowMs, (endedAtMs ?? nowMs) + RECORDING_LAG_MS);
+  // A range that ends here must include the recovery. Before store format 5, no version says when that was shown.
+  const afterAtMs = shown.length > 0 ? lastMs + 1 : settledAtMs;
   const moments = {
     beforeAtMs,
     duringAtMs: worstOf(shown, keys, visibility, { fromMs, toMs: lastMs }),
-    // A range that ends here must include the changes of the recovery.
-    afterAtMs: isRecorded && recoveredAtMs !== null ? recoveredAtMs + 1 : null,
+    afterAtMs: isRecorded && recoveredAtMs !== null ? afterAtMs : null,
   };
   const actionEnds = await readActionEnds(past, { fromMs: lastMs, toMs: resolvedAtMs + 1 });
   // The end of a range is exclusive.
-  return { fromMs, toMs: Math.min(nowMs, Math.max(lastMs, ...actionEnds) + 1), moments, visibility };
+  const toMs = Math.min(nowMs, Math.max(lastMs, ...actionEnds) + 1);
+  return { fromMs, toMs: Math.max(toMs, settledAtMs), moments, visibility };
 }
 
 function recoveryOf({ endedAtMs, problems }: Incident, visibility: Visibility): number | null {

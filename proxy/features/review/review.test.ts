@@ -154,6 +154,20 @@ describe('the links of an incident', () => {
     expect(times).toEqual([at(160) + 1, at(0) - 1, at(3), at(160) + 1]);
   });
 
+  it('cover the changes that follow a recovery that was recorded at once', async () => {
+    const shown = [
+      { problem: open, fromMs: at(3), toMs: at(150) },
+      { problem: outage, fromMs: at(150), toMs: Infinity },
+    ];
+    await start({ incident, reader: { shownProblems: async () => ok(shown) } });
+    expect(await review()).toMatchObject({ toMs: at(153), moments: { afterAtMs: at(150) + 1 } });
+  });
+
+  it('lead past the recovery in a history without recorded problems', async () => {
+    await start({ incident });
+    expect(await review()).toMatchObject({ toMs: at(153), moments: { afterAtMs: at(153) } });
+  });
+
   it('are the same in the review of a range', async () => {
     await start({ incident, reader });
     expect((await review('')).transitions.at(-1)).toMatchObject({ atMs: at(150), visibleAtMs: at(160) });
