@@ -37,6 +37,22 @@ it('links a start and an end to the times at which they were recorded', () => {
   ]);
 });
 
+it('does not compare each occurrence of a problem with all others', () => {
+  const shown = Array.from({ length: 1000 }, (_, index) => {
+    const problem = problemInterval('offline', 'node-2', index * 20_000, index * 20_000 + 9000);
+    return { problem, fromMs: problem.since.atMs + 9500, toMs: Infinity };
+  });
+  let reads = 0;
+  const counted = new Proxy(OUTAGE, {
+    get(...access) {
+      reads += 1;
+      return Reflect.get(...access);
+    },
+  });
+  expect(visibilityOf(shown).ofEnd(counted)).toBe(9500);
+  expect(reads).toBeLessThan(20);
+});
+
 it('does not present a removal as a recovery', () => {
   const end = { afterMs: 1000, atMs: 9000, outcome: 'removed' } as const;
   expect(transitionsOf([{ ...OUTAGE, end }], UNRECORDED)[1]).toMatchObject({ level: null, witnessed: false });

@@ -56,8 +56,10 @@ function listsReturn(workload: ProblemRecord, { state, instances, count }: Insta
 export function visibilityOf(shown: readonly ShownProblem[]): Visibility {
   const runs = [...Map.groupBy(shown, ({ problem }) => occurrenceId(problem)).values()].flatMap(runOf);
   const byKey = Map.groupBy(runs, ({ versions }) => versions[0]?.problem.key);
+  const indexes = new Map([...byKey].map(([key, own]) => [key, indexByTime(own, (run) => run)]));
+  // Both ends are inclusive, because a problem can have no length.
   const runsDuring = (key: string, during: Timed): Run[] =>
-    (byKey.get(key) ?? []).filter(({ fromMs, toMs }) => fromMs <= endOf(during) && toMs >= during.since.atMs);
+    indexes.get(key)?.(during.since.atMs - 1, endOf(during) + 1) ?? [];
   const versionsDuring = (key: string, during: Timed): ShownProblem[] =>
     runsDuring(key, during).flatMap(({ versions }) => versions);
   const openIn = indexByTime(
