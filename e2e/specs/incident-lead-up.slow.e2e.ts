@@ -44,6 +44,22 @@ test('shows the lead-up to the failure of two hosts', async ({ board, page, roll
     await page.goBack();
   });
 
+  await test.step('Back keeps the scroll position, and the timeline keeps the time', async () => {
+    const size = page.viewportSize() ?? { width: 1440, height: 900 };
+    await page.setViewportSize({ width: size.width, height: 400 });
+    const line = page.getByRole('link', { name: /^Dashboard at/ }).last();
+    await line.click();
+    await expect(page).toHaveURL(/\/clusters\/.*at=/);
+    await expect(line).toBeHidden();
+    await page.goBack();
+    await expect(line).toBeInViewport();
+    await page.setViewportSize(size);
+    await expect(page.getByRole('main').getByRole('link', { name: 'Timeline' })).toHaveAttribute(
+      'href',
+      /&at=/,
+    );
+  });
+
   await test.step('the keys and the pointer move one cursor', async () => {
     await expect(charts).toHaveCount(3);
     await expect(lanes.first()).toBeVisible();

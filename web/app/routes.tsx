@@ -188,9 +188,15 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
                 page('incidents', async () => [
                   (await import('../features/alerts/incidents/IncidentsPage.tsx')).IncidentsPage,
                 ]),
-                page('incidents/:id', async () => [
-                  (await import('../features/alerts/incident/IncidentPage.tsx')).IncidentPage,
-                ]),
+                {
+                  ...page('incidents/:id', async () => [
+                    (await import('../features/alerts/incident/IncidentPage.tsx')).IncidentPage,
+                  ]),
+                  async loader({ params }) {
+                    const { prefetchIncident } = await import('../core/api/incidents.ts');
+                    return prefetchIncident(queryClient, params['id'] ?? '');
+                  },
+                },
                 page('help', async () => [(await import('../features/manual/HelpPage.tsx')).HelpPage]),
                 page('docs/:page?', async () => [(await import('../features/manual/DocsPage.tsx')).DocsPage]),
                 page('help/wall', async () => [

@@ -1,4 +1,4 @@
-import { infiniteQueryOptions, mutationOptions, queryOptions } from '@tanstack/react-query';
+import { type QueryClient, infiniteQueryOptions, mutationOptions, queryOptions } from '@tanstack/react-query';
 import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import type { AlertsResponse } from '~wire/alerts.ts';
 import type { IncidentResponse, IncidentsResponse, IncidentSummary, Severity } from '~wire/incident.ts';
@@ -82,6 +82,16 @@ export const incidentQuery = (id: string) =>
     queryFn: ({ signal }) => get<IncidentResponse>(pathOf(id), signal),
     ...POLLED,
   });
+
+/** After this delay, the page renders without the incident. */
+const MAX_WAIT_MS = 400;
+
+/** Runs while the page's code loads. The response is kept for no longer than a polled one is shown. */
+export const prefetchIncident = (client: QueryClient, id: string): Promise<void> =>
+  Promise.race([
+    client.prefetchQuery({ ...incidentQuery(id), gcTime: POLLED.refetchInterval }),
+    new Promise<void>((resolve) => setTimeout(resolve, MAX_WAIT_MS)),
+  ]);
 
 /**
  * While the store is down, the resolved incidents are taken from the `previous` result. Without one, this fails,

@@ -11,6 +11,7 @@ import { pagePaths } from '../../../core/url/paths.ts';
 import { reviewPaths } from '../../../core/url/review-paths.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { formatClockOn } from '../../../lib/time/instant.ts';
+import { pathAt } from '../../../lib/time/useKeepAt.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
@@ -47,7 +48,7 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
         .filter(({ kind }) => (!changes && !isLoading) || kind === 'acknowledged' || kind === 'flapping')
         .map(historyEntry),
       ...notesWithin(notes.data ?? [], bounds).map((note) =>
-        noteEntry(note, reviewPaths.timelineOf(cluster, bounds)),
+        noteEntry(note, pathAt(reviewPaths.timelineOf(cluster, bounds), note.fromMs)),
       ),
     ],
     isLoading ? [] : deliveries,

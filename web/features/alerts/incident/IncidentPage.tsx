@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { preinit } from 'react-dom';
 import { Link, useParams } from 'react-router';
 import { needsParagraph } from '~domain/summary/incident-facts.ts';
 import type { IncidentResponse } from '~wire/incident.ts';
@@ -18,7 +19,10 @@ import { IncidentHeader } from './IncidentHeader.tsx';
 import { IncidentLog } from './IncidentLog.tsx';
 import { IncidentSteps } from './IncidentSteps.tsx';
 import { useReview } from './useReview.ts';
-import './print.css';
+import styles from './incident.css?url';
+
+// These styles load with this page, so that they do not delay the overview.
+preinit(styles, { as: 'style' });
 
 /** The review of one incident. It updates while the incident is open. */
 export function IncidentPage() {

@@ -17,6 +17,9 @@ it.each([
   expect(refetchIntervalOf(INCIDENT, { data, error: null }, nowMs)).toBe(interval);
 });
 
-it('promptly retries a review that failed to load', () => {
-  expect(refetchIntervalOf(INCIDENT, { data: undefined, error: new Error('timeout') }, LATER_MS)).toBe(2000);
+it.each([
+  [RESOLVED_MS, 2000],
+  [LATER_MS, 15_000],
+])('retries a failed review at %d ms after %d ms', (nowMs, interval) => {
+  expect(refetchIntervalOf(INCIDENT, { data: undefined, error: new Error('timeout') }, nowMs)).toBe(interval);
 });

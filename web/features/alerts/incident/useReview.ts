@@ -5,6 +5,7 @@ import type { Incident } from '~wire/incident.ts';
 import type { ReviewResponse } from '~wire/review.ts';
 import { reviewQuery } from '../../../core/api/review.ts';
 import { useZone } from '../../../core/url/display.tsx';
+import { cachingOf } from './caching.ts';
 
 /** `data` is undefined until the first response. It is kept if a later request fails. */
 export type LoadedReview = { data: ReviewResponse | undefined; error: Error | null };
@@ -20,11 +21,11 @@ export function refetchIntervalOf(
   { data, error }: { data: Pick<ReviewResponse, 'moments'> | undefined; error: Error | null },
   nowMs: number,
 ): number | false {
-  if (error !== null) return RETRY_MS;
   if (endedAtMs === null) return REFETCH_MS;
   // The end is backdated, by minutes if the problem was flapping.
   const resolvedAtMs = history.findLast(({ kind }) => kind === 'resolved')?.atMs ?? endedAtMs;
   const isRecent = nowMs - resolvedAtMs <= SETTLE_MS;
+  if (error !== null) return isRecent ? RETRY_MS : REFETCH_MS;
   const { duringAtMs = null, afterAtMs = null } = data?.moments ?? {};
   if (isRecent) return afterAtMs === null ? RETRY_MS : REFETCH_MS;
   // Without either moment, the history has expired.
@@ -37,6 +38,7 @@ export function useReview(incident: Incident, nowMs: number): LoadedReview {
   const revision = [id, endedAtMs, acknowledgment?.atMs, problems.map((each) => [each.text, each.endedAtMs])];
   const { data, error } = useQuery({
     ...reviewQuery(cluster, { incident: id }, zone, revision),
+    ...cachingOf(incident),
     refetchInterval: ({ state }) => refetchIntervalOf(incident, state, nowMs),
   });
   const [latest, setLatest] = useState(data);

@@ -20,7 +20,6 @@ import { changesAt, figureAt, stateAt } from './readings.ts';
 import { SharedAxis } from './SharedAxis.tsx';
 import { useCourses } from './useCourses.ts';
 import { useLeadUp } from './useLeadUp.ts';
-import './impact.css';
 
 const RANGES = ['fit', 'hour', 'day'] as const;
 const RANGE = enumParam<LeadUpRange>('range', RANGES, { fit: 'fit', hour: '1h', day: '24h' });

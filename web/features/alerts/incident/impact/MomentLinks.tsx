@@ -5,6 +5,7 @@ import { useDisplay } from '../../../../core/url/display.tsx';
 import { pagePaths } from '../../../../core/url/paths.ts';
 import { reviewPaths } from '../../../../core/url/review-paths.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
+import { pathAt } from '../../../../lib/time/useKeepAt.ts';
 import { rangeOf } from '../incident-range.ts';
 
 /** `moments` is undefined until the review has loaded. */
@@ -53,9 +54,17 @@ export function MomentLinks({ incident, moments, bounds }: MomentLinksProps) {
         <span className="my-1.5 border-l border-control max-sm:hidden" />
         {link(
           `Compare before and ${isOpen ? 'now' : 'after'}`,
-          canCompare ? reviewPaths.compare(cluster, beforeAtMs, afterAtMs) : null,
+          canCompare
+            ? pathAt(reviewPaths.compare(cluster, beforeAtMs, afterAtMs), afterAtMs ?? 'live')
+            : null,
         )}
-        {link('Timeline', reviewPaths.timelineOf(cluster, shown, selection))}
+        {link(
+          'Timeline',
+          pathAt(
+            reviewPaths.timelineOf(cluster, shown, selection),
+            isOpen ? 'live' : (duringAtMs ?? span.fromMs),
+          ),
+        )}
       </div>
     </nav>
   );

@@ -7,6 +7,7 @@ import type { LeadUpRange, LeadUpResponse } from '~wire/lead-up.ts';
 import { get } from '../../../../core/api/client.ts';
 import { apiPaths } from '../../../../core/url/paths.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
+import { cachingOf } from '../caching.ts';
 
 const REFETCH_MS = 15 * SECOND_MS;
 
@@ -28,7 +29,7 @@ export function useLeadUp(incident: Incident, range: LeadUpRange, nowMs: number)
     placeholderData: keepPreviousData,
     refetchInterval: ({ state }) => (state.error === null ? false : REFETCH_MS),
     staleTime: Infinity,
-    gcTime: 0,
+    ...cachingOf(incident),
   });
   return { bounds, query };
 }
