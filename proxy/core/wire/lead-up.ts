@@ -13,7 +13,7 @@ export const LeadUpLine = z.object({
   fromMs: z.number(),
   stepMs: z.number(),
   values: z.array(z.nullable(z.number())),
-  /** The first and the last value of the range that were measured before the incident. Null if none was. */
+  /** The first and the last value measured before the incident, or null. A long step can precede the range. */
   before: z.nullable(z.object({ first: z.number(), last: z.number() })),
 });
 export type LeadUpLine = z.infer<typeof LeadUpLine>;

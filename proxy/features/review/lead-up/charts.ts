@@ -4,7 +4,7 @@ import type { Cluster } from '../../../core/cluster/cluster.ts';
 import { instanceLabel } from '../../../core/domain/instances/instance.ts';
 import { type Metric, poolMetric } from '../../../core/domain/resources/metrics.ts';
 import { poolSpacesOf } from '../../../core/domain/resources/pools.ts';
-import { leadUpBounds, subjectsOf } from '../../../core/domain/summary/lead-up.ts';
+import { leadUpBounds, subjectKey, subjectsOf } from '../../../core/domain/summary/lead-up.ts';
 import { catchStoreErrors } from '../../../core/history/read/store-reads.ts';
 import type { HistoryStore } from '../../../core/history/store.ts';
 import type { Range } from '../../../core/http/request/range.ts';
@@ -12,7 +12,8 @@ import type { Incident, ProblemSubject } from '../../../core/wire/incident.ts';
 import type { LeadUpChart, LeadUpLine, LeadUpRange, LeadUpResponse } from '../../../core/wire/lead-up.ts';
 import type { ClusterSnapshot, PartState } from '../../../core/wire/snapshot.ts';
 import { readCapacity } from './capacity.ts';
-import { type Track, readInstanceTrack, readMemberTrack, stepFor } from './tracks.ts';
+import { readFigures } from './figures.ts';
+import { type Track, readInstanceTrack, readMemberTrack } from './tracks.ts';
 
 /** The charts have this many line styles. */
 const MAX_LINES = 4;
@@ -49,6 +50,7 @@ type LeadUpContext = {
   bounds: Range;
   /** The earliest time at which the incident can have begun. */
   onsetMs: number;
+  problems: Incident['problems'];
   nowMs: number;
 };
 
@@ -70,7 +72,7 @@ export async function readLeadUp(
       : [subject],
   );
   const onsetMs = incident.startedAfterMs ?? incident.startedAtMs;
-  const context = { cluster, store, snapshot, bounds, onsetMs, nowMs };
+  const context = { cluster, store, snapshot, bounds, onsetMs, problems: incident.problems, nowMs };
   const charts = CHARTS.flatMap((kind) => {
     const own = subjects.filter((subject) => subject.kind === kind.of);
     return own.length === 0 ? [] : [readChart(kind, own, context)];
@@ -138,17 +140,12 @@ function reporterOf({ name }: ProblemSubject, { members }: ClusterSnapshot): str
 async function readLine(
   subject: ProblemSubject,
   read: (range: Range) => Promise<Track>,
-  { bounds, onsetMs }: LeadUpContext,
+  { bounds, onsetMs, problems }: LeadUpContext,
 ): Promise<LeadUpLine> {
   const whole = await read(bounds);
   const lead = { fromMs: bounds.fromMs, toMs: onsetMs };
-  // One step of a long incident can be longer than all the time before it.
-  const { measured, fromMs, stepMs } = stepFor(lead) < stepFor(bounds) ? await read(lead) : whole;
-  const earlier = measured
-    .slice(0, Math.floor((onsetMs - fromMs) / stepMs))
-    .filter((value) => value !== null);
-  const [first, last] = [earlier[0], earlier.at(-1)];
-  const before = first === undefined || last === undefined ? null : { first, last };
+  const own = problems.filter((each) => subjectKey(each.subject) === subjectKey(subject));
+  const before = await readFigures(read, whole, lead, own);
   return { subject, fromMs: whole.fromMs, stepMs: whole.stepMs, values: whole.values, before };
 }
 

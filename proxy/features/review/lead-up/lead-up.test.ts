@@ -4,6 +4,7 @@ import { createSamples } from '../../../core/cluster/state/samples.ts';
 import { NOW_MS, instance, lifecycle, member, snapshotOf } from '../../../core/domain/testing/snapshots.ts';
 import type { HistoryReader } from '../../../core/history/history.ts';
 import { incidentRecords } from '../../../core/history/read/incidents.ts';
+import { coveringSteps } from '../../../core/history/read/steps.ts';
 import type { Batch, NewOccurrence } from '../../../core/history/store.ts';
 import {
   DAY,
@@ -134,6 +135,32 @@ describe('the charts of a lead-up', () => {
       await start({ samples: [load(-600, 1), probed(-600, 1), ...probes, load(-580, 2)] })
     ).charts();
     expect(chart?.lines[0]?.values.slice(0, 3)).toEqual([1, value, 2]);
+  });
+
+  it.each([
+    ['was down for the rest of its step', 0, 65, 4],
+    ['returned within its step', 0, 8, 3],
+    ['was offline but responded', 1, 65, 3],
+  ])('end with one figure in every range if the member %s', async (_name, answered, end, last) => {
+    const { cluster, history } = await start({
+      samples: [...RISING.samples, load(-20, 1), probed(0, answered)],
+    });
+    const problems = INCIDENT.problems.map((each) => ({ ...each, endedAtMs: at(end) }));
+    for (const range of ['fit', 'hour', 'day'] as const) {
+      const { charts } = await readLeadUp(cluster, history.store, { ...INCIDENT, problems }, range, NOW_MS);
+      expect(charts[1]?.lines[0]?.before).toEqual({ first: 1, last });
+    }
+  });
+
+  it.each([15 * MINUTE, 60 * MINUTE])('fall back to the last whole step of %d ms', async (stepMs) => {
+    const stepAtMs = (Math.floor(at(0) / stepMs) - 1) * stepMs;
+    const { charts } = await start(
+      { samples: [-1, 0].map((index) => load((stepAtMs + index * stepMs - at(0)) / SECOND, 3 + index)) },
+      { sampleSteps: async (wanted) => ok(coveringSteps(wanted, stepMs)) },
+    );
+    const startedAtMs = stepAtMs + 12 * MINUTE;
+    const [, chart] = await charts({ ...INCIDENT, startedAtMs, endedAtMs: startedAtMs + MINUTE });
+    expect(chart?.lines[0]?.before).toEqual({ first: 2, last: 2 });
   });
 
   it('include the samples that are not stored yet', async () => {

@@ -15,7 +15,12 @@ import type { Capacity } from './capacity.ts';
 type Column = (number | null)[];
 
 /** `measured` has a value only in the steps with a reading. `values` also has one between two polls. */
-export type Track = Steps & { measured: Column; values: Column };
+export type Track = Steps & {
+  measured: Column;
+  values: Column;
+  /** The share of a member's probes that succeeded. */
+  answered?: Column;
+};
 
 const STEPS_MS = [10 * SECOND_MS, MINUTE_MS, 5 * MINUTE_MS, 15 * MINUTE_MS, HOUR_MS, 6 * HOUR_MS];
 const MAX_STEPS = 750;
@@ -88,7 +93,7 @@ export async function readMemberTrack(
   const answered = held(columnOf('answered', null), probeSteps, () => true);
   const freshSteps = Math.ceil((MAX_MISSED_POLLS * everyMs) / stepMs) - 1;
   const values = held(measured, freshSteps, (index) => answered[index] === 1);
-  return { ...steps, measured, values };
+  return { ...steps, measured, values, answered };
 }
 
 function liveColumn(series: Series, metric: Metric): Column {
