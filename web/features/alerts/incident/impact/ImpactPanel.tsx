@@ -53,7 +53,7 @@ export function ImpactPanel({
   const lanes = review?.lanes ?? NO_LANES;
   const span = rangeOf(incident, toMs);
   const courses = useCourses(incident.cluster, lanes, loaded, span.toMs);
-  const plots = useMemo(() => plotsOf(data?.charts ?? [], lanes, bounds), [data, lanes, bounds]);
+  const plots = useMemo(() => plotsOf(data?.charts ?? [], courses, bounds), [data, courses, bounds]);
   const changes = [
     ...(review?.earlierChanges ?? []),
     ...(review?.actions ?? []).map(({ startedAtMs, text }) => ({ atMs: startedAtMs, text })),

@@ -22,6 +22,15 @@ it('lays the worst bar over the recorded states, and leaves unread time blank', 
   ).toEqual(['50-100 Online', '100-120 Down', '120-200 Down', '300-400 Unknown']);
 });
 
+it("draws the time between the last reading and a failure as the instance's page does", () => {
+  const recorded = [
+    { fromMs: 0, toMs: 60, value: { shape: 'online', label: 'Running' } },
+    { fromMs: 60, toMs: 100, value: { shape: 'unknown', label: 'Unknown' } },
+    { fromMs: 100, toMs: 200, value: { shape: 'offline', label: 'Down' } },
+  ] as const;
+  expect(courseOf([DOWN], recorded, 200)).toEqual(recorded);
+});
+
 it('links a lane to a time after the detection, or to the present while the incident is open', () => {
   const problem: Problem = {
     key: 'a',

@@ -40,10 +40,11 @@ export function courseOf(bars: readonly ReviewBar[], recorded: LaneStates, endMs
     const bar = sorted.find((each) => each.fromMs <= fromMs && fromMs < each.toMs);
     const shape = bar && SHAPES[bar.state];
     const state = intervalAt(recorded, fromMs)?.value;
-    // Only a bar is drawn as unknown, because the review can know that an unobserved instance kept running.
-    const around = state?.shape === 'unknown' ? UNOBSERVED : state;
-    const value = shape ? { shape, label: SHAPE_LABELS[shape] } : around;
     const toMs = edges[index + 1];
+    // The review can know that an unobserved instance kept running, but not of one that was down next.
+    const isDownNext = toMs !== undefined && intervalAt(recorded, toMs)?.value.shape === 'offline';
+    const around = state?.shape === 'unknown' && !isDownNext ? UNOBSERVED : state;
+    const value = shape ? { shape, label: SHAPE_LABELS[shape] } : around;
     return value === undefined || toMs === undefined ? [] : { fromMs, toMs, value };
   });
 }

@@ -1,15 +1,21 @@
 import { expect, it } from 'vitest';
 import type { ReviewBar } from '~wire/review.ts';
+import type { LaneStates } from '../../../../core/components/lanes/lane-states.ts';
 import { pathsOf, plotsOf } from './plots.ts';
 
 const BOUNDS = { fromMs: 0, toMs: 1000 };
 const subject = { kind: 'member', name: 'h1', member: 'h1' } as const;
 
-function draw(stepMs: number, values: (number | null)[], bars: ReviewBar[] = []): string {
+function draw(
+  stepMs: number,
+  values: (number | null)[],
+  bars: ReviewBar[] = [],
+  states: LaneStates = [],
+): string {
   const line = { subject, fromMs: 0, stepMs, values, before: null };
   return plotsOf(
     [{ metric: 'load', unit: 'share', title: '', lines: [line] }],
-    [{ subject, label: '', bars }],
+    [{ subject, label: '', bars, states }],
     BOUNDS,
   )
     .flatMap(({ lines, top }) => lines.map((each) => pathsOf(each, top, BOUNDS).line))
@@ -28,6 +34,15 @@ it('leaves out an outage that is shorter than a value', () => {
   expect(draw(6000, [0.5], [{ state: 'down', fromMs: 800, toMs: 900 }])).toBe(
     'M0 500L800 500M900 500L1000 500',
   );
+});
+
+it('leaves out all phases of an earlier outage', () => {
+  const value = { shape: 'offline', label: 'Down' } as const;
+  const states = [
+    { fromMs: 200, toMs: 400, value },
+    { fromMs: 400, toMs: 600, value },
+  ];
+  expect(draw(500, [0.5, 1], [], states)).toBe('M0 500L200 500M600 0L1000 0');
 });
 
 it('keeps a value that was measured during an outage', () => {

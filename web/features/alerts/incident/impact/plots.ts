@@ -4,8 +4,8 @@ import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { subjectKey } from '~domain/summary/lead-up.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
 import type { LeadUpChart, LeadUpLine } from '~wire/lead-up.ts';
-import type { ReviewLane } from '~wire/review.ts';
 import { type Bounds, type ValueInterval, toPx } from '../../../../lib/time/intervals.ts';
+import type { Course } from './useCourses.ts';
 
 type Sample = ValueInterval<number>;
 
@@ -48,9 +48,26 @@ function without(sample: Sample, outage: Bounds): Sample[] {
   return parts.length === 0 ? [sample] : parts;
 }
 
+/** Includes those of other incidents. Adjacent states are joined, or a value's remainder would lie within the next. */
+function outagesOf({ bars, states }: Course): Bounds[] {
+  const parts = [
+    ...bars.filter(({ state }) => state !== 'degraded'),
+    ...states.filter(({ value }) => value.shape === 'offline'),
+  ]
+    .map(({ fromMs, toMs }) => ({ fromMs, toMs: toMs ?? Infinity }))
+    .toSorted((a, b) => a.fromMs - b.fromMs);
+  const outages: typeof parts = [];
+  for (const part of parts) {
+    const last = outages.at(-1);
+    if (last === undefined || last.toMs < part.fromMs) outages.push(part);
+    else last.toMs = Math.max(last.toMs, part.toMs);
+  }
+  return outages;
+}
+
 function samplesOf(
   { subject, fromMs, stepMs, values }: LeadUpLine,
-  lanes: readonly ReviewLane[],
+  lanes: readonly Course[],
   bounds: Bounds,
 ): Sample[] {
   // A pool that is full counts as down, and is still measured.
@@ -61,8 +78,8 @@ function samplesOf(
   let samples = values.flatMap((value, index): Sample[] =>
     value === null ? [] : [{ fromMs: fromMs + index * stepMs, toMs: fromMs + (index + 1) * stepMs, value }],
   );
-  for (const bar of lane?.bars.filter(({ state }) => state !== 'degraded') ?? [])
-    samples = samples.flatMap((each) => without(each, { ...bar, toMs: bar.toMs ?? Infinity }));
+  for (const outage of lane ? outagesOf(lane) : [])
+    samples = samples.flatMap((each) => without(each, outage));
   return samples
     .map((each) => ({
       ...each,
@@ -72,11 +89,7 @@ function samplesOf(
     .filter((each) => each.fromMs < each.toMs);
 }
 
-export function plotsOf(
-  charts: readonly LeadUpChart[],
-  lanes: readonly ReviewLane[],
-  bounds: Bounds,
-): Plot[] {
+export function plotsOf(charts: readonly LeadUpChart[], lanes: readonly Course[], bounds: Bounds): Plot[] {
   const subjects = charts.flatMap(({ lines }) => lines.map(({ subject }) => subject));
   const styleOf = (subject: ProblemSubject): number =>
     [...new Set(subjects.filter(({ kind }) => kind === subject.kind).map(subjectKey))].indexOf(
