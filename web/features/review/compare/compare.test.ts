@@ -122,7 +122,7 @@ describe('member comparison', () => {
     const b = snapshotOf({ members: [online('node-1', ['database-leader', 'database']), offline('b')] });
     expect(told(a, b).slice(2)).toEqual([
       'b, status: Online → Offline',
-      'b, message: - → Last heartbeat 03:07:46 UTC',
+      'b, message: - → Last heartbeat 23 Nov 2026, 04:07:46 CET',
       'b, reachable: yes → no',
     ]);
   });
@@ -217,12 +217,12 @@ describe('metric comparison', () => {
 });
 
 describe('cluster comparison', () => {
-  it('reports version, leader, poll status and certificate expiry changes', () => {
+  it('reports version, leader, access and certificate expiry changes', () => {
     const a = snapshotOf();
     const b = snapshotOf({
       cluster: { ...a.cluster, serverVersion: '6.2', answeringMember: 'node-2' },
       leadership: { member: 'node-2', since: { atMs: NOW_MS - DAY, witnessed: true }, previous: 'node-1' },
-      parts: { groups: failed('forbidden', 0) },
+      parts: { groups: { ...failed('forbidden', 0), status: 'refused' } },
       // The operations poll is still pending, which is not a difference.
       rings: {
         instances: { ...pollState(), status: 'refused' },
@@ -233,8 +233,8 @@ describe('cluster comparison', () => {
     expect(told(a, b).filter((line) => !line.startsWith('cluster status'))).toEqual([
       'server version: 6.1 → 6.2',
       'leader: node-1 → node-2',
-      'cluster group list: ok → failed',
-      'instance list: ok → refused',
+      'Rollcall could read the cluster group list: yes → no, permission denied',
+      'Rollcall could read the instance list: yes → no, permission denied',
       'cluster certificate expires: - → 28 Dec 2027, 04:12:07 CET',
     ]);
   });
@@ -264,9 +264,17 @@ describe('cluster comparison', () => {
     );
   });
 
+  it("omits failures of Rollcall's own polls", () => {
+    const poll = { ...pollState(), status: 'failed' as const };
+    const b = snapshotOf({ rings: { state: poll, resources: poll, pools: poll } });
+    expect([...told(snapshotOf(), b), ...told(b, snapshotOf())]).toEqual([]);
+  });
+
   it('reports a stale member list', () => {
     const b = snapshotOf({ parts: { members: ok(TOO_OLD_MS) } });
-    expect(told(snapshotOf(), b)).toContain('member list: ok → ok, outdated');
+    expect(told(snapshotOf(), b)).toContain(
+      'Rollcall could read the member list: yes → no, the list is outdated',
+    );
   });
 
   it('reports the verdict if the problem changed, not just its duration', () => {
@@ -332,7 +340,7 @@ describe('cluster comparison', () => {
       parts: { groups: failed('timeout', null) },
       rings: { warnings: { ...pollState(), status: 'refused' } },
     });
-    expect(told(read, unread)).toEqual(['cluster group list: ok → failed', 'warning list: ok → refused']);
+    expect(told(read, unread)).toEqual(['Rollcall could read the warning list: yes → no, permission denied']);
   });
 
   it('assigns a warning to the affected member, not the reporting one', () => {

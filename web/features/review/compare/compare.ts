@@ -7,7 +7,7 @@ import { isFresh } from '~domain/freshness.ts';
 import { share } from '~domain/resources/usage.ts';
 import { assess, assessAtTime } from '~domain/verdict/assess.ts';
 import type { ClusterResponse } from '~wire/api.ts';
-import type { ClusterGroup, ClusterSnapshot, Member, PoolTotal } from '~wire/snapshot.ts';
+import type { ClusterGroup, ClusterSnapshot, Member, PartState, PoolTotal } from '~wire/snapshot.ts';
 import type { Warning } from '~wire/warning.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { type Zone, formatFull } from '../../../lib/time/instant.ts';
@@ -22,7 +22,7 @@ export function compare(before: SnapshotAtTime, after: SnapshotAtTime, zone: Zon
   const [a, b] = [before.snapshot, after.snapshot];
   const members = [...b.members, ...a.members];
   const ofWarning = (warning: Warning): Fact => warningFact(warning, members);
-  /** A list that was not read is not empty. Its poll status has a row of its own. */
+  /** A list that was not read is not empty. */
   const ifRead = (
     isRead: (snapshot: ClusterSnapshot) => boolean,
     factsOf: (snapshot: ClusterSnapshot) => Fact[],
@@ -73,9 +73,8 @@ function verdictFacts({ snapshot, moment = null }: SnapshotAtTime): Fact[] {
 }
 
 const PARTS = [
-  ['server', '/1.0'],
-  ['cluster', 'cluster'],
-  ['members', 'member list'],
+  ['server', 'server details'],
+  ['cluster', 'cluster details'],
   ['groups', 'cluster group list'],
 ] as const;
 const SLOW_POLLS = [
@@ -88,8 +87,17 @@ const SLOW_POLLS = [
   ['events', 'events'],
 ] as const;
 
+/** A pending or failed request says nothing about what Rollcall may read, and is no change to the cluster. */
+const ACCESS_LABELS: Readonly<Record<PartState['status'], string | null>> = {
+  ok: 'yes',
+  refused: 'no, permission denied',
+  unsupported: 'no, not supported by the server',
+  pending: null,
+  failed: null,
+};
+
 function clusterFacts(snapshot: ClusterSnapshot, zone: Zone): Fact[] {
-  const { cluster, leadership, rings: slowPolls, trust, certificates } = snapshot;
+  const { cluster, leadership, parts, rings: slowPolls, trust, certificates } = snapshot;
   const { clientNotAfterMs, serverNotAfterMs } = certificates;
   const fact = (path: string, label: string, text: string | null): Fact => ({
     path: path.split('.'),
@@ -100,6 +108,8 @@ function clusterFacts(snapshot: ClusterSnapshot, zone: Zone): Fact[] {
     ...fact(path, label, text),
     measured: true,
   });
+  const access = (path: string, subject: string, text: string | null): Fact =>
+    measured(path, `Rollcall could read the ${subject}`, text);
   const formatExpiry = (atMs: number | null): string | null =>
     atMs === null ? null : formatFull(atMs, zone);
   const presented = changedCertificate(snapshot)?.fingerprint ?? trust.pin;
@@ -109,12 +119,11 @@ function clusterFacts(snapshot: ClusterSnapshot, zone: Zone): Fact[] {
     fact('cluster.serverVersion', 'server version', cluster.serverVersion),
     fact('cluster.clustered', 'clustered', yesNo(cluster.clustered)),
     fact('leadership', 'leader', leadership?.member ?? null),
-    ...PARTS.map(([part, label]) => fact(`parts.${part}`, label, partStatusLabel(snapshot, part))),
-    // A pending poll, for example just after the proxy starts, is not a difference.
-    ...SLOW_POLLS.map(([poll, label]) => {
-      const { status } = slowPolls[poll];
-      return measured(`rings.${poll}`, label, status === 'pending' ? null : status);
-    }),
+    access('parts.members', 'member list', memberListLabel(snapshot)),
+    ...PARTS.map(([part, label]) => access(`parts.${part}`, label, ACCESS_LABELS[parts[part].status])),
+    ...SLOW_POLLS.map(([poll, label]) =>
+      access(`rings.${poll}`, label, ACCESS_LABELS[slowPolls[poll].status]),
+    ),
     measured('trust.pin', 'pinned certificate', trust.pin),
     measured('trust.presented', 'presented certificate', presented),
     measured(
@@ -127,16 +136,12 @@ function clusterFacts(snapshot: ClusterSnapshot, zone: Zone): Fact[] {
   ];
 }
 
-/**
- * Returns the poll status for one section of a snapshot. A member list that was already stale is labeled as
- * such, even if it was fetched successfully.
- */
-function partStatusLabel(snapshot: ClusterSnapshot, part: keyof ClusterSnapshot['parts']): string {
-  const { status, observedAtMs } = snapshot.parts[part];
-  const isOld = part === 'members' && observedAtMs !== null;
-  return isOld && !isFresh({ observedAtMs }, snapshot, snapshot.observedAtMs)
-    ? `${status}, outdated`
-    : status;
+/** A missing or stale member list is reported whatever its cause, because every member's rows depend on it. */
+function memberListLabel(snapshot: ClusterSnapshot): string | null {
+  const { status, observedAtMs } = snapshot.parts.members;
+  if (status === 'refused' || status === 'unsupported') return ACCESS_LABELS[status];
+  if (observedAtMs === null) return 'no';
+  return isFresh({ observedAtMs }, snapshot, snapshot.observedAtMs) ? 'yes' : 'no, the list is outdated';
 }
 
 const groupFacts = ({ name, members, description }: ClusterGroup): Fact[] => [
