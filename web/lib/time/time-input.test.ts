@@ -71,6 +71,22 @@ describe('parseTimeInput', () => {
     expect(read.kind === 'at' && iso(read.atMs)).toBe(expected);
   });
 
+  it.each([
+    ['02:27 CET', '2027-01-02T01:40Z', '2027-01-02T01:27Z'],
+    ['23:00', '2027-01-01T23:30Z', '2027-01-02T22:00Z'],
+    ['23:35 UTC', '2027-01-01T23:30Z', '2027-01-01T23:35Z'],
+    ['23:00', '2027-01-05T01:00Z', '2027-01-04T22:00Z'],
+    ['02:27', '2027-02-01T00:00Z', '2027-01-05T01:27Z'],
+    ['2 Jan 02:32 CET', '2027-01-05T05:00Z', '2027-01-02T01:32Z'],
+    ['02:32 CET on 2 Jan', '2026-12-31T12:00Z', '2027-01-02T01:32Z'],
+    ['31 Dec, 23:00', '2027-01-02T01:40Z', '2026-12-31T22:00Z'],
+    ['2 Jan', '2026-01-10T00:00Z', '2026-01-01T23:00Z'],
+    ['6 Jan 02:32', '2027-01-05T05:00Z', '2026-01-06T01:32Z'],
+  ])('completes %s from the viewed time %s, and stays in the past', (typed, viewed, expected) => {
+    const read = parseTimeInput(typed, 'Europe/Berlin', Date.UTC(2027, 0, 5, 5), Date.parse(viewed));
+    expect(read).toEqual({ kind: 'at', atMs: Date.parse(expected) });
+  });
+
   it('detects ambiguous and nonexistent DST times', () => {
     expect(parseTimeInput('2026-10-25 02:30', 'Europe/Berlin', NOW_MS)).toEqual({
       kind: 'twice',
@@ -109,6 +125,7 @@ describe('parseTimeInput', () => {
     '03:12 GMT+25',
     '2026-02-30 03:12',
     '31 Foo 2026',
+    '30 Feb 03:12',
     '3',
     '2026-11-20 x',
     '1:2:3:4',

@@ -15,6 +15,7 @@ export type ParsedTime =
   | { kind: 'never' | 'future' | 'senseless' };
 
 const DATE = /^(?:(\d{4})-(\d\d)-(\d\d)|(\d{1,2}) ([a-z]{3})[a-z]* (\d{4}))$/i;
+const DATE_WITHOUT_YEAR = /^\d{1,2} [a-z]+$/i;
 const TIME = /^(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,](\d{1,3}))?)?$/;
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 
@@ -76,37 +77,52 @@ const normalize = (input: string): string =>
     .replace(/^(.+) on (.+)$/i, '$2 $1');
 
 /**
- * Accepts `2026-11-20 03:12:07`, `20 Nov 2026, 03:12`, `03:12 on 20 Nov 2026`, a date without a time and `03:12`
- * (its most recent occurrence). A zone after the time, as in `03:12 CET` or RFC 3339, overrides `zone`.
+ * Accepts `2026-11-20 03:12:07`, `20 Nov 2026, 03:12`, `03:12 on 20 Nov`, a date without a time and `03:12`. A missing
+ * day or year is taken from `viewedMs`. A zone after the time, as in `03:12 CET` or RFC 3339, overrides `zone`.
  */
-export function parseTimeInput(input: string, zone: Zone, nowMs: number): ParsedTime {
+export function parseTimeInput(
+  input: string,
+  zone: Zone,
+  nowMs: number,
+  viewedMs: number = nowMs,
+): ParsedTime {
   const text = normalize(input);
   const exactMs = parseRfc3339(text.replace(/^(\d{4}-\d\d-\d\d) /, '$1T').replace(/ ?(?:utc|z)$/i, 'Z'));
   if (exactMs !== null) return classify([exactMs], nowMs);
   const [, clock = '', zoneName] = ZONED_TIME.exec(text) ?? [];
-  if (zoneName === undefined) return parseLocalTime(text, zone, nowMs);
+  const pastMs = Math.min(viewedMs, nowMs);
+  const viewedClockMs = pastMs + zoneOffsetMs(pastMs, zone);
+  if (zoneName === undefined) return parseLocalTime(text, zone, nowMs, viewedClockMs);
   const offsetMs = offsetOf(zoneName);
   if (offsetMs === null) return { kind: 'senseless' };
   // A fixed offset has no clock changes, so it behaves like UTC with a shifted clock.
-  const shifted = parseLocalTime(clock, 'utc', nowMs + offsetMs);
+  const shifted = parseLocalTime(clock, 'utc', nowMs + offsetMs, pastMs + offsetMs);
   return shifted.kind === 'at' ? { kind: 'at', atMs: shifted.atMs - offsetMs } : shifted;
 }
 
-function parseLocalTime(text: string, zone: Zone, nowMs: number): ParsedTime {
-  const [, first = '', , second] = /^(.*?)(?:(T|,? )(\d{1,2}:.*))?$/i.exec(text) ?? [];
-  if (second === undefined && first.includes(':')) return lastTime(timeOfDay(first), zone, nowMs);
-  const [dayMs, timeMs] = [dayOf(first), timeOfDay(second ?? '00:00')];
-  if (dayMs === null || timeMs === null) return { kind: 'senseless' };
-  return classify(instantsOf(dayMs + timeMs, zone), nowMs);
+/** `viewedClockMs` is the viewed time plus the offset of `zone`. */
+function parseLocalTime(text: string, zone: Zone, nowMs: number, viewedClockMs: number): ParsedTime {
+  const [, date = '', time = '00:00'] = /^(.*?)(?:(?:^|T|,? )(\d{1,2}:.*))?$/i.exec(text) ?? [];
+  const timeMs = timeOfDay(time);
+  if (text === '' || timeMs === null) return { kind: 'senseless' };
+  const readings = possibleDays(date, viewedClockMs).map((dayMs) =>
+    classify(instantsOf(dayMs + timeMs, zone), nowMs),
+  );
+  return readings.find(({ kind }) => kind !== 'future') ?? readings[0] ?? { kind: 'senseless' };
 }
 
-/** Returns the most recent occurrence of a time of day: today if it has passed, otherwise yesterday. */
-function lastTime(timeMs: number | null, zone: Zone, nowMs: number): ParsedTime {
-  if (timeMs === null) return { kind: 'senseless' };
-  const clockMs = nowMs + zoneOffsetMs(nowMs, zone);
-  const today = classify(instantsOf(clockMs - (clockMs % DAY_MS) + timeMs, zone), nowMs);
-  if (today.kind !== 'future') return today;
-  return classify(instantsOf(clockMs - (clockMs % DAY_MS) - DAY_MS + timeMs, zone), nowMs);
+/** Returns the days that a date can mean, the likeliest first. The others apply if that is in the future. */
+function possibleDays(date: string, viewedClockMs: number): number[] {
+  const viewedDayMs = viewedClockMs - (viewedClockMs % DAY_MS);
+  if (date === '') return [viewedDayMs, viewedDayMs - DAY_MS];
+  const year = new Date(viewedDayMs).getUTCFullYear();
+  // Around New Year, the nearest occurrence is in another year.
+  const dates = DATE_WITHOUT_YEAR.test(date)
+    ? [year - 1, year, year + 1].map((each) => `${date} ${each}`)
+    : [date];
+  return dates
+    .flatMap((each) => dayOf(each) ?? [])
+    .toSorted((a, b) => Math.abs(a - viewedDayMs) - Math.abs(b - viewedDayMs));
 }
 
 function classify(candidates: readonly number[], nowMs: number): ParsedTime {

@@ -27,7 +27,7 @@ export function TimeField({ atMs, inDialog = false, onGo }: TimeFieldProps) {
   const shownMs = atMs ?? presentMs;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const parsed = parseTimeInput(field.current?.value ?? '', zone, presentMs);
+    const parsed = parseTimeInput(field.current?.value ?? '', zone, presentMs, shownMs);
     setTyped(parsed);
     if (parsed.kind === 'at') onGo(parsed.atMs);
     else field.current?.select();
