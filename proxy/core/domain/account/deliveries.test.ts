@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Delivery } from '../../wire/incident.ts';
-import { type Reportable, entryReportedBy } from './deliveries.ts';
+import { type Reportable, deliveriesByEntry, entryReportedBy } from './deliveries.ts';
 
 const LOG: (Reportable & { name: string })[] = [
   { name: 'a down', atMs: 0, level: 'degraded', problems: ['a'] },
@@ -30,4 +30,19 @@ it.each<[string, Partial<Delivery>, string | undefined]>([
   ['nothing if an older version sent it', {}, undefined],
 ])('attaches a delivery to %s', (_, fields, name) => {
   expect(entryReportedBy({ ...SENT, ...fields }, LOG)?.name).toBe(name);
+});
+
+it.each<[string, string, Partial<Delivery>, (string | undefined)[]]>([
+  ['detaches a first alert and a follow-up that would stand above it', 'b', { problems: ['a'] }, [undefined]],
+  ['detaches a follow-up above a first alert that has no entry', 'c', { problems: ['a'] }, [undefined]],
+  ['attaches messages that are in the order of the log', 'a', { problems: ['b'] }, ['a down', 'b down']],
+  ['attaches a follow-up to the entry of the first alert', 'a', { problems: ['a'] }, ['a down']],
+  ['orders each channel separately', 'b', { problems: ['a'], channel: 'mail' }, ['b down', 'a down']],
+])('%s', (_, firstProblem, followUp, names) => {
+  const sent: Delivery[] = [
+    { ...SENT, kind: 'began', problems: [firstProblem] },
+    { ...SENT, kind: 'updated', atMs: 35, ...followUp },
+    { ...SENT, kind: 'ended', atMs: 65, problems: ['a', 'b'] },
+  ];
+  expect([...deliveriesByEntry(sent, LOG).keys()].map((each) => each?.name)).toEqual([...names, 'b back']);
 });

@@ -26,3 +26,31 @@ export function entryReportedBy<T extends Reportable>(
       (kind !== 'began' || (each.level !== null && each.level !== 'ok')),
   );
 }
+
+/**
+ * Groups deliveries by the entry that they reported, and the rest under undefined.
+ *
+ * Later evidence can rewrite the start of the log, as when members turn out to be down instead of cut off. A follow-up
+ * would then stand above the first alert and make it look late, so neither is attached to an entry.
+ */
+export function deliveriesByEntry<T extends Reportable>(
+  deliveries: readonly Delivery[],
+  entries: readonly T[],
+): Map<T | undefined, Delivery[]> {
+  const reported = new Map(deliveries.map((each) => [each, entryReportedBy(each, entries)]));
+  const overtakes = (followUp: Delivery, alert: Delivery): boolean => {
+    if (alert.kind !== 'began' || followUp.channel !== alert.channel || followUp.atMs <= alert.atMs)
+      return false;
+    const [ofFollowUp, ofAlert] = [reported.get(followUp), reported.get(alert)];
+    if (ofFollowUp === undefined) return false;
+    // An alert without an entry is listed at the time that it was sent.
+    return ofAlert === undefined
+      ? ofFollowUp.atMs < alert.atMs
+      : entries.indexOf(ofFollowUp) < entries.indexOf(ofAlert);
+  };
+  return Map.groupBy(deliveries, (each) =>
+    deliveries.some((other) => overtakes(each, other) || overtakes(other, each))
+      ? undefined
+      : reported.get(each),
+  );
+}

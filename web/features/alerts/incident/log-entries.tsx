@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
-import { type Reportable, entryReportedBy } from '~domain/account/deliveries.ts';
+import { type Reportable, deliveriesByEntry } from '~domain/account/deliveries.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { Note } from '~wire/history.ts';
 import type { Delivery, IncidentEntry } from '~wire/incident.ts';
@@ -60,7 +60,7 @@ export const noteEntry = ({ fromMs, text, author }: Note, path: string): LogEntr
 /** Sorts the entries and attaches the deliveries. A message that reported none of them gets an entry of its own. */
 export function withDeliveries(unsorted: readonly LogEntry[], deliveries: readonly Delivery[]): LogEntry[] {
   const entries = unsorted.toSorted((a, b) => a.atMs - b.atMs);
-  const byEntry = Map.groupBy(deliveries, (each) => entryReportedBy(each, entries));
+  const byEntry = deliveriesByEntry(deliveries, entries);
   const messages = Map.groupBy(byEntry.get(undefined) ?? [], ({ atMs, title }) => `${atMs} ${title}`);
   return [
     ...entries.map((entry) => ({ ...entry, deliveries: byEntry.get(entry) ?? [] })),
