@@ -1,11 +1,10 @@
 import { queryOptions, useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
-import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { nameList } from '~domain/problems/phrases.ts';
 import { formatSpan } from '~domain/summary/incident-span.ts';
 import { subjectKey, subjectsOf } from '~domain/summary/lead-up.ts';
 import { SECOND_MS } from '~domain/time.ts';
-import type { Incident, ProblemSubject } from '~wire/incident.ts';
+import type { Incident } from '~wire/incident.ts';
 import type { EarlierIncidents as EarlierResponse } from '~wire/lead-up.ts';
 import { get } from '../../../core/api/client.ts';
 import { INCIDENTS_KEY } from '../../../core/api/queries.ts';
@@ -18,6 +17,7 @@ import { formatClock, formatDay, formatFull } from '../../../lib/time/instant.ts
 import { Panel } from '../../../ui/Panel.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { INCIDENT_FILTER, NO_FILTER } from '../url/incident-filter.ts';
+import { fullListOf, labelOf } from './earlier-subjects.ts';
 
 const RETRY_MS = 15 * SECOND_MS;
 
@@ -31,20 +31,6 @@ const earlierQuery = (incident: Incident) =>
     refetchInterval: ({ state }) => state.status === 'error' && RETRY_MS,
   });
 
-function labelOf(subject: ProblemSubject): string {
-  const { kind, name, member } = subject;
-  if (name === null) return 'the cluster';
-  const qualified = qualifiedName({ ...subject, name });
-  if (kind === 'member' || kind === 'instance') return qualified;
-  return `${kind} ${qualified}${member === null ? '' : ` on ${member}`}`;
-}
-
-/** The list of incidents can search for only one member or instance. */
-function searchFor([subject, ...others]: readonly ProblemSubject[]): string | null {
-  const isSearchable = subject?.kind === 'member' || subject?.kind === 'instance';
-  return isSearchable && others.length === 0 ? labelOf(subject) : null;
-}
-
 /** Renders nothing without earlier incidents. A failure is shown, because it would otherwise read as none. */
 export function EarlierIncidents({ incident }: { incident: Incident }) {
   const [paths, zone] = [usePaths(), useZone()];
@@ -57,14 +43,14 @@ export function EarlierIncidents({ incident }: { incident: Incident }) {
     );
   if (data === undefined || data.items.length === 0) return null;
   const { subjects, items } = data;
-  const filter = { ...NO_FILTER, cluster: incident.cluster, q: searchFor(subjects) };
+  const { search, label } = fullListOf(subjects);
+  const filter = { ...NO_FILTER, cluster: incident.cluster, q: search };
   const all = (
     <Link
       to={`${paths.incidents}?${withParam('', INCIDENT_FILTER, filter)}`}
-      aria-label="All incidents"
       className="ml-auto shrink-0 text-accent hover:underline print:hidden"
     >
-      All
+      {label}
     </Link>
   );
   return (
