@@ -54,6 +54,7 @@ it('links a lane to a time after the detection, or to the present while the inci
   expect(at(lane('h1'), 110)).toBe(150);
   expect(at(lane('h1', 'web'), 190)).toBe(190);
   expect(at({ ...lane('h1', 'web'), bars: [] }, 110)).toBe(230);
+  expect(at({ ...lane('h1', 'web'), outage: '1 min' }, 110)).toBe(230);
   expect(at(lane('h1'), 110, null)).toBe('live');
 });
 

@@ -51,7 +51,7 @@ export function courseOf(bars: readonly ReviewBar[], recorded: LaneStates, endMs
 
 /** Returns a time at which the subject's page shows what its lane says. */
 export function momentOf(
-  { subject, bars }: ReviewLane,
+  { subject, bars, outage }: ReviewLane,
   { problems, endedAtMs }: Pick<Incident, 'problems' | 'endedAtMs'>,
   { log = [], moments }: Pick<ReviewResponse, 'log' | 'moments'>,
 ): At {
@@ -67,6 +67,10 @@ export function momentOf(
       .filter(({ level, atMs }) => level !== null && level !== 'ok' && atMs < bar.toMs)
       .findLast((entry) => entry.problems.some((key) => keys.has(key)))?.visibleAtMs;
   };
+  // That an instance went down with its host is known only once it has started again. Its page then lists the outage.
+  const isKnownAfterward =
+    subject.kind === 'instance' && typeof outage === 'string' && detectionOf(subject) === undefined;
+  if (isKnownAfterward) return Math.ceil(moments?.afterAtMs ?? endedAtMs);
   const { member } = subject;
   const detectedMs =
     detectionOf(subject) ?? detectionOf({ kind: 'member', name: member, member }) ?? bar.fromMs;
