@@ -136,17 +136,21 @@ describe('keyboard navigation', () => {
   });
 
   it('zooms, pans, opens a member and exits', () => {
-    expect(press('+')).toMatchObject({ kind: 'period' });
-    expect(press('-')).toEqual({ kind: 'period', period: { kind: 'last', range: 'all' } });
+    const periodAfter = (key: string, shift = false) => {
+      const action = press(key, undefined, shift);
+      return action?.kind === 'period' ? action.step(bounds) : undefined;
+    };
+    expect(periodAfter('+')).toHaveProperty('kind');
+    expect(periodAfter('-')).toEqual({ kind: 'last', range: 'all' });
     expect(press('m')).toMatchObject({ kind: 'open', lane: { name: 'node-2' } });
     expect(press('m', { row: 0, atMs: NOW_MS })).toBeNull();
     expect(press('Enter')).toEqual({ kind: 'moment', atMs: NOW_MS - 1 });
     expect(press('s')).toEqual({ kind: 'mark', atMs: NOW_MS - 1 });
     expect(press('z')).toEqual({ kind: 'zoom' });
     const earlier = { fromMs: ago(7.5 * MINUTE), toMs: ago(2.5 * MINUTE) };
-    expect(press('[')).toEqual({ kind: 'period', period: { kind: 'between', ...earlier } });
-    expect(press('ArrowLeft', undefined, true)).toEqual(press('['));
-    expect(press(']')).toBeNull();
+    expect(periodAfter('[')).toEqual({ kind: 'between', ...earlier });
+    expect(periodAfter('ArrowLeft', true)).toEqual(periodAfter('['));
+    expect(periodAfter(']')).toBeNull();
     expect(press('Escape')).toEqual({ kind: 'leave' });
     expect(press('x')).toBeNull();
   });
