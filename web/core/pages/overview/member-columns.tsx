@@ -1,10 +1,10 @@
 import { type ReactNode, lazy } from 'react';
 import { Link, useParams } from 'react-router';
-import { databaseRole } from '~domain/database/roles.ts';
 import { type StatusShapeKind, formatLatency, isWaiting } from '~domain/members/member-status.ts';
 import { abridge } from '~domain/text/abridge.ts';
 import { describeTrendPeriod } from '~domain/trend-ranges.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import { describeRole } from '../../../lib/status/member-readings.ts';
 import { versionOf, versionsDiffer } from '../../../lib/status/member-version.ts';
 import { textWidthRem } from '../../../lib/text/short-names.ts';
 import { formatInstant } from '../../../lib/time/instant.ts';
@@ -261,11 +261,10 @@ function statusAndMessageCell(row: MemberRow, nowMs: number): ReactNode {
   );
 }
 
-function databaseCell({ member, lxd, unreachable }: MemberRow): ReactNode {
-  const role = databaseRole(member.roles);
+function databaseCell({ readings: { role } }: MemberRow): ReactNode {
   return (
-    <span className={role === 'spare' || unreachable || lxd.stale ? 'text-faint' : undefined}>
-      {role === 'leader' && unreachable ? 'was leader' : role}
+    <span className={role.value === 'spare' || !role.isCurrent ? 'text-faint' : undefined}>
+      {describeRole(role)}
     </span>
   );
 }

@@ -2,12 +2,13 @@
 
 import { databaseRole } from '~domain/database/roles.ts';
 import { type MemberConclusion, conclusionOf } from '~domain/members/conclusion.ts';
-import { isWaiting, reportedStatusOf, probeStatusOf, memberSeverity } from '~domain/members/member-status.ts';
+import { reportedStatusOf, probeStatusOf, memberSeverity } from '~domain/members/member-status.ts';
 import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
 import type { StatusHistory } from '~wire/series.ts';
-import type { ClusterSnapshot, Member, SnapshotFrame } from '~wire/snapshot.ts';
+import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../../lib/rows.ts';
+import { type MemberReadings, isUnreachable, readingsOf } from '../../../lib/status/member-readings.ts';
 import { versionOf } from '../../../lib/status/member-version.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import type { Column } from '../../url/overview.ts';
@@ -18,6 +19,7 @@ export type MemberRow = {
   conclusion: MemberConclusion;
   lxd: ReturnType<typeof reportedStatusOf>;
   probeStatus: ReturnType<typeof probeStatusOf>;
+  readings: MemberReadings;
   hostsRollcall: boolean;
   /** True if the member is down, fails its probe or waits for an upgrade, so that its last values no longer describe it. */
   unreachable: boolean;
@@ -40,15 +42,10 @@ export const toRow = (
   conclusion: conclusionOf(member, snapshot, nowMs),
   lxd: reportedStatusOf(member, snapshot, nowMs),
   probeStatus: probeStatusOf(member.probe, snapshot, nowMs),
+  readings: readingsOf(member, snapshot, nowMs),
   hostsRollcall: snapshot.cluster.ownHost?.member === member.server_name,
   unreachable: isUnreachable(member, snapshot, nowMs),
 });
-
-export function isUnreachable(member: Member, frame: SnapshotFrame, nowMs: number): boolean {
-  const { state } = probeStatusOf(member.probe, frame, nowMs);
-  if (state === 'silent' || state === 'wrong' || isWaiting(member, frame, nowMs)) return true;
-  return state !== 'answering' && reportedStatusOf(member, frame, nowMs).shape === 'offline';
-}
 
 /** Roles that the Database column already covers. */
 const DATABASE_ROLES: ReadonlySet<string> = new Set([

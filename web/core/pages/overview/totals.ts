@@ -9,9 +9,9 @@ import { totalInstances } from '~domain/instances/instance.ts';
 import { countsReplicas } from '~domain/resources/pools.ts';
 import { share } from '~domain/resources/usage.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import { isUnreachable } from '../../../lib/status/member-readings.ts';
 import { formatCount } from '../../../lib/text/units.ts';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import { isUnreachable } from './member-rows.ts';
 
 /** `of` is the number of members with recent data that the sum includes. */
 type Sum<T> = T & { of: number };

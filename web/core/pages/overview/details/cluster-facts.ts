@@ -5,7 +5,7 @@ import { canHeal } from '~domain/server-behavior.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { ClusterThresholds } from '~wire/cluster-details.ts';
 import type { ClusterIdentity, ClusterSnapshot } from '~wire/snapshot.ts';
-import { isUnreachable } from '../member-rows.ts';
+import { isUnreachable } from '../../../../lib/status/member-readings.ts';
 
 const CONFIGURED = 'according to Rollcall’s configuration';
 const UNREADABLE = 'Rollcall cannot read this setting';
