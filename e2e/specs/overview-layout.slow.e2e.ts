@@ -61,12 +61,13 @@ test('shows the first members on the first screen of a phone', async ({ board, p
   await board.open();
   await board.started();
   await expectMembersInView();
+  const healthy = await board.row('node-3').boundingBox();
 
   await sim.control.kill('node-3');
   await expect(board.statusCell('node-3')).toContainText('Offline');
   await expectMembersInView();
 
-  expect((await board.row('node-3').boundingBox())?.height, 'two lines').toBeLessThan(64);
+  expect((await board.row('node-3').boundingBox())?.height).toBe(healthy?.height);
   await expect(board.verdict.getByText('sudo systemctl start lxd')).toBeVisible();
   await board.showEvidence();
   await expectAccessible(page, 'next steps on a phone');

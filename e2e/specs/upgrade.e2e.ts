@@ -14,16 +14,16 @@ test('members that wait for an upgrade are Waiting on every page, live and in th
 }) => {
   await board.open();
   await expect(board.cell('node-1', 'Memory')).toContainText('%');
-  await expect(board.columnHeader('Version')).toBeHidden();
+  await expect(board.table).not.toContainText('version');
   await page.getByRole('button', { name: 'Options' }).click();
   for (const member of WAITING) await sim.control.upgrade(member);
 
   const expectWaitingRows = async (): Promise<void> => {
     for (const member of WAITING) {
       await expect(board.statusCell(member)).toContainText('Waiting');
-      await expect(board.cell(member, 'Version')).toHaveText('newer');
+      await expect(board.statusCell(member)).toContainText('version newer');
     }
-    await expect(board.cell('node-1', 'Version')).toHaveText(/^[\d.]+$/);
+    await expect(board.statusCell('node-1')).toHaveText(/version [\d.]+$/);
   };
   await expectWaitingRows();
   await expect(board.cell('node-1', 'Load')).toContainText('%');
@@ -48,7 +48,7 @@ test('members that wait for an upgrade are Waiting on every page, live and in th
   await board.open();
   await sim.control.upgrade('node-1');
   for (const member of WAITING) await expect(board.statusCell(member)).toContainText('Online');
-  await expect(board.columnHeader('Version')).toBeHidden();
+  await expect(board.table).not.toContainText('version');
 
   await board.open(`/clusters/prod?at=${duringWait}`);
   await expectWaitingRows();

@@ -40,10 +40,16 @@ export const instancesQuery = (cluster: string, member: string, at: At = 'live')
     ...CACHE_OPTIONS,
   });
 
+export const fetchClusterInstances = (
+  cluster: string,
+  at: At,
+  signal: AbortSignal,
+): Promise<InstancesResponse> => get(memberApiPaths.allInstances(cluster, at), signal);
+
 export const clusterInstancesQuery = (cluster: string, at: At = 'live') =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'instances'),
-    queryFn: ({ signal }) => get<InstancesResponse>(memberApiPaths.allInstances(cluster, at), signal),
+    queryFn: ({ signal }) => fetchClusterInstances(cluster, at, signal),
     ...CACHE_OPTIONS,
   });
 

@@ -15,8 +15,11 @@ export function RowActions(row: RowProps) {
       // The menu button stays at the visible end of the row when the table scrolls sideways. Clicks outside the
       // button reach the row's link.
       return (
-        <td role="cell" className="pointer-events-none absolute inset-0 flex justify-end">
-          <div className="pointer-events-auto sticky right-0 mt-1.5 pr-1 h-6 max-md:mt-7 rounded-sm bg-surface min-[88rem]:bg-transparent">
+        <td
+          role="cell"
+          className="pointer-events-none absolute inset-0 flex items-end justify-end md:items-center"
+        >
+          <div className="pointer-events-auto sticky right-0 pr-1 h-6 max-md:mb-1 rounded-sm bg-surface min-[88rem]:bg-transparent">
             <ActionsMenu about={row.name} subject={row} small />
           </div>
         </td>

@@ -1,6 +1,5 @@
 import { clientOf } from '~domain/text/shell.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { versionsDiffer } from '../../../lib/status/member-version.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Checkbox } from '../../../ui/Field.tsx';
 import { Popover } from '../../../ui/Popover.tsx';
@@ -39,9 +38,6 @@ export function ColumnsMenu({ snapshot, columns, onChange, nowMs }: ColumnsMenuP
             >
               {MEMBER_COLUMN_DEFS[column].label}
               {empty.includes(column) && <span className="text-sm text-faint"> no data</span>}
-              {column === 'version' && versionsDiffer(snapshot) && (
-                <span className="text-sm text-faint"> shown while mixed</span>
-              )}
             </Checkbox>
           ))}
         </div>

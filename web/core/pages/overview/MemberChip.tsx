@@ -24,7 +24,7 @@ export function MemberChip({ member, snapshot, nowMs, tagged }: MemberChipProps)
   return (
     <Link
       to={paths.member(snapshot.cluster.key, member.server_name)}
-      className="flex h-8 max-w-96 items-center gap-2 rounded-sm border border-line bg-sunken px-2.5 hover:border-edge hover:bg-hover"
+      className="flex h-8 items-center gap-2 rounded-sm border border-line bg-sunken px-2.5 hover:border-edge hover:bg-hover"
     >
       <StatusShape shape={lxd.shape} />
       <span className="sr-only">
@@ -33,7 +33,7 @@ export function MemberChip({ member, snapshot, nowMs, tagged }: MemberChipProps)
       <UntrustedText text={member.server_name} className="one-line min-w-0 font-medium" />
       {tagged.includes(role) && <RoleTag role={role} stale={lxd.stale} />}
       {/* When space is limited, truncate the probe result before the name. */}
-      <span className="flex min-w-0 shrink-[999] items-center gap-1 border-l border-line pl-2 text-sm text-soft">
+      <span className="ml-auto flex min-w-0 shrink-[999] items-center gap-1 border-l border-line pl-2 text-sm text-soft">
         <span className="sr-only">probe:</span>
         {(waits || probeStatus.state !== 'answering') && (
           <StatusShape shape={probeShape(probeStatus, waits)} className="size-3" />

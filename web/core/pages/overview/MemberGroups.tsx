@@ -3,6 +3,7 @@ import { type DomainLossEffect, type VoterSpread, voterSpread } from '~domain/da
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { Quorum } from '~wire/verdict.ts';
+import { textWidthRem } from '../../../lib/text/short-names.ts';
 import { formatCount } from '../../../lib/text/units.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useStableValue } from '../../../ui/useStableValue.ts';
@@ -26,9 +27,7 @@ export function MemberGroups({ snapshot, quorum, members, arrangement, nowMs }: 
   const scroller = useRef<HTMLDivElement>(null);
   const spread = voterSpread(snapshot, quorum, nowMs);
   const lanes =
-    arrangement === 'domains'
-      ? membersByDomain(snapshot, spread.domains, members, nowMs)
-      : membersByGroup(snapshot, members, nowMs);
+    arrangement === 'domains' ? membersByDomain(spread.domains, members) : membersByGroup(snapshot, members);
   const keys = useStableValue(lanes.map(({ key }) => key));
   const keyOf = useCallback((index: number) => keys[index] ?? '', [keys]);
   const { rows, heightPx, measure } = useVirtualRows({
@@ -46,7 +45,7 @@ export function MemberGroups({ snapshot, quorum, members, arrangement, nowMs }: 
         role="group"
         aria-label={arrangement === 'domains' ? 'Failure domains' : 'Cluster groups'}
         tabIndex={0}
-        className="max-h-[75dvh] min-h-0 overflow-y-auto xl:max-h-dvh"
+        className="max-h-[max(40rem,75dvh)] min-h-0 overflow-y-auto xl:max-h-dvh"
       >
         <ul className="relative" style={{ height: heightPx }}>
           {rows.map(({ index, topPx }) => {
@@ -142,6 +141,8 @@ function LaneHeader({ lane, quorum, group }: LaneHeaderProps) {
  * last to be hidden.
  */
 const MAX_CHIPS = 60;
+/** Room for a role and a failed probe, so that a chip keeps its width. */
+const BESIDE_NAME_REM = 16;
 const TAGGED = ['leader', 'voter', 'stand-by'] as const;
 
 type ChipsProps = { lane: MemberGroup; snapshot: ClusterSnapshot; nowMs: number };
@@ -151,7 +152,11 @@ function Chips({ lane, snapshot, nowMs }: ChipsProps) {
   return (
     <ul className="flex min-w-0 flex-wrap items-start gap-2">
       {lane.members.slice(0, MAX_CHIPS).map((member) => (
-        <li key={member.server_name} className="min-w-0">
+        <li
+          key={member.server_name}
+          className="max-w-[min(24rem,100%)]"
+          style={{ width: `${Math.ceil(textWidthRem(member.server_name)) + BESIDE_NAME_REM}rem` }}
+        >
           <MemberChip member={member} snapshot={snapshot} nowMs={nowMs} tagged={TAGGED} />
         </li>
       ))}

@@ -1,6 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { totalInstances } from '~domain/instances/instance.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { Sort } from '../../../lib/rows.ts';
@@ -10,7 +9,7 @@ import { RowTools } from '../../components/slots.tsx';
 import { useAt } from '../../url/at.tsx';
 import { type Column, SORT } from '../../url/overview.ts';
 import { columnDefsFor, nameOf } from './member-columns.tsx';
-import { type MemberRow, toRow } from './member-rows.ts';
+import { type MemberRow, namesInstances, toRow } from './member-rows.ts';
 
 type MemberTableProps = {
   snapshot: ClusterSnapshot;
@@ -25,8 +24,8 @@ type MemberTableProps = {
 /** How long a changed row stays highlighted. */
 const HIGHLIGHT_MS = 5000;
 
-/** A longer list would be too large to load again after every change. */
-const MAX_NAMED_INSTANCES = 500;
+/** So few rows scroll with the page, however low the window is. */
+const FEW_ROWS = 10;
 
 export function MemberTable({ snapshot, members, changes, columns, sort, onSort, nowMs }: MemberTableProps) {
   const changed = new Set(
@@ -37,13 +36,11 @@ export function MemberTable({ snapshot, members, changes, columns, sort, onSort,
     enabled: columns.includes('history'),
   });
   const history = strips.data ?? (strips.isError ? null : undefined);
-  const instances = snapshot.members
-    .flatMap(({ vitals }) => vitals.instances ?? [])
-    .reduce((sum, counts) => sum + totalInstances(counts), 0);
+  const hasNames = namesInstances(snapshot);
   const rows = members.map((member): MemberRow => ({
     ...toRow(member, snapshot, nowMs),
     changed: changed.has(member.server_name),
-    namesInstances: instances <= MAX_NAMED_INSTANCES,
+    namesInstances: hasNames,
     history,
   }));
   return (
@@ -59,14 +56,13 @@ export function MemberTable({ snapshot, members, changes, columns, sort, onSort,
       extraCells={actionsCell}
       sort={sort}
       onSort={(column) => onSort(SORT.next(sort, column))}
-      estimateHeightPx={(_row, stacked) => (!stacked ? 35 : columns.includes('instances') ? 77 : 53)}
+      estimateHeightPx={(_row, stacked) => (!stacked ? 41 : columns.includes('instances') ? 91 : 67)}
       linked
-      className="md:max-h-[max(26rem,100dvh-10rem)]"
+      className={rows.length <= FEW_ROWS ? 'max-h-none!' : 'md:max-h-[max(26rem,100dvh-10rem)]'}
     />
   );
 }
 
-const rowClassOf = ({ changed, unreachable }: MemberRow): string =>
-  `compact-row ${changed ? 'just-changed' : ''} ${unreachable ? 'down-row' : ''}`;
+const rowClassOf = ({ changed }: MemberRow): string => `steady-row ${changed ? 'just-changed' : ''}`;
 
 const actionsCell = (row: MemberRow): ReactNode => <RowTools kind="member" name={nameOf(row)} />;

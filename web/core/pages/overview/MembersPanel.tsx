@@ -7,7 +7,7 @@ import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { isInAccessNotice } from '../../../lib/access/access-topics.ts';
-import { describeVersions, versionsDiffer } from '../../../lib/status/member-version.ts';
+import { describeVersions } from '../../../lib/status/member-version.ts';
 import type { PollTopic } from '../../../lib/status/poll-messages.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Choice } from '../../../ui/Choice.tsx';
@@ -25,7 +25,6 @@ import {
   ARRANGEMENT,
   ARRANGEMENTS,
   type Arrangement,
-  COLUMNS,
   type Column,
   DEFAULT_COLUMNS,
   DETAILS,
@@ -33,11 +32,12 @@ import {
   SORT,
 } from '../../url/overview.ts';
 import { useParam, withParam } from '../../url/param.ts';
+import { usePanelInUse } from './held-order.ts';
 import { hasRoomForUrl } from './member-columns.tsx';
 import { COLUMN_SOURCES, emptyColumns, pollOf } from './member-empty-columns.ts';
-import { visibleMembers } from './member-rows.ts';
 import { MemberTable } from './MemberTable.tsx';
 import { StatusFilter } from './StatusFilter.tsx';
+import { useShownMembers } from './useShownMembers.ts';
 
 /** Load the menus lazily so that they do not delay the member rows. */
 const SortMenu = lazy(async () => ({ default: (await import('./SortMenu.tsx')).SortMenu }));
@@ -63,18 +63,14 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
   const empty = emptyColumns(snapshot);
   const ruler = useRef<HTMLDivElement>(null);
   const widthRem = useWidthRem(ruler, USUAL_WIDTH_REM);
-  const withVersion = (list: readonly Column[]): readonly Column[] =>
-    versionsDiffer(snapshot)
-      ? COLUMNS.filter((column) => column === 'version' || list.includes(column))
-      : list;
   const wanted = (chosenColumns ?? DEFAULT_COLUMNS.filter((column) => !empty.includes(column))).filter(
     (column) => !standalone || !CLUSTER_COLUMNS.has(column),
   );
-  const addsUrl = chosenColumns === null && hasRoomForUrl(snapshot, withVersion(wanted), widthRem);
+  const addsUrl = chosenColumns === null && hasRoomForUrl(snapshot, wanted, widthRem);
   const columns: readonly Column[] = addsUrl ? [...wanted, 'url'] : wanted;
-  const shownColumns = withVersion(columns);
   const arrangement = standalone ? 'table' : chosenArrangement;
-  const members = visibleMembers(snapshot, filter, sort, nowMs);
+  const isHeld = usePanelInUse(ruler);
+  const { members, isSearching } = useShownMembers(snapshot, nowMs, isHeld);
   const all = snapshot.members.length;
   const count = members.length === all ? String(all) : `${members.length} of ${all}`;
   const tools = (
@@ -94,17 +90,6 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
         align="end"
         className="w-80 flex-col items-start gap-3 p-3! open:flex"
       >
-        <StatusFilter
-          members={snapshot.members}
-          stale={{
-            lxd: snapshot.members.every((member) => reportedStatusOf(member, snapshot, nowMs).stale),
-            probe: snapshot.members.every(
-              ({ probe }) => probeStatusOf(probe, snapshot, nowMs).state === 'unknown',
-            ),
-          }}
-          filter={filter}
-          onChange={setFilter}
-        />
         <Choice
           label="Member view"
           options={ARRANGEMENTS}
@@ -115,12 +100,25 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
         <div className="flex flex-wrap gap-2 md:hidden">
           {arrangement === 'table' && (
             <Suspense>
-              <SortMenu columns={shownColumns} sort={sort} onChange={setSort} />
+              <SortMenu columns={columns} sort={sort} onChange={setSort} />
             </Suspense>
           )}
           <RowTools kind="cluster" />
         </div>
         <DetailsLink className="min-[22.5rem]:hidden" />
+        {/* Last, because it grows when a new status appears. */}
+        <StatusFilter
+          members={snapshot.members}
+          stale={{
+            lxd: snapshot.members.every((member) => reportedStatusOf(member, snapshot, nowMs).stale),
+            probe: snapshot.members.every(
+              ({ probe }) => probeStatusOf(probe, snapshot, nowMs).state === 'unknown',
+            ),
+          }}
+          isHeld={isHeld}
+          filter={filter}
+          onChange={setFilter}
+        />
       </Popover>
       <div className="flex items-center gap-x-3 max-md:hidden">
         {arrangement === 'table' && (
@@ -138,7 +136,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
       count={standalone ? 'standalone' : count}
       tools={
         <>
-          <DetailsLink className={`order-1 ${standalone ? '' : besideFilter(filter.text !== '')}`} />
+          <DetailsLink className={standalone ? '' : besideFilter(filter.text !== '')} />
           {!standalone && tools}
           <Versions snapshot={snapshot} />
         </>
@@ -147,7 +145,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
       <div ref={ruler} />
       {members.length === 0 ? (
         <EmptyState
-          title="No matching members."
+          title={isSearching ? 'Searching instances…' : 'No matching members.'}
           action={<Button onClick={() => setFilter({ text: '', statuses: [] })}>Show all {all}</Button>}
         />
       ) : arrangement === 'table' ? (
@@ -155,7 +153,7 @@ export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanel
           snapshot={snapshot}
           members={members}
           changes={changes}
-          columns={shownColumns}
+          columns={columns}
           sort={sort}
           onSort={setSort}
           nowMs={nowMs}

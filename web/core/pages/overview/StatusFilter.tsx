@@ -5,12 +5,15 @@ import { Button } from '../../../ui/Button.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { toggleStatus } from '../../url/filters.ts';
+import { useHeldOrder } from './held-order.ts';
 import { countStatuses } from './member-rows.ts';
 
 type StatusFilterProps = {
   members: readonly Member[];
   /** Whether the reported statuses and the probe results are stale. */
   stale: { lxd: boolean; probe: boolean };
+  /** Keeps each toggle in its place. */
+  isHeld: boolean;
   filter: Filter;
   onChange(filter: Filter): void;
 };
@@ -34,16 +37,14 @@ function shapeNow(status: string, stale: StatusFilterProps['stale']): StatusShap
   return stale.lxd ? 'unknown' : shapeOf(status);
 }
 
-/** Shows a toggle with a count for each status. A selected status stays visible without a count. */
-export function StatusFilter({ members, stale, filter, onChange }: StatusFilterProps) {
-  const counts = countStatuses(members);
-  const selectedButAbsent = filter.statuses.filter(
-    (status) => !counts.some(([counted]) => counted === status),
-  );
+/** Shows a toggle with a count for each status. A selected or held status stays visible without a count. */
+export function StatusFilter({ members, stale, isHeld, filter, onChange }: StatusFilterProps) {
+  const counts = new Map(countStatuses(members));
+  const statuses = useHeldOrder([...new Set([...counts.keys(), ...filter.statuses])], isHeld);
   return (
     <div role="group" aria-label="Filter by status" className="flex min-w-0 flex-wrap items-center gap-1.5">
       {stale.lxd && <span className="text-sm text-soft">Last known:</span>}
-      {[...counts, ...selectedButAbsent.map((status) => [status, null] as const)].map(([status, count]) => (
+      {statuses.map((status) => (
         <Button
           key={status}
           look="tool"
@@ -53,7 +54,7 @@ export function StatusFilter({ members, stale, filter, onChange }: StatusFilterP
         >
           <StatusShape shape={shapeNow(status, stale)} className="size-3" />
           <UntrustedText text={PROBE_LABELS.get(status) ?? status} className="one-line" />
-          <span className="text-faint">{count}</span>
+          <span className="min-w-[1ch] text-faint">{counts.get(status)}</span>
         </Button>
       ))}
     </div>

@@ -23,9 +23,9 @@ import { instancesCell, loadCell, memoryCell, storageCell, uptimeCell } from './
 
 const StatusStrip = lazy(async () => ({ default: (await import('./member-strip-cell.tsx')).StatusStrip }));
 
-/** Narrow screens have no column headers, so metrics are named. A member that is down omits them. */
+/** Narrow screens have no column headers, so metrics are named. */
 const NARROW_METRIC =
-  'max-md:order-5 max-md:in-[.down-row]:hidden max-md:text-xs max-md:before:whitespace-pre max-md:before:text-faint';
+  'max-md:row-3 max-md:mr-2 max-md:h-4.5 max-md:text-xs max-md:before:whitespace-pre max-md:before:text-faint';
 
 export const nameOf = ({ member }: MemberRow): string => member.server_name;
 
@@ -35,31 +35,33 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
   name: {
     label: 'Name',
     track: 'minmax(4rem,.5fr)',
-    narrow: 'max-md:flex-auto',
+    narrow: 'max-md:col-span-full max-md:row-1 max-md:w-(--name-width)',
     nameOf,
     cell: ({ member, hostsRollcall }) => (
       <>
         <RowLink name={member.server_name} />
-        {hostsRollcall && <span className="ml-0.5 text-sm font-normal text-faint"> runs Rollcall</span>}
+        {hostsRollcall && (
+          <span className="text-sm font-normal text-faint max-md:block md:ml-0.5"> runs Rollcall</span>
+        )}
       </>
     ),
   },
   status: {
     label: 'Status',
-    track: 'minmax(9.5rem,.5fr)',
-    narrow: 'max-md:order-2',
-    cell: statusAndMessageCell,
+    track: 'minmax(12.5rem,.7fr)',
+    narrow: 'max-md:col-span-full max-md:row-[1/3] max-md:ml-(--name-width) max-md:min-h-10',
+    cell: statusCell,
   },
   seen: {
     label: 'Reachable',
-    track: '5.5rem',
-    narrow: 'max-md:order-3 max-md:min-w-11 max-md:in-[.down-row]:order-5',
+    track: '11rem',
+    narrow: 'max-md:col-span-full max-md:row-5',
     cell: reachableCell,
   },
   database: {
     label: 'Database',
     track: '4.5rem',
-    narrow: 'max-md:order-1 max-md:text-sm',
+    narrow: 'max-md:col-span-full max-md:row-2 max-md:w-17 max-md:text-sm',
     cell: databaseCell,
   },
   load: {
@@ -83,8 +85,7 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
   instances: {
     label: 'Instances',
     track: 'minmax(8rem,1.7fr)',
-    narrow:
-      'max-md:order-7 max-md:mr-3 max-md:w-full max-md:text-sm max-md:leading-6 max-md:in-[.down-row]:order-5 max-md:in-[.down-row]:w-3/5 max-md:in-[.down-row]:grow',
+    narrow: 'max-md:col-span-full max-md:row-4 max-md:mr-3 max-md:h-6 max-md:text-sm max-md:leading-6',
     cell: instancesCell,
   },
   uptime: { label: 'Uptime', track: '5rem', cell: uptimeCell },
@@ -96,7 +97,7 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
   history: {
     label: 'Last 24 h',
     track: 'minmax(4.5rem,.6fr)',
-    narrow: 'max-md:order-6 max-md:mr-2 max-md:ml-auto max-md:h-4 max-md:w-14',
+    narrow: 'max-md:col-span-full max-md:row-2 max-md:mt-0.5 max-md:ml-18 max-md:h-4 max-md:w-14',
     sortable: false,
     cell: historyCell,
   },
@@ -125,12 +126,11 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
   message: {
     label: 'Message',
     track: 'minmax(12rem,1.6fr)',
-    narrow: 'max-md:order-8 max-md:w-full max-md:text-sm',
+    narrow: 'max-md:col-span-full max-md:row-6 max-md:text-sm',
     cell: (row, nowMs) => <MessageCell row={row} nowMs={nowMs} />,
   },
 };
 
-const WIDE_STATUS_TRACK = 'minmax(13rem,1.2fr)';
 const OWN_HOST_LABEL_REM = 5.25;
 
 const widestRem = (texts: readonly string[]): number =>
@@ -142,10 +142,7 @@ const MAX_URL_REM = 24;
 const urlRemOf = ({ members }: ClusterSnapshot): number =>
   Math.min(Math.ceil(widestRem(members.map(({ url }) => url))), MAX_URL_REM);
 
-/**
- * Whether the URLs fit beside `columns` and the whole names. It assumes the wide Status column, so that the URLs do
- * not vanish when a member fails.
- */
+/** Whether the URLs fit beside `columns` and the whole names. */
 export function hasRoomForUrl(
   snapshot: ClusterSnapshot,
   columns: readonly Column[],
@@ -155,7 +152,6 @@ export function hasRoomForUrl(
   const nameRem = widestRem(members.map(({ server_name }) => server_name));
   const tracks: Partial<Record<Column, string>> = {
     name: `${Math.max(4, nameRem + (cluster.ownHost ? OWN_HOST_LABEL_REM : 0))}rem`,
-    status: WIDE_STATUS_TRACK,
     url: `${urlRemOf(snapshot)}rem`,
   };
   const sized = [...columns, 'url' as const].map((column) => ({
@@ -164,37 +160,22 @@ export function hasRoomForUrl(
   return minWidthRem(sized) <= tableRem;
 }
 
-/** Widens the columns in which some row has more to say than usual. */
+/** Fits the columns to the cluster. No width may depend on a status, or the table would move during a fault. */
 export function columnDefsFor(rows: readonly MemberRow[], columns: readonly Column[]): ColumnDefs {
-  const { name, status, seen, version, history, url } = MEMBER_COLUMN_DEFS;
+  const { name, status, history, url } = MEMBER_COLUMN_DEFS;
   const snapshot = rows[0]?.snapshot;
   const period = snapshot ? describeTrendPeriod(snapshot.recording.firstMs, snapshot.observedAtMs) : '24 h';
-  const hasMessageColumn = columns.includes('message');
-  const hasNote = rows.some(
-    (row) => row.conclusion.note !== null || (!hasMessageColumn && unusualMessageOf(row) !== ''),
-  );
+  const isMixed = snapshot !== undefined && versionsDiffer(snapshot);
   return {
     ...MEMBER_COLUMN_DEFS,
     name: rows.some(({ hostsRollcall }) => hostsRollcall)
       ? { ...name, besideNameRem: OWN_HOST_LABEL_REM }
       : name,
-    version:
-      snapshot && versionsDiffer(snapshot)
-        ? { ...version, narrow: 'max-md:order-1 max-md:text-sm' }
-        : version,
     history: { ...history, label: `Last ${period}` },
-    status: {
-      ...status,
-      ...(hasNote && { track: WIDE_STATUS_TRACK }),
-      ...(hasMessageColumn && { cell: statusCell }),
-    },
+    status: { ...status, cell: (row, nowMs) => statusCell(row, nowMs, columns, isMixed) },
     url: snapshot ? { ...url, track: `${Math.max(4, urlRemOf(snapshot))}rem` } : url,
-    seen: rows.every(showsOnlyLatency) ? seen : { ...seen, track: 'minmax(7.5rem,12rem)' },
   };
 }
-
-const showsOnlyLatency = ({ member, probeStatus }: MemberRow): boolean =>
-  probeStatus.state === 'answering' && member.probe.slow === undefined;
 
 /** The link's click area covers the whole row. */
 function RowLink({ name }: { name: string }) {
@@ -243,21 +224,38 @@ function historyCell(row: MemberRow, nowMs: number): ReactNode {
   );
 }
 
-function statusCell({ conclusion: { shape, word, since, note } }: MemberRow, nowMs: number): ReactNode {
+/** Adds an unusual message, and the version while versions are mixed, unless they have their own columns. */
+function statusCell(
+  row: MemberRow,
+  nowMs: number,
+  columns: readonly Column[] = [],
+  isMixed = false,
+): ReactNode {
+  const { shape, word, since, note } = row.conclusion;
+  const version = isMixed ? versionOf(row.member) : null;
+  const message = columns.includes('message') ? '' : unusualMessageOf(row);
+  const details = (
+    <>
+      {version !== null && (
+        <span
+          className={`float-left mr-1 text-xs/5 text-soft ${columns.includes('version') ? 'md:hidden' : ''}`}
+        >
+          {' '}
+          version {versionCell(row)}
+        </span>
+      )}
+      <UntrustedText text={abridge(message, MAX_MESSAGE_CHARS)} className="block text-xs/5 text-soft" />
+    </>
+  );
   return (
-    <StatusLabel shape={shape} word={word} strong={shape !== 'online' && shape !== 'unknown'}>
+    <StatusLabel
+      shape={shape}
+      word={word}
+      strong={shape !== 'online' && shape !== 'unknown'}
+      details={details}
+    >
       {note === null ? since && <ElapsedTime since={since} nowMs={nowMs} /> : <UntrustedText text={note} />}
     </StatusLabel>
-  );
-}
-
-function statusAndMessageCell(row: MemberRow, nowMs: number): ReactNode {
-  const message = unusualMessageOf(row);
-  return (
-    <>
-      {statusCell(row, nowMs)}
-      {message !== '' && <div className="pl-5 text-sm text-soft max-md:max-w-44">{wrappedCell(message)}</div>}
-    </>
   );
 }
 
@@ -282,8 +280,7 @@ function reachableCell(row: MemberRow, nowMs: number): ReactNode {
     probeStatus,
   } = row;
   // Healthy members show only their latency. A second icon in every row would add noise.
-  if (showsOnlyLatency(row))
-    return <span className="block max-md:text-right max-md:text-sm">{probeStatus.word}</span>;
+  if (probeStatus.state === 'answering' && probe.slow === undefined) return probeStatus.word;
   const showDuration = probeStatus.state === 'silent' || probeStatus.state === 'wrong';
   return (
     <StatusLabel
@@ -301,18 +298,24 @@ type StatusLabelProps = {
   shape: StatusShapeKind;
   word: string;
   strong: boolean;
+  details?: ReactNode;
   children: ReactNode;
 };
 
-function StatusLabel({ shape, word, strong, children }: StatusLabelProps) {
+/** The parts float, so that each wraps as a whole and a message fills the rest of the row's two lines. */
+function StatusLabel({ shape, word, strong, details, children }: StatusLabelProps) {
   return (
     <span className="flex gap-2">
       <span className="flex h-5 shrink-0 items-center">
         <StatusShape shape={shape} />
       </span>
-      <span className="flex min-w-0 flex-wrap items-baseline gap-x-2 whitespace-normal">
-        <UntrustedText text={word} className={`line-clamp-2 ${strong ? 'font-semibold' : ''}`} />
-        <span className="text-sm text-faint">{children}</span>
+      <span className="min-w-0 flex-1 whitespace-normal wrap-anywhere">
+        <UntrustedText
+          text={word}
+          className={`float-left mr-2 line-clamp-2 ${strong ? 'font-semibold' : ''}`}
+        />
+        <span className="float-left mr-1 text-sm/5 text-faint">{children}</span>
+        {details}
       </span>
     </span>
   );

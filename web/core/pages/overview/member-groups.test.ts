@@ -6,10 +6,14 @@ import { NOW_MS, offline, online, snapshotOf } from '~domain/testing/snapshots.t
 import { assess } from '~domain/verdict/assess.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { type MemberGroup, membersByDomain, membersByGroup } from './member-groups.ts';
+import { sortForGroups } from './member-rows.ts';
 
 const domains = (snapshot: ClusterSnapshot, shown: readonly Member[] = snapshot.members): MemberGroup[] => {
   const { quorum } = assess(snapshot, NOW_MS);
-  return membersByDomain(snapshot, voterSpread(snapshot, quorum, NOW_MS).domains, shown, NOW_MS);
+  return membersByDomain(
+    voterSpread(snapshot, quorum, NOW_MS).domains,
+    sortForGroups(shown, snapshot, NOW_MS),
+  );
 };
 const read = (lanes: readonly MemberGroup[]) =>
   lanes.map(({ name, members, count, voters }) => [
@@ -42,7 +46,7 @@ describe('lanes', () => {
   });
 
   it('of groups list a member in each of its groups, and ungrouped members last', () => {
-    const lanes = membersByGroup(snapshot, snapshot.members, NOW_MS);
+    const lanes = membersByGroup(snapshot, sortForGroups(snapshot.members, snapshot, NOW_MS));
     expect(read(lanes)).toEqual([
       ['default', ['node-3', 'node-2', 'node-10'], 3, 1],
       ['gpu', ['node-10'], 1, 0],
@@ -55,7 +59,7 @@ describe('lanes', () => {
     const [one] = snapshot.members;
     const shown = one === undefined ? [] : [one];
     expect(read(domains(snapshot, shown))).toEqual([['rack-2', ['node-10'], 3, 1]]);
-    expect(read(membersByGroup(snapshot, shown, NOW_MS))).toEqual([
+    expect(read(membersByGroup(snapshot, shown))).toEqual([
       ['default', ['node-10'], 3, 1],
       ['gpu', ['node-10'], 1, 0],
     ]);
@@ -64,7 +68,7 @@ describe('lanes', () => {
   it('include every member and have unique keys', () => {
     fc.assert(
       fc.property(snapshots, (some) => {
-        for (const lanes of [domains(some), membersByGroup(some, some.members, NOW_MS)]) {
+        for (const lanes of [domains(some), membersByGroup(some, some.members)]) {
           const names = new Set(
             lanes.flatMap(({ members }) => members.map(({ server_name }) => server_name)),
           );

@@ -2,8 +2,8 @@
 
 import { databaseRole } from '~domain/database/roles.ts';
 import type { DomainSpread, DomainLossEffect } from '~domain/database/voter-spread.ts';
-import { memberSeverity } from '~domain/members/member-status.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import { sortRows } from '../../../lib/rows.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 
 export type MemberGroup = {
@@ -11,7 +11,7 @@ export type MemberGroup = {
   /** Null for members that are in no group. */
   name: string | null;
   description: string;
-  /** The members that match the filter: unhealthy ones first, then voters. */
+  /** The members that match the filter, in display order. */
   members: Member[];
   /** The total number of members, ignoring the filter. */
   count: number;
@@ -23,55 +23,40 @@ export type MemberGroup = {
   loss: DomainLossEffect | null;
 };
 
-const ROLE_ORDER = { leader: 0, voter: 1, 'stand-by': 2, spare: 3 } as const;
-const roleOrder = ({ roles }: Member): number => ROLE_ORDER[databaseRole(roles)];
-
 const byName = (a: MemberGroup, b: MemberGroup): number =>
   Number(a.name === null) - Number(b.name === null) || compareNatural(a.name ?? '', b.name ?? '');
 
-/** Sorts the groups and their members, and drops empty groups. */
-function visibleLanes(
-  lanes: readonly MemberGroup[],
-  snapshot: ClusterSnapshot,
-  nowMs: number,
-): MemberGroup[] {
-  const compareMembers = (a: Member, b: Member): number =>
-    memberSeverity(b, snapshot, nowMs) - memberSeverity(a, snapshot, nowMs) ||
-    roleOrder(a) - roleOrder(b) ||
-    compareNatural(a.server_name, b.server_name);
+/** Gives each group its part of `shown`, in that order. Sorts the groups, and drops the empty ones. */
+function visibleLanes(lanes: readonly MemberGroup[], shown: readonly Member[]): MemberGroup[] {
+  const places = new Map(shown.map((member, index) => [member, index]));
   return lanes
+    .map((lane) => ({
+      ...lane,
+      members: sortRows(
+        lane.members.filter((member) => places.has(member)),
+        (member) => places.get(member) ?? null,
+        false,
+      ),
+    }))
     .filter(({ members }) => members.length > 0)
-    .map((lane) => ({ ...lane, members: lane.members.toSorted(compareMembers) }))
     .toSorted(byName);
 }
 
-/** `filtered` contains the members that match the current filter. */
-export function membersByDomain(
-  snapshot: ClusterSnapshot,
-  domains: readonly DomainSpread[],
-  filtered: readonly Member[],
-  nowMs: number,
-): MemberGroup[] {
-  const visible = new Set(filtered);
+export function membersByDomain(domains: readonly DomainSpread[], shown: readonly Member[]): MemberGroup[] {
   const lanes = domains.map(({ name, members, voters, loss }): MemberGroup => ({
     key: name,
     name,
     description: '',
-    members: members.filter((member) => visible.has(member)),
+    members: [...members],
     count: members.length,
     voters: voters.length,
     loss: domains.length > 1 ? loss : null,
   }));
-  return visibleLanes(lanes, snapshot, nowMs);
+  return visibleLanes(lanes, shown);
 }
 
 /** A member appears in each of its groups. */
-export function membersByGroup(
-  snapshot: ClusterSnapshot,
-  filtered: readonly Member[],
-  nowMs: number,
-): MemberGroup[] {
-  const visible = new Set(filtered);
+export function membersByGroup(snapshot: ClusterSnapshot, shown: readonly Member[]): MemberGroup[] {
   const descriptions = new Map(snapshot.groups.map(({ name, description }) => [name, description]));
   const lanes = new Map<string | null, MemberGroup>();
   for (const member of snapshot.members) {
@@ -87,10 +72,10 @@ export function membersByGroup(
         loss: null,
       };
       lane.count += 1;
-      if (roleOrder(member) <= ROLE_ORDER.voter) lane.voters += 1;
-      if (visible.has(member)) lane.members.push(member);
+      if (['leader', 'voter'].includes(databaseRole(member.roles))) lane.voters += 1;
+      lane.members.push(member);
       lanes.set(name, lane);
     }
   }
-  return visibleLanes([...lanes.values()], snapshot, nowMs);
+  return visibleLanes([...lanes.values()], shown);
 }

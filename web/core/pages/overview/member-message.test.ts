@@ -40,7 +40,7 @@ it.each([
   expect(unusualMessageOf(rowOf(subject))).toBe(subject.message);
 });
 
-it('leaves the message of an outdated member to the Version column during an upgrade', () => {
+it('leaves the message of an outdated member to its version during an upgrade', () => {
   const subject = blocked('x', OLDER, { upgrade: 'outdated' });
   const members = [subject, member('y', { upgrade: 'waiting' })];
   expect(unusualMessageOf(toRow(subject, snapshotOf({ members }), NOW_MS))).toBe('');

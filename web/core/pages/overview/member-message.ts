@@ -14,7 +14,7 @@ const STANDARD_MESSAGES: readonly (readonly [message: RegExp, isRedundant: (row:
   [/^Fully operational$/, () => true],
   [/^(?:No|Last) heartbeat(?: [\d:+ -]+(?:UTC)?)?$/, ({ lxd }) => lxd.shape === 'offline'],
   [/^Unavailable due to maintenance$/, ({ lxd }) => lxd.shape === 'evacuated'],
-  // The Version column shows which members are ahead and which are behind.
+  // The rows' versions show which members are ahead and which are behind.
   [/^LXD version is newer than other members$/, ({ member }) => member.upgrade === 'waiting'],
   [
     /^(?:LXD version is older than other members|Needs updating to newer version)$/,

@@ -15,7 +15,7 @@ import {
 } from '~domain/testing/snapshots.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { COLUMNS } from '../../url/overview.ts';
-import { countStatuses, filterMembers, visibleMembers, sortMembers, statusesOf } from './member-rows.ts';
+import { countStatuses, filterMembers, sortMembers, statusesOf } from './member-rows.ts';
 
 const members = [
   online('node-10'),
@@ -26,13 +26,12 @@ const members = [
   blocked('node-6', 'Needs updating to newer version'),
 ];
 const names = (list: readonly Member[]): string[] => list.map((member) => member.server_name);
-const none = { text: '', statuses: [] };
 const WORST_FIRST = { column: null, descending: false };
 
 describe('sorting', () => {
   it('defaults to worst first, then natural name order', () => {
     const snapshot = snapshotOf({ members });
-    expect(names(visibleMembers(snapshot, none, WORST_FIRST, NOW_MS))).toEqual([
+    expect(names(sortMembers(members, WORST_FIRST, snapshot, NOW_MS))).toEqual([
       'node-4',
       'node-3',
       'node-6',
@@ -103,9 +102,15 @@ describe('filter', () => {
     ['rack-b offline', ['node-4']],
     ['needs updating', ['node-6']],
     ['leader', ['node-2']],
+    ['shop/postgres', ['node-10']],
+    ['unreachable', ['node-3']],
+    ['reports online', ['node-3']],
     ['nothing like it', []],
   ])('matches the text %s', (text, expected) => {
-    expect(names(filterMembers(members, { text, statuses: [] }))).toEqual(expected);
+    const instances = [{ project: 'shop', name: 'postgres', location: 'node-10' }];
+    expect(names(filterMembers(snapshotOf({ members }), { text, statuses: [] }, NOW_MS, instances))).toEqual(
+      expected,
+    );
   });
 
   it.each([
@@ -117,13 +122,15 @@ describe('filter', () => {
     ],
     [['Gone'], []],
   ])('matches the statuses %s', (statuses, expected) => {
-    expect(names(filterMembers(members, { text: '', statuses }))).toEqual(expected);
+    expect(names(filterMembers(snapshotOf({ members }), { text: '', statuses }, NOW_MS, []))).toEqual(
+      expected,
+    );
   });
 
   it('does not change with the age of the data', () => {
     const old = snapshotOf({ members, parts: { members: ok(TOO_OLD_MS) } });
     const filter = { text: '', statuses: ['Offline'] };
-    expect(names(visibleMembers(old, filter, WORST_FIRST, NOW_MS + 60_000))).toEqual(['node-4']);
+    expect(names(filterMembers(old, filter, NOW_MS + 60_000, []))).toEqual(['node-4']);
   });
 
   it('counts each member once, with failed probes last', () => {
@@ -147,7 +154,7 @@ describe('members that wait for an upgrade', () => {
   ];
 
   it('sort between failed and working members, whatever status is reported', () => {
-    expect(names(visibleMembers(snapshotOf({ members: all }), none, WORST_FIRST, NOW_MS))).toEqual([
+    expect(names(sortMembers(all, WORST_FIRST, snapshotOf({ members: all }), NOW_MS))).toEqual([
       'd',
       'b',
       'c',
@@ -157,6 +164,8 @@ describe('members that wait for an upgrade', () => {
 
   it('are counted and filtered apart from unreachable members', () => {
     expect(Object.fromEntries(countStatuses(all))).toEqual({ Blocked: 1, silent: 1, waiting: 2 });
-    expect(names(filterMembers(all, { text: '', statuses: ['silent'] }))).toEqual(['d']);
+    expect(
+      names(filterMembers(snapshotOf({ members: all }), { text: '', statuses: ['silent'] }, NOW_MS, [])),
+    ).toEqual(['d']);
   });
 });

@@ -1,14 +1,22 @@
 /** Filters and sorts members, and describes the rows of the members table. */
 
 import { databaseRole } from '~domain/database/roles.ts';
+import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { totalInstances } from '~domain/instances/instance.ts';
 import { type MemberConclusion, conclusionOf } from '~domain/members/conclusion.ts';
 import { reportedStatusOf, probeStatusOf, memberSeverity } from '~domain/members/member-status.ts';
 import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
+import type { Instance } from '~wire/instance.ts';
 import type { StatusHistory } from '~wire/series.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../../lib/rows.ts';
-import { type MemberReadings, isUnreachable, readingsOf } from '../../../lib/status/member-readings.ts';
+import {
+  type MemberReadings,
+  describeRole,
+  isUnreachable,
+  readingsOf,
+} from '../../../lib/status/member-readings.ts';
 import { versionOf } from '../../../lib/status/member-version.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import type { Column } from '../../url/overview.ts';
@@ -47,6 +55,16 @@ export const toRow = (
   unreachable: isUnreachable(member, snapshot, nowMs),
 });
 
+/** A longer list would be too large to load again after every change. */
+const MAX_NAMED_INSTANCES = 500;
+
+export function namesInstances({ members }: ClusterSnapshot): boolean {
+  const counts = members.flatMap(({ vitals }) => vitals.instances ?? []);
+  return (
+    counts.length > 0 && counts.reduce((sum, each) => sum + totalInstances(each), 0) <= MAX_NAMED_INSTANCES
+  );
+}
+
 /** Roles that the Database column already covers. */
 const DATABASE_ROLES: ReadonlySet<string> = new Set([
   'database',
@@ -79,9 +97,19 @@ export function countStatuses(members: readonly Member[]): [status: string, coun
   );
 }
 
-/** Returns the fields that the text filter searches. */
-const searchFieldsOf = (member: Member): string[] => [
+/** Returns the fields that the text filter searches. Measurements are left out, because matches would come and go. */
+const searchFieldsOf = ({
+  member,
+  conclusion,
+  probeStatus,
+  readings,
+  hostsRollcall,
+}: ReturnType<typeof toRow>): string[] => [
   member.server_name,
+  hostsRollcall ? 'runs Rollcall' : '',
+  conclusion.word,
+  conclusion.note ?? '',
+  probeStatus.state === 'answering' ? '' : probeStatus.word,
   member.status,
   member.message,
   plainMessage(member.message),
@@ -89,14 +117,22 @@ const searchFieldsOf = (member: Member): string[] => [
   member.architecture,
   member.failure_domain,
   member.description,
-  databaseRole(member.roles),
+  describeRole(readings.role),
   versionOf(member) ?? '',
   ...member.roles,
   ...member.groups,
 ];
 
-export const filterMembers = (members: readonly Member[], filter: Filter): Member[] =>
-  filterRows(members, filter, statusesOf, searchFieldsOf);
+export const filterMembers = (
+  snapshot: ClusterSnapshot,
+  filter: Filter,
+  nowMs: number,
+  instances: readonly Pick<Instance, 'project' | 'name' | 'location'>[],
+): Member[] =>
+  filterRows(snapshot.members, filter, statusesOf, (member) => [
+    ...searchFieldsOf(toRow(member, snapshot, nowMs)),
+    ...instances.filter(({ location }) => location === member.server_name).map(qualifiedName),
+  ]);
 
 const ROLE_ORDER = { leader: 0, voter: 1, 'stand-by': 2, spare: 3 } as const;
 
@@ -140,9 +176,14 @@ export function sortMembers(
   return sortRows(sortRows(members, SORT_KEYS.name, false), keyOf, descending);
 }
 
-export const visibleMembers = (
+/** Unhealthy members come first, then voters. */
+export const sortForGroups = (
+  members: readonly Member[],
   snapshot: ClusterSnapshot,
-  filter: Filter,
-  sort: Sort<Column | null>,
   nowMs: number,
-): Member[] => sortMembers(filterMembers(snapshot.members, filter), sort, snapshot, nowMs);
+): Member[] =>
+  sortRows(
+    sortMembers(members, { column: 'database', descending: false }, snapshot, nowMs),
+    (member) => memberSeverity(member, snapshot, nowMs),
+    true,
+  );

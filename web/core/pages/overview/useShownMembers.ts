@@ -1,0 +1,43 @@
+import { useQuery } from '@tanstack/react-query';
+import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import { keyOf } from '../../api/queries.ts';
+import { useAt } from '../../url/at.tsx';
+import { FILTER } from '../../url/filters.ts';
+import { ARRANGEMENT, SORT } from '../../url/overview.ts';
+import { useParam } from '../../url/param.ts';
+import { useHeldOrder } from './held-order.ts';
+import { filterMembers, namesInstances, sortForGroups, sortMembers } from './member-rows.ts';
+
+type ShownMembers = { members: Member[]; isSearching: boolean };
+
+/** Filters and sorts the members as the URL says. While `isHeld`, only a removed member gives up its place. */
+export function useShownMembers(snapshot: ClusterSnapshot, nowMs: number, isHeld: boolean): ShownMembers {
+  const [filter] = useParam(FILTER);
+  const [sort] = useParam(SORT);
+  const [arrangement] = useParam(ARRANGEMENT);
+  const at = useAt();
+  const { key } = snapshot.cluster;
+  // Shares the cache entry of `clusterInstancesQuery`, whose module would delay the first row.
+  const { data, isLoading } = useQuery({
+    queryKey: keyOf(at, 'cluster', key, 'instances'),
+    queryFn: async ({ signal }) =>
+      (await import('../../api/member-queries.ts')).fetchClusterInstances(key, at, signal),
+    staleTime: Infinity,
+    refetchOnMount: true,
+    enabled: filter.text !== '' && namesInstances(snapshot),
+  });
+  const isSearching = filter.text !== '' && isLoading;
+  const matches = filterMembers(snapshot, filter, nowMs, data?.value ?? []);
+  const sorted =
+    arrangement === 'table'
+      ? sortMembers(matches, sort, snapshot, nowMs)
+      : sortForGroups(matches, snapshot, nowMs);
+  // A past snapshot changes only at the user's request, and can arrive later than `at`.
+  const names = useHeldOrder(
+    sorted.map(({ server_name }) => server_name),
+    isHeld && at === 'live',
+    [key, at, filter, sort, arrangement, isSearching],
+  );
+  const byName = new Map(snapshot.members.map((member) => [member.server_name, member]));
+  return { members: names.flatMap((name) => byName.get(name) ?? []), isSearching };
+}
