@@ -15,24 +15,25 @@ export function usePanelInUse(ref: RefObject<Element | null>): boolean {
     if (!panel) return undefined;
     let hasPointer = panel.matches(':hover');
     let timer: number | undefined;
-    const update = (event?: Event): void => {
-      const isPointer = event instanceof PointerEvent;
-      if (isPointer) hasPointer = event.type !== 'pointerleave';
-      const lingerMs = isPointer && event.pointerType === 'touch' ? AFTER_TOUCH_MS : 0;
+    const hold = (lingerMs = 0): void => {
       const holdMs = hasPointer || panel.querySelector(':popover-open') ? IDLE_MS : lingerMs;
       setInUse(holdMs > 0);
       clearTimeout(timer);
       timer = window.setTimeout(() => setInUse(false), holdMs);
     };
+    const onPointer = (event: MouseEvent & { pointerType?: string }): void => {
+      const hadPointer = hasPointer;
+      hasPointer = event.composedPath().includes(panel);
+      if (hasPointer || hadPointer) hold(event.pointerType === 'touch' ? AFTER_TOUCH_MS : 0);
+    };
     const listeners = new AbortController();
-    // A menu's toggle event does not bubble.
-    for (const type of ['pointerenter', 'pointermove', 'pointerleave', 'wheel', 'keydown', 'toggle'])
-      panel.addEventListener(type, update, {
-        capture: type === 'toggle',
-        passive: true,
-        signal: listeners.signal,
-      });
-    update();
+    const options = { passive: true, signal: listeners.signal };
+    // The panel's own pointerleave would also fire when a growing band pushes it away from a resting pointer.
+    for (const type of ['pointermove', 'pointerleave', 'wheel'] as const)
+      document.documentElement.addEventListener(type, onPointer, options);
+    panel.addEventListener('pointerenter', (event) => hasPointer || onPointer(event), options);
+    panel.addEventListener('toggle', () => hold(), { ...options, capture: true });
+    hold();
     return () => {
       listeners.abort();
       clearTimeout(timer);

@@ -232,11 +232,13 @@ function statusCell(
   isMixed = false,
 ): ReactNode {
   const { shape, word, since, note } = row.conclusion;
-  const version = isMixed ? versionOf(row.member) : null;
   const message = columns.includes('message') ? '' : unusualMessageOf(row);
+  // LXD can report an upgrade before the probe sees it. Its whole sentence has no room beside a note.
+  const reported = note === null ? undefined : /^LXD version is (newer|older) than/.exec(message)?.[1];
+  const hasVersion = isMixed && versionOf(row.member) !== null && reported === undefined;
   const details = (
     <>
-      {version !== null && (
+      {hasVersion && (
         <span
           className={`float-left mr-1 text-xs/5 text-soft ${columns.includes('version') ? 'md:hidden' : ''}`}
         >
@@ -244,7 +246,10 @@ function statusCell(
           version {versionCell(row)}
         </span>
       )}
-      <UntrustedText text={abridge(message, MAX_MESSAGE_CHARS)} className="block text-xs/5 text-soft" />
+      <UntrustedText
+        text={reported ? `version ${reported}` : abridge(message, MAX_MESSAGE_CHARS)}
+        className="block text-xs/5 text-soft"
+      />
     </>
   );
   return (
