@@ -98,7 +98,7 @@ test.describe('metrics', () => {
           board.totals.getByRole('definition').filter({ hasNot: page.getByRole('img') }),
         ).toHaveText([
           /^\d+% of \d+ threads$/,
-          /^\d+% [\d.]+\sGiB free$/,
+          /^\d+% [\d.]+\sGiB available$/,
           '83% local on node-2',
           /^\d+ of 30$/,
         ]);

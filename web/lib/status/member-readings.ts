@@ -1,19 +1,22 @@
 /** Decides which of a member's values are current and which are only last known, so that all views agree. */
 
+import { isDatabaseFailing, isMemberListCurrent } from '~domain/database/reachability.ts';
 import { type DatabaseRole, databaseRole } from '~domain/database/roles.ts';
 import { isReadingFresh } from '~domain/freshness.ts';
 import { isWaiting, probeStatusOf, reportedStatusOf } from '~domain/members/member-status.ts';
+import { formatDuration } from '~domain/text/duration.ts';
 import type { MemberMetrics } from '~wire/member-metrics.ts';
 import type { ClusterSnapshot, Member, SlowPolls, SnapshotFrame } from '~wire/snapshot.ts';
 import { isExactReadTime } from '../time/read-time.ts';
 
-export type Reading<T> = {
-  value: T;
+export type Freshness = {
   /** If false, the value is the last known one, and must be shown as such. */
   isCurrent: boolean;
   /** When the value was read, or null if that was not recorded. */
   atMs: number | null;
 };
+
+export type Reading<T> = Freshness & { value: T };
 
 /** A reading is null if there is no value to show. */
 export type MemberReadings = {
@@ -32,17 +35,44 @@ export function isUnreachable(member: Member, frame: SnapshotFrame, nowMs: numbe
   return state !== 'answering' && reportedStatusOf(member, frame, nowMs).shape === 'offline';
 }
 
+/** A member does not come back because the page's data grows old. */
+const wasUnreachable = (member: Member, snapshot: ClusterSnapshot, nowMs: number): boolean =>
+  isUnreachable(member, snapshot, Math.min(nowMs, snapshot.observedAtMs));
+
+/** Judges a value that `poll` read at `atMs`. It expires with the member's status, however rarely it is polled. */
+export function freshnessOf(
+  member: Member,
+  snapshot: ClusterSnapshot,
+  nowMs: number,
+  poll: keyof SlowPolls,
+  atMs: number | null,
+): Freshness {
+  const isReachable = !wasUnreachable(member, snapshot, nowMs);
+  const isCurrent =
+    isReachable && isReadingFresh(atMs, snapshot.rings[poll], nowMs) && isMemberListCurrent(snapshot, nowMs);
+  const isDated = atMs !== null && (isExactReadTime(atMs, snapshot) || (isReachable && atMs < nowMs));
+  return { isCurrent, atMs: isDated ? atMs : null };
+}
+
+function roleOf(member: Member, snapshot: ClusterSnapshot, nowMs: number): Reading<DatabaseRole> {
+  const value = databaseRole(member.roles);
+  const atMs = snapshot.parts.members.observedAtMs;
+  const isListed = isMemberListCurrent(snapshot, nowMs);
+  if (value !== 'leader') return { value, isCurrent: isListed, atMs };
+  // A database that fails may have no leader, although its last list is still fresh.
+  if (!wasUnreachable(member, snapshot, nowMs))
+    return { value, isCurrent: isListed && !isDatabaseFailing(snapshot, nowMs), atMs };
+  // The list keeps naming a dead leader until the election has ended.
+  const { state, since } = member.probe;
+  const wasSeenFailing = state === 'silent' && since.witnessed && atMs !== null;
+  return { value, isCurrent: false, atMs: wasSeenFailing ? Math.min(atMs, since.atMs) : null };
+}
+
 export function readingsOf(member: Member, snapshot: ClusterSnapshot, nowMs: number): MemberReadings {
   const { load, uptimeS, memory, fullestPool, stateAtMs, resourcesAtMs, poolsAtMs } = member.vitals;
-  const isReachable = !isUnreachable(member, snapshot, nowMs);
+  const isReachable = !wasUnreachable(member, snapshot, nowMs);
   const polled = <T>(value: T | null, atMs: number | null, poll: keyof SlowPolls): Reading<T> | null =>
-    value === null
-      ? null
-      : {
-          value,
-          isCurrent: isReachable && isReadingFresh(atMs, snapshot.rings[poll], nowMs),
-          atMs: atMs !== null && (isReachable || isExactReadTime(atMs, snapshot)) ? atMs : null,
-        };
+    value === null ? null : { value, ...freshnessOf(member, snapshot, nowMs, poll, atMs) };
   const usage =
     memory === null || memory.usedBytes === null
       ? null
@@ -52,18 +82,23 @@ export function readingsOf(member: Member, snapshot: ClusterSnapshot, nowMs: num
           totalBytes: memory.totalBytes,
         };
   return {
-    // The list keeps naming a dead leader until the election has ended.
-    role: {
-      value: databaseRole(member.roles),
-      isCurrent: isReachable && !reportedStatusOf(member, snapshot, nowMs).stale,
-      atMs: snapshot.parts.members.observedAtMs,
-    },
+    role: roleOf(member, snapshot, nowMs),
     // A host that may be off has neither a load nor an uptime.
     load: polled(isReachable ? load : null, stateAtMs, 'state'),
     uptimeS: polled(isReachable ? uptimeS : null, stateAtMs, 'state'),
     memory: polled(usage, resourcesAtMs, 'resources'),
     pool: polled(fullestPool, poolsAtMs, 'pools'),
   };
+}
+
+/** The label of a value that is not current, such as "4 min ago". */
+export const describeAge = ({ atMs }: Freshness, nowMs: number): string =>
+  atMs === null ? 'last known' : `${formatDuration(nowMs - atMs)} ago`;
+
+/** Returns `text` if it is current, and otherwise marks it as last known. */
+export function describeFact(text: string, freshness: Freshness, nowMs: number): string {
+  if (freshness.isCurrent) return text;
+  return `Unknown, last known: ${text}${freshness.atMs === null ? '' : ` (${describeAge(freshness, nowMs)})`}`;
 }
 
 /** Leadership moves within seconds of a failure, so a last known leader is named in the past tense. */

@@ -1,7 +1,8 @@
 import { Link } from 'react-router';
-import { type DatabaseRole, databaseRole } from '~domain/database/roles.ts';
+import type { DatabaseRole } from '~domain/database/roles.ts';
 import { isWaiting, reportedStatusOf, probeStatusOf, productName } from '~domain/members/member-status.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import { type Reading, readingsOf } from '../../../lib/status/member-readings.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
 import { usePaths } from '../../url/paths.ts';
@@ -20,7 +21,7 @@ export function MemberChip({ member, snapshot, nowMs, tagged }: MemberChipProps)
   const lxd = reportedStatusOf(member, snapshot, nowMs);
   const probeStatus = probeStatusOf(member.probe, snapshot, nowMs);
   const waits = isWaiting(member, snapshot, nowMs);
-  const role = databaseRole(member.roles);
+  const { role } = readingsOf(member, snapshot, nowMs);
   return (
     <Link
       to={paths.member(snapshot.cluster.key, member.server_name)}
@@ -31,7 +32,7 @@ export function MemberChip({ member, snapshot, nowMs, tagged }: MemberChipProps)
         {productName(snapshot.cluster)} reports {lxd.word}:
       </span>
       <UntrustedText text={member.server_name} className="one-line min-w-0 font-medium" />
-      {tagged.includes(role) && <RoleTag role={role} stale={lxd.stale} />}
+      {tagged.includes(role.value) && <RoleTag role={role} />}
       {/* When space is limited, truncate the probe result before the name. */}
       <span className="ml-auto flex min-w-0 shrink-[999] items-center gap-1 border-l border-line pl-2 text-sm text-soft">
         <span className="sr-only">probe:</span>
@@ -44,13 +45,13 @@ export function MemberChip({ member, snapshot, nowMs, tagged }: MemberChipProps)
   );
 }
 
-/** Voters get a solid border. A stale role is labeled as the last known one. */
-function RoleTag({ role, stale }: { role: DatabaseRole; stale: boolean }) {
-  const frame = role === 'stand-by' ? 'border-transparent text-faint' : 'border-control text-soft';
-  const look = stale ? 'border-dashed border-edge text-faint' : frame;
+/** Voters get a solid border, and last known roles a dashed one. */
+function RoleTag({ role }: { role: Reading<DatabaseRole> }) {
+  const frame = role.value === 'stand-by' ? 'border-transparent text-faint' : 'border-control text-soft';
+  const look = role.isCurrent ? frame : 'border-dashed border-edge text-faint';
   return (
     <span className={`shrink-0 rounded-[2px] border px-1 text-xs leading-3.5 ${look}`}>
-      {stale ? `last ${role}` : role}
+      {role.isCurrent ? role.value : `was ${role.value}`}
     </span>
   );
 }

@@ -54,7 +54,7 @@ export function Trends({ board }: { board: ClusterDashboard }) {
         {card(
           'Memory',
           'memory',
-          memory && shareFigure(memory, `${formatBytes(memory.total - memory.used)} free`),
+          memory && shareFigure(memory, `${formatBytes(memory.total - memory.used)} available`),
         )}
         {card('Fullest pool', 'fullestPool', pool && shareFigure(pool, <PoolName pool={pool} />))}
         {isInAccessNotice('instances', slowPolls.instances) ? (

@@ -5,16 +5,15 @@ import { areInstancesLive } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
 import { countsReplicas } from '~domain/resources/pools.ts';
 import { isNearlyFull, memoryLimits, poolLimits } from '~domain/resources/thresholds.ts';
-import { loadPerThread, memoryShare, share } from '~domain/resources/usage.ts';
+import { loadPerThread, share } from '~domain/resources/usage.ts';
 import type { InstanceCounts } from '~wire/member-metrics.ts';
-import type { SlowPolls } from '~wire/snapshot.ts';
 import type { UsageLimits } from '~wire/thresholds.ts';
+import { type Freshness, freshnessOf } from '../../../lib/status/member-readings.ts';
 import { formatBytes, formatLoad, formatShare, formatUptime } from '../../../lib/text/units.ts';
-import { isExactReadTime } from '../../../lib/time/read-time.ts';
 import { Meter } from '../../../ui/Meter.tsx';
 import { Suspense } from '../../../ui/Suspense.tsx';
 import { StatusShape } from '../../components/StatusShape.tsx';
-import { DatedValue } from '../../components/time/DatedValue.tsx';
+import { ReadingAge } from '../../components/time/ReadingAge.tsx';
 import { useDashboard } from '../../components/useDashboard.ts';
 import type { MemberRow } from './member-rows.ts';
 import { describeMissing } from './totals.ts';
@@ -24,37 +23,18 @@ const MemberInstances = lazy(async () => ({
 }));
 
 type MetricCellProps = {
-  row: MemberRow;
+  reading: Freshness;
   nowMs: number;
-  poll: keyof SlowPolls;
-  atMs: number | null;
   /** Tooltip with more detail. */
   title?: string;
   children: ReactNode;
 };
 
-const LINE = 'flex items-center gap-2 max-md:inline-flex';
-
-function MetricCell({ row, nowMs, poll, atMs, title, children }: MetricCellProps) {
-  const { rings: slowPolls } = row.snapshot;
-  if (row.unreachable && atMs !== null && !isExactReadTime(atMs, row.snapshot))
-    return (
-      <span title="last known" className={`reading-old ${LINE}`}>
-        {children}
-        <span className="sr-only">, last known</span>
-      </span>
-    );
+function MetricCell({ reading, nowMs, title, children }: MetricCellProps) {
   return (
-    <span title={title} className="md:block">
-      <DatedValue
-        atMs={atMs}
-        poll={slowPolls[poll]}
-        nowMs={nowMs}
-        stale={row.unreachable || (poll === 'instances' && !areInstancesLive(slowPolls.instances, nowMs))}
-        className={LINE}
-      >
-        {children}
-      </DatedValue>
+    <span title={title} className={`md:block ${reading.isCurrent ? '' : 'reading-old'}`}>
+      <span className="flex items-center gap-2 max-md:inline-flex">{children}</span>
+      <ReadingAge of={reading} nowMs={nowMs} className="md:block" />
     </span>
   );
 }
@@ -66,39 +46,46 @@ const BAR = 'w-8 xl:w-10 max-md:hidden [&>span]:bg-soft';
 
 export function loadCell(row: MemberRow, nowMs: number): ReactNode {
   const { vitals } = row.member;
-  const { load, cpuThreads, stateAtMs } = vitals;
-  if (load === null || row.unreachable) return unknown;
+  const { cpuThreads } = vitals;
+  const { load } = row.readings;
+  if (load === null) return unknown;
   const perThread = loadPerThread(vitals);
   const threads = cpuThreads === null ? '' : `, on ${cpuThreads} logical CPUs`;
-  const title = `${load.map(formatLoad).join(', ')} over 1, 5 and 15 min${threads}`;
+  const title = `${load.value.map(formatLoad).join(', ')} over 1, 5 and 15 min${threads}`;
   return (
-    <MetricCell row={row} nowMs={nowMs} poll="state" atMs={stateAtMs} title={title}>
+    <MetricCell reading={load} nowMs={nowMs} title={title}>
       {perThread !== null && <Meter share={perThread} className={BAR} />}
-      <span className={perThread !== null && perThread > 1 ? 'font-semibold text-attention' : undefined}>
-        {perThread === null ? formatLoad(load[0]) : formatShare(perThread)}
+      <span
+        className={
+          load.isCurrent && perThread !== null && perThread > 1 ? 'font-semibold text-attention' : undefined
+        }
+      >
+        {perThread === null ? formatLoad(load.value[0]) : formatShare(perThread)}
       </span>
     </MetricCell>
   );
 }
 
-export function memoryCell(row: MemberRow, nowMs: number): ReactNode {
-  const { vitals } = row.member;
-  const { memory, resourcesAtMs, stateAtMs } = vitals;
-  if (memory === null) return unknown;
-  const used = memoryShare(vitals);
-  if (used === null) {
-    if (memory.freeBytes === null) return unknown;
+export function memoryCell({ member, snapshot, readings: { memory } }: MemberRow, nowMs: number): ReactNode {
+  if (memory === null) {
+    const freeBytes = member.vitals.memory?.freeBytes ?? null;
+    if (freeBytes === null) return unknown;
     return (
-      <MetricCell row={row} nowMs={nowMs} poll="state" atMs={stateAtMs}>
-        {formatBytes(memory.freeBytes)} free
+      <MetricCell
+        reading={freshnessOf(member, snapshot, nowMs, 'state', member.vitals.stateAtMs)}
+        nowMs={nowMs}
+      >
+        {formatBytes(freeBytes)} free
       </MetricCell>
     );
   }
-  const title = `${formatBytes(used * memory.totalBytes)} of ${formatBytes(memory.totalBytes)} used`;
+  const { usedBytes, totalBytes } = memory.value;
+  const used = share(usedBytes, totalBytes);
+  const title = `${formatBytes(usedBytes)} of ${formatBytes(totalBytes)} used`;
   return (
-    <MetricCell row={row} nowMs={nowMs} poll="resources" atMs={resourcesAtMs} title={title}>
+    <MetricCell reading={memory} nowMs={nowMs} title={title}>
       <Meter share={used} className={BAR} />
-      <Share used={used} limits={memoryLimits(row.snapshot)} />
+      <Share used={used} limits={memoryLimits(snapshot)} />
     </MetricCell>
   );
 }
@@ -116,12 +103,13 @@ function Share({ used, limits }: { used: number; limits: UsageLimits }) {
 }
 
 export function storageCell(row: MemberRow, nowMs: number): ReactNode {
-  const { fullestPool: pool, poolsAtMs } = row.member.vitals;
-  if (pool === null) return unknown;
+  const reading = row.readings.pool;
+  if (reading === null) return unknown;
+  const pool = reading.value;
   const replicas = countsReplicas(row.snapshot, pool.name) ? ', counting replicas' : '';
   const title = `${pool.name}: ${formatBytes(pool.usedBytes)} of ${formatBytes(pool.totalBytes)} used${replicas}`;
   return (
-    <MetricCell row={row} nowMs={nowMs} poll="pools" atMs={poolsAtMs} title={title}>
+    <MetricCell reading={reading} nowMs={nowMs} title={title}>
       <Meter share={share(pool.usedBytes, pool.totalBytes)} className={BAR} />
       <Share used={share(pool.usedBytes, pool.totalBytes)} limits={poolLimits(row.snapshot, pool.name)} />
     </MetricCell>
@@ -150,12 +138,12 @@ function UnreadCounts({ row }: { row: MemberRow }) {
 
 function countsCell(row: MemberRow, counts: InstanceCounts, nowMs: number): ReactNode {
   if (counts.unknown) return <UnreadCounts row={row} />;
+  const poll = row.snapshot.rings.instances;
+  const { isCurrent, atMs } = freshnessOf(row.member, row.snapshot, nowMs, 'instances', poll.observedAtMs);
   return (
     <MetricCell
-      row={row}
+      reading={{ isCurrent: isCurrent && areInstancesLive(poll, nowMs), atMs }}
       nowMs={nowMs}
-      poll="instances"
-      atMs={row.snapshot.rings.instances.observedAtMs}
       title={describeCounts(counts)}
     >
       <span>
@@ -186,12 +174,11 @@ function describeCounts(counts: InstanceCounts): string {
   return parts.length === 0 ? 'no instances' : `${parts.join(', ')}; ${kinds}`;
 }
 
-export function uptimeCell(row: MemberRow, nowMs: number): ReactNode {
-  const { uptimeS, stateAtMs } = row.member.vitals;
-  if (uptimeS === null || row.unreachable) return unknown;
+export function uptimeCell({ readings: { uptimeS } }: MemberRow, nowMs: number): ReactNode {
+  if (uptimeS === null) return unknown;
   return (
-    <MetricCell row={row} nowMs={nowMs} poll="state" atMs={stateAtMs}>
-      {formatUptime(uptimeS)}
+    <MetricCell reading={uptimeS} nowMs={nowMs}>
+      {formatUptime(uptimeS.value)}
     </MetricCell>
   );
 }

@@ -4,12 +4,12 @@
  */
 
 import { missingInstances } from '~domain/briefing/missing-instances.ts';
-import { areInstancesLive, isReadingFresh } from '~domain/freshness.ts';
+import { areInstancesLive } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
 import { countsReplicas } from '~domain/resources/pools.ts';
 import { share } from '~domain/resources/usage.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import { isUnreachable } from '../../../lib/status/member-readings.ts';
+import { type MemberReadings, readingsOf } from '../../../lib/status/member-readings.ts';
 import { formatCount } from '../../../lib/text/units.ts';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
 
@@ -31,15 +31,11 @@ export type ClusterTotals = {
 export const NO_TOTALS: ClusterTotals = { load: null, memory: null, pool: null, instances: null };
 
 export function totalsOf(snapshot: ClusterSnapshot, nowMs: number): ClusterTotals {
-  // The last load and memory usage of an unreachable member no longer describe it, however recent they are.
-  const reachable = {
-    ...snapshot,
-    members: snapshot.members.filter((member) => !isUnreachable(member, snapshot, nowMs)),
-  };
+  const members = snapshot.members.map((member) => ({ member, ...readingsOf(member, snapshot, nowMs) }));
   return {
-    load: loadOf(reachable, nowMs),
-    memory: memoryOf(reachable, nowMs),
-    pool: poolOf(snapshot, nowMs),
+    load: loadOf(members),
+    memory: memoryOf(members),
+    pool: poolOf(members, snapshot),
     instances: instancesOf(snapshot, nowMs),
   };
 }
@@ -56,36 +52,31 @@ const usageOf = (reported: readonly { used: number; total: number }[]): Usage | 
         of: reported.length,
       };
 
-const loadOf = ({ members, rings: slowPolls }: ClusterSnapshot, nowMs: number): Usage | null =>
+type ReadMember = MemberReadings & { member: Member };
+
+const loadOf = (members: readonly ReadMember[]): Usage | null =>
   usageOf(
-    members.flatMap(({ vitals: { load, cpuThreads, stateAtMs } }) =>
-      load !== null && cpuThreads !== null && isReadingFresh(stateAtMs, slowPolls.state, nowMs)
-        ? [{ used: load[0], total: cpuThreads }]
-        : [],
+    members.flatMap(({ load, member: { vitals } }) =>
+      load?.isCurrent && vitals.cpuThreads !== null ? { used: load.value[0], total: vitals.cpuThreads } : [],
     ),
   );
 
-const memoryOf = ({ members, rings: slowPolls }: ClusterSnapshot, nowMs: number): Usage | null =>
+const memoryOf = (members: readonly ReadMember[]): Usage | null =>
   usageOf(
-    members.flatMap(({ vitals: { memory, resourcesAtMs } }) =>
-      memory !== null &&
-      memory.usedBytes !== null &&
-      isReadingFresh(resourcesAtMs, slowPolls.resources, nowMs)
-        ? [{ used: memory.usedBytes, total: memory.totalBytes }]
-        : [],
+    members.flatMap(({ memory }) =>
+      memory?.isCurrent ? { used: memory.value.usedBytes, total: memory.value.totalBytes } : [],
     ),
   );
 
-function poolOf(snapshot: ClusterSnapshot, nowMs: number): ClusterTotals['pool'] {
-  const { members, rings: slowPolls, pools } = snapshot;
-  const reported = members.flatMap(({ server_name: member, vitals: { fullestPool: pool, poolsAtMs } }) =>
-    pool !== null && isReadingFresh(poolsAtMs, slowPolls.pools, nowMs)
-      ? [{ member, name: pool.name, used: pool.usedBytes, total: pool.totalBytes }]
+function poolOf(members: readonly ReadMember[], snapshot: ClusterSnapshot): ClusterTotals['pool'] {
+  const reported = members.flatMap(({ member: { server_name: member }, pool }) =>
+    pool?.isCurrent
+      ? { member, name: pool.value.name, used: pool.value.usedBytes, total: pool.value.totalBytes }
       : [],
   );
   const [fullest] = reported.toSorted((a, b) => share(b.used, b.total) - share(a.used, a.total));
   if (fullest === undefined) return null;
-  const isRemote = pools.some(({ name, remote }) => name === fullest.name && remote === true);
+  const isRemote = snapshot.pools.some(({ name, remote }) => name === fullest.name && remote === true);
   const hasReplicas = countsReplicas(snapshot, fullest.name);
   return { ...fullest, member: isRemote ? null : fullest.member, hasReplicas, of: reported.length };
 }

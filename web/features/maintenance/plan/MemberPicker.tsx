@@ -1,10 +1,10 @@
 import { useParams } from 'react-router';
-import { isLeader } from '~domain/database/roles.ts';
 import { isOutOfService } from '~domain/maintenance/maintenance.ts';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { useDashboard } from '../../../core/components/useDashboard.ts';
+import { describeRole, readingsOf } from '../../../lib/status/member-readings.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Checkbox } from '../../../ui/Field.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
@@ -35,6 +35,7 @@ export function MemberPicker({ members, selection, disabled }: MemberPickerProps
         {members.map((member) => {
           const name = member.server_name;
           const { shape, word } = reportedStatusOf(member, view.snapshot, nowMs);
+          const { role } = readingsOf(member, view.snapshot, nowMs);
           return (
             <li key={name}>
               <Checkbox
@@ -44,7 +45,9 @@ export function MemberPicker({ members, selection, disabled }: MemberPickerProps
                 className="px-5 py-2 hover:bg-hover"
               >
                 <UntrustedText text={name} className="one-line font-medium" />{' '}
-                {isLeader(member.roles) && <span className="shrink-0 text-sm text-faint">leader </span>}
+                {role.value === 'leader' && (
+                  <span className="shrink-0 text-sm text-faint">{describeRole(role)} </span>
+                )}
                 <span className="ml-auto flex shrink-0 items-center gap-1.5 text-sm text-soft">
                   <StatusShape shape={shape} className="size-3" />
                   <UntrustedText text={word} />

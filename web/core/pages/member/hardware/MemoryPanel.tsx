@@ -12,7 +12,7 @@ export function MemoryPanel({ memory, atMs }: { memory: Hardware['memory']; atMs
   const { total, nodes } = memory;
   return (
     <Panel title="Memory" count={formatBytes(total)}>
-      <LastKnownNote atMs={atMs} />
+      <LastKnownNote poll="resources" atMs={atMs} />
       <FactList>
         <Fact label="Huge pages">
           <HugePages

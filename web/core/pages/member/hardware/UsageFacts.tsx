@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { share } from '~domain/resources/usage.ts';
 import type { MemberState } from '~wire/detail.ts';
+import { readingsOf } from '../../../../lib/status/member-readings.ts';
 import {
   formatBytes,
   formatCount,
@@ -12,8 +13,9 @@ import {
 import { Panel } from '../../../../ui/Panel.tsx';
 import { detailQuery } from '../../../api/member-queries.ts';
 import { Fact, FactList, Unknown } from '../../../components/FactList.tsx';
+import { ReadingAge } from '../../../components/time/ReadingAge.tsx';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
-import { LastKnownNote, MemberValue, useIsDown } from '../last-known.tsx';
+import { LastKnownNote, useFreshness } from '../last-known.tsx';
 import { useMember } from '../member-context.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { UsageBar } from '../UsageBar.tsx';
@@ -24,7 +26,7 @@ export function UsageFacts() {
   const state = query.data?.state;
   return (
     <Panel title="Load and memory">
-      <LastKnownNote atMs={state?.part.observedAtMs ?? member.vitals.resourcesAtMs} />
+      <LastKnownNote poll="state" atMs={state?.part.observedAtMs ?? null} />
       <FactList>
         <MemoryUsed />
         {state !== undefined && state.value !== null && (
@@ -41,31 +43,37 @@ export function UsageFacts() {
   );
 }
 
-/** Shows the CPU count and used memory, which all server versions report. */
+/** Shows the CPU count and the memory, which all server versions report. They have their own poll and age. */
 function MemoryUsed() {
-  const { member } = useMember();
-  const { memory, cpuThreads, resourcesAtMs } = member.vitals;
-  const dated = (children: ReactNode) => (
-    <MemberValue atMs={resourcesAtMs} poll="resources">
-      {children}
-    </MemberValue>
-  );
+  const { member, view, nowMs } = useMember();
+  const { vitals } = member;
+  const { memory } = readingsOf(member, view.snapshot, nowMs);
+  const used = memory === null ? 0 : share(memory.value.usedBytes, memory.value.totalBytes);
+  const look = memory?.isCurrent ? undefined : 'reading-old';
   return (
     <>
-      <Fact label="Logical CPUs">{cpuThreads === null ? <Unknown /> : dated(formatCount(cpuThreads))}</Fact>
+      <Fact label="Logical CPUs">{vitals.cpuThreads && formatCount(vitals.cpuThreads)}</Fact>
       <Fact label="Memory used">
-        {memory === null || memory.usedBytes === null ? (
-          <Unknown />
-        ) : (
-          dated(
-            <>
-              <UsageBar share={share(memory.usedBytes, memory.totalBytes)}>
-                {formatBytes(memory.usedBytes)} of {formatBytes(memory.totalBytes)},{' '}
-                {formatShare(share(memory.usedBytes, memory.totalBytes))}
-              </UsageBar>
-              <span className="block text-sm text-faint">{MEMORY_NOTES[memory.guestRam ?? 'measured']}</span>
-            </>,
-          )
+        {memory && (
+          <span className={look}>
+            <UsageBar share={used}>
+              {formatBytes(memory.value.usedBytes)} of {formatBytes(memory.value.totalBytes)},{' '}
+              {formatShare(used)}
+              <ReadingAge of={memory} nowMs={nowMs} className="ml-1" />
+            </UsageBar>
+            <span className="block text-sm text-faint">
+              {MEMORY_NOTES[vitals.memory?.guestRam ?? 'measured']}
+            </span>
+          </span>
+        )}
+      </Fact>
+      <Fact label="Memory available">
+        {memory && (
+          <span className={look}>
+            {formatBytes(memory.value.availableBytes)}
+            <ReadingAge of={memory} nowMs={nowMs} className="ml-1" />
+            <span className="block text-sm text-faint">includes page cache</span>
+          </span>
         )}
       </Fact>
     </>
@@ -82,12 +90,11 @@ type StateFactsProps = { sysinfo: MemberState['sysinfo']; atMs: number | null };
 
 /** Shows the metrics that require the `cluster_member_state` API extension. */
 function StateFacts({ sysinfo, atMs }: StateFactsProps) {
-  const { nowMs } = useMember();
-  const isDown = useIsDown();
+  const { member, view, nowMs } = useMember();
+  const { load, uptimeS } = readingsOf(member, view.snapshot, nowMs);
+  const { isCurrent } = useFreshness('state', atMs);
   const dated = (children: ReactNode) => (
-    <MemberValue atMs={atMs} poll="state">
-      {children}
-    </MemberValue>
+    <span className={isCurrent ? undefined : 'reading-old'}>{children}</span>
   );
   const datedOrUnknown = <T,>(value: T | null, format: (value: T) => ReactNode) =>
     value === null ? <Unknown /> : dated(format(value));
@@ -98,7 +105,7 @@ function StateFacts({ sysinfo, atMs }: StateFactsProps) {
         {datedOrUnknown(sysinfo.free_ram, (free) => (
           <>
             {formatBytes(free)}
-            <span className="block text-sm text-faint">page cache counts as used</span>
+            <span className="block text-sm text-faint">excludes page cache</span>
           </>
         ))}
       </Fact>
@@ -114,7 +121,7 @@ function StateFacts({ sysinfo, atMs }: StateFactsProps) {
             )}
       </Fact>
       <Fact label="Load">
-        {datedOrUnknown(sysinfo.load_averages, ([one, five, fifteen]) => (
+        {datedOrUnknown(load && load.value, ([one, five, fifteen]) => (
           <>
             {formatLoad(one)} · {formatLoad(five)} · {formatLoad(fifteen)}{' '}
             <span className="text-faint">over 1, 5 and 15 min</span>
@@ -128,8 +135,8 @@ function StateFacts({ sysinfo, atMs }: StateFactsProps) {
           </>
         ))}
       </Fact>
-      <Fact label="Host uptime">{datedOrUnknown(sysinfo.uptime, formatUptime)}</Fact>
-      {atMs !== null && !isDown && (
+      <Fact label="Host uptime">{datedOrUnknown(uptimeS && uptimeS.value, formatUptime)}</Fact>
+      {atMs !== null && isCurrent && (
         <Fact label="Updated at">
           <Timestamp atMs={atMs} nowMs={nowMs} />
         </Fact>

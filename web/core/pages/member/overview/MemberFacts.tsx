@@ -1,9 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
-import { databaseRole } from '~domain/database/roles.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { reportedStatusOf } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
+import { describeFact, readingsOf } from '../../../../lib/status/member-readings.ts';
 import { describeVersions } from '../../../../lib/status/member-version.ts';
 import { formatInstant } from '../../../../lib/time/instant.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
@@ -60,15 +60,25 @@ function ReportedFacts() {
   const { member, view, nowMs } = useMember();
   const { database, status, message, roles, description } = member;
   const { stale } = reportedStatusOf(member, view.snapshot, nowMs);
+  const listed = { isCurrent: !stale, atMs: view.snapshot.parts.members.observedAtMs };
+  const { role } = readingsOf(member, view.snapshot, nowMs);
   return (
     <>
-      <TextFact label="Status" text={stale ? `Unknown, last known: ${status}` : status} />
+      <TextFact label="Status" text={describeFact(status, listed, nowMs)} />
       <TextFact
         label="Message"
         text={stale ? null : plainMessage(message, (atMs) => formatInstant(atMs, zone, nowMs))}
       />
-      <TextFact label="Database" text={`${database ? 'Yes' : 'No'}, ${databaseRole(roles)}`} />
-      <TextFact label="Roles" text={roles.join(', ')} />
+      <TextFact
+        label="Database"
+        text={
+          role.isCurrent ? `${database ? 'Yes' : 'No'}, ${role.value}` : describeFact(role.value, role, nowMs)
+        }
+      />
+      <TextFact
+        label="Roles"
+        text={roles.length === 0 ? null : describeFact(roles.join(', '), role, nowMs)}
+      />
       {description !== '' && <TextFact label="Description" text={description} />}
     </>
   );

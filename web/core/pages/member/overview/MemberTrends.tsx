@@ -2,8 +2,10 @@ import { useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { probeStatusOf } from '~domain/members/member-status.ts';
+import { countsReplicas } from '~domain/resources/pools.ts';
 import { share } from '~domain/resources/usage.ts';
-import { formatBytes, formatCount, formatShare } from '../../../../lib/text/units.ts';
+import { type Freshness, readingsOf } from '../../../../lib/status/member-readings.ts';
+import { formatBytes, formatCount, formatLoad, formatShare } from '../../../../lib/text/units.ts';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { useStableValue } from '../../../../ui/useStableValue.ts';
 import { seriesQuery } from '../../../api/member-queries.ts';
@@ -11,10 +13,9 @@ import { ChartFigure } from '../../../components/charts/ChartFigure.tsx';
 import { Sparkline } from '../../../components/charts/Sparkline.tsx';
 import { TrendCard } from '../../../components/charts/TrendCard.tsx';
 import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
+import { ReadingAge } from '../../../components/time/ReadingAge.tsx';
 import { MEMBER_RANGE, coveringRange } from '../../../url/chart-range.ts';
 import { enumParam, useParam, withParam } from '../../../url/param.ts';
-import { NO_TOTALS, totalsOf } from '../../overview/totals.ts';
-import { useIsDown } from '../last-known.tsx';
 import { useMember } from '../member-context.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { CHART_KEYS, type ChartKey, chartsOf, trendOf } from './member-charts.ts';
@@ -24,19 +25,28 @@ const CHART = enumParam<ChartKey | ''>('chart', ['', 'load', 'memory', 'storage'
 const LABELS = { load: 'Load', memory: 'Memory', storage: 'Fullest pool', latency: 'Response time' } as const;
 const TOPICS = { load: 'state', memory: 'resources', storage: 'pools' } as const;
 
-/** Each figure is null unless it is current. */
-function useFigures(): Record<ChartKey, [value: string, detail: string] | null> {
-  const { member, view, stale, nowMs } = useMember();
+type Figure = [value: string, detail: string, freshness?: Freshness];
+
+const formatUsage = ({ usedBytes, totalBytes }: { usedBytes: number; totalBytes: number }): string =>
+  formatShare(share(usedBytes, totalBytes));
+
+function useFigures(): Record<ChartKey, Figure | null> {
+  const { member, view, nowMs } = useMember();
   const { snapshot } = view;
-  const isLive = !useIsDown() && !stale;
-  const { load, memory, pool } = isLive ? totalsOf({ ...snapshot, members: [member] }, nowMs) : NO_TOTALS;
+  const { cpuThreads } = member.vitals;
+  const { load, memory, pool } = readingsOf(member, snapshot, nowMs);
   const probe = probeStatusOf(member.probe, snapshot, nowMs);
   return {
-    load: load && [formatShare(share(load.used, load.total)), `of ${formatCount(load.total)} threads`],
-    memory: memory && [formatShare(share(memory.used, memory.total)), `of ${formatBytes(memory.total)}`],
+    load:
+      load &&
+      (cpuThreads
+        ? [formatShare(load.value[0] / cpuThreads), `of ${formatCount(cpuThreads)} threads`, load]
+        : [formatLoad(load.value[0]), '', load]),
+    memory: memory && [formatUsage(memory.value), `of ${formatBytes(memory.value.totalBytes)}`, memory],
     storage: pool && [
-      formatShare(share(pool.used, pool.total)),
-      pool.hasReplicas ? `${pool.name}, counting replicas` : pool.name,
+      formatUsage(pool.value),
+      `${pool.value.name}${countsReplicas(snapshot, pool.value.name) ? ', counting replicas' : ''}`,
+      pool,
     ],
     latency: probe.state === 'answering' ? [probe.word, ''] : null,
   };
@@ -73,7 +83,10 @@ export function MemberTrends({ outagesMs }: { outagesMs: readonly number[] }) {
         {CHART_KEYS.map((key) => {
           const chart = charts.find((each) => each.key === key);
           const isUnsupported = key !== 'latency' && slowPolls[TOPICS[key]].status === 'unsupported';
-          const [value, detail = isUnsupported ? 'not reported' : 'no data'] = figures[key] ?? [];
+          const [value, detail = isUnsupported ? 'not reported' : 'no data', freshness] = figures[key] ?? [];
+          const age = freshness?.isCurrent === false && (
+            <ReadingAge of={freshness} nowMs={nowMs} className="-mr-3 leading-5" />
+          );
           const link = (
             <Link
               to={{ search: withParam(params, CHART, key === opened ? '' : key).toString() }}
@@ -87,7 +100,13 @@ export function MemberTrends({ outagesMs }: { outagesMs: readonly number[] }) {
             </Link>
           );
           return (
-            <TrendCard key={key} label={link} value={value} detail={<UntrustedText text={detail} />}>
+            <TrendCard
+              key={key}
+              label={link}
+              value={value}
+              age={age}
+              detail={<UntrustedText text={detail} />}
+            >
               {chart && (
                 <Sparkline {...trendOf(chart)} label={`${chart.title} over time`} className="size-full" />
               )}

@@ -13,7 +13,7 @@ import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { Unknown } from '../../../components/FactList.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
-import { LastKnownNote, MemberValue, useIsDown } from '../last-known.tsx';
+import { LastKnownNote, useFreshness } from '../last-known.tsx';
 import { useMember } from '../member-context.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { UsageBar } from '../UsageBar.tsx';
@@ -22,21 +22,21 @@ export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
   const { view, nowMs } = useMember();
   const { part, value } = query.data?.pools ?? { part: undefined, value: null };
   const { observedAtMs } = part ?? { observedAtMs: null };
-  const isDown = useIsDown();
+  const { isCurrent } = useFreshness('pools', observedAtMs);
   const totals = new Map(view.snapshot.pools.map((pool) => [pool.name, pool]));
   return (
     <Panel title="Storage pools" count={value === null ? '' : formatCount(value.length)}>
-      <LastKnownNote atMs={observedAtMs} />
+      <LastKnownNote poll="pools" atMs={observedAtMs} />
       <MemberQueryNote query={query} part={part} topic="pools" />
       {value !== null && value.length === 0 && <p className="px-5 py-3 text-soft">No storage pools.</p>}
       {value !== null && value.length > 0 && (
         <ul>
           {value.map((pool) => (
-            <Pool key={pool.name} pool={pool} total={totals.get(pool.name)} atMs={observedAtMs} />
+            <Pool key={pool.name} pool={pool} total={totals.get(pool.name)} isStale={!isCurrent} />
           ))}
         </ul>
       )}
-      {!isDown && part?.status === 'ok' && observedAtMs !== null && (
+      {isCurrent && part?.status === 'ok' && observedAtMs !== null && (
         <p className="border-t border-line px-5 py-2 text-sm text-faint">
           Updated at <Timestamp atMs={observedAtMs} nowMs={nowMs} />
         </p>
@@ -45,9 +45,9 @@ export function PoolPanel({ query }: { query: UseQueryResult<MemberDetail> }) {
   );
 }
 
-type PoolProps = { pool: MemberPool; total: PoolTotal | undefined; atMs: number | null };
+type PoolProps = { pool: MemberPool; total: PoolTotal | undefined; isStale: boolean };
 
-function Pool({ pool: { name, pool, remote, space, inodes, lastReadAtMs }, total, atMs }: PoolProps) {
+function Pool({ pool: { name, pool, remote, space, inodes, lastReadAtMs }, total, isStale }: PoolProps) {
   const { member, view, nowMs } = useMember();
   const shared = remote ?? total?.remote ?? null;
   const limits = poolLimits(view.snapshot, name);
@@ -81,12 +81,10 @@ function Pool({ pool: { name, pool, remote, space, inodes, lastReadAtMs }, total
           </p>
         )}
       </div>
-      <MemberValue atMs={lastReadAtMs ?? atMs} poll="pools" stale={isUnread}>
+      <div className={`contents ${isStale || isUnread ? 'reading-old' : ''}`}>
         <Usage title="Space" limits={limits} usage={space} format={formatBytes} />
-      </MemberValue>
-      <MemberValue atMs={lastReadAtMs ?? atMs} poll="pools" stale={isUnread}>
         <Usage title="Inodes" limits={limits} usage={inodes} format={formatCount} />
-      </MemberValue>
+      </div>
     </li>
   );
 }

@@ -19,15 +19,15 @@ const UNREAD: ClusterThresholds = {
 };
 
 it('names the leader and the responding member as last known once the list is old', () => {
-  for (const describe of [describeLeader, describeResponder]) {
+  for (const describe of [describeLeader, describeResponder])
     expect(describe(snapshot, NOW_MS)).toBe('node-1');
-    expect(describe(snapshot, NOW_MS + TOO_OLD_MS)).toBe('Unknown, last known: node-1');
-  }
+  expect(describeLeader(snapshot, NOW_MS + TOO_OLD_MS)).toBe('Unknown, last known: node-1 (6 s ago)');
+  expect(describeResponder(snapshot, NOW_MS + TOO_OLD_MS)).toBe('Unknown, last known: node-1');
 });
 
 it('does not call an unreachable member the leader', () => {
   const members = snapshot.members.map((each, index) => (index === 0 ? { ...each, probe: silent() } : each));
-  expect(describeLeader({ ...snapshot, members }, NOW_MS)).toBe('Unknown, last known: node-1');
+  expect(describeLeader({ ...snapshot, members }, NOW_MS)).toBe('Unknown, last known: node-1 (1 d ago)');
 });
 
 it.each([

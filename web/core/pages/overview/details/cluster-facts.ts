@@ -5,7 +5,7 @@ import { canHeal } from '~domain/server-behavior.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { ClusterThresholds } from '~wire/cluster-details.ts';
 import type { ClusterIdentity, ClusterSnapshot } from '~wire/snapshot.ts';
-import { isUnreachable } from '../../../../lib/status/member-readings.ts';
+import { describeFact, readingsOf } from '../../../../lib/status/member-readings.ts';
 
 const CONFIGURED = 'according to Rollcall’s configuration';
 const UNREADABLE = 'Rollcall cannot read this setting';
@@ -17,17 +17,12 @@ export function describeResponder(snapshot: ClusterSnapshot, nowMs: number): str
   return name === null || isFresh(snapshot.parts.members, snapshot, nowMs) ? name : lastKnown(name);
 }
 
-/** The list keeps naming a dead leader until the election has ended. */
 export function describeLeader(snapshot: ClusterSnapshot, nowMs: number): string | null {
   const name = snapshot.leadership?.member;
   if (name === undefined) return null;
   const leader = snapshot.members.find(({ server_name }) => server_name === name);
-  const isCurrent =
-    leader !== undefined &&
-    leader.roles.includes('database-leader') &&
-    isFresh(snapshot.parts.members, snapshot, nowMs) &&
-    !isUnreachable(leader, snapshot, nowMs);
-  return isCurrent ? name : lastKnown(name);
+  const role = leader && readingsOf(leader, snapshot, nowMs).role;
+  return role?.value === 'leader' ? describeFact(name, role, nowMs) : lastKnown(name);
 }
 
 const asRead = (text: string, { failingSinceMs }: ClusterThresholds): string =>
