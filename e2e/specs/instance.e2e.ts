@@ -9,7 +9,7 @@ const instanceTest = test.extend({
       await control.createInstance({ ...DB, member: 'node-2', status: 'Running' });
       await control.configureInstance({
         ...DB,
-        config: { 'boot.autostart': 'true', 'limits.memory': '4GiB' },
+        config: { 'boot.autostart': 'true', 'limits.memory': '4GiB', 'limits.cpu.allowance': '25ms/100ms' },
       });
       await control.setInstanceUsage({ ...DB, cores: 1.5, memoryBytes: 3 * 2 ** 30 });
     }
@@ -31,7 +31,9 @@ instanceTest(
       .click();
     await expect(page).toHaveURL('/clusters/prod/instances/shop/db-1');
     await expect(state).toContainText(/shop\/db-1 is running.*on node-2/);
-    await expect(page.getByRole('region', { name: 'Details' })).toContainText(/Memory limit4GiB.*WatchedYes/);
+    await expect(page.getByRole('region', { name: 'Details' })).toContainText(
+      /At most 25% of one CPU\.Memory limit4GiB.*WatchedYes/,
+    );
     await expect(page.getByRole('region', { name: 'Where it ran' })).toContainText('node-2');
     const runningAt = new Date((await rollcall.cluster('prod')).snapshot.observedAtMs).toISOString();
 

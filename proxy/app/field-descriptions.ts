@@ -195,6 +195,7 @@ export function registerFieldDescriptions(): void {
       '- `unwatched`: it failed while it was not watched, and the notice has expired.\n' +
       '- `never-seen-running`: it was already in this state when Rollcall first saw it.\n' +
       '- `unrecorded`: a version before 1.2.0 saw it stop, and kept no reason.',
+    cpuAllowance: '`limits.cpu.allowance`, such as `50%` or `25ms/100ms`. History does not keep it.',
     unresponsive: 'Requests for the instance hang, although its member responds. Its status is then Error.',
     downWithHost:
       "Set with the status Unknown if the instance's host has shut down, or if the cluster has given up " +

@@ -65,6 +65,7 @@ export const Instance = z.object({
       disk: z.exactOptional(z.string()),
     }),
   ),
+  cpuAllowance: z.exactOptional(z.string()),
   /** The storage pools and managed networks that the instance's devices use. */
   pools: z.exactOptional(z.array(z.string())),
   networks: z.exactOptional(z.array(z.string())),

@@ -84,6 +84,7 @@ const Options = z.object({
   'boot.autostart.priority': option,
   'user.rollcall.watch': option,
   'limits.cpu': option,
+  'limits.cpu.allowance': option,
   'limits.memory': option,
   'limits.memory.enforce': option,
   'limits.memory.hugepages': option,
@@ -150,7 +151,10 @@ function placementOf(all: Device[], config: Options | null, clusterGroup: string
 function optionsOf(
   config: Options | null,
   disk: string,
-): Pick<MonitoredInstance, 'snapshotPolicy' | 'autostart' | 'autostartDelayS' | 'watch' | 'limits'> {
+): Pick<
+  MonitoredInstance,
+  'snapshotPolicy' | 'autostart' | 'autostartDelayS' | 'watch' | 'limits' | 'cpuAllowance'
+> {
   if (config === null) return {};
   const { 'user.rollcall.watch': watch, 'limits.cpu': cpu, 'limits.memory': memory } = config;
   const hugePages = isTrue(config['limits.memory.hugepages']);
@@ -166,6 +170,7 @@ function optionsOf(
       }),
     }),
     ...((isTrue(watch) || isFalse(watch)) && { watch: isTrue(watch) }),
+    ...(config['limits.cpu.allowance'] !== '' && { cpuAllowance: config['limits.cpu.allowance'] }),
     ...((cpu + memory + disk !== '' || hugePages) && {
       limits: internLimits({
         ...(cpu && { cpu }),

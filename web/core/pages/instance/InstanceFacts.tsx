@@ -9,6 +9,7 @@ import { UsageValue } from '../../components/instances/UsageValue.tsx';
 import { MemberLink } from '../../components/MemberLink.tsx';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { useAt } from '../../url/at.tsx';
+import { describeCpuLimit } from './cpu-limit.ts';
 import { DisksFact } from './DisksFact.tsx';
 import { AddressFact, SnapshotFacts } from './InspectionFacts.tsx';
 
@@ -44,6 +45,7 @@ export function InstanceFacts({ instance, usage, isUsageLoading, history, nowMs 
     ) : hasConfig ? (
       <span className="text-soft">none</span>
     ) : null;
+  const cpu = describeCpuLimit(instance, !live || history.value?.status === 'Unknown');
   const unmonitored = [
     ...(usage ? (usage.unmonitored ?? []).map((metric) => METRICS[metric]) : Object.values(METRICS)),
     // The server keeps listing such a VM as Running.
@@ -85,7 +87,14 @@ export function InstanceFacts({ instance, usage, isUsageLoading, history, nowMs 
             <span className="block text-sm text-faint">Not available from the server.</span>
           </Fact>
         )}
-        <Fact label="CPU limit">{limit(limits?.cpu)}</Fact>
+        <Fact label="CPU limit">
+          {hasConfig ? (
+            <>
+              {limit(cpu.text)}
+              {cpu.note && <span className="block text-sm text-faint">{cpu.note}</span>}
+            </>
+          ) : null}
+        </Fact>
         <Fact label="Memory limit">{limit(limits?.memory)}</Fact>
         {pools !== undefined && <TextFact label="Storage pools" text={pools.join(', ')} />}
         {networks !== undefined && <TextFact label="Networks" text={networks.join(', ')} />}
