@@ -1,7 +1,11 @@
+import { useQuery } from '@tanstack/react-query';
 import type { ClusterIdentity, PartState } from '~wire/snapshot.ts';
-import { type PollTopic, pollStatusMessage } from '../../lib/status/poll-messages.ts';
+import { explainingOutage } from '../../lib/status/explaining-outage.ts';
+import { type PollTopic, outageMessage, pollStatusMessage } from '../../lib/status/poll-messages.ts';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { useInvocation } from '../api/installation.ts';
+import { clusterQuery } from '../api/queries.ts';
+import { useAt } from '../url/at.tsx';
 import { Timestamp } from './time/Timestamp.tsx';
 
 type PollStatusNoteProps = {
@@ -24,10 +28,11 @@ export function PollStatusNote({
   className = 'text-sm text-soft',
 }: PollStatusNoteProps) {
   const message = pollStatusMessage(topic, part, cluster, useInvocation(), subject);
+  const { data: view } = useQuery({ ...clusterQuery(cluster.key, useAt()), enabled: false });
   if (message === null) return null;
   return (
     <p className={className}>
-      {message}
+      {view && explainingOutage(part, view.snapshot) ? outageMessage(topic, subject) : message}
       {part.status === 'failed' && part.observedAtMs !== null && (
         <>
           {' '}

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { DATABASE_KEY } from '~domain/problems/record.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
+import { explainingOutage } from '../../../lib/status/explaining-outage.ts';
 import { DocLink } from '../../../ui/DocLink.tsx';
 import { Message } from '../../../ui/Message.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
@@ -22,8 +23,17 @@ export function Evidence({ board: { view, verdict, nowMs }, item, children }: Ev
     nowMs,
   );
   const advice = level === 'notice' && moment === null ? nextStep?.text : undefined;
+  const pollErrors = [snapshot.parts.groups, ...Object.values(snapshot.rings)]
+    .filter((part) => problems.includes(explainingOutage(part, snapshot) ?? ''))
+    .flatMap(({ failure }) => failure?.message ?? []);
   const hasCommands = commands.length + hosts.length > 0;
-  if (evidence.length === 0 && !hasCommands && advice === undefined && children === undefined) return null;
+  if (
+    evidence.length + pollErrors.length === 0 &&
+    !hasCommands &&
+    advice === undefined &&
+    children === undefined
+  )
+    return null;
   return (
     // Only its content takes the pointer, because the element overlaps the line above.
     <details className="pointer-events-none md:-mt-7">
@@ -58,6 +68,15 @@ export function Evidence({ board: { view, verdict, nowMs }, item, children }: Ev
             <CommandLine key={`${each.description} ${each.command}`} {...each} />
           ))}
         </div>
+        {[...new Set(pollErrors)].map((text) => (
+          <UntrustedText
+            key={text}
+            text={text}
+            prefix="Request failed: "
+            className="text-sm wrap-anywhere"
+            full
+          />
+        ))}
       </div>
     </details>
   );

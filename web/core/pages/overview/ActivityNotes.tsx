@@ -1,5 +1,6 @@
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { isInAccessNotice } from '../../../lib/access/access-topics.ts';
+import { explainingOutage } from '../../../lib/status/explaining-outage.ts';
 import { PollStatusNote } from '../../components/PollStatusNote.tsx';
 
 const TOPICS = ['events', 'operations', 'warnings'] as const;
@@ -11,7 +12,9 @@ export const SourceNotes = ({ snapshot, nowMs }: NotesProps) => (
   <footer className="shrink-0 border-t border-line px-5 py-2 text-sm text-faint empty:hidden">
     {TOPICS.filter(
       (topic) =>
-        snapshot.rings[topic].status !== 'pending' && !isInAccessNotice(topic, snapshot.rings[topic]),
+        snapshot.rings[topic].status !== 'pending' &&
+        !isInAccessNotice(topic, snapshot.rings[topic]) &&
+        !explainingOutage(snapshot.rings[topic], snapshot),
     ).map((topic) => (
       <PollStatusNote
         key={topic}

@@ -7,6 +7,7 @@ import type { RecordedChange } from '~wire/change.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { Verdict } from '~wire/verdict.ts';
 import { isInAccessNotice } from '../../../lib/access/access-topics.ts';
+import { explainingOutage } from '../../../lib/status/explaining-outage.ts';
 import { describeVersions } from '../../../lib/status/member-version.ts';
 import type { PollTopic } from '../../../lib/status/poll-messages.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -240,7 +241,7 @@ function MissingNotes({ snapshot, topics, nowMs }: MissingNotesProps) {
   const missing = topics
     .map((topic) => ({ topic, part: pollOf(snapshot, topic) }))
     .filter(({ part }) => part.status !== 'pending' && (part.status !== 'ok' || part.failure !== null))
-    .filter(({ topic, part }) => !isInAccessNotice(topic, part))
+    .filter(({ topic, part }) => !isInAccessNotice(topic, part) && !explainingOutage(part, snapshot))
     // Skip the note if only some members failed and the others have fresh metrics.
     .filter(
       ({ topic, part }) =>
