@@ -63,12 +63,16 @@ function render({
     <InstanceList
       query={{ error, data: { part: instances === null ? REFUSED : OK, value: instances } }}
       usage={{ error: null, data: { part: usage === null ? REFUSED : OK, value: usage } }}
-      findings={{ instanceProblems: problems, problems: records, members: [offline('away')] }}
-      polls={{ ...snapshotOf().rings, instances: { ...OK, everyMs, ...(isOutdated && { outdated: true }) } }}
-      cluster={snapshotOf({}).cluster}
+      snapshot={snapshotOf({
+        instanceProblems: problems ?? [],
+        problems: records ?? [],
+        members: [offline('away')],
+        rings: { instances: { ...OK, everyMs, ...(isOutdated && { outdated: true }) } },
+      })}
+      briefing={[]}
       nowMs={NOW_MS}
       columns={INSTANCE_COLUMNS}
-      page={{ stale: false }}
+      isPage
       emptyMessage="None."
     />
   );
@@ -116,7 +120,12 @@ it('omits the usage of an instance that has since stopped or moved', () => {
 it('leads with the worst state, and marks an outdated headline', () => {
   const instances = [...three, instance('d', 'node-1', { status: 'Unknown' })];
   expect(render({ instances, usage }).html).toContain('>1 of 4 instances is unknown');
-  expect(render({ instances: three, usage, isOutdated: true }).html).toContain('Last known: 3 of 3');
+  expect(render({ instances: three, usage, isOutdated: true }).html).toContain(
+    '>3 of 3 instances are unknown',
+  );
+  expect(render({ instances: three, usage, error: new Error('timed out') }).html).toContain(
+    'Last known: 3 of 3',
+  );
 });
 
 it('shows the age of a stale reading', () => {
@@ -140,7 +149,7 @@ it('lists the running instances from the metrics if instances are denied', () =>
 it('shows the last known state of an unknown instance', () => {
   const lastKnown = { status: 'Running', atMs: NOW_MS - MINUTE };
   const { rows } = render({ instances: [instance('b', 'node-1', { status: 'Unknown', lastKnown })], usage });
-  expect(rows[0]).toMatch(/Unknownwas running at \d\d:\d\d/);
+  expect(rows[0]).toMatch(/Unknownwas running \d+\s(s|min) ago/);
   expect(rows[0]).not.toContain('GiB');
 });
 

@@ -1,11 +1,11 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useCallback, useMemo, useState } from 'react';
-import { areInstancesLive } from '~domain/freshness.ts';
 import { describeLongInterval, describeReducedCoverage } from '~domain/instances/instance-coverage.ts';
 import { addressesOf, instanceId } from '~domain/instances/instance.ts';
+import type { BriefingItem } from '~wire/briefing.ts';
 import type { InstancesResponse } from '~wire/detail.ts';
 import type { InstanceUsageResponse } from '~wire/instance-usage.ts';
-import type { ClusterIdentity, SlowPolls } from '~wire/snapshot.ts';
+import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { isInAccessNotice } from '../../../lib/access/access-topics.ts';
 import type { Filter } from '../../../lib/rows.ts';
 import { formatCount } from '../../../lib/text/units.ts';
@@ -24,8 +24,8 @@ import { QueryStatusNote } from '../QueryStatusNote.tsx';
 import { RowTools } from '../slots.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 import { TextFilter } from '../TextFilter.tsx';
+import { findingsOf } from './findings.ts';
 import {
-  type Findings,
   HAS_PROBLEM,
   type InstanceRow,
   UNWATCHED,
@@ -37,7 +37,6 @@ import {
   sortInstances,
   statusesOf,
   toRows,
-  awayOf,
 } from './instance-rows.ts';
 import { InstanceColumnsMenu } from './InstanceColumnsMenu.tsx';
 import { InstanceShape } from './InstanceStatus.tsx';
@@ -50,13 +49,12 @@ import { WatchMenu } from './WatchMenu.tsx';
 type InstanceListProps = {
   query: Pick<UseQueryResult<InstancesResponse>, 'error' | 'data'>;
   usage: Pick<UseQueryResult<InstanceUsageResponse>, 'error' | 'data'>;
-  findings: Findings;
-  polls: SlowPolls;
-  cluster: ClusterIdentity;
+  snapshot: ClusterSnapshot;
+  briefing: readonly BriefingItem[];
   nowMs: number;
   columns: readonly InstanceColumn[];
-  /** Adds the page's headline. `stale` means that the page has no current data about the cluster. */
-  page?: { stale: boolean };
+  /** Adds the page's headline. */
+  isPage?: boolean;
   emptyMessage: string;
   /** Shown above the table. */
   note?: ReactNode;
@@ -72,30 +70,25 @@ const METRICS_COLUMNS: ReadonlySet<InstanceColumn> = new Set(['name', 'member', 
 export function InstanceList({
   query,
   usage,
-  findings: { instanceProblems, problems, briefing, members },
-  polls,
-  cluster,
+  snapshot,
+  briefing,
   nowMs,
   columns,
-  page,
+  isPage = false,
   emptyMessage,
   note,
 }: InstanceListProps) {
+  const { cluster, rings: polls } = snapshot;
   const [filter, setFilter] = useParam(FILTER);
   const [sort, setSort] = useParam(INSTANCE_SORT);
   const instances = query.data?.value ?? NONE;
   const readings = usage.data?.value ?? NONE;
   const part = query.data?.part;
   const metricsOnly = part?.status === 'refused' && instances.length === 0 && readings.length > 0;
-  // The sentences of the briefing contain durations, which would rebuild all rows with every poll.
-  const groups = useStableValue(briefing?.map((item) => ({ instances: item.instances })));
-  const away = useStableValue(awayOf(members));
+  const findings = useStableValue(findingsOf(snapshot, briefing, part, nowMs));
   const all = useMemo(
-    () =>
-      metricsOnly
-        ? readings.map(rowFromUsage)
-        : toRows(instances, readings, { instanceProblems, problems, briefing: groups }, away),
-    [metricsOnly, instances, readings, instanceProblems, problems, groups, away],
+    () => (metricsOnly ? readings.map(rowFromUsage) : toRows(instances, readings, findings)),
+    [metricsOnly, instances, readings, findings],
   );
   const { rows, isSettled, caveat } = useInstanceFilter(cluster.key, all, filter);
   const shown = useMemo(() => sortInstances(rows, sort), [rows, sort]);
@@ -103,11 +96,14 @@ export function InstanceList({
     shown.length === all.length || !isSettled
       ? formatCount(all.length)
       : `${formatCount(shown.length)} of ${formatCount(all.length)}`;
-  const available = useMemo(
-    () =>
-      columns.filter((column) => (metricsOnly ? METRICS_COLUMNS.has(column) : isColumnUseful(column, all))),
-    [columns, all, metricsOnly],
+  // A column stays when an outage takes its values away, so that the others do not move.
+  const [filled, setFilled] = useState<readonly InstanceColumn[]>(NONE);
+  const useful = useMemo(
+    () => columns.filter((column) => filled.includes(column) || isColumnUseful(column, all)),
+    [columns, filled, all],
   );
+  if (useful.length > filled.length) setFilled(useful);
+  const available = metricsOnly ? columns.filter((column) => METRICS_COLUMNS.has(column)) : useful;
   const [chosen] = useParam(CHOSEN_COLUMNS);
   const visibleColumns = useStableValue(
     available.filter((column) => chosen.includes(column) || column === sort.column),
@@ -124,10 +120,13 @@ export function InstanceList({
     [],
   );
   // Actions never apply to selected rows that the filter hides.
-  const selected =
-    keys.size === 0 || !maySelect ? NONE : shown.filter((instance) => keys.has(instanceId(instance)));
+  const chosenIds = new Set(
+    keys.size === 0 || !maySelect ? NONE : shown.map(instanceId).filter((id) => keys.has(id)),
+  );
+  // They go by the listed status, so that they stay available while Rollcall catches up with many changes.
+  const selected = chosenIds.size === 0 ? NONE : instances.filter((each) => chosenIds.has(instanceId(each)));
   const isDenied = part !== undefined && isInAccessNotice('instances', part) && all.length === 0;
-  const isOutdated = !areInstancesLive(polls.instances, nowMs);
+  const isOutdated = !findings.isListCurrent;
   const coverage = describeReducedCoverage(polls, nowMs) ?? describeLongInterval(polls);
   const tools = (
     <>
@@ -160,10 +159,9 @@ export function InstanceList({
     </>
   );
   const headline = useMemo(() => headlineOf(all), [all]);
-  const isCurrent = page?.stale === false && part?.status === 'ok' && !isOutdated && query.error === null;
   const panel = (
     <Panel
-      title={page ? 'On all members' : 'Instances'}
+      title={isPage ? 'On all members' : 'Instances'}
       count={hasData && !isDenied ? count : ''}
       tools={hasData && all.length > 0 && tools}
     >
@@ -182,7 +180,7 @@ export function InstanceList({
         <p role="status" className={`${NOTE} in-data-stale:hidden`}>
           This list may be out of date.{' '}
           {query.error === null
-            ? 'Rollcall has not read the latest changes yet.'
+            ? 'Rollcall has not been able to read the latest changes.'
             : `Failed to refresh: ${query.error.message}`}
         </p>
       )}
@@ -192,7 +190,7 @@ export function InstanceList({
         </p>
       )}
       {all.length > 0 && note}
-      {all.length > 0 && <UsageNote query={usage} className={NOTE} />}
+      {all.length > 0 && (metricsOnly || !isOutdated) && <UsageNote query={usage} className={NOTE} />}
       {all.length > 0 && caveat !== '' && (
         <p role="status" className={NOTE}>
           {caveat}
@@ -222,12 +220,14 @@ export function InstanceList({
       )}
     </Panel>
   );
-  if (page === undefined) return panel;
+  if (!isPage) return panel;
   return (
     <main className="flex flex-col gap-3">
       <h1 className="sr-only">Instances</h1>
       <p className="text-verdict font-medium tracking-[-0.012em]">
-        {instances.length === 0 ? 'Instances' : `${isCurrent ? '' : 'Last known: '}${headline}`}
+        {instances.length === 0
+          ? 'Instances'
+          : `${isOutdated || query.error === null ? '' : 'Last known: '}${headline}`}
       </p>
       {panel}
     </main>

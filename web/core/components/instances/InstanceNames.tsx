@@ -1,16 +1,16 @@
 import { Link } from 'react-router';
-import { areInstancesLive, isFresh } from '~domain/freshness.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
-import { memberState } from '~domain/members/conclusion.ts';
 import type { Instance } from '~wire/instance.ts';
-import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import type { ClusterSnapshot, Member, PartState } from '~wire/snapshot.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import { shortenNames, textWidthRem } from '../../../lib/text/short-names.ts';
+import { formatRelative } from '../../../lib/time/relative.ts';
 import { ShortNamesContext, UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { StatusShape } from '../StatusShape.tsx';
 import { useDashboard } from '../useDashboard.ts';
-import { type InstanceRow, shownStatus, toRows } from './instance-rows.ts';
+import { findingsOf } from './findings.ts';
+import { type InstanceRow, describeLastStatus, shownStatus, toRows } from './instance-rows.ts';
 import { InstanceLink } from './InstanceLink.tsx';
 import { InstanceShape } from './InstanceStatus.tsx';
 
@@ -18,6 +18,7 @@ type InstanceNamesProps = {
   member: Member;
   /** The instances on the member. */
   instances: readonly Instance[];
+  part: PartState | undefined;
   snapshot: ClusterSnapshot;
   nowMs: number;
   max: number;
@@ -43,22 +44,21 @@ function countFitting(names: readonly string[], widthRem: number): number {
 export function InstanceNames({
   member,
   instances,
+  part,
   snapshot,
   nowMs,
   max,
   widthRem = Infinity,
 }: InstanceNamesProps) {
   const paths = usePaths();
-  const isCurrent = isFresh(snapshot, snapshot, nowMs);
-  // The list still says Running in the first seconds of an outage.
-  const isLive =
-    isCurrent &&
-    areInstancesLive(snapshot.rings.instances, nowMs) &&
-    memberState(member, snapshot, nowMs, false) !== 'offline';
   const { briefing } = useDashboard(snapshot.cluster.key);
   const rankOf = ({ down, problem, status, lastKnown }: InstanceRow): number =>
-    (down ?? problem) || status === 'Error' ? 0 : (lastKnown?.status ?? status) === 'Stopped' ? 2 : 1;
-  const sorted = toRows(instances, [], { ...snapshot, briefing }).toSorted(
+    (down ?? problem) || (lastKnown?.status ?? status) === 'Error'
+      ? 0
+      : (lastKnown?.status ?? status) === 'Stopped'
+        ? 2
+        : 1;
+  const sorted = toRows(instances, [], findingsOf(snapshot, briefing, part, nowMs)).toSorted(
     (a, b) => rankOf(a) - rankOf(b) || compareNatural(qualifiedName(a), qualifiedName(b)),
   );
   const names = sorted.map(qualifiedName);
@@ -67,12 +67,16 @@ export function InstanceNames({
   return (
     <ShortNamesContext value={shortenNames(names, widthRem - BESIDE_NAME_REM - MORE_LINK_REM)}>
       {sorted.slice(0, shown).map((each) => {
-        const isKnown = (isCurrent && each.staysStopped) || (each.down?.since && !each.problem);
-        const status = isLive || isKnown ? shownStatus(each) : 'Unknown';
+        const status = shownStatus(each);
+        const last = status === 'Unknown' && each.lastKnown;
         return (
           <span
             key={qualifiedName(each)}
-            title={status}
+            title={
+              last
+                ? `${status}, ${describeLastStatus(last.status)} ${formatRelative(last.atMs, Math.max(nowMs, last.atMs))}`
+                : status
+            }
             className="relative flex min-w-0 items-center gap-1.5"
           >
             {status !== 'Unknown' && rankOf(each) === 0 ? (

@@ -92,8 +92,14 @@ export function InstanceStrip({ instance }: { instance: Instance }) {
   const availability = availabilityOf(spans);
   const bounds = { fromMs, toMs: loaded.toMs };
   return (
-    <span className="flex h-5 items-center justify-between gap-2">
-      <svg aria-hidden="true" width={WIDTH_PX} height={HEIGHT_PX} className="mt-1 shrink-0">
+    <span className="grid h-5 grid-cols-[minmax(0,1fr)_3.5rem] content-center items-center gap-2">
+      <svg
+        aria-hidden="true"
+        viewBox={`0 0 ${WIDTH_PX} ${HEIGHT_PX}`}
+        preserveAspectRatio="none"
+        height={HEIGHT_PX}
+        className="mt-1 w-full"
+      >
         <path
           d={`M0 ${BANDS.online.top + 1.5}h${WIDTH_PX}`}
           strokeDasharray="1 2"
@@ -105,7 +111,7 @@ export function InstanceStrip({ instance }: { instance: Instance }) {
         />
       </svg>
       {availability !== null && (
-        <span className="text-soft">
+        <span className="justify-self-end text-soft">
           {formatShare(availability)}
           <span className="sr-only"> available</span>
         </span>

@@ -32,7 +32,6 @@ type InstanceTableProps = {
 
 export function InstanceTable(props: InstanceTableProps) {
   const { instances, columns, sort, onSort, nowMs, selected, onSelect, range = 'month' } = props;
-  const wideStatus = useMemo(() => instances.some(hasStatusDetail), [instances]);
   const hasUnwatched = useMemo(() => instances.some(({ watched }) => watched === false), [instances]);
   const isDescribed = useMemo(() => instances.some(hasDescription), [instances]);
   const filled = useMemo(
@@ -48,7 +47,6 @@ export function InstanceTable(props: InstanceTableProps) {
   const looks = useMemo(
     () => ({
       ...INSTANCE_COLUMN_DEFS,
-      status: { ...INSTANCE_COLUMN_DEFS.status, ...(wideStatus && { track: '17rem' }) },
       history: { ...INSTANCE_COLUMN_DEFS.history, label: period },
       name: {
         ...INSTANCE_COLUMN_DEFS.name,
@@ -69,7 +67,7 @@ export function InstanceTable(props: InstanceTableProps) {
           ),
       },
     }),
-    [selected, onSelect, wideStatus, hasUnwatched, period],
+    [selected, onSelect, hasUnwatched, period],
   );
   return (
     <StripsContext value={strips}>
@@ -97,8 +95,5 @@ const compactRow = (): string => 'compact-row';
 
 const hasDescription = ({ description, ephemeral, stateful }: InstanceRow): boolean =>
   description !== '' || ephemeral || stateful;
-
-const hasStatusDetail = ({ down, problem, quiet, lastKnown, reason }: InstanceRow): boolean =>
-  (down ?? problem ?? quiet ?? lastKnown ?? reason) !== undefined;
 
 const guessPx = (_instance: InstanceRow, stacked: boolean): number => (stacked ? 65 : 35);

@@ -13,8 +13,8 @@ import { Unknown } from '../FactList.tsx';
 import { MemberLink } from '../MemberLink.tsx';
 import { StatusShape } from '../StatusShape.tsx';
 import { RelativeTime } from '../time/RelativeTime.tsx';
-import { ElapsedTime, Timestamp } from '../time/Timestamp.tsx';
-import { type InstanceRow, isUp, kindOf, shownStatus } from './instance-rows.ts';
+import { ElapsedTime } from '../time/Timestamp.tsx';
+import { type InstanceRow, describeLastStatus, isUp, kindOf, shownStatus } from './instance-rows.ts';
 import { InstanceLink } from './InstanceLink.tsx';
 import { InstanceStatus } from './InstanceStatus.tsx';
 import { InstanceStrip } from './InstanceStrip.tsx';
@@ -41,7 +41,7 @@ const EMPTY = (
 export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<InstanceRow>>> = {
   name: {
     label: 'Name',
-    track: 'minmax(12rem,1.2fr)',
+    track: 'minmax(9rem,1.2fr)',
     narrow: 'max-md:flex-1 max-md:leading-6',
     nameOf: qualifiedName,
     cell: (instance) => (
@@ -77,7 +77,8 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
   type: { label: 'Type', track: '6.5rem', cell: (instance) => textCell(kindOf(instance)) },
   status: {
     label: 'Status',
-    track: '6.5rem',
+    // It always has room for a last known status, so that a fault moves no column.
+    track: 'minmax(15rem,1.7fr)',
     // The status goes on the first line and its details on the second.
     narrow: 'max-md:contents',
     cell: (instance, nowMs) => <Status instance={instance} nowMs={nowMs} />,
@@ -100,13 +101,13 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
   },
   history: {
     label: 'Last 30 days',
-    track: '11.5rem',
+    track: 'minmax(7.5rem,11.5rem)',
     sortable: false,
     cell: (instance) => <InstanceStrip instance={instance} />,
   },
   started: {
     label: 'Last start',
-    track: 'minmax(6.5rem,.7fr)',
+    track: 'minmax(6.5rem,.5fr)',
     cell: (instance, nowMs) => <LastStart instance={instance} nowMs={nowMs} />,
   },
   created: {
@@ -175,9 +176,7 @@ function Status({ instance, nowMs }: { instance: InstanceRow; nowMs: number }) {
       )}
       {lastKnown !== undefined && (
         <span className="block text-sm whitespace-normal text-soft max-md:order-6 max-md:ml-auto">
-          was{' '}
-          <UntrustedText text={lastKnown.status === 'Error' ? 'in error' : lastKnown.status.toLowerCase()} />{' '}
-          at <Timestamp atMs={lastKnown.atMs} nowMs={Math.max(nowMs, lastKnown.atMs)} />
+          <UntrustedText text={describeLastStatus(lastKnown.status)} /> {ago(lastKnown.atMs, nowMs)}
         </span>
       )}
       {(problem ?? quiet) !== undefined && (

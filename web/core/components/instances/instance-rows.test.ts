@@ -1,11 +1,25 @@
 import { describe, expect, it } from 'vitest';
-import { offline } from '~domain/testing/snapshots.ts';
+import { NO_INSTANCES } from '~domain/instances/instance.ts';
+import {
+  NOW_MS,
+  type SnapshotOverrides,
+  TOO_OLD_MS,
+  failed,
+  offline,
+  ok,
+  snapshotOf,
+  vitals,
+} from '~domain/testing/snapshots.ts';
 import { instance as running } from '~domain/testing/snapshots.ts';
 import type { Instance } from '~wire/instance.ts';
+import { findingsOf } from './findings.ts';
 import { countStatuses, filterInstances, isUp, shownStatus, sortInstances, toRows } from './instance-rows.ts';
 
 const instance = (name: string, differs: Partial<Instance> = {}): Instance =>
   running(name, 'node-1', { createdAtMs: 1000, lastUsedAtMs: 2000, ...differs });
+
+const findings = (overrides: SnapshotOverrides, nowMs = NOW_MS, part = ok(1000)) =>
+  findingsOf(snapshotOf(overrides), [], part, nowMs);
 
 const all = [
   instance('web-10', { lastUsedAtMs: null, status: 'Stopped' }),
@@ -66,6 +80,27 @@ it('sorts worst first by default, then by name', () => {
   ]);
 });
 
+const UNREAD = vitals({ instances: { ...NO_INSTANCES, containers: 1, unknown: 1 } });
+
+it.each([
+  ['the database has just stalled', findings({ parts: { members: failed('blocked', 2000) } })],
+  ['the member list hangs', findings({ parts: { members: ok(TOO_OLD_MS) } })],
+  ['the page has lost Rollcall', findings({}, NOW_MS + TOO_OLD_MS)],
+  ['the list predates the recovery', findings({}, NOW_MS, failed('blocked', 1000))],
+  ['the list predates the outage', findings({ members: [offline('node-1', 0, { vitals: UNREAD })] })],
+])('shows, counts and filters a running instance as Unknown if %s', (_title, found) => {
+  const rows = toRows([instance('a')], [], found);
+  expect(countStatuses(rows)).toEqual([['Unknown', 1]]);
+  expect(rows[0]?.lastKnown).toEqual({ status: 'Running', atMs: NOW_MS - 1000 });
+  expect(filterInstances(rows, { text: '', statuses: ['Running'] })).toEqual([]);
+});
+
+it('keeps an instance Down without quorum, but not once the page has lost Rollcall', () => {
+  const down = [instance('a', { status: 'Unknown', downWithHost: true })];
+  const both = [findings({ parts: { members: failed('blocked', 9000) } }), findings({}, NOW_MS + TOO_OLD_MS)];
+  expect(both.flatMap((each) => toRows(down, [], each)).map(shownStatus)).toEqual(['Down', 'Unknown']);
+});
+
 it('counts each status', () => {
   expect(countStatuses([...all, instance('x')])).toEqual([
     ['Running', 2],
@@ -91,7 +126,7 @@ it('shows a crash as Down, and a requested stop as Stopped', () => {
     watched: true,
   } as const;
   const stopped = ['a', 'b'].map((name) => instance(name, { status: 'Stopped' }));
-  const rows = toRows(stopped, [], { instanceProblems: [crash] });
+  const rows = toRows(stopped, [], findings({ instanceProblems: [crash] }));
   expect(rows.map(shownStatus)).toEqual(['Down', 'Stopped']);
   expect(rows[0]?.down).toEqual({ since, cause: 'stopped unexpectedly' });
   expect(names(filterInstances(rows, { text: '', statuses: ['Stopped'] }))).toEqual(['a', 'b']);
@@ -100,8 +135,10 @@ it('shows a crash as Down, and a requested stop as Stopped', () => {
 it('keeps a stopped instance Stopped only while its member is unreachable', () => {
   const lastKnown = { status: 'Stopped', atMs: 0 };
   const idle = instance('a', { status: 'Unknown', lastKnown, reason: { kind: 'never-seen-running' } });
-  const rows = toRows([idle, { ...idle, reason: null }, { ...idle, location: 'up' }], [], {
-    members: [offline(idle.location)],
-  });
+  const rows = toRows(
+    [idle, { ...idle, reason: null }, { ...idle, location: 'up' }],
+    [],
+    findings({ members: [offline(idle.location)] }),
+  );
   expect(rows.map(shownStatus)).toEqual(['Stopped', 'Unknown', 'Unknown']);
 });

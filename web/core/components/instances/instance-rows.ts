@@ -1,19 +1,19 @@
 import { isUnwantedStop } from '~domain/briefing/missing-instances.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { addressesOf, instanceId } from '~domain/instances/instance.ts';
-import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
+import { asUnknown } from '~domain/instances/unknown-instances.ts';
 import { briefCause } from '~domain/instances/why-stopped.ts';
 import type { InstanceGroup } from '~wire/account.ts';
-import type { BriefingItem } from '~wire/briefing.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
-import type { Member, Since } from '~wire/snapshot.ts';
+import type { Since } from '~wire/snapshot.ts';
 import { type Filter, type Sort, type SortKey, filterRows, sortRows } from '../../../lib/rows.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import { formatCount } from '../../../lib/text/units.ts';
 import type { InstanceColumn } from '../../url/instances.ts';
+import type { Findings } from './findings.ts';
 import { quietFailuresOf } from './quiet-failures.ts';
 
 export type InstanceRow = Instance & {
@@ -36,22 +36,22 @@ export const UNWATCHED = 'unwatched';
 export const shownStatus = ({ status, down, staysStopped }: InstanceRow): string =>
   down ? 'Down' : staysStopped ? 'Stopped' : status;
 
+export const describeLastStatus = (status: string): string =>
+  `was ${status === 'Error' ? 'in error' : status.toLowerCase()}`;
+
 const hasProblem = ({ problem, quiet }: InstanceRow): boolean => (problem ?? quiet) !== undefined;
 
 /** A reading can be a minute old, so it does not apply to an instance that has since stopped or moved. */
-export const usageApplies = ({ status, location }: Instance, usage: InstanceUsage): boolean =>
+const usageApplies = ({ status, location }: Instance, usage: InstanceUsage): boolean =>
   ['Running', 'Ready', 'Frozen'].includes(status) && usage.member === location;
 
-/** What the cluster's snapshot and briefing say about its instances. */
-export type Findings = {
-  members?: readonly Member[];
-  instanceProblems?: readonly InstanceProblem[] | undefined;
-  problems?: readonly ProblemRecord[] | undefined;
-  briefing?: readonly Pick<BriefingItem, 'instances'>[] | undefined;
-};
-
-export const awayOf = (members: readonly Member[] = []): string[] =>
-  members.flatMap((each) => (unreachableSinceMs(each) === null ? [] : each.server_name));
+function withCurrentStatus(instance: Instance, findings: Findings): Instance {
+  const { isSnapshotFresh, isListCurrent, unread, readAtMs } = findings;
+  if (isListCurrent && !unread.includes(instance.location)) return instance;
+  const { downWithHost: _downWithHost, ...rest } = instance;
+  const known = isSnapshotFresh ? instance : rest;
+  return readAtMs === null ? { ...known, status: 'Unknown' } : asUnknown(known, readAtMs);
+}
 
 function downOf(instance: Instance, problem?: InstanceProblem, group?: InstanceGroup): InstanceRow['down'] {
   const { status, location, downWithHost } = instance;
@@ -69,12 +69,13 @@ function downOf(instance: Instance, problem?: InstanceProblem, group?: InstanceG
   };
 }
 
+/** Decides the status that every view shows. One that is not current becomes Unknown, and is kept as `lastKnown`. */
 export function toRows(
   instances: readonly Instance[],
   readings: readonly InstanceUsage[],
-  { instanceProblems: problems = [], problems: records, briefing = [], members }: Findings,
-  away = awayOf(members),
+  findings: Findings,
 ): InstanceRow[] {
+  const { instanceProblems: problems = [], problems: records, briefing, away, isSnapshotFresh } = findings;
   const groupByKey = new Map(
     briefing
       .flatMap((item) => item.instances)
@@ -87,13 +88,15 @@ export function toRows(
   const namesAll = briefing.every((item) =>
     item.instances.every((each) => each.count === each.instances.length),
   );
-  return instances.map((instance) => {
+  return instances.map((listed) => {
+    const instance = withCurrentStatus(listed, findings);
     const { lastKnown, reason, location, watched } = instance;
     const key = instanceId(instance);
     const usage = usageByKey.get(key);
     // The band does not count an instance that is excluded from watching.
     const isNoFault = Boolean(reason) || (watched === false && namesAll && !groupByKey.has(key));
-    const staysStopped = lastKnown?.status === 'Stopped' && isNoFault && away.includes(location);
+    const staysStopped =
+      isSnapshotFresh && lastKnown?.status === 'Stopped' && isNoFault && away.includes(location);
     return {
       ...instance,
       usage: usage !== undefined && usageApplies(instance, usage) ? usage : undefined,
@@ -132,12 +135,13 @@ export const kindOf = ({ type }: Pick<Instance, 'type'>): string =>
 export const isUp = ({ status, lastUsedAtMs }: Pick<Instance, 'status' | 'lastUsedAtMs'>): boolean =>
   (status === 'Running' || status === 'Frozen') && lastUsedAtMs !== null;
 
-const searchableFields = (instance: Instance): string[] => [
+const searchableFields = (instance: InstanceRow): string[] => [
   qualifiedName(instance),
   instance.location,
   instance.project,
   kindOf(instance),
-  instance.status,
+  shownStatus(instance),
+  instance.lastKnown?.status ?? instance.status,
   instance.architecture,
   instance.description,
   ...instance.profiles,

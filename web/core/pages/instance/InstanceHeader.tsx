@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
-import { areInstancesLive } from '~domain/freshness.ts';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { instanceId } from '~domain/instances/instance.ts';
+import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
 import { type StatusShapeKind, productName } from '~domain/members/member-status.ts';
 import { clauseOf, predicateOf } from '~domain/problems/describe.ts';
 import { KINDS } from '~domain/problems/registry.ts';
@@ -13,7 +13,7 @@ import type { ProblemRecord } from '~wire/problem.ts';
 import { ButtonAnchor } from '../../../ui/Button.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useIsOperator } from '../../components/incidents/useIsOperator.ts';
-import { shownStatus, toRows } from '../../components/instances/instance-rows.ts';
+import { type InstanceRow, shownStatus } from '../../components/instances/instance-rows.ts';
 import { InstanceShape } from '../../components/instances/InstanceStatus.tsx';
 import { quietFailuresOf } from '../../components/instances/quiet-failures.ts';
 import { WatchMenu } from '../../components/instances/WatchMenu.tsx';
@@ -30,6 +30,9 @@ import { DismissButton, OpenProblem } from './OpenProblem.tsx';
 
 type InstanceHeaderProps = {
   history: InstanceHistory;
+  row: InstanceRow | undefined;
+  /** The instance list is not current. */
+  stale: boolean;
   usage: InstanceUsage | undefined;
   dashboard: ClusterDashboard;
 };
@@ -46,20 +49,22 @@ function describeStatus(status: string): string {
 }
 
 /** Shows the instance's name, state, open problem and actions. */
-export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProps) {
+export function InstanceHeader({ history, row, stale, usage, dashboard }: InstanceHeaderProps) {
   const { project, name, value, part } = history;
-  const { view, briefing, nowMs } = dashboard;
-  const { cluster, rings: slowPolls, instanceProblems, problems, incident } = view.snapshot;
+  const { view, nowMs } = dashboard;
+  const { cluster, instanceProblems, problems, incident } = view.snapshot;
   const paths = usePaths();
   const live = useAt() === 'live';
   const isOperator = useIsOperator();
   const problem = instanceProblems?.find((each) => each.project === project && each.name === name);
   const quiet = quietFailuresOf(problems).get(instanceId(history)) ?? [];
   const isDegraded = problem?.watched === true || quiet.some(({ level }) => level !== 'notice');
-  const stale =
-    dashboard.stale || !areInstancesLive({ ...slowPolls.instances, observedAtMs: part.observedAtMs }, nowMs);
-  const [row] = toRows(value === null || stale ? [] : [value], [], { ...view.snapshot, briefing });
   const status = row === undefined ? 'Unknown' : shownStatus(row);
+  const isAway =
+    !dashboard.stale &&
+    view.snapshot.members.some(
+      (each) => each.server_name === value?.location && unreachableSinceMs(each) !== null,
+    );
   const own = STATUS_TONES.get(status) ?? 'unknown';
   return (
     <section
@@ -79,7 +84,7 @@ export function InstanceHeader({ history, usage, dashboard }: InstanceHeaderProp
             {problem !== undefined && row !== undefined && row.status !== 'Unknown' ? (
               <OpenProblem problem={problem} records={problems} nowMs={nowMs} />
             ) : (
-              <InstanceState history={history} down={row?.down} usage={usage} stale={stale} nowMs={nowMs} />
+              <InstanceState history={history} row={row} usage={usage} isAway={isAway} nowMs={nowMs} />
             )}
           </div>
         </div>

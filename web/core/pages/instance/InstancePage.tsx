@@ -7,7 +7,8 @@ import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { instanceHistoryQuery, instanceSeriesQuery, usageQuery } from '../../api/instance-queries.ts';
 import { prefetchLoader } from '../../api/prefetch-loader.ts';
 import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
-import { usageApplies } from '../../components/instances/instance-rows.ts';
+import { findingsOf } from '../../components/instances/findings.ts';
+import { toRows } from '../../components/instances/instance-rows.ts';
 import { whyNoUsage } from '../../components/instances/UsageNote.tsx';
 import { NoHistory } from '../../components/moment/NoHistory.tsx';
 import { ParamLinks } from '../../components/ParamLinks.tsx';
@@ -51,7 +52,7 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
   const at = useAt();
   const [range] = useParam(INSTANCE_RANGE);
   const dashboard = useDashboard(cluster);
-  const { view, verdict, nowMs } = dashboard;
+  const { view, verdict, briefing, nowMs } = dashboard;
   const { snapshot } = view;
   const query = useQuery({
     ...instanceHistoryQuery(cluster, instance, range, at),
@@ -64,9 +65,10 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
     ...usageQuery(cluster, value?.location ?? null, at),
     enabled: value !== null || history?.part.status === 'refused',
   });
-  const usage = readings.data?.value?.find(
-    (each) => instanceId(each) === instanceId(instance) && (value === null || usageApplies(value, each)),
-  );
+  const findings = findingsOf(snapshot, briefing, history?.part, nowMs);
+  const own = readings.data?.value?.filter((each) => instanceId(each) === instanceId(instance)) ?? [];
+  const [row] = toRows(value === null ? [] : [value], own, findings);
+  const usage = row === undefined ? own[0] : row.usage;
   useLevelTitle(verdict.level, instanceLabel(instance), snapshot.cluster.name);
   if (view.moment?.state === 'before')
     return <NoHistory firstMs={view.moment.firstMs} cluster={snapshot.cluster.name} />;
@@ -90,7 +92,13 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
   }
   return (
     <main className="flex w-full max-w-[120rem] flex-col gap-4">
-      <InstanceHeader history={history} usage={usage} dashboard={dashboard} />
+      <InstanceHeader
+        history={history}
+        row={row}
+        stale={!findings.isListCurrent}
+        usage={usage}
+        dashboard={dashboard}
+      />
       {!dashboard.proxyLost && <Failure of={query.error} />}
       <div className={`grid items-start gap-4 ${value === null ? '' : 'xl:grid-cols-[minmax(0,1fr)_26rem]'}`}>
         <div className="flex min-w-0 flex-col gap-4">
@@ -120,9 +128,9 @@ function InstanceView({ cluster, instance }: { cluster: string; instance: Instan
           <PlacementsPanel history={history} nowMs={nowMs} />
           <EventsPanel history={history} view={view} nowMs={nowMs} />
         </div>
-        {value !== null && (
+        {row !== undefined && (
           <InstanceFacts
-            instance={value}
+            instance={row}
             usage={usage}
             isUsageLoading={readings.isPending}
             history={history}

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { MemoryRouter } from 'react-router';
 import { expect, it } from 'vitest';
+import { asUnknown } from '~domain/instances/unknown-instances.ts';
 import { MINUTE, NOW_MS, instance } from '~domain/testing/snapshots.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceProblem } from '~wire/instance-problem.ts';
@@ -22,7 +23,7 @@ const render = (node: ReactNode): string =>
   );
 const textOf = (html: string): string => html.replaceAll(/<[^>]+>/g, '');
 
-function stateOf(overrides: Partial<InstanceHistory>, stale = false): string {
+function stateOf(overrides: Partial<InstanceHistory>, isAway = true): string {
   const history: InstanceHistory = {
     project: 'default',
     name: 'db-1',
@@ -37,7 +38,17 @@ function stateOf(overrides: Partial<InstanceHistory>, stale = false): string {
     unreadable: 0,
     ...overrides,
   };
-  return textOf(render(<InstanceState history={history} usage={undefined} stale={stale} nowMs={NOW_MS} />));
+  return textOf(
+    render(
+      <InstanceState
+        history={history}
+        usage={undefined}
+        row={history.value ?? undefined}
+        isAway={isAway}
+        nowMs={NOW_MS}
+      />,
+    ),
+  );
 }
 
 it('names the start and the member', () => {
@@ -52,8 +63,9 @@ it('gives the last known state of an instance on an unreachable member', () => {
   expect(stateOf({ value })).toMatch(/Its member node-1 is unreachable\. Last known state: Running at /);
 });
 
-it('does not show a stale status as current', () => {
-  expect(stateOf({}, true)).toMatch(/^The data is out of date.*Last known state: Running at /);
+it('does not blame a reachable member for an unknown state', () => {
+  const value = asUnknown(instance('db-1', 'node-1'), EARLIER_MS);
+  expect(stateOf({ value }, false)).toMatch(/^The data is out of date.*Last known state: Running at /);
 });
 
 it('shows where a deleted instance was last seen', () => {

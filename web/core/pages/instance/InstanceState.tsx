@@ -13,10 +13,10 @@ import { lastObserved } from './instance-spans.ts';
 
 type InstanceStateProps = {
   history: InstanceHistory;
-  down?: InstanceRow['down'];
+  row: InstanceRow | undefined;
   usage: InstanceUsage | undefined;
-  /** The instance list is too old to show the current state. */
-  stale: boolean;
+  /** Its member is unreachable. */
+  isAway: boolean;
   nowMs: number;
 };
 
@@ -32,9 +32,10 @@ export const onMember = (member: string | null, prefix = ' on ') =>
   );
 
 /** Adds the place, the start and the reason to the state, which the heading has. */
-export function InstanceState({ history, down, usage, stale, nowMs }: InstanceStateProps) {
-  const { value, part } = history;
-  if (value === null) return <MissingState history={history} usage={usage} stale={stale} nowMs={nowMs} />;
+export function InstanceState(props: InstanceStateProps) {
+  const { row: value, isAway, nowMs } = props;
+  if (value === undefined) return <MissingState {...props} />;
+  const { down } = value;
   if (down?.queuedBehind !== undefined) {
     return (
       <>
@@ -54,17 +55,8 @@ export function InstanceState({ history, down, usage, stale, nowMs }: InstanceSt
   if (value.status === 'Unknown') {
     return (
       <>
-        Its member <MemberLink name={value.location} className={LINK} /> is unreachable.
+        {isAway ? <>{onMember(value.location, 'Its member ')} is unreachable.</> : 'The data is out of date.'}
         <LastKnown state={value.lastKnown} nowMs={nowMs} />
-      </>
-    );
-  }
-  if (stale) {
-    const { observedAtMs: atMs } = part;
-    return (
-      <>
-        The data is out of date.
-        <LastKnown state={atMs === null ? undefined : { status: value.status, atMs }} nowMs={nowMs} />
       </>
     );
   }

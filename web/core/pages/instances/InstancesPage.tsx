@@ -17,7 +17,7 @@ export const loadClusterInstances = prefetchLoader(({ queryClient, cluster, at }
 /** Lists the instances on all members at the selected time. */
 export function InstancesPage() {
   const { cluster = '' } = useParams();
-  const { view, verdict, briefing, stale, nowMs } = useDashboard(cluster);
+  const { view, verdict, briefing, nowMs } = useDashboard(cluster);
   const at = useAt();
   const identity = view.snapshot.cluster;
   useLevelTitle(verdict.level, 'Instances', identity.name);
@@ -25,12 +25,11 @@ export function InstancesPage() {
     <InstanceList
       query={useQuery(clusterInstancesQuery(cluster, at))}
       usage={useQuery(usageQuery(cluster, null, at))}
-      findings={{ ...view.snapshot, briefing }}
-      polls={view.snapshot.rings}
-      cluster={identity}
+      snapshot={view.snapshot}
+      briefing={briefing}
       nowMs={nowMs}
       columns={INSTANCE_COLUMNS}
-      page={{ stale }}
+      isPage
       emptyMessage="There are no instances in this cluster."
     />
   );

@@ -21,7 +21,11 @@ export function MemberInstances({ row: { member, snapshot }, nowMs, fallback }: 
       {isError || instances.length === 0 || widthRem === 0 ? (
         fallback
       ) : (
-        <InstanceNames {...{ member, instances, snapshot, nowMs, widthRem }} max={MAX_NAMES} />
+        <InstanceNames
+          {...{ member, instances, snapshot, nowMs, widthRem }}
+          part={data?.part}
+          max={MAX_NAMES}
+        />
       )}
     </div>
   );

@@ -6,6 +6,7 @@ import { UNKNOWN, instanceId, isRunningStatus } from '~domain/instances/instance
 import type { InstancesResponse } from '~wire/detail.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
+import { findingsOf } from '../../../core/components/instances/findings.ts';
 import { shownStatus, toRows } from '../../../core/components/instances/instance-rows.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import type { SnapshotAtTime } from './compare.ts';
@@ -71,7 +72,9 @@ function currentList(side: InstancesAtTime): Instance[] | null {
   const isRead = list.part.status === 'ok' && moment?.state !== 'blind';
   if (!isRead || list.value === null || !areInstancesLive(snapshot.rings.instances, timeOf(side)))
     return null;
-  return toRows(list.value, [], { ...snapshot, briefing }).map((row) => ({
+  // During an election, every instance would otherwise be listed as changed, and hide those of the failed member.
+  const findings = { ...findingsOf(snapshot, briefing, list.part, timeOf(side)), isListCurrent: true };
+  return toRows(list.value, [], findings).map((row) => ({
     ...row,
     status: shownStatus(row),
   }));

@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
 import { usageQuery } from '../../../api/instance-queries.ts';
 import { instancesQuery } from '../../../api/member-queries.ts';
 import { prefetchLoader } from '../../../api/prefetch-loader.ts';
@@ -15,21 +16,20 @@ const COLUMNS = INSTANCE_COLUMNS.filter((column) => column !== 'member');
 
 export function InstancesTab() {
   const { cluster, member, at, view, briefing, nowMs } = useMember();
-  const identity = view.snapshot.cluster;
   const query = useQuery(instancesQuery(cluster, member.server_name, at));
   const hasUnknown = query.data?.value?.some(({ status }) => status === 'Unknown') === true;
   return (
     <InstanceList
       query={query}
       usage={useQuery(usageQuery(cluster, member.server_name, at))}
-      findings={{ ...view.snapshot, briefing }}
-      polls={view.snapshot.rings}
-      cluster={identity}
+      snapshot={view.snapshot}
+      briefing={briefing}
       nowMs={nowMs}
       columns={COLUMNS}
       emptyMessage="There are no instances on this member."
       note={
-        (hasUnknown || member.status === 'Offline') && (
+        hasUnknown &&
+        unreachableSinceMs(member) !== null && (
           <p className="border-b border-line px-5 py-2.5 text-sm text-soft">
             This member is unreachable, so the state of its instances is unknown. They may still be running.
           </p>

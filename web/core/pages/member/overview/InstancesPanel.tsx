@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
-import { areInstancesLive } from '~domain/freshness.ts';
 import { lastKnownRunning } from '~domain/members/unreachable.ts';
 import { formatCount } from '../../../../lib/text/units.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
 import { usageQuery } from '../../../api/instance-queries.ts';
 import { instancesQuery } from '../../../api/member-queries.ts';
+import { findingsOf } from '../../../components/instances/findings.ts';
 import { sortInstances, toRows } from '../../../components/instances/instance-rows.ts';
 import { InstanceTable } from '../../../components/instances/InstanceTable.tsx';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
@@ -26,7 +26,7 @@ const COLUMNS = ['name', 'status', 'cpu', 'memory', 'history'] as const;
 
 /** Lists the member's first instances: those with a problem, or the top consumers once a column is sorted. */
 export function InstancesPanel() {
-  const { cluster, member, at, view, briefing, stale, nowMs } = useMember();
+  const { cluster, member, at, view, briefing, nowMs } = useMember();
   const { snapshot } = view;
   const name = member.server_name;
   const query = useQuery(instancesQuery(cluster, name, at));
@@ -35,11 +35,8 @@ export function InstancesPanel() {
   const display = useDisplay();
   const last = useIsDown() ? lastKnownRunning(member, snapshot) : null;
   const instances = query.data?.value;
-  const isLive = !stale && areInstancesLive(snapshot.rings.instances, nowMs);
-  const known = (instances ?? []).map((each) =>
-    isLive ? each : { ...each, status: 'Unknown', reason: null },
-  );
-  const rows = sortInstances(toRows(known, readings, { ...snapshot, briefing }), sort);
+  const findings = findingsOf(snapshot, briefing, query.data?.part, nowMs);
+  const rows = sortInstances(toRows(instances ?? [], readings, findings), sort);
   const linkAt = (atMs: At, text: ReactNode): ReactNode => (
     <Link
       to={pagePaths(display, atMs).member(cluster, name, 'instances')}

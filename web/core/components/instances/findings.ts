@@ -1,0 +1,51 @@
+import { isFresh, isReadingFresh } from '~domain/freshness.ts';
+import { totalInstances } from '~domain/instances/instance.ts';
+import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
+import type { BriefingItem } from '~wire/briefing.ts';
+import type { ClusterSnapshot, Member, PartState } from '~wire/snapshot.ts';
+import { isInstanceListCurrent } from '../../../lib/status/instance-list.ts';
+import { isExactReadTime } from '../../../lib/time/read-time.ts';
+
+type Briefing = readonly Pick<BriefingItem, 'instances'>[];
+
+/** What the cluster's snapshot and briefing say about a list of its instances. */
+export type Findings = Pick<ClusterSnapshot, 'instanceProblems' | 'problems'> & {
+  briefing: Briefing;
+  /** False if the page has lost Rollcall, so that not even an outage is known to continue. */
+  isSnapshotFresh: boolean;
+  isListCurrent: boolean;
+  readAtMs: number | null;
+  /** The unreachable members. */
+  away: readonly string[];
+  /** The members whose instances are all unknown. The snapshot tells before the list has been fetched again. */
+  unread: readonly string[];
+};
+
+/** `part` comes with the list, which can be older than the snapshot. */
+export function findingsOf(
+  snapshot: ClusterSnapshot,
+  briefing: Briefing | undefined,
+  part: PartState | undefined,
+  nowMs: number,
+): Findings {
+  const { members, instanceProblems = [], problems = [], rings, parts } = snapshot;
+  const namesOf = (matches: (member: Member) => boolean): string[] =>
+    members.filter(matches).map(({ server_name }) => server_name);
+  const atMs = part?.observedAtMs ?? null;
+  return {
+    instanceProblems,
+    problems: problems.filter(({ subject }) => subject.kind === 'instance'),
+    // The sentences contain durations, which would rebuild all rows with every poll.
+    briefing: briefing?.map(({ instances }) => ({ instances })) ?? [],
+    isSnapshotFresh: isFresh(snapshot, snapshot, nowMs),
+    isListCurrent:
+      isInstanceListCurrent(snapshot, nowMs) &&
+      part?.status === 'ok' &&
+      isReadingFresh(atMs, rings.instances, nowMs),
+    readAtMs: atMs === null || isExactReadTime(atMs, snapshot) ? atMs : parts.members.observedAtMs,
+    away: namesOf((member) => unreachableSinceMs(member) !== null),
+    unread: namesOf(
+      ({ vitals: { instances } }) => instances !== null && instances.unknown === totalInstances(instances),
+    ),
+  };
+}
