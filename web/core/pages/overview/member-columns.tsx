@@ -224,6 +224,9 @@ function historyCell(row: MemberRow, nowMs: number): ReactNode {
   );
 }
 
+/** A longer note takes the second line, and leaves room only for a version's number. */
+const SHORT_NOTE_CHARS = 15;
+
 /** Adds an unusual message, and the version while versions are mixed, unless they have their own columns. */
 function statusCell(
   row: MemberRow,
@@ -240,10 +243,10 @@ function statusCell(
     <>
       {hasVersion && (
         <span
-          className={`float-left mr-1 text-xs/5 text-soft ${columns.includes('version') ? 'md:hidden' : ''}`}
+          className={`float-left text-xs/5 text-soft not-last:mr-1 ${columns.includes('version') ? 'md:hidden' : ''}`}
         >
-          {' '}
-          version {versionCell(row)}
+          <span className={(note ?? '').length > SHORT_NOTE_CHARS ? 'sr-only' : undefined}> version </span>
+          {versionCell(row)}
         </span>
       )}
       <UntrustedText
