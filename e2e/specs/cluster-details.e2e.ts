@@ -31,6 +31,7 @@ test('the details open from the members, and only then read the keys', async ({ 
     /^storage-poollocalsource\/.*\/local"source" property/,
   );
   await expect(keysOf(page)).toContainText('lxc cluster add NAME');
+  await expect(keysOf(page)).toContainText('sudo microcloud add');
   await expectAccessibleInBothThemes(page, 'cluster details');
   await page.keyboard.press('Escape');
   await expect(page).toHaveURL('/clusters/prod');
@@ -84,6 +85,17 @@ test('a past time has the recorded facts and no keys', { tag: '@slow' }, async (
   await expect(dialogOf(page)).toContainText(/As of.*Offline threshold20 s/);
   await expect(keysOf(page)).toContainText('does not store this list');
   expect(requests.filter((url) => url.endsWith('/member-config'))).toEqual([]);
+});
+
+test.describe('with a read-only certificate', () => {
+  test.use({ certificate: 'viewer' });
+
+  test('the assumed settings link to their options', { tag: '@slow' }, async ({ page }) => {
+    await page.goto(DETAILS);
+    await expect(dialogOf(page)).toContainText(/20 s \(assumed\).*HealingOff \(assumed\)/);
+    await dialogOf(page).getByRole('link', { name: 'offlineThreshold option' }).click();
+    await expect(page.getByRole('heading', { name: 'Clusters', exact: true })).toBeInViewport();
+  });
 });
 
 test.describe('on a standalone server', () => {

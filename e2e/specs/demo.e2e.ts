@@ -39,6 +39,13 @@ test(
       await expect(row).not.toContainText('not watched');
     });
 
+    await checkedStep(page, 'the details assume the same healing as the predictions', async () => {
+      await page.goto('/clusters/demo/resilience');
+      await expect(page.getByRole('main')).toContainText('Healing is on');
+      await page.goto('/clusters/demo?details=cluster');
+      await expect(page.getByRole('dialog')).toContainText('HealingOn (assumed');
+    });
+
     await checkedStep(page, 'the timeline opens on the last incident, and keeps a chosen range', async () => {
       await page.goto('/clusters/demo/timeline');
       const ranges = page.getByRole('navigation', { name: 'Time range' });

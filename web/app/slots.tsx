@@ -24,6 +24,9 @@ const HeaderActions = onDemand(async () => (await actions()).HeaderActions);
 const HeaderSilence = onDemand(async () => (await alerts()).HeaderSilence);
 
 export const SLOTS: Slots = {
+  AssumedHealing: onDemand(
+    async () => (await import('../features/resilience/AssumedHealing.tsx')).AssumedHealing,
+  ),
   BandStep: (props) => (props.item.nextStep?.action ? <StepAction {...props} /> : props.children),
   BandIncident: onDemand(async () => (await alerts()).BandAcknowledge),
   BandOutlook: onDemand(async () => (await import('../features/resilience/MemberOutlook.tsx')).MemberOutlook),

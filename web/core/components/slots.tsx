@@ -37,6 +37,7 @@ export type RowProps =
   | { kind: 'warning'; warning: Warning };
 
 export type Slots = {
+  AssumedHealing: ComponentType<{ cluster: string }>;
   BandStep: ComponentType<StepProps>;
   BandIncident: ComponentType<{ incident: IncidentSummary }>;
   BandOutlook: ComponentType<{ cluster: string; member: string }>;
@@ -48,6 +49,7 @@ export type Slots = {
 const Empty = () => null;
 
 export const SlotsContext = createContext<Slots>({
+  AssumedHealing: Empty,
   BandStep: ({ children }) => children,
   BandIncident: Empty,
   BandOutlook: Empty,
@@ -63,6 +65,7 @@ function slot<Name extends keyof Slots>(name: Name): (props: ComponentProps<Slot
   };
 }
 
+export const AssumedHealing = slot('AssumedHealing');
 export const BandStep = slot('BandStep');
 export const BandIncident = slot('BandIncident');
 export const BandOutlook = slot('BandOutlook');

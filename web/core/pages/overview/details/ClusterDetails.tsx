@@ -4,9 +4,11 @@ import { isStandalone } from '~domain/members/standalone.ts';
 import type { ClusterIdentity, ClusterSnapshot } from '~wire/snapshot.ts';
 import { describeVersions } from '../../../../lib/status/member-version.ts';
 import { formatFull } from '../../../../lib/time/instant.ts';
+import { DocLink } from '../../../../ui/DocLink.tsx';
 import { Modal } from '../../../../ui/Modal.tsx';
 import { thresholdsQuery } from '../../../api/cluster-details.ts';
-import { FactList, TextFact } from '../../../components/FactList.tsx';
+import { Fact, FactList, TextFact } from '../../../components/FactList.tsx';
+import { AssumedHealing } from '../../../components/slots.tsx';
 import { useAt } from '../../../url/at.tsx';
 import { useZone } from '../../../url/display.tsx';
 import {
@@ -62,17 +64,32 @@ export function ClusterDetails({ snapshot, nowMs, onClose }: ClusterDetailsProps
   );
 }
 
+const OptionHint = ({ option }: { option: string }) => (
+  <p className="text-sm text-faint">
+    If the server’s setting differs, set Rollcall’s{' '}
+    <DocLink page="configuration#clusters">{option} option</DocLink>.
+  </p>
+);
+
 function ThresholdFacts({ cluster }: { cluster: ClusterIdentity }) {
   const { data, error } = useQuery(thresholdsQuery(cluster.key, useAt()));
   const thresholds = error === null ? data : undefined;
   const missing = error === null ? 'Loading…' : `Failed to load: ${error.message}`;
+  const healing = thresholds ? describeHealing(thresholds, cluster) : missing;
   return (
     <>
-      <TextFact
-        label="Offline threshold"
-        text={thresholds ? describeOfflineThreshold(thresholds, cluster) : missing}
-      />
-      <TextFact label="Healing" text={thresholds ? describeHealing(thresholds, cluster) : missing} />
+      <Fact label="Offline threshold">
+        {thresholds ? describeOfflineThreshold(thresholds, cluster) : missing}
+        {thresholds?.offlineThresholdMs === null && <OptionHint option="offlineThreshold" />}
+      </Fact>
+      <Fact label="Healing">
+        {healing ?? (
+          <>
+            <AssumedHealing cluster={cluster.key} />
+            <OptionHint option="healing" />
+          </>
+        )}
+      </Fact>
     </>
   );
 }

@@ -38,11 +38,14 @@ export function MemberConfig({ cluster, isStandalone, nowMs }: MemberConfigProps
       ) : (
         <>
           <CurrentKeys cluster={cluster.key} nowMs={nowMs} />
-          <div className="px-5">
+          <div className="flex flex-wrap gap-x-10 gap-y-2 px-5">
             <CommandLine
               description="Create a join token on a member, with the new member’s name"
               command={commandFor({ kind: 'add-member', member: 'NAME' }, cluster.product) ?? null}
             />
+            {cluster.product === 'lxd' && (
+              <CommandLine description="On MicroCloud, run this instead" command="sudo microcloud add" />
+            )}
           </div>
         </>
       )}

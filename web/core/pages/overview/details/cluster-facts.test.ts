@@ -31,13 +31,16 @@ it('does not call an unreachable member the leader', () => {
 });
 
 it.each([
-  [{}, /cannot read/],
   [{ healingThresholdMs: 0, configuredHealing: true }, /^Off$/],
   [{ healingThresholdMs: 90_000 }, /^On, after 1 min 30 s$/],
   [{ healingThresholdMs: 90_000, failingSinceMs: 1 }, /^Unknown, last known: On/],
   [{ configuredHealing: true }, /^On, .*configuration/],
 ])('describes healing for %o', (thresholds, expected) => {
   expect(describeHealing({ ...UNREAD, ...thresholds }, cluster)).toMatch(expected);
+});
+
+it('leaves unknown healing to the predictions', () => {
+  expect(describeHealing(UNREAD, cluster)).toBeNull();
 });
 
 it('reports no healing on a server without it, whatever is configured', () => {
@@ -48,6 +51,6 @@ it('reports no healing on a server without it, whatever is configured', () => {
 it('does not present an assumed offline threshold as read', () => {
   const assuming = { ...cluster, offlineThresholdMs: 45_000 };
   expect(describeOfflineThreshold({ ...UNREAD, offlineThresholdMs: 45_000 }, assuming)).toBe('45 s');
-  expect(describeOfflineThreshold(UNREAD, assuming)).toMatch(/cannot read.*assumes 45 s/);
-  expect(describeOfflineThreshold(UNREAD, cluster)).not.toMatch(/\d/);
+  expect(describeOfflineThreshold(UNREAD, assuming)).toBe('45 s (assumed)');
+  expect(describeOfflineThreshold(UNREAD, cluster)).toBe('20 s (assumed)');
 });

@@ -2,13 +2,14 @@
 
 import { isFresh } from '~domain/freshness.ts';
 import { canHeal } from '~domain/server-behavior.ts';
+import { DEFAULT_OFFLINE_THRESHOLD_S } from '~domain/server-timings.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
+import { SECOND_MS } from '~domain/time.ts';
 import type { ClusterThresholds } from '~wire/cluster-details.ts';
 import type { ClusterIdentity, ClusterSnapshot } from '~wire/snapshot.ts';
 import { describeFact, readingsOf } from '../../../../lib/status/member-readings.ts';
 
 const CONFIGURED = 'according to Rollcall’s configuration';
-const UNREADABLE = 'Rollcall cannot read this setting';
 
 const lastKnown = (text: string): string => `Unknown, last known: ${text}`;
 
@@ -32,14 +33,13 @@ export function describeOfflineThreshold(thresholds: ClusterThresholds, cluster:
   if (thresholds.offlineThresholdMs !== null)
     return asRead(formatPreciseDuration(thresholds.offlineThresholdMs), thresholds);
   // The snapshot's value can also be a reading from before a restart, so its source is not named.
-  return cluster.offlineThresholdMs === undefined
-    ? UNREADABLE
-    : `${UNREADABLE}, and assumes ${formatPreciseDuration(cluster.offlineThresholdMs)}`;
+  return `${formatPreciseDuration(cluster.offlineThresholdMs ?? DEFAULT_OFFLINE_THRESHOLD_S * SECOND_MS)} (assumed)`;
 }
 
-export function describeHealing(thresholds: ClusterThresholds, cluster: ClusterIdentity): string {
+/** Returns null if the setting is neither readable nor configured. */
+export function describeHealing(thresholds: ClusterThresholds, cluster: ClusterIdentity): string | null {
   const { healingThresholdMs: ms, configuredHealing } = thresholds;
   if (!canHeal(cluster)) return 'Not supported by this server';
   if (ms !== null) return asRead(ms === 0 ? 'Off' : `On, after ${formatPreciseDuration(ms)}`, thresholds);
-  return configuredHealing === null ? UNREADABLE : `${configuredHealing ? 'On' : 'Off'}, ${CONFIGURED}`;
+  return configuredHealing === null ? null : `${configuredHealing ? 'On' : 'Off'}, ${CONFIGURED}`;
 }
