@@ -87,6 +87,16 @@ describe('server-side rendering', () => {
     expect(textOf(html)).toContain('as of 22:12:07 GMT-5');
   });
 
+  it.each([
+    ['', 'memberColumns=name,message,moon', /^Name Message$/],
+    ['?columns=name,url', 'memberColumns=name,message', /^Name URL$/],
+    ['', 'memberColumns=%E0<b>', /^Name Status Database/],
+    ['', 'instanceColumns=name,description', /^Name Status Database/],
+  ])('selects the columns for the query "%s" and the choices "%s"', async (query, appearance, expected) => {
+    const { html } = await renderPage(firstPage(`/clusters/prod${query}`, undefined, { appearance }), '');
+    expect(textOf(/<thead.*?<\/thead>/s.exec(html)?.[0] ?? '').trim()).toMatch(expected);
+  });
+
   it('renders the cluster list at /', async () => {
     const { html } = await renderPage(firstPage('/', undefined, { cluster: null }), '');
     expect(html).toContain('href="/clusters/prod"');

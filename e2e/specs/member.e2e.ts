@@ -204,7 +204,7 @@ test('charts offer a table and follow the range and theme', { tag: '@slow' }, as
     await expect(page.getByRole('heading', { level: 1, name: 'node-2' })).toBeVisible();
     await expect(range.getByRole('link', { name: '24 h' })).toHaveAttribute('aria-current', 'true');
     await range.getByRole('link', { name: '30 d' }).click();
-    await expect(page).toHaveURL(/\/node-2\?chart=latency$/);
+    await expect(page).toHaveURL(/\/node-2\?chart=latency&range=30d$/);
 
     const ink = (): Promise<string> =>
       picture.evaluate((canvas: { toDataURL(): string }) => canvas.toDataURL());

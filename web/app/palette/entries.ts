@@ -1,6 +1,7 @@
 import { type RankTarget, rankOf, toRankTarget } from '~domain/activity/rank.ts';
 import { capitalize } from '~domain/text/clause.ts';
 import type { InstanceMatch } from '~wire/search.ts';
+import { keepRange } from '../../core/url/chart-range.ts';
 import type { Theme } from '../../core/url/display.tsx';
 import { DETAILS } from '../../core/url/overview.ts';
 import { withParam } from '../../core/url/param.ts';
@@ -57,7 +58,7 @@ type PaletteSources = {
   clusters: readonly { key: string; name: string; members: readonly string[] }[];
   /** All instances of the current cluster, plus the search results from other clusters. */
   instances: readonly InstanceMatch[];
-  here: { cluster: string | null; member: string | null; past: boolean };
+  here: { cluster: string | null; member: string | null; past: boolean; query?: string };
   /** Null if the user cannot run actions on the current cluster. */
   actions: readonly PaletteAction[] | null;
   /** The user's name, or null if there is no session to log out of. */
@@ -90,7 +91,7 @@ export const allEntries = (sources: PaletteSources): PaletteEntry[] => [
 
 function pageEntries({
   clusters,
-  here: { cluster, member },
+  here: { cluster, member, query = '' },
   canAddCluster,
   paths,
 }: PaletteSources): PaletteEntry[] {
@@ -102,7 +103,9 @@ function pageEntries({
   if (cluster !== null) {
     if (member !== null) {
       pages.push(
-        ...MEMBER_TABS.map((tab) => page(capitalize(tab), member, paths.member(cluster, member, tab))),
+        ...MEMBER_TABS.map((tab) =>
+          page(capitalize(tab), member, keepRange(paths.member(cluster, member, tab), query)),
+        ),
       );
     }
     const name = clusters.find(({ key }) => key === cluster)?.name ?? cluster;

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { use, useMemo } from 'react';
-import { useParams } from 'react-router';
+import { useLocation, useParams } from 'react-router';
 import { addressesOf } from '~domain/instances/instance.ts';
 import { actionsQuery } from '../../core/api/cluster-actions.ts';
 import { useInstallation } from '../../core/api/installation.ts';
@@ -28,6 +28,7 @@ type Entries = {
 export function useEntries(typed: string): Entries {
   const paths = usePaths();
   const { cluster: pageCluster = null, member = null } = useParams();
+  const query = useLocation().search;
   const cluster = useCluster() ?? null;
   const { data: list } = useQuery(clustersQuery());
   const at = useAt();
@@ -92,11 +93,11 @@ export function useEntries(typed: string): Entries {
     mayAct ? actionsForQuery(typed, instancesResponse?.value ?? [], offerContext, member) : [],
   );
   const baseIndex = useMemo(() => {
-    const here = { cluster, member, past };
+    const here = { cluster, member, past, query };
     return toIndex(
       allEntries({ clusters, instances, here, actions: paletteActions, loggedIn, canAddCluster, paths }),
     );
-  }, [clusters, instances, cluster, member, past, paletteActions, loggedIn, canAddCluster, paths]);
+  }, [clusters, instances, cluster, member, past, query, paletteActions, loggedIn, canAddCluster, paths]);
   const index = useMemo(
     () => [...baseIndex, ...toIndex(actionEntries(queryActions))],
     [baseIndex, queryActions],

@@ -2,11 +2,23 @@
 
 import { DAY_MS, HOUR_MS } from '~domain/time.ts';
 import type { SeriesRange } from '~wire/series.ts';
-import { enumParam } from './param.ts';
+import { type Param, enumParam } from './param.ts';
 
 const ALIASES = { hour: '1h', day: '24h', week: '7d', month: '30d' } as const;
-export const MEMBER_RANGE = enumParam<SeriesRange>('range', ['month', 'hour', 'day', 'week'], ALIASES);
+/** Until a range is chosen, a member's outages and those of its instances cover more time than its charts. */
+export const OUTAGE_RANGE = enumParam<SeriesRange>('range', ['month', 'hour', 'day', 'week'], ALIASES);
 export const INSTANCE_RANGE = enumParam<SeriesRange>('range', ['day', 'hour', 'week', 'month'], ALIASES);
+/** The range of a member's charts. The default is written too, because choosing it narrows the outages. */
+export const MEMBER_RANGE: Param<SeriesRange> = {
+  ...INSTANCE_RANGE,
+  write: (range) => ({ range: ALIASES[range] }),
+};
+
+/** Adds the range in `search`, if there is one, to the path of another tab. */
+export function keepRange(path: string, search: string): string {
+  const range = new URLSearchParams(search).get('range');
+  return range === null ? path : `${path}${path.includes('?') ? '&' : '?'}${new URLSearchParams({ range })}`;
+}
 
 export const RANGE_MS = { hour: HOUR_MS, day: DAY_MS, week: 7 * DAY_MS, month: 30 * DAY_MS } as const;
 

@@ -1,6 +1,6 @@
 /**
- * The user's time zone and theme. They are stored in the browser, so shared links do not carry them. Older
- * links that do include them affect only the current tab.
+ * The user's time zone, theme and table columns, which are stored in the browser. Shared links do not carry the
+ * zone and theme. Older links that do include them affect only the current tab.
  */
 
 import { type ReactNode, createContext, use, useMemo, useSyncExternalStore } from 'react';
@@ -10,7 +10,10 @@ import { BASE_PATH, pagePath } from './base-path.ts';
 import { type Param, withParam } from './param.ts';
 
 export type Theme = 'system' | 'light' | 'dark';
-export type Appearance = { zone: Zone; theme: Theme };
+const COLUMNS_KEYS = ['memberColumns', 'instanceColumns'] as const;
+export type ColumnsKey = (typeof COLUMNS_KEYS)[number];
+/** Columns are written as in `?columns=`. If they are missing or empty, the table has its default ones. */
+export type Appearance = { zone: Zone; theme: Theme } & { [Key in ColumnsKey]?: string };
 
 export const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
 /** The zones that are offered without searching. */
@@ -27,11 +30,21 @@ export function setDefaultZone(name = ''): void {
 }
 
 /** Omits missing and invalid values. */
-function parseChoices(query: URLSearchParams | string | undefined): Partial<Appearance> {
+function parseZoneAndTheme(query: URLSearchParams | string | undefined): Partial<Appearance> {
   const params = new URLSearchParams(query);
   const zone = toZone(params.get('zone') ?? '');
   const theme = THEMES.find((candidate) => candidate === params.get('theme'));
   return { ...(theme && { theme }), ...(zone && { zone }) };
+}
+
+function parseChoices(query: URLSearchParams | string | undefined): Partial<Appearance> {
+  const choices = parseZoneAndTheme(query);
+  for (const key of COLUMNS_KEYS) {
+    const text = new URLSearchParams(query).get(key) ?? '';
+    // Every saved list starts with the name. The length limit keeps the cookie valid.
+    if (/^name(,[a-z,-]{1,300})?$/.test(text)) choices[key] = text;
+  }
+  return choices;
 }
 
 export const parseDisplay = (params: URLSearchParams): Appearance => ({
@@ -57,10 +70,11 @@ const STORAGE_KEY = 'rollcall appearance';
 const parseStored = (text: string | undefined): Partial<Appearance> =>
   parseChoices(text?.replace(/^zone=utc&(?!theme=system)/, ''));
 
-/** Reads this tab's choices, falling back to the ones last saved by any tab. */
+/** A tab keeps its own zone and theme. Its columns are the last saved ones, which the server has rendered. */
 function loadChoices(): Partial<Appearance> {
   try {
-    return parseStored(sessionStorage[STORAGE_KEY] ?? localStorage[STORAGE_KEY]);
+    const { zone, theme } = parseStored(sessionStorage[STORAGE_KEY]);
+    return { ...parseStored(localStorage[STORAGE_KEY]), ...(zone && { zone }), ...(theme && { theme }) };
   } catch {
     return {};
   }
@@ -69,13 +83,12 @@ function loadChoices(): Partial<Appearance> {
 /** Saves only what was chosen, so that the rest keeps following the defaults. */
 function saveChoices(change: Partial<Appearance>, inAllTabs: boolean): void {
   try {
-    const params = new URLSearchParams({ ...loadChoices(), ...change });
-    // With the zone last, `parseStored` can tell a choice of UTC from the former default.
-    params.sort();
-    const text = String(params);
-    sessionStorage[STORAGE_KEY] = text;
-    if (!inAllTabs) return;
-    localStorage[STORAGE_KEY] = text;
+    for (const storage of inAllTabs ? [sessionStorage, localStorage] : [sessionStorage]) {
+      const params = new URLSearchParams({ ...parseStored(storage[STORAGE_KEY]), ...change });
+      // With the zone last, `parseStored` can tell a choice of UTC from the former default.
+      params.sort();
+      storage[STORAGE_KEY] = String(params);
+    }
     syncAppearanceCookie();
   } catch {
     // If storage is unavailable, the preference still applies to the current page.
@@ -84,14 +97,14 @@ function saveChoices(change: Partial<Appearance>, inAllTabs: boolean): void {
 
 /**
  * Writes the saved appearance to a cookie for server-side rendering. Deletes the cookie if nothing was
- * chosen.
+ * chosen. It is `lax` so that it also applies to a link from another site, such as an alert in a chat.
  */
 export function syncAppearanceCookie(): void {
   try {
     const params = new URLSearchParams(parseStored(localStorage[STORAGE_KEY]));
     const maxAgeS = params.size === 0 ? 0 : 31_536_000;
     params.set('here', new Intl.DateTimeFormat().resolvedOptions().timeZone);
-    document.cookie = `${appearanceCookieName(location.port)}=${params}; path=${BASE_PATH || '/'}; samesite=strict; max-age=${maxAgeS}`;
+    document.cookie = `${appearanceCookieName(location.port)}=${params}; path=${BASE_PATH || '/'}; samesite=lax; max-age=${maxAgeS}`;
   } catch {
     // Without the cookie, the server renders the defaults and the client corrects them.
   }
@@ -103,7 +116,7 @@ export function syncAppearanceCookie(): void {
 export function importAppearanceFromUrl(): void {
   const url = new URL(location.href);
   if (!/[?&](zone|theme)=/.test(url.search) || /^(\/help)?\/wall/.test(pagePath())) return;
-  saveChoices(parseChoices(url.search), false);
+  saveChoices(parseZoneAndTheme(url.search), false);
   url.search = String(withDisplay(url.searchParams, defaults));
   history.replaceState(null, '', url);
 }
@@ -137,8 +150,16 @@ function subscribe(listener: () => void): () => void {
  */
 export function DisplayProvider({ children }: { children: ReactNode }) {
   const rendered = useDisplay();
-  const { zone, theme } = useSyncExternalStore(subscribe, getCurrent, () => rendered);
-  const display = useMemo(() => ({ zone, theme, choose }), [zone, theme]);
+  const {
+    zone,
+    theme,
+    memberColumns = '',
+    instanceColumns = '',
+  } = useSyncExternalStore(subscribe, getCurrent, () => rendered);
+  const display = useMemo(
+    () => ({ zone, theme, memberColumns, instanceColumns, choose }),
+    [zone, theme, memberColumns, instanceColumns],
+  );
   return <DisplayContext value={display}>{children}</DisplayContext>;
 }
 

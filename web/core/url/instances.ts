@@ -31,18 +31,20 @@ export const INSTANCE_SORT = sortParam('sort', INSTANCE_COLUMNS, { column: null,
 ]);
 
 const OPTIONAL_COLUMNS: readonly InstanceColumn[] = ['project', 'type', 'created', 'profiles'];
-const DEFAULT_COLUMNS = INSTANCE_COLUMNS.filter((column) => !OPTIONAL_COLUMNS.includes(column));
+export const DEFAULT_INSTANCE_COLUMNS = INSTANCE_COLUMNS.filter(
+  (column) => !OPTIONAL_COLUMNS.includes(column),
+);
 
 /** The chosen columns, such as `?columns=name,status,type`. */
 export const CHOSEN_COLUMNS: Param<readonly InstanceColumn[]> = {
   read(params) {
     const names = parseList(params.get('columns') ?? '');
     return names.length === 0
-      ? DEFAULT_COLUMNS
+      ? DEFAULT_INSTANCE_COLUMNS
       : INSTANCE_COLUMNS.filter((column) => column === 'name' || names.includes(column));
   },
   write(columns) {
     const text = formatList(INSTANCE_COLUMNS.filter((column) => columns.includes(column)));
-    return { columns: text === formatList(DEFAULT_COLUMNS) ? '' : text };
+    return { columns: text === formatList(DEFAULT_INSTANCE_COLUMNS) ? '' : text };
   },
 };

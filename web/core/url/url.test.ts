@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseAt, invalidAt, withAt } from './at.tsx';
-import { MEMBER_RANGE, RANGE_CHOICES } from './chart-range.ts';
+import { MEMBER_RANGE, OUTAGE_RANGE, RANGE_CHOICES } from './chart-range.ts';
 import { THEMES, ZONES, parseDisplay, withDisplay } from './display.tsx';
 import { FILTER, toggleStatus } from './filters.ts';
 import { INSTANCE_COLUMNS, INSTANCE_SORT } from './instances.ts';
@@ -118,6 +118,7 @@ describe('a URL round trip', () => {
         sorts,
         (params, range, sort) => {
           expect(through(params, MEMBER_RANGE, range)).toBe(range);
+          expect(OUTAGE_RANGE.read(withParam(params, MEMBER_RANGE, range))).toBe(range);
           expect(through(params, INSTANCE_SORT, sort)).toEqual(sort);
         },
       ),
@@ -152,7 +153,8 @@ describe('defaults', () => {
       expect(SORT.read(params)).toEqual(WORST_FIRST);
       expect(parseDisplay(params)).toEqual({ zone: 'utc', theme: 'system' });
       expect(INSTANCE_SORT.read(new URLSearchParams('sort=-seen&range=9h'))).toEqual(WORST_FIRST);
-      expect(MEMBER_RANGE.read(new URLSearchParams('range=9h'))).toBe('month');
+      expect(MEMBER_RANGE.read(new URLSearchParams('range=9h'))).toBe('day');
+      expect(OUTAGE_RANGE.read(new URLSearchParams('range=9h'))).toBe('month');
     },
   );
 

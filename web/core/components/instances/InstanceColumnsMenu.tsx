@@ -1,12 +1,16 @@
 import { Button } from '../../../ui/Button.tsx';
 import { Checkbox } from '../../../ui/Field.tsx';
 import { Popover } from '../../../ui/Popover.tsx';
-import { CHOSEN_COLUMNS, type InstanceColumn } from '../../url/instances.ts';
-import { useParam } from '../../url/param.ts';
+import { DEFAULT_INSTANCE_COLUMNS, type InstanceColumn } from '../../url/instances.ts';
 import { INSTANCE_COLUMN_DEFS } from './instance-columns.tsx';
 
-export function InstanceColumnsMenu({ available }: { available: readonly InstanceColumn[] }) {
-  const [chosen, setChosen] = useParam(CHOSEN_COLUMNS);
+type InstanceColumnsMenuProps = {
+  available: readonly InstanceColumn[];
+  chosen: readonly InstanceColumn[];
+  onChange(columns: readonly InstanceColumn[]): void;
+};
+
+export function InstanceColumnsMenu({ available, chosen, onChange }: InstanceColumnsMenuProps) {
   return (
     <div className="max-md:hidden">
       <Button look="ghost" popoverTarget="instance-columns" className="h-7">
@@ -20,13 +24,18 @@ export function InstanceColumnsMenu({ available }: { available: readonly Instanc
               key={column}
               checked={chosen.includes(column)}
               onChange={({ target }) =>
-                setChosen(target.checked ? [...chosen, column] : chosen.filter((each) => each !== column))
+                onChange(target.checked ? [...chosen, column] : chosen.filter((each) => each !== column))
               }
               className="rounded-sm px-2.5 py-1 hover:bg-hover"
             >
               {INSTANCE_COLUMN_DEFS[column].label}
             </Checkbox>
           ))}
+        <div className="mt-1 border-t border-line px-2.5 pt-2 pb-1">
+          <Button look="link" onClick={() => onChange(DEFAULT_INSTANCE_COLUMNS)}>
+            Reset columns
+          </Button>
+        </div>
       </Popover>
     </div>
   );

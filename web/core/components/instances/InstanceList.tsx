@@ -20,6 +20,7 @@ import { useAt } from '../../url/at.tsx';
 import { FILTER, toggleStatus } from '../../url/filters.ts';
 import { CHOSEN_COLUMNS, INSTANCE_SORT, type InstanceColumn } from '../../url/instances.ts';
 import { useParam } from '../../url/param.ts';
+import { useColumns } from '../../url/useColumns.ts';
 import { QueryStatusNote } from '../QueryStatusNote.tsx';
 import { RowTools } from '../slots.tsx';
 import { StatusShape } from '../StatusShape.tsx';
@@ -104,7 +105,7 @@ export function InstanceList({
   );
   if (useful.length > filled.length) setFilled(useful);
   const available = metricsOnly ? columns.filter((column) => METRICS_COLUMNS.has(column)) : useful;
-  const [chosen] = useParam(CHOSEN_COLUMNS);
+  const [chosen, setChosen] = useColumns(CHOSEN_COLUMNS, 'instanceColumns');
   const visibleColumns = useStableValue(
     available.filter((column) => chosen.includes(column) || column === sort.column),
   );
@@ -155,7 +156,7 @@ export function InstanceList({
           </>
         )}
       </div>
-      <InstanceColumnsMenu available={available} />
+      <InstanceColumnsMenu available={available} chosen={chosen} onChange={setChosen} />
     </>
   );
   const headline = useMemo(() => headlineOf(all), [all]);

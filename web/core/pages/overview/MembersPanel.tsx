@@ -33,6 +33,7 @@ import {
   SORT,
 } from '../../url/overview.ts';
 import { useParam, withParam } from '../../url/param.ts';
+import { useColumns } from '../../url/useColumns.ts';
 import { usePanelInUse } from './held-order.ts';
 import { hasRoomForUrl } from './member-columns.tsx';
 import { COLUMN_SOURCES, emptyColumns, pollOf } from './member-empty-columns.ts';
@@ -58,9 +59,10 @@ type MembersPanelProps = {
 export function MembersPanel({ snapshot, verdict, changes, nowMs }: MembersPanelProps) {
   const [filter, setFilter] = useParam(FILTER);
   const [sort, setSort] = useParam(SORT);
-  const [chosenColumns, setColumns] = useParam(VISIBLE_COLUMNS);
   const [chosenArrangement, setArrangement] = useParam(ARRANGEMENT);
   const standalone = isStandalone(snapshot);
+  // A standalone server has no Columns menu to undo a choice.
+  const [chosenColumns, setColumns] = useColumns(VISIBLE_COLUMNS, standalone ? null : 'memberColumns');
   const empty = emptyColumns(snapshot);
   const ruler = useRef<HTMLDivElement>(null);
   const widthRem = useWidthRem(ruler, USUAL_WIDTH_REM);

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { Link } from 'react-router';
+import { Link, useLocation } from 'react-router';
 import { lastKnownRunning } from '~domain/members/unreachable.ts';
 import { formatCount } from '../../../../lib/text/units.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
@@ -11,7 +11,7 @@ import { sortInstances, toRows } from '../../../components/instances/instance-ro
 import { InstanceTable } from '../../../components/instances/InstanceTable.tsx';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import type { At } from '../../../url/at.tsx';
-import { MEMBER_RANGE } from '../../../url/chart-range.ts';
+import { OUTAGE_RANGE, keepRange } from '../../../url/chart-range.ts';
 import { useDisplay } from '../../../url/display.tsx';
 import { INSTANCE_SORT } from '../../../url/instances.ts';
 import { useParam } from '../../../url/param.ts';
@@ -31,7 +31,8 @@ export function InstancesPanel() {
   const name = member.server_name;
   const query = useQuery(instancesQuery(cluster, name, at));
   const readings = useQuery(usageQuery(cluster, name, at)).data?.value ?? [];
-  const [[sort, setSort], [range]] = [useParam(INSTANCE_SORT), useParam(MEMBER_RANGE)];
+  const [[sort, setSort], [range]] = [useParam(INSTANCE_SORT), useParam(OUTAGE_RANGE)];
+  const { search } = useLocation();
   const display = useDisplay();
   const last = useIsDown() ? lastKnownRunning(member, snapshot) : null;
   const instances = query.data?.value;
@@ -39,7 +40,7 @@ export function InstancesPanel() {
   const rows = sortInstances(toRows(instances ?? [], readings, findings), sort);
   const linkAt = (atMs: At, text: ReactNode): ReactNode => (
     <Link
-      to={pagePaths(display, atMs).member(cluster, name, 'instances')}
+      to={keepRange(pagePaths(display, atMs).member(cluster, name, 'instances'), search)}
       className="text-accent hover:underline"
     >
       {text}

@@ -18,7 +18,7 @@ import { memberStates, problemsByMember } from '../../../components/lanes/lane-s
 import { endLane, lanesOf, lastSeen } from '../../../components/lanes/member-lanes.ts';
 import { Ribbon } from '../../../components/lanes/Ribbon.tsx';
 import { OutageTable } from '../../../components/OutageTable.tsx';
-import { MEMBER_RANGE, RANGE_MS } from '../../../url/chart-range.ts';
+import { OUTAGE_RANGE, RANGE_CHOICES, RANGE_MS } from '../../../url/chart-range.ts';
 import { useParam } from '../../../url/param.ts';
 import { reviewPaths } from '../../../url/review-paths.ts';
 import { useMember } from '../member-context.tsx';
@@ -28,7 +28,7 @@ import { upgradeWaits } from './upgrade-waits.ts';
 /** Loads the member's history for the page's range, and continues it with the problems of the snapshot. */
 export function useMemberHistory() {
   const { cluster, member, at, view, nowMs } = useMember();
-  const [range] = useParam(MEMBER_RANGE);
+  const [range] = useParam(OUTAGE_RANGE);
   const query = useQuery({
     ...statusHistoryQuery(cluster, member.server_name, nowMs - RANGE_MS[range], at),
     placeholderData: keepPreviousData,
@@ -50,7 +50,7 @@ export function MemberOutages({ query, problems, outages }: ReturnType<typeof us
   const keepAt = useKeepAt();
   const { cluster, member, view, nowMs } = useMember();
   const name = member.server_name;
-  const [range] = useParam(MEMBER_RANGE);
+  const [range] = useParam(OUTAGE_RANGE);
   const history = query.data;
   if (history === undefined)
     return (
@@ -80,15 +80,20 @@ export function MemberOutages({ query, problems, outages }: ReturnType<typeof us
       : [];
   });
   const unknownMs = own?.probe.unknown ?? 0;
+  const isPartial = fromMs > startMs + MINUTE_MS;
+  // The range can differ from the one that the page's switch shows for the charts.
+  const period = isPartial
+    ? formatDuration(nowMs - fromMs)
+    : RANGE_CHOICES.find(({ value }) => value === range)?.text;
   const notes = [
     rows.length === 0 && 'No outages.',
-    fromMs > startMs + MINUTE_MS && `The history covers only ${formatDuration(nowMs - fromMs)}.`,
+    isPartial && `The history covers only ${formatDuration(nowMs - fromMs)}.`,
     unknownMs >= 1000 && `The state was unknown for ${formatDuration(unknownMs)}, which is not counted.`,
   ].filter((note) => note !== false);
   return (
     <Panel
       title="Outages"
-      count={typeof own?.upShare === 'number' ? `${formatShare(own.upShare)} reachable` : ''}
+      count={typeof own?.upShare === 'number' ? `${formatShare(own.upShare)} reachable over ${period}` : ''}
       tools={
         <Link
           to={keepAt(`${reviewPaths.timelineOf(cluster, bounds)}&member=${encodeURIComponent(name)}`)}

@@ -1,7 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router';
+import { Link, useLocation } from 'react-router';
 import { detailQuery, hardwareQuery } from '../../../api/member-queries.ts';
 import { prefetchLoader } from '../../../api/prefetch-loader.ts';
+import { keepRange } from '../../../url/chart-range.ts';
 import { usePaths } from '../../../url/paths.ts';
 import { DiskPanel } from '../hardware/DiskPanel.tsx';
 import { useMember } from '../member-context.tsx';
@@ -17,6 +18,7 @@ export const loadStorage = prefetchLoader(({ queryClient, cluster, member, at })
 export function StorageTab() {
   const { cluster, member, at } = useMember();
   const name = member.server_name;
+  const { search } = useLocation();
   const paths = usePaths();
   const hardware = useQuery(hardwareQuery(cluster, name, at));
   const { part, value } = hardware.data ?? { part: undefined, value: null };
@@ -30,7 +32,7 @@ export function StorageTab() {
           storage={value.storage}
           tools={
             <Link
-              to={paths.member(cluster, name, 'hardware')}
+              to={keepRange(paths.member(cluster, name, 'hardware'), search)}
               className="ml-auto text-sm text-accent hover:underline"
             >
               All hardware
