@@ -153,7 +153,7 @@ test.describe('with a short alert delay', () => {
     await board.open();
     await sim.control.kill('node-5');
     await expect(board.verdict.getByRole('link', { name: 'View incident' })).toBeVisible();
-    await expect(recent).toHaveCount(0);
+    await expect(recent).toContainText('No resolved incidents');
     await sim.control.start('node-5');
     await recent.getByRole('link', { name: /^node-5 was/ }).click();
     await expect(page).toHaveURL(/\/incidents\/./);

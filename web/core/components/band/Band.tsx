@@ -1,13 +1,15 @@
-import { type ReactNode, lazy } from 'react';
+import { type ReactNode, lazy, useLayoutEffect, useRef } from 'react';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { Level } from '~wire/verdict.ts';
 import { splitReferences } from '../../../lib/manual.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { DocLink } from '../../../ui/DocLink.tsx';
 import { Suspense } from '../../../ui/Suspense.tsx';
+import { useAt } from '../../url/at.tsx';
 import { Sentence } from '../Sentence.tsx';
 import { StatusShape, TONES } from '../StatusShape.tsx';
 import { SinceWhen } from '../time/Timestamp.tsx';
+import { holdHeight } from './hold-height.ts';
 import type { ProblemsProps } from './Problems.tsx';
 
 /** A healthy cluster needs none of these. */
@@ -27,6 +29,12 @@ type BandProps = ProblemsProps & {
 export function Band(props: BandProps) {
   const { board, level, items, member, tools, evidence } = props;
   const [headline] = items;
+  const band = useRef<HTMLElement>(null);
+  // Maintenance counts, because its headline changes as often as that of a fault.
+  const isTroubled = headline?.level !== 'ok' || board.view.snapshot.incident !== undefined;
+  const at = useAt();
+  const heldFor = isTroubled ? `${board.view.snapshot.cluster.key} ${member} ${at}` : null;
+  useLayoutEffect(() => (heldFor !== null && band.current ? holdHeight(band.current) : undefined), [heldFor]);
   if (headline === undefined) return null;
   const { title, detail, members, subjects, sinceMs, problems } = headline;
   const { label, shape } = LEVEL_STYLES[level];
@@ -34,17 +42,18 @@ export function Band(props: BandProps) {
   const names = { members, subjects, unlinked: member };
   return (
     <section
+      ref={band}
       aria-label="Verdict"
-      className={`${TONES[shape]} ${level === 'unknown' ? 'hatched' : ''} ${level === 'critical' ? 'tint-tone [--tint:12%]' : 'bg-surface'} flex min-w-0 flex-col rounded-md border border-line border-l-4 border-l-(--glow)`}
+      className={`${TONES[shape]} ${level === 'unknown' ? 'hatched' : ''} ${level === 'critical' ? 'tint-tone [--tint:12%]' : 'bg-surface'} flex min-w-0 flex-col rounded-md border border-line border-l-4 border-l-(--glow) not-print:min-h-(--held)`}
     >
-      <div className="flex flex-wrap items-start justify-between gap-x-6 gap-y-2 py-3.5 pr-5 pl-4 max-md:contents">
-        <div className="min-w-0 max-md:px-4 max-md:py-3 md:flex-[1_1_32rem]">
+      <div className="grid grid-cols-[minmax(0,1fr)_fit-content(50%)] items-start py-3.5 pr-5 pl-4 max-md:contents">
+        <div className="min-w-0 max-md:px-4 max-md:py-3 md:contents">
           <Heading className="line-clamp-4 text-verdict font-medium tracking-[-0.012em] text-pretty">
             <Sentence text={title} {...names} />
           </Heading>
           {/* The padding leaves room for the link to the evidence. */}
           <p
-            className={`text-pretty text-soft md:text-lg ${problems.length > 0 || evidence ? 'md:pr-44' : ''}`}
+            className={`order-1 col-span-2 text-pretty text-soft md:text-lg ${problems.length > 0 || evidence ? 'md:pr-44' : ''}`}
           >
             <StatusShape shape={shape} className="mr-1.5 inline size-3.5 align-[-0.06em]" />
             <span className="font-semibold text-tone">{label}</span>
@@ -68,13 +77,14 @@ export function Band(props: BandProps) {
             {props.outlook}
           </p>
         </div>
-        <div className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-2 empty:hidden max-md:order-1 max-md:px-4 max-md:pb-3 md:pt-1">
-          {tools}
+        <div className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-2 empty:hidden max-md:order-1 max-md:px-4 max-md:pb-3 md:justify-end md:pt-0.5 md:pl-3">
           {(problems.length > 0 || board.view.snapshot.incident !== undefined) && (
             <Suspense>
               <HeadlineButtons board={board} item={headline} member={member} />
             </Suspense>
           )}
+          {/* These come last, so that the buttons of a fault do not push them aside. */}
+          {tools}
         </div>
       </div>
       {(problems.length > 0 || items.length > 1 || evidence !== undefined) && (

@@ -30,14 +30,18 @@ export function HostCommands({ cluster, diagnosis, onlyStart = false }: HostComm
       </p>
     );
   if (onlyStart)
-    return services.map(({ installation: kind, start }) => (
-      <CommandLine
-        key={start}
-        description={kind === null ? 'Start the daemon' : `Installed as ${kind}`}
-        command={start}
-        isBare={kind === null}
-      />
-    ));
+    return (
+      <div className="flex min-w-0 flex-wrap gap-x-6 *:flex *:flex-wrap *:items-baseline *:gap-x-2">
+        {services.map(({ installation: kind, start }) => (
+          <CommandLine
+            key={start}
+            description={kind === null ? 'Start the daemon' : `Installed as ${kind}`}
+            command={start}
+            isBare={kind === null}
+          />
+        ))}
+      </div>
+    );
   if (service === undefined) return null;
   return (
     <div className="flex flex-col gap-2 text-ink">

@@ -9,6 +9,8 @@ import { memberTabOf, usePaths } from '../../url/paths.ts';
 type NeighborLinksProps = { members: readonly Member[]; current: string; cluster: string };
 
 const LINK = 'max-w-36 min-w-0';
+/** Longer names would be cut off, and take the space of the headline. */
+const MAX_NAME_LENGTH = 14;
 
 /** Links to the previous and next member in name order, preserving the current tab and query string. */
 export function NeighborLinks({ members, current, cluster }: NeighborLinksProps) {
@@ -24,22 +26,23 @@ export function NeighborLinks({ members, current, cluster }: NeighborLinksProps)
   const loading = loadingPath && names.find((name) => loadingPath.endsWith(to(name).pathname));
   const at = names.indexOf(loading ?? current);
   const [before, after] = [names[at - 1], names[at + 1]];
+  const label = names.some(({ length }) => length > MAX_NAME_LENGTH) ? 'sr-only' : 'one-line';
   return (
     <nav
       aria-label="Other members"
       className="flex h-7 min-w-0 rounded-sm border border-line text-sm text-soft empty:hidden"
     >
       {before !== undefined && (
-        <ButtonLink look="ghost" to={to(before)} rel="prev" className={LINK}>
+        <ButtonLink look="ghost" to={to(before)} rel="prev" title={before} className={LINK}>
           <Icon name="left" />
           <span className="sr-only">Previous member: </span>
-          <UntrustedText text={before} className="one-line" />
+          <UntrustedText text={before} className={label} />
         </ButtonLink>
       )}
       {after !== undefined && (
-        <ButtonLink look="ghost" to={to(after)} rel="next" className={LINK}>
+        <ButtonLink look="ghost" to={to(after)} rel="next" title={after} className={LINK}>
           <span className="sr-only">Next member: </span>
-          <UntrustedText text={after} className="one-line" />
+          <UntrustedText text={after} className={label} />
           <Icon name="right" />
         </ButtonLink>
       )}

@@ -5,11 +5,13 @@ import { Suspense, useHydrating } from '../../../ui/Suspense.tsx';
 import { Band } from '../../components/band/Band.tsx';
 import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
 import { useDashboard } from '../../components/useDashboard.ts';
+import { useAt } from '../../url/at.tsx';
 import { DETAILS } from '../../url/overview.ts';
 import { useParam } from '../../url/param.ts';
 import { usePaths } from '../../url/paths.ts';
 import { ActivityPanel } from './ActivityPanel.tsx';
 import { MembersPanel } from './MembersPanel.tsx';
+import { overviewBriefing } from './overview-briefing.ts';
 import { Trends } from './Trends.tsx';
 
 /** These components are rendered conditionally, so they are loaded lazily. */
@@ -39,6 +41,7 @@ const MIN_SERVICES_VERSION = 6;
 /** Shows the health of a cluster, including the cause, affected members and duration of any problem. */
 export function OverviewPage() {
   const { cluster = '' } = useParams();
+  const at = useAt();
   const paths = usePaths();
   const [details, setDetails] = useParam(DETAILS);
   // The server cannot render a dialog.
@@ -48,8 +51,7 @@ export function OverviewPage() {
   const { snapshot, changes, moment } = view;
   useLevelTitle(verdict.level, snapshot.cluster.name);
   const hasNoMembers = snapshot.members.length === 0;
-  const hasFault = verdict.level === 'degraded' || verdict.level === 'critical';
-  const outlook = verdict.level === 'ok' && !isStandalone(snapshot) && (
+  const outlook = verdict.level === 'ok' && snapshot.incident === undefined && !isStandalone(snapshot) && (
     <Link to={paths.resilience(cluster)} className="text-accent hover:underline">
       What if a member fails?
     </Link>
@@ -63,7 +65,12 @@ export function OverviewPage() {
   }
   return (
     <main className="flex flex-1 flex-col gap-3">
-      <Band board={board} level={verdict.level} items={briefing} tools={outlook} />
+      <Band
+        board={board}
+        level={verdict.level}
+        items={overviewBriefing(briefing, snapshot)}
+        tools={outlook}
+      />
       {snapshot.trust.others.length > 0 && (
         <Suspense>
           <ChangedCertificate snapshot={snapshot} nowMs={nowMs} />
@@ -78,11 +85,9 @@ export function OverviewPage() {
           <MembersPanel snapshot={snapshot} verdict={verdict} changes={changes} nowMs={nowMs} />
           <Trends board={board} />
           <div className="board-lists">
-            {!hasFault && (
-              <Suspense>
-                <RecentIncidents snapshot={snapshot} nowMs={nowMs} />
-              </Suspense>
-            )}
+            <Suspense>
+              <RecentIncidents key={`${cluster} ${at}`} snapshot={snapshot} nowMs={nowMs} />
+            </Suspense>
             <ActivityPanel view={view} nowMs={nowMs} />
             {moment === null && parseInt(snapshot.cluster.serverVersion ?? '') >= MIN_SERVICES_VERSION && (
               <Suspense>

@@ -1,4 +1,4 @@
-import { useQuery } from '@tanstack/react-query';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { formatDay, formatFull } from '../../../lib/time/instant.ts';
@@ -14,7 +14,11 @@ import { usePaths } from '../../url/paths.ts';
 export function RecentIncidents({ snapshot, nowMs }: { snapshot: ClusterSnapshot; nowMs: number }) {
   const { key } = snapshot.cluster;
   const [paths, zone, at] = [usePaths(), useZone(), useAt()];
-  const { data, isError } = useQuery(recentIncidentsQuery(key, at, snapshot.incident?.id));
+  const { data, isError } = useQuery({
+    ...recentIncidentsQuery(key, at, snapshot.incident?.id),
+    // The list stays while it is reloaded because an incident has opened or ended.
+    placeholderData: keepPreviousData,
+  });
   // In a past view, an incident that ended later was still open.
   const incidents = data?.items.filter(({ endedAtMs }) => at === 'live' || (endedAtMs ?? Infinity) <= at);
   const all = (

@@ -5,6 +5,7 @@ import type { Since } from '../../../wire/since.ts';
 import type { Member } from '../../../wire/snapshot.ts';
 import { memberCondition } from '../../conditions.ts';
 import { listParams } from '../../instances/instance-lists.ts';
+import { evacuationDoubt } from '../../maintenance/evacuation-doubt.ts';
 import {
   evacuationBehind,
   isEvacuatedByOperator,
@@ -143,15 +144,7 @@ export const evacuated: ProblemKind = {
   label: 'evacuated',
   wording: { present: is('evacuated'), past: was('evacuated'), resolved: is('restored') },
   sentence({ members }, { snapshot, nowMs }) {
-    const isUnconfirmed =
-      snapshot.rings.instances.status === 'refused' &&
-      members.some(({ maintenance }) => maintenance?.state !== 'done');
-    // A restore that fails at its first instance leaves no trace except its operation.
-    const hasGap = members.some(
-      ({ disruption }) => (disruption?.work?.end?.atMs ?? Infinity) < snapshot.watchedSinceMs,
-    );
-    const doubt = hasGap ? '; Rollcall has restarted since, and would have missed a failed restore' : '';
-    const caveat = isUnconfirmed ? '; Rollcall cannot see whether instances still run there' : doubt;
-    return `${namesWithHave(members)} been evacuated${durationSuffix(members, ({ statusSince }) => statusSince, nowMs)}${caveat}.`;
+    const doubt = evacuationDoubt(members, snapshot);
+    return `${namesWithHave(members)} been evacuated${durationSuffix(members, ({ statusSince }) => statusSince, nowMs)}${doubt && `; ${doubt}`}.`;
   },
 };

@@ -1,0 +1,85 @@
+import type { Locator } from '@playwright/test';
+import { expect, test } from '../fixtures.ts';
+import { LAPTOP, LONG_NAMES, longName } from '../fixtures/long-names.ts';
+
+test.use({ ...LONG_NAMES, settings: { alerts: { after: '1s' } } });
+
+const FAILED = longName(2);
+const HEALTHY = 'All 4 members are online';
+
+const topOf = async (part: Locator): Promise<number> => Math.round((await part.boundingBox())?.y ?? NaN);
+const heightOf = async (part: Locator): Promise<number> =>
+  Math.round((await part.boundingBox())?.height ?? NaN);
+
+test('the table moves up only once, when an outage is over', async ({ board, page, sim }) => {
+  const incident = board.verdict.getByRole('link', { name: 'View incident' });
+  await board.open();
+  await expect(board.verdict).toContainText('instances are running');
+  await sim.control.kill(FAILED);
+  await expect(incident).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Recent incidents' })).toBeVisible();
+  const rises = await page.evaluateHandle<number[]>(`{
+    const rises = [];
+    let last = 0;
+    new MutationObserver(() => {
+      const top = Math.round(document.querySelector('table').getBoundingClientRect().top);
+      if (top < last) rises.push(last - top);
+      last = top;
+    }).observe(document.body, { subtree: true, childList: true, characterData: true });
+    rises;
+  }`);
+  await sim.control.start(FAILED);
+  await expect(board.title).toHaveText(HEALTHY);
+  await expect(incident).toBeHidden();
+  expect(await rises.jsonValue()).toHaveLength(1);
+});
+
+test('the band gives back the space of closed evidence and of a narrower window', async ({
+  board,
+  page,
+  sim,
+}) => {
+  await board.open();
+  await sim.control.kill(FAILED);
+  await expect(board.statusCell(FAILED)).toContainText('Offline');
+  await expect(board.verdict.getByRole('button', { name: 'Acknowledge' })).toBeVisible();
+  const height = () => heightOf(board.verdict);
+  const held = await height();
+  await board.showEvidence();
+  await expect.poll(height).toBeGreaterThan(held);
+  await board.showEvidence();
+  await expect.poll(height).toBe(held);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect.poll(height).toBeGreaterThan(held);
+  await page.setViewportSize(LAPTOP);
+  await expect.poll(height).toBeLessThanOrEqual(held);
+});
+
+test("a failed member's band fits 1280x720, and its neighbor does not inherit the height", async ({
+  board,
+  page,
+  sim,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(`/clusters/prod/members/${FAILED}`);
+  await board.started();
+  await sim.control.kill(FAILED);
+  const headline = board.verdict.getByRole('heading');
+  await expect(headline).toContainText('is not running');
+  await expect(board.verdict.getByRole('button', { name: 'Acknowledge' })).toBeVisible();
+  expect(await heightOf(headline), 'one line').toBeLessThan(40);
+  const commands = board.verdict.getByText('sudo systemctl start');
+  expect(await topOf(commands.nth(0))).toBe(await topOf(commands.nth(1)));
+  const held = await heightOf(board.verdict);
+  await page.getByRole('link', { name: /^Next member/ }).click();
+  await expect.poll(() => heightOf(board.verdict)).toBeLessThan(held);
+});
+
+test('the band states an evacuation once', async ({ board, sim }) => {
+  await board.open();
+  await sim.control.evacuate(FAILED);
+  await expect(board.title).toContainText(`${FAILED} is evacuated`);
+  await expect(board.verdict.getByText('has been evacuated')).toBeHidden();
+  await board.showEvidence();
+  await expect(board.verdict.getByText('has been evacuated')).toBeVisible();
+});

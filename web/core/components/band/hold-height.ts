@@ -1,0 +1,41 @@
+import { HOUR_MS } from '~domain/time.ts';
+
+/**
+ * Keeps the band's lower edge from moving up, so that the page below it holds still. The band also takes over
+ * the space of a banner above it that disappears. Returns a function that ends the hold.
+ */
+export function holdHeight(band: HTMLElement): () => void {
+  const frame = band.closest('.cluster-frame') ?? band;
+  // The lowest edge for each number of expanded parts, so that collapsing one gives its space back.
+  let edges: number[] = [];
+  let width = innerWidth;
+
+  const hold = (): void => {
+    const expanded = band.querySelectorAll('details[open], [aria-expanded=true]').length;
+    const top = band.getBoundingClientRect().top - frame.getBoundingClientRect().top;
+    edges = edges.slice(0, expanded + 1);
+    band.style.setProperty('--held', `${Math.max(0, (edges.findLast(Boolean) ?? 0) - top)}px`);
+    edges[expanded] = top + band.getBoundingClientRect().height;
+  };
+  const refit = (): void => {
+    edges = [];
+    width = innerWidth;
+    hold();
+  };
+  // A phone's window changes its height during scrolling.
+  const onResize = (): void => (innerWidth === width ? undefined : refit());
+
+  const observer = new MutationObserver(hold);
+  observer.observe(frame, { childList: true });
+  observer.observe(band, { subtree: true, childList: true, characterData: true, attributeFilter: ['open'] });
+  addEventListener('resize', onResize);
+  // A full pool can last for weeks, and must not keep the space of every outage in that time.
+  const timer = setInterval(refit, HOUR_MS);
+  hold();
+  return () => {
+    observer.disconnect();
+    removeEventListener('resize', onResize);
+    clearInterval(timer);
+    band.style.removeProperty('--held');
+  };
+}
