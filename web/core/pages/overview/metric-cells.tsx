@@ -1,13 +1,13 @@
 /** Metric cells for the members table. Each shows the latest value, or a dash if it is unknown. */
 
 import { type ReactNode, lazy } from 'react';
-import { areInstancesLive } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
 import { countsReplicas } from '~domain/resources/pools.ts';
 import { isNearlyFull, memoryLimits, poolLimits } from '~domain/resources/thresholds.ts';
 import { loadPerThread, share } from '~domain/resources/usage.ts';
 import type { InstanceCounts } from '~wire/member-metrics.ts';
 import type { UsageLimits } from '~wire/thresholds.ts';
+import { isInstanceListCurrent } from '../../../lib/status/instance-list.ts';
 import { type Freshness, freshnessOf } from '../../../lib/status/member-readings.ts';
 import { formatBytes, formatLoad, formatShare, formatUptime } from '../../../lib/text/units.ts';
 import { Meter } from '../../../ui/Meter.tsx';
@@ -120,7 +120,7 @@ export function storageCell(row: MemberRow, nowMs: number): ReactNode {
 export function instancesCell(row: MemberRow, nowMs: number): ReactNode {
   const { instances: counts } = row.member.vitals;
   if (counts === null) return unknown;
-  if (totalInstances(counts) === 0 && areInstancesLive(row.snapshot.rings.instances, nowMs))
+  if (totalInstances(counts) === 0 && isInstanceListCurrent(row.snapshot, nowMs))
     return <span className="text-faint">No instances</span>;
   const fallback = countsCell(row, counts, nowMs);
   if (!row.namesInstances) return fallback;
@@ -142,7 +142,7 @@ function countsCell(row: MemberRow, counts: InstanceCounts, nowMs: number): Reac
   const { isCurrent, atMs } = freshnessOf(row.member, row.snapshot, nowMs, 'instances', poll.observedAtMs);
   return (
     <MetricCell
-      reading={{ isCurrent: isCurrent && areInstancesLive(poll, nowMs), atMs }}
+      reading={{ isCurrent: isCurrent && isInstanceListCurrent(row.snapshot, nowMs), atMs }}
       nowMs={nowMs}
       title={describeCounts(counts)}
     >

@@ -4,11 +4,11 @@
  */
 
 import { missingInstances } from '~domain/briefing/missing-instances.ts';
-import { areInstancesLive } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
 import { countsReplicas } from '~domain/resources/pools.ts';
 import { share } from '~domain/resources/usage.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
+import { isInstanceListCurrent } from '../../../lib/status/instance-list.ts';
 import { type MemberReadings, readingsOf } from '../../../lib/status/member-readings.ts';
 import { formatCount } from '../../../lib/text/units.ts';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
@@ -81,12 +81,9 @@ function poolOf(members: readonly ReadMember[], snapshot: ClusterSnapshot): Clus
   return { ...fullest, member: isRemote ? null : fullest.member, hasReplicas, of: reported.length };
 }
 
-function instancesOf(
-  { members, rings: slowPolls }: ClusterSnapshot,
-  nowMs: number,
-): ClusterTotals['instances'] {
-  if (!areInstancesLive(slowPolls.instances, nowMs)) return null;
-  const reported = members.flatMap(({ vitals }) => vitals.instances ?? []);
+function instancesOf(snapshot: ClusterSnapshot, nowMs: number): ClusterTotals['instances'] {
+  if (!isInstanceListCurrent(snapshot, nowMs)) return null;
+  const reported = snapshot.members.flatMap(({ vitals }) => vitals.instances ?? []);
   if (reported.length === 0) return null;
   return {
     running: sum(reported, ({ running }) => running),

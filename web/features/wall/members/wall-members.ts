@@ -1,7 +1,7 @@
 /** Builds the content of the member tiles. */
 
 import { isLimitedToProjects } from '~domain/access/grant.ts';
-import { areInstancesLive, isReadingFresh } from '~domain/freshness.ts';
+import { isReadingFresh } from '~domain/freshness.ts';
 import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
 import { type MemberConclusion, conclusionOf } from '~domain/members/conclusion.ts';
 import { type StatusShapeKind, productName, shapeOf } from '~domain/members/member-status.ts';
@@ -9,6 +9,7 @@ import { memoryShare, share } from '~domain/resources/usage.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
+import { isInstanceListCurrent } from '../../../lib/status/instance-list.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import { formatCount, formatShare } from '../../../lib/text/units.ts';
 import { splitAtNames } from '../../../lib/text/untrusted-text.ts';
@@ -102,7 +103,7 @@ function lastKnownStatus(member: Member, snapshot: ClusterSnapshot): TileStatus 
 
 function runningLabels({ vitals: { instances } }: Member, frame: ClusterSnapshot, nowMs: number): string[] {
   if (instances === null || instances.unknown !== undefined) return [];
-  if (!areInstancesLive(frame.rings.instances, nowMs)) return [];
+  if (!isInstanceListCurrent(frame, nowMs)) return [];
   const { running, error } = instances;
   const label = `${formatCount(running)} running`;
   if (error > 0) return [`${label}, ${formatCount(error)} in error`, `${formatCount(error)} in error`];
