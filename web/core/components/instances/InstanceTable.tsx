@@ -15,7 +15,6 @@ import { StripsContext, useStrips } from './InstanceStrip.tsx';
 const AGE_REFRESH_MS = 10_000;
 const CHECKBOX_REM = 1.625;
 const VM_REM = 1.5;
-const UNWATCHED_REM = 5.5;
 
 type InstanceTableProps = {
   instances: readonly InstanceRow[];
@@ -50,8 +49,9 @@ export function InstanceTable(props: InstanceTableProps) {
       history: { ...INSTANCE_COLUMN_DEFS.history, label: period },
       name: {
         ...INSTANCE_COLUMN_DEFS.name,
-        besideNameRem:
-          VM_REM + (hasUnwatched ? UNWATCHED_REM : 0) + (selected === undefined ? 0 : CHECKBOX_REM),
+        // Beside a long name, "not watched" is cut off before the last column is.
+        ...(hasUnwatched && { track: 'minmax(15rem,1.7fr)' }),
+        besideNameRem: VM_REM + (selected === undefined ? 0 : CHECKBOX_REM),
         cell: (instance: InstanceRow) =>
           selected === undefined ? (
             INSTANCE_COLUMN_DEFS.name.cell(instance, 0)
