@@ -8,19 +8,15 @@ type DatedValueProps = {
   atMs: number | null;
   poll: Pick<SlowPollState, 'everyMs'>;
   nowMs: number;
-  /** Shows the value as stale whatever its age, because its source is unreachable. */
-  stale?: boolean;
-  className?: string;
   children: ReactNode;
 };
 
 /** A polled value. Once it is stale, it is dimmed and its tooltip shows its age. */
-export function DatedValue({ atMs, poll, nowMs, stale = false, className = '', children }: DatedValueProps) {
-  if (atMs === null || (!stale && isReadingFresh(atMs, poll, nowMs)))
-    return <span className={className}>{children}</span>;
+export function DatedValue({ atMs, poll, nowMs, children }: DatedValueProps) {
+  if (atMs === null || isReadingFresh(atMs, poll, nowMs)) return <span>{children}</span>;
   const age = `updated ${formatDuration(Math.max(0, nowMs - atMs))} ago`;
   return (
-    <span title={age} className={`reading-old ${className}`}>
+    <span title={age} className="reading-old">
       {children}
       <span className="sr-only">, {age}</span>
     </span>

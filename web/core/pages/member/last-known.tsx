@@ -1,16 +1,10 @@
 /** Marks the values on a member's tabs that are only last known. */
 
-import { isDown } from '~domain/conditions.ts';
 import type { SlowPolls } from '~wire/snapshot.ts';
 import { type Freshness, describeAge, freshnessOf } from '../../../lib/status/member-readings.ts';
 import { StatusShape } from '../../components/StatusShape.tsx';
 import { Timestamp } from '../../components/time/Timestamp.tsx';
 import { useMember } from './member-context.tsx';
-
-export function useIsDown(): boolean {
-  const { member, view, nowMs } = useMember();
-  return isDown(member, view.snapshot, nowMs);
-}
 
 export function useFreshness(poll: keyof SlowPolls, atMs: number | null): Freshness {
   const { member, view, nowMs } = useMember();

@@ -13,6 +13,7 @@ import { Suspense } from '../../../ui/Suspense.tsx';
 import type { TableColumn } from '../../../ui/TableRow.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { StatusShape, probeShape } from '../../components/StatusShape.tsx';
+import { ReadingAge } from '../../components/time/ReadingAge.tsx';
 import { ElapsedTime } from '../../components/time/Timestamp.tsx';
 import { useZone } from '../../url/display.tsx';
 import type { Column } from '../../url/overview.ts';
@@ -67,7 +68,8 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
   load: {
     label: 'Load',
     track: 'minmax(5.25rem,.35fr)',
-    narrow: `${NARROW_METRIC} max-md:before:content-['load_']`,
+    // A phone has room for two ages, and an old load says the least.
+    narrow: `${NARROW_METRIC} max-md:before:content-['load_'] max-md:has-[.reading-old]:hidden`,
     cell: loadCell,
   },
   memory: {
@@ -267,10 +269,11 @@ function statusCell(
   );
 }
 
-function databaseCell({ readings: { role } }: MemberRow): ReactNode {
+function databaseCell({ readings: { role } }: MemberRow, nowMs: number): ReactNode {
   return (
     <span className={role.value === 'spare' || !role.isCurrent ? 'text-faint' : undefined}>
       {describeRole(role)}
+      <ReadingAge of={role} nowMs={nowMs} className="block max-md:hidden" />
     </span>
   );
 }

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Link, useLocation } from 'react-router';
+import { isDown } from '~domain/conditions.ts';
 import { lastKnownRunning } from '~domain/members/unreachable.ts';
 import { formatCount } from '../../../../lib/text/units.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
@@ -16,7 +17,6 @@ import { useDisplay } from '../../../url/display.tsx';
 import { INSTANCE_SORT } from '../../../url/instances.ts';
 import { useParam } from '../../../url/param.ts';
 import { pagePaths } from '../../../url/paths.ts';
-import { useIsDown } from '../last-known.tsx';
 import { useMember } from '../member-context.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 
@@ -34,7 +34,7 @@ export function InstancesPanel() {
   const [[sort, setSort], [range]] = [useParam(INSTANCE_SORT), useParam(OUTAGE_RANGE)];
   const { search } = useLocation();
   const display = useDisplay();
-  const last = useIsDown() ? lastKnownRunning(member, snapshot) : null;
+  const last = isDown(member, snapshot, nowMs) ? lastKnownRunning(member, snapshot) : null;
   const instances = query.data?.value;
   const findings = findingsOf(snapshot, briefing, query.data?.part, nowMs);
   const rows = sortInstances(toRows(instances ?? [], readings, findings), sort);
