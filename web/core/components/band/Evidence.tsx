@@ -69,13 +69,9 @@ export function Evidence({ board: { view, verdict, nowMs }, item, children }: Ev
           ))}
         </div>
         {[...new Set(pollErrors)].map((text) => (
-          <UntrustedText
-            key={text}
-            text={text}
-            prefix="Request failed: "
-            className="text-sm wrap-anywhere"
-            full
-          />
+          <p key={text} className="text-sm wrap-anywhere">
+            <UntrustedText text={text} prefix="Request failed: " full />
+          </p>
         ))}
       </div>
     </details>
