@@ -21,12 +21,12 @@ export function ClusterMenu({ current, name, clusters }: ClusterMenuProps) {
   ];
   return (
     <div className="flex min-w-0">
-      <Button look="ghost" popoverTarget="clusters" className="h-7 font-semibold">
+      <Button look="ghost" popoverTarget="cluster-switcher" className="h-7 font-semibold">
         <span className="sr-only">Cluster: </span>
         <UntrustedText text={name} className="one-line" />
         <Icon name="chevron" className="text-faint" />
       </Button>
-      <Popover id="clusters" role="navigation" label="Clusters" className="min-w-64">
+      <Popover id="cluster-switcher" role="navigation" label="Clusters" className="min-w-64">
         {clusters.map((cluster) => (
           <ButtonLink
             look="menu"
