@@ -15,6 +15,7 @@ import {
   vitals,
 } from '../fixtures/fake-clusters.ts';
 import { fakeFleet } from '../fixtures/fake-fleet.ts';
+import { LAPTOP, longName } from '../fixtures/long-names.ts';
 import {
   ALL_SCREENS,
   LARGEST_SCREEN,
@@ -91,6 +92,31 @@ for (const count of [1, 3, 20, 200, 1000]) {
     if (count === 20 || count === 200) await expectAccessible(page, 'broken');
   });
 }
+
+for (const count of [4, 12, 50])
+  test(`${count} compact tiles have whole host names and show a high load`, async ({ page, serve }) => {
+    const healthy = memberRow(count, (_name, number) =>
+      online(longName(number), rolesOf(number), {
+        vitals: vitals({ cpuThreads: 4, load: [number === 2 ? 6 : 1, 1, 1] }),
+      }),
+    );
+    const boards = await serve([{ key: 'prod', members: healthy }]);
+    const { title, tiles } = wallOf(page);
+    await page.goto(`${boards.url}/wall?shift=off`);
+    for (const [word, members] of [
+      ['online', healthy],
+      ['offline', healthy.with(count - 1, offline(longName(count)))],
+    ] as const) {
+      boards.show([{ key: 'prod', members }]);
+      await expect(title).toContainText(word);
+      for (const screen of [WIDE, LAPTOP]) {
+        await resizeWall(page, screen);
+        await expectReadableLayout(page, screen, `${word}, ${screen.width} wide`);
+        await expect(tiles.first()).toContainText(longName(1));
+        await expect(tiles.filter({ hasText: 'load' })).toHaveText(/-02.*load 150%/);
+      }
+    }
+  });
 
 test('a critical cluster is readable on every screen', async ({ page, serve }) => {
   const members = healthyMembers(3).map((member, index) =>

@@ -10,6 +10,7 @@ import { useRunningNames } from './useRunningNames.ts';
 import {
   FORMS,
   MAX_FONT_UNITS,
+  MAX_NAME_EM,
   REST_UNITS,
   type TileGrid,
   detailedForms,
@@ -26,6 +27,8 @@ const ESTIMATE = { width: 0.97, widthBesideProblems: 0.35, height: 0.75 } as con
 const APART_FONT_UNITS = 1.5;
 /** The space between the two groups. */
 const GAP_UNITS = 0.3;
+/** The room that a long name gives up for a high load, on a tile with one line. */
+const LOAD_EM = 4.5;
 
 type WallMembersProps = { board: ClusterDashboard; isBesideProblems: boolean };
 
@@ -47,6 +50,7 @@ export function WallMembers({ board, isBesideProblems }: WallMembersProps) {
   const members = wallMembers(board).map((member) => ({
     ...member,
     instances: (member.running.length > 0 && namesByMember?.get(member.name)) || [],
+    overload: show.includes('numbers') ? member.overload : null,
     trend: trends.get(member.name),
   }));
   if (members.length === 0) return null;
@@ -110,6 +114,8 @@ type TilesProps = {
 function Tiles({ label, members, grid, names, grow }: TilesProps) {
   const { shows, columns, rows, widthEm, heightEm, nameRoomEm, shown } = grid;
   const shorten = nameShortener(names, nameRoomEm);
+  const shortenBesideLoad =
+    shows === 'name' && nameRoomEm > MAX_NAME_EM ? nameShortener(names, nameRoomEm - LOAD_EM) : shorten;
   const gap = shows === 'name' ? '0.15em' : '0.3em';
   // A fraction of a pixel is left over, so that rounding never wraps a tile.
   const shareOf = (count: number): string => `calc((100% - ${count - 1} * ${gap}) / ${count} - 0.1px)`;
@@ -134,7 +140,7 @@ function Tiles({ label, members, grid, names, grow }: TilesProps) {
             <WallTile
               key={member.name}
               member={member}
-              shortName={shorten(member.name)}
+              shortName={(member.overload === null ? shorten : shortenBesideLoad)(member.name)}
               form={grid}
               style={{ width: shareOf(tilesInRow(index, grid)), height: shareOf(rows) }}
             />

@@ -13,10 +13,13 @@ const INSTANCE_COLUMN_EM = 5.4;
 
 /** A member's name and running count, above its memory and storage or any status that needs words. */
 export function WallTile({ member, shortName, form, style }: WallTileProps) {
-  const { shows, secondaryEm, instanceLines, hasTrend, nameRoomEm, paddingEm } = form;
-  const { name, icon, status, isCalm, running, usage, instances = [], trend } = member;
+  const { shows, secondaryEm, instanceLines, hasTrend, isStacked, nameRoomEm, paddingEm } = form;
+  const { name, icon, status, isCalm, running, usage, overload, instances = [], trend } = member;
   const secondary = { fontSize: `${secondaryEm}em` };
   const showsUsage = shows === 'numbers' && isCalm && usage.length > 0;
+  const texts = showsUsage ? usage : status;
+  const showsOverload = overload !== null && !hasTrend;
+  const showsRunning = shows === 'numbers' && running.length > 0;
   return (
     <li
       aria-label={`${name}: ${status[0]}`}
@@ -26,12 +29,25 @@ export function WallTile({ member, shortName, form, style }: WallTileProps) {
       <p className="flex items-center gap-[0.3em]">
         <StatusShape {...icon} className="size-[0.8em]" />
         <FittingText texts={[shortName]} className="font-semibold" />
-        {shows === 'numbers' && running.length > 0 && (
+        {shows === 'name' && showsOverload && (
+          <span
+            style={secondary}
+            className="-ml-[0.35em] flex min-w-0 flex-1 justify-end font-semibold text-attention"
+          >
+            <FittingText plain texts={[overload, '']} />
+          </span>
+        )}
+        {showsRunning && !isStacked && (
           <span style={secondary} className="flex flex-[1_0_5em] justify-end overflow-hidden text-soft">
             <FittingText plain texts={[...running, '']} className="text-right" />
           </span>
         )}
       </p>
+      {showsRunning && isStacked && (
+        <p style={secondary} className="text-soft">
+          <FittingText plain texts={running} />
+        </p>
+      )}
       {instanceLines !== undefined && (
         <Instances
           names={instances}
@@ -49,7 +65,7 @@ export function WallTile({ member, shortName, form, style }: WallTileProps) {
             className="min-h-0 w-full flex-1 *:stroke-3"
           />
           <p className="flex shrink-0 justify-between gap-[0.6em]">
-            <span className="shrink-0 font-semibold text-ink">
+            <span className={`shrink-0 font-semibold ${overload === null ? 'text-ink' : 'text-attention'}`}>
               load {trend.current === null ? 'unknown' : formatShare(trend.current)}
             </span>
             <FittingText plain texts={[`last ${trend.period}`, '']} />
@@ -57,8 +73,12 @@ export function WallTile({ member, shortName, form, style }: WallTileProps) {
         </div>
       )}
       {shows !== 'name' && (
-        <p style={secondary} className={isCalm || icon.past ? 'text-soft' : 'font-medium text-tone'}>
-          <FittingText texts={showsUsage ? usage : status} />
+        <p
+          style={secondary}
+          className={`flex justify-between gap-[0.5em] ${isCalm || icon.past ? 'text-soft' : 'font-medium text-tone'}`}
+        >
+          <FittingText texts={showsOverload && isCalm ? [...texts, ...status, ''] : texts} />
+          {showsOverload && <span className="shrink-0 font-semibold text-attention">{overload}</span>}
         </p>
       )}
     </li>

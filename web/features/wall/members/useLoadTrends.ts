@@ -1,5 +1,4 @@
 import { useQuery } from '@tanstack/react-query';
-import { isReadingFresh } from '~domain/freshness.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import {
   MAX_DETAILED_MEMBERS,
@@ -11,6 +10,7 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import type { LoadTrends } from '~wire/trends.ts';
 import { get } from '../../../core/api/client.ts';
 import { apiPaths } from '../../../core/url/paths.ts';
+import { readingsOf } from '../../../lib/status/member-readings.ts';
 
 /** Load per CPU thread. All members share `top`, the end of the scale. */
 export type LoadTrend = { values: (number | null)[]; current: number | null; top: number; period: string };
@@ -21,7 +21,7 @@ export function useLoadTrends(
   nowMs: number,
   isWanted: boolean,
 ): Map<string, LoadTrend> {
-  const { cluster, members, recording, rings: slowPolls } = snapshot;
+  const { cluster, members, recording } = snapshot;
   const enabled =
     isWanted &&
     recording.firstMs !== null &&
@@ -36,9 +36,13 @@ export function useLoadTrends(
   const recorded = new Map(Object.entries(data?.members ?? {}));
   const { firstMs } = recording;
   // The tiles keep their room for the trend while it loads.
-  const lines = (enabled ? members : []).map(({ server_name: name, vitals }) => {
-    const { load, cpuThreads, stateAtMs } = vitals;
-    const current = isReadingFresh(stateAtMs, slowPolls.state, nowMs) ? (load?.[0] ?? null) : null;
+  const lines = (enabled ? members : []).map((member) => {
+    const {
+      server_name: name,
+      vitals: { cpuThreads },
+    } = member;
+    const { load } = readingsOf(member, snapshot, nowMs);
+    const current = load?.isCurrent ? load.value[0] : null;
     const shareOf = (value: number | null) => (value === null || !cpuThreads ? null : value / cpuThreads);
     const values = data ? trendLine(data, recorded.get(name) ?? [], { current, firstMs, nowMs }) : [];
     return { name, values: values.map(shareOf), current: shareOf(current) };

@@ -65,3 +65,18 @@ it('fills every row for 1 to 12 members', () => {
     expect(widths.reduce((sum, width) => sum + width)).toBeCloseTo(grid.rows);
   }
 });
+
+it.each([
+  [3, BESIDE_PROBLEMS],
+  [7, BESIDE_PROBLEMS],
+  [20, FULL],
+])('uses the spare height of %i compact tiles to show whole host names', (count, area) => {
+  const grid = tileGrid(count, 17, area, FORMS.withNumbers);
+  expect(grid.shows).toBe('numbers');
+  expect(grid.nameRoomEm).toBeGreaterThan(16.99);
+});
+
+it('drops the status line before it shortens the names', () => {
+  const grid = tileGrid(18, 17, BESIDE_PROBLEMS, FORMS.withNumbers);
+  expect(grid).toMatchObject({ shows: 'name', columns: 1 });
+});

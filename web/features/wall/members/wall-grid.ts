@@ -9,6 +9,8 @@ export type TileForm = {
   /** The number of lines for the names of instances. */
   instanceLines?: number;
   hasTrend?: boolean;
+  /** Whether the running count is below the name, which then has the whole width. */
+  isStacked?: boolean;
   /** The font size of everything but the name. */
   secondaryEm: number;
   /** The minimum width, the width needed beside the name, and the height. All include the gap. */
@@ -31,10 +33,23 @@ export type TileGrid = TileForm & {
 /** A width and a height in units. */
 export type GridArea = { width: number; height: number };
 
-const NUMBERS: readonly TileForm[] = [
-  { shows: 'numbers', secondaryEm: 0.66, widthEm: 11, paddingEm: 6.4, heightEm: 3.2, minFontUnits: 1.55 },
-  { shows: 'numbers', secondaryEm: 0.85, widthEm: 11.5, paddingEm: 7, heightEm: 2.9, minFontUnits: 1.18 },
-];
+const LARGE: TileForm = {
+  shows: 'numbers',
+  secondaryEm: 0.66,
+  widthEm: 11,
+  paddingEm: 6.4,
+  heightEm: 3.2,
+  minFontUnits: 1.55,
+};
+const SMALL: TileForm = {
+  shows: 'numbers',
+  secondaryEm: 0.85,
+  widthEm: 11.5,
+  paddingEm: 7,
+  heightEm: 2.9,
+  minFontUnits: 1.18,
+};
+const STACKED: TileForm = { ...SMALL, isStacked: true, paddingEm: 2.4, heightEm: 4.1 };
 const STATUS: TileForm = {
   shows: 'status',
   secondaryEm: 0.85,
@@ -48,7 +63,7 @@ const NAME: TileForm = { ...STATUS, shows: 'name', widthEm: 4, heightEm: 1.65, m
 
 /** The forms to try, from most to least detailed. */
 export const FORMS = {
-  withNumbers: [...NUMBERS, STATUS, NAME],
+  withNumbers: [LARGE, STACKED, SMALL, STATUS, NAME],
   withoutNumbers: [STATUS, NAME],
   labeled: [STATUS],
   unlabeled: [NAME],
@@ -92,7 +107,7 @@ export const MAX_FONT_UNITS = 3.4;
 /** The height of the line that counts the members without a tile. */
 export const REST_UNITS = 1.5;
 /** A longer name is shortened before the tiles lose details. */
-const MAX_NAME_EM = 9;
+export const MAX_NAME_EM = 9;
 /** Rows of equal length look better than a slightly larger font. */
 const EMPTY_CELL_PENALTY = 0.5;
 
@@ -104,15 +119,23 @@ export function tileGrid(
   forms: readonly TileForm[],
   maxFontUnits = MAX_FONT_UNITS,
 ): TileGrid {
-  const candidates = forms.flatMap((form) =>
-    [nameEm, Math.min(nameEm, MAX_NAME_EM)].map((em) => ({
-      ...form,
-      widthEm: Math.max(form.widthEm, em + form.paddingEm),
-    })),
+  // A name is shortened only if no form with the same content has room for it.
+  const byContent = Map.groupBy(forms, ({ shows, instanceLines, hasTrend }) =>
+    [shows, instanceLines, hasTrend].join(),
+  );
+  const candidates = [...byContent.values()].flatMap((alike) =>
+    [nameEm, Math.min(nameEm, MAX_NAME_EM)].flatMap((em) =>
+      alike.map((form) => ({ ...form, widthEm: Math.max(form.widthEm, em + form.paddingEm) })),
+    ),
   );
   for (const form of candidates) {
     const grid = bestGrid(form, count, area, maxFontUnits);
-    if (grid !== null) return grid;
+    if (grid === null) continue;
+    // A line that reads Online is not worth shortening the names, if they would be as readable without it.
+    const prefersNames =
+      form.shows === 'status' && form.widthEm < nameEm + form.paddingEm && forms.includes(NAME);
+    const wholeNames = { ...NAME, widthEm: nameEm + NAME.paddingEm, minFontUnits: form.minFontUnits };
+    return (prefersNames && bestGrid(wholeNames, count, area, maxFontUnits)) || grid;
   }
   return partialGrid(candidates.at(-1) ?? NAME, count, area);
 }

@@ -42,6 +42,15 @@ describe('a current tile', () => {
     expect(tile?.usage[0]).toBe('memory 25%');
   });
 
+  it.each([
+    [6, NOW_MS, 'load 150%'],
+    [4, NOW_MS, null],
+    [6, NOW_MS - 10 * MINUTE, null],
+  ])('flags only a current load that exceeds the CPU threads, case %#', (load, stateAtMs, expected) => {
+    const member = host({ load: [load, 1, 1], cpuThreads: 4, stateAtMs });
+    expect(tilesOf(withFourth(member)).at(-1)?.overload).toBe(expected);
+  });
+
   it('omits the count while the instance list fails', () => {
     const slowPolls = { instances: { ...failed('timeout', 0), everyMs: MINUTE } };
     expect(tilesOf({ ...withFourth(host()), rings: slowPolls }).at(-1)?.running).toEqual([]);

@@ -1,15 +1,15 @@
 /** Builds the content of the member tiles. */
 
 import { isLimitedToProjects } from '~domain/access/grant.ts';
-import { isReadingFresh } from '~domain/freshness.ts';
 import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
 import { type MemberConclusion, conclusionOf } from '~domain/members/conclusion.ts';
 import { type StatusShapeKind, productName, shapeOf } from '~domain/members/member-status.ts';
-import { memoryShare, share } from '~domain/resources/usage.ts';
+import { loadPerThread, share } from '~domain/resources/usage.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
 import { isInstanceListCurrent } from '../../../lib/status/instance-list.ts';
+import { type MemberReadings, readingsOf } from '../../../lib/status/member-readings.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import { formatCount, formatShare } from '../../../lib/text/units.ts';
 import { splitAtNames } from '../../../lib/text/untrusted-text.ts';
@@ -31,6 +31,8 @@ export type WallMember = TileStatus & {
   name: string;
   running: string[];
   usage: string[];
+  /** The current load, if it exceeds the number of CPU threads. */
+  overload: string | null;
   instances?: readonly string[];
   trend?: LoadTrend | undefined;
 };
@@ -57,11 +59,14 @@ export function wallMembers(board: Board): WallMember[] {
       const { shape, past } = status.icon;
       if (shape === 'offline' && !past && stated.has(name)) return [];
       const isLive = !past && shape !== 'unknown' && unreachableSinceMs(member) === null;
+      const readings = readingsOf(member, snapshot, nowMs);
+      const load = isLive && readings.load?.isCurrent ? loadPerThread(member.vitals) : null;
       return {
         ...status,
         name,
         running: isLive ? runningLabels(member, snapshot, nowMs) : [],
-        usage: isLive ? usageLabels(member, snapshot, nowMs) : [],
+        usage: isLive ? usageLabels(readings) : [],
+        overload: load !== null && load > 1 ? `load ${formatShare(load)}` : null,
       };
     });
 }
@@ -111,12 +116,11 @@ function runningLabels({ vitals: { instances } }: Member, frame: ClusterSnapshot
   return running === 0 && isLimitedToProjects(frame.trust.grant) ? [] : [label];
 }
 
-function usageLabels({ vitals }: Member, { rings: slowPolls }: ClusterSnapshot, nowMs: number): string[] {
-  const memory = isReadingFresh(vitals.resourcesAtMs, slowPolls.resources, nowMs)
-    ? memoryShare(vitals)
-    : null;
-  const pool = isReadingFresh(vitals.poolsAtMs, slowPolls.pools, nowMs) ? vitals.fullestPool : null;
-  const storage = pool === null ? null : share(pool.usedBytes, pool.totalBytes);
+const currentShare = (reading: MemberReadings['memory' | 'pool']): number | null =>
+  reading?.isCurrent ? share(reading.value.usedBytes, reading.value.totalBytes) : null;
+
+function usageLabels(readings: MemberReadings): string[] {
+  const [memory, storage] = [currentShare(readings.memory), currentShare(readings.pool)];
   if (memory === null && storage === null) return [];
   const labelWith = (memoryName: string, storageName: string): string =>
     [
