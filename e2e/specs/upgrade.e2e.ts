@@ -27,7 +27,7 @@ test('members that wait for an upgrade are Waiting on every page, live and in th
   };
   await expectWaitingRows();
   await expect(board.cell('node-1', 'Load')).toContainText('%');
-  await expect(board.activity).toContainText('node-3 stopped responding and now waits');
+  await expect(board.activity).toContainText('node-3 stopped responding and is now waiting');
   // The status above the table still changes its height, which could move the button away during a click.
   await board.statusFilter.getByRole('button', { name: 'Waiting 2' }).press('Enter');
   await expect(board.names).toHaveText(WAITING);
@@ -59,4 +59,11 @@ test('members that wait for an upgrade are Waiting on every page, live and in th
     await expect(
       entries.filter({ hasText: 'waiting for the upgrade' }).filter({ hasText: member }),
     ).toHaveCount(1);
+  for (const format of ['md', 'csv']) {
+    const report = await page.request.get(
+      `/api/clusters/prod/export?format=${format}&from=${new Date(Date.now() - 600_000).toISOString()}`,
+    );
+    for (const member of WAITING)
+      expect(await report.text()).toMatch(new RegExp(`${member}.*waiting for the upgrade`));
+  }
 });

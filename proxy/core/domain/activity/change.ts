@@ -1,5 +1,6 @@
 import type { Change } from '../../wire/change.ts';
 import { shortFingerprint } from '../access/trust.ts';
+import { WAITING_LABEL } from '../members/member-status.ts';
 import { plainMessage } from '../text/plain-message.ts';
 import { instancePhrase } from './problem-changes.ts';
 
@@ -73,7 +74,7 @@ export function summarizeChange(change: Pick<Change, 'kind' | 'before' | 'after'
   if (kind === 'daemon-restart' && after !== null) return 'is back after a daemon restart';
   if (kind !== 'answering') return describeChange(change);
   if (after === 'answering') return 'is responding again';
-  if (after === 'waiting') return 'stopped responding and now waits for the other members to be upgraded';
+  if (after === 'waiting') return `stopped responding and is now ${WAITING_LABEL}`;
   return after === 'wrong' ? 'gave an unexpected response' : 'stopped responding';
 }
 

@@ -48,3 +48,30 @@ it('includes an ongoing data gap in every later range', () => {
   const statusHistory = statusHistoryOf({ blind: [{ fromMs: 10, toMs: null, cause: 'unanswered' }] });
   expect(told({ statusHistory, changes: [], occurrences: [], notes: [] }, 500, 600)).toHaveLength(1);
 });
+
+it('words a failed probe as a wait only if the member waited before it responded again', () => {
+  const span = (fromMs: number, ours: 'silent' | 'answering') => ({ fromMs, status: 'Online', ours });
+  const wait = (fromMs: number) => ({ ...span(fromMs, 'silent'), isWaiting: true as const });
+  const a = [
+    span(100, 'silent'),
+    span(150, 'answering'),
+    span(200, 'silent'),
+    wait(210),
+    span(250, 'answering'),
+    wait(300),
+  ];
+  const changes = [100, 200, 300].map((atMs) =>
+    change(atMs, { kind: 'answering', member: 'a', after: 'silent' }),
+  );
+  const entries = chronicle(
+    { statusHistory: statusHistoryOf({ members: { a } }), changes, occurrences: [], notes: [] },
+    0,
+    400,
+  );
+  expect(entries.map(({ text }) => text)).toEqual([
+    'unreachable',
+    'stopped responding, then waiting for the upgrade',
+    'waiting for the upgrade',
+  ]);
+  expect(entries.map(({ item }) => item)).toEqual(changes);
+});

@@ -6,6 +6,7 @@ import type { DataGap } from '../../wire/history-point.ts';
 import type { Note } from '../../wire/history.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Occurrence } from '../../wire/occurrence.ts';
+import type { StatusSpan } from '../../wire/series.ts';
 import {
   MIGRATED,
   describeMove,
@@ -14,8 +15,10 @@ import {
   instancesIn,
 } from '../instances/instance-events.ts';
 import { instanceLabel } from '../instances/instance.ts';
+import { WAITING_LABEL } from '../members/member-status.ts';
 import type { RangeHistory } from '../summary/summary.ts';
 import { DATA_GAP_LABELS } from '../text/data-gap.ts';
+import { bisect } from '../time-index.ts';
 import { isUnrecordedGap } from '../verdict/recording-gap.ts';
 import { describeAction } from './action.ts';
 import { describeChange } from './change.ts';
@@ -53,9 +56,12 @@ export function chronicle(
 ): ChronicleEntry[] {
   const instances = instancesIn(occurrences.flatMap((each) => (each.kind === 'lifecycle' ? each.event : [])));
   const problemOf = problemOfChange(statusHistory.problems ?? []);
+  const spans = new Map<string | null, StatusSpan[]>(Object.entries(statusHistory.members));
   const entries = [
     ...statusHistory.blind.map(gapEntry),
-    ...changes.map((item) => changeEntry(item, problemOf(item)?.end?.atMs ?? null)),
+    ...changes.map((item) =>
+      changeEntry(item, problemOf(item)?.end?.atMs ?? null, spans.get(item.member) ?? []),
+    ),
     ...foldMoveOccurrences(occurrences).map((item) =>
       eventEntry(item, (event) => rawWording(event, instances)),
     ),
@@ -80,14 +86,28 @@ const gapEntry = (item: DataGap): ChronicleEntry => ({
   evidence: isUnrecordedGap(item) ? DATA_GAP_LABELS[item.cause] : null,
 });
 
-const changeEntry = (item: RecordedChange, untilMs: number | null): ChronicleEntry => ({
+/** A change records only that the probe failed. The member's status history shows whether it was waiting. */
+function describeWait({ kind, after, atMs }: RecordedChange, spans: readonly StatusSpan[]): string | null {
+  if (kind !== 'answering' || after === 'answering') return null;
+  const first = bisect(spans, ({ fromMs }) => fromMs > atMs) - 1;
+  for (let index = first; spans[index]?.ours === after; index += 1)
+    if (spans[index]?.isWaiting)
+      return index === first ? WAITING_LABEL : `stopped responding, then ${WAITING_LABEL}`;
+  return null;
+}
+
+const changeEntry = (
+  item: RecordedChange,
+  untilMs: number | null,
+  spans: readonly StatusSpan[],
+): ChronicleEntry => ({
   source: 'change',
   item,
   atMs: item.atMs,
   untilMs,
   kind: item.kind,
   member: item.member,
-  text: describeChange(item),
+  text: describeWait(item, spans) ?? describeChange(item),
   evidence: item.note,
 });
 

@@ -106,6 +106,9 @@ export const isPartitioned = ({ probe }: Pick<Member, 'probe'>): boolean =>
 export const isWaiting = ({ upgrade, probe }: Member, frame: SnapshotFrame, nowMs: number): boolean =>
   upgrade === 'waiting' && isProbeFresh(probe, frame, nowMs);
 
+/** Replaces the probe result of a waiting member, which would read as a fault. */
+export const WAITING_LABEL = 'waiting for the upgrade';
+
 /** After a restart, the member list can arrive while the probe result is still the one from history. */
 const awaitsFirstProbe = ({ state, observedAtMs }: Probe, frame: SnapshotFrame, nowMs: number): boolean =>
   state === 'answering' &&

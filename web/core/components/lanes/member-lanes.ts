@@ -5,6 +5,7 @@
 
 import {
   type StatusShapeKind,
+  WAITING_LABEL,
   reportedStatusOf,
   probeStatusOf,
   shapeOf,
@@ -110,7 +111,7 @@ export const laneProbeShape = (probe: LaneProbeState): StatusShapeKind => PROBE_
 const PROBE_LABELS: Readonly<Record<LaneProbeState, string>> = {
   answering: 'reachable',
   slow: 'reachable, slow',
-  waiting: 'waiting for the upgrade',
+  waiting: WAITING_LABEL,
   silent: 'unreachable',
   wrong: 'unexpected response',
   pending: 'not probed yet',

@@ -216,10 +216,22 @@ describe('metric comparison', () => {
   });
 });
 
+it('does not present a waiting member as unreachable, or a dead one as the leader', () => {
+  const waiting = told(oneOf(), oneOf({ upgrade: 'waiting', probe: silent() }));
+  expect(waiting).toContain('node-1, reachable: yes → waiting for the upgrade');
+  const a = snapshotOf();
+  const b = { ...a, members: a.members.map((each) => ({ ...each, probe: silent() })) };
+  expect(told(a, b)).toContainEqual(expect.stringMatching(/^leader: node-1 → Unknown/));
+});
+
 describe('cluster comparison', () => {
   it('reports version, leader, access and certificate expiry changes', () => {
     const a = snapshotOf();
     const b = snapshotOf({
+      members: a.members.map((each) => ({
+        ...each,
+        roles: each.server_name === 'node-2' ? ['database-leader', 'database'] : ['database'],
+      })),
       cluster: { ...a.cluster, serverVersion: '6.2', answeringMember: 'node-2' },
       leadership: { member: 'node-2', since: { atMs: NOW_MS - DAY, witnessed: true }, previous: 'node-1' },
       parts: { groups: { ...failed('forbidden', 0), status: 'refused' } },
@@ -230,7 +242,7 @@ describe('cluster comparison', () => {
       },
       certificates: { clientNotAfterMs: null, serverNotAfterMs: NOW_MS + 400 * DAY },
     });
-    expect(told(a, b).filter((line) => !line.startsWith('cluster status'))).toEqual([
+    expect(told(a, b).filter((line) => !/^(?:cluster status|node-\d, roles)/.test(line))).toEqual([
       'server version: 6.1 → 6.2',
       'leader: node-1 → node-2',
       'Rollcall could read the cluster group list: yes → no, permission denied',

@@ -9,6 +9,7 @@ import { assess, assessAtTime } from '~domain/verdict/assess.ts';
 import type { ClusterResponse } from '~wire/api.ts';
 import type { ClusterGroup, ClusterSnapshot, Member, PartState, PoolTotal } from '~wire/snapshot.ts';
 import type { Warning } from '~wire/warning.ts';
+import { describeLeader } from '../../../core/pages/overview/details/cluster-facts.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { type Zone, formatFull } from '../../../lib/time/instant.ts';
 import { type Difference, type Fact, differences, measuredShare, yesNo } from './difference.ts';
@@ -97,7 +98,7 @@ const ACCESS_LABELS: Readonly<Record<PartState['status'], string | null>> = {
 };
 
 function clusterFacts(snapshot: ClusterSnapshot, zone: Zone): Fact[] {
-  const { cluster, leadership, parts, rings: slowPolls, trust, certificates } = snapshot;
+  const { cluster, parts, rings: slowPolls, trust, certificates } = snapshot;
   const { clientNotAfterMs, serverNotAfterMs } = certificates;
   const fact = (path: string, label: string, text: string | null): Fact => ({
     path: path.split('.'),
@@ -118,7 +119,7 @@ function clusterFacts(snapshot: ClusterSnapshot, zone: Zone): Fact[] {
     fact('cluster.product', 'product', cluster.product),
     fact('cluster.serverVersion', 'server version', cluster.serverVersion),
     fact('cluster.clustered', 'clustered', yesNo(cluster.clustered)),
-    fact('leadership', 'leader', leadership?.member ?? null),
+    fact('leadership', 'leader', describeLeader(snapshot, snapshot.observedAtMs)),
     access('parts.members', 'member list', memberListLabel(snapshot)),
     ...PARTS.map(([part, label]) => access(`parts.${part}`, label, ACCESS_LABELS[parts[part].status])),
     ...SLOW_POLLS.map(([poll, label]) =>

@@ -3,8 +3,10 @@
 import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
 import {
   type ProbeStatus,
+  WAITING_LABEL,
   failureLabel,
   formatLatency,
+  isWaiting,
   probeStatusOf,
   shapeOf,
 } from '~domain/members/member-status.ts';
@@ -56,7 +58,8 @@ export function memberFacts(
   const { load, memory, fullestPool: pool, stateAtMs, uptimeS } = vitals;
   const cpuThreads = vitals.cpuThreads ?? other.vitals.cpuThreads;
   const loadThreshold = cpuThreads === null ? DEFAULT_LOAD_THRESHOLD : cpuThreads * LOAD_THRESHOLD_PER_CPU;
-  const failure = probe.failure === null ? null : failureLabel(probe.failure.kind);
+  const waits = isWaiting(member, frame, frame.observedAtMs);
+  const failure = probe.failure === null || waits ? null : failureLabel(probe.failure.kind);
   const fact = (path: readonly string[], label: string, factValue: FactValue): Fact => ({
     path: ['members', name, ...path],
     member: name,
@@ -68,7 +71,7 @@ export function memberFacts(
       fact([field], field.replaceAll('_', ' '), lxdFieldValue(member, field, zone)),
     ),
     fact(['probe', 'state'], 'reachable', {
-      text: REACHABLE_LABELS[probeStatusOf(probe, frame, frame.observedAtMs).state],
+      text: waits ? WAITING_LABEL : REACHABLE_LABELS[probeStatusOf(probe, frame, frame.observedAtMs).state],
       measured: true,
     }),
     // Omit timeouts, because the "reachable" row already shows them.
