@@ -10,6 +10,7 @@ import { withoutRepeats } from '../../core/domain/problems/repeats.ts';
 import {
   type Availability,
   availability,
+  describeCriticalTime,
   formatDurationShare,
 } from '../../core/domain/summary/availability.ts';
 import { type EventCategory, categoryOf } from '../../core/domain/summary/event-counts.ts';
@@ -201,8 +202,7 @@ function availabilitySection({ members, cluster, allMs }: Availability, isRange:
   const { levels, unrecordedMs, availableShare } = cluster;
   const whole = [
     `The database was available for ${formatShare(availableShare)} of the time with a known status.`,
-    levels.critical > 0 &&
-      `The cluster was critical for ${unrecordedMs + levels.unknown > 0 ? 'at least ' : ''}${formatPreciseDuration(levels.critical)}.`,
+    describeCriticalTime(cluster),
     isRange &&
       levels.degraded > 0 &&
       `The dashboard showed Degraded for ${formatPreciseDuration(levels.degraded)}, counted from each detection to the checks after the recovery.`,

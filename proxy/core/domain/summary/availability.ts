@@ -22,6 +22,7 @@ import { OFFLINE_WITHIN_MS, heartbeatLagMs } from '../server-timings.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { formatShare } from '../text/share.ts';
 import { bisect } from '../time-index.ts';
+import { SECOND_MS } from '../time.ts';
 import { type TimeInterval, intervalsOf } from './intervals.ts';
 
 /**
@@ -100,13 +101,18 @@ type Lanes = {
 };
 
 /** A critical problem counts from its first evidence to its recovery, so that it lasts as long as in a report. */
-export function levelsOf(history: StatusHistory, whileCutOff: Level = 'critical'): StatusHistory['levels'] {
+export function levelsOf(history: StatusHistory): StatusHistory['levels'] {
   const levels = [...history.levels];
   for (const problem of problemsWithin(history, history.fromMs, history.toMs)) {
     if (problem.level !== 'critical') continue;
     const [startMs, endMs] = [problem.since.atMs, knownUntil(problem, history.toMs)];
     if (endMs <= startMs) continue;
-    setLevel(levels, startMs, endMs, problem.code === 'cut-off' ? whileCutOff : 'critical');
+    // The other members can have kept quorum while Rollcall's own host was cut off.
+    const level = problem.code === 'cut-off' ? 'unknown' : 'critical';
+    const parts = intervalsOf([{ fromMs: startMs }], { ...history, nowMs: endMs }, startMs, endMs);
+    // Only an outage that was discovered afterwards is known to have lasted through a data gap.
+    for (const { fromMs, toMs, value } of parts)
+      if (value !== null || isRetrospective(problem)) setLevel(levels, fromMs, toMs, level);
   }
   return levels;
 }
@@ -268,8 +274,7 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
     [];
   const levelLane = (of: StatusHistory): Lane<Level> =>
     withOutages(
-      // The other members can have kept quorum while Rollcall's own host was cut off.
-      classify(intervalsOf(levelsOf(of, 'unknown'), of, fromMs, toMs), ({ level }) => level),
+      classify(intervalsOf(levelsOf(of), of, fromMs, toMs), ({ level }) => level),
       outages.filter(({ level }) => level === 'critical'),
       'critical',
     );
@@ -392,3 +397,12 @@ function tally<Times extends Record<string, number>>(
 /** Formats a duration and its percentage of a total, such as `3 min (10.00%)`. */
 export const formatDurationShare = (ms: number, ofMs: number): string =>
   ms === 0 ? formatPreciseDuration(0) : `${formatPreciseDuration(ms)} (${formatShare(ms / ofMs)})`;
+
+export type LevelTimes = Pick<ClusterAvailability, 'levels' | 'unrecordedMs'>;
+
+/** Returns null if the cluster was never critical. The instant without a status after each start is ignored. */
+export function describeCriticalTime({ levels, unrecordedMs }: LevelTimes): string | null {
+  if (levels.critical === 0) return null;
+  const bound = levels.unknown + unrecordedMs >= SECOND_MS ? 'at least ' : '';
+  return `The cluster was critical for ${bound}${formatPreciseDuration(levels.critical)}.`;
+}

@@ -2,6 +2,7 @@ import { type QueryClient, queryOptions, useQuery } from '@tanstack/react-query'
 import { lazy, useMemo, useState } from 'react';
 import { type LoaderFunction, useParams } from 'react-router';
 import { statusSourceName } from '~domain/members/member-status.ts';
+import { availability } from '~domain/summary/availability.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { DAY_MS } from '~domain/time.ts';
 import { rangeIncidentsQuery } from '../../../core/api/incidents.ts';
@@ -110,13 +111,16 @@ export function TimelinePage() {
   const reviewFromMs =
     bounds.fromMs === extent.firstMs && bounds.fromMs < reviewToMs ? bounds.fromMs : step(bounds.fromMs);
   const reviewBounds = useStableValue({ fromMs: reviewFromMs, toMs: reviewToMs });
+  // A page that has lost its connection must not keep counting the last status.
+  const isOutdated = verdict.level === 'unknown' && statusHistory?.levels.at(-1)?.level !== 'unknown';
+  const knownToMs = isOutdated ? Math.min(reviewToMs, snapshot.observedAtMs) : reviewToMs;
   const reviewHistory = useMemo(
     () =>
       statusHistory && {
         statusHistory: live
           ? {
               ...statusHistory,
-              toMs: Math.max(statusHistory.toMs, reviewToMs),
+              toMs: Math.max(statusHistory.toMs, knownToMs),
               nowMs: Math.max(statusHistory.nowMs, reviewToMs),
             }
           : statusHistory,
@@ -125,7 +129,14 @@ export function TimelinePage() {
         incidents: sources.incidents,
         completeFromMs: loaded.cutAtMs ?? -Infinity,
       },
-    [statusHistory, live, sources, loaded.cutAtMs, reviewToMs],
+    [statusHistory, live, sources, loaded.cutAtMs, reviewToMs, knownToMs],
+  );
+  // The headline has the same input as the availability panel, without the members, which take most of the time.
+  const levelTimes = useMemo(
+    () =>
+      reviewHistory &&
+      availability({ ...reviewHistory.statusHistory, members: {} }, reviewFromMs, reviewToMs).cluster,
+    [reviewHistory, reviewFromMs, reviewToMs],
   );
   const selection = useStableValue(view.selection);
   // Mark demo data in copied summaries too.
@@ -190,7 +201,9 @@ export function TimelinePage() {
               : 'in this range'}
           </p>
           <p className="min-h-6 text-soft md:text-lg">
-            {isLoading ? 'Loading the outages…' : keepUnits(describeImpact(timeline, bounds))}
+            {isLoading
+              ? 'Loading the outages…'
+              : levelTimes && keepUnits(describeImpact(timeline.lanes, levelTimes))}
           </p>
         </div>
         <PeriodTools view={view} bounds={bounds} extent={extent}>

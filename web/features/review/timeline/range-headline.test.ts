@@ -4,6 +4,11 @@ import { countIncidents, describeImpact } from './range-headline.ts';
 
 const BOUNDS = { fromMs: 100_000, toMs: 200_000 };
 
+const timesOf = (unknown: number, critical = 0, unrecordedMs = 0) => ({
+  levels: { ok: 0, degraded: 0, critical, unknown },
+  unrecordedMs,
+});
+
 const downFor = (minMs: number, maxMs: number): SubjectLane => ({
   key: '',
   name: 'db',
@@ -26,16 +31,20 @@ it('counts the incidents that overlap the range, and claims no total for a list 
 
 it('keeps the bounds of the longest downtime, and states a gap of a minute or more', () => {
   const lanes = [downFor(30_000, 30_000), downFor(2000, 47_000), downFor(0, 0)];
-  const levels = [{ fromMs: 140_000, toMs: 300_000, value: 'unknown' as const }];
-  expect(describeImpact({ lanes, levels }, BOUNDS)).toBe(
+  expect(describeImpact(lanes, timesOf(60_000))).toBe(
     "2 instances were down, the longest for 30 s to 47 s in total. The cluster's status is unknown for 1 min.",
   );
-  expect(describeImpact({ lanes: [], levels }, { ...BOUNDS, toMs: 199_000 })).toBe('');
+  expect(describeImpact([], timesOf(59_000))).toBe('');
 });
 
 it('counts a lost instance as lost, and not as down', () => {
   const lanes = [{ ...downFor(41_000, 41_000), isLost: true }, downFor(30_000, 30_000)];
-  expect(describeImpact({ lanes, levels: [] }, BOUNDS)).toBe(
-    '1 instance was lost. 1 instance was down for 30 s.',
+  expect(describeImpact(lanes, timesOf(0))).toBe('1 instance was lost. 1 instance was down for 30 s.');
+});
+
+it('gives the critical time as a lower bound if data is missing', () => {
+  expect(describeImpact([], timesOf(200, 30_000))).toBe('The cluster was critical for 30 s.');
+  expect(describeImpact([], timesOf(0, 30_000, 120_000))).toBe(
+    'The cluster was critical for at least 30 s. There is no data for 2 min.',
   );
 });

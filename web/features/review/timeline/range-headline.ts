@@ -1,12 +1,12 @@
 /** Builds the timeline's headline from the incidents and downtime in its range. */
 
+import { type LevelTimes, describeCriticalTime } from '~domain/summary/availability.ts';
 import { formatBounds } from '~domain/summary/incident-span.ts';
 import { counted } from '~domain/summary/phrases.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
-import type { Level } from '~wire/verdict.ts';
-import { type Bounds, within } from '../../../lib/time/intervals.ts';
+import type { Bounds } from '../../../lib/time/intervals.ts';
 import type { TimelineData } from './timeline-data.ts';
 
 type Incidents = readonly Pick<IncidentSummary, 'startedAtMs' | 'endedAtMs'>[];
@@ -18,23 +18,13 @@ export function countIncidents(incidents: Incidents, isComplete: boolean, { from
   return length === 0 ? 'No incidents' : counted(length, 'incident');
 }
 
-export function describeImpact(
-  { lanes, levels }: Pick<TimelineData, 'lanes' | 'levels'>,
-  bounds: Bounds,
-): string {
+export function describeImpact(lanes: TimelineData['lanes'], times: LevelTimes): string {
   const lost = lanes.filter(({ isLost }) => isLost).length;
   const downtimes = lanes.flatMap(
     ({ subject, downtime, isLost }) =>
       (subject.kind === 'instance' && !isLost && downtime?.maxMs !== 0 && downtime) || [],
   );
-  const timeAt = (level: Level): number =>
-    within(levels, bounds)
-      .filter(({ value }) => value === level)
-      .reduce(
-        (sum, { fromMs, toMs }) => sum + Math.min(toMs, bounds.toMs) - Math.max(fromMs, bounds.fromMs),
-        0,
-      );
-  const [criticalMs, unknownMs] = [timeAt('critical'), timeAt('unknown')];
+  const { levels, unrecordedMs } = times;
   const longest = formatBounds({
     minMs: Math.max(0, ...downtimes.map(({ minMs }) => minMs)),
     maxMs: downtimes.some(({ maxMs }) => maxMs === null)
@@ -45,10 +35,11 @@ export function describeImpact(
     lost > 0 && `${lost} ${lost === 1 ? 'instance was' : 'instances were'} lost.`,
     downtimes.length === 1 && `1 instance was down for ${longest}.`,
     downtimes.length > 1 && `${downtimes.length} instances were down, the longest for ${longest} in total.`,
-    criticalMs > 0 &&
-      `The cluster was critical for ${unknownMs >= 1000 ? 'at least ' : ''}${formatPreciseDuration(criticalMs)}.`,
-    unknownMs >= MINUTE_MS && `The cluster's status is unknown for ${formatPreciseDuration(unknownMs)}.`,
+    describeCriticalTime(times),
+    levels.unknown >= MINUTE_MS &&
+      `The cluster's status is unknown for ${formatPreciseDuration(levels.unknown)}.`,
+    unrecordedMs > MINUTE_MS && `There is no data for ${formatPreciseDuration(unrecordedMs)}.`,
   ]
-    .filter((sentence) => sentence !== false)
+    .filter(Boolean)
     .join(' ');
 }

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { availability } from '~domain/summary/availability.ts';
+import { problemInterval } from '~domain/testing/problem-intervals.ts';
 import { verdictOf } from '~domain/testing/reasons.ts';
 import {
   MINUTE,
@@ -250,4 +252,51 @@ describe('the end of a lane', () => {
     const [row] = then.rows;
     expect(row?.ended.status.at(-1)).toMatchObject({ toMs: ago(MINUTE), value: 'Online' });
   });
+});
+
+it.each([
+  ['quorum-lost', 'critical'],
+  ['cut-off', 'unknown'],
+] as const)('draws %s as %s for as long as the availability counts it', (code, level) => {
+  const subject = { kind: 'cluster', name: 'prod', member: null } as const;
+  const problems = [problemInterval(code, subject, ago(71_000), ago(20_000), { level: 'critical' })];
+  const recorded: StatusHistory = {
+    ...statusHistory,
+    problems,
+    levels: [
+      ...statusHistory.levels,
+      { fromMs: ago(60_000), level: 'critical' },
+      { fromMs: ago(20_000), level: 'ok' },
+    ],
+  };
+  const { levels } = buildHistory(recorded, true, { ...told, problems }, ALL);
+  expect(levels.filter(({ value }) => value !== 'ok')).toEqual([
+    { fromMs: ago(71_000), toMs: ago(20_000), value: level },
+  ]);
+  expect(availability(recorded, bounds.fromMs, NOW_MS).cluster.levels[level]).toBe(51_000);
+});
+
+it('has no leader while the listed one is down', () => {
+  const recorded = { ...statusHistory, leaders: [{ fromMs: ago(10 * MINUTE), member: 'node-2' }] };
+  const problems = [problemInterval('offline', 'node-2', ago(95_000), ago(20_000))];
+  expect(buildHistory(recorded, true, { ...told, problems }, ALL).leaders).toEqual([
+    { fromMs: ago(10 * MINUTE), toMs: ago(95_000), value: 'node-2' },
+    { fromMs: ago(95_000), toMs: ago(20_000), value: null },
+    { fromMs: ago(20_000), toMs: Infinity, value: 'node-2' },
+  ]);
+});
+
+it('does not draw an open critical problem through a data gap', () => {
+  const problems = [problemInterval('offline', 'node-2', ago(70_000), null, { level: 'critical' })];
+  const gap = { fromMs: ago(50_000), toMs: ago(40_000) };
+  const recorded: StatusHistory = {
+    ...statusHistory,
+    blind: [{ ...gap, cause: 'not-running' }],
+    levels: [{ fromMs: gap.fromMs, level: 'unknown' }],
+  };
+  expect(buildHistory(recorded, true, { ...told, problems }, ALL).levels).toEqual([
+    { fromMs: ago(70_000), toMs: gap.fromMs, value: 'critical' },
+    { ...gap, value: 'unknown' },
+    { fromMs: gap.toMs, toMs: Infinity, value: 'critical' },
+  ]);
 });

@@ -1,7 +1,7 @@
 /** Builds the data model that all timeline components share. */
 
 import { reportedStatusOf } from '~domain/members/member-status.ts';
-import { isRetrospective, latestProblems } from '~domain/problems/record.ts';
+import { latestProblems } from '~domain/problems/record.ts';
 import { levelsOf } from '~domain/summary/availability.ts';
 import { memberDowntime, problemDowntime } from '~domain/summary/downtime.ts';
 import { isUnrecordedGap } from '~domain/verdict/recording-gap.ts';
@@ -32,6 +32,7 @@ import type { EventSources } from './events/event-sources.ts';
 import type { TimelineEvent } from './events/timeline-event.ts';
 import { matchesEvent, matchesMember } from './filter.ts';
 import { HEAD_ROWS, type HeadRow } from './lanes/geometry.ts';
+import { confirmedLeaders } from './lanes/leaders.ts';
 import {
   type SubjectLane,
   countLanes,
@@ -83,9 +84,13 @@ export function buildHistory(
 ): TimelineHistory {
   const { toMs, members, leaders, blind: dataGaps } = statusHistory ?? EMPTY_HISTORY;
   const problems = latestProblems(sources);
-  // The recorded levels lack the outages that were discovered afterwards.
+  // In a live range, an open problem outlasts the loaded history.
+  const untilMs = live ? Infinity : toMs;
   const levels =
-    statusHistory === null ? [] : levelsOf({ ...statusHistory, problems: problems.filter(isRetrospective) });
+    statusHistory === null
+      ? []
+      : levelsOf({ ...statusHistory, problems, toMs: untilMs }).filter(({ fromMs }) => fromMs < untilMs);
+  const [laneOf, problemsOf] = [lanesOf(members), problemsByMember(problems)];
   // A filter that can hide a run must still find the events in it.
   const expandsRuns = filter.text !== '' || filter.member !== '' || !includesKind(filter, 'operations');
   const events = collectEvents(sources, expandsRuns).filter((event) => matchesEvent(filter, event));
@@ -93,10 +98,10 @@ export function buildHistory(
     live,
     toMs,
     names: Object.keys(members),
-    laneOf: lanesOf(members),
-    problemsOf: problemsByMember(problems),
+    laneOf,
+    problemsOf,
     levels: toIntervals(levels, ({ level }) => level),
-    leaders: toIntervals(leaders, ({ member }) => member),
+    leaders: confirmedLeaders(leaders, laneOf, problemsOf),
     dataGaps,
     events,
     ...groupEvents(events),
