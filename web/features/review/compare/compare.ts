@@ -9,8 +9,8 @@ import { assess, assessAtTime } from '~domain/verdict/assess.ts';
 import type { ClusterResponse } from '~wire/api.ts';
 import type { ClusterGroup, ClusterSnapshot, Member, PartState, PoolTotal } from '~wire/snapshot.ts';
 import type { Warning } from '~wire/warning.ts';
-import { describeLeader } from '../../../core/pages/overview/details/cluster-facts.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { readingsOf } from '../../../lib/status/member-readings.ts';
 import { type Zone, formatFull } from '../../../lib/time/instant.ts';
 import { type Difference, type Fact, differences, measuredShare, yesNo } from './difference.ts';
 import { memberFacts } from './member-facts.ts';
@@ -97,6 +97,14 @@ const ACCESS_LABELS: Readonly<Record<PartState['status'], string | null>> = {
   failed: null,
 };
 
+function leaderOf(snapshot: ClusterSnapshot): string | null {
+  const { leadership, members, observedAtMs } = snapshot;
+  if (leadership === null) return null;
+  const member = members.find(({ server_name }) => server_name === leadership.member);
+  const role = member && readingsOf(member, snapshot, observedAtMs).role;
+  return role?.value === 'leader' && role.isCurrent ? leadership.member : 'Unknown';
+}
+
 function clusterFacts(snapshot: ClusterSnapshot, zone: Zone): Fact[] {
   const { cluster, parts, rings: slowPolls, trust, certificates } = snapshot;
   const { clientNotAfterMs, serverNotAfterMs } = certificates;
@@ -119,7 +127,7 @@ function clusterFacts(snapshot: ClusterSnapshot, zone: Zone): Fact[] {
     fact('cluster.product', 'product', cluster.product),
     fact('cluster.serverVersion', 'server version', cluster.serverVersion),
     fact('cluster.clustered', 'clustered', yesNo(cluster.clustered)),
-    fact('leadership', 'leader', describeLeader(snapshot, snapshot.observedAtMs)),
+    fact('leadership', 'leader', leaderOf(snapshot)),
     access('parts.members', 'member list', memberListLabel(snapshot)),
     ...PARTS.map(([part, label]) => access(`parts.${part}`, label, ACCESS_LABELS[parts[part].status])),
     ...SLOW_POLLS.map(([poll, label]) =>
