@@ -7,7 +7,7 @@ import { Suspense } from '../../../ui/Suspense.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { TrendCard } from '../../components/charts/TrendCard.tsx';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
-import { type ClusterTotals, NO_TOTALS, describeMissing, totalsOf } from './totals.ts';
+import { type ClusterTotals, describeMissing, totalsOf } from './totals.ts';
 import type { TrendLineProps } from './TrendLine.tsx';
 
 const TrendLine = lazy(async () => ({ default: (await import('./TrendLine.tsx')).TrendLine }));
@@ -15,10 +15,10 @@ const AccessNotice = lazy(async () => ({ default: (await import('./AccessNotice.
 
 /** Four cluster-wide figures and their recent history. A figure that excludes members says how many it covers. */
 export function Trends({ board }: { board: ClusterDashboard }) {
-  const { view, stale, nowMs } = board;
+  const { view, nowMs } = board;
   const { snapshot } = view;
   const { cluster, members, rings: slowPolls } = snapshot;
-  const { load, memory, pool, instances } = stale ? NO_TOTALS : totalsOf(snapshot, nowMs);
+  const { load, memory, pool, instances } = totalsOf(snapshot, nowMs);
   const range = fittingRange(snapshot.recording.firstMs, nowMs);
   const { firstMs } = snapshot.recording;
   const card = (label: string, trend: TrendLineProps['trend'], figure: Figure | null): ReactNode => (

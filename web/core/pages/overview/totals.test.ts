@@ -14,7 +14,7 @@ import {
 } from '~domain/testing/snapshots.ts';
 import type { MemberMetrics } from '~wire/member-metrics.ts';
 import type { Member } from '~wire/snapshot.ts';
-import { NO_TOTALS, totalsOf } from './totals.ts';
+import { totalsOf } from './totals.ts';
 
 const having = (name: string, differs: Partial<MemberMetrics> = {}): Member =>
   online(name, undefined, { vitals: vitals(differs) });
@@ -52,7 +52,7 @@ describe('cluster totals', () => {
   });
 
   it('are null, not zero, if no member has data', () => {
-    expect(totalsOf(snapshotOf(), NOW_MS)).toEqual(NO_TOTALS);
+    expect(totalsOf(snapshotOf(), NOW_MS)).toEqual({ load: null, memory: null, pool: null, instances: null });
     const unread = { rings: { instances: pollState(31 * SECOND) } };
     expect(totalsOf(snapshotOf({ members: [having('node-1')], ...unread }), NOW_MS).instances).toBeNull();
     const free = having('node-1', { memory: { totalBytes: GIB, usedBytes: null, freeBytes: 1 } });

@@ -28,8 +28,6 @@ export type ClusterTotals = {
   instances: Sum<{ running: number; total: number }> | null;
 };
 
-export const NO_TOTALS: ClusterTotals = { load: null, memory: null, pool: null, instances: null };
-
 export function totalsOf(snapshot: ClusterSnapshot, nowMs: number): ClusterTotals {
   const members = snapshot.members.map((member) => ({ member, ...readingsOf(member, snapshot, nowMs) }));
   return {
