@@ -49,7 +49,7 @@ const SMALL: TileForm = {
   heightEm: 2.9,
   minFontUnits: 1.18,
 };
-const STACKED: TileForm = { ...SMALL, isStacked: true, paddingEm: 2.4, heightEm: 4.1 };
+const STACKED: TileForm = { ...SMALL, isStacked: true, widthEm: 13.5, paddingEm: 2.4, heightEm: 4.1 };
 const STATUS: TileForm = {
   shows: 'status',
   secondaryEm: 0.85,
