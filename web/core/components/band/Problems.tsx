@@ -3,7 +3,6 @@
 import { type ReactNode, useState } from 'react';
 import { Link } from 'react-router';
 import { isFaultItem } from '~domain/briefing/statement.ts';
-import { memberDownKey } from '~domain/problems/record.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
@@ -43,18 +42,9 @@ export function HeadlineButtons({ board, item, member }: ItemProps) {
 }
 
 function Consequences({ board, item, member, children }: ItemProps & { children?: ReactNode }) {
-  // The instances of an unreachable member are listed a moment later. Their line is reserved, so the band grows once.
-  const awaitsInstances =
-    member === undefined &&
-    item.instances.length === 0 &&
-    board.view.snapshot.members.some(
-      ({ server_name, vitals }) =>
-        (vitals.instances?.running ?? 0) > 0 && item.problems.includes(memberDownKey(server_name)),
-    );
   return (
     <>
       <div className="flex flex-col gap-2 empty:hidden md:pr-48">
-        {awaitsInstances && <div className="h-6 max-md:hidden" />}
         <AffectedInstances groups={item.instances} member={member} />
         {item.level !== 'notice' && <NextStepText board={board} item={item} />}
       </div>
