@@ -78,6 +78,14 @@ export function summarizeChange(change: Pick<Change, 'kind' | 'before' | 'after'
   return after === 'wrong' ? 'gave an unexpected response' : 'stopped responding';
 }
 
+/**
+ * Like `describeChange`, for a page that lacks the status history. It cannot tell an unreachable member from one that
+ * waits for an upgrade, so it says only what the probe saw.
+ */
+export const describeObservedChange = (
+  change: Pick<Change, 'kind' | 'before' | 'after' | 'sinceMs'>,
+): string => (change.kind === 'answering' ? summarizeChange(change) : describeChange(change));
+
 const ROLE_LABELS: ReadonlyMap<string, string> = new Map([
   ['database', 'database voter'],
   ['database-voter', 'database voter'],

@@ -263,7 +263,7 @@ function withOutages<Class extends string>(
  * A waiting member is known to serve no requests, whatever its probe suggests. Without a route to it, the wait would be
  * its only measured time.
  */
-const isProbedAndWaiting = (span: StatusSpan | null | undefined): boolean =>
+export const isProbedAndWaiting = (span: StatusSpan | null | undefined): boolean =>
   span?.isWaiting === true && span.ours !== 'pending';
 
 function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {

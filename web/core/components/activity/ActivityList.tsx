@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { describeChange, summarizeChange } from '~domain/activity/change.ts';
+import { describeObservedChange, summarizeChange } from '~domain/activity/change.ts';
 import { instancePhrase, withOutcome } from '~domain/activity/problem-changes.ts';
 import { plainMessage } from '~domain/text/plain-message.ts';
 import type { ChangeKind, RecordedChange } from '~wire/change.ts';
@@ -90,7 +90,7 @@ export function ChangeDescription({
   const { kind, member, before, after, note, sinceMs, atMs } = shown;
   const link = { cluster, className: 'font-semibold' };
   const hasMember = member !== null && !hideMember;
-  const phrase = brief ? summarize(shown) : describeChange(shown);
+  const phrase = brief ? summarize(shown) : describeObservedChange(shown);
   const hidesNote = brief && (EVIDENCE_KINDS.has(kind) || (kind === 'verdict' && after === 'ok'));
   return (
     <>

@@ -1,7 +1,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Link, useSearchParams } from 'react-router';
-import { describeChange } from '~domain/activity/change.ts';
+import { describeObservedChange } from '~domain/activity/change.ts';
 import type { ClusterResponse } from '~wire/api.ts';
 import type { RecordedChange } from '~wire/change.ts';
 import { formatInstant } from '../../../lib/time/instant.ts';
@@ -142,7 +142,7 @@ function ChangeStep({ change, presentMs, isLoading = false, which, onStep, child
   }
   const description =
     change &&
-    `${change.member ?? ''} ${describeChange(change)}, ${formatInstant(change.atMs, zone, presentMs)}`.trim();
+    `${change.member ?? ''} ${describeObservedChange(change)}, ${formatInstant(change.atMs, zone, presentMs)}`.trim();
   return (
     <Step
       toMs={change?.atMs ?? null}

@@ -12,6 +12,7 @@ import { Panel } from '../../../../ui/Panel.tsx';
 import { Suspense } from '../../../../ui/Suspense.tsx';
 import { AVAILABILITY_FORM, AVAILABILITY_FORMS, AVAILABILITY_SORT } from '../../url/review.ts';
 import { AvailabilityTable } from './AvailabilityTable.tsx';
+import { WaitNote } from './WaitNote.tsx';
 
 const Calendar = lazy(async () => ({ default: (await import('./Calendar.tsx')).Calendar }));
 
@@ -53,6 +54,7 @@ export function AvailabilityPanel({ cluster, statusHistory, range, product, nowM
             sort={sort}
             onSort={(column) => setSort(AVAILABILITY_SORT.next(sort, column))}
           />
+          <WaitNote statusHistory={statusHistory} range={range} />
         </>
       ) : (
         <Suspense fallback={<p className="px-5 py-6 text-soft">Loading…</p>}>

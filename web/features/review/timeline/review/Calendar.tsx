@@ -18,6 +18,7 @@ import { StatusEntry } from '../lanes/Legend.tsx';
 import { type CalendarPosition, stepDay } from './calendar-keys.ts';
 import { clusterDayShape, clusterDayLabel, memberDayShape, memberDayLabel } from './day-labels.ts';
 import { formatCalendarDay, lastDays, monthsOf } from './days.ts';
+import { WaitNote } from './WaitNote.tsx';
 
 const ROW_PX = 26;
 const MONTHS_PX = 18;
@@ -51,7 +52,11 @@ export function Calendar({ cluster, product, nowMs }: CalendarProps) {
   const narrow = size !== null && size.widthPx < NARROW_PX;
   const labelPx = narrow ? LABEL_PX.narrow : LABEL_PX.wide;
   const widthPx = Math.max(1, (size?.widthPx ?? 0) - labelPx - 20);
-  const all = useDays(cluster, useLastDays(DAYS.wide, nowMs));
+  const midnights = useLastDays(DAYS.wide, nowMs);
+  const { data: statusHistory } = useSuspenseQuery(
+    rangeStatusHistoryQuery(cluster, { fromMs: midnights[0] ?? 0, toMs: null, tail: '' }),
+  );
+  const all = useMemo(() => availabilityByDay(statusHistory, midnights), [statusHistory, midnights]);
   const days = useMemo(() => (narrow ? all.slice(-DAYS.narrow) : all), [all, narrow]);
   const rows = useMemo(() => rowsOf(days), [days]);
   const lanes = useVirtualRows({ count: rows.length, scroller, keyOf: String, estimateHeightPx });
@@ -166,6 +171,7 @@ export function Calendar({ cluster, product, nowMs }: CalendarProps) {
           <StatusEntry key={shape} shape={shape} label={label} />
         ))}
       </ul>
+      <WaitNote statusHistory={statusHistory} range={{ fromMs: days[0]?.fromMs ?? nowMs, toMs: nowMs }} />
     </>
   );
 }
@@ -177,15 +183,6 @@ function useLastDays(count: number, nowMs: number): readonly number[] {
   const key = midnights.join();
   // oxlint-disable-next-line react/exhaustive-deps -- the array is rebuilt every second, but its contents change once a day
   return useMemo(() => midnights, [key]);
-}
-
-/** Fetches the status history once, and refetches when the event stream reports new data. */
-function useDays(cluster: string, midnights: readonly number[]): readonly Availability[] {
-  const fromMs = midnights[0] ?? 0;
-  const { data: statusHistory } = useSuspenseQuery(
-    rangeStatusHistoryQuery(cluster, { fromMs, toMs: null, tail: '' }),
-  );
-  return useMemo(() => availabilityByDay(statusHistory, midnights), [statusHistory, midnights]);
 }
 
 function rowsOf(days: readonly Availability[]): Row[] {
