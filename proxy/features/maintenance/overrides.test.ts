@@ -140,3 +140,7 @@ it('asks again after an override that version 1.0.0 stored as a sentence', () =>
   }));
   expect(checked(StoredMaintenanceRun.parse({ ...run, members }), gate).pause?.kind).toBe('gate');
 });
+
+it('calls the memory that a target has left available, as the pages do', () => {
+  expect(short(9, 8).gate.message).toContain('8 GiB available');
+});

@@ -129,7 +129,7 @@ export function memoryEffect({
   const need = isCertain
     ? `the instances that will run there need ${gib(neededBytes)}`
     : `in the worst case it receives instances that need ${gib(neededBytes)}`;
-  const text = `${member} may run out of ${resource}: ${need}, and it has ${gib(freeBytes)} free.`;
+  const text = `${member} may run out of ${resource}: ${need}, and it has ${gib(freeBytes)} available.`;
   const key = `${resource} ${member}`;
   const risks = { [key]: isCertain ? 2 : 1, ...shortfallRisk(key, neededBytes - freeBytes) };
   return { weight: 'warning', text, risks };
