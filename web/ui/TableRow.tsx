@@ -17,6 +17,8 @@ export type TableColumn<Row> = {
   nameOf?(row: Row): string;
   /** The width of what the cell shows beside the name. */
   besideNameRem?: number;
+  /** How much of its minimum width the column gives up before the table scrolls sideways. */
+  spareRem?: number;
   cell(row: Row, nowMs: number): ReactNode;
 };
 

@@ -16,6 +16,7 @@ const MIN_NAME_REM = 9.25;
 /** The first length in a track is its minimum. */
 const MINIMUM = /[\d.]+(?:rem)?/;
 const minRemOf = (track: string): number => parseFloat(MINIMUM.exec(track)?.[0] ?? '0');
+const withMinimum = (track: string, rem: number): string => track.replace(MINIMUM, `${rem.toFixed(2)}rem`);
 
 export const minWidthRem = (columns: readonly { track: string }[]): number =>
   columns.reduce((sum, { track }) => sum + minRemOf(track) + GAP_REM, PADDING_REM - GAP_REM);
@@ -38,12 +39,17 @@ export function fitNameColumns<Row>(
   });
   let freeRem = sized.reduce((rest, { minRem }) => rest - minRem - GAP_REM, tableRem - PADDING_REM + GAP_REM);
   return sized.map(({ column, names, wantedRem, nameRem, minRem }) => {
+    if (column.spareRem !== undefined && freeRem < 0) {
+      const cutRem = Math.min(column.spareRem, -freeRem);
+      freeRem += cutRem;
+      return { ...column, track: withMinimum(column.track, minRem - cutRem) };
+    }
     if (names.length === 0) return column;
     const addedRem = Math.max(0, Math.min(wantedRem - nameRem, freeRem));
     freeRem -= addedRem;
     return {
       ...column,
-      track: column.track.replace(MINIMUM, `${(minRem + addedRem).toFixed(2)}rem`),
+      track: withMinimum(column.track, minRem + addedRem),
       shortNames: shortenNames(names, addedRem === wantedRem - nameRem ? wantedRem : nameRem + addedRem),
     };
   });

@@ -77,8 +77,9 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
   type: { label: 'Type', track: '6.5rem', cell: (instance) => textCell(kindOf(instance)) },
   status: {
     label: 'Status',
-    // It always has room for a last known status, so that a fault moves no column.
+    // It reserves room for a last known status, so that a fault moves no column.
     track: 'minmax(15rem,1.7fr)',
+    spareRem: 7,
     // The status goes on the first line and its details on the second.
     narrow: 'max-md:contents',
     cell: (instance, nowMs) => <Status instance={instance} nowMs={nowMs} />,
