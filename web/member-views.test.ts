@@ -150,6 +150,11 @@ describe.each(SCENES)('$name', ({ name, snapshot, silentMs = 0, ages }) => {
     await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`testing/views/${name}.txt`);
   });
 
+  it('agrees on the status in the maintenance picker', () => {
+    const [status] = cell('Status')?.match(/<\w+> \w+/) ?? [];
+    expect(shown('elsewhere', 'picker')).toContain(status);
+  });
+
   it('agrees on the leader', () => {
     const role = ages ? 'was leader' : 'leader';
     const fact = (text: string): string =>

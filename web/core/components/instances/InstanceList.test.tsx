@@ -41,6 +41,7 @@ type Scene = {
   search?: string;
   isOutdated?: boolean;
   everyMs?: number;
+  nowMs?: number;
   error?: Error | null;
   /** The proxy's response for `user.team=ops`. */
   matched?: InstanceMatches;
@@ -54,6 +55,7 @@ function render({
   search = '',
   isOutdated = false,
   everyMs = MINUTE,
+  nowMs = NOW_MS,
   error = null,
   matched,
 }: Scene) {
@@ -70,7 +72,7 @@ function render({
         rings: { instances: { ...OK, everyMs, ...(isOutdated && { outdated: true }) } },
       })}
       briefing={[]}
-      nowMs={NOW_MS}
+      nowMs={nowMs}
       columns={INSTANCE_COLUMNS}
       isPage
       emptyMessage="None."
@@ -214,4 +216,12 @@ it('shows an unwatched instance that its member has shut down as Stopped, as the
   const gone = { status: 'Unknown', lastKnown: { status: 'Stopped', atMs: 0 }, downWithHost: true } as const;
   const instances = [true, false].map((watched) => instance(`${watched}`, 'away', { ...gone, watched }));
   expect(render({ instances, usage: null }).rows.join()).toMatch(/trueDown.*falseStopped/);
+});
+
+it.each([
+  { status: 'Unknown', lastKnown: { status: 'Running', atMs: NOW_MS - 39_000 } },
+  { lastUsedAtMs: NOW_MS - 39_000 },
+])('shows the exact age of %j', (differs) => {
+  const { rows } = render({ instances: [instance('a', 'node-1', differs)], usage, nowMs: NOW_MS + 1000 });
+  expect(rows[0]).toMatch(/40\ss ago/);
 });

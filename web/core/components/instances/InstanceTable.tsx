@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { instanceId } from '~domain/instances/instance.ts';
 import { formatDuration } from '~domain/text/duration.ts';
+import { MINUTE_MS } from '~domain/time.ts';
 import type { SeriesRange } from '~wire/series.ts';
 import type { Sort } from '../../../lib/rows.ts';
 import { Checkbox } from '../../../ui/Field.tsx';
@@ -69,6 +70,8 @@ export function InstanceTable(props: InstanceTableProps) {
     }),
     [selected, onSelect, hasUnwatched, period],
   );
+  // Round the time, so that a quiet list does not re-render on every clock tick.
+  const roundedMs = nowMs - (nowMs % AGE_REFRESH_MS);
   return (
     <StripsContext value={strips}>
       <TrackTextures />{' '}
@@ -80,8 +83,7 @@ export function InstanceTable(props: InstanceTableProps) {
         columnDefs={looks}
         head="name"
         rowClassName={compactRow}
-        // Round the time, so that rows do not re-render on every clock tick.
-        nowMs={nowMs - (nowMs % AGE_REFRESH_MS)}
+        nowMs={instances.some((each) => needsExactTime(each, roundedMs)) ? nowMs : roundedMs}
         sort={sort}
         onSort={(column) => onSort(INSTANCE_SORT.next(sort, column))}
         estimateHeightPx={guessPx}
@@ -95,5 +97,13 @@ const compactRow = (): string => 'compact-row';
 
 const hasDescription = ({ description, ephemeral, stateful }: InstanceRow): boolean =>
   description !== '' || ephemeral || stateful;
+
+/** Other views show the age of a fault too, and any age under a minute is shown in seconds. */
+const needsExactTime = (
+  { down, lastKnown, lastUsedAtMs, createdAtMs }: InstanceRow,
+  nowMs: number,
+): boolean =>
+  (down ?? lastKnown) !== undefined ||
+  [lastUsedAtMs, createdAtMs].some((atMs) => atMs !== null && nowMs - atMs < MINUTE_MS);
 
 const guessPx = (_instance: InstanceRow, stacked: boolean): number => (stacked ? 65 : 35);

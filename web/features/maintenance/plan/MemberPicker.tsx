@@ -1,6 +1,6 @@
 import { useParams } from 'react-router';
 import { isOutOfService } from '~domain/maintenance/maintenance.ts';
-import { reportedStatusOf } from '~domain/members/member-status.ts';
+import { conclusionOf } from '~domain/members/conclusion.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { useDashboard } from '../../../core/components/useDashboard.ts';
@@ -34,7 +34,7 @@ export function MemberPicker({ members, selection, disabled }: MemberPickerProps
       <ul className="divide-y divide-line">
         {members.map((member) => {
           const name = member.server_name;
-          const { shape, word } = reportedStatusOf(member, view.snapshot, nowMs);
+          const { shape, word } = conclusionOf(member, view.snapshot, nowMs);
           const { role } = readingsOf(member, view.snapshot, nowMs);
           return (
             <li key={name}>
