@@ -1,5 +1,3 @@
-import { HOUR_MS } from '~domain/time.ts';
-
 /**
  * Keeps the band's lower edge from moving up, so that the page below it holds still. The band also takes over
  * the space of a banner above it that disappears. Returns a function that ends the hold.
@@ -29,13 +27,10 @@ export function holdHeight(band: HTMLElement): () => void {
   observer.observe(frame, { childList: true });
   observer.observe(band, { subtree: true, childList: true, characterData: true, attributeFilter: ['open'] });
   addEventListener('resize', onResize);
-  // A full pool can last for weeks, and must not keep the space of every outage in that time.
-  const timer = setInterval(refit, HOUR_MS);
   hold();
   return () => {
     observer.disconnect();
     removeEventListener('resize', onResize);
-    clearInterval(timer);
     band.style.removeProperty('--held');
   };
 }
