@@ -82,6 +82,8 @@ test(
       await field.fill('2026-06-30 23:59:59');
       await band.getByRole('button', { name: 'Go' }).click();
       await expect(page).toHaveURL(/at=2026-06-30T21%3A59%3A59Z/);
+      // The field is reset when the new time is shown, which is after the URL has changed.
+      await expect(band).toContainText('Viewing 30 Jun 2026, 23:59:59 CEST');
 
       await field.fill('soon');
       await field.press('Enter');
