@@ -1,3 +1,4 @@
+import { isDatabaseFailing } from '~domain/database/reachability.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { splitAtNames } from '../../../lib/text/untrusted-text.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
@@ -16,9 +17,9 @@ export function MemberHeader() {
   const { level, items } = memberBriefing(member, board);
   const isNamed = splitAtNames(items[0]?.title ?? '', [name]).some((part) => part.name);
   const isInService = level === 'ok' && member.status === 'Online' && items[0]?.problems.length === 0;
-  const outlook = isInService && !isStandalone(view.snapshot) && (
-    <BandOutlook cluster={cluster} member={name} />
-  );
+  // The member is still listed as online in the first seconds without quorum.
+  const isPredictable = !isStandalone(view.snapshot) && !isDatabaseFailing(view.snapshot, board.nowMs);
+  const outlook = isInService && isPredictable && <BandOutlook cluster={cluster} member={name} />;
   const tools = (
     <>
       <NeighborLinks members={view.snapshot.members} current={name} cluster={cluster} />
