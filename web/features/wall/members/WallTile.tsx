@@ -5,6 +5,7 @@ import { formatShare } from '../../../lib/text/units.ts';
 import { FittingText } from '../text/FittingText.tsx';
 import type { TileGrid } from './wall-grid.ts';
 import type { MemberShape, WallMember } from './wall-members.ts';
+import { nameLines } from './wall-names.ts';
 
 type WallTileProps = { member: WallMember; shortName: string; form: TileGrid; style: CSSProperties };
 
@@ -28,7 +29,15 @@ export function WallTile({ member, shortName, form, style }: WallTileProps) {
     >
       <p className="flex items-center gap-[0.3em]">
         <StatusShape {...icon} className="size-[0.8em]" />
-        <FittingText texts={[shortName]} className="font-semibold" />
+        {form.isWrapped ? (
+          <span className="min-w-0 font-semibold">
+            {nameLines(shortName).map((line, index) => (
+              <FittingText key={index} texts={[line]} />
+            ))}
+          </span>
+        ) : (
+          <FittingText texts={[shortName]} className="font-semibold" />
+        )}
         {shows === 'name' && showsOverload && (
           <span
             style={secondary}

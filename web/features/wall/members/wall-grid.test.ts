@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { FORMS, detailedForms, tileGrid, tilesInRow } from './wall-grid.ts';
+import { nameLines } from './wall-names.ts';
 
 /** The areas on a 16:9 screen. */
 const FULL = { width: 78, height: 34 };
@@ -79,4 +80,13 @@ it.each([
 it('drops the status line before it shortens the names', () => {
   const grid = tileGrid(18, 17, BESIDE_PROBLEMS, FORMS.withNumbers);
   expect(grid).toMatchObject({ shows: 'name', columns: 1 });
+});
+
+it('wraps host names in the narrow tiles beside a critical problem', () => {
+  const area = { width: 20, height: 39 };
+  const grid = tileGrid(4, 17, area, FORMS.withoutNumbers);
+  expect(grid).toMatchObject({ shows: 'status', isWrapped: true });
+  expect(grid.nameRoomEm).toBeGreaterThan(16.99);
+  expect(nameLines('fra1-lxd-prod-01.dc.example.org')).toEqual(['fra1-lxd-prod-01', '.dc.example.org']);
+  expect(tileGrid(4, SHORT_NAME_EM, area, FORMS.withoutNumbers).isWrapped).toBeUndefined();
 });

@@ -11,6 +11,8 @@ export type TileForm = {
   hasTrend?: boolean;
   /** Whether the running count is below the name, which then has the whole width. */
   isStacked?: boolean;
+  /** Whether the name takes two lines. */
+  isWrapped?: boolean;
   /** The font size of everything but the name. */
   secondaryEm: number;
   /** The minimum width, the width needed beside the name, and the height. All include the gap. */
@@ -58,13 +60,14 @@ const STATUS: TileForm = {
   heightEm: 2.9,
   minFontUnits: 1.18,
 };
+const WRAPPED: TileForm = { ...STATUS, isWrapped: true, heightEm: 4.3 };
 /** Members with problems get larger tiles, so these names need not be readable from a distance. */
 const NAME: TileForm = { ...STATUS, shows: 'name', widthEm: 4, heightEm: 1.65, minFontUnits: 0.66 };
 
 /** The forms to try, from most to least detailed. */
 export const FORMS = {
-  withNumbers: [LARGE, STACKED, SMALL, STATUS, NAME],
-  withoutNumbers: [STATUS, NAME],
+  withNumbers: [LARGE, STACKED, SMALL, STATUS, WRAPPED, NAME],
+  withoutNumbers: [STATUS, WRAPPED, NAME],
   labeled: [STATUS],
   unlabeled: [NAME],
 } as const;
@@ -111,6 +114,11 @@ export const MAX_NAME_EM = 9;
 /** Rows of equal length look better than a slightly larger font. */
 const EMPTY_CELL_PENALTY = 0.5;
 
+/** The share of a name's width that its longest line takes. Two lines are rarely equal. */
+const lineShareOf = ({ isWrapped }: TileForm): number => (isWrapped ? 0.6 : 1);
+
+const widthFor = (form: TileForm, nameEm: number): number => nameEm * lineShareOf(form) + form.paddingEm;
+
 /** Returns the most detailed grid that is readable. `nameEm` is the width of the longest name. */
 export function tileGrid(
   count: number,
@@ -125,7 +133,7 @@ export function tileGrid(
   );
   const candidates = [...byContent.values()].flatMap((alike) =>
     [nameEm, Math.min(nameEm, MAX_NAME_EM)].flatMap((em) =>
-      alike.map((form) => ({ ...form, widthEm: Math.max(form.widthEm, em + form.paddingEm) })),
+      alike.map((form) => ({ ...form, widthEm: Math.max(form.widthEm, widthFor(form, em)) })),
     ),
   );
   for (const form of candidates) {
@@ -133,8 +141,8 @@ export function tileGrid(
     if (grid === null) continue;
     // A line that reads Online is not worth shortening the names, if they would be as readable without it.
     const prefersNames =
-      form.shows === 'status' && form.widthEm < nameEm + form.paddingEm && forms.includes(NAME);
-    const wholeNames = { ...NAME, widthEm: nameEm + NAME.paddingEm, minFontUnits: form.minFontUnits };
+      form.shows === 'status' && form.widthEm < widthFor(form, nameEm) && forms.includes(NAME);
+    const wholeNames = { ...NAME, widthEm: widthFor(NAME, nameEm), minFontUnits: form.minFontUnits };
     return (prefersNames && bestGrid(wholeNames, count, area, maxFontUnits)) || grid;
   }
   return partialGrid(candidates.at(-1) ?? NAME, count, area);
@@ -168,6 +176,6 @@ function partialGrid(form: TileForm, count: number, { width, height }: GridArea)
 }
 
 function gridOf(form: TileForm, shown: number, columns: number, fontUnits: number, width: number): TileGrid {
-  const nameRoomEm = width / columns / fontUnits - form.paddingEm;
+  const nameRoomEm = (width / columns / fontUnits - form.paddingEm) / lineShareOf(form);
   return { ...form, columns, rows: Math.ceil(shown / columns), fontUnits, nameRoomEm, shown };
 }

@@ -19,3 +19,11 @@ export function nameShortener(names: readonly string[], maxEm: number): (name: s
       ?.map(({ text, isHidden }) => (isHidden ? '…' : text))
       .join('') ?? name;
 }
+
+/** Splits a name in the middle, or before a dot or hyphen next to it. */
+export function nameLines(name: string): string[] {
+  const characters = Array.from(name);
+  const middle = Math.ceil(characters.length / 2);
+  const at = [middle, middle - 1, middle + 1].find((each) => /[.-]/.test(characters[each] ?? '')) ?? middle;
+  return [characters.slice(0, at).join(''), characters.slice(at).join('')];
+}
