@@ -198,7 +198,7 @@ function ColumnHeader({ label, order, onPress }: ColumnHeaderProps) {
       className="min-w-0 text-left font-normal"
     >
       {onPress === undefined ? (
-        label
+        <span className="whitespace-nowrap">{label}</span>
       ) : (
         <Button
           look="ghost"

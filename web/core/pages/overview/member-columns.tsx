@@ -173,7 +173,8 @@ export function columnDefsFor(rows: readonly MemberRow[], columns: readonly Colu
     name: rows.some(({ hostsRollcall }) => hostsRollcall)
       ? { ...name, besideNameRem: OWN_HOST_LABEL_REM }
       : name,
-    history: { ...history, label: `Last ${period}` },
+    // A period with two units, such as "1 h 24 min", fills the narrowest column by itself.
+    history: { ...history, label: period.split(/\s/).length > 2 ? period : `Last ${period}` },
     status: { ...status, cell: (row, nowMs) => statusCell(row, nowMs, columns, isMixed) },
     url: snapshot ? { ...url, track: `${Math.max(4, urlRemOf(snapshot))}rem` } : url,
   };

@@ -146,9 +146,13 @@ function countsCell(row: MemberRow, counts: InstanceCounts, nowMs: number): Reac
       nowMs={nowMs}
       title={describeCounts(counts)}
     >
-      <span>
-        {counts.running} <span className="text-faint">of {totalInstances(counts)} running</span>
-      </span>
+      {totalInstances(counts) === 0 ? (
+        'No instances'
+      ) : (
+        <span>
+          {counts.running} <span className="text-faint">of {totalInstances(counts)} running</span>
+        </span>
+      )}
       {counts.error > 0 && (
         <span className="flex items-center gap-1 font-semibold">
           <StatusShape shape="offline" className="size-3" />
