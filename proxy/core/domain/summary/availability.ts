@@ -101,14 +101,13 @@ type Lanes = {
 };
 
 /** A critical problem counts from its first evidence to its recovery, so that it lasts as long as in a report. */
-export function levelsOf(history: StatusHistory): StatusHistory['levels'] {
+export function levelsOf(history: StatusHistory, whileCutOff: Level = 'critical'): StatusHistory['levels'] {
   const levels = [...history.levels];
   for (const problem of problemsWithin(history, history.fromMs, history.toMs)) {
     if (problem.level !== 'critical') continue;
     const [startMs, endMs] = [problem.since.atMs, knownUntil(problem, history.toMs)];
     if (endMs <= startMs) continue;
-    // The other members can have kept quorum while Rollcall's own host was cut off.
-    const level = problem.code === 'cut-off' ? 'unknown' : 'critical';
+    const level = problem.code === 'cut-off' ? whileCutOff : 'critical';
     const parts = intervalsOf([{ fromMs: startMs }], { ...history, nowMs: endMs }, startMs, endMs);
     // Only an outage that was discovered afterwards is known to have lasted through a data gap.
     for (const { fromMs, toMs, value } of parts)
@@ -274,7 +273,8 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
     [];
   const levelLane = (of: StatusHistory): Lane<Level> =>
     withOutages(
-      classify(intervalsOf(levelsOf(of), of, fromMs, toMs), ({ level }) => level),
+      // The other members can have kept quorum while Rollcall's own host was cut off.
+      classify(intervalsOf(levelsOf(of, 'unknown'), of, fromMs, toMs), ({ level }) => level),
       outages.filter(({ level }) => level === 'critical'),
       'critical',
     );

@@ -257,7 +257,7 @@ describe('the end of a lane', () => {
 it.each([
   ['quorum-lost', 'critical'],
   ['cut-off', 'unknown'],
-] as const)('draws %s as %s for as long as the availability counts it', (code, level) => {
+] as const)('draws %s as critical for as long as the availability counts it as %s', (code, level) => {
   const subject = { kind: 'cluster', name: 'prod', member: null } as const;
   const problems = [problemInterval(code, subject, ago(71_000), ago(20_000), { level: 'critical' })];
   const recorded: StatusHistory = {
@@ -271,7 +271,7 @@ it.each([
   };
   const { levels } = buildHistory(recorded, true, { ...told, problems }, ALL);
   expect(levels.filter(({ value }) => value !== 'ok')).toEqual([
-    { fromMs: ago(71_000), toMs: ago(20_000), value: level },
+    { fromMs: ago(71_000), toMs: ago(20_000), value: 'critical' },
   ]);
   expect(availability(recorded, bounds.fromMs, NOW_MS).cluster.levels[level]).toBe(51_000);
 });
