@@ -83,3 +83,15 @@ test('the band states an evacuation once', async ({ board, sim }) => {
   await board.showEvidence();
   await expect(board.verdict.getByText('has been evacuated')).toBeVisible();
 });
+
+test('the band shrinks after an outage while a member stays evacuated', async ({ board, sim }) => {
+  await board.open();
+  await sim.control.evacuate(longName(4));
+  await expect(board.title).toContainText('is evacuated');
+  await sim.control.kill(FAILED);
+  await expect(board.verdict.getByRole('button', { name: 'Acknowledge' })).toBeVisible();
+  const held = await heightOf(board.verdict);
+  await sim.control.start(FAILED);
+  await expect(board.title).toContainText('is evacuated');
+  await expect.poll(() => heightOf(board.verdict)).toBeLessThan(held);
+});

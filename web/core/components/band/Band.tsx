@@ -30,10 +30,11 @@ export function Band(props: BandProps) {
   const { board, level, items, member, tools, evidence } = props;
   const [headline] = items;
   const band = useRef<HTMLElement>(null);
-  // Maintenance counts, because its headline changes as often as that of a fault.
-  const isTroubled = headline?.level !== 'ok' || board.view.snapshot.incident !== undefined;
+  const hasFault = level !== 'ok' || board.view.snapshot.incident !== undefined;
+  // Maintenance has a hold of its own, so that a fault during it gives its space back.
+  const isTroubled = hasFault || headline?.level !== 'ok';
   const at = useAt();
-  const heldFor = isTroubled ? `${board.view.snapshot.cluster.key} ${member} ${at}` : null;
+  const heldFor = isTroubled ? `${board.view.snapshot.cluster.key} ${member} ${at} ${hasFault}` : null;
   useLayoutEffect(() => (heldFor !== null && band.current ? holdHeight(band.current) : undefined), [heldFor]);
   if (headline === undefined) return null;
   const { title, detail, members, subjects, sinceMs, problems } = headline;
