@@ -1,4 +1,4 @@
-import { isDatabaseFailing, isMemberListCurrent } from '~domain/database/reachability.ts';
+import { isMemberListCurrent } from '~domain/database/reachability.ts';
 import { areInstancesLive } from '~domain/freshness.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 
@@ -7,6 +7,4 @@ import type { ClusterSnapshot } from '~wire/snapshot.ts';
  * they also expire with the member list, which shows within seconds that the database or Rollcall is gone.
  */
 export const isInstanceListCurrent = (snapshot: ClusterSnapshot, nowMs: number): boolean =>
-  areInstancesLive(snapshot.rings.instances, nowMs) &&
-  isMemberListCurrent(snapshot, nowMs) &&
-  !isDatabaseFailing(snapshot, nowMs);
+  areInstancesLive(snapshot.rings.instances, nowMs) && isMemberListCurrent(snapshot, nowMs);

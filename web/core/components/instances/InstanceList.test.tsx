@@ -122,9 +122,7 @@ it('omits the usage of an instance that has since stopped or moved', () => {
 it('leads with the worst state, and marks an outdated headline', () => {
   const instances = [...three, instance('d', 'node-1', { status: 'Unknown' })];
   expect(render({ instances, usage }).html).toContain('>1 of 4 instances is unknown');
-  expect(render({ instances: three, usage, isOutdated: true }).html).toContain(
-    '>3 of 3 instances are unknown',
-  );
+  expect(render({ instances: three, usage, isOutdated: true }).html).toContain('Last known: 3 of 3');
   expect(render({ instances: three, usage, error: new Error('timed out') }).html).toContain(
     'Last known: 3 of 3',
   );

@@ -86,7 +86,11 @@ export function InstanceList({
   const readings = usage.data?.value ?? NONE;
   const part = query.data?.part;
   const metricsOnly = part?.status === 'refused' && instances.length === 0 && readings.length > 0;
-  const findings = useStableValue(findingsOf(snapshot, briefing, part, nowMs));
+  // A backlog of events passes within seconds. The list says so, and keeps its statuses for filters and actions.
+  const { outdated: hasBacklog = false, ...poll } = polls.instances;
+  const findings = useStableValue(
+    findingsOf({ ...snapshot, rings: { ...polls, instances: poll } }, briefing, part, nowMs),
+  );
   const all = useMemo(
     () => (metricsOnly ? readings.map(rowFromUsage) : toRows(instances, readings, findings)),
     [metricsOnly, instances, readings, findings],
@@ -124,10 +128,11 @@ export function InstanceList({
   const chosenIds = new Set(
     keys.size === 0 || !maySelect ? NONE : shown.map(instanceId).filter((id) => keys.has(id)),
   );
-  // They go by the listed status, so that they stay available while Rollcall catches up with many changes.
+  // They go by the listed status, so that they stay available during an election.
   const selected = chosenIds.size === 0 ? NONE : instances.filter((each) => chosenIds.has(instanceId(each)));
   const isDenied = part !== undefined && isInAccessNotice('instances', part) && all.length === 0;
-  const isOutdated = !findings.isListCurrent;
+  const isOutdated = hasBacklog || !findings.isListCurrent;
+  const showsLastKnown = findings.isListCurrent && (hasBacklog || query.error !== null);
   const coverage = describeReducedCoverage(polls, nowMs) ?? describeLongInterval(polls);
   const tools = (
     <>
@@ -226,9 +231,7 @@ export function InstanceList({
     <main className="flex flex-col gap-3">
       <h1 className="sr-only">Instances</h1>
       <p className="text-verdict font-medium tracking-[-0.012em]">
-        {instances.length === 0
-          ? 'Instances'
-          : `${isOutdated || query.error === null ? '' : 'Last known: '}${headline}`}
+        {instances.length === 0 ? 'Instances' : `${showsLastKnown ? 'Last known: ' : ''}${headline}`}
       </p>
       {panel}
     </main>

@@ -15,6 +15,8 @@ export type Findings = Pick<ClusterSnapshot, 'instanceProblems' | 'problems'> & 
   isSnapshotFresh: boolean;
   isListCurrent: boolean;
   readAtMs: number | null;
+  /** False if the history did not record when the list was read. */
+  isDated: boolean;
   /** The unreachable members. */
   away: readonly string[];
   /** The members whose instances are all unknown. The snapshot tells before the list has been fetched again. */
@@ -28,21 +30,23 @@ export function findingsOf(
   part: PartState | undefined,
   nowMs: number,
 ): Findings {
-  const { members, instanceProblems = [], problems = [], rings, parts } = snapshot;
+  const { members, instanceProblems = [], problems = [], rings } = snapshot;
   const namesOf = (matches: (member: Member) => boolean): string[] =>
     members.filter(matches).map(({ server_name }) => server_name);
   const atMs = part?.observedAtMs ?? null;
+  const isSnapshotFresh = isFresh(snapshot, snapshot, nowMs);
   return {
     instanceProblems,
     problems: problems.filter(({ subject }) => subject.kind === 'instance'),
     // The sentences contain durations, which would rebuild all rows with every poll.
     briefing: briefing?.map(({ instances }) => ({ instances })) ?? [],
-    isSnapshotFresh: isFresh(snapshot, snapshot, nowMs),
+    isSnapshotFresh,
     isListCurrent:
       isInstanceListCurrent(snapshot, nowMs) &&
       part?.status === 'ok' &&
       isReadingFresh(atMs, rings.instances, nowMs),
-    readAtMs: atMs === null || isExactReadTime(atMs, snapshot) ? atMs : parts.members.observedAtMs,
+    readAtMs: atMs,
+    isDated: atMs !== null && (isExactReadTime(atMs, snapshot) || !isSnapshotFresh),
     away: namesOf((member) => unreachableSinceMs(member) !== null),
     unread: namesOf(
       ({ vitals: { instances } }) => instances !== null && instances.unknown === totalInstances(instances),

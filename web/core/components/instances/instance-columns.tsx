@@ -78,8 +78,8 @@ export const INSTANCE_COLUMN_DEFS: Readonly<Record<InstanceColumn, TableColumn<I
   status: {
     label: 'Status',
     // It reserves room for a last known status, so that a fault moves no column.
-    track: 'minmax(15rem,1.7fr)',
-    spareRem: 7,
+    track: 'minmax(17rem,1.7fr)',
+    spareRem: 9,
     // The status goes on the first line and its details on the second.
     narrow: 'max-md:contents',
     cell: (instance, nowMs) => <Status instance={instance} nowMs={nowMs} />,
@@ -177,7 +177,8 @@ function Status({ instance, nowMs }: { instance: InstanceRow; nowMs: number }) {
       )}
       {lastKnown !== undefined && (
         <span className="block text-sm whitespace-normal text-soft max-md:order-6 max-md:ml-auto">
-          <UntrustedText text={describeLastStatus(lastKnown.status)} /> {ago(lastKnown.atMs, nowMs)}
+          <UntrustedText text={describeLastStatus(lastKnown.status)} />{' '}
+          {!instance.isUndated && ago(lastKnown.atMs, nowMs)}
         </span>
       )}
       {(problem ?? quiet) !== undefined && (

@@ -83,7 +83,7 @@ it('sorts worst first by default, then by name', () => {
 const UNREAD = vitals({ instances: { ...NO_INSTANCES, containers: 1, unknown: 1 } });
 
 it.each([
-  ['the database has just stalled', findings({ parts: { members: failed('blocked', 2000) } })],
+  ['the database has stalled', findings({ parts: { members: failed('blocked', TOO_OLD_MS) } })],
   ['the member list hangs', findings({ parts: { members: ok(TOO_OLD_MS) } })],
   ['the page has lost Rollcall', findings({}, NOW_MS + TOO_OLD_MS)],
   ['the list predates the recovery', findings({}, NOW_MS, failed('blocked', 1000))],
@@ -93,6 +93,22 @@ it.each([
   expect(countStatuses(rows)).toEqual([['Unknown', 1]]);
   expect(rows[0]?.lastKnown).toEqual({ status: 'Running', atMs: NOW_MS - 1000 });
   expect(filterInstances(rows, { text: '', statuses: ['Running'] })).toEqual([]);
+});
+
+it('keeps the statuses through a short election', () => {
+  const rows = toRows([instance('a')], [], findings({ parts: { members: failed('blocked', 2000) } }));
+  expect(rows.map(shownStatus)).toEqual(['Running']);
+});
+
+it('lists the instances of an unreachable member first if all are unknown', () => {
+  const found = findings({ members: [offline('node-2')], parts: { members: ok(TOO_OLD_MS) } });
+  const rows = toRows([instance('a'), instance('b', { location: 'node-2' })], [], found);
+  expect(names(sortInstances(rows, { column: null, descending: false }))).toEqual(['b', 'a']);
+});
+
+it('does not date a status whose time the history lacks', () => {
+  const found = [0, 1000].map((ageMs) => findings({ parts: { members: ok(TOO_OLD_MS) } }, NOW_MS, ok(ageMs)));
+  expect(found.map((each) => toRows([instance('a')], [], each)[0]?.isUndated)).toEqual([true, false]);
 });
 
 it('keeps an instance Down without quorum, but not once the page has lost Rollcall', () => {

@@ -24,6 +24,10 @@ export type InstanceRow = Instance & {
   down?: { since: Since | null; cause: string; queuedBehind?: string | undefined } | undefined;
   /** True if it was stopped, without a fault, before its member became unreachable. */
   staysStopped?: boolean;
+  /** True if its member is unreachable. */
+  isAway?: boolean;
+  /** True if the time of `lastKnown` was not recorded, and must not be shown. */
+  isUndated?: boolean;
 };
 
 /** The value of the status filter that matches instances with an open problem. */
@@ -107,6 +111,8 @@ export function toRows(
           ? undefined
           : downOf(instance, problemByKey.get(key), groupByKey.get(key)),
       staysStopped,
+      isAway: away.includes(location),
+      isUndated: listed.lastKnown === undefined && !findings.isDated,
     };
   });
 }
@@ -176,11 +182,12 @@ const KEYS: Readonly<Record<InstanceColumn, (instance: InstanceRow) => SortKey>>
 };
 
 /** Stopped and Frozen are normal states, so they rank with Running. */
-function severityRank({ problem, quiet, status, down, staysStopped }: InstanceRow): number {
+function severityRank({ problem, quiet, status, down, staysStopped, isAway }: InstanceRow): number {
   if (problem ? problem.watched : down) return 0;
   if (quiet?.some(({ level }) => level !== 'notice') === true) return 1;
   if ((problem ?? quiet) !== undefined || status === 'Error') return 2;
-  return status === 'Unknown' && !staysStopped ? 3 : 4;
+  if (status !== 'Unknown' || staysStopped) return 5;
+  return isAway ? 3 : 4;
 }
 
 /** Without a column, sorts worst first and then by name. Ties are ordered by project and name. */

@@ -3,7 +3,6 @@ import { describeReason } from '~domain/instances/instance-reason.ts';
 import { capitalize } from '~domain/text/clause.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
-import type { Instance } from '~wire/instance.ts';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { type InstanceRow, isUp } from '../../components/instances/instance-rows.ts';
 import { MemberLink } from '../../components/MemberLink.tsx';
@@ -48,7 +47,7 @@ export function InstanceState(props: InstanceStateProps) {
     return (
       <>
         Its host <MemberLink name={value.location} className={LINK} /> went down.
-        <LastKnown state={value.lastKnown} nowMs={nowMs} />
+        <LastKnown of={value} nowMs={nowMs} />
       </>
     );
   }
@@ -56,7 +55,7 @@ export function InstanceState(props: InstanceStateProps) {
     return (
       <>
         {isAway ? <>{onMember(value.location, 'Its member ')} is unreachable.</> : 'The data is out of date.'}
-        <LastKnown state={value.lastKnown} nowMs={nowMs} />
+        <LastKnown of={value} nowMs={nowMs} />
       </>
     );
   }
@@ -77,12 +76,18 @@ export function InstanceState(props: InstanceStateProps) {
   );
 }
 
-function LastKnown({ state, nowMs }: { state: Instance['lastKnown']; nowMs: number }) {
+function LastKnown({ of: { lastKnown: state, isUndated }, nowMs }: { of: InstanceRow; nowMs: number }) {
   if (state === undefined) return null;
   return (
     <>
       {' '}
-      Last known state: <UntrustedText text={state.status} /> at <Timestamp atMs={state.atMs} nowMs={nowMs} />
+      Last known state: <UntrustedText text={state.status} />
+      {!isUndated && (
+        <>
+          {' '}
+          at <Timestamp atMs={state.atMs} nowMs={nowMs} />
+        </>
+      )}
       .
     </>
   );
