@@ -32,6 +32,7 @@ type InstanceTableProps = {
 
 export function InstanceTable(props: InstanceTableProps) {
   const { instances, columns, sort, onSort, nowMs, selected, onSelect, range = 'month' } = props;
+  const hasDetails = useMemo(() => instances.some(hasStatusDetail), [instances]);
   const hasUnwatched = useMemo(() => instances.some(({ watched }) => watched === false), [instances]);
   const isDescribed = useMemo(() => instances.some(hasDescription), [instances]);
   const filled = useMemo(
@@ -47,6 +48,8 @@ export function InstanceTable(props: InstanceTableProps) {
   const looks = useMemo(
     () => ({
       ...INSTANCE_COLUMN_DEFS,
+      // A crowded table scrolls sideways before it wraps the details of a status.
+      status: { ...INSTANCE_COLUMN_DEFS.status, ...(hasDetails && { spareRem: 2 }) },
       history: { ...INSTANCE_COLUMN_DEFS.history, label: period },
       name: {
         ...INSTANCE_COLUMN_DEFS.name,
@@ -68,7 +71,7 @@ export function InstanceTable(props: InstanceTableProps) {
           ),
       },
     }),
-    [selected, onSelect, hasUnwatched, period],
+    [selected, onSelect, hasDetails, hasUnwatched, period],
   );
   // Round the time, so that a quiet list does not re-render on every clock tick.
   const roundedMs = nowMs - (nowMs % AGE_REFRESH_MS);
@@ -97,6 +100,9 @@ const compactRow = (): string => 'compact-row';
 
 const hasDescription = ({ description, ephemeral, stateful }: InstanceRow): boolean =>
   description !== '' || ephemeral || stateful;
+
+const hasStatusDetail = ({ down, problem, quiet, lastKnown, reason }: InstanceRow): boolean =>
+  (down ?? problem ?? quiet ?? lastKnown ?? reason) !== undefined;
 
 /** Other views show the age of a fault too, and any age under a minute is shown in seconds. */
 const needsExactTime = (
