@@ -166,7 +166,7 @@ test.describe('with all members unhealthy', () => {
         await expectReadableLayout(page, screen, `${screen.width} wide`);
         await expect.poll(() => countMembers(page)).toBe(count);
         // Truncated names must remain distinct.
-        const names = await tiles.or(apart).locator('bdi.font-semibold').allTextContents();
+        const names = await tiles.or(apart).locator('p:first-child > svg + .font-semibold').allTextContents();
         expect(names.length).toBeGreaterThan(0);
         expect(new Set(names).size).toBe(names.length);
       }
@@ -281,7 +281,7 @@ test('clusters without data do not displace a degraded cluster', async ({ page, 
 });
 
 test('long names are shortened where they are alike', async ({ page, serve }) => {
-  const named = (index: number): string => `rack${index}-node-07.dc2.example.net`;
+  const named = (index: number): string => `rack${index}-node-07.dc2.europe-west.infrastructure.example.net`;
   const members = memberRow(20, (_name, number) =>
     number === 20 ? offline(named(20)) : online(named(number), rolesOf(number)),
   );
@@ -289,9 +289,11 @@ test('long names are shortened where they are alike', async ({ page, serve }) =>
   const { title, tiles } = wallOf(page);
   await page.goto(`${boards.url}/wall?shift=off`);
   await resizeWall(page, WIDE);
-  await expect(title).toContainText('rack20-node-07.dc2.example.net is offline');
-  await expect(tiles.last().locator('bdi').first()).toHaveText(/^rack19-node-07[.\w]*…$/);
-  await expect(tiles.last()).toHaveAccessibleName('rack19-node-07.dc2.example.net: Online');
+  await expect(title).toContainText('rack20-node-07.dc2.europe-west.infrastructure.example.net is offline');
+  await expect(tiles.last().locator('bdi').first()).toHaveText(/^rack19-node-07[-.\w]*…$/);
+  await expect(tiles.last()).toHaveAccessibleName(
+    'rack19-node-07.dc2.europe-west.infrastructure.example.net: Online',
+  );
   for (const screen of SCREENS) {
     await resizeWall(page, screen);
     await expect.poll(() => countMembers(page)).toBe(19);

@@ -20,10 +20,12 @@ export function nameShortener(names: readonly string[], maxEm: number): (name: s
       .join('') ?? name;
 }
 
-/** Splits a name in the middle, or before a dot or hyphen next to it. */
+/** Splits a name in the middle, or before a dot or hyphen near it. */
 export function nameLines(name: string): string[] {
   const characters = Array.from(name);
   const middle = Math.ceil(characters.length / 2);
-  const at = [middle, middle - 1, middle + 1].find((each) => /[.-]/.test(characters[each] ?? '')) ?? middle;
+  const at =
+    [0, -1, 1, -2, 2].map((offset) => middle + offset).find((each) => /[.-]/.test(characters[each] ?? '')) ??
+    middle;
   return [characters.slice(0, at).join(''), characters.slice(at).join('')];
 }
