@@ -15,7 +15,7 @@ import { lastChangeId } from '../core/history/resume/saved-state.ts';
 import type { HistoryStore } from '../core/history/store.ts';
 import { startUpkeep } from '../core/history/upkeep/upkeep.ts';
 import type { Enroller } from '../core/http/enroller.ts';
-import { rejectPlainHttp } from '../core/http/plugins/errors.ts';
+import { createPlainHttpHandler } from '../core/http/tls/plain-http.ts';
 import { type CertificateReloader, startCertificateReloader } from '../core/http/tls/reload-certificates.ts';
 import { type TlsServer, createTlsServer } from '../core/http/tls/server.ts';
 import { watchClockJumps } from '../core/util/monotonic-clock.ts';
@@ -109,7 +109,8 @@ export async function serve(deps: ServeDeps): Promise<Service> {
   const stopUpkeep = startUpkeep(store, config.history.retention, { now });
 
   const auth = await startAuth({ config, store, peers, demo: demo !== null, log, now });
-  const tls = config.tls === null ? null : createTlsServer(config.tls.pair, rejectPlainHttp);
+  const served = { hosts: new Set(config.hosts), root: auth.access.root };
+  const tls = config.tls === null ? null : createTlsServer(config.tls.pair, createPlainHttpHandler(served));
   let reloading: ConfigReloader | null = null;
   const app = await buildApp({
     ...(demo !== null && { demoFeature: demo.feature }),

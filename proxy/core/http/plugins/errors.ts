@@ -19,7 +19,7 @@ export const apiError = (code: string, message: string, remedy: string | null = 
 });
 
 /** Whether the request could be for a page of the web app, as opposed to an API endpoint or an asset. */
-export function isPagePath({ method, raw }: FastifyRequest): boolean {
+export function isPagePath({ method, raw }: { method: string; raw: { url?: string | undefined } }): boolean {
   const path = (raw.url ?? '').split('?', 1)[0] ?? '';
   const reads = method === 'GET' || method === 'HEAD';
   return reads && /^\/(?!(?:api|assets)(?:\/|$))/.test(path) && !isLxdPath(path);
@@ -71,24 +71,13 @@ export function rejectConnection(error: { code?: string }, socket: Socket): void
   respondOnSocket(socket, status, apiError('bad-request', STATUS_CODES[status] ?? ''));
 }
 
-/** Responds to a plain HTTP request on the HTTPS port. */
-export function rejectPlainHttp(socket: Socket): void {
-  // Drain the request. Closing with unread data resets the connection, and the client could lose the
-  // response.
-  socket.resume();
-  respondOnSocket(
-    socket,
-    400,
-    apiError(
-      'plain-http',
-      'This port requires HTTPS, but the request used HTTP.',
-      'Use https:// in the URL.',
-    ),
-  );
-}
-
 /** Writes an HTTP response directly to the socket and closes it. */
-export function respondOnSocket(socket: Duplex, status: number, error: object): void {
+export function respondOnSocket(
+  socket: Duplex,
+  status: number,
+  error: object,
+  extraHeaders: Record<string, string> = {},
+): void {
   const body = JSON.stringify(error);
   const headers = {
     ...SECURITY_HEADERS,
@@ -96,6 +85,7 @@ export function respondOnSocket(socket: Duplex, status: number, error: object): 
     'content-type': 'application/json; charset=utf-8',
     'content-length': String(Buffer.byteLength(body)),
     connection: 'close',
+    ...extraHeaders,
   };
   const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
   // `end` only half-closes the socket, so the client could keep it open indefinitely.

@@ -10,7 +10,7 @@ import { createTestClusters } from '../../../testing/clusters.ts';
 import { exchange } from '../../../testing/raw-http.ts';
 import { snapshotOf } from '../../domain/testing/snapshots.ts';
 import { LIFECYCLE_FRAME } from '../../routes/forward/redact/testing/frames.ts';
-import { rejectPlainHttp } from '../plugins/errors.ts';
+import { createPlainHttpHandler } from './plain-http.ts';
 import { type TlsServer, createTlsServer } from './server.ts';
 import { fetchServerFingerprint, connectTls } from './testing/handshake.ts';
 import { makeTlsPair } from './testing/pairs.ts';
@@ -24,7 +24,7 @@ let port: number;
 const clusters = createTestClusters([snapshotOf()]);
 
 beforeEach(async () => {
-  front = createTlsServer(old, rejectPlainHttp);
+  front = createTlsServer(old, createPlainHttpHandler({ hosts: new Set(), root: '' }));
   app = await makeApp({ tls: front, hosts: old.names, clusters, beatMs: 50 });
   port = await listen(app);
 });

@@ -25,7 +25,7 @@ const toSecureContextOptions = ({ certPem, keyPem }: TlsPair): SecureContextOpti
   minVersion: 'TLSv1.2',
 });
 
-/** `onPlainHttp` receives connections that send HTTP without TLS, and must close them. */
+/** `onPlainHttp` receives paused connections that send HTTP without TLS, and must close them. */
 export function createTlsServer(first: TlsPair, onPlainHttp: (socket: Socket) => void): TlsServer {
   const sockets = new Set<Socket>();
   let pair = first;
@@ -70,6 +70,7 @@ function detectPlainHttp(server: Server, sockets: Set<Socket>, onPlainHttp: (soc
     socket.setTimeout(HANDSHAKE_TIMEOUT_MS, destroy);
     socket.once('data', (bytes: Buffer) => {
       socket.pause();
+      socket.unshift(bytes);
       socket.setTimeout(0);
       socket.off('timeout', destroy);
       if (isPlainHttp(bytes)) {
@@ -77,7 +78,6 @@ function detectPlainHttp(server: Server, sockets: Set<Socket>, onPlainHttp: (soc
         return;
       }
       socket.off('error', destroy);
-      socket.unshift(bytes);
       for (const listener of tlsListeners) listener.call(server, socket);
     });
   });
