@@ -67,17 +67,20 @@ const reject = (status: number, error: string): ParsedForward => ({
   rejection: { status, error },
 });
 const NOT_FOUND = reject(404, 'not found');
+/** Depends only on the URL, so it does not reveal which clusters exist. */
+const NOT_FORWARDED = reject(404, 'Rollcall does not forward this path. See /help/forwarding.');
 
 /** Parses and validates a raw request URL (`req.url`). */
 export function parseForward(rawUrl: string): ParsedForward {
   const mark = rawUrl.indexOf('?');
   const rawPath = mark < 0 ? rawUrl : rawUrl.slice(0, mark);
-  if (!PLAIN_PATH.test(rawPath)) return NOT_FOUND;
+  if (!PLAIN_PATH.test(rawPath)) return NOT_FORWARDED;
   const segments = rawPath.split('/').slice(1);
   const hasClusterPrefix = segments[0] === 'lxd';
   const cluster = hasClusterPrefix ? decodeName(segments[1]) : null;
   const endpoint = endpointOf(hasClusterPrefix ? segments.slice(2) : segments);
-  if (endpoint === null || (hasClusterPrefix && cluster === null)) return NOT_FOUND;
+  if (endpoint === 'unlisted') return NOT_FORWARDED;
+  if (endpoint === 'invalid-name' || (hasClusterPrefix && cluster === null)) return NOT_FOUND;
   const { kind, name, path } = endpoint;
   const parameters = parseParameters(mark < 0 ? '' : rawUrl.slice(mark + 1), endpoint.parameters);
   if (!parameters.ok) return reject(400, parameters.error);
@@ -117,7 +120,10 @@ function decodeName(segment = ''): string | null {
  */
 function endpointOf(
   segments: readonly string[],
-): { kind: Kind; name: string | null; path: string; parameters: readonly Parameter[] } | null {
+):
+  | { kind: Kind; name: string | null; path: string; parameters: readonly Parameter[] }
+  | 'unlisted'
+  | 'invalid-name' {
   for (const [kind, pattern, ...parameters] of ENDPOINTS) {
     const parts = pattern.slice(1).split('/');
     const placeholderIndex = parts.findIndex((part) => part === 'NAME' || part === 'UUID');
@@ -126,8 +132,8 @@ function endpointOf(
     if (placeholderIndex < 0) return { kind, name: null, path: pattern, parameters };
     const name = decodeName(segments[placeholderIndex]);
     if (name === null || (parts[placeholderIndex] === 'UUID' && !UUID.test(segments[placeholderIndex] ?? '')))
-      return null;
+      return 'invalid-name';
     return { kind, name, path: pattern.replace(/NAME|UUID/, () => encodeURIComponent(name)), parameters };
   }
-  return null;
+  return 'unlisted';
 }

@@ -41,6 +41,24 @@ it('rejects an unknown cluster', async () => {
   expect([answer.statusCode, answer.json()]).toEqual([404, error(404, 'not found')]);
 });
 
+it.each(['', '/lxd/lab', '/lxd/other'])('says that %s/1.0/instances is not forwarded', async (prefix) => {
+  for (const method of ['GET', 'POST'] as const) {
+    const response = await app.inject({ method, url: `${prefix}/1.0/instances` });
+    expect([response.statusCode, response.json()]).toEqual([
+      404,
+      error(404, 'Rollcall does not forward this path. See /help/forwarding.'),
+    ]);
+  }
+  expect([await prod.asked(), await lab.asked()]).toEqual([[], []]);
+});
+
+it.each(['/1.0/cluster/members/a%2Fb', '/1.0/operations/1'])(
+  'does not find the invalid name in %s',
+  async (url) => {
+    expect((await app.inject(url)).json()).toEqual(error(404, 'not found'));
+  },
+);
+
 it('returns JSON with Cache-Control: no-store', async () => {
   const { headers } = await app.inject('/1.0/cluster');
   expect(headers).toMatchObject({ 'content-type': 'application/json', 'cache-control': 'no-store' });

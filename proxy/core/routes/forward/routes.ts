@@ -37,7 +37,8 @@ export function registerForward(app: FastifyInstance, { clusters, events, now }:
     if (method === 'GET' || method === 'HEAD' || !isLxdPath(url)) return;
     const [path = ''] = url.split('?', 1);
     const parsed = parseForward(path);
-    if (!parsed.ok || forwarderOf(parsed.request.cluster, request) === undefined)
+    if (!parsed.ok) return send(reply, envelope(parsed.rejection.status, parsed.rejection.error));
+    if (forwarderOf(parsed.request.cluster, request) === undefined)
       return send(reply, envelope(404, 'not found'));
     void reply.header('allow', 'GET, HEAD');
     return send(reply, envelope(405, 'only GET and HEAD are forwarded'));
