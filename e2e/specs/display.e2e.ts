@@ -73,9 +73,10 @@ test(
       requests.push(`${request.method()} ${new URL(request.url()).pathname}`);
     });
     screen.on('console', (message) => urls.push(message.text(), message.location().url));
-    await screen.goto(`${address}?rotate=5s#display=${token}`);
+    await screen.goto(`${address}?rotate=5s#display=${token}&theme=light`);
     await expect(wallOf(screen).title).toHaveText(HEALTHY);
-    await expect(screen).toHaveURL(`${address}?rotate=5s`);
+    await expect(screen).toHaveURL(`${address}?rotate=5s&theme=light`);
+    await expect(screen.locator('html')).toHaveAttribute('data-theme', 'light');
     expect(await screen.evaluate('location.hash + document.referrer + history.length')).toBe('2');
     expect(await screen.evaluate('JSON.stringify({ ...sessionStorage, ...localStorage })')).toBe('{}');
     expect(await screen.evaluate('document.cookie')).toBe('');
@@ -141,6 +142,10 @@ test(
     await screen.goto(link);
     await expect(wallOf(screen).tiles).toHaveCount(2);
     await expect(screen).toHaveURL(/\/wall\/lab$/);
+    await screen.goto(`${link}?theme=light`);
+    await expect(screen.locator('html')).toHaveAttribute('data-theme', 'light');
+    await expect(wallOf(screen).tiles).toHaveCount(2);
+    await expect(screen).toHaveURL(/\/wall\/lab\?theme=light$/);
     await screen.goto('/wall/prod');
     await expect(screen.getByText('Cluster not found')).toBeVisible();
     await expect(screen.getByText('prod', { exact: true })).toHaveCount(0);
