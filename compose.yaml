@@ -10,6 +10,7 @@ services:
     pull_policy: build
     restart: unless-stopped
     # Rollcall listens on the host's loopback address, so it needs no login until you change that address.
+    # To change it, set ROLLCALL_LISTEN in .env and run `docker compose run --rm rollcall setup`.
     # Docker Desktop needs version 4.34 or later, with host networking enabled in Settings > Resources > Network.
     network_mode: host
     environment:

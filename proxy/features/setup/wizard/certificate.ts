@@ -5,6 +5,7 @@ import { isIP } from 'node:net';
 import { resolve } from 'node:path';
 import { z } from 'zod';
 import { contentOf } from '../../../core/config/edit-file.ts';
+import { read } from '../../../core/config/environment.ts';
 import { systemFiles } from '../../../core/config/files.ts';
 import { SELF_SIGNED, validityProblem } from '../../../core/config/options/tls.ts';
 import { DAY_MS } from '../../../core/domain/time.ts';
@@ -17,7 +18,7 @@ import {
   readConfig,
   writePrivateFile,
 } from './context.ts';
-import { usageError } from './error.ts';
+import { overriddenError, usageError } from './error.ts';
 
 const RENEW_BEFORE_MS = 30 * DAY_MS;
 /** Browsers on macOS and iOS reject more than 825 days. */
@@ -27,9 +28,14 @@ const SelfSignedTls = z.object({
   tls: z.object({ cert: z.literal(SELF_SIGNED.cert), key: z.literal(SELF_SIGNED.key) }),
 });
 
+/** Whether the environment selects a certificate other than the one at the absolute `path`. */
+const isOverridden = ({ env, configCwd }: Setup, path: string): boolean =>
+  resolve(configCwd, read(env, 'ROLLCALL_TLS_CERT') ?? path) !== path;
+
 /** Reads the file's text, because the parsed configuration has no `tls` if the certificate is unusable. */
 export const usesSelfSigned = (setup: Setup): boolean =>
-  SelfSignedTls.safeParse(contentOf(configText(setup))).success;
+  SelfSignedTls.safeParse(contentOf(configText(setup))).success &&
+  !isOverridden(setup, besideConfig(setup, SELF_SIGNED.cert));
 
 /** The given files stay where they are, so that Rollcall picks up their renewals. */
 export function givenCertificate(setup: Setup): { cert: string; key: string } | null {
@@ -38,6 +44,7 @@ export function givenCertificate(setup: Setup): { cert: string; key: string } | 
   if (cert === undefined || key === undefined)
     throw usageError('--tls-cert and --tls-key belong together', 'pass both');
   const paths = { cert: resolve(setup.cwd, cert), key: resolve(setup.cwd, key) };
+  if (isOverridden(setup, paths.cert)) throw overriddenError('--tls-cert', 'ROLLCALL_TLS_CERT');
   const problem = problemAfter(setup, [{ set: ['tls'], value: paths }], 'tls');
   if (problem !== undefined)
     throw usageError(`--${problem.key.replace('.', '-')}: ${problem.what}`, problem.remedy);
@@ -55,10 +62,11 @@ export function planSelfSigned(
 ): Change[] {
   if (isUsable(setup, required)) return [];
   const names = [...new Set([...required, ...optional])];
+  const consequence = usesSelfSigned(setup) ? ' (programs and kiosks will need the new one)' : '';
   return [
     {
       target: 'host',
-      description: `Create a self-signed certificate for ${names.join(', ')}`,
+      description: `Create a self-signed certificate for ${names.join(', ')}${consequence}`,
       isRequired: true,
       async apply() {
         const { P256, selfSigned } = await import('../../../core/util/self-signed.ts');

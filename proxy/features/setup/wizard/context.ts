@@ -43,7 +43,9 @@ export function readSettings(setup: Setup, edits: readonly ConfigEdit[] = []): C
   const content = text.value.trim() === '' ? '{}' : text.value;
   const read = (path: string): string => (path === configPath ? content : systemFiles.read(path));
   const files = { ...systemFiles, read };
-  return parseConfig({ env, flags: { config: configPath }, cwd: configCwd, files, nowMs: Date.now() });
+  // It also accepts an open address without a login, because it always creates one.
+  const flags = { config: configPath, insecureListen: true };
+  return parseConfig({ env, flags, cwd: configCwd, files, nowMs: Date.now() });
 }
 
 export function readConfig(setup: Setup, edits: readonly ConfigEdit[] = []): Config {

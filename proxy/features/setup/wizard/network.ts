@@ -23,9 +23,10 @@ import { readOptionalFile } from '../service/optional-file.ts';
 import { ownAddresses } from '../service/urls.ts';
 import { givenCertificate, planSelfSigned, usesSelfSigned } from './certificate.ts';
 import type { Change } from './changes.ts';
+import { findContainer } from './container.ts';
 import { type Setup, configText, editConfig, readConfig } from './context.ts';
 import { ask, parseAnswer } from './dialog.ts';
-import { SetupError, usageError } from './error.ts';
+import { SetupError, overriddenError, usageError } from './error.ts';
 import { restartService } from './service.ts';
 
 type NetworkSettings = { listen?: string; publicUrl?: string; hosts?: string[]; tls?: object };
@@ -44,13 +45,14 @@ export async function planNetwork(setup: Setup): Promise<Change[]> {
   const listen = await askListen(setup, config, 'listen' in written);
   const settings: NetworkSettings = { ...(listen && { listen: formatListen(listen) }), ...(tls && { tls }) };
   const address = listen ?? config.listen;
+  const isChosen = listen !== null || (await adoptsAddress(setup, config));
 
   // A public URL without TLS belongs to a reverse proxy, which expects HTTP.
   const lacksHttps = config.tls === null && config.publicUrl === null && !isLoopback(address.host);
-  const isSelfSigned = tls === null && (usesSelfSigned(setup) || (listen !== null && lacksHttps));
+  const isSelfSigned = tls === null && (usesSelfSigned(setup) || (isChosen && lacksHttps));
   if (isSelfSigned) settings.tls = SELF_SIGNED;
 
-  const isNewAddress = listen !== null && !isLoopback(listen.host) && (isSelfSigned || config.tls !== null);
+  const isNewAddress = isChosen && !isLoopback(address.host) && (isSelfSigned || config.tls !== null);
   const fallback = suggestUrl(config, address);
   const question = {
     message: 'URL for browsers and for links in alerts',
@@ -63,6 +65,9 @@ export async function planNetwork(setup: Setup): Promise<Change[]> {
   const hosts = (given.values.hosts?.match(/[^\s,]+/g) ?? [])
     .map((host) => parseAnswer({ flag: '--hosts', parse: parseHostName }, host))
     .filter((host) => !config.hosts.includes(host));
+  // The names in a certificate are allowed whatever the variable lists.
+  if (hosts.length > 0 && !isSelfSigned && read(setup.env, 'ROLLCALL_HOSTS') !== undefined)
+    throw overriddenError('--hosts', 'ROLLCALL_HOSTS');
   if (hosts.length > 0) settings.hosts = [...[written['hosts'] || []].flat().map(String), ...hosts];
 
   const urlHost = URL.parse(settings.publicUrl ?? config.publicUrl ?? '')?.hostname.replaceAll(/[[\]]/g, '');
@@ -76,6 +81,24 @@ export async function planNetwork(setup: Setup): Promise<Change[]> {
       ? []
       : [changeSettings(setup, changed, `${scheme} on ${formatListen(address)}`)]),
   ];
+}
+
+/** Whether to treat the address that is already configured as if `--listen` had named it. */
+async function adoptsAddress({ env, given, dialog }: Setup, config: Config): Promise<boolean> {
+  const { listen, access, tls, publicUrl, trustedProxies } = config;
+  const hasUrlOrProxy = publicUrl !== null || trustedProxies.length > 0;
+  if (isLoopback(listen.host) || listen.port === 0 || hasUrlOrProxy) return false;
+  if (access === null) return true;
+  if (tls !== null || read(env, 'ROLLCALL_LISTEN') === undefined) return false;
+  // This installation works, possibly behind a reverse proxy that its configuration does not mention.
+  const address = formatListen(listen);
+  if (await dialog.confirm(`Switch ${address} to HTTPS? Answer no if a reverse proxy connects to it.`, false))
+    return true;
+  if (given.values['public-url'] === undefined)
+    dialog.warn(
+      `${address} keeps HTTP, so passwords are sent unencrypted; pass --listen ${address} for HTTPS, or --public-url behind a reverse proxy`,
+    );
+  return false;
 }
 
 /** Returns null to keep an address that the user chose earlier. */
@@ -95,11 +118,14 @@ async function askListen(setup: Setup, config: Config, isWritten: boolean): Prom
         : parsed;
     },
   });
-  if (isOverridden && !isDeepStrictEqual(listen, config.listen))
-    throw usageError(
-      '--listen: ROLLCALL_LISTEN overrides the configuration file',
-      'change that variable instead',
-    );
+  if (isOverridden && !isDeepStrictEqual(listen, config.listen)) {
+    // A container with the new address does not start yet, so `exec` cannot run setup in it.
+    const where =
+      findContainer(setup) === null
+        ? 'again'
+        : 'with "run" instead of "exec", as in docs/install.md#container';
+    throw overriddenError('--listen', 'ROLLCALL_LISTEN', `change that variable, then start setup ${where}`);
+  }
   // A running Rollcall holds its current port.
   await checkAvailable(listen.port === port ? { ...listen, port: 0 } : listen);
   return listen;

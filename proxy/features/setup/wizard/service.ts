@@ -10,6 +10,7 @@ import { pendingOptions } from '../service/report.ts';
 import { ServiceError, run } from '../service/run-program.ts';
 import { waitForService } from '../service/status.ts';
 import { remoteUrls } from '../service/urls.ts';
+import { describeContainerStart, findContainer } from './container.ts';
 import { type Setup, readConfig } from './context.ts';
 import { SetupError } from './error.ts';
 
@@ -41,11 +42,15 @@ export async function ensureServing(setup: Setup): Promise<boolean> {
   return true;
 }
 
-export function describeNextStep({ isService, given }: Setup, config: Config): string {
+export function describeNextStep(setup: Setup, config: Config): string {
+  const { isService, given } = setup;
   const usesTls = config.tls !== null;
   const local = `${usesTls ? 'https' : 'http'}://${formatListen(localAddressOf(config.listen))} on this host`;
   const [url = local] = remoteUrls({ ...config, usesTls });
   if (isService) return `Open ${url}`;
+  const container = findContainer(setup);
+  if (container !== null || INVOCATION.supervisor === 'container')
+    return `${describeContainerStart(container, config.listen)}, then open ${url}`;
   const option =
     given.values.config === undefined ? '' : ` --config ${shellArg(given.values.config, 'FILE')}`;
   return `Start or restart Rollcall (${INVOCATION.command} start${option}), then open ${url}`;

@@ -6,6 +6,7 @@ import { configErrorOutput } from '../../../core/cli/check.ts';
 import { EXIT, type Output, errorOutput, successOutput } from '../../../core/cli/output.ts';
 import { clusterVariablesIn } from '../../../core/config/environment.ts';
 import { DEFAULT_FILE } from '../../../core/config/parse-config.ts';
+import { isLoopback } from '../../../core/config/values.ts';
 import { type Installation, providesService } from '../service/installation.ts';
 import { CONFIG_FILE } from '../service/unit.ts';
 import { planActions } from './actions.ts';
@@ -41,7 +42,7 @@ export async function setupCommand({ installation, streams, ...request }: SetupR
   return runSetup({ ...request, configPath, isService, dialog });
 }
 
-async function runSetup(setup: Setup): Promise<Output> {
+export async function runSetup(setup: Setup): Promise<Output> {
   try {
     return checkConfiguration(setup) ?? (await planAndApply(setup));
   } catch (error) {
@@ -75,10 +76,12 @@ async function planAndApply(setup: Setup): Promise<Output> {
     dialog.close('Nothing was changed.');
     return successOutput('');
   }
+  const oldCertificate = readConfig(setup).tls?.pair.certPem;
+  const hadCertificate = oldCertificate !== undefined || usesSelfSigned(setup);
   const failures = await applyChanges(dialog, changes);
   if (setup.isService && (await ensureServing(setup))) dialog.done('Restarted Rollcall.');
   else if (changes.length === 0) dialog.done('Nothing was changed.');
-  await report(setup, target);
+  await report(setup, target, hadCertificate && readConfig(setup).tls?.pair.certPem !== oldCertificate);
   return failures === 0
     ? successOutput('')
     : errorOutput(
@@ -95,12 +98,16 @@ async function plan(setup: Setup, target: Target): Promise<Change[]> {
   const network = await planNetwork(setup);
   const actions = await planActions(setup, target);
   const alerts = [...(await planChannel(setup)), ...(await planHeartbeat(setup))];
-  // The scriptlet copies the trust store, so it follows the actions certificate. The network change restarts the
-  // service, so it comes last.
-  return [...enrollment, ...operator, ...actions, ...instances, ...alerts, ...network];
+  // The scriptlet copies the trust store, so it follows the actions certificate.
+  const others = [...operator, ...actions, ...instances, ...alerts];
+  // The network change opens the address and restarts the service, so it comes last. If it does neither, it precedes
+  // the login, so that an interruption cannot leave a Rollcall that starts and accepts passwords over HTTP.
+  return setup.isService || isLoopback(readConfig(setup).listen.host)
+    ? [...enrollment, ...others, ...network]
+    : [...enrollment, ...network, ...others];
 }
 
-async function report(setup: Setup, target: Target): Promise<void> {
+async function report(setup: Setup, target: Target, isCertificateReplaced: boolean): Promise<void> {
   const { dialog } = setup;
   const [config, cluster] = [readConfig(setup), enrolled(setup, target)];
   const { monitored, missing } = summarize(
@@ -112,6 +119,10 @@ async function report(setup: Setup, target: Target): Promise<void> {
   dialog.section('Monitored', monitored);
   if (missing.length > 0) dialog.section('Not monitored', missing);
   if (config.tls !== null && usesSelfSigned(setup))
-    dialog.section('Self-signed certificate', describeSelfSigned(config.tls));
+    dialog.section('Self-signed certificate', describeSelfSigned(setup, config.tls));
+  if (isCertificateReplaced)
+    dialog.section('The certificate was replaced', [
+      'Programs and kiosks that trust only the old one need the new one.',
+    ]);
   dialog.close(describeNextStep(setup, config));
 }

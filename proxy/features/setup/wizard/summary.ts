@@ -1,18 +1,23 @@
 /** The final report of `rollcall setup`. It describes what was observed, not what was requested. */
 
+import { dirname } from 'node:path';
 import { toDay, toFingerprint } from '../../../core/config/certificates.ts';
 import type { ClusterConfig, Config, TlsConfig } from '../../../core/config/config.ts';
+import { SELF_SIGNED } from '../../../core/config/options/tls.ts';
 import {
   SCRIPTLET_EXTENSION,
   isLimitedToProjects,
   readOnlyAdvice,
 } from '../../../core/domain/access/grant.ts';
 import { isWatched } from '../../../core/domain/instances/instance-watch.ts';
+import { shellArg } from '../../../core/domain/text/shell.ts';
 import { IDENTITIES_EXTENSION } from '../../../core/lxd/read/grant.ts';
 import { labelsWithResult } from '../../../core/lxd/read/permissions.ts';
 import { INVOCATION } from '../../../core/util/invocation.ts';
 import { ROUTING_EXTENSION } from '../enroll/admin/installed-scriptlet.ts';
 import { methodsFor } from './access-choice.ts';
+import { findContainer } from './container.ts';
+import { type Setup, besideConfig } from './context.ts';
 import type { Coverage } from './coverage.ts';
 
 export type Summary = { monitored: string[]; missing: string[] };
@@ -69,10 +74,29 @@ function accessAdvice({ key, name }: ClusterConfig, { server, grant }: Coverage,
   return `Read docs/enrollment.md#which-token, then add --instance-access ${best.method}${alternative}.`;
 }
 
-export function describeSelfSigned({ pair }: TlsConfig): string[] {
+export function describeSelfSigned(setup: Setup, { pair }: TlsConfig): string[] {
   return [
     'Your browser will show a warning. Compare this SHA-256 fingerprint:',
     toFingerprint(pair.certificate),
     `It expires on ${toDay(pair.notAfterMs)}. To renew it, run setup in its last 30 days.`,
+    ...describeCopy(setup),
+    'For programs, see docs/access.md#programs.',
+    'For kiosks, see docs/wall.md#kiosk-setup.',
   ];
+}
+
+function describeCopy(setup: Setup): string[] {
+  const path = besideConfig(setup, SELF_SIGNED.cert);
+  const need = 'Copy the public certificate to each program and kiosk';
+  const container = findContainer(setup);
+  if (container !== null)
+    return [
+      `${need}.`,
+      'Get it from the running container:',
+      `${container.engine} cp ${container.name}:${shellArg(path, 'FILE')} .`,
+    ];
+  // In the certificate's own directory, the redirection would empty it.
+  return setup.isService && setup.cwd !== dirname(path)
+    ? [`${need}. Get it with:`, `sudo cat ${path} > ${SELF_SIGNED.cert}`]
+    : [`${need}:`, path];
 }

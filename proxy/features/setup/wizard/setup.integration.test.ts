@@ -1,0 +1,165 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
+import { parseCommandLine } from '../../../core/cli/command-line.ts';
+import type { Environment } from '../../../core/config/environment.ts';
+import { systemFiles } from '../../../core/config/files.ts';
+import { type ConfigResult, parseConfig } from '../../../core/config/parse-config.ts';
+import { P256, selfSigned } from '../../../core/util/self-signed.ts';
+import { type Scene, scene } from '../../../testing/enrollment.ts';
+import { createPlainDialog } from './dialog.ts';
+import { runSetup } from './setup.ts';
+
+const LOCAL = {
+  ROLLCALL_LISTEN: '127.0.0.1:8484',
+  ROLLCALL_COMMAND: 'docker compose exec rollcall rollcall',
+};
+const OPEN = { ...LOCAL, ROLLCALL_LISTEN: '0.0.0.0:8484' };
+const OWN_TLS = { ...OPEN, ROLLCALL_TLS_CERT: 'own.crt', ROLLCALL_TLS_KEY: 'own.key' };
+const UNCHANGED = 'Nothing was changed.';
+const REPLACED = 'The certificate was replaced';
+const HTTPS = { ok: true, config: { tls: { written: { cert: 'rollcall-https.crt' } } } };
+const HTTP = { ok: true, config: { tls: null } };
+
+let cluster: Scene;
+let cwd = '';
+const write = (name: string, text: string): void => writeFileSync(join(cwd, name), text, { mode: 0o600 });
+
+beforeAll(async () => {
+  cluster = await scene('lxd-5.21');
+});
+afterAll(() => cluster.sim.close());
+beforeEach(async () => {
+  cwd = mkdtempSync(join(tmpdir(), 'rollcall-setup-'));
+  write('token', await cluster.token(['default']));
+  write('password', 'correct horse 1');
+  const own = await selfSigned({
+    commonName: 'own',
+    usage: 'server',
+    algorithm: P256,
+    fromMs: Date.now(),
+    years: 1,
+    hosts: ['own.example.org'],
+  });
+  write('own.crt', own.certPem);
+  write('own.key', own.keyPem);
+  return () => rmSync(cwd, { recursive: true });
+});
+
+/** Returns what setup printed, or throws its error. It is cut off when it prints `stopAt`. */
+async function setup(env: Environment, options: string[] = [], stopAt?: string): Promise<string> {
+  const line = parseCommandLine(
+    ['setup', '--trust-token-file', 'token', '--operator-password-file', 'password', ...options],
+    '1.0.0',
+  );
+  if (line.kind !== 'run') throw new Error(line.output.stderr);
+  let printed = '';
+  const output = {
+    write(text: string): void {
+      if (stopAt !== undefined && text.includes(stopAt)) throw new Error('stopped');
+      printed += text;
+    },
+  };
+  const { exitCode, stderr } = await runSetup({
+    given: line.given,
+    env,
+    cwd,
+    configCwd: cwd,
+    configPath: join(cwd, 'rollcall.yaml'),
+    isService: false,
+    dialog: createPlainDialog(output, output),
+  });
+  if (exitCode !== 0) throw new Error(stderr);
+  return printed;
+}
+
+const atStart = (env: Environment): ConfigResult =>
+  parseConfig({ env, flags: {}, cwd, files: systemFiles, nowMs: Date.now() });
+
+it('gives the address in ROLLCALL_LISTEN a login, HTTPS and a URL, once', async () => {
+  expect(atStart(OPEN).ok).toBe(false);
+  const printed = await setup(OPEN);
+  expect(atStart(OPEN)).toMatchObject(HTTPS);
+  expect(atStart(OPEN)).toMatchObject({ config: { publicUrl: expect.stringMatching(/^https:.*:8484$/) } });
+  expect(readFileSync(join(cwd, 'rollcall.yaml'), 'utf8')).not.toMatch(/^listen/m);
+  expect(printed).toContain(`docker compose cp rollcall:${cwd}/rollcall-https.crt .`);
+  expect(printed).toContain('docker compose up');
+  expect(printed).not.toContain(REPLACED);
+  const repeated = await setup(OPEN);
+  expect(repeated).toContain(UNCHANGED);
+  expect(repeated).not.toContain(REPLACED);
+});
+
+it('does the same for an address in the file', async () => {
+  write('rollcall.yaml', 'listen: 0.0.0.0:8484\n');
+  // In the certificate's own directory, a redirection would empty it.
+  expect(await setup({})).not.toContain('> rollcall-https.crt');
+  expect(atStart({})).toMatchObject(HTTPS);
+});
+
+it('issues the certificate for the public URL and ROLLCALL_HOSTS', async () => {
+  await setup({ ...OPEN, ROLLCALL_HOSTS: 'wall.example.org' }, [
+    '--public-url',
+    'https://rollcall.example.org',
+  ]);
+  const names = expect.arrayContaining(['rollcall.example.org', 'wall.example.org']);
+  expect(atStart(OPEN)).toMatchObject({ config: { tls: { pair: { names } } } });
+});
+
+it.each(['Created a self-signed', 'Configured HTTPS', 'Created the operator'])(
+  'finishes a run that ended after "%s"',
+  async (step) => {
+    await expect(setup(OPEN, [], step)).rejects.toThrow('stopped');
+    await setup(OPEN);
+    expect(atStart(OPEN)).toMatchObject(HTTPS);
+  },
+);
+
+it.each(['publicUrl: https://example.org', 'trustedProxies: [192.0.2.1]'])(
+  'keeps HTTP behind a reverse proxy with %s',
+  async (line) => {
+    write('rollcall.yaml', `${line}\n`);
+    expect(await setup(OPEN)).not.toMatch(/rollcall-https|unencrypted/);
+    expect(atStart(OPEN)).toMatchObject(HTTP);
+    expect(await setup(OPEN)).toContain(UNCHANGED);
+  },
+);
+
+it('keeps HTTP on loopback', async () => {
+  expect(await setup(LOCAL)).not.toMatch(/rollcall-https|unencrypted/);
+  expect(atStart(LOCAL)).toMatchObject(HTTP);
+});
+
+it('switches a working HTTP installation to HTTPS only on request', async () => {
+  await setup(LOCAL);
+  const printed = await setup(OPEN);
+  expect(printed).toContain(UNCHANGED);
+  expect(printed).toContain('--listen 0.0.0.0:8484');
+  await setup(OPEN, ['--listen', '0.0.0.0:8484']);
+  expect(atStart(OPEN)).toMatchObject(HTTPS);
+});
+
+it.each([
+  ['ROLLCALL_LISTEN', LOCAL, ['--listen', '0.0.0.0:8484']],
+  ['ROLLCALL_HOSTS', { ...LOCAL, ROLLCALL_HOSTS: 'a.example.org' }, ['--hosts', 'b.example.org']],
+  ['ROLLCALL_TLS_CERT', OWN_TLS, ['--tls-cert', 'other.crt', '--tls-key', 'other.key']],
+])('refuses an option that %s would override', async (name, env, options) => {
+  await expect(setup(env, options)).rejects.toThrow(`${name} overrides`);
+});
+
+it('ignores its own certificate while ROLLCALL_TLS_CERT names another', async () => {
+  write('rollcall.yaml', 'tls: { cert: rollcall-https.crt, key: rollcall-https.key }\n');
+  const printed = await setup(OWN_TLS);
+  expect(printed).not.toMatch(/self-signed/i);
+  expect(printed).toContain('open https://own.example.org:8484');
+});
+
+it('says that clients need a certificate that it replaced', async () => {
+  await setup(OPEN);
+  expect(await setup(OPEN, ['--hosts', 'new.example.org', '--dry-run'])).toContain('kiosks');
+  expect(await setup(OPEN, ['--hosts', 'new.example.org'])).toContain(REPLACED);
+  write('rollcall-https.crt', 'damaged');
+  expect(await setup(OPEN)).toContain(REPLACED);
+  expect(await setup(OPEN, ['--tls-cert', 'own.crt', '--tls-key', 'own.key'])).toContain(REPLACED);
+});
