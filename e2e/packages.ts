@@ -12,6 +12,7 @@ export type Need =
   | 'pylxd'
   | 'ansible'
   | 'chromium'
+  | 'certutil'
   | 'firefox'
   | 'webkit'
   | 'nginx'
@@ -55,6 +56,11 @@ const REQUIREMENTS: Record<Need, Requirement> = {
     debianPackages: ['chromium'],
     isPresent: async () =>
       process.env['ROLLCALL_CHROMIUM'] !== undefined || inPath('chromium') || (await hasPlaywrightBrowser()),
+  },
+  certutil: {
+    title: 'certutil',
+    debianPackages: ['libnss3-tools'],
+    isPresent: async () => inPath('certutil'),
   },
   firefox: {
     title: 'Firefox ESR',
