@@ -23,7 +23,7 @@ it.each([
   [HOST, '/base/wall/a%20b?rotate=30s&zone=Europe/Berlin'],
   [HOST, '//other.example/wall'],
   ['192.0.2.1:443', '/wall'],
-  ['[2001:db8::1]:8484', '/help/metrics'],
+  ['[2001:db8::1]:8484', '/docs/metrics'],
 ])('redirects %s%s temporarily, and changes only the scheme', async (host, path) => {
   const [response] = await exchange(port, page(path, host));
   expect(response?.status).toBe(307);

@@ -68,7 +68,7 @@ const reject = (status: number, error: string): ParsedForward => ({
 });
 const NOT_FOUND = reject(404, 'not found');
 /** Depends only on the URL, so it does not reveal which clusters exist. */
-const NOT_FORWARDED = reject(404, 'Rollcall does not forward this path. See /help/forwarding.');
+const NOT_FORWARDED = reject(404, 'Rollcall does not forward this path. See /docs/forwarding.');
 
 /** Parses and validates a raw request URL (`req.url`). */
 export function parseForward(rawUrl: string): ParsedForward {

@@ -154,13 +154,13 @@ describe('errors in the LXD envelope', () => {
     ],
     ['/1.0/events?project=..', 400, 'project is not a valid project name'],
     ['/1.0/events?target=node-1', 400, 'query parameter "target" is not forwarded for this endpoint'],
-    ['/1.0/events/', 404, 'Rollcall does not forward this path. See /help/forwarding.'],
-    ['/1.0/Events', 404, 'Rollcall does not forward this path. See /help/forwarding.'],
+    ['/1.0/events/', 404, 'Rollcall does not forward this path. See /docs/forwarding.'],
+    ['/1.0/Events', 404, 'Rollcall does not forward this path. See /docs/forwarding.'],
     ['/lxd/other/1.0/events', 404, 'not found'],
     [
       '/lxd/prod/1.0/operations/x/websocket',
       404,
-      'Rollcall does not forward this path. See /help/forwarding.',
+      'Rollcall does not forward this path. See /docs/forwarding.',
     ],
   ])('rejects %s', async (path, status, text) => {
     expect(await open(path)).toEqual({ status, json: error(status, text) });

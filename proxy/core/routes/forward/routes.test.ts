@@ -46,7 +46,7 @@ it.each(['', '/lxd/lab', '/lxd/other'])('says that %s/1.0/instances is not forwa
     const response = await app.inject({ method, url: `${prefix}/1.0/instances` });
     expect([response.statusCode, response.json()]).toEqual([
       404,
-      error(404, 'Rollcall does not forward this path. See /help/forwarding.'),
+      error(404, 'Rollcall does not forward this path. See /docs/forwarding.'),
     ]);
   }
   expect([await prod.asked(), await lab.asked()]).toEqual([[], []]);
