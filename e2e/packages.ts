@@ -10,6 +10,7 @@ const execute = promisify(execFile);
 export type Need =
   | 'lxd'
   | 'pylxd'
+  | 'curl'
   | 'ansible'
   | 'chromium'
   | 'certutil'
@@ -45,6 +46,11 @@ const REQUIREMENTS: Record<Need, Requirement> = {
     debianPackages: ['python3-pylxd'],
     // Only Debian's Python can import Debian's packages.
     isPresent: () => succeeds('/usr/bin/python3', ['-c', 'import pylxd']),
+  },
+  curl: {
+    title: 'curl or jq',
+    debianPackages: ['curl', 'jq'],
+    isPresent: async () => inPath('curl') && inPath('jq'),
   },
   ansible: {
     title: 'Ansible',

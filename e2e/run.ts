@@ -35,7 +35,7 @@ type Selection = {
 const NEEDS: Readonly<Record<string, readonly Need[]>> = {
   unit: [],
   contract: ['lxd'],
-  specs: ['chromium', 'lxd'],
+  specs: ['chromium', 'lxd', 'curl', 'pylxd'],
   system: ALL_NEEDS,
 };
 /** Contract tests mostly wait for real clusters, so they run beside the unit tests. */

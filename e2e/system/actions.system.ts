@@ -85,7 +85,11 @@ async function actFromPage({ url, cluster }: ActionsFixture): Promise<void> {
 async function actFromProgram(fixture: ActionsFixture): Promise<void> {
   const [, evacuate = ''] = await commandsBelow('From a program');
   const member = fixture.cluster.memberNames[1] ?? '';
-  const typed = evacuate.replace('https://rollcall.example.org', fixture.url).replace('node-3', member);
+  const typed = evacuate
+    // This fixture serves HTTP.
+    .replace('--cacert rollcall-https.crt', '')
+    .replace('https://rollcall.example.org:8484', fixture.url)
+    .replace('node-3', member);
   await fixture.done(JSON.parse(await fixture.shell(typed)), 'scripts');
   await eventually(async () => expect(await fixture.statuses()).toMatchObject({ [member]: 'Evacuated' }));
   await restore(fixture, member);

@@ -11,7 +11,9 @@ import type { TestCluster } from '../clusters/cluster.ts';
 import { writeFiles } from '../clusters/credentials.ts';
 import { environmentOf } from '../clusters/environment.ts';
 import { startSimulated } from '../clusters/simulated.ts';
+import { startAfterSetup } from '../fixtures/after-setup.ts';
 import { accessSettings } from '../fixtures/login.ts';
+import { exampleWith } from '../fixtures/manual-examples.ts';
 import { type ProxyProcess, freePort, runProxy, startProxy } from '../proxy-process.ts';
 import { whyNoPylxd } from './scenarios/pylxd.ts';
 
@@ -71,18 +73,21 @@ describe('with login required', () => {
       'You are not logged in.',
     );
   });
+});
 
-  it.skipIf(noPrometheus)('Prometheus scrapes with a credentials_file', async () => {
-    await writeFile(join(dir, 'prometheus.token'), await run('create', 'prometheus', '--clusters', 'lxd'));
+describe('after setup', () => {
+  it.skipIf(noPrometheus)("Prometheus scrapes with the manual's configuration", async () => {
+    const { dir, url, run, close } = await startAfterSetup();
+    onTestFinished(close);
+    await writeFile(
+      join(dir, 'rollcall.token'),
+      `${await run('token', 'create', 'prometheus', '--clusters', 'prod')}\n`,
+    );
     const listen = `127.0.0.1:${await freePort()}`;
-    const job = {
-      job_name: 'rollcall',
-      authorization: { credentials_file: join(dir, 'prometheus.token') },
-      static_configs: [{ targets: [new URL(rollcall.url).host] }],
-    };
-    // JSON is valid YAML.
-    const config = { global: { scrape_interval: '1s' }, scrape_configs: [job] };
-    await writeFile(join(dir, 'prometheus.yml'), JSON.stringify(config));
+    const config = exampleWith('docs/metrics.md', 'yaml', 'scrape_configs')
+      .replace('rollcall.example.org:8484', new URL(url).host)
+      .replaceAll('/etc/prometheus', dir);
+    await writeFile(join(dir, 'prometheus.yml'), `global: { scrape_interval: 1s }\n${config}`);
     const prometheus = spawn(
       'prometheus',
       [
@@ -103,6 +108,7 @@ describe('with login required', () => {
       );
       return response === null ? '' : response.text();
     };
-    for (const name of cluster.memberNames) await expect.poll(found, POLL_OPTIONS).toContain(`"${name}"`);
+    for (const name of ['node-1', 'node-2', 'node-3'])
+      await expect.poll(found, POLL_OPTIONS).toContain(`"${name}"`);
   });
 });
