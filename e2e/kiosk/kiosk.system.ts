@@ -58,9 +58,15 @@ async function expectRejected(machine: KioskMachine): Promise<void> {
 const certificateFor = (host: string, fromMs = Date.now()): Promise<CertifiedKey> =>
   selfSigned({ commonName: 'Rollcall', usage: 'server', algorithm: P256, fromMs, years: 1, hosts: [host] });
 
+function defer(cleanUp: () => Promise<unknown>): void {
+  onTestFinished(async () => {
+    await cleanUp();
+  });
+}
+
 async function serve(cert: string, key: string): Promise<string> {
   const server = createServer({ cert, key }, (_request, response) => response.end());
-  return `https://127.0.0.1:${await listen(server, onTestFinished)}`;
+  return `https://127.0.0.1:${await listen(server, defer)}`;
 }
 
 describe.skipIf(whyMissing(['chromium', 'certutil', 'curl']))(
@@ -116,7 +122,7 @@ describe.skipIf(whyMissing(['chromium', 'certutil', 'curl']))(
 
     it('works over HTTP without a certificate file', async () => {
       const server = createHttpServer((_request, response) => response.end('<title>Wall</title>'));
-      const origin = `http://127.0.0.1:${await listen(server, onTestFinished)}`;
+      const origin = `http://127.0.0.1:${await listen(server, defer)}`;
       const machine = await installKiosk({ root, origin });
       const kiosk = await boot(machine);
       await expect.poll(() => kiosk.titles(), WAIT).toEqual(['Wall']);
