@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { rootCertificates } from 'node:tls';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
-import { IncidentsResponse } from '../../proxy/core/wire/incident.ts';
+import * as z from 'zod/mini';
 import { type AfterSetup, startAfterSetup } from '../fixtures/after-setup.ts';
 import { exampleWith, examplesIn } from '../fixtures/manual-examples.ts';
 
@@ -17,6 +17,7 @@ const ACTIONS = 'docs/actions.md';
 const SHORT_URL = 'http://127.0.0.1:8484';
 const SETUP_URL = 'https://rollcall.example.org:8484';
 const CLIENT_LINE = /^client = .*\n/m;
+const Incidents = z.object({ items: z.array(z.object({ id: z.string() })) });
 
 type Example = { page: string; code: string };
 const execute = promisify(execFile);
@@ -72,7 +73,7 @@ async function pylxdClient(): Promise<string> {
 
 async function causeIncident(): Promise<string> {
   const firstId = async (): Promise<string> =>
-    IncidentsResponse.parse(await (await site.request('/api/incidents')).json()).items[0]?.id ?? '';
+    Incidents.parse(await (await site.request('/api/incidents')).json()).items[0]?.id ?? '';
   await site.control.kill('node-2');
   await expect.poll(firstId, { timeout: 60_000 }).not.toBe('');
   return firstId();
