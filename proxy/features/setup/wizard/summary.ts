@@ -1,6 +1,5 @@
 /** The final report of `rollcall setup`. It describes what was observed, not what was requested. */
 
-import { dirname } from 'node:path';
 import { toDay, toFingerprint } from '../../../core/config/certificates.ts';
 import type { ClusterConfig, Config, TlsConfig } from '../../../core/config/config.ts';
 import { SELF_SIGNED } from '../../../core/config/options/tls.ts';
@@ -95,8 +94,6 @@ function describeCopy(setup: Setup): string[] {
       'Get it from the running container:',
       `${container.engine} cp ${container.name}:${shellArg(path, 'FILE')} .`,
     ];
-  // In the certificate's own directory, the redirection would empty it.
-  return setup.isService && setup.cwd !== dirname(path)
-    ? [`${need}. Get it with:`, `sudo cat ${path} > ${SELF_SIGNED.cert}`]
-    : [`${need}:`, path];
+  // Unlike a shell redirection, `install` cannot empty the original.
+  return setup.isService ? [`${need}. Get it with:`, `sudo install -m 644 ${path} .`] : [`${need}:`, path];
 }
