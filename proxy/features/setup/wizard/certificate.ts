@@ -18,7 +18,7 @@ import {
   readConfig,
   writePrivateFile,
 } from './context.ts';
-import { overriddenError, usageError } from './error.ts';
+import { usageError } from './error.ts';
 
 const RENEW_BEFORE_MS = 30 * DAY_MS;
 /** Browsers on macOS and iOS reject more than 825 days. */
@@ -44,7 +44,8 @@ export function givenCertificate(setup: Setup): { cert: string; key: string } | 
   if (cert === undefined || key === undefined)
     throw usageError('--tls-cert and --tls-key belong together', 'pass both');
   const paths = { cert: resolve(setup.cwd, cert), key: resolve(setup.cwd, key) };
-  if (isOverridden(setup, paths.cert)) throw overriddenError('--tls-cert', 'ROLLCALL_TLS_CERT');
+  if (isOverridden(setup, paths.cert))
+    setup.dialog.warn('--tls-cert: ROLLCALL_TLS_CERT overrides the configuration file; change or unset it');
   const problem = problemAfter(setup, [{ set: ['tls'], value: paths }], 'tls');
   if (problem !== undefined)
     throw usageError(`--${problem.key.replace('.', '-')}: ${problem.what}`, problem.remedy);

@@ -23,10 +23,3 @@ export function orThrow<T>(result: Result<T, EnrollFailure>): T {
   const { kind, what, remedy } = result.error;
   throw kind === 'settings' ? usageError(what, remedy) : new SetupError(`${what}; ${remedy}`);
 }
-
-/** For an option that would be saved without taking effect. */
-export const overriddenError = (
-  flag: string,
-  variable: string,
-  remedy = 'change or unset that variable',
-): SetupError => usageError(`${flag}: ${variable} overrides the configuration file`, remedy);

@@ -26,7 +26,7 @@ import type { Change } from './changes.ts';
 import { findContainer } from './container.ts';
 import { type Setup, configText, editConfig, readConfig } from './context.ts';
 import { ask, parseAnswer } from './dialog.ts';
-import { SetupError, overriddenError, usageError } from './error.ts';
+import { SetupError, usageError } from './error.ts';
 import { restartService } from './service.ts';
 
 type NetworkSettings = { listen?: string; publicUrl?: string; hosts?: string[]; tls?: object };
@@ -67,7 +67,7 @@ export async function planNetwork(setup: Setup): Promise<Change[]> {
     .filter((host) => !config.hosts.includes(host));
   // The names in a certificate are allowed whatever the variable lists.
   if (hosts.length > 0 && !isSelfSigned && read(setup.env, 'ROLLCALL_HOSTS') !== undefined)
-    throw overriddenError('--hosts', 'ROLLCALL_HOSTS');
+    setup.dialog.warn('--hosts: ROLLCALL_HOSTS overrides the configuration file; change or unset it');
   if (hosts.length > 0) settings.hosts = [...[written['hosts'] || []].flat().map(String), ...hosts];
 
   const urlHost = URL.parse(settings.publicUrl ?? config.publicUrl ?? '')?.hostname.replaceAll(/[[\]]/g, '');
@@ -124,7 +124,10 @@ async function askListen(setup: Setup, config: Config, isWritten: boolean): Prom
       findContainer(setup) === null
         ? 'again'
         : 'with "run" instead of "exec", as in docs/install.md#container';
-    throw overriddenError('--listen', 'ROLLCALL_LISTEN', `change that variable, then start setup ${where}`);
+    throw usageError(
+      '--listen: ROLLCALL_LISTEN overrides the configuration file',
+      `change that variable, then start setup ${where}`,
+    );
   }
   // A running Rollcall holds its current port.
   await checkAvailable(listen.port === port ? { ...listen, port: 0 } : listen);

@@ -140,12 +140,15 @@ it('switches a working HTTP installation to HTTPS only on request', async () => 
   expect(atStart(OPEN)).toMatchObject(HTTPS);
 });
 
+it('refuses an address that ROLLCALL_LISTEN would override', async () => {
+  await expect(setup(LOCAL, ['--listen', '0.0.0.0:8484'])).rejects.toThrow('ROLLCALL_LISTEN overrides');
+});
+
 it.each([
-  ['ROLLCALL_LISTEN', LOCAL, ['--listen', '0.0.0.0:8484']],
   ['ROLLCALL_HOSTS', { ...LOCAL, ROLLCALL_HOSTS: 'a.example.org' }, ['--hosts', 'b.example.org']],
   ['ROLLCALL_TLS_CERT', OWN_TLS, ['--tls-cert', 'other.crt', '--tls-key', 'other.key']],
-])('refuses an option that %s would override', async (name, env, options) => {
-  await expect(setup(env, options)).rejects.toThrow(`${name} overrides`);
+])('warns of an option that %s would override', async (name, env, options) => {
+  expect(await setup(env, options)).toContain(`${name} overrides`);
 });
 
 it('ignores its own certificate while ROLLCALL_TLS_CERT names another', async () => {
