@@ -69,14 +69,12 @@ export function InstanceNames({
       {sorted.slice(0, shown).map((each) => {
         const status = shownStatus(each);
         const last = status === 'Unknown' && each.lastKnown;
+        const age =
+          last && !each.isUndated ? ` ${formatRelative(last.atMs, Math.max(nowMs, last.atMs))}` : '';
         return (
           <span
             key={qualifiedName(each)}
-            title={
-              last
-                ? `${status}, ${describeLastStatus(last.status)} ${formatRelative(last.atMs, Math.max(nowMs, last.atMs))}`
-                : status
-            }
+            title={last ? `${status}, ${describeLastStatus(last.status)}${age}` : status}
             className="relative flex min-w-0 items-center gap-1.5"
           >
             {status !== 'Unknown' && rankOf(each) === 0 ? (
