@@ -22,7 +22,7 @@ const EXPORT = '/api/clusters/prod/export';
 
 test('reports a pool that is unavailable after a reboot', async ({ board, page, sim, chat }) => {
   await board.open();
-  await expect(board.cell('node-3', 'Instances')).toContainText('Running');
+  await expect(board.cell('node-1', 'Instances')).toContainText('Running');
   await sim.control.kill('node-3');
   const help = board.verdict;
   await expect(help.getByRole('term')).toHaveText('Probably running');
@@ -57,7 +57,7 @@ test('reports a watched instance that stops without a request', async ({ board, 
   const { name = '', project = '' } = running[0] ?? {};
   await sim.control.configureInstance({ name, project, config: { 'user.rollcall.watch': 'true' } });
   await board.open();
-  await expect(board.cell('node-3', 'Instances')).toContainText('Running');
+  await expect(board.cell('node-1', 'Instances')).toContainText('Running');
   await sim.control.exitInstance({ name, project });
   await expect(board.title.getByRole('link', { name })).toHaveAttribute(
     'href',
