@@ -88,16 +88,19 @@ async function adoptsAddress({ env, given, dialog }: Setup, config: Config): Pro
   const { listen, access, tls, publicUrl, trustedProxies } = config;
   const hasUrlOrProxy = publicUrl !== null || trustedProxies.length > 0;
   if (isLoopback(listen.host) || listen.port === 0 || hasUrlOrProxy) return false;
-  if (access === null) return true;
-  if (tls !== null || read(env, 'ROLLCALL_LISTEN') === undefined) return false;
-  // This installation works, possibly behind a reverse proxy that its configuration does not mention.
+  if (tls !== null) return access === null;
+  const isFromVariable = read(env, 'ROLLCALL_LISTEN') !== undefined;
+  if (access !== null && !isFromVariable) return false;
+  const url = URL.parse(given.values['public-url'] ?? '');
+  const isDirect = url === null || (url.protocol === 'https:' && Number(url.port || 443) === listen.port);
+  if (access === null && isFromVariable && isDirect) return true;
+  // There may be a reverse proxy that the configuration does not mention.
   const address = formatListen(listen);
   if (await dialog.confirm(`Switch ${address} to HTTPS? Answer no if a reverse proxy connects to it.`, false))
     return true;
-  if (given.values['public-url'] === undefined)
-    dialog.warn(
-      `${address} keeps HTTP, so passwords are sent unencrypted; pass --listen ${address} for HTTPS, or --public-url behind a reverse proxy`,
-    );
+  dialog.warn(
+    `${address} keeps HTTP, so passwords are sent unencrypted unless a reverse proxy adds HTTPS; without one, pass --listen ${address}${url === null ? '' : ' after removing publicUrl from the configuration'}`,
+  );
   return false;
 }
 

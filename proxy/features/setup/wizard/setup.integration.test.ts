@@ -91,17 +91,21 @@ it('gives the address in ROLLCALL_LISTEN a login, HTTPS and a URL, once', async 
   expect(repeated).not.toContain(REPLACED);
 });
 
-it('does the same for an address in the file', async () => {
+it('keeps HTTP for an address in the file, which may be behind a reverse proxy', async () => {
   write('rollcall.yaml', 'listen: 0.0.0.0:8484\n');
-  // In the certificate's own directory, a redirection would empty it.
-  expect(await setup({})).not.toContain('> rollcall-https.crt');
-  expect(atStart({})).toMatchObject(HTTPS);
+  expect(await setup({})).toContain('--listen 0.0.0.0:8484');
+  expect(atStart({})).toMatchObject(HTTP);
+});
+
+it.each(['https://proxy.example.org', 'http://192.0.2.1:8484'])('keeps HTTP for the URL %s', async (url) => {
+  expect(await setup(OPEN, ['--public-url', url])).toContain('keeps HTTP');
+  expect(atStart(OPEN)).toMatchObject(HTTP);
 });
 
 it('issues the certificate for the public URL and ROLLCALL_HOSTS', async () => {
   await setup({ ...OPEN, ROLLCALL_HOSTS: 'wall.example.org' }, [
     '--public-url',
-    'https://rollcall.example.org',
+    'https://rollcall.example.org:8484',
   ]);
   const names = expect.arrayContaining(['rollcall.example.org', 'wall.example.org']);
   expect(atStart(OPEN)).toMatchObject({ config: { tls: { pair: { names } } } });
@@ -125,6 +129,13 @@ it.each(['publicUrl: https://example.org', 'trustedProxies: [192.0.2.1]'])(
     expect(await setup(OPEN)).toContain(UNCHANGED);
   },
 );
+
+it('does not call a configuration insecure that cannot start', async () => {
+  write('rollcall.yaml', 'access: 5\n');
+  const printed = await setup(OPEN).catch(String);
+  expect(printed).toContain('access');
+  expect(printed).not.toContain('INSECURE');
+});
 
 it('keeps HTTP on loopback', async () => {
   expect(await setup(LOCAL)).not.toMatch(/rollcall-https|unencrypted/);

@@ -59,9 +59,10 @@ function checkConfiguration(setup: Setup): Output | null {
   if (settings.ok) return null;
   // Setup can replace a damaged or missing certificate.
   const replacesTls = usesSelfSigned(setup) || 'tls-cert' in setup.given.values;
+  // The warnings describe a server that runs without setup's changes.
   return replacesTls && settings.problems.every(({ key }) => key.startsWith('tls.'))
     ? null
-    : configErrorOutput(settings);
+    : configErrorOutput({ ...settings, warnings: [] });
 }
 
 async function planAndApply(setup: Setup): Promise<Output> {
