@@ -27,7 +27,7 @@ test.use({
 
 test('follows an incident from its start to its report', async ({ board, page, rollcall, sim }) => {
   await board.open();
-  await expect(board.cell('node-3', 'Instances')).toContainText('Running');
+  await expect(board.cell('node-1', 'Instances')).toContainText('Running');
   await sim.control.kill('node-3');
   await page.goto(`/incidents/${await waitForIncident(rollcall)}?zone=Asia/Tokyo`);
   const panel = (name: string) => page.getByRole('region', { name, exact: true });
