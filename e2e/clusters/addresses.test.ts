@@ -23,7 +23,8 @@ it('throws RangeError for a member number out of range', () => {
   expect(() => addressOf(251)).toThrow(RangeError);
 });
 
-it('skips a network that has an address in use', async () => {
+// macOS can bind only 127.0.0.1 of the loopback range.
+it.runIf(process.platform === 'linux')('skips a network that has an address in use', async () => {
   const taken = await freeNetwork(3);
   const free = await freeNetwork(3);
   const server = createServer();
