@@ -263,6 +263,13 @@ describe('silences', () => {
     expect(await listed()).toEqual([]);
   });
 
+  it('are hidden from viewers', async () => {
+    const { app, write, actAs } = await start();
+    expect((await write('POST', '/api/alerts/silences', SILENCE)).statusCode).toBe(201);
+    actAs({ role: 'viewer' });
+    expect((await app.inject('/api/alerts')).json().silences).toEqual([]);
+  });
+
   it('are audited, and fail without the store', async () => {
     const { write, store, audited } = await start();
     const url = `/api/alerts/silences/${(await write('POST', '/api/alerts/silences', SILENCE)).json().id}`;
@@ -307,6 +314,36 @@ describe('a user who is limited to some clusters', () => {
       expect((await app.inject(`/api/incidents/${id}`)).statusCode).toBe(404);
       expect((await write('POST', `/api/incidents/${id}/acknowledge`, {})).statusCode).toBe(404);
     }
+  });
+
+  it('sees only the alerts of those clusters', async () => {
+    const { app, actAs } = await start();
+    const listed = async () => (await app.inject('/api/alerts')).json().alerts;
+    actAs({ clusters: ['prod'] });
+    expect(await listed()).toMatchObject([{ cluster: 'prod' }]);
+    actAs({ clusters: ['lab'] });
+    expect(await listed()).toEqual([]);
+  });
+
+  it.each([
+    ['prod', 201],
+    ['lab', 400],
+    [null, 400],
+  ])('can silence only those clusters: %s returns %i', async (cluster, status) => {
+    const { write, actAs } = await start();
+    actAs({ clusters: ['prod'] });
+    expect((await write('POST', '/api/alerts/silences', { ...SILENCE, cluster })).statusCode).toBe(status);
+  });
+
+  it('can see and end only the silences of those clusters', async () => {
+    const { app, write, actAs } = await start();
+    const create = async (cluster: string | null): Promise<string> =>
+      (await write('POST', '/api/alerts/silences', { ...SILENCE, cluster })).json().id;
+    const end = async (id: string) => (await write('DELETE', `/api/alerts/silences/${id}`)).statusCode;
+    const [prod, lab, all] = [await create('prod'), await create('lab'), await create(null)];
+    actAs({ clusters: ['prod'] });
+    expect((await app.inject('/api/alerts')).json().silences).toMatchObject([{ id: prod }]);
+    expect([await end(prod), await end(lab), await end(all)]).toEqual([200, 404, 404]);
   });
 
   it('sees only the channels that serve no other cluster', async () => {

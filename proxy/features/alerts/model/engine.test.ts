@@ -306,6 +306,20 @@ describe('notifications', () => {
     expect(cluster.run(1)).toMatchObject([{ kind: 'began', title: 'prod: node-4 is unreachable' }]);
   });
 
+  it.each([
+    ['its cluster', { cluster: 'prod' }, []],
+    ['all clusters', { cluster: null }, []],
+    ['the instance', { instance: { project: 'default', name: 'db-1' } }, []],
+    ['another cluster', { cluster: 'lab' }, ['began']],
+    ['another instance', { instance: { project: 'default', name: 'db-2' } }, ['began']],
+    ['the same name in another project', { instance: { project: 'shop', name: 'db-1' } }, ['began']],
+    ['a later time', { fromMs: NOW_MS + 60_000 }, ['began']],
+  ])('mutes an instance only within the scope of a silence for %s', (_title, scope, expected) => {
+    const cluster = new Scenario().silence(100, scope);
+    cluster.overrides = { instanceProblems: [stopped('db-1')] };
+    expect(kinds(cluster.run(20))).toEqual(expected);
+  });
+
   it('sends reminders until acknowledged, and clears the acknowledgment for a new problem', () => {
     const cluster = new Scenario({ remindMs: 60_000 });
     expect(kinds(cluster.stop('node-4').run(140))).toEqual(['began', 'reminder', 'reminder']);
@@ -315,6 +329,18 @@ describe('notifications', () => {
       { kind: 'updated', incident: { acknowledgment: null } },
       { kind: 'reminder' },
     ]);
+  });
+
+  it('clears the acknowledgment when a problem escalates', () => {
+    const cluster = new Scenario();
+    cluster.overrides = { instanceProblems: [{ ...stopped('db-1'), kind: 'frozen' }] };
+    cluster.run(70);
+    cluster.acknowledge();
+    cluster.run(5);
+    expect(cluster.state.incident?.acknowledgment).toMatchObject({ by: 'ops' });
+    cluster.overrides = { instanceProblems: [stopped('db-1')] };
+    cluster.run(20);
+    expect(cluster.state.incident).toMatchObject({ acknowledgment: null, problems: [{ endedAtMs: null }] });
   });
 
   it('pages again for a new problem in an acknowledged incident', () => {
