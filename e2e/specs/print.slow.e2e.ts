@@ -57,21 +57,25 @@ test('the report is complete when the browser starts to print', async ({ board, 
   await expect.poll(() => page.evaluate('window.printed')).toEqual([complete, complete]);
 });
 
-test('no overview list is cut off in print', async ({ board, page, sim }) => {
-  await page.setViewportSize({ width: 700, height: 150 });
-  await board.open();
-  await sim.control.kill('node-3');
-  await expect(board.statusCell('node-3')).toContainText('Offline');
-  await sim.control.start('node-3');
-  await expect(board.statusCell('node-3')).toContainText('Online');
-  const countCut = () =>
-    page.evaluate<number>(`
+test.describe('with enough members to scroll', () => {
+  test.use({ plans: { prod: { members: 12, speed: 4 } } });
+
+  test('no overview list is cut off in print', async ({ board, page, sim }) => {
+    await page.setViewportSize({ width: 700, height: 150 });
+    await board.open();
+    await sim.control.kill('node-3');
+    await expect(board.statusCell('node-3')).toContainText('Offline');
+    await sim.control.start('node-3');
+    await expect(board.statusCell('node-3')).toContainText('Online');
+    const countCut = () =>
+      page.evaluate<number>(`
       [...document.querySelectorAll('main *')].filter(
         (each) =>
           /auto|scroll/.test(getComputedStyle(each).overflowY) && each.scrollHeight > each.clientHeight + 1,
       ).length
     `);
-  await expect.poll(countCut).toBeGreaterThan(0);
-  await page.emulateMedia({ media: 'print' });
-  await expect.poll(countCut).toBe(0);
+    await expect.poll(countCut).toBeGreaterThan(0);
+    await page.emulateMedia({ media: 'print' });
+    await expect.poll(countCut).toBe(0);
+  });
 });
