@@ -79,8 +79,8 @@ export function summarizeChange(change: Pick<Change, 'kind' | 'before' | 'after'
 }
 
 /**
- * Like `describeChange`, for a page that lacks the status history. It cannot tell an unreachable member from one that
- * waits for an upgrade, so it says only what the probe saw.
+ * Describes a probe change without the word "unreachable". Use it on pages that lack the status history, which is
+ * needed to distinguish an outage from a wait for an upgrade.
  */
 export const describeObservedChange = (
   change: Pick<Change, 'kind' | 'before' | 'after' | 'sinceMs'>,

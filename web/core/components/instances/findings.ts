@@ -8,7 +8,7 @@ import { isExactReadTime } from '../../../lib/time/read-time.ts';
 
 type Briefing = readonly Pick<BriefingItem, 'instances'>[];
 
-/** What the cluster's snapshot and briefing say about a list of its instances. */
+/** The parts of the snapshot and briefing that determine the displayed status of instances. */
 export type Findings = Pick<ClusterSnapshot, 'instanceProblems' | 'problems'> & {
   briefing: Briefing;
   /** False if the page has lost Rollcall, so that not even an outage is known to continue. */
@@ -19,7 +19,7 @@ export type Findings = Pick<ClusterSnapshot, 'instanceProblems' | 'problems'> & 
   isDated: boolean;
   /** The unreachable members. */
   away: readonly string[];
-  /** The members whose instances are all unknown. The snapshot tells before the list has been fetched again. */
+  /** The members whose instances are all unknown. The snapshot reports this before the list is refetched. */
   unread: readonly string[];
 };
 
