@@ -22,7 +22,6 @@ import { OFFLINE_WITHIN_MS, heartbeatLagMs } from '../server-timings.ts';
 import { formatPreciseDuration } from '../text/duration.ts';
 import { formatShare } from '../text/share.ts';
 import { bisect } from '../time-index.ts';
-import { SECOND_MS } from '../time.ts';
 import { type TimeInterval, intervalsOf } from './intervals.ts';
 
 /**
@@ -400,9 +399,9 @@ export const formatDurationShare = (ms: number, ofMs: number): string =>
 
 export type LevelTimes = Pick<ClusterAvailability, 'levels' | 'unrecordedMs'>;
 
-/** Returns null if the cluster was never critical. The instant without a status after each start is ignored. */
+/** Returns null if the cluster was never critical. */
 export function describeCriticalTime({ levels, unrecordedMs }: LevelTimes): string | null {
   if (levels.critical === 0) return null;
-  const bound = levels.unknown + unrecordedMs >= SECOND_MS ? 'at least ' : '';
+  const bound = levels.unknown + unrecordedMs > 0 ? 'at least ' : '';
   return `The cluster was critical for ${bound}${formatPreciseDuration(levels.critical)}.`;
 }

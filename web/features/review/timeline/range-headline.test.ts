@@ -43,7 +43,8 @@ it('counts a lost instance as lost, and not as down', () => {
 });
 
 it('gives the critical time as a lower bound if data is missing', () => {
-  expect(describeImpact([], timesOf(200, 30_000))).toBe('The cluster was critical for 30 s.');
+  expect(describeImpact([], timesOf(0, 30_000))).toBe('The cluster was critical for 30 s.');
+  expect(describeImpact([], timesOf(200, 30_000))).toBe('The cluster was critical for at least 30 s.');
   expect(describeImpact([], timesOf(0, 30_000, 120_000))).toBe(
     'The cluster was critical for at least 30 s. There is no data for 2 min.',
   );

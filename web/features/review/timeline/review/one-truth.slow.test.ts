@@ -229,7 +229,7 @@ async function checkFile(found: ExportData, pieces: readonly Piece[], { start, e
       const ms = msOf(pieces, (piece) => piece.level === level);
       const label = `${level === 'degraded' ? 'Degraded' : (level ?? 'no data')} for `;
       const bound =
-        level === 'critical' && msOf(pieces, (piece) => (piece.level ?? 'unknown') === 'unknown') >= 1000;
+        level === 'critical' && msOf(pieces, (piece) => (piece.level ?? 'unknown') === 'unknown') > 0;
       if (ms > 0) expect(section).toContain(label + (bound ? 'at least ' : '') + formatPreciseDuration(ms));
       else expect(section).not.toContain(label);
     }
