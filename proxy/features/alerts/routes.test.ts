@@ -192,6 +192,12 @@ describe('GET /api/incidents/:id/earlier', () => {
     expect(await earlier('past-4')).toEqual([]);
   });
 
+  it('includes an incident that also had other subjects', async () => {
+    const problems = ['h1', 'h2'].flatMap((name) => outageOf(name, 2).problems);
+    const { earlier } = await startWith([outageOf('h1', 0), { ...pastIncident(2), problems }]);
+    expect(await earlier('past-0')).toMatchObject([{ id: 'past-2' }]);
+  });
+
   it('finds the latest five among many others, also for an open incident', async () => {
     const indexes = [0, 198, 200, 202, 410, 412];
     const { earlier, openId } = await startWith(

@@ -26,6 +26,11 @@ it('starts a placement after a move or a deletion, and ends it at the last obser
   ]);
 });
 
+it('adds up the running time of a placement across an interruption', () => {
+  const onOneMember = spans.slice(0, 4).map((span) => ({ ...span, member: 'a' }));
+  expect(placementsOf(onOneMember)).toEqual([{ member: 'a', fromMs: 0, toMs: 50, runningMs: 25 }]);
+});
+
 it('draws each state differently, and nothing while the instance did not exist or was stopped', () => {
   expect(spans.map(spanShape)).toEqual(['online', 'unknown', null, 'online', null, 'offline', 'unknown']);
 });

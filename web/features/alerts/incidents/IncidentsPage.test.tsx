@@ -1,17 +1,12 @@
-import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
+import { QueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
-import { MemoryRouter } from 'react-router';
 import { describe, expect, it } from 'vitest';
 import { MINUTE, NOW_MS } from '~domain/testing/snapshots.ts';
 import type { AlertsResponse, ChannelState, Silence } from '~wire/alerts.ts';
 import type { IncidentSummary, ListedIncident } from '~wire/incident.ts';
 import { alertsQuery } from '../../../core/api/alerts.ts';
 import { incidentsQuery } from '../../../core/api/incidents.ts';
-import { LiveContext, type LiveSources } from '../../../core/api/live-context.tsx';
-import { type Connection, createLive } from '../../../core/api/live.ts';
-import { createUpdates } from '../../../core/api/updates.ts';
-import { createProxyClock } from '../../../lib/time/clock.ts';
+import { renderHtml } from '../../../testing/render-component.tsx';
 import { SilenceNote } from '../components/SilenceNote.tsx';
 import { IncidentsPage } from './IncidentsPage.tsx';
 
@@ -50,29 +45,6 @@ type Scene = Partial<AlertsResponse> & {
   next?: string;
 };
 
-function sourcesOf({ role = 'operator', connection = 'live' }: Scene, queryClient: QueryClient): LiveSources {
-  const clock = createProxyClock(() => ({ monotonicMs: 0, wallMs: NOW_MS }));
-  const live = createLive({
-    queryClient,
-    clock,
-    viewer: { name: 'ana', role, by: 'account' },
-    open: () => expect.unreachable(),
-    random: Math.random,
-    onPossibleLogout() {},
-    onOutdated() {},
-  });
-  const state: Connection =
-    connection === 'live'
-      ? { state: 'live', atMs: NOW_MS }
-      : { state: 'lost', sinceMs: NOW_MS, cause: 'silent' };
-  return {
-    live: { ...live, connection: () => state },
-    clock,
-    updates: createUpdates(() => {}, clock.nowMs),
-    renderedAtMs: NOW_MS,
-  };
-}
-
 function render(scene: Scene, node: ReactNode = <IncidentsPage />): string {
   const { open = [], resolved = [], next = null, channels = [], silences = [] } = scene;
   const client = new QueryClient({ defaultOptions: { queries: { retryOnMount: false } } });
@@ -87,13 +59,7 @@ function render(scene: Scene, node: ReactNode = <IncidentsPage />): string {
       .build(client, { queryKey: keyOf('resolved') })
       .setState({ status: 'error', error: resolved });
   else client.setQueryData(keyOf('resolved'), { pages: [{ items: resolved, next }], pageParams: [null] });
-  return renderToStaticMarkup(
-    <QueryClientProvider client={client}>
-      <LiveContext value={sourcesOf(scene, client)}>
-        <MemoryRouter initialEntries={['/incidents#channels']}>{node}</MemoryRouter>
-      </LiveContext>
-    </QueryClientProvider>,
-  );
+  return renderHtml(node, { ...scene, client, url: '/incidents#channels' });
 }
 
 const textOf = (scene: Scene, node?: ReactNode): string => render(scene, node).replaceAll(/<[^>]+>/g, '');
@@ -133,6 +99,14 @@ describe('the incident list', () => {
     expect(textOf({ resolved: [resolved] })).toMatch(
       /No incident is open1 was resolved.*h3 failed03:07:07 UTC5 mina, b, c \+2$/,
     );
+  });
+
+  it.each([
+    [2, /a, b$/],
+    [3, /a, b \+1$/],
+  ])('accounts for all of %i instances that were down', (downCount, text) => {
+    const row = { cause: 'h3 failed', down: ['a', 'b'], downCount, otherInstances: '', action: null };
+    expect(textOf({ resolved: [{ ...OPEN, currentSeverity: null, endedAtMs: NOW_MS, row }] })).toMatch(text);
   });
 
   it('shows the open incidents as current while the store is down', () => {

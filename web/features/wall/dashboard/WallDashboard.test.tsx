@@ -1,0 +1,44 @@
+import { QueryClient } from '@tanstack/react-query';
+import { expect, it } from 'vitest';
+import { responseOf } from '~domain/testing/assessed.ts';
+import {
+  MINUTE,
+  NOW_MS,
+  type SnapshotOverrides,
+  failed,
+  online,
+  silent,
+  snapshotOf,
+} from '~domain/testing/snapshots.ts';
+import type { ClusterSummary } from '~wire/api.ts';
+import { clusterQuery, clustersQuery } from '../../../core/api/queries.ts';
+import { WALL_DEFAULTS } from '../../../core/url/wall-settings.ts';
+import { renderHtml } from '../../../testing/render-component.tsx';
+import { summaryOf } from '../testing/summaries.ts';
+import { WallDisplayContext, estimateDisplay } from '../wall-display.ts';
+import { WallDashboard } from './WallDashboard.tsx';
+
+function renderAtNight(scene: SnapshotOverrides, clusters: ClusterSummary[] = []): string {
+  const client = new QueryClient();
+  client.setQueryData(clusterQuery('prod').queryKey, responseOf(snapshotOf(scene)));
+  client.setQueryData(clustersQuery().queryKey, { nowMs: NOW_MS, clusters });
+  const display = estimateDisplay({ ...WALL_DEFAULTS, zone: 'UTC', night: { fromMin: 0, toMin: 6 * 60 } });
+  return renderHtml(
+    <WallDisplayContext value={display}>
+      <WallDashboard cluster="prod" />
+    </WallDisplayContext>,
+    { client },
+  );
+}
+
+it('stays bright at night while another cluster is critical', () => {
+  expect(renderAtNight({}, [summaryOf('lab', 'ok')])).toContain('data-dimmed');
+  expect(renderAtNight({}, [summaryOf('lab', 'critical')])).not.toContain('data-dimmed');
+});
+
+it('calls only the probes live while the member list cannot be read', () => {
+  const lost = ['node-2', 'node-3'].map((name) => ({ ...online(name), probe: silent({ forMs: MINUTE }) }));
+  const scene = { members: [online('node-1'), ...lost], parts: { members: failed('blocked', MINUTE) } };
+  expect(renderAtNight({})).toContain('>live · ');
+  expect(renderAtNight(scene)).toContain('>probes live · member list');
+});

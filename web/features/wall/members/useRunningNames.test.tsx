@@ -1,0 +1,24 @@
+import { QueryClient } from '@tanstack/react-query';
+import { expect, it } from 'vitest';
+import { snapshotOf } from '~domain/testing/snapshots.ts';
+import { distinctMember } from '../../../testing/distinct-cluster.ts';
+import { renderText } from '../../../testing/render-component.tsx';
+import { useRunningNames } from './useRunningNames.ts';
+
+function Names(): string | undefined {
+  const snapshot = snapshotOf({ members: [distinctMember(1)] });
+  return useRunningNames(snapshot, true)?.get('node-1')?.join();
+}
+
+it('names only the instances that are running', () => {
+  const client = new QueryClient();
+  const statuses = { web: 'Running', db: 'Error', ci: 'Frozen', old: 'Stopped', mail: 'Unknown' };
+  const value = Object.entries(statuses).map(([name, status]) => ({
+    name,
+    status,
+    project: 'default',
+    location: 'node-1',
+  }));
+  client.setQueryData(['cluster', 'prod', 'instances', null, 'states'], { value });
+  expect(renderText(<Names />, { client })).toBe('web');
+});
