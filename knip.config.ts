@@ -9,7 +9,8 @@ export default {
       entry: [
         'proxy/main.ts',
         'proxy/sim/main.ts',
-        'e2e/{run,screenshots}.ts',
+        'e2e/screenshots.ts',
+        'e2e/packages/{install,install-chromium}.ts',
         'e2e/clusters/{main,guard}.ts',
         'e2e/simulation/{main,thread}.ts',
         'e2e/fixtures/short-host-name.ts',

@@ -1,11 +1,8 @@
-import { existsSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
+import { CHROMIUM_PATH } from './e2e/packages/chromium.ts';
 
-/** The headless shell is faster, so it is preferred. */
-const DEBIAN_CHROMIUM = ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium'];
-
-/** If undefined, Playwright uses its own browser. */
-const executablePath = process.env['ROLLCALL_CHROMIUM'] ?? DEBIAN_CHROMIUM.find(existsSync);
+const isCi = !['', 'false', '0'].includes(process.env['CI'] ?? '');
 
 /** Chromium's sandbox does not work as root, which is the default user in most containers. */
 const rootFlags = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
@@ -18,7 +15,7 @@ const offlineFlags = [
   '--disable-sync',
 ];
 
-/** These match file names and tags. The projects are the tiers of e2e/run.ts. */
+/** These match file names and tags. */
 const QUICK = /@quick/;
 const SLOW = /\.slow\.e2e\.ts|@slow/;
 
@@ -28,27 +25,30 @@ export default defineConfig({
   build: { external: ['**/dist/**'] },
   testDir: 'e2e/specs',
   testMatch: '**/*.e2e.ts',
+  // A run empties the folders of its projects. With a folder each, a tier keeps the traces of the one before.
   projects: [
-    { name: 'quick', grep: QUICK },
-    { name: 'integration', grepInvert: [QUICK, SLOW] },
-    { name: 'slow', grep: SLOW },
+    { name: 'quick', grep: QUICK, outputDir: 'test-results/quick' },
+    { name: 'integration', grepInvert: [QUICK, SLOW], outputDir: 'test-results/integration' },
+    { name: 'slow', grep: SLOW, outputDir: 'test-results/slow' },
   ],
-  outputDir: 'test-results',
+  reporter: [['list'], ['./e2e/fixtures/skip-reporter.ts', { isCi }]],
   fullyParallel: true,
-  forbidOnly: process.env['CI'] !== undefined,
+  forbidOnly: isCi,
   retries: 0,
-  workers: 3,
+  // Each worker runs a browser, a proxy and simulated clusters.
+  workers: Math.min(availableParallelism(), 3),
   // The timeouts only catch hangs. They are long so that tests pass on a busy machine.
   timeout: 120_000,
   expect: { timeout: 30_000 },
   use: {
-    // Tracing takes as long as a short test. Add --trace on to debug a failure.
+    // A trace's filmstrip is costly without a GPU, and its DOM snapshots already show each step.
+    trace: { mode: 'retain-on-failure', screenshots: false },
     screenshot: 'only-on-failure',
     // Animations use a lot of CPU without a GPU. Tests that need them override this option.
     contextOptions: { reducedMotion: 'reduce' },
     launchOptions: {
       args: [...offlineFlags, '--disable-gpu', '--no-first-run', ...rootFlags],
-      ...(executablePath === undefined ? {} : { executablePath }),
+      ...(CHROMIUM_PATH === undefined ? {} : { executablePath: CHROMIUM_PATH }),
     },
   },
 });

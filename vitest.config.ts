@@ -1,4 +1,4 @@
-import { defineConfig } from 'vitest/config';
+import { defaultExclude, defineConfig, type TestUserConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Only catches hangs. It is long so that tests pass on a busy machine. */
@@ -10,7 +10,26 @@ const CLUSTER_TIMEOUT_MS = 120_000;
 /** A simulated hour can take more than a minute while four workers share two cores. */
 const SLOW_TIMEOUT_MS = 600_000;
 
-const tags = [{ name: 'slow', description: 'Runs only in `npm run test:full`.', timeout: SLOW_TIMEOUT_MS }];
+const SLOW_FILES = ['**/*.slow.*', '**/*.system.ts'];
+
+/** `--mode` selects the tier. `test` is Vitest's default, and has no test in common with `integration`. */
+const EXCLUDED_BY_MODE: Readonly<Record<string, readonly string[]>> = {
+  test: [...SLOW_FILES, '**/*.integration.*'],
+  integration: [...SLOW_FILES, '**/!(*.integration.*).{ts,tsx}'],
+  full: [],
+};
+
+function tierOf(mode: string): Required<Pick<TestUserConfig, 'exclude' | 'tags'>> {
+  const excluded = EXCLUDED_BY_MODE[mode];
+  if (excluded === undefined) throw new Error(`--mode: "${mode}" is not a tier. Use integration or full.`);
+  const slow = { name: 'slow', description: 'Runs only in `npm run test:full`.', timeout: SLOW_TIMEOUT_MS };
+  return {
+    exclude: [...defaultExclude, ...excluded],
+    tags: [mode === 'full' ? slow : { ...slow, skip: true }],
+  };
+}
+
+const DAEMON_SETUP = './e2e/clusters/global-setup.ts';
 
 const alias = {
   '~wire': `${import.meta.dirname}/proxy/core/wire`,
@@ -31,7 +50,7 @@ class LongFirst extends BaseSequencer {
   }
 }
 
-export default defineConfig({
+export default defineConfig(({ mode }) => ({
   test: {
     sequence: { sequencer: LongFirst },
     projects: [
@@ -39,7 +58,7 @@ export default defineConfig({
         resolve: { alias },
         test: {
           name: 'unit',
-          tags,
+          ...tierOf(mode),
           setupFiles: ['./proxy/testing/setup.ts'],
           include: ['{web,proxy,bench,bin,e2e,packaging}/**/*.test.{ts,tsx}', '*.test.ts'],
           // Reloading modules for each file takes longer than the tests, so tests must clean up shared state.
@@ -60,7 +79,8 @@ export default defineConfig({
         resolve: { alias },
         test: {
           name: 'contract',
-          tags,
+          ...tierOf(mode),
+          globalSetup: mode === 'test' ? [] : [DAEMON_SETUP],
           include: ['e2e/**/*.contract.ts'],
           // These tests mostly wait for heartbeats.
           maxWorkers: 4,
@@ -72,8 +92,11 @@ export default defineConfig({
         resolve: { alias },
         test: {
           name: 'system',
+          ...tierOf(mode),
           include: ['e2e/**/*.system.ts'],
-          globalSetup: './e2e/fixtures/build.ts',
+          globalSetup: [DAEMON_SETUP, './e2e/fixtures/build.ts'],
+          // They run after the other projects, whose load would make real daemons miss heartbeats.
+          sequence: { groupOrder: 1 },
           // These tests mostly wait for their clusters. With more workers, builds time out on two cores.
           maxWorkers: 4,
           testTimeout: CLUSTER_TIMEOUT_MS,
@@ -82,4 +105,4 @@ export default defineConfig({
       },
     ],
   },
-});
+}));

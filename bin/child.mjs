@@ -45,6 +45,30 @@ export async function superviseAll(children) {
   }
 }
 
+/**
+ * Runs the programs one after another. A signal skips the rest, but a failure does not.
+ *
+ * @param {string[][]} programs
+ * @param {(args: string[]) => import('node:child_process').ChildProcess} start
+ * @returns {Promise<number>} the exit code for the signal, or else that of the first failure
+ */
+export async function superviseInSequence(programs, start) {
+  let interruption;
+  const interrupt = (signal) => (interruption ??= signal);
+  for (const signal of SIGNALS) process.on(signal, interrupt);
+  try {
+    let exitCode = 0;
+    for (const args of programs) {
+      const code = await superviseAll([start(args)]);
+      if (interruption !== undefined) return 128 + constants.signals[interruption];
+      exitCode ||= code;
+    }
+    return exitCode;
+  } finally {
+    for (const signal of SIGNALS) process.removeListener(signal, interrupt);
+  }
+}
+
 /** Likely causes of the signals that kill a process without an error message. */
 const SIGNAL_CAUSES = {
   SIGKILL: 'the system may have run out of memory',

@@ -1,7 +1,7 @@
 import { dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ensureBuilds } from './build.mjs';
-import { startNode, superviseAll } from './child.mjs';
+import { startNode, superviseAll, superviseInSequence } from './child.mjs';
 import { ensureDependencies } from './dependencies.mjs';
 import { ensureNode } from './node-runtime.mjs';
 import { report } from './progress.mjs';
@@ -15,7 +15,8 @@ export const ROOT = dirname(dirname(fileURLToPath(import.meta.url)));
  * @param {'production' | 'full'} plan.dependencies
  * @param {boolean} [plan.builds] whether to build the web app and the proxy first
  * @param {boolean} [plan.bundlesNode] whether the programs copy their Node into a release
- * @param {string[][]} plan.programs the Node arguments of each program; the programs run concurrently
+ * @param {string[][]} plan.programs the Node arguments of each program
+ * @param {boolean} [plan.inSequence] whether the programs run one after another instead of concurrently
  * @param {string[]} [plan.ownNodeFlags] further Node arguments if the programs run on the Node in `.node/`
  * @param {boolean} [plan.input] whether the programs read stdin
  * @param {string} [plan.cwd] defaults to the package directory
@@ -26,6 +27,7 @@ export async function launch({
   builds = false,
   bundlesNode = false,
   programs,
+  inSequence = false,
   ownNodeFlags = [],
   input = false,
   cwd = ROOT,
@@ -36,9 +38,8 @@ export async function launch({
     if (builds) await ensureBuilds(ROOT, { node, env });
     if (programs.length === 0) return 0;
     const flags = node.startsWith(join(ROOT, '.node', sep)) ? ownNodeFlags : [];
-    return await superviseAll(
-      programs.map((args) => startNode(node, [...flags, ...args], { cwd, env, input })),
-    );
+    const start = (args) => startNode(node, [...flags, ...args], { cwd, env, input });
+    return await (inSequence ? superviseInSequence(programs, start) : superviseAll(programs.map(start)));
   } catch (error) {
     return report(error);
   }

@@ -8,11 +8,26 @@ const [command, ...args] = process.argv.slice(2);
 const proxy = ['--watch', '--watch-preserve-output', 'proxy/main.ts', 'start', ...args];
 const vite = ['node_modules/vite/bin/vite.js'];
 
-/** `test` and `check` run the build themselves, so that they can report a build error as one of their failures. */
+const vitest = (...options) => ['node_modules/vitest/vitest.mjs', 'run', ...options, ...args];
+const playwright = (...options) => [
+  ['e2e/packages/install-chromium.ts'],
+  ['node_modules/@playwright/test/cli.js', 'test', ...options],
+];
+
+/** Arguments are meant for Vitest, so the browser tests run only if there are none. */
+const tier = (unit, browser) => ({
+  programs: args.length === 0 ? [unit, ...browser] : [unit],
+  inSequence: true,
+  input: true,
+});
+
+/** The tests and `check` run the build themselves, so that they can report a build error as one of their failures. */
 const COMMANDS = {
-  test: { programs: [['e2e/run.ts', ...args]] },
-  'test:integration': { programs: [['e2e/run.ts', '--integration', ...args]] },
-  'test:full': { programs: [['e2e/run.ts', '--full', ...args]] },
+  test: tier(vitest(), playwright('--project=quick')),
+  'test:integration': tier(vitest('--mode=integration'), playwright('--project=integration')),
+  'test:full': tier(vitest('--mode=full'), playwright()),
+  'test:browser': { programs: playwright(...args), inSequence: true },
+  'test:install': { programs: [['e2e/packages/install.ts', ...args]] },
   simulate: { programs: [['e2e/simulation/main.ts', ...args]] },
   check: { programs: [['bin/check/main.ts', ...args]] },
   licences: { programs: [['bin/check/licenses.ts', ...args]] },

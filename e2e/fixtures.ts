@@ -23,6 +23,7 @@ import { dashboardOf, type Dashboard } from './fixtures/dashboard.ts';
 import { type HistoryPlan, writeHistory } from './fixtures/history.ts';
 import { createReusableProxy, type ReusableProxy, type Rollcall } from './fixtures/rollcall.ts';
 import { type SingleSignOn, startSingleSignOn } from './fixtures/single-sign-on.ts';
+import { whyNoChromium } from './packages/chromium.ts';
 import { mountSmallDisk, type SmallDisk } from './system/small-disk.ts';
 
 export { expect } from '@playwright/test';
@@ -95,6 +96,7 @@ type Fixtures = {
   board: Dashboard;
   /** Opens a page in a separate browser context. */
   newVisitor(options?: BrowserContextOptions): Promise<Dashboard>;
+  browserInstalled: void;
   allClosed: void;
 };
 
@@ -107,6 +109,17 @@ export const test = base.extend<Options & Fixtures, { proxySeat: ReusableProxy }
       await proxy.close();
     },
     { scope: 'worker' },
+  ],
+
+  /** Comes before the first fixture that starts the browser. */
+  browserInstalled: [
+    // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
+    async ({}, use, testInfo) => {
+      const missing = whyNoChromium();
+      testInfo.skip(missing !== undefined, missing);
+      await use();
+    },
+    { auto: true },
   ],
 
   /** The browser is reused by the next test, so close any pages that this test left open. */

@@ -1,15 +1,7 @@
 /** `npm run check`: static checks. Started by bin/npm-scripts.mjs. */
 
 import { spawn } from 'node:child_process';
-import {
-  dependencyBin,
-  formatElapsed,
-  formatTotals,
-  heading,
-  ROOT,
-  SKIPPED,
-  untilInterrupted,
-} from '../program.ts';
+import { dependencyBin, ROOT, SKIPPED, untilInterrupted } from '../program.ts';
 
 type Step = readonly [title: string, program: string, args: readonly string[]];
 
@@ -32,12 +24,8 @@ const titlesWith = (outcome: CheckStatus): string[] =>
 const failed = titlesWith('FAILED');
 
 if (failed.length > 0) process.stdout.write(`\nFAILED: ${failed.join('; ')}\n`);
-const totals = {
-  passed: titlesWith('passed').length,
-  failed: failed.length,
-  skipped: titlesWith('skipped').length,
-};
-process.stdout.write(`\n${formatTotals(totals)}\n`);
+const [passed, skipped] = [titlesWith('passed'), titlesWith('skipped')];
+process.stdout.write(`\n${passed.length} passed, ${failed.length} failed, ${skipped.length} skipped\n`);
 process.exitCode = failed.length > 0 ? 1 : 0;
 
 type CheckStatus = 'passed' | 'skipped' | 'FAILED';
@@ -57,6 +45,7 @@ async function runStep([title, program, args]: Step): Promise<Result> {
     child.on('close', resolve);
   });
   const outcome = exitCode === 0 ? 'passed' : exitCode === SKIPPED ? 'skipped' : 'FAILED';
-  process.stdout.write(`${heading(title)}${output}--- ${title}: ${outcome} (${formatElapsed(startedMs)})\n`);
+  const seconds = ((performance.now() - startedMs) / 1000).toFixed(1);
+  process.stdout.write(`\n=== ${title}\n${output}--- ${title}: ${outcome} (${seconds} s)\n`);
   return { title, outcome };
 }

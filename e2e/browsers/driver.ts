@@ -5,9 +5,7 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
 import type { Server } from 'node:http';
-import { delimiter, join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { z } from 'zod';
 
@@ -44,12 +42,6 @@ export type Engine = {
 export const WINDOW = { width: 1440, height: 900 };
 
 export const WAIT = { timeout: 30_000, interval: 100 };
-
-export function whyMissing(programs: readonly string[]): string | undefined {
-  const directories = (process.env['PATH'] ?? '').split(delimiter);
-  const missing = programs.filter((name) => !directories.some((each) => existsSync(join(each, name))));
-  return missing.length === 0 ? undefined : `not installed: ${missing.join(', ')}`;
-}
 
 export const failedResponse = (url: string, status: number): string => `${url} responded with ${status}`;
 

@@ -6,6 +6,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { WebSocket } from 'ws';
 import { z } from 'zod';
+import { whyMissing } from '../packages/needs.ts';
 import {
   type Driver,
   type Engine,
@@ -13,7 +14,6 @@ import {
   type Launch,
   listen,
   startProgram,
-  whyMissing,
   WINDOW,
 } from './driver.ts';
 
@@ -58,7 +58,7 @@ const preferences = (proxyPort: number): Record<string, string | number | boolea
 
 export const firefox: Engine = {
   name: 'Firefox',
-  whyNot: process.env['ROLLCALL_SKIP_FIREFOX'] ?? whyMissing(['firefox-esr']),
+  whyNot: whyMissing('firefox'),
   launch,
 };
 

@@ -2,13 +2,14 @@
 
 import { vi } from 'vitest';
 import { z } from 'zod';
+import { whyMissing } from '../packages/needs.ts';
 import { freePort } from '../proxy-process.ts';
-import { type Driver, type Engine, type Launch, startProgram, WAIT, whyMissing, WINDOW } from './driver.ts';
+import { type Driver, type Engine, type Launch, startProgram, WAIT, WINDOW } from './driver.ts';
 import { startRecordingProxy, TAKE_RECORDED_ERRORS } from './recording-proxy.ts';
 
 export const webkit: Engine = {
   name: 'WebKitGTK',
-  whyNot: process.env['ROLLCALL_SKIP_WEBKIT'] ?? whyMissing(['WebKitWebDriver', 'Xvfb']),
+  whyNot: whyMissing('webkit'),
   launch,
 };
 

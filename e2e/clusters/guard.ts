@@ -8,7 +8,7 @@ import { basename, join, sep } from 'node:path';
 import { argv, stdin } from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** The next browser test run empties `test-results`. */
+/** global-setup.ts empties this folder before the next run. */
 const SAVED_OUTPUT = join(import.meta.dirname, '../../test-results/daemons');
 
 const dir = argv[2];

@@ -11,7 +11,7 @@ export async function findLxd(): Promise<MaybeAvailable<Software>> {
     version = (await run(['lxd', '--version'], process.env)).trim();
   } catch {
     return {
-      missing: 'LXD is not installed (on Debian: apt-get install --no-install-recommends lxd lxd-client)',
+      missing: 'LXD is not installed. Run `npm run test:install` as root.',
     };
   }
   return {

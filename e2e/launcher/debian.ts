@@ -9,6 +9,7 @@ import { copyFile, mkdir, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { DOWNLOADS } from '../downloads.ts';
+import { whyMissing } from '../packages/needs.ts';
 
 const execute = promisify(execFile);
 const LARGE_OUTPUT = { maxBuffer: 64 * 1024 * 1024 };
@@ -18,7 +19,7 @@ export const CA_BUNDLE = '/etc/ssl/certs/of-the-machine.crt';
 
 export const DEBIAN_SKIP_REASON =
   process.getuid?.() === 0 && process.platform === 'linux' && process.arch === 'x64'
-    ? process.env['ROLLCALL_SKIP_DEBOOTSTRAP']
+    ? whyMissing('debootstrap')
     : 'creating a Debian requires root on x86-64 Linux';
 
 /** The packages that each variant adds to the base system. None contains Node. */

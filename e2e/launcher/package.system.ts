@@ -10,6 +10,7 @@ import { makePair } from '../../proxy/core/config/testing/certificates.ts';
 import { DAY_MS } from '../../proxy/core/domain/time.ts';
 import type { TestCluster } from '../clusters/cluster.ts';
 import { realLxd } from '../contract/targets.ts';
+import { whyMissing } from '../packages/needs.ts';
 import { freePort } from '../proxy-process.ts';
 import { BOOTSTRAP_TIMEOUT_MS, CA_BUNDLE, DEBIAN_SKIP_REASON, cachedDebian, packDebian } from './debian.ts';
 import { packFromGit } from './fresh-clone.ts';
@@ -135,7 +136,7 @@ describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)(
       }
     });
 
-    test.skipIf(process.env['ROLLCALL_SKIP_PODMAN'] !== undefined)(
+    test.skipIf(whyMissing('podman') !== undefined)(
       'the Containerfile builds an image that runs with a read-only root',
       async () => {
         const podman = podmanIn(join(home, 'podman'));

@@ -5,12 +5,12 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import { fetchServerFingerprint } from '../../proxy/core/http/tls/testing/handshake.ts';
 import { pollFor } from '../clusters/poll-for.ts';
+import { findProgram, whyMissing } from '../packages/needs.ts';
 import { freePort } from '../proxy-process.ts';
 import type { Kind, FrontLayout } from './kinds.ts';
 
@@ -34,18 +34,10 @@ export type FrontOptions = {
   detectsHangs?: boolean;
 };
 
-/** Daemons are installed in sbin, which may not be in PATH. */
-const SEARCHED = [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin', '/sbin'];
-
 /** The reason to skip this reverse proxy, or undefined if it is available. */
-export function whyNot({ program, need }: Kind): string | undefined {
-  const reason = process.env[`ROLLCALL_SKIP_${need.toUpperCase()}`];
-  if (reason !== undefined && reason !== '') return reason;
-  return find(program) === undefined ? `${program} is not installed` : undefined;
+export function whyNot({ need }: Kind): string | undefined {
+  return whyMissing(need);
 }
-
-const find = (program: string): string | undefined =>
-  SEARCHED.map((directory) => join(directory, program)).find((path) => existsSync(path));
 
 /** Resolves when the reverse proxy presents its certificate. Throws with its output if it exits. */
 export async function startFront(kind: Kind, options: FrontOptions): Promise<Front> {
@@ -66,7 +58,7 @@ export async function startFront(kind: Kind, options: FrontOptions): Promise<Fro
   for (const [name, text] of Object.entries(kind.files(config, place)))
     await writeFile(join(dir, name), text);
 
-  const child = spawn(find(kind.program) ?? kind.program, kind.args(place), {
+  const child = spawn(findProgram(kind.program) ?? kind.program, kind.args(place), {
     env: { PATH: process.env['PATH'], HOME: dir, XDG_CONFIG_HOME: dir, XDG_DATA_HOME: dir },
     stdio: ['ignore', 'ignore', 'pipe'],
   });

@@ -1,6 +1,6 @@
 /** The documented reverse proxies and their test overrides: ports, files and system defaults. */
 
-import type { Need } from '../packages.ts';
+import type { Need } from '../packages/needs.ts';
 
 export type FrontLayout = {
   /** Contains `fullchain.pem`, `privkey.pem` and both combined as `rollcall.pem`. */

@@ -10,6 +10,7 @@ import { expect, test } from '@playwright/test';
 import * as z from 'zod/mini';
 import { type AfterSetup, startAfterSetup } from '../fixtures/after-setup.ts';
 import { exampleWith, examplesIn } from '../fixtures/manual-examples.ts';
+import { whyMissing } from '../packages/needs.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const ACCESS = 'docs/access.md';
@@ -85,7 +86,7 @@ test('every page with a client example links to what it needs after setup', () =
 });
 
 test.describe('after setup', () => {
-  const missing = process.env['ROLLCALL_SKIP_CURL'] ?? process.env['ROLLCALL_SKIP_PYLXD'];
+  const missing = whyMissing('curl', 'pylxd');
   test.skip(missing !== undefined, missing);
   // The tests share one installation, and the last one leaves a member down.
   test.describe.configure({ mode: 'default' });

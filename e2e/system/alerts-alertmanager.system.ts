@@ -7,6 +7,7 @@ import { testChannel } from '../../proxy/testing/alert-channel.ts';
 import { startReceiver } from '../../proxy/testing/http-receiver.ts';
 import { Scenario, channel } from '../../proxy/testing/incident-scenario.ts';
 import { type Alertmanager, startAlertmanager } from '../fixtures/alertmanager.ts';
+import { whyMissing } from '../packages/needs.ts';
 
 const labels = (severity: string, id = 'one'): object => ({
   alertname: 'Rollcall',
@@ -15,7 +16,7 @@ const labels = (severity: string, id = 'one'): object => ({
   id,
 });
 
-describe.skipIf(process.env['ROLLCALL_SKIP_PROMETHEUS'] !== undefined)('a real Alertmanager', () => {
+describe.skipIf(whyMissing('prometheus') !== undefined)('a real Alertmanager', () => {
   let alertmanager: Alertmanager;
   let receiver: Awaited<ReturnType<typeof startReceiver>>;
   beforeEach(async () => {

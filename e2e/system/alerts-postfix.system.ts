@@ -8,6 +8,7 @@ import { AlertsResponse } from '../../proxy/core/wire/alerts.ts';
 import { startSim } from '../../proxy/sim/sim.ts';
 import { writeConfig } from '../fixtures/clusters.ts';
 import { startPostfix } from '../fixtures/postfix.ts';
+import { whyMissing } from '../packages/needs.ts';
 import { getJson } from './http.ts';
 import { startRestartableProxy } from './restartable-proxy.ts';
 
@@ -15,7 +16,7 @@ const [ON_CALL, FULL] = ['oncall@example.org', 'archive@example.org'];
 const WAIT = { timeout: 60_000 };
 const OUTAGE = [expect.stringMatching(/node-3 is/), expect.stringMatching(/resolved/)];
 
-it.skipIf(process.env['ROLLCALL_SKIP_POSTFIX'] !== undefined || process.getuid?.() !== 0)(
+it.skipIf(whyMissing('postfix') !== undefined || process.getuid?.() !== 0)(
   'delivers an outage once to each recipient, although one is deferred throughout',
   async () => {
     const cwd = await mkdtemp(join(tmpdir(), 'rollcall-mail-'));

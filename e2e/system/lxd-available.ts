@@ -2,8 +2,6 @@ import { findLxd } from '../clusters/lxd.ts';
 
 /** The reason to skip LXD tests, or undefined if LXD is available. */
 export async function whyNoLxd(): Promise<string | undefined> {
-  const reason = process.env['ROLLCALL_SKIP_LXD'];
-  if (reason !== undefined && reason !== '') return reason;
   const lxd = await findLxd();
   return 'missing' in lxd ? lxd.missing : undefined;
 }

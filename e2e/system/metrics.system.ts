@@ -12,6 +12,7 @@ import type { TestCluster } from '../clusters/cluster.ts';
 import { writeFiles } from '../clusters/credentials.ts';
 import { environmentOf } from '../clusters/environment.ts';
 import { startSimulated } from '../clusters/simulated.ts';
+import { whyMissing } from '../packages/needs.ts';
 import { type ProxyProcess, freePort, startProxy } from '../proxy-process.ts';
 
 const execute = promisify(execFile);
@@ -27,7 +28,7 @@ const Dashboard = z.object({
   panels: z.array(z.object({ targets: z.array(z.object({ expr: z.string() })) })),
 });
 
-const whyNot = process.env['ROLLCALL_SKIP_PROMETHEUS'];
+const whyNot = whyMissing('prometheus');
 
 describe.skipIf(whyNot !== undefined)('Prometheus', () => {
   let dir = '';

@@ -44,8 +44,6 @@ export type PostgresServer = {
 
 /** The reason to skip PostgreSQL tests, or undefined if it is available. */
 export function whyNoPostgres(): string | undefined {
-  const reason = process.env['ROLLCALL_SKIP_POSTGRESQL'];
-  if (reason !== undefined && reason !== '') return reason;
   return existsSync(PACKAGES) ? undefined : 'PostgreSQL is not installed';
 }
 

@@ -14,13 +14,13 @@ import { startSimulated } from '../clusters/simulated.ts';
 import { startAfterSetup } from '../fixtures/after-setup.ts';
 import { accessSettings } from '../fixtures/login.ts';
 import { exampleWith } from '../fixtures/manual-examples.ts';
+import { whyMissing } from '../packages/needs.ts';
 import { type ProxyProcess, freePort, runProxy, startProxy } from '../proxy-process.ts';
-import { whyNoPylxd } from './scenarios/pylxd.ts';
 
 const execute = promisify(execFile);
 const POLL_OPTIONS = { timeout: 45_000, interval: 200 };
-const noPrometheus = process.env['ROLLCALL_SKIP_PROMETHEUS'] !== undefined;
-const noPylxd = (await whyNoPylxd()) !== undefined;
+const noPrometheus = whyMissing('prometheus') !== undefined;
+const noPylxd = whyMissing('pylxd') !== undefined;
 
 describe('with login required', () => {
   let dir = '';

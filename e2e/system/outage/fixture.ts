@@ -10,6 +10,7 @@ import { startLxd } from '../../clusters/lxd.ts';
 import { eventually } from '../../contract/eventually.ts';
 import { startAlertmanager } from '../../fixtures/alertmanager.ts';
 import { startChat, startMailbox } from '../../fixtures/receivers.ts';
+import { whyMissing } from '../../packages/needs.ts';
 import { runProxy } from '../../proxy-process.ts';
 import { createWorkload } from '../instance-monitoring/workload.ts';
 import { followCluster } from '../live-view.ts';
@@ -35,7 +36,7 @@ export async function startOutageFixture(undo: (() => unknown)[]) {
   await createWorkload(cluster);
   const [chat, webhook, mailbox] = await Promise.all([startChat(), startChat(), startMailbox()]);
   undo.push(chat.close, webhook.close, mailbox.close);
-  const hasPrometheus = process.env['ROLLCALL_SKIP_PROMETHEUS'] === undefined;
+  const hasPrometheus = whyMissing('prometheus') === undefined;
   const alertmanager = hasPrometheus ? await startAlertmanager() : undefined;
   undo.push(() => alertmanager?.close());
 

@@ -5,10 +5,11 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
 import { findIncus } from '../../clusters/incus.ts';
+import { whyMissing } from '../../packages/needs.ts';
 import { driveWithPlaybook, testRollingMaintenance } from './suite.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
-const noAnsible = process.env['ROLLCALL_SKIP_ANSIBLE'];
+const noAnsible = whyMissing('ansible');
 
 testRollingMaintenance(
   noAnsible ? { missing: noAnsible } : await findIncus(7),

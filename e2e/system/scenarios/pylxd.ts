@@ -26,18 +26,6 @@ const MEMBER_ATTRIBUTES = ['url', 'database', 'server_name', 'status', 'message'
 const run = promisify(execFile);
 const TIMEOUT_OPTIONS = { timeout: 60_000 };
 
-/** The reason to skip pylxd tests, or undefined if it is available. */
-export async function whyNoPylxd(): Promise<string | undefined> {
-  const reason = process.env['ROLLCALL_SKIP_PYLXD'];
-  if (reason !== undefined && reason !== '') return reason;
-  try {
-    await run(PYTHON, ['-c', 'import pylxd']);
-    return undefined;
-  } catch {
-    return 'pylxd is not installed (on Debian: apt-get install python3-pylxd)';
-  }
-}
-
 export function pylxdScenario(fixture: () => ClusterFixture, missing: string | undefined): void {
   describe('the real pylxd, pointed at the proxy', () => {
     if (missing !== undefined) {
