@@ -14,7 +14,7 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
-    # The tests install Debian's LXD and start real clusters, which requires root.
+    # Installing Debian's LXD and starting real clusters require root.
     container:
       image: node:24-bookworm
       options: --init --privileged
@@ -25,3 +25,9 @@ jobs:
       # Git and npm expect the checkout to belong to the current user.
       - run: chown --recursive root .
       - run: bash .ci/run
+      - if: failure()
+        uses: actions/upload-artifact@v5
+        with:
+          name: browser-traces
+          path: test-results/
+          if-no-files-found: ignore

@@ -12,7 +12,7 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 240
-    # The tests install Debian's LXD and start real clusters, which requires root.
+    # Installing Debian's LXD and starting real clusters require root.
     container:
       image: node:24-bookworm
       options: --init --privileged
@@ -23,7 +23,14 @@ jobs:
           persist-credentials: false
       # Git and npm expect the checkout to belong to the current user.
       - run: chown --recursive root .
+      - run: npm run test:install -- --full
       - run: npm run test:full
+      - if: failure()
+        uses: actions/upload-artifact@v5
+        with:
+          name: browser-traces
+          path: test-results/
+          if-no-files-found: ignore
 
   simulate:
     runs-on: ubuntu-24.04
