@@ -16,7 +16,7 @@ import {
   violationLines,
   violationsOf,
 } from './output.ts';
-import { type RunFindings, findRegressions, harmfulLines } from './regressions.ts';
+import { type RunFindings, failureCountLine, findRegressions, harmfulLines } from './regressions.ts';
 import type { RunResult } from './run.ts';
 import { RUN_COMPLETES, Runner } from './runner.ts';
 import { loadKnownFailures, loadScenario, saveScenario } from './scenario-file.ts';
@@ -127,6 +127,7 @@ function summarize(runs: RunSummary[], { invariant, allow }: SimulateOptions): n
     ...harmfulLines(runs),
     '',
     messageLine(runs.flatMap(({ messageCounts }) => messageCounts)),
+    failureCountLine(runs),
     totals,
   ]);
   if (allow !== undefined) {

@@ -6,11 +6,11 @@ test('includes both ends of a range of seeds', () => {
 });
 
 test.each([
-  ['--allow 17', 0],
-  ['--allow 17 --harmful 3', 3],
-])('reads the limits of a batch from %s', (flags, harmfulRuns) => {
+  ['--allow 17', 0, 0],
+  ['--allow 17 --gateway 18 --harmful 3', 18, 3],
+])('reads the limits of a batch from %s', (flags, failedGatewayRuns, harmfulRuns) => {
   expect(parseOptions(`--seed 1 ${flags}`.split(' '))).toMatchObject({
-    value: { allow: { failedPercent: 17, harmfulRuns } },
+    value: { allow: { failedPercent: 17, failedGatewayRuns, harmfulRuns } },
   });
 });
 
@@ -25,6 +25,8 @@ test.each([
   '--seeds 1..2 --real lxd',
   '--seed 1 --unknown',
   '--seed 1 --allow 101',
+  '--seed 1 --gateway 1',
+  '--seed 1 --allow 10 --gateway 1.5',
   '--seed 1 --harmful 1',
   '--seed 1 --allow 10 --harmful x',
 ])('rejects %s', (line) => {

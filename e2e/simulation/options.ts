@@ -12,7 +12,9 @@ export const USAGE = `Usage: npm run simulate -- (--seed N | --seeds FROM..TO | 
   --jobs N          Run N seeds at a time (default: one per core)
   --brief           Print one line per violation, without shrinking
   --invariant NAME  Report only this invariant
-  --allow PERCENT   Pass if at most this share of the runs fails, and every harmful run is a known failure
+  --allow PERCENT   Pass if at most this share of the runs without a gateway fails, and every harmful run
+                    is a known failure
+  --gateway N       With --allow, the number of runs with a gateway that may fail (default: 0)
   --harmful N       With --allow, the number of runs that may be harmful (default: 0)
   --timeline        Print the whole timeline of every run
   --save DIRECTORY  Save each failing scenario for --replay
@@ -46,6 +48,7 @@ const FLAGS = {
   profile: { type: 'string', default: 'main' } as const,
   jobs: TEXT,
   allow: TEXT,
+  gateway: TEXT,
   harmful: TEXT,
   invariant: TEXT,
   save: TEXT,
@@ -70,7 +73,7 @@ export function parseOptions(args: string[]): Result<SimulateOptions, string> {
   if (seeds === null) return err(`"${seed ?? values.seeds}" is not valid. Use --seed 7 or --seeds 1..200.`);
   const jobs = Number(values.jobs ?? availableParallelism());
   if (!Number.isInteger(jobs) || jobs < 1) return err(`--jobs: "${values.jobs}" is not a positive integer.`);
-  const allow = parseLimits(values.allow, values.harmful);
+  const allow = parseLimits(values);
   if (!allow.ok) return allow;
   const profile = PROFILES.find((name) => name === values.profile);
   if (profile === undefined)
@@ -82,16 +85,21 @@ export function parseOptions(args: string[]): Result<SimulateOptions, string> {
   return ok({ seeds, replay, real, profile, jobs, brief, allow: allow.value, invariant, timeline, save });
 }
 
-function parseLimits(
-  allow: string | undefined,
-  harmful: string | undefined,
-): Result<BatchLimits | undefined, string> {
-  if (allow === undefined) return harmful === undefined ? ok(undefined) : err('--harmful requires --allow.');
+function parseLimits({
+  allow,
+  gateway,
+  harmful,
+}: Partial<Record<'allow' | 'gateway' | 'harmful', string>>): Result<BatchLimits | undefined, string> {
+  for (const [flag, count] of Object.entries({ gateway, harmful })) {
+    if (count === undefined) continue;
+    if (allow === undefined) return err(`--${flag} requires --allow.`);
+    if (!/^\d+$/.test(count)) return err(`--${flag}: "${count}" is not a number of runs.`);
+  }
+  if (allow === undefined) return ok(undefined);
   const failedPercent = Number(allow);
   if (!(failedPercent >= 0 && failedPercent <= 100))
     return err(`--allow: "${allow}" is not a number from 0 to 100.`);
-  if (!/^\d+$/.test(harmful ?? '0')) return err(`--harmful: "${harmful}" is not a number of runs.`);
-  return ok({ failedPercent, harmfulRuns: Number(harmful ?? 0) });
+  return ok({ failedPercent, failedGatewayRuns: Number(gateway ?? 0), harmfulRuns: Number(harmful ?? 0) });
 }
 
 function parseSeeds(range: string): number[] | null {

@@ -7,7 +7,14 @@ import type { Setup } from './scenario.ts';
 /** `kinds` has every kind of violation in the run, and `harmful` those that were harmful. */
 export type RunFindings = { seed: number; gateway: Setup['gateway']; kinds: string[]; harmful: string[] };
 
-export type BatchLimits = { failedPercent: number; harmfulRuns: number };
+export type BatchLimits = {
+  /** Applies to the runs without a gateway. */
+  failedPercent: number;
+  failedGatewayRuns: number;
+  harmfulRuns: number;
+};
+
+type FailureCount = { failed: number; total: number };
 
 type KnownFailure = Pick<SavedScenario, 'harmful'> & { setup: Pick<Setup, 'gateway'> };
 
@@ -23,6 +30,23 @@ const unknownHarmOf = ({ gateway, harmful }: RunFindings, known: readonly KnownF
       ),
   );
 
+/** Most runs with a gateway fail, so a common rate would hide a regression in the others. */
+function countFailures(runs: readonly RunFindings[]): Record<'direct' | 'gateway', FailureCount> {
+  const count = (group: readonly RunFindings[]): FailureCount => ({
+    failed: group.filter(({ kinds }) => kinds.length > 0).length,
+    total: group.length,
+  });
+  return {
+    direct: count(runs.filter(({ gateway }) => gateway === undefined)),
+    gateway: count(runs.filter(({ gateway }) => gateway !== undefined)),
+  };
+}
+
+export function failureCountLine(runs: readonly RunFindings[]): string {
+  const { direct, gateway } = countFailures(runs);
+  return `Failed without a gateway: ${direct.failed} of ${direct.total}. With a gateway: ${gateway.failed} of ${gateway.total}.`;
+}
+
 export function harmfulLines(runs: readonly RunFindings[]): string[] {
   const harmful = runs.filter((run) => run.harmful.length > 0).toSorted((a, b) => a.seed - b.seed);
   return [
@@ -37,10 +61,11 @@ export function harmfulLines(runs: readonly RunFindings[]): string[] {
 /** Returns one line for each reason to fail. */
 export function findRegressions(
   runs: readonly RunFindings[],
-  { failedPercent, harmfulRuns }: BatchLimits,
+  { failedPercent, failedGatewayRuns, harmfulRuns }: BatchLimits,
   known: readonly KnownFailure[],
 ): string[] {
-  const percent = (100 * runs.filter(({ kinds }) => kinds.length > 0).length) / runs.length;
+  const { direct, gateway } = countFailures(runs);
+  const percent = direct.total === 0 ? 0 : (100 * direct.failed) / direct.total;
   const harmful = runs.filter((run) => run.harmful.length > 0);
   return [
     runs.some(({ kinds }) => kinds.includes(RUN_COMPLETES)) && 'A run did not complete.',
@@ -52,6 +77,9 @@ export function findRegressions(
     }),
     harmful.length > harmfulRuns &&
       `The number of harmful runs is ${harmful.length}, more than ${harmfulRuns}.`,
-    percent > failedPercent && `${percent.toFixed(1)}% of the runs failed, more than ${failedPercent}%.`,
+    percent > failedPercent &&
+      `${percent.toFixed(1)}% of the runs without a gateway failed, more than ${failedPercent}%.`,
+    gateway.failed > failedGatewayRuns &&
+      `The number of failed runs with a gateway is ${gateway.failed}, more than ${failedGatewayRuns}.`,
   ].filter((line) => line !== false);
 }
