@@ -72,7 +72,7 @@ test('reports a certificate that does not match its key', async () => {
   ]);
 });
 
-test('distinguishes a writable data directory from a file and a read-only one', async () => {
+test('distinguishes a writable data directory from a file', async () => {
   await mkdir(ward.path('data'), { mode: 0o700 });
   expect(messagesOf(await ward.examine(), 'data', 'lock')).toEqual([
     `ok ${ward.path('data')}: the directory is writable`,
@@ -87,8 +87,11 @@ test('distinguishes a writable data directory from a file and a read-only one', 
   expect(messagesOf(await ward.examine(), 'data')).toEqual([
     `problem ${ward.path('client.crt')}: it is a file, not a directory`,
   ]);
+});
+
+test.runIf(process.platform === 'linux')('reports a read-only data directory (requires Linux)', async () => {
   // Not even root can write to /proc/self.
-  await ward.write('rollcall.yaml', `data: /proc/self\n${yaml}`);
+  await ward.write('rollcall.yaml', 'data: /proc/self\nclusters:\n  - {name: x}\n');
   expect(messagesOf(await ward.examine(), 'data')).toEqual([
     expect.stringMatching(/^problem \/proc\/self: the directory is not writable \(E[A-Z]+\)$/),
   ]);
