@@ -3,13 +3,15 @@
  * events that the releases recorded, and looks for each of their fields in the new messages.
  */
 
-import { beforeAll, expect, test } from 'vitest';
+import { assert, beforeAll, expect, test } from 'vitest';
 import { createCephSensor } from '../../proxy/core/cluster/sensors/ceph-sensor.ts';
 import { readSensors } from '../../proxy/core/cluster/sensors/sensor.ts';
 import { createUsageSensors } from '../../proxy/core/cluster/sensors/usage.ts';
 import { createInstanceUsage } from '../../proxy/core/cluster/state/instance-usage.ts';
 import { createInstances } from '../../proxy/core/cluster/state/instances.ts';
-import { instance, vitals } from '../../proxy/core/domain/testing/snapshots.ts';
+import type { ObservedSnapshot } from '../../proxy/core/domain/instances/instance-evidence.ts';
+import { RECOVERED } from '../../proxy/core/domain/problems/recovery.ts';
+import { instance, shuttingDownFor, vitals } from '../../proxy/core/domain/testing/snapshots.ts';
 import { MINUTE_MS } from '../../proxy/core/domain/time.ts';
 import { ok } from '../../proxy/core/util/result.ts';
 import type { AlertMessage } from '../../proxy/core/wire/alerts.ts';
@@ -59,6 +61,11 @@ const SCENARIOS: readonly Scenario[] = [
     'slow-reboot',
     'upgrade',
     'failed-evacuation',
+    'power-cut-staggered',
+    'host-dies',
+    'reboot-start-fails',
+    'upgrade-stalled',
+    'forgotten-restore',
   ].map((name) => scenarioOf(name)),
   scenarioOf('container-crash', [
     ...[10, 80, 150].map((atS): Step => ({
@@ -157,11 +164,69 @@ function fullPoolMessages(): AlertMessage[] {
   });
 }
 
+/** A member stops responding. Later, another responds but is reported as offline, although the clocks agree. */
+function heartbeatMessages(): AlertMessage[] {
+  const cluster = new ScriptedCluster({ channels: [channel('webhook', { extraKinds: ['acknowledged'] })] });
+  const observed = {
+    cluster: { ...cluster.snapshot().cluster, offlineThresholdMs: 20_000 },
+    readings: { 'clock-skew': { symptoms: [], recovery: () => RECOVERED } },
+  };
+  cluster.overrides = observed;
+  const messages = [
+    ...cluster.stop('node-4').run(18),
+    ...cluster.acknowledge(),
+    ...cluster.run(12),
+    ...cluster.start('node-4').run(120),
+  ];
+  const statusSince = { atMs: cluster.nowMs, witnessed: true };
+  cluster.memberOverrides = { 'node-5': { status: 'Offline', statusSince } };
+  return [...messages, ...cluster.run(90), ...cluster.acknowledge()];
+}
+
+/** The simulator ignores `boot.autostart.delay`. */
+function queuedInstanceMessages(): AlertMessage[] {
+  const cluster = new ScriptedCluster({ channels: [channel('webhook')] });
+  const params = { pending: ['web'], pendingCount: 1, queuedBehind: 'db' };
+  const workloads = new Map([['node-4', { since: { atMs: cluster.nowMs, witnessed: true }, params }]]);
+  const observed: Partial<ObservedSnapshot> = {
+    instanceEvidence: {
+      ends: new Map(),
+      hidden: new Set(),
+      guestReboots: new Map(),
+      undecided: new Map(),
+      unread: [],
+      workloads,
+    },
+  };
+  cluster.overrides = observed;
+  return [...cluster.stop('node-4').run(30), ...cluster.start('node-4').run(60)];
+}
+
+/** Two hosts boot one after the other. A message is sent in the seconds in which both are starting. */
+function startingMessages(): AlertMessage[] {
+  const cluster = new ScriptedCluster({ channels: [channel('webhook', { extraKinds: ['acknowledged'] })] });
+  const { outage, ...disruption } = shuttingDownFor(0);
+  assert(outage);
+  cluster.stop('node-4', 'node-5').run(60);
+  for (const name of ['node-4', 'node-5']) {
+    const returned = { ...outage, silentSince: outage.since, restarted: true, backAtMs: cluster.nowMs };
+    cluster.memberOverrides[name] = {
+      status: 'Offline',
+      disruption: { ...disruption, phase: 'starting', outage: returned },
+    };
+    cluster.start(name).run(2);
+  }
+  return cluster.acknowledge();
+}
+
 let written: ReadonlySet<string>;
 beforeAll(async () => {
   const messages = [
     ...messagesOfEachKind(),
     ...fullPoolMessages(),
+    ...startingMessages(),
+    ...heartbeatMessages(),
+    ...queuedInstanceMessages(),
     ...(await storageMessages()),
     ...(await simulatedMessages()),
   ];

@@ -14,6 +14,7 @@ export const LATER_RELEASES = [
   '9c907bd6',
   '9add86ba',
   'aa509cd3',
+  'f6ef6b6d',
 ] as const;
 export type LaterRelease = (typeof LATER_RELEASES)[number];
 export const RELEASES = ['2bff5bf', ...LATER_RELEASES] as const;

@@ -33,6 +33,7 @@ const RANGES: Record<Release, string> = {
   '9c907bd6': 'from=2026-12-30T09:39:59.022Z&to=2026-12-30T09:48:09.364Z',
   '9add86ba': 'from=2026-12-31T11:49:41.377Z&to=2026-12-31T11:58:26.285Z',
   aa509cd3: 'from=2027-01-01T02:29:59.715Z&to=2027-01-01T02:37:41.212Z',
+  f6ef6b6d: 'from=2027-01-01T21:00:05.515Z&to=2027-01-01T21:25:22.605Z',
 };
 
 const text = z.string();
@@ -417,8 +418,8 @@ describe('9c907bd6', () => {
   });
 });
 
-describe('9add86ba', () => {
-  const range = RANGES['9add86ba'];
+describe.each(['9add86ba', 'f6ef6b6d'] as const)('%s', (release) => {
+  const range = RANGES[release];
   const expected = z
     .object({
       ...RecordedOutages.shape,
@@ -432,14 +433,39 @@ describe('9add86ba', () => {
       tokens: rows,
       displays: rows,
     })
-    .parse(readReleasedJson('expected.json', '9add86ba'));
+    .parse(readReleasedJson('expected.json', release));
 
   it.each(SOURCES)('reads and finds the incidents in the %s', async (_source, open) => {
-    await expectResponses(await open('9add86ba'), {
+    await expectResponses(await open(release), {
       ...Object.fromEntries(expected.incidents.map((each) => [`/api/incidents/${each.id}`, each])),
       ...searchResponses(expected.incidentSearch),
     });
   });
+
+  it('reads the parameters and bounds of problems', async () => {
+    const View = z.object({ snapshot: z.object({ problems: z.array(z.looseObject({ key: text })) }) });
+    const urls = Object.keys(expected.problemDetails).map((at) => `${API}?at=${at}`);
+    const problems = Object.values(await responsesFrom(await copyStore(release), urls)).map((view) =>
+      Object.fromEntries(View.parse(view).snapshot.problems.map((each) => [each.key, each])),
+    );
+    expect(problems).toMatchObject(Object.values(expected.problemDetails));
+  });
+
+  it('reads the alerts and what operators did', async () => {
+    const { maintenance, noteRevisions, audit, alerts, silences, tokens, displays } = expected;
+    await expectResponses(await copyStore(release), {
+      ...Object.fromEntries(maintenance.map((run) => [`${API}/maintenance/${run.id}`, run])),
+      [`${API}/notes/1/revisions`]: { revisions: noteRevisions },
+      [`/api/audit?${range}`]: { entries: audit },
+      '/api/alerts': { alerts, silences },
+      '/api/tokens': { tokens },
+      '/api/displays': { displays },
+    });
+  });
+});
+
+describe('9add86ba', () => {
+  const expected = RecordedOutages.parse(readReleasedJson('expected.json', '9add86ba'));
 
   it.each(SOURCES)('reads the spans and the availability from the %s', async (_source, open) => {
     const { instanceSpans: spans, availability } = expected;
@@ -452,27 +478,6 @@ describe('9add86ba', () => {
     await expectResponses(await open('9add86ba'), {
       [`${API}/instance-spans?from=${expected.range.from}&to=${spans.to}`]: spans.response,
       [`${API}/uptime?at=${availability.at}`]: { ranges },
-    });
-  });
-
-  it('reads the parameters and bounds of problems', async () => {
-    const View = z.object({ snapshot: z.object({ problems: z.array(z.looseObject({ key: text })) }) });
-    const urls = Object.keys(expected.problemDetails).map((at) => `${API}?at=${at}`);
-    const problems = Object.values(await responsesFrom(await copyStore('9add86ba'), urls)).map((view) =>
-      Object.fromEntries(View.parse(view).snapshot.problems.map((each) => [each.key, each])),
-    );
-    expect(problems).toMatchObject(Object.values(expected.problemDetails));
-  });
-
-  it('reads the alerts and what operators did', async () => {
-    const { maintenance, noteRevisions, audit, alerts, silences, tokens, displays } = expected;
-    await expectResponses(await copyStore('9add86ba'), {
-      ...Object.fromEntries(maintenance.map((run) => [`${API}/maintenance/${run.id}`, run])),
-      [`${API}/notes/1/revisions`]: { revisions: noteRevisions },
-      [`/api/audit?${range}`]: { entries: audit },
-      '/api/alerts': { alerts, silences },
-      '/api/tokens': { tokens },
-      '/api/displays': { displays },
     });
   });
 });
@@ -500,6 +505,47 @@ describe('aa509cd3', () => {
       [`${API}/uptime?at=${availability.at}`]: availability.response,
     });
   });
+});
+
+describe('f6ef6b6d', () => {
+  const expected = RecordedOutages.extend({
+    frames: z.record(text, row),
+    upgradeRoles: z.record(text, row),
+    failedStarts: z.record(text, row),
+    backupFailures: z.record(text, rows),
+    trails: z.object({ to: text, response: z.object({ members: row }) }),
+  }).parse(readReleasedJson('expected.json', 'f6ef6b6d'));
+  const including = (items: object[]): unknown =>
+    expect.arrayContaining(items.map((item) => expect.objectContaining(item)));
+
+  it.each(SOURCES)('reads the spans, the trails and the availability from the %s', async (_source, open) => {
+    const { instanceSpans: spans, trails, availability, range } = expected;
+    await expectResponses(await open('f6ef6b6d'), {
+      [`${API}/instance-spans?from=${range.from}&to=${spans.to}`]: spans.response,
+      [`${API}/trails?from=${range.from}&to=${trails.to}`]: trails.response,
+      [`${API}/uptime?at=${availability.at}`]: availability.response,
+    });
+  });
+
+  it.each(SOURCES)(
+    'reads the upgrade, failed starts and failed backups from the %s',
+    async (_source, open) => {
+      const responses: Responses = {};
+      for (const [at, frame] of Object.entries(expected.frames)) {
+        const roles = Object.entries(expected.upgradeRoles[at] ?? {});
+        const members = including(roles.map(([server_name, upgrade]) => ({ server_name, upgrade })));
+        const starts = Object.values(expected.failedStarts[at] ?? {}).map((failedStart) => ({ failedStart }));
+        responses[`${API}?at=${at}`] = {
+          snapshot: { ...frame, members, ...(starts.length > 0 && { instanceProblems: including(starts) }) },
+        };
+      }
+      for (const [key, events] of Object.entries(expected.backupFailures)) {
+        const url = `${API}/projects/${key.replace('/', '/instances/')}?at=${expected.availability.at}`;
+        responses[url] = { events: including(events) };
+      }
+      await expectResponses(await open('f6ef6b6d'), responses);
+    },
+  );
 });
 
 it('rejects the export of a newer store format', async () => {

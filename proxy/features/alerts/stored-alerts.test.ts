@@ -151,30 +151,31 @@ it('sends the queued messages of 9add86ba once, to the recipients that lack them
   ]);
 });
 
-const LATEST = z
-  .object({
-    incidents: z.tuple([Incident], Incident),
-    alerts: z.tuple([Alert], Alert),
-    silences: z.array(Silence),
-    undelivered: z.object({ message: AlertMessage }),
-    repeated: z.tuple([z.string()]),
-  })
-  .parse(readReleasedJson('expected.json', 'aa509cd3'));
+const OvertakenAlert = z.object({
+  incidents: z.tuple([Incident], Incident),
+  alerts: z.tuple([Alert], Alert),
+  silences: z.array(Silence),
+  undelivered: z.object({ message: AlertMessage }),
+  repeated: z.tuple([z.string()]),
+});
 
 it.each([
-  ['after the message that it overtook', '', [LATEST.undelivered.message.id]],
+  ['aa509cd3', 'after the message that it overtook', ''],
+  ['f6ef6b6d', 'after the message that it overtook', ''],
   [
+    'aa509cd3',
     'if the overtaken message was delivered just before the upgrade',
     `delete from records where kind = 'message' and id like '%-began %'`,
-    [],
   ],
-])(
-  'continues the incident of aa509cd3, and repeats its acknowledgment once %s',
-  async (_when, sql, first) => {
-    const { incidents, alerts, silences } = LATEST;
-    const repeated = LATEST.repeated.map((each) => `${each}-repeat-0`);
+] as const)(
+  'continues the incident of %s, and repeats its acknowledgment once %s',
+  async (release, _when, sql) => {
+    const expected = OvertakenAlert.parse(readReleasedJson('expected.json', release));
+    const { incidents, alerts, silences } = expected;
+    const first = sql === '' ? [expected.undelivered.message.id] : [];
+    const repeated = expected.repeated.map((each) => `${each}-repeat-0`);
     const [{ id, startedAtMs, acknowledgment, history }] = incidents;
-    const store = await openReleased('aa509cd3', sql);
+    const store = await openReleased(release, sql);
     const test = new AlertingHarness();
     test.cluster.nowMs = startedAtMs;
     test.cluster.stop('node-2').nowMs += 60_000;
