@@ -39,11 +39,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # `allow` is the percentage of runs that may fail, and `harmful` the number that may be harmful if they are
-        # known failures. Each is the expected figure, plus three standard deviations of 200 seeds.
+        # `allow` is the percentage of runs without a gateway that may fail, `gateway` the number of runs with one that
+        # may fail, and `harmful` the number that may be harmful if they are known failures. See "Measured rates" in
+        # e2e/simulation/README.md.
         include:
-          - { profile: main, allow: 24, harmful: 5 }
-          - { profile: clock, allow: 40, harmful: 6 }
+          - { profile: main, allow: 17, gateway: 18, harmful: 5 }
+          - { profile: clock, allow: 32, gateway: 22, harmful: 6 }
     steps:
       - uses: actions/checkout@v5
         with:
@@ -51,7 +52,7 @@ jobs:
       # Git and npm expect the checkout to belong to the current user.
       - run: chown --recursive root .
       # Each run has its own 200 seeds, and a rerun repeats them.
-      - run: npm run simulate -- --brief --profile ${{ matrix.profile }} --allow ${{ matrix.allow }} --harmful ${{ matrix.harmful }} --seeds "${GITHUB_RUN_NUMBER}0001..${GITHUB_RUN_NUMBER}0200"
+      - run: npm run simulate -- --brief --profile ${{ matrix.profile }} --allow ${{ matrix.allow }} --gateway ${{ matrix.gateway }} --harmful ${{ matrix.harmful }} --seeds "${GITHUB_RUN_NUMBER}0001..${GITHUB_RUN_NUMBER}0200"
 
   bench:
     runs-on: ubuntu-24.04
