@@ -78,7 +78,7 @@ const normalize = (input: string): string =>
 
 /**
  * Accepts `2026-11-20 03:12:07`, `20 Nov 2026, 03:12`, `03:12 on 20 Nov`, a date without a time and `03:12`. A missing
- * day or year is taken from `viewedMs`. A zone after the time, as in `03:12 CET` or RFC 3339, overrides `zone`.
+ * day or year is the nearest to `viewedMs`. A zone after the time, as in `03:12 CET` or RFC 3339, overrides `zone`.
  */
 export function parseTimeInput(
   input: string,
@@ -105,24 +105,25 @@ function parseLocalTime(text: string, zone: Zone, nowMs: number, viewedClockMs: 
   const [, date = '', time = '00:00'] = /^(.*?)(?:(?:^|T|,? )(\d{1,2}:.*))?$/i.exec(text) ?? [];
   const timeMs = timeOfDay(time);
   if (text === '' || timeMs === null) return { kind: 'senseless' };
-  const readings = possibleDays(date, viewedClockMs).map((dayMs) =>
-    classify(instantsOf(dayMs + timeMs, zone), nowMs),
-  );
+  const nowClockMs = nowMs + zoneOffsetMs(nowMs, zone);
+  const readings = possibleDays(date, viewedClockMs, nowClockMs)
+    .map((dayMs) => dayMs + timeMs)
+    .toSorted((a, b) => Math.abs(a - viewedClockMs) - Math.abs(b - viewedClockMs))
+    .map((clockMs) => classify(instantsOf(clockMs, zone), nowMs));
   return readings.find(({ kind }) => kind !== 'future') ?? readings[0] ?? { kind: 'senseless' };
 }
 
-/** Returns the days that a date can mean, the likeliest first. The others apply if that is in the future. */
-function possibleDays(date: string, viewedClockMs: number): number[] {
+/** Returns the days that a date can mean. */
+function possibleDays(date: string, viewedClockMs: number, nowClockMs: number): number[] {
   const viewedDayMs = viewedClockMs - (viewedClockMs % DAY_MS);
-  if (date === '') return [viewedDayMs, viewedDayMs - DAY_MS];
+  if (date === '')
+    return [viewedDayMs, viewedDayMs - DAY_MS, viewedDayMs + DAY_MS].filter((dayMs) => dayMs <= nowClockMs);
   const year = new Date(viewedDayMs).getUTCFullYear();
   // Around New Year, the nearest occurrence is in another year.
   const dates = DATE_WITHOUT_YEAR.test(date)
     ? [year - 1, year, year + 1].map((each) => `${date} ${each}`)
     : [date];
-  return dates
-    .flatMap((each) => dayOf(each) ?? [])
-    .toSorted((a, b) => Math.abs(a - viewedDayMs) - Math.abs(b - viewedDayMs));
+  return dates.flatMap((each) => dayOf(each) ?? []);
 }
 
 function classify(candidates: readonly number[], nowMs: number): ParsedTime {
