@@ -2,7 +2,6 @@ import { type QueryClient, queryOptions, useQuery } from '@tanstack/react-query'
 import { lazy, useMemo, useState } from 'react';
 import { type LoaderFunction, useParams } from 'react-router';
 import { statusSourceName } from '~domain/members/member-status.ts';
-import { availability } from '~domain/summary/availability.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import { DAY_MS } from '~domain/time.ts';
 import { rangeIncidentsQuery } from '../../../core/api/incidents.ts';
@@ -31,7 +30,7 @@ import { useLanes } from './lanes/useLanes.ts';
 import type { DragMode } from './navigation/gesture.ts';
 import { useFollowAt } from './navigation/useFollowAt.ts';
 import { NotesRow } from './notes/NotesRow.tsx';
-import { countIncidents, describeImpact } from './range-headline.ts';
+import { countIncidents, describeImpact, headlineTimesOf } from './range-headline.ts';
 import { TimelineTable } from './TimelineTable.tsx';
 import { ExportMenu } from './toolbar/ExportMenu.tsx';
 import { FilterTools } from './toolbar/FilterTools.tsx';
@@ -131,12 +130,9 @@ export function TimelinePage() {
       },
     [statusHistory, live, sources, loaded.cutAtMs, reviewToMs, knownToMs],
   );
-  // The headline has the same input as the availability panel, without the members, which take most of the time.
   const levelTimes = useMemo(
-    () =>
-      reviewHistory &&
-      availability({ ...reviewHistory.statusHistory, members: {} }, reviewFromMs, reviewToMs).cluster,
-    [reviewHistory, reviewFromMs, reviewToMs],
+    () => reviewHistory && headlineTimesOf(reviewHistory.statusHistory, reviewBounds),
+    [reviewHistory, reviewBounds],
   );
   const selection = useStableValue(view.selection);
   // Mark demo data in copied summaries too.

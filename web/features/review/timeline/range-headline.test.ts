@@ -1,12 +1,16 @@
 import { expect, it } from 'vitest';
+import { CLUSTER } from '~domain/problems/kind.ts';
+import { problemInterval } from '~domain/testing/problem-intervals.ts';
+import { statusHistoryOf } from '~domain/testing/status-history.ts';
 import type { SubjectLane } from './lanes/subject-lanes.ts';
-import { countIncidents, describeImpact } from './range-headline.ts';
+import { countIncidents, describeImpact, headlineTimesOf } from './range-headline.ts';
 
 const BOUNDS = { fromMs: 100_000, toMs: 200_000 };
 
 const timesOf = (unknown: number, critical = 0, unrecordedMs = 0) => ({
   levels: { ok: 0, degraded: 0, critical, unknown },
   unrecordedMs,
+  cutOffMs: 0,
 });
 
 const downFor = (minMs: number, maxMs: number): SubjectLane => ({
@@ -48,4 +52,17 @@ it('gives the critical time as a lower bound if data is missing', () => {
   expect(describeImpact([], timesOf(0, 30_000, 120_000))).toBe(
     'The cluster was critical for at least 30 s. There is no data for 2 min.',
   );
+});
+
+it.each([
+  ['cut-off', "Rollcall's host was cut off from the cluster for 48 s."],
+  ['quorum-lost', 'The cluster was critical for 48 s.'],
+] as const)('explains a lane that is critical because of %s', (code, sentence) => {
+  const history = statusHistoryOf({
+    nowMs: 300_000,
+    toMs: 300_000,
+    levels: [{ fromMs: 0, level: 'ok' }],
+    problems: [problemInterval(code, CLUSTER, 90_000, 148_000, { level: 'critical' })],
+  });
+  expect(describeImpact([], headlineTimesOf(history, BOUNDS))).toBe(sentence);
 });

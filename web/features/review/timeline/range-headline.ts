@@ -1,11 +1,19 @@
 /** Builds the timeline's headline from the incidents and downtime in its range. */
 
-import { type LevelTimes, describeCriticalTime } from '~domain/summary/availability.ts';
+import {
+  type LevelTimes,
+  availability,
+  describeCriticalTime,
+  levelsOf,
+} from '~domain/summary/availability.ts';
 import { formatBounds } from '~domain/summary/incident-span.ts';
+import { intervalsOf } from '~domain/summary/intervals.ts';
 import { counted } from '~domain/summary/phrases.ts';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
+import type { StatusHistory } from '~wire/series.ts';
+import type { Level } from '~wire/verdict.ts';
 import type { Bounds } from '../../../lib/time/intervals.ts';
 import type { TimelineData } from './timeline-data.ts';
 
@@ -18,13 +26,28 @@ export function countIncidents(incidents: Incidents, isComplete: boolean, { from
   return length === 0 ? 'No incidents' : counted(length, 'incident');
 }
 
-export function describeImpact(lanes: TimelineData['lanes'], times: LevelTimes): string {
+/** The lane shows `cutOffMs` as Critical, as the dashboard did, but availability counts it as unknown. */
+type HeadlineTimes = LevelTimes & { cutOffMs: number };
+
+/** Has the figures of the availability panel, without the members, which take most of the time. */
+export function headlineTimesOf(history: StatusHistory, { fromMs, toMs }: Bounds): HeadlineTimes {
+  const criticalMs = (whileCutOff: Level): number =>
+    intervalsOf(levelsOf(history, whileCutOff), history, fromMs, toMs)
+      .filter(({ value }) => value?.level === 'critical')
+      .reduce((sum, each) => sum + each.toMs - each.fromMs, 0);
+  return {
+    ...availability({ ...history, members: {} }, fromMs, toMs).cluster,
+    cutOffMs: criticalMs('critical') - criticalMs('unknown'),
+  };
+}
+
+export function describeImpact(lanes: TimelineData['lanes'], times: HeadlineTimes): string {
   const lost = lanes.filter(({ isLost }) => isLost).length;
   const downtimes = lanes.flatMap(
     ({ subject, downtime, isLost }) =>
       (subject.kind === 'instance' && !isLost && downtime?.maxMs !== 0 && downtime) || [],
   );
-  const { levels, unrecordedMs } = times;
+  const { levels, unrecordedMs, cutOffMs } = times;
   const longest = formatBounds({
     minMs: Math.max(0, ...downtimes.map(({ minMs }) => minMs)),
     maxMs: downtimes.some(({ maxMs }) => maxMs === null)
@@ -36,6 +59,7 @@ export function describeImpact(lanes: TimelineData['lanes'], times: LevelTimes):
     downtimes.length === 1 && `1 instance was down for ${longest}.`,
     downtimes.length > 1 && `${downtimes.length} instances were down, the longest for ${longest} in total.`,
     describeCriticalTime(times),
+    cutOffMs > 0 && `Rollcall's host was cut off from the cluster for ${formatPreciseDuration(cutOffMs)}.`,
     levels.unknown >= MINUTE_MS &&
       `The cluster's status is unknown for ${formatPreciseDuration(levels.unknown)}.`,
     unrecordedMs > MINUTE_MS && `There is no data for ${formatPreciseDuration(unrecordedMs)}.`,
