@@ -21,7 +21,7 @@ export type Concerns = {
 const CHANGE_EVENT =
   /^(?:instance|cluster-member|cluster-certificate|config|profile|network|storage-pool|storage-volume)-(?:added|created|deleted|evacuated|healed|migrated|paused|removed|renamed|restarted|restored|resumed|shutdown|started|stopped|updated)$/;
 /** These are routine for an instance, but take space in its pool. */
-const COPY_EVENT = /^(?:instance|storage-volume)-(?:snapshot|backup)-created$/;
+export const COPY_EVENT = /^(?:instance|storage-volume)-(?:snapshot|backup)-created$/;
 /** For more members, one read of all instances is cheaper. */
 const MAX_LISTS = 4;
 

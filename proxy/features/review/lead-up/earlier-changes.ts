@@ -16,7 +16,13 @@ import type { Incident } from '../../../core/wire/incident.ts';
 import type { ReviewLogEntry } from '../../../core/wire/review.ts';
 import type { ActionEvent } from '../actions.ts';
 import { namesInstance, readConcerns } from './concerns.ts';
-import { describeGroup, groupEvents, withMoveRequestors, withoutSideEffects } from './event-groups.ts';
+import {
+  describeGroup,
+  groupEvents,
+  withMoveRequestors,
+  withoutCopyFreezes,
+  withoutSideEffects,
+} from './event-groups.ts';
 
 const MAX_CHANGES = 5;
 /** Scripts can run thousands of commands an hour, and each is an event. */
@@ -76,7 +82,7 @@ export async function readEarlierChanges(
   const isPartOfWork = (event: LifecycleEvent): boolean =>
     instanceOf(event) !== null && event.maintenanceOf !== undefined && concerns.member(event.maintenanceOf);
   const events = withoutSideEffects(
-    withMoveRequestors(foldMoves(allEvents), moves.items).filter(concerns.event),
+    withMoveRequestors(foldMoves(withoutCopyFreezes(allEvents)), moves.items).filter(concerns.event),
   ).filter((event) => !isPartOfWork(event) && !actions.some((action) => causedEvent(action, event)));
   const changes = allChanges.items
     .toReversed()

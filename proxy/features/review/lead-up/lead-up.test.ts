@@ -353,3 +353,24 @@ it('serves the lead-up in its route, the review and the report', async () => {
   );
   expect(rejected.map(({ statusCode }) => statusCode)).toEqual([400, 400, 404]);
 });
+
+describe('a freeze before an incident', () => {
+  const [pause, resume] = [event(-200, 'instance-paused'), event(-100, 'instance-resumed')];
+  const snapshot = (seconds: number, name = 'web-1') =>
+    event(seconds, 'instance-snapshot-created', `instances/${name}/snapshots/s1`);
+
+  it.each([
+    ['is omitted if a snapshot caused it', [snapshot(-200.05), pause, resume], 0],
+    [
+      'is omitted if a backup caused it',
+      [pause, resume, event(-99, 'instance-backup-created', 'instances/web-1/backups/b')],
+      0,
+    ],
+    ['is listed if it did not end', [snapshot(-200.05), pause], 1],
+    ['is listed if the snapshot was taken during it', [pause, snapshot(-150), resume], 2],
+    ['is listed if the snapshot was much earlier', [snapshot(-300), pause, resume], 2],
+    ["is listed beside another instance's snapshot", [snapshot(-200.05, 'db'), pause, resume], 2],
+  ])('%s', async (_title, occurrences, lines) => {
+    expect(await (await start({ occurrences })).changes()).toHaveLength(lines);
+  });
+});
