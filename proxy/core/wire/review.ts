@@ -105,7 +105,10 @@ export type ReviewLane = z.infer<typeof ReviewLane>;
 export const ProblemTransition = z.object({
   atMs: z.number(),
   witnessed: z.boolean(),
-  /** The time for a link to the dashboard, which shows a start or an end only once it was recorded. */
+  /**
+   * The time for a link to the dashboard, which shows a start or an end only once it was recorded. For an end in the
+   * review of a range, that time is not looked up.
+   */
   visibleAtMs: z.number(),
   /** `ok` for a recovery, and null for any other end. */
   level: z.nullable(z.enum(['ok', ...Severity.options])),

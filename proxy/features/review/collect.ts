@@ -12,21 +12,19 @@ import type { Range } from '../../core/http/request/range.ts';
 import { type Result, err } from '../../core/util/result.ts';
 import type { IncidentResponse } from '../../core/wire/incident.ts';
 import type { Verdict } from '../../core/wire/verdict.ts';
-import { type Findings, investigate, readInterruptions } from './findings.ts';
+import { investigate, readInterruptions } from './findings.ts';
 import { readLists } from './lists.ts';
 import type { Report } from './report-data.ts';
-import { type Visibility, visibilityOf } from './visibility.ts';
 
 export type ExportData = Pick<
   Report,
-  'rangeHistory' | 'cut' | 'start' | 'end' | 'findings' | 'interruptions' | 'incident' | 'visibility'
+  'rangeHistory' | 'cut' | 'start' | 'end' | 'findings' | 'interruptions' | 'incident'
 >;
 
 type ExportOptions = {
   /** The current state, for an open incident. */
   situation?: Situation | null;
   hasChart?: boolean;
-  hasTransitions?: boolean;
   signal?: AbortSignal;
 };
 
@@ -36,7 +34,7 @@ export async function collectExportData(
   range: Range,
   nowMs: number,
   incident: IncidentResponse | null = null,
-  { situation = null, hasChart = true, hasTransitions = false, signal }: ExportOptions = {},
+  { situation = null, hasChart = true, signal }: ExportOptions = {},
 ): Promise<Result<ExportData, StoreFailure>> {
   const { fromMs, toMs } = range;
   const read = await history.statusHistory(fromMs, toMs, nowMs, undefined, signal);
@@ -53,32 +51,9 @@ export async function collectExportData(
     const findings = await investigate(history, statusHistory, range, nowMs, incident, incidents, situation);
     const interruptions =
       hasChart && findings.instances.length > 0 ? await readInterruptions(history, range, nowMs, signal) : [];
-    // The scope of an incident has this already.
-    const visibility =
-      hasTransitions && incident === null && (await readVisibility(history, range, findings, signal));
     stopIfAborted(signal);
-    return {
-      rangeHistory,
-      cut,
-      start,
-      end,
-      incident,
-      findings,
-      interruptions,
-      ...(visibility && { visibility }),
-    };
+    return { rangeHistory, cut, start, end, incident, findings, interruptions };
   });
-}
-
-async function readVisibility(
-  past: HistoryReader,
-  range: Range,
-  { episodes }: Findings,
-  signal: AbortSignal | undefined,
-): Promise<Visibility> {
-  const keys = new Set(episodes.flatMap(({ problems }) => problems.map(({ key }) => key)));
-  const fromMs = episodes.reduce((firstMs, { since }) => Math.min(firstMs, since.atMs), range.toMs);
-  return visibilityOf(await unwrap(past.shownProblems({ fromMs, toMs: range.toMs, keys, signal })));
 }
 
 /** Returns null if recording had not started at that time. */

@@ -16,7 +16,7 @@ import { openingParagraph } from './opening.ts';
 import type { Report } from './report-data.ts';
 import { incidentReport, summaryOf } from './report.ts';
 import { transitionsOf } from './transitions.ts';
-import { visibilityOf } from './visibility.ts';
+import { visibilityOfRecords } from './visibility.ts';
 import type { ExportResponse } from './wire/export.ts';
 
 export type Format = 'md' | 'csv' | 'json';
@@ -107,10 +107,10 @@ export async function toReviewResponse(report: Report): Promise<ReviewResponse> 
     rangeHistory: { statusHistory },
     madeAtMs: nowMs,
     moments,
-    visibility = visibilityOf([]),
   } = report;
   const problems = findings.episodes.flatMap((episode) => episode.problems);
   const records = problemsWithin(statusHistory, fromMs, toMs);
+  const visibility = report.visibility ?? visibilityOfRecords(records);
   const [account] = findings.accounts;
   const actions = actionsIn(report);
   const lanes = await inTurn(() => lanesOfReport(report));

@@ -168,9 +168,9 @@ describe('the links of an incident', () => {
     expect(await review()).toMatchObject({ toMs: at(153), moments: { afterAtMs: at(153) } });
   });
 
-  it('are the same in the review of a range', async () => {
-    await start({ incident, reader });
-    expect((await review('')).transitions.at(-1)).toMatchObject({ atMs: at(150), visibleAtMs: at(160) });
+  it('are not read for the review of a range', async () => {
+    await start({ incident, reader: { shownProblems: () => Promise.reject(new Error('too costly')) } });
+    expect((await review('')).transitions.at(-1)).toMatchObject({ atMs: at(150), visibleAtMs: at(150) });
   });
 
   it('have no afterward until the recovery is stored', async () => {

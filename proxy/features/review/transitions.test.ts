@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { problemInterval } from '../../core/domain/testing/problem-intervals.ts';
 import { transitionsOf } from './transitions.ts';
-import { visibilityOf } from './visibility.ts';
+import { visibilityOf, visibilityOfRecords } from './visibility.ts';
 
 const UNRECORDED = visibilityOf([]);
 const OUTAGE = problemInterval('offline', 'node-2', 0, 9000);
@@ -75,3 +75,12 @@ it.each([
   const problem = { ...problemInterval('workload-down', 'h3', 0, 9000), end: { atMs: 9000, outcome } };
   expect(transitionsOf([problem], UNRECORDED).at(-1)?.text).toBe(`The instances on h3 ${predicate}`);
 });
+
+it.each([9000, null])(
+  'links the start of a problem that ends at %s to its detection, without its versions',
+  (endMs) => {
+    const problem = problemInterval('offline', 'node-2', 0, endMs);
+    const [start] = transitionsOf([problem], visibilityOfRecords([{ ...problem, seenAtMs: 3000 }]));
+    expect(start).toMatchObject({ atMs: 0, visibleAtMs: 3000 });
+  },
+);

@@ -120,3 +120,13 @@ export function visibilityOf(shown: readonly ShownProblem[]): Visibility {
     },
   };
 }
+
+/** Knows when each problem was detected, but not when its end was. It saves reading the versions of a long range. */
+export const visibilityOfRecords = (records: readonly ProblemRecord[]): Visibility =>
+  visibilityOf(
+    records.map((problem) => ({
+      problem,
+      fromMs: isRetrospective(problem) ? problem.since.atMs : problem.seenAtMs,
+      toMs: endOf(problem),
+    })),
+  );
