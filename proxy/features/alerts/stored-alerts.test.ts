@@ -173,7 +173,8 @@ it.each([
     const expected = OvertakenAlert.parse(readReleasedJson('expected.json', release));
     const { incidents, alerts, silences } = expected;
     const first = sql === '' ? [expected.undelivered.message.id] : [];
-    const repeated = expected.repeated.map((each) => `${each}-repeat-0`);
+    // An acknowledgment belongs to the incident. Only the overtaken message shows that it corrects no alert.
+    const repeated = expected.repeated.map((each) => (sql === '' ? each : `${each}-repeat-0`));
     const [{ id, startedAtMs, acknowledgment, history }] = incidents;
     const store = await openReleased(release, sql);
     const test = new AlertingHarness();

@@ -22,6 +22,8 @@ export type Entry = {
   progress: Progress;
   /** A later message has been accepted. */
   isOvertaken: boolean;
+  /** It was accepted before an earlier message of its own alert, so a repeat corrects the state of that alert. */
+  correctsAlert: boolean;
   /** The rounds of retries that it has been part of, since it was added or overtaken. */
   turns: number;
   /** The results in a row which suggest that the message is at fault, not the receiver. */
@@ -83,6 +85,8 @@ export class Backlog {
       addedMs: performance.now(),
       progress: isDue ? 'repeat' : progress,
       isOvertaken: false,
+      // The store does not say why a repeat is due, and a duplicate does less harm than an alert that stays open.
+      correctsAlert: (isDue || progress === 'repeat') && message.alert !== null,
       turns: 0,
       evidence: 0,
     };
@@ -90,8 +94,13 @@ export class Backlog {
     if (wasAccepted(entry)) this.#overtake(entry);
   }
 
+  /** Returns only the messages of the same alert. */
   undeliveredBefore(entry: Entry): Entry[] {
-    return this.#entries.slice(0, this.#entries.indexOf(entry)).filter((each) => !wasAccepted(each));
+    const { alert } = entry.message;
+    if (alert === null) return [];
+    return this.#entries
+      .slice(0, this.#entries.indexOf(entry))
+      .filter((each) => !wasAccepted(each) && each.message.alert?.id === alert.id);
   }
 
   /** Returns the last message on the topic that follows `entry` and matches. */
@@ -125,6 +134,7 @@ export class Backlog {
   }
 
   #overtake(entry: Entry): void {
+    entry.correctsAlert ||= this.undeliveredBefore(entry).length > 0;
     for (const earlier of this.#entries.slice(0, this.#entries.indexOf(entry)))
       if (!earlier.isOvertaken) Object.assign(earlier, { isOvertaken: true, turns: 0 });
   }

@@ -108,6 +108,27 @@ it.each([
   expect(accepted.map(({ sentId }) => sentId)).toEqual([`b-${kind}`, 'a-ended', `b-${kind}`]);
 });
 
+it.each(['ended', 'updated', 'reminder', 'acknowledged', 'maintenance', 'undelivered'] as const)(
+  'keeps the ID of `%s` if it overtook only unrelated messages',
+  async (kind) => {
+    const hasNoAlert = kind === 'maintenance' || kind === 'undelivered';
+    const { requests } = await playWith({
+      messages: [
+        aboutAlert('a', 'began', 0),
+        aboutAlert('b', 'began', MINUTE_MS),
+        { ...aboutAlert('b', kind, 3 * MINUTE_MS), ...(hasNoAlert && { alert: null }) },
+      ],
+      receiver: ({ message, atMs }) => ({
+        error: message.id === 'a-began' && atMs < 10 * MINUTE_MS ? explainStatus(500, '') : null,
+      }),
+      restartsMs: [6 * MINUTE_MS],
+      untilMs: HOUR_MS,
+    });
+    const accepted = requests.filter(({ error }) => error === null);
+    expect(accepted.map(({ sentId }) => sentId)).toEqual(['b-began', `b-${kind}`, 'a-began', `b-${kind}`]);
+  },
+);
+
 it('does not try the whole backlog of an outage after a restart', async () => {
   const { requests } = await playWith({
     messages: Array.from({ length: 50 }, (_, index) => aboutAlert(`${index}`, 'began', index * 1000)),

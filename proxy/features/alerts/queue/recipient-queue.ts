@@ -109,13 +109,10 @@ export class RecipientQueue {
    * numbered by how many are left. That number survives a restart, and a failed retry does not change it.
    */
   uniqueIdOf({ entry }: Turn): string {
-    const { id, kind, alert } = entry.message;
+    const { id, kind } = entry.message;
     // Nothing about an alert precedes `began`, and a new ID would page again.
-    if (!wasAccepted(entry) || kind === 'began') return id;
-    const earlier = this.#backlog
-      .undeliveredBefore(entry)
-      .filter(({ message }) => message.alert?.id === alert?.id);
-    return `${id}-repeat-${earlier.length}`;
+    if (!entry.correctsAlert || kind === 'began') return id;
+    return `${id}-repeat-${this.#backlog.undeliveredBefore(entry).length}`;
   }
 
   /** Removes a message without an attempt. */
