@@ -132,6 +132,20 @@ test.each([
   ]);
 });
 
+test('an evacuated member that follows last within seconds is part of a routine upgrade', async () => {
+  const evacuation: Step = { kind: 'evacuate', member: 'node-1', atS: 5, forS: 200, fails: null };
+  expect(await chatOf([evacuation, { ...heldBack(0), atS: 30 }], { runsOn: undefined })).toMatchObject([
+    { title: 'lab: the cluster is being upgraded' },
+    { title: expect.stringContaining('LXD 6.10.2 on all members') },
+  ]);
+});
+
+test('a member that waits after a slow restart is not called back', async () => {
+  const upgrade: Step = { kind: 'upgrade', atS: 10, first: 'node-3', downS: 50, pauseS: 14 };
+  const chat = await chatOf([upgrade], { runsOn: undefined }, { isChecked: false });
+  expect(chat.find(({ title }) => title.includes('daemons are down'))?.text).not.toMatch(/(is|are) back/);
+});
+
 test('the resolution includes the crash of a waiting daemon', async () => {
   const chat = await chatOf([heldBack(150), ...crashes(['node-2'], 60, 50)], INCUS);
   expect(chat.at(-1)?.text).toMatch(/node-2 was (unreachable|offline)/);

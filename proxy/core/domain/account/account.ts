@@ -56,8 +56,11 @@ function withHost(problem: AccountProblem, situation: Situation | null): Account
   const member = situation?.memberNamed(problem.subject.member);
   if (!situation || !member || !isMemberOutage(problem) || !isOpenSpan(problem)) return problem;
   const { snapshot, quorum, nowMs } = situation;
+  // A daemon that waits for an upgrade has not finished starting, however long that takes.
+  const isWaiting = member.upgrade === 'waiting' && problem.state === 'recovering';
   // Without quorum, it is the outage of the cluster that goes on.
-  const starting = isReturning(member, nowMs) && hasRestarted(member) && quorum.state !== 'lost';
+  const starting =
+    isWaiting || (isReturning(member, nowMs) && hasRestarted(member) && quorum.state !== 'lost');
   const host =
     problem.state === 'present' && member.probe.state === 'silent'
       ? diagnoseUnreachable([member], snapshot, nowMs)[0]?.cause

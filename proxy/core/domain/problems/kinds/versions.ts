@@ -9,7 +9,7 @@ import { countOf, listParams, namesIn } from '../../instances/instance-lists.ts'
 import { hasNoRoute } from '../../members/member-status.ts';
 import { isUpgradeDisruptive, leftBehind, membersIn, membersToUpgrade } from '../../members/upgrade-roles.ts';
 import { areAllProbed, compareVersions, isRestarting } from '../../members/upgrade.ts';
-import { UPGRADE_STALL_MS } from '../../server-timings.ts';
+import { ROUTINE_RESTART_MS, UPGRADE_STALL_MS } from '../../server-timings.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { HOUR_MS } from '../../time.ts';
 import type { Described, Finding } from '../finding.ts';
@@ -33,17 +33,16 @@ import { serverMessages, withUnusualStatus } from './unknown-status.ts';
 const OVERDUE_MS = HOUR_MS;
 
 const namesOfAll = (members: readonly Member[]): string[] => members.map(({ server_name }) => server_name);
-const leftOf = ({ snapshot }: Situation): Member[] => membersToUpgrade(snapshot);
 const isUpgrade = ({ subject }: Described): boolean => subject.member === null;
 const isStalled = ({ params }: Described): boolean => params.isStalled === true;
 
 const isOverdue = ({ phase, blockedAtMs }: Upgrade, nowMs: number): boolean =>
   phase === 'working' && blockedAtMs !== null && nowMs - blockedAtMs >= OVERDUE_MS;
 
-const stalledParams = (situation: Situation): ProblemParams => ({
+const stalledParams = ({ snapshot }: Situation): ProblemParams => ({
   isStalled: true,
-  ...listParams('outdated', namesOfAll(leftOf(situation))),
-  ...listParams('waiting', namesOfAll(membersIn(situation.snapshot, 'waiting'))),
+  ...listParams('outdated', namesOfAll(membersToUpgrade(snapshot))),
+  ...listParams('waiting', namesOfAll(membersIn(snapshot, 'waiting'))),
 });
 
 /** An upgrade is one problem of the cluster. Only members that wait for over an hour get their own. */
@@ -61,7 +60,7 @@ function findUpgrade(upgrade: Upgrade, situation: Situation): Finding[] {
     return [
       {
         ...finding,
-        members: namesOfAll(leftOf(situation)),
+        members: namesOfAll(membersToUpgrade(snapshot)),
         // The first hour was only a notice, so this time is just a bound for the start of the upgrade.
         since: { atMs: (upgrade.blockedAtMs ?? nowMs) + OVERDUE_MS, witnessed: false },
         params: stalledParams(situation),
@@ -84,7 +83,11 @@ function findUpgrade(upgrade: Upgrade, situation: Situation): Finding[] {
   );
   // While the cluster does not work, the operator has something more urgent to do.
   const isLate = isListReadable(situation) && nowMs - upgrade.progressAtMs >= UPGRADE_STALL_MS;
-  const isHeldUp = wasStalled === true || isLate || behind.some(({ probe }) => probe.state === 'wrong');
+  // A member that is left behind responds with errors at once, even if its own upgrade is seconds away.
+  const isShutOut = behind.some(
+    ({ probe }) => probe.state === 'wrong' && nowMs - probe.since.atMs >= ROUTINE_RESTART_MS,
+  );
+  const isHeldUp = wasStalled === true || isLate || isShutOut;
   const waiting = membersIn(snapshot, 'waiting');
   const involved = snapshot.members.filter(
     (each) => isUndecided(each) || (each.upgrade ?? 'upgraded') !== 'upgraded',
@@ -93,7 +96,9 @@ function findUpgrade(upgrade: Upgrade, situation: Situation): Finding[] {
     probe.state === 'silent' ? probe.since : undefined,
   );
   const overdue =
-    leftOf(situation).length > 0 && nowMs - (waitingSince?.atMs ?? nowMs) >= OVERDUE_MS ? waiting : [];
+    membersToUpgrade(snapshot).length > 0 && nowMs - (waitingSince?.atMs ?? nowMs) >= OVERDUE_MS
+      ? waiting
+      : [];
   return [
     {
       ...finding,
@@ -141,7 +146,10 @@ const withVersion: ProblemKind['recovery'] = (problem, situation) => {
   // Behind a load balancer, a member keeps the version from the last time that it happened to respond.
   const probes = snapshot.members.map(({ probe }) => probe).filter((probe) => !hasNoRoute(probe));
   const [version, other] = new Set(probes.flatMap((probe) => probe.version ?? []));
-  const isComplete = version !== undefined && other === undefined && snapshot.upgrade === undefined;
+  // The member list can still show the mismatch after the last member has responded with the new version.
+  const isNoneLeft =
+    snapshot.upgrade === undefined || snapshot.members.every(({ upgrade }) => upgrade === 'upgraded');
+  const isComplete = version !== undefined && other === undefined && isNoneLeft;
   return {
     ...recovery,
     params: { isStalled: false, ...(isComplete && { version: `${product} ${version}` }) },
@@ -203,7 +211,7 @@ export const blocked: ProblemKind = {
     const { upgrade } = snapshot;
     if (upgrade?.phase === 'waiting' && !isUpgrade(first)) {
       const duration = formatDuration(nowMs - (first.since?.atMs ?? nowMs));
-      return `${namesWithHave(members)} been waiting for ${duration}: ${singularOrPlural(members, 'it', 'they')} will not respond until ${namesWithBe(leftOf(situation))} upgraded.`;
+      return `${namesWithHave(members)} been waiting for ${duration}: ${singularOrPlural(members, 'it', 'they')} will not respond until ${namesWithBe(membersToUpgrade(snapshot))} upgraded.`;
     }
     if (!isUpgrade(first)) return `${namesWithBe(members)} blocked${serverMessages(members)}.`;
     if (upgrade === undefined || upgrade.phase === 'starting') return 'The upgraded members are starting.';
@@ -226,9 +234,9 @@ export const mixedVersions: ProblemKind = {
     const { snapshot, nowMs } = situation;
     const { upgrade } = snapshot;
     if (upgrade?.phase !== 'working' || isOverdue(upgrade, nowMs) || !isListReadable(situation)) return [];
-    if (leftOf(situation).length === 0 || leftBehind(snapshot).length > 0) return [];
+    if (membersToUpgrade(snapshot).length === 0 || leftBehind(snapshot).length > 0) return [];
     // Incus can list the higher version as Blocked, because it counts API extensions.
-    const params = listParams('outdated', namesOfAll(leftOf(situation)));
+    const params = listParams('outdated', namesOfAll(membersToUpgrade(snapshot)));
     return [{ subject: CLUSTER, level: 'notice', since: upgrade.since, params }];
   },
   recovery: byMemberList,
