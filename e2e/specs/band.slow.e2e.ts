@@ -11,19 +11,25 @@ const topOf = async (part: Locator): Promise<number> => Math.round((await part.b
 const heightOf = async (part: Locator): Promise<number> =>
   Math.round((await part.boundingBox())?.height ?? NaN);
 
-test('the table moves up only once, when an outage is over', async ({ board, page, sim }) => {
+test('the table moves up only at the recovery and at the end of the incident', async ({
+  board,
+  page,
+  sim,
+}) => {
   const incident = board.verdict.getByRole('link', { name: 'View incident' });
   await board.open();
   await expect(board.verdict).toContainText('instances are running');
   await sim.control.kill(FAILED);
   await expect(incident).toBeVisible();
   await expect(page.getByRole('region', { name: 'Recent incidents' })).toBeVisible();
-  const rises = await page.evaluateHandle<number[]>(`{
+  const rises = await page.evaluateHandle<string[]>(`{
     const rises = [];
     let last = 0;
     new MutationObserver(() => {
       const top = Math.round(document.querySelector('table').getBoundingClientRect().top);
-      if (top < last) rises.push(last - top);
+      const { innerText } = document.querySelector('[aria-label=Verdict]');
+      const phase = !innerText.includes('What if a member fails?') ? 'fault' : innerText.includes('View incident') ? 'recovered' : 'closed';
+      if (top < last) rises.push(phase);
       last = top;
     }).observe(document.body, { subtree: true, childList: true, characterData: true });
     rises;
@@ -31,8 +37,28 @@ test('the table moves up only once, when an outage is over', async ({ board, pag
   await sim.control.start(FAILED);
   await expect(board.title).toHaveText(HEALTHY);
   await expect(incident).toBeHidden();
-  expect(await rises.jsonValue()).toHaveLength(1);
+  // The sentence about the open incident takes a line.
+  expect(await rises.jsonValue()).toEqual(['recovered', 'closed']);
 });
+
+for (const nameOf of [longName, (number: number) => `node-${number}`]) {
+  test.describe(`with names like ${nameOf(1)}`, () => {
+    test.use({ plans: { prod: { memberNames: [1, 2, 3].map(nameOf) } } });
+
+    test('a disabled arrow takes the place of the link at each end', async ({ board, page }) => {
+      const arrows = page.getByRole('navigation', { name: 'Other members' });
+      for (const name of ['Previous member', 'Next member']) {
+        await page.goto(`/clusters/prod/members/${nameOf(2)}`);
+        await board.started();
+        await page.evaluate('document.fonts.ready');
+        const link = arrows.getByRole('link', { name });
+        const box = await link.boundingBox();
+        await link.click();
+        await expect.poll(() => arrows.getByRole('button', { disabled: true }).boundingBox()).toEqual(box);
+      }
+    });
+  });
+}
 
 test('the band gives back the space of closed evidence and of a narrower window', async ({
   board,
@@ -43,6 +69,8 @@ test('the band gives back the space of closed evidence and of a narrower window'
   await sim.control.kill(FAILED);
   await expect(board.statusCell(FAILED)).toContainText('Offline');
   await expect(board.verdict.getByRole('button', { name: 'Acknowledge' })).toBeVisible();
+  // This notice comes late, and adds a row.
+  await expect(board.verdict).toContainText('is in Error');
   const height = () => heightOf(board.verdict);
   const held = await height();
   await board.showEvidence();

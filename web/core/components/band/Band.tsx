@@ -30,7 +30,8 @@ export function Band(props: BandProps) {
   const { board, level, items, member, tools, evidence } = props;
   const [headline] = items;
   const band = useRef<HTMLElement>(null);
-  const hasFault = level !== 'ok' || board.view.snapshot.incident !== undefined;
+  // An incident can stay open for minutes after a recovery, which is too long to keep the space empty.
+  const hasFault = level !== 'ok';
   // Maintenance has a hold of its own, so that a fault during it gives its space back.
   const isTroubled = hasFault || headline?.level !== 'ok';
   const at = useAt();

@@ -51,7 +51,7 @@ export function OverviewPage() {
   const { snapshot, changes, moment } = view;
   useLevelTitle(verdict.level, snapshot.cluster.name);
   const hasNoMembers = snapshot.members.length === 0;
-  const outlook = verdict.level === 'ok' && snapshot.incident === undefined && !isStandalone(snapshot) && (
+  const outlook = verdict.level === 'ok' && !isStandalone(snapshot) && (
     <Link to={paths.resilience(cluster)} className="text-accent hover:underline">
       What if a member fails?
     </Link>
