@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { LAPTOP, LONG_NAMES, longName } from '../fixtures/long-names.ts';
 import { pauseClock } from '../fixtures/page-clock.ts';
@@ -8,6 +8,9 @@ test.use({ ...LONG_NAMES, acting: true });
 const [ONE, TWO, THREE, FOUR] = [longName(1), longName(2), longName(3), longName(4)];
 const ALL = [ONE, TWO, THREE, FOUR];
 const PHONE = { width: 390, height: 844 };
+
+const overflowOf = (box: Locator): Promise<number> =>
+  box.evaluate((each: { scrollWidth: number; clientWidth: number }) => each.scrollWidth - each.clientWidth);
 
 /** Records every change in the size of a row, a column or the panel's header, however brief. */
 async function recordResizes(page: Page): Promise<() => Promise<string[]>> {
@@ -36,6 +39,7 @@ for (const viewport of [LAPTOP, { width: 1280, height: 720 }, PHONE]) {
       await board.open();
       await expect(board.cell(ONE, 'Instances').getByRole('link').first()).toBeVisible();
       const resizes = await recordResizes(page);
+      expect(await board.row(TWO).boundingBox()).toMatchObject({ height: viewport === PHONE ? 77 : 35 });
       await sim.control.evacuate(FOUR);
       await expect(board.statusCell(FOUR)).toContainText('Evacuated');
       await sim.control.garbage(THREE, 'not-json');
@@ -47,12 +51,7 @@ for (const viewport of [LAPTOP, { width: 1280, height: 720 }, PHONE]) {
       await sim.control.kill(ONE);
       await expect(board.statusCell(TWO)).toContainText('Unknown');
       expect(await resizes()).toEqual([]);
-      for (const box of [board.scroller, ...(await board.names.all())])
-        expect(
-          await box.evaluate(
-            (each: { scrollWidth: number; clientWidth: number }) => each.scrollWidth - each.clientWidth,
-          ),
-        ).toBe(0);
+      for (const box of [board.scroller, ...(await board.names.all())]) expect(await overflowOf(box)).toBe(0);
       await expectAccessible(page, 'a lost quorum');
     });
 
@@ -69,6 +68,40 @@ for (const viewport of [LAPTOP, { width: 1280, height: 720 }, PHONE]) {
     });
   });
 }
+
+test("a down member's readings and their ages fit 360 px", async ({ board, page, sim }) => {
+  await page.setViewportSize({ ...PHONE, width: 360 });
+  await board.open();
+  const cells = board.row(FOUR).getByRole('cell');
+  await expect(cells.filter({ hasText: '%' })).toHaveCount(3);
+  await sim.control.kill(FOUR);
+  await expect(board.statusCell(FOUR)).toContainText('Offline');
+  const dated = cells.filter({ hasText: /%.*ago/ });
+  await expect(dated).toHaveCount(2);
+  await expect(cells.filter({ hasText: '–' })).toHaveCount(0);
+  for (const cell of await dated.all()) expect(await overflowOf(cell)).toBe(0);
+});
+
+test('a group has two members per line at 1280 px', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('/clusters/prod?view=groups');
+  const chips = page.getByRole('group', { name: 'Cluster groups' }).getByRole('link');
+  await expect(chips).toHaveCount(4);
+  const topOf = async (index: number) => (await chips.nth(index).boundingBox())?.y ?? NaN;
+  await expect.poll(async () => (await topOf(1)) - (await topOf(0))).toBe(0);
+});
+
+test.describe('on a member', () => {
+  test.use({ runsOn: TWO });
+
+  test('"runs Rollcall" takes the second line of the row', async ({ board }) => {
+    await board.open();
+    const row = board.row(`${TWO} runs Rollcall`);
+    const label = await row.getByText('runs Rollcall').boundingBox();
+    expect(await row.getByRole('rowheader').boundingBox()).toMatchObject({ x: label?.x });
+    expect(await row.boundingBox()).toMatchObject({ height: 35 });
+  });
+});
 
 test.describe('the order', () => {
   test.beforeEach(async ({ board, page }) => {

@@ -34,7 +34,7 @@ export function MemberChip({ member, snapshot, nowMs, tagged }: MemberChipProps)
       <UntrustedText text={member.server_name} className="one-line min-w-0 font-medium" />
       {tagged.includes(role.value) && <RoleTag role={role} />}
       {/* When space is limited, truncate the probe result before the name. */}
-      <span className="ml-auto flex min-w-0 shrink-[999] items-center gap-1 border-l border-line pl-2 text-sm text-soft">
+      <span className="ml-auto flex min-w-0 shrink-[999999] items-center gap-1 border-l border-line pl-2 text-sm text-soft">
         <span className="sr-only">probe:</span>
         {(waits || probeStatus.state !== 'answering') && (
           <StatusShape shape={probeShape(probeStatus, waits)} className="size-3" />

@@ -154,7 +154,7 @@ function Chips({ lane, snapshot, nowMs }: ChipsProps) {
       {lane.members.slice(0, MAX_CHIPS).map((member) => (
         <li
           key={member.server_name}
-          className="max-w-[min(30rem,100%)]"
+          className="max-w-[min(30rem,100%)] xl:max-w-[min(30rem,50%-.25rem)]"
           style={{ width: `${Math.ceil(textWidthRem(member.server_name)) + BESIDE_NAME_REM}rem` }}
         >
           <MemberChip member={member} snapshot={snapshot} nowMs={nowMs} tagged={TAGGED} />

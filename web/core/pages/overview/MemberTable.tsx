@@ -56,7 +56,7 @@ export function MemberTable({ snapshot, members, changes, columns, sort, onSort,
       extraCells={actionsCell}
       sort={sort}
       onSort={(column) => onSort(SORT.next(sort, column))}
-      estimateHeightPx={(_row, stacked) => (!stacked ? 41 : columns.includes('instances') ? 91 : 67)}
+      estimateHeightPx={(_row, stacked) => (!stacked ? 35 : columns.includes('instances') ? 77 : 53)}
       linked
       className={rows.length <= FEW_ROWS ? 'max-h-none!' : 'md:max-h-[max(26rem,100dvh-10rem)]'}
     />

@@ -26,7 +26,7 @@ const StatusStrip = lazy(async () => ({ default: (await import('./member-strip-c
 
 /** Narrow screens have no column headers, so metrics are named. */
 const NARROW_METRIC =
-  'max-md:row-3 max-md:mr-2 max-md:h-4.5 max-md:text-xs max-md:before:whitespace-pre max-md:before:text-faint';
+  'max-md:row-3 max-md:mr-2 max-md:h-4 max-md:text-xs max-md:before:whitespace-pre max-md:before:text-faint';
 
 export const nameOf = ({ member }: MemberRow): string => member.server_name;
 
@@ -41,16 +41,14 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
     cell: ({ member, hostsRollcall }) => (
       <>
         <RowLink name={member.server_name} />
-        {hostsRollcall && (
-          <span className="text-sm font-normal text-faint max-md:block md:ml-0.5"> runs Rollcall</span>
-        )}
+        {hostsRollcall && <span className="block text-xs font-normal text-faint"> runs Rollcall</span>}
       </>
     ),
   },
   status: {
     label: 'Status',
     track: 'minmax(12.5rem,.7fr)',
-    narrow: 'max-md:col-span-full max-md:row-[1/3] max-md:ml-(--name-width) max-md:min-h-10',
+    narrow: 'max-md:col-span-full max-md:row-[1/3] max-md:ml-(--name-width) max-md:min-h-8',
     cell: statusCell,
   },
   seen: {
@@ -68,8 +66,7 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
   load: {
     label: 'Load',
     track: 'minmax(5.25rem,.35fr)',
-    // A phone has room for two ages, and an old load says the least.
-    narrow: `${NARROW_METRIC} max-md:before:content-['load_'] max-md:has-[.reading-old]:hidden`,
+    narrow: `${NARROW_METRIC} max-md:before:content-['load_'] load-cell`,
     cell: loadCell,
   },
   memory: {
@@ -99,7 +96,7 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
   history: {
     label: 'Last 24 h',
     track: 'minmax(4.5rem,.6fr)',
-    narrow: 'max-md:col-span-full max-md:row-2 max-md:mt-0.5 max-md:ml-18 max-md:h-4 max-md:w-14',
+    narrow: 'max-md:col-span-full max-md:row-2 max-md:ml-18 max-md:h-4 max-md:w-14',
     sortable: false,
     cell: historyCell,
   },
@@ -133,8 +130,6 @@ export const MEMBER_COLUMN_DEFS: ColumnDefs = {
   },
 };
 
-const OWN_HOST_LABEL_REM = 5.25;
-
 const widestRem = (texts: readonly string[]): number =>
   texts.reduce((widest, text) => Math.max(widest, textWidthRem(text)), 0);
 
@@ -150,10 +145,9 @@ export function hasRoomForUrl(
   columns: readonly Column[],
   tableRem: number,
 ): boolean {
-  const { members, cluster } = snapshot;
-  const nameRem = widestRem(members.map(({ server_name }) => server_name));
+  const nameRem = widestRem(snapshot.members.map(({ server_name }) => server_name));
   const tracks: Partial<Record<Column, string>> = {
-    name: `${Math.max(4, nameRem + (cluster.ownHost ? OWN_HOST_LABEL_REM : 0))}rem`,
+    name: `${Math.max(4, nameRem)}rem`,
     url: `${urlRemOf(snapshot)}rem`,
   };
   const sized = [...columns, 'url' as const].map((column) => ({
@@ -164,15 +158,12 @@ export function hasRoomForUrl(
 
 /** Fits the columns to the cluster. No width may depend on a status, or the table would move during a fault. */
 export function columnDefsFor(rows: readonly MemberRow[], columns: readonly Column[]): ColumnDefs {
-  const { name, status, history, url } = MEMBER_COLUMN_DEFS;
+  const { status, history, url } = MEMBER_COLUMN_DEFS;
   const snapshot = rows[0]?.snapshot;
   const period = snapshot ? describeTrendPeriod(snapshot.recording.firstMs, snapshot.observedAtMs) : '24 h';
   const isMixed = snapshot !== undefined && versionsDiffer(snapshot);
   return {
     ...MEMBER_COLUMN_DEFS,
-    name: rows.some(({ hostsRollcall }) => hostsRollcall)
-      ? { ...name, besideNameRem: OWN_HOST_LABEL_REM }
-      : name,
     // A period with two units, such as "1 h 24 min", fills the narrowest column by itself.
     history: { ...history, label: period.split(/\s/).length > 2 ? period : `Last ${period}` },
     status: { ...status, cell: (row, nowMs) => statusCell(row, nowMs, columns, isMixed) },
@@ -246,7 +237,7 @@ function statusCell(
     <>
       {hasVersion && (
         <span
-          className={`float-left text-xs/5 text-soft not-last:mr-1 ${columns.includes('version') ? 'md:hidden' : ''}`}
+          className={`float-left text-xs text-soft not-last:mr-1 ${columns.includes('version') ? 'md:hidden' : ''}`}
         >
           <span className={(note ?? '').length > SHORT_NOTE_CHARS ? 'sr-only' : undefined}> version </span>
           {versionCell(row)}
@@ -254,7 +245,7 @@ function statusCell(
       )}
       <UntrustedText
         text={reported ? `version ${reported}` : abridge(message, MAX_MESSAGE_CHARS)}
-        className="block text-xs/5 text-soft"
+        className="block text-xs text-soft"
       />
     </>
   );
@@ -318,7 +309,7 @@ type StatusLabelProps = {
 function StatusLabel({ shape, word, strong, details, children }: StatusLabelProps) {
   return (
     <span className="flex gap-2">
-      <span className="flex h-5 shrink-0 items-center">
+      <span className="flex h-(--line-height) shrink-0 items-center">
         <StatusShape shape={shape} />
       </span>
       <span className="min-w-0 flex-1 whitespace-normal wrap-anywhere">
@@ -326,7 +317,7 @@ function StatusLabel({ shape, word, strong, details, children }: StatusLabelProp
           text={word}
           className={`float-left mr-2 line-clamp-2 ${strong ? 'font-semibold' : ''}`}
         />
-        <span className="float-left mr-1 text-sm/5 text-faint">{children}</span>
+        <span className="float-left mr-1 text-sm text-faint">{children}</span>
         {details}
       </span>
     </span>

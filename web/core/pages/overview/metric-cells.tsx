@@ -39,7 +39,7 @@ function MetricCell({ reading, nowMs, title, children }: MetricCellProps) {
   );
 }
 
-const unknown = <span className="text-faint">–</span>;
+const unknown = <span className="reading-missing text-faint">–</span>;
 
 /** Bars are hidden on narrow screens to save space. */
 const BAR = 'w-8 xl:w-10 max-md:hidden [&>span]:bg-soft';
