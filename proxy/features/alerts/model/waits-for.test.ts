@@ -26,3 +26,16 @@ it('names the flapping member that must become stable', () => {
   for (const isDown of [true, false, true, false, true, false]) cluster.set(isDown, 'node-4').run(20);
   expect(detailOf(cluster)).toContain('node-4 has been stable for 10 min');
 });
+
+it('joins the subjects of different problems that must become stable, and names each once', () => {
+  const cluster = new Scenario();
+  for (const isDown of [true, false, true, false, true, false]) cluster.set(isDown, 'node-4').run(20);
+  const { problems } = cluster.state;
+  const clauseWith = (code: 'quorum-lost' | 'evacuated'): string | undefined =>
+    waitsFor(
+      [...problems, ...problems.map((each) => ({ ...each, code, cause: code }))],
+      cluster.settings.afterMs,
+    ).at(-1)?.clause;
+  expect(clauseWith('quorum-lost')).toBe('node-4 and quorum have been stable for 10 min');
+  expect(clauseWith('evacuated')).toBe('node-4 has been stable for 10 min');
+});
