@@ -42,6 +42,10 @@ export function currentRecords(situation: Situation): ProblemRecord[] {
   }));
 }
 
+/** The pages show a notice's sentence as it is, so it must not state what the instance's row calls Unknown. */
+const isLastObserved = ({ awaitsEvidence, level, state, subject }: Detected): boolean =>
+  awaitsEvidence === true || (level === 'notice' && subject.kind === 'instance' && state === 'unobserved');
+
 function lastObservedSentence({ first, problems }: ProblemGroup): string {
   return `${clauseOf(problems, predicateOf(first, 'past'))} when last observed.`;
 }
@@ -52,11 +56,11 @@ export type ReasonGroup = ProblemGroup & { reason: Reason };
 function toReason(problems: readonly Detected[], situation: Situation): ReasonGroup[] {
   const [first] = problems;
   if (first === undefined) return [];
-  const { code, level, awaitsEvidence } = first;
+  const { code, level } = first;
   const named = new Set(problems.flatMap(({ members }) => members));
   const members = situation.snapshot.members.filter(({ server_name }) => named.has(server_name));
   const group = { first, problems, members };
-  const text = awaitsEvidence ? lastObservedSentence(group) : KINDS[code].sentence(group, situation);
+  const text = isLastObserved(first) ? lastObservedSentence(group) : KINDS[code].sentence(group, situation);
   if (text === null) return [];
   const subjects = problems.flatMap(({ subject: { kind, name, ...place } }) =>
     kind === 'cluster' || kind === 'member' || name === null ? [] : { kind, name, ...place },
@@ -76,7 +80,12 @@ function toReason(problems: readonly Detected[], situation: Situation): ReasonGr
 
 function render(problems: readonly Detected[], situation: Situation): ReasonGroup[] {
   const groups = Map.groupBy(problems, (problem) =>
-    JSON.stringify([problem.code, problem.level, KINDS[problem.code].groupBy?.(problem)]),
+    JSON.stringify([
+      problem.code,
+      problem.level,
+      isLastObserved(problem),
+      KINDS[problem.code].groupBy?.(problem),
+    ]),
   );
   return [...groups.values()]
     .flatMap((group) => toReason(group, situation))

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import type { InstanceProblem } from '../../../wire/instance-problem.ts';
-import { verdictOf } from '../../testing/reasons.ts';
+import { listFailing, verdictOf } from '../../testing/reasons.ts';
 import { DAY, MINUTE, NOW_MS, failed, pollState, snapshotOf } from '../../testing/snapshots.ts';
 import { assess } from '../../verdict/assess.ts';
+import { identify } from '../detect.ts';
 
 const since = { atMs: NOW_MS - 3000, witnessed: true };
 const problem = (name: string, fields: Partial<InstanceProblem> = {}): InstanceProblem => ({
@@ -70,4 +71,21 @@ it.each([
   expect(verdictOf({ rings: { instances } }).sentence.endsWith('Instances are not monitored.')).toBe(
     isMentioned,
   );
+});
+
+const unwatchedInError = (name: string): InstanceProblem => problem(name, { kind: 'error', watched: false });
+
+it('words the notice of an instance as last observed without quorum', () => {
+  const scene = { ...listFailing('blocked', 1, MINUTE), instanceProblems: [unwatchedInError('dns')] };
+  expect(verdictOf(scene).reasons.at(-1)?.text).toContain('dns was in Error when last observed');
+});
+
+it('does not join the notices of an observed and an unobserved instance', () => {
+  const states = ['present', 'unobserved'] as const;
+  const problems = states.map((state) => {
+    const subject = { kind: 'instance', project: 'default', name: state, member: 'node-2' } as const;
+    return { ...identify('instance-error', { subject, level: 'notice', state }), since, seenAtMs: NOW_MS };
+  });
+  const { reasons } = verdictOf({ problems, instanceProblems: states.map(unwatchedInError) });
+  expect(reasons.map(({ text }) => text).join()).toMatch(/present is in Error.*unobserved was in Error/);
 });
