@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { share } from '~domain/resources/usage.ts';
 import type { MemberState } from '~wire/detail.ts';
-import { readingsOf } from '../../../../lib/status/member-readings.ts';
+import { describeAge, readingsOf } from '../../../../lib/status/member-readings.ts';
 import {
   formatBytes,
   formatCount,
@@ -90,8 +90,8 @@ type StateFactsProps = { sysinfo: MemberState['sysinfo']; atMs: number | null };
 
 /** Shows the metrics that require the `cluster_member_state` API extension. */
 function StateFacts({ sysinfo, atMs }: StateFactsProps) {
-  const { member, view, nowMs } = useMember();
-  const { load, uptimeS } = readingsOf(member, view.snapshot, nowMs);
+  const { member, view, nowMs, at } = useMember();
+  const { load, uptimeS, memory } = readingsOf(member, view.snapshot, nowMs);
   const { isCurrent } = useFreshness('state', atMs);
   const dated = (children: ReactNode) => (
     <span className={isCurrent ? undefined : 'reading-old'}>{children}</span>
@@ -139,6 +139,13 @@ function StateFacts({ sysinfo, atMs }: StateFactsProps) {
       {atMs !== null && isCurrent && (
         <Fact label="Updated at">
           <Timestamp atMs={atMs} nowMs={nowMs} />
+          {/* Their poll is slower, so the available memory can be below the free memory. */}
+          {memory?.isCurrent && (at === 'live' || memory.atMs !== null) && (
+            <span className="block text-sm text-faint">
+              memory used and available:{' '}
+              {describeAge({ ...memory, atMs: Math.min(memory.atMs ?? nowMs, nowMs) }, nowMs)}
+            </span>
+          )}
         </Fact>
       )}
     </>
