@@ -42,7 +42,7 @@ test("without quorum, all pages show a survivor's instance as Unknown, and no co
   expect(await sim.control.loseQuorum()).not.toContain(longName(4));
   await expect(board.title).toContainText('Quorum is lost');
   await expect(board.cell(longName(4), 'Instances')).not.toContainText('Running');
-  for (const tab of tables) await expect(rowOf(tab)).toContainText(/Unknownwas running/);
+  for (const tab of tables) await expect(rowOf(tab)).toContainText(/Unknownseen running/);
   await expect(list.getByRole('button', { name: /^Running/ })).toBeHidden();
   expect(await Promise.all(tables.map(layoutOf))).toEqual(before);
   expect(await layoutOf(member)).toMatchObject({ overflowPx: 0 });

@@ -9,11 +9,13 @@ import {
   failed,
   offline,
   online,
+  pollState,
   silent,
   snapshotOf,
   vitals,
 } from '~domain/testing/snapshots.ts';
 import type { Member } from '~wire/snapshot.ts';
+import { isInstanceListCurrent } from './instance-list.ts';
 import { type MemberReadings, describeAge, readingsOf } from './member-readings.ts';
 
 const leader = online('node-1', ['database-leader'], { vitals: vitals() });
@@ -66,3 +68,35 @@ it.each([
   const { memory } = read(offline('node-1', MINUTE, { vitals: vitals({ resourcesAtMs }) }));
   expect(memory && describeAge(memory, NOW_MS)).toBe(label);
 });
+
+const voter = online('node-3');
+const returned: Member = {
+  ...voter,
+  probe: { ...voter.probe, since: { atMs: NOW_MS - 1000, witnessed: true } },
+};
+
+it.each([
+  { when: 'during an election', isCurrent: true },
+  { when: 'once their own polls are late', ageMs: 4 * MINUTE, isCurrent: false },
+  { when: 'if the page loses Rollcall in an election', afterMs: TOO_OLD_MS, isCurrent: false },
+  { when: 'after longer than an election takes', forMs: 2 * MINUTE, isCurrent: false },
+  { when: 'without quorum', third: { ...voter, probe: silent({ forMs: 20_000 }) }, isCurrent: false },
+  { when: 'while quorum returns', third: returned, isCurrent: false },
+])(
+  "$when, isCurrent is $isCurrent for a survivor's readings and instances",
+  ({ forMs = 20_000, ageMs = forMs, afterMs = 0, third = voter, isCurrent }) => {
+    const survivor = online('node-2', ['database'], { vitals: vitals({ resourcesAtMs: NOW_MS - ageMs }) });
+    const dead = { ...leader, probe: silent({ forMs }) };
+    const poll = { ...pollState(ageMs), everyMs: MINUTE };
+    const snapshot = snapshotOf({
+      members: [dead, survivor, third],
+      probeIntervalMs: MINUTE,
+      parts: { members: failed('blocked', forMs) },
+      rings: { resources: poll, instances: poll },
+    });
+    const nowMs = NOW_MS + afterMs;
+    expect(readingsOf(survivor, snapshot, nowMs).memory?.isCurrent).toBe(isCurrent);
+    expect(isInstanceListCurrent(snapshot, nowMs)).toBe(isCurrent);
+    expect(readingsOf(dead, snapshot, nowMs).memory?.isCurrent).toBe(false);
+  },
+);

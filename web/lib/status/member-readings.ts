@@ -1,8 +1,9 @@
 /** Decides which of a member's values are current and which are only last known, so that all views agree. */
 
+import { isRegainingQuorum, mayBeElecting } from '~domain/database/quorum.ts';
 import { isDatabaseFailing, isMemberListCurrent } from '~domain/database/reachability.ts';
 import { type DatabaseRole, databaseRole } from '~domain/database/roles.ts';
-import { isReadingFresh } from '~domain/freshness.ts';
+import { isFresh, isReadingFresh } from '~domain/freshness.ts';
 import { isWaiting, probeStatusOf, reportedStatusOf } from '~domain/members/member-status.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { MemberMetrics } from '~wire/member-metrics.ts';
@@ -39,6 +40,17 @@ export function isUnreachable(member: Member, frame: SnapshotFrame, nowMs: numbe
 const wasUnreachable = (member: Member, snapshot: ClusterSnapshot, nowMs: number): boolean =>
   isUnreachable(member, snapshot, Math.min(nowMs, snapshot.observedAtMs));
 
+/**
+ * A slow poll can take minutes to fail, so its readings also expire with the member list, which shows within seconds
+ * that the database or Rollcall is gone. An election only pauses that list, so they outlast it. The election after a
+ * loss of quorum must not revive them.
+ */
+export const canReadingsBeCurrent = (snapshot: ClusterSnapshot, nowMs: number): boolean =>
+  isMemberListCurrent(snapshot, nowMs) ||
+  (isFresh(snapshot, snapshot, nowMs) &&
+    mayBeElecting(snapshot, nowMs) &&
+    !isRegainingQuorum(snapshot, nowMs));
+
 /** Judges a value that `poll` read at `atMs`. It expires with the member's status, however rarely it is polled. */
 export function freshnessOf(
   member: Member,
@@ -49,7 +61,7 @@ export function freshnessOf(
 ): Freshness {
   const isReachable = !wasUnreachable(member, snapshot, nowMs);
   const isCurrent =
-    isReachable && isReadingFresh(atMs, snapshot.rings[poll], nowMs) && isMemberListCurrent(snapshot, nowMs);
+    isReachable && isReadingFresh(atMs, snapshot.rings[poll], nowMs) && canReadingsBeCurrent(snapshot, nowMs);
   const isDated = atMs !== null && (isExactReadTime(atMs, snapshot) || (isReachable && atMs < nowMs));
   return { isCurrent, atMs: isDated ? atMs : null };
 }

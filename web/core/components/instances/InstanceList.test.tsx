@@ -149,7 +149,7 @@ it('lists the running instances from the metrics if instances are denied', () =>
 it('shows the last known state of an unknown instance', () => {
   const lastKnown = { status: 'Running', atMs: NOW_MS - MINUTE };
   const { rows } = render({ instances: [instance('b', 'node-1', { status: 'Unknown', lastKnown })], usage });
-  expect(rows[0]).toMatch(/Unknownwas running \d+\s(s|min) ago/);
+  expect(rows[0]).toMatch(/Unknownseen running \d+\s(s|min) ago/);
   expect(rows[0]).not.toContain('GiB');
 });
 
@@ -222,4 +222,33 @@ it.each([
 ])('shows the exact age of %j', (differs) => {
   const { rows } = render({ instances: [instance('a', 'node-1', differs)], usage, nowMs: NOW_MS + 1000 });
   expect(rows[0]).toMatch(/40\ss ago/);
+});
+
+it.each([
+  ['Down', ['crashed']],
+  ['Stopped', ['crashed', 'off']],
+  ['Running', ['up']],
+])('keeps the rows of the filter %s as Unknown while the list is not current', (status, expected) => {
+  const stopped = ['crashed', 'off'].map((name) => instance(name, 'node-1', { status: 'Stopped' }));
+  const since = { atMs: NOW_MS, witnessed: true };
+  const scene: Scene = {
+    instances: [...stopped, instance('up', 'node-1')],
+    usage,
+    problems: [
+      { project: 'default', name: 'crashed', member: 'node-1', kind: 'stopped', since, watched: true },
+    ],
+    search: `?status=${status}`,
+  };
+  expect(render(scene).names).toEqual(expected);
+  const { names, rows, html } = render({ ...scene, nowMs: NOW_MS + MINUTE });
+  expect(names).toEqual(expected);
+  for (const row of rows) expect(row).toContain('Unknownseen');
+  expect(html).toContain('3 of 3 instances are unknown');
+  expect(html.replaceAll(/<[^>]+>/g, '')).toContain(`Unknown3${status}${expected.length} last known`);
+});
+
+it('does not filter a current list by the last known status', () => {
+  const lastKnown = { status: 'Running', atMs: NOW_MS - MINUTE };
+  const instances = [instance('a', 'away', { status: 'Unknown', lastKnown })];
+  expect(render({ instances, usage, search: '?status=Running' }).names).toEqual([]);
 });

@@ -278,13 +278,30 @@ function InstanceFilters({ all, filter, onFilter }: InstanceFiltersProps) {
             onClick={() => onFilter(toggleStatus(filter, status))}
             className="max-w-56"
           >
-            {status === HAS_PROBLEM && <StatusShape shape="attention" className="size-3" />}
-            {!TRAITS.has(status) && <InstanceShape status={status} />}
-            <UntrustedText text={TRAITS.get(status) ?? status} className="one-line" />
-            <span className="text-faint">{formatCount(count)}</span>
+            <FilterLabel status={status} count={count} all={all} />
           </Button>
         ))}
       </div>
+    </>
+  );
+}
+
+type FilterLabelProps = { status: string; count: number; all: readonly InstanceRow[] };
+
+/** Rows that match only by their last known status are counted apart, so that they do not look current. */
+function FilterLabel({ status, count, all }: FilterLabelProps) {
+  const lastKnown = all.filter(({ lastStatuses }) => lastStatuses?.includes(status)).length;
+  const isAllLastKnown = count === 0 && lastKnown > 0;
+  const counts = [
+    !isAllLastKnown && formatCount(count),
+    lastKnown > 0 && `${formatCount(lastKnown)} last known`,
+  ];
+  return (
+    <>
+      {status === HAS_PROBLEM && <StatusShape shape="attention" className="size-3" />}
+      {!TRAITS.has(status) && <InstanceShape status={isAllLastKnown ? 'Unknown' : status} />}
+      <UntrustedText text={TRAITS.get(status) ?? status} className="one-line" />
+      <span className="whitespace-nowrap text-faint">{counts.filter(Boolean).join(' + ')}</span>
     </>
   );
 }

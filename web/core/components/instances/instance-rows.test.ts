@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { NO_INSTANCES } from '~domain/instances/instance.ts';
+import { listFailing } from '~domain/testing/reasons.ts';
 import {
+  MINUTE,
   NOW_MS,
   type SnapshotOverrides,
   TOO_OLD_MS,
@@ -83,7 +85,8 @@ it('sorts worst first by default, then by name', () => {
 const UNREAD = vitals({ instances: { ...NO_INSTANCES, containers: 1, unknown: 1 } });
 
 it.each([
-  ['the database has stalled', findings({ parts: { members: failed('blocked', TOO_OLD_MS) } })],
+  ['the database has stalled for longer than an election', findings(listFailing('blocked', 3, 2 * MINUTE))],
+  ['quorum is lost', findings(listFailing('blocked', 1, TOO_OLD_MS))],
   ['the member list hangs', findings({ parts: { members: ok(TOO_OLD_MS) } })],
   ['the page has lost Rollcall', findings({}, NOW_MS + TOO_OLD_MS)],
   ['the list predates the recovery', findings({}, NOW_MS, failed('blocked', 1000))],
@@ -92,11 +95,12 @@ it.each([
   const rows = toRows([instance('a')], [], found);
   expect(countStatuses(rows)).toEqual([['Unknown', 1]]);
   expect(rows[0]?.lastKnown).toEqual({ status: 'Running', atMs: NOW_MS - 1000 });
-  expect(filterInstances(rows, { text: '', statuses: ['Running'] })).toEqual([]);
+  expect(filterInstances(rows, { text: '', statuses: ['Unknown'] })).toEqual(rows);
+  expect(filterInstances(rows, { text: '', statuses: ['Running'] })).toEqual(found.isListCurrent ? [] : rows);
 });
 
-it('keeps the statuses through a short election', () => {
-  const rows = toRows([instance('a')], [], findings({ parts: { members: failed('blocked', 2000) } }));
+it('keeps the statuses through an election', () => {
+  const rows = toRows([instance('a')], [], findings({ parts: { members: failed('blocked', TOO_OLD_MS) } }));
   expect(rows.map(shownStatus)).toEqual(['Running']);
 });
 

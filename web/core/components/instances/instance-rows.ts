@@ -28,6 +28,8 @@ export type InstanceRow = Instance & {
   isAway?: boolean;
   /** True if the time of `lastKnown` was not recorded, and must not be shown. */
   isUndated?: boolean;
+  /** Set for an Unknown row of a list that is not current: the status filters that it last matched. */
+  lastStatuses?: string[];
 };
 
 /** The value of the status filter that matches instances with an open problem. */
@@ -40,8 +42,9 @@ export const UNWATCHED = 'unwatched';
 export const shownStatus = ({ status, down, staysStopped }: InstanceRow): string =>
   down ? 'Down' : staysStopped ? 'Stopped' : status;
 
+/** The age that follows is that of the reading. "Was stopped 1 min ago" would date the stop. */
 export const describeLastStatus = (status: string): string =>
-  `was ${status === 'Error' ? 'in error' : status.toLowerCase()}`;
+  `seen ${status === 'Error' ? 'in error' : status.toLowerCase()}`;
 
 const hasProblem = ({ problem, quiet }: InstanceRow): boolean => (problem ?? quiet) !== undefined;
 
@@ -73,6 +76,12 @@ function downOf(instance: Instance, problem?: InstanceProblem, group?: InstanceG
   };
 }
 
+function lastStatusesOf(listed: Instance, problem?: InstanceProblem): string[] {
+  if (listed.downWithHost) return ['Down', listed.status];
+  const { status } = listed.lastKnown ?? listed;
+  return downOf({ ...listed, status }, problem) ? ['Down', status] : [status];
+}
+
 /** Decides the status that every view shows. One that is not current becomes Unknown, and is kept as `lastKnown`. */
 export function toRows(
   instances: readonly Instance[],
@@ -101,7 +110,7 @@ export function toRows(
     const isNoFault = Boolean(reason) || (watched === false && namesAll && !groupByKey.has(key));
     const staysStopped =
       isSnapshotFresh && lastKnown?.status === 'Stopped' && isNoFault && away.includes(location);
-    return {
+    const row: InstanceRow = {
       ...instance,
       usage: usage !== undefined && usageApplies(instance, usage) ? usage : undefined,
       problem: problemByKey.get(key),
@@ -114,6 +123,8 @@ export function toRows(
       isAway: away.includes(location),
       isUndated: listed.lastKnown === undefined && !findings.isDated,
     };
+    if (findings.isListCurrent || shownStatus(row) !== 'Unknown') return row;
+    return { ...row, lastStatuses: lastStatusesOf(listed, row.problem).filter((each) => each !== 'Unknown') };
   });
 }
 
@@ -157,6 +168,7 @@ const searchableFields = (instance: InstanceRow): string[] => [
 export const statusesOf = (row: InstanceRow): string[] => [
   ...(row.staysStopped ? [] : [row.status]),
   shownStatus(row),
+  ...(row.lastStatuses ?? []),
   ...(hasProblem(row) ? [HAS_PROBLEM] : []),
   ...(row.watched === false ? [UNWATCHED] : []),
 ];
