@@ -1,8 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
+import { IS_CI } from './e2e/fixtures/ci.ts';
 import { CHROMIUM_PATH } from './e2e/packages/chromium.ts';
-
-const isCi = !['', 'false', '0'].includes(process.env['CI'] ?? '');
 
 /** Chromium's sandbox does not work as root, which is the default user in most containers. */
 const rootFlags = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
@@ -31,9 +30,9 @@ export default defineConfig({
     { name: 'integration', grepInvert: [QUICK, SLOW], outputDir: 'test-results/integration' },
     { name: 'slow', grep: SLOW, outputDir: 'test-results/slow' },
   ],
-  reporter: [['list'], ['./e2e/fixtures/skip-reporter.ts', { isCi }]],
+  reporter: [['list'], ['./e2e/fixtures/skip-reporter.ts']],
   fullyParallel: true,
-  forbidOnly: isCi,
+  forbidOnly: IS_CI,
   retries: 0,
   // Each worker runs a browser, a proxy and simulated clusters.
   workers: Math.min(availableParallelism(), 3),

@@ -11,6 +11,7 @@ import type { Sim } from '../proxy/sim/sim.ts';
 import type { TestCluster } from './clusters/cluster.ts';
 import { startLxd } from './clusters/lxd.ts';
 import { collectBrowserErrors, expectNoLeakedValuesIn } from './fixtures/browser-errors.ts';
+import { IS_CI } from './fixtures/ci.ts';
 import {
   closeClusters,
   startClusters,
@@ -116,6 +117,8 @@ export const test = base.extend<Options & Fixtures, { proxySeat: ReusableProxy }
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads fixture dependencies from this pattern
     async ({}, use, testInfo) => {
       const missing = whyNoChromium();
+      // The reporter that fails on a skipped test is not enough, because --reporter replaces it.
+      if (missing !== undefined && IS_CI) throw new Error(missing);
       testInfo.skip(missing !== undefined, missing);
       await use();
     },
