@@ -146,6 +146,15 @@ test('a member that waits after a slow restart is not called back', async () => 
   expect(chat.find(({ title }) => title.includes('daemons are down'))?.text).not.toMatch(/(is|are) back/);
 });
 
+test('an instance is not called unresponsive because a load balancer chose a waiting member', async () => {
+  const setup = { runsOn: undefined, gateway: 'balancer' } as const;
+  expect(await chatOf([{ ...heldBack(230), atS: 30 }], setup, { isChecked: false })).toMatchObject([
+    { title: 'lab: the cluster is being upgraded' },
+    { title: expect.stringContaining('waits for node-1') },
+    { title: expect.stringContaining('resolved, the cluster') },
+  ]);
+});
+
 test('the resolution includes the crash of a waiting daemon', async () => {
   const chat = await chatOf([heldBack(150), ...crashes(['node-2'], 60, 50)], INCUS);
   expect(chat.at(-1)?.text).toMatch(/node-2 was (unreachable|offline)/);

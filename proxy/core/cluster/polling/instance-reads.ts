@@ -2,7 +2,9 @@
 
 import { instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
 import { asUnknown, unreachableSinceMs } from '../../domain/instances/unknown-instances.ts';
+import { hasNoRoute } from '../../domain/members/member-status.ts';
 import { withLocation } from '../../domain/members/standalone.ts';
+import { waitsUnprobed } from '../../domain/members/upgrade.ts';
 import type { GetOptions, LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
 import { fetchNewestSnapshotName } from '../../lxd/read/inspection.ts';
@@ -45,6 +47,15 @@ export type InstanceReads = {
 
 const isStall = ({ kind }: Failure): boolean => kind === 'blocked' || kind === 'timeout';
 
+/**
+ * A load balancer can pass a read to a member that waits for an upgrade, and the control request to an outdated one,
+ * which serves. The stall then says nothing about the instance.
+ */
+const mayReachWaitingMember = ({ members }: ClusterSnapshot): boolean =>
+  members.every(({ probe }) => hasNoRoute(probe)) &&
+  members.some(waitsUnprobed) &&
+  members.some((each) => each.status === 'Blocked' && !waitsUnprobed(each));
+
 export function createInstanceReads(deps: InstanceReadsDeps): InstanceReads {
   const { client, instances, snapshot, request, clock, signal } = deps;
   let listMs = 0;
@@ -80,8 +91,9 @@ export function createInstanceReads(deps: InstanceReadsDeps): InstanceReads {
     }
     const last =
       isStall(response.error) && instances.lastKnown().find((each) => instanceId(each) === instanceId(ref));
-    const control = last && (await reachMember(ref));
-    if (!control || !control.ok) return response;
+    if (!last || (!last.unresponsive && mayReachWaitingMember(snapshot()))) return response;
+    const control = await reachMember(ref);
+    if (!control.ok) return response;
     const { lastKnown: _lastKnown, ...configuration } = last;
     return ok({ ...control.value, value: { ...configuration, status: 'Error', unresponsive: true } });
   };
