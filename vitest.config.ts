@@ -17,6 +17,9 @@ const EXCLUDED_BY_MODE: Readonly<Record<string, readonly string[]>> = {
   test: [...SLOW_FILES, '**/*.integration.*'],
   integration: [...SLOW_FILES, '**/!(*.integration.*).{ts,tsx}'],
   full: [],
+  // Knip loads this file in Vite's two modes to find all tests.
+  development: [],
+  production: [],
 };
 
 function tierOf(mode: string): Required<Pick<TestUserConfig, 'exclude' | 'tags'>> {

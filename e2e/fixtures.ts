@@ -51,6 +51,7 @@ export { expectNoInjectedMarkup } from './fixtures/markup.ts';
 export { simulateOutage } from './fixtures/outage.ts';
 export { startOtherSite } from './fixtures/other-site.ts';
 export { colorsOf, hasOutline, recordText } from './fixtures/observe.ts';
+export { whyMissing } from './packages/needs.ts';
 export { whyNoLxd } from './system/lxd-available.ts';
 export { whyNoSmallDisk } from './system/small-disk.ts';
 export { recordRequests } from './fixtures/requests.ts';

@@ -7,10 +7,10 @@ import { join } from 'node:path';
 import { rootCertificates } from 'node:tls';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
+import { whyMissing } from '../fixtures.ts';
 import * as z from 'zod/mini';
 import { type AfterSetup, startAfterSetup } from '../fixtures/after-setup.ts';
 import { exampleWith, examplesIn } from '../fixtures/manual-examples.ts';
-import { whyMissing } from '../packages/needs.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const ACCESS = 'docs/access.md';
