@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { rootCertificates } from 'node:tls';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
-import { whyMissing } from '../fixtures.ts';
 import * as z from 'zod/mini';
+import { whyMissing } from '../fixtures.ts';
 import { type AfterSetup, startAfterSetup } from '../fixtures/after-setup.ts';
 import { exampleWith, examplesIn } from '../fixtures/manual-examples.ts';
 
