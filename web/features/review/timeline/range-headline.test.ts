@@ -55,7 +55,7 @@ it('gives the critical time as a lower bound if data is missing', () => {
 });
 
 it.each([
-  ['cut-off', "Rollcall's host was cut off from the cluster for 48 s."],
+  ['cut-off', "Rollcall's host could not reach the cluster for 48 s."],
   ['quorum-lost', 'The cluster was critical for 48 s.'],
 ] as const)('explains a lane that is critical because of %s', (code, sentence) => {
   const history = statusHistoryOf({

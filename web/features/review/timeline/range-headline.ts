@@ -59,7 +59,7 @@ export function describeImpact(lanes: TimelineData['lanes'], times: HeadlineTime
     downtimes.length === 1 && `1 instance was down for ${longest}.`,
     downtimes.length > 1 && `${downtimes.length} instances were down, the longest for ${longest} in total.`,
     describeCriticalTime(times),
-    cutOffMs > 0 && `Rollcall's host was cut off from the cluster for ${formatPreciseDuration(cutOffMs)}.`,
+    cutOffMs > 0 && `Rollcall's host could not reach the cluster for ${formatPreciseDuration(cutOffMs)}.`,
     levels.unknown >= MINUTE_MS &&
       `The cluster's status is unknown for ${formatPreciseDuration(levels.unknown)}.`,
     unrecordedMs > MINUTE_MS && `There is no data for ${formatPreciseDuration(unrecordedMs)}.`,
