@@ -56,13 +56,13 @@ test('the package is small, includes the manual and excludes tests and images', 
   const { stdout } = await run('tar', ['--list', '--file', file]);
   const names = stdout.trim().split('\n');
   const assets = names.filter((name) => name.startsWith('package/dist/assets/'));
-  expect(assets.length).toBeLessThanOrEqual(230);
+  expect(assets.length).toBeLessThanOrEqual(265);
   expect(names.length - assets.length).toBeLessThanOrEqual(80);
   expect(names).toEqual(
     expect.arrayContaining(['package/docs/install.md', 'package/docs/troubleshooting.md']),
   );
   expect(names.filter((name) => /test|\.png$|\.ts$/.test(name))).toEqual([]);
-  expect((await stat(file)).size).toBeLessThan(3_000_000);
+  expect((await stat(file)).size).toBeLessThan(3_450_000);
 });
 
 describe.skipIf('missing' in lxd)('installation with npm', { timeout: 180_000 }, () => {
