@@ -38,6 +38,8 @@ export async function run(
     env,
     stdio: 'pipe',
     timeout: TIMEOUT_MS,
+    // `lxc exec` forwards SIGTERM to the instance, and keeps waiting.
+    killSignal: 'SIGKILL',
   });
   const ended = new Promise<number | null>((resolve, reject) => {
     child.once('error', reject);

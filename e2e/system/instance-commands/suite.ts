@@ -4,7 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { InstancesResponse } from '../../../proxy/core/wire/detail.ts';
 import type { TestCluster } from '../../clusters/cluster.ts';
 import { writeFiles } from '../../clusters/credentials.ts';
@@ -118,8 +118,9 @@ function defineTests(software: Software): void {
       for (const name of await withProblem()) reported.add(name);
     };
     const timer = setInterval(() => void record(), 250);
+    onTestFinished(() => clearInterval(timer));
     const errors = await Promise.all(subjects.map(fleet.perform));
-    const stories = await agrees(subjects, errors).finally(() => clearInterval(timer));
+    const stories = await agrees(subjects, errors);
 
     expect([...reported].filter((name) => stories[name] !== 'problem')).toEqual([]);
     expect(stories).toMatchObject({
