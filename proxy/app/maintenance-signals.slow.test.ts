@@ -109,7 +109,11 @@ it('alerts when another member dies, and when the current one goes down again af
   await sim.control.start('node-4');
   await waitFor(async () => {
     const { members } = await snapshot();
-    expect(members.find(({ server_name }) => server_name === 'node-4')?.probe.state).toBe('answering');
+    // Until the uptime has been read, a second failure counts as part of the planned outage.
+    expect(members.find(({ server_name }) => server_name === 'node-4')).toMatchObject({
+      probe: { state: 'answering' },
+      disruption: { outage: { rebooted: false } },
+    });
   });
   expect(alerted()).toEqual(['node-5']);
 
