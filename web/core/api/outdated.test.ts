@@ -1,5 +1,5 @@
 import { QueryClient, QueryObserver } from '@tanstack/react-query';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { NO_INSTANCES } from '~domain/instances/instance.ts';
 import {
   NOW_MS,
@@ -84,6 +84,27 @@ it('lets a slow refetch finish while the data keeps changing, then refetches onc
   await expect.poll(() => observer.getCurrentResult().data).toBe('after the changes');
   expect(requests).toBe(2);
   unsubscribe();
+});
+
+it('repeats a failed update every 10 s until it succeeds', async () => {
+  const client = new QueryClient();
+  const queryKey = ['cluster', 'prod', 'statusHistory', null];
+  client.setQueryData(queryKey, 'outage');
+  const queryFn = vi
+    .fn<() => Promise<string>>()
+    .mockRejectedValueOnce(new Error('timeout'))
+    .mockResolvedValue('recovery');
+  const observer = new QueryObserver(client, { queryKey, queryFn, staleTime: Infinity, retry: false });
+  onTestFinished(observer.subscribe(() => {}));
+  await observer.refetch();
+  const stepMs = NOW_MS - (NOW_MS % 10_000);
+  const [before, after] = [viewOf({ observedAtMs: stepMs - 1 }), viewOf({ observedAtMs: stepMs })];
+  markOutdated(client, before, before);
+  expect(queryFn).toHaveBeenCalledTimes(1);
+  markOutdated(client, before, after);
+  await expect.poll(() => observer.getCurrentResult().data).toBe('recovery');
+  markOutdated(client, before, after);
+  expect(queryFn).toHaveBeenCalledTimes(2);
 });
 
 it('invalidates instance lists when the instances of a member become unknown', () => {

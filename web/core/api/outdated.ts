@@ -48,7 +48,10 @@ export function markOutdated(queryClient: QueryClient, before: ClusterView, afte
   if (instancesChanged) invalidate('instances');
   else invalidateOlderInstances(queryClient, after.snapshot);
   if (instancesChanged || isNewStep || before.events[0]?.id !== after.events[0]?.id) invalidate('instance');
-  if (isNewStep) invalidate('series');
+  if (isNewStep) {
+    invalidate('series');
+    repeatFailedUpdates(queryClient, key);
+  }
   const hasNewUsage = stepOf(before, USAGE_STEP_MS) !== stepOf(after, USAGE_STEP_MS);
   const membersChanged = statusHistoryGrew(before, after);
   if (hasNewUsage) invalidate('usage');
@@ -79,6 +82,16 @@ function invalidateOlderInstances(
     if ((list?.part?.observedAtMs ?? Infinity) < (slowPolls.instances.observedAtMs ?? 0))
       void queryClient.invalidateQueries({ queryKey, exact: true });
   }
+}
+
+/** After a failed update, a page would keep its old data until the next change, such as an outage without its end. */
+function repeatFailedUpdates(queryClient: QueryClient, cluster: string): void {
+  void queryClient.refetchQueries({
+    queryKey: ['cluster', cluster],
+    type: 'active',
+    fetchStatus: 'idle',
+    predicate: ({ state }) => state.status === 'error' && state.data !== undefined,
+  });
 }
 
 /** The requests after which their query is invalidated again. */
