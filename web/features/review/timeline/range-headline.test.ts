@@ -54,6 +54,14 @@ it('gives the critical time as a lower bound if data is missing', () => {
   );
 });
 
+it('does not repeat the time without contact as unknown', () => {
+  const cutOff = "Rollcall's host could not reach the cluster for 2 min.";
+  expect(describeImpact([], { ...timesOf(125_000), cutOffMs: 120_000 })).toBe(cutOff);
+  expect(describeImpact([], { ...timesOf(180_000), cutOffMs: 120_000 })).toBe(
+    `${cutOff} The cluster's status is unknown for 1 min.`,
+  );
+});
+
 it.each([
   ['cut-off', "Rollcall's host could not reach the cluster for 48 s."],
   ['quorum-lost', 'The cluster was critical for 48 s.'],

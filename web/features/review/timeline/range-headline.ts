@@ -48,6 +48,7 @@ export function describeImpact(lanes: TimelineData['lanes'], times: HeadlineTime
       (subject.kind === 'instance' && !isLost && downtime?.maxMs !== 0 && downtime) || [],
   );
   const { levels, unrecordedMs, cutOffMs } = times;
+  const unknownMs = levels.unknown - cutOffMs;
   const longest = formatBounds({
     minMs: Math.max(0, ...downtimes.map(({ minMs }) => minMs)),
     maxMs: downtimes.some(({ maxMs }) => maxMs === null)
@@ -60,8 +61,7 @@ export function describeImpact(lanes: TimelineData['lanes'], times: HeadlineTime
     downtimes.length > 1 && `${downtimes.length} instances were down, the longest for ${longest} in total.`,
     describeCriticalTime(times),
     cutOffMs > 0 && `Rollcall's host could not reach the cluster for ${formatPreciseDuration(cutOffMs)}.`,
-    levels.unknown >= MINUTE_MS &&
-      `The cluster's status is unknown for ${formatPreciseDuration(levels.unknown)}.`,
+    unknownMs >= MINUTE_MS && `The cluster's status is unknown for ${formatPreciseDuration(unknownMs)}.`,
     unrecordedMs > MINUTE_MS && `There is no data for ${formatPreciseDuration(unrecordedMs)}.`,
   ]
     .filter(Boolean)
