@@ -78,7 +78,7 @@ const normalize = (input: string): string =>
 
 /**
  * Accepts `2026-11-20 03:12:07`, `20 Nov 2026, 03:12`, `03:12 on 20 Nov`, a date without a time and `03:12`. A missing
- * day or year is the nearest to `viewedMs`. A zone after the time, as in `03:12 CET` or RFC 3339, overrides `zone`.
+ * day or year is taken from `viewedMs`. A zone after the time, as in `03:12 CET` or RFC 3339, overrides `zone`.
  */
 export function parseTimeInput(
   input: string,
@@ -108,9 +108,18 @@ function parseLocalTime(text: string, zone: Zone, nowMs: number, viewedClockMs: 
   const nowClockMs = nowMs + zoneOffsetMs(nowMs, zone);
   const readings = possibleDays(date, viewedClockMs, nowClockMs)
     .map((dayMs) => dayMs + timeMs)
-    .toSorted((a, b) => Math.abs(a - viewedClockMs) - Math.abs(b - viewedClockMs))
+    .toSorted((a, b) => distanceMs(a, viewedClockMs) - distanceMs(b, viewedClockMs))
     .map((clockMs) => classify(instantsOf(clockMs, zone), nowMs));
   return readings.find(({ kind }) => kind !== 'future') ?? readings[0] ?? { kind: 'senseless' };
+}
+
+/** The viewed day is preferred, unless the time on a neighboring day is closer than this. */
+const ACROSS_MIDNIGHT_MS = DAY_MS / 4;
+
+function distanceMs(clockMs: number, viewedClockMs: number): number {
+  const apartMs = Math.abs(clockMs - viewedClockMs);
+  const isViewedDay = Math.floor(clockMs / DAY_MS) === Math.floor(viewedClockMs / DAY_MS);
+  return isViewedDay ? Math.min(apartMs, ACROSS_MIDNIGHT_MS) : apartMs;
 }
 
 /** Returns the days that a date can mean. */
