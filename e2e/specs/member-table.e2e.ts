@@ -1,4 +1,5 @@
 import { expect, expectAccessible, expectInside, recordRequests, test } from '../fixtures.ts';
+import { LONG_NAMES } from '../fixtures/long-names.ts';
 
 test.describe('on LXD 5.0', () => {
   test.use({ plans: { prod: { members: 3, speed: 10, version: 'lxd-5.0' } } });
@@ -140,6 +141,18 @@ test.describe('with long names', () => {
     for (const name of memberNames) await expect(board.row(name)).toBeVisible();
     await board.names.first().selectText();
     expect(await page.evaluate('getSelection().toString().trim()')).toBe(memberNames[0]);
+  });
+});
+
+test.describe('with long names and visible instances', { tag: '@slow' }, () => {
+  test.use({ ...LONG_NAMES, viewport: { width: 1920, height: 1080 } });
+
+  test('gives the space to the instances before the URL', async ({ board, page }) => {
+    await board.open();
+    await expect(board.columnHeader('Instances')).toBeVisible();
+    await expect(board.columnHeader('URL')).toBeVisible();
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await expect(board.columnHeader('URL')).toHaveCount(0);
   });
 });
 

@@ -148,6 +148,8 @@ export function hasRoomForUrl(
   const nameRem = widestRem(snapshot.members.map(({ server_name }) => server_name));
   const tracks: Partial<Record<Column, string>> = {
     name: `${Math.max(4, nameRem)}rem`,
+    // About three instances, whose names matter more than the URL.
+    instances: '16rem',
     url: `${urlRemOf(snapshot)}rem`,
   };
   const sized = [...columns, 'url' as const].map((column) => ({
