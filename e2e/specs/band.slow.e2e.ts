@@ -28,7 +28,7 @@ test('the table moves up only at the recovery and at the end of the incident', a
     new MutationObserver(() => {
       const top = Math.round(document.querySelector('table').getBoundingClientRect().top);
       const { innerText } = document.querySelector('[aria-label=Verdict]');
-      const phase = !innerText.includes('What if a member fails?') ? 'fault' : innerText.includes('View incident') ? 'recovered' : 'closed';
+      const phase = !innerText.includes('OK · ') ? 'fault' : innerText.includes('View incident') ? 'recovered' : 'closed';
       if (top < last) rises.push(phase);
       last = top;
     }).observe(document.body, { subtree: true, childList: true, characterData: true });
@@ -39,6 +39,34 @@ test('the table moves up only at the recovery and at the end of the incident', a
   await expect(incident).toBeHidden();
   // The sentence about the open incident takes a line.
   expect(await rises.jsonValue()).toEqual(['recovered', 'closed']);
+});
+
+test.describe('while the incident outlasts the fault', () => {
+  test.use({ settings: { alerts: { after: '10s' } } });
+
+  test('Acknowledge stays in place at the recovery', async ({ board, sim }) => {
+    const acknowledge = board.verdict.getByRole('button', { name: 'Acknowledge' });
+    await board.open();
+    await sim.control.kill(FAILED);
+    await expect(board.statusCell(FAILED)).toContainText('Offline');
+    const box = await acknowledge.boundingBox();
+    await sim.control.start(FAILED);
+    await expect(board.title).toHaveText(HEALTHY);
+    expect(await acknowledge.boundingBox()).toEqual(box);
+  });
+});
+
+test('a passing long text leaves half of a phone for the members', async ({ board, page, sim }) => {
+  await page.setViewportSize({ width: 390, height: 1200 });
+  await board.open();
+  await sim.control.kill(FAILED);
+  await expect(board.verdict.getByRole('button', { name: 'Acknowledge' })).toBeVisible();
+  await page.evaluate(
+    `document.querySelector('[aria-label=Verdict]').append(window.passing = new Text('word '.repeat(300)))`,
+  );
+  expect(await heightOf(board.verdict)).toBeGreaterThan(600);
+  await page.evaluate('passing.remove()');
+  await expect.poll(() => heightOf(board.verdict)).toBe(600);
 });
 
 for (const nameOf of [longName, (number: number) => `node-${number}`]) {

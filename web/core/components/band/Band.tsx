@@ -46,7 +46,7 @@ export function Band(props: BandProps) {
     <section
       ref={band}
       aria-label="Verdict"
-      className={`${TONES[shape]} ${level === 'unknown' ? 'hatched' : ''} ${level === 'critical' ? 'tint-tone [--tint:12%]' : 'bg-surface'} flex min-w-0 flex-col rounded-md border border-line border-l-4 border-l-(--glow) not-print:min-h-(--held)`}
+      className={`${TONES[shape]} ${level === 'unknown' ? 'hatched' : ''} ${level === 'critical' ? 'tint-tone [--tint:12%]' : 'bg-surface'} flex min-w-0 flex-col rounded-md border border-line border-l-4 border-l-(--glow) not-print:min-h-[min(var(--held),50svh)]`}
     >
       <div className="grid grid-cols-[minmax(0,1fr)_fit-content(50%)] items-start py-3.5 pr-5 pl-4 max-md:contents">
         <div className="min-w-0 max-md:px-4 max-md:py-3 md:contents">

@@ -1,6 +1,7 @@
 /**
  * Keeps the band's lower edge from moving up, so that the page below it holds still. The band also takes over
- * the space of a banner above it that disappears. Returns a function that ends the hold.
+ * the space of a banner above it that disappears. Its style limits `--held` to half of the window, because a
+ * passing headline can fill a phone's screen. Returns a function that ends the hold.
  */
 export function holdHeight(band: HTMLElement): () => void {
   const frame = band.closest('.cluster-frame') ?? band;

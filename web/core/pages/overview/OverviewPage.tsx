@@ -51,7 +51,8 @@ export function OverviewPage() {
   const { snapshot, changes, moment } = view;
   useLevelTitle(verdict.level, snapshot.cluster.name);
   const hasNoMembers = snapshot.members.length === 0;
-  const outlook = verdict.level === 'ok' && !isStandalone(snapshot) && (
+  // While the incident is open, this link would push Acknowledge to where View incident was.
+  const outlook = verdict.level === 'ok' && snapshot.incident === undefined && !isStandalone(snapshot) && (
     <Link to={paths.resilience(cluster)} className="text-accent hover:underline">
       What if a member fails?
     </Link>
