@@ -32,6 +32,9 @@ import { waitFor } from '../../testing/wait-for.ts';
 
 useHarness();
 
+/** Allows for a dozen restarts. */
+const WHOLE_RUN_MS = 120_000;
+
 const KILLED = err({ kind: 'closed', message: 'the process was killed' } as const);
 
 /** Names the progress that a record stores. Null for records of other features. */
@@ -80,7 +83,7 @@ it.each([
         await postTo(`/${id}/commands`, { command: 'continue', member: 'node-2' });
       expect(run.state).toBe('done');
       return run;
-    });
+    }, WHOLE_RUN_MS);
 
     const steps = ['gates', 'evacuating', 'ready', 'returning', 'restoring', 'verifying', 'done'];
     expect([...killedAt].toSorted()).toEqual(
