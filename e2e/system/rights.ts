@@ -19,6 +19,9 @@ export async function send(
     const body = method === 'GET' ? null : JSON.stringify(json ?? 'invalid');
     const response = await request(new URL(path, endpoint), { method, dispatcher, body });
     return { status: response.statusCode, text: await response.body.text() };
+  } catch (error) {
+    // A socket error has no stack that leads to the test.
+    throw new Error(`${line} failed at ${endpoint}.`, { cause: error });
   } finally {
     await dispatcher.close();
   }
