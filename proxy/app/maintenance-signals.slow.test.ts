@@ -5,13 +5,21 @@ import { DEFAULT_ALERTS } from '../core/config/options/alerts.ts';
 import { AlertMessage } from '../core/wire/alerts.ts';
 import { ClusterResponse } from '../core/wire/api.ts';
 import type { SimOptions } from '../sim/sim.ts';
-import { serve, service, sim, snapshot, startCluster, useHarness } from '../testing/actions-harness.ts';
+import {
+  TOLERANT_POLLING,
+  serve,
+  service,
+  sim,
+  snapshot,
+  startCluster,
+  useHarness,
+} from '../testing/actions-harness.ts';
 import { testChannel } from '../testing/alert-channel.ts';
 import { startReceiver } from '../testing/http-receiver.ts';
 import { readyAt, reportOf, send, settled, startRun } from '../testing/maintenance-harness.ts';
 import { waitFor } from '../testing/wait-for.ts';
 
-useHarness();
+useHarness(TOLERANT_POLLING);
 
 const SPEED = 5;
 
@@ -24,8 +32,7 @@ async function start(options: SimOptions) {
     testChannel('alertmanager', pager.url),
   ];
   const alerts = { ...DEFAULT_ALERTS, channels, afterMs: DEFAULT_ALERTS.afterMs / SPEED };
-  // At the usual test interval, a pause of 600 ms makes the member list stale, which withdraws "ready".
-  const settings = { alerts, publicUrl: 'https://rollcall.test', rollCallIntervalMs: 1000 };
+  const settings = { alerts, publicUrl: 'https://rollcall.test' };
   const startProxy = () => serve(undefined, null, sim.admin, settings);
   await startProxy();
   const messages = (): AlertMessage[] =>

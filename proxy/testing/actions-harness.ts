@@ -28,13 +28,18 @@ export const HEADERS = { 'x-rollcall': '1', 'content-type': 'application/json' }
 export const EVACUATE = { kind: 'evacuate', member: 'node-2', mode: 'auto' } as const satisfies Action;
 export const RESTORE = { kind: 'restore', member: 'node-2', moveBack: true } as const satisfies Action;
 
+/** At the usual test interval, a pause of 600 ms makes the member list stale, which fails guards and gates. */
+export const TOLERANT_POLLING: Partial<Config> = { rollCallIntervalMs: 1000 };
+
 let dataDir: string;
+let fileSettings: Partial<Config>;
 let storeWrapper: ((store: HistoryStore) => HistoryStore) | null = null;
 export let sim: Sim;
 export let service: Service;
 
-export function useHarness(): void {
+export function useHarness(settings: Partial<Config> = {}): void {
   beforeEach(async () => {
+    fileSettings = settings;
     storeWrapper = null;
     dataDir = await mkdtemp(join(tmpdir(), 'rollcall-actions-'));
   });
@@ -72,7 +77,10 @@ export async function serve(
   const pair = { clientCertPem, clientKeyPem, clientCertNotAfterMs: cluster.clientCertNotAfterMs };
   const configured: ClusterConfig =
     actions === null ? cluster : { ...cluster, actions: { ...pair, withoutLogIn: false, ...actions } };
-  service = await startService({ dataDir, clusters: [configured], access, ...settings }, { openStore });
+  service = await startService(
+    { dataDir, clusters: [configured], access, ...fileSettings, ...settings },
+    { openStore },
+  );
   await waitFor(async () => expect(await statusOf('node-2')).toBeTypeOf('string'));
 }
 

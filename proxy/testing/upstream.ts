@@ -29,18 +29,23 @@ export async function startUpstream({
 }: UpstreamOptions = {}): Promise<Upstream> {
   const sim = await startSim(options.memberNames === undefined ? { members: 3, ...options } : options);
   const { certPem, keyPem } = admin ? sim.admin : sim.restricted;
-  const client = createLxdClient({
-    clientCertPem: certPem,
-    clientKeyPem: keyPem,
-    serverFingerprint: sim.serverFingerprint,
-  });
+  const client = createLxdClient(
+    {
+      clientCertPem: certPem,
+      clientKeyPem: keyPem,
+      serverFingerprint: sim.serverFingerprint,
+    },
+    // On a busy machine, a handshake can take longer than the default.
+    { connectTimeoutMs: 10_000 },
+  );
   const [origin = ''] = sim.endpoints;
   const ask = { deadlineMs: 60_000 };
   const [members, groups] = await Promise.all([
     fetchMembers(client, origin, ask),
     fetchGroups(client, origin, ask),
   ]);
-  if (!members.ok || !groups.ok) throw new Error('the simulated cluster is not responding');
+  if (!members.ok || !groups.ok)
+    throw new Error('the simulated cluster is not responding', { cause: [members, groups] });
   const first = firstSnapshot(
     { key, name: key, demo: false, rollCallIntervalMs: 2000, probeIntervalMs: 2000 },
     nowMs,

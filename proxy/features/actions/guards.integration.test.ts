@@ -7,6 +7,7 @@ import { holdableClock } from '../../sim/testing/holdable-clock.ts';
 import {
   EVACUATE,
   RESTORE,
+  TOLERANT_POLLING,
   carryOut,
   ended,
   listActions,
@@ -18,7 +19,7 @@ import {
   writes,
 } from '../../testing/actions-harness.ts';
 
-useHarness();
+useHarness(TOLERANT_POLLING);
 
 async function expectRejection(request: object, code: string): Promise<void> {
   const response = await post('', { id: randomUUID(), ...request });

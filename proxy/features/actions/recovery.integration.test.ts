@@ -6,6 +6,7 @@ import type { SimOptions } from '../../sim/sim.ts';
 import {
   EVACUATE,
   RESTORE,
+  TOLERANT_POLLING,
   begin,
   carryOut,
   previewOf,
@@ -20,7 +21,7 @@ import {
 } from '../../testing/actions-harness.ts';
 import { waitFor } from '../../testing/wait-for.ts';
 
-useHarness();
+useHarness(TOLERANT_POLLING);
 
 const MOVE_BACK = { kind: 'move-back', member: 'node-2' } as const;
 const STATE_REQUEST = 'POST /1.0/cluster/members/node-2/state';

@@ -8,6 +8,7 @@ import { AuditResponse } from '../../core/wire/audit.ts';
 import { holdableClock } from '../../sim/testing/holdable-clock.ts';
 import {
   EVACUATE,
+  TOLERANT_POLLING,
   begin,
   ended,
   listActions,
@@ -23,7 +24,7 @@ import {
 } from '../../testing/actions-harness.ts';
 import { waitFor } from '../../testing/wait-for.ts';
 
-useHarness();
+useHarness(TOLERANT_POLLING);
 
 const REMOVE: Action = { kind: 'remove-member', member: 'node-3', force: false };
 

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { err } from '../../core/util/result.ts';
 import type { MaintenanceRun } from '../../core/wire/maintenance-run.ts';
 import {
+  TOLERANT_POLLING,
   serve,
   service,
   sim,
@@ -24,7 +25,7 @@ import {
 } from '../../testing/maintenance-harness.ts';
 import { waitFor } from '../../testing/wait-for.ts';
 
-useHarness();
+useHarness(TOLERANT_POLLING);
 
 const paused = (id: string): Promise<MaintenanceRun> =>
   waitFor(async () => {

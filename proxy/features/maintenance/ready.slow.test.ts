@@ -1,7 +1,15 @@
 import { expect, it } from 'vitest';
 import { err } from '../../core/util/result.ts';
 import type { MaintenanceRun } from '../../core/wire/maintenance-run.ts';
-import { serve, service, sim, snapshot, useHarness, wrapStore } from '../../testing/actions-harness.ts';
+import {
+  TOLERANT_POLLING,
+  serve,
+  service,
+  sim,
+  snapshot,
+  useHarness,
+  wrapStore,
+} from '../../testing/actions-harness.ts';
 import { startReceiver } from '../../testing/http-receiver.ts';
 import {
   postTo,
@@ -15,7 +23,7 @@ import {
 } from '../../testing/maintenance-harness.ts';
 import { waitFor } from '../../testing/wait-for.ts';
 
-useHarness();
+useHarness(TOLERANT_POLLING);
 
 const heldBy = (id: string, member: string): Promise<MaintenanceRun> =>
   waitFor(async () => {
