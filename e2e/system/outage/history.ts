@@ -54,14 +54,17 @@ function wordIn({ members, leadership }: ClusterResponse['snapshot'], { kind, me
  */
 async function freezeBetweenQueries({ cluster, proxy }: OutageFixture, leader: string): Promise<void> {
   const followers = cluster.memberNames.filter((name) => name !== leader);
+  const queryFollowers = (): Promise<unknown>[] =>
+    followers.map((name) =>
+      connectToServer(cluster, name).request('GET', '/1.0/cluster/members?recursion=1'),
+    );
   proxy.freeze();
   try {
-    await Promise.all(
-      followers.map((name) =>
-        connectToServer(cluster, name).request('GET', '/1.0/cluster/members?recursion=1'),
-      ),
-    );
+    await Promise.all(queryFollowers());
     await cluster.freeze(leader);
+    // A follower gives up on the old leader about 15 s after its own first query. One that starts later can be
+    // Offline and without a database when the other serves again, which is a second fault.
+    void Promise.allSettled(queryFollowers());
   } finally {
     proxy.thaw();
   }
