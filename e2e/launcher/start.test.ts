@@ -32,10 +32,12 @@ it('the npm package starts on Windows, where execve throws', () => {
   });
 });
 
-it.skipIf(process.platform === 'win32')(
+it(
   'a server without a terminal keeps running after SIGHUP (not on Windows)',
   { tags: 'slow', timeout: 120_000 },
-  async () => {
+  async ({ skip }) => {
+    // `skipIf(false)` would override the tag, and run this test in every tier.
+    skip(process.platform === 'win32');
     const cwd = temporaryDirectory();
     const env = { ROLLCALL_LISTEN: '127.0.0.1:0' };
     const server = spawn(process.execPath, [join(ROOT, 'proxy/main.ts'), 'start'], { cwd, env });
