@@ -18,6 +18,10 @@ const side = (value: Instance[] | null, part = ok(0), snapshot = snapshotOf()): 
   snapshot,
   list: { part, value },
 });
+const inGap = (value: Instance[], forMs: number): InstancesAtTime => ({
+  ...side(value),
+  moment: { atMs: NOW_MS + forMs, state: 'blind', blind: null, firstMs: 0, unreadable: 0 },
+});
 const unknown = (status: string): Partial<Instance> => ({
   status: 'Unknown',
   lastKnown: { status, atMs: 1 },
@@ -73,13 +77,16 @@ it.each<[string, InstancesAtTime]>([
   ['refused', side([], { ...ok(0), status: 'refused' })],
   ['failed', side([], failed('timeout', 0))],
   ['outdated', side([], ok(DAY), snapshotOf({ rings: { instances: pollState(DAY) } }))],
-  [
-    'in a data gap',
-    { ...side([]), moment: { atMs: NOW_MS, state: 'blind', blind: null, firstMs: 0, unreadable: 0 } },
-  ],
+  ['in a data gap', inGap([], 10_000)],
 ])('does not compare a list that is %s', (_, unread) => {
   expect(compareInstanceLists(side([web()]), unread)).toEqual({ state: 'unreadable', side: 'after' });
   expect(compareInstanceLists(unread, side([web()]))).toEqual({ state: 'unreadable', side: 'before' });
+});
+
+it('compares from the first seconds of a data gap, but not up to them', () => {
+  const stopped = side([web({ status: 'Stopped' })]);
+  expect(changes(inGap([web()], 1000), stopped)).toEqual(['web stopped']);
+  expect(compareInstanceLists(stopped, inGap([web()], 1000))).toEqual({ state: 'unreadable', side: 'after' });
 });
 
 it('ignores the instances that a partial list lacks', () => {

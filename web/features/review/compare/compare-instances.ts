@@ -1,7 +1,7 @@
 /** Compares the instance lists of two times. */
 
 import { describeGrant } from '~domain/access/grant.ts';
-import { areInstancesLive } from '~domain/freshness.ts';
+import { areInstancesLive, isFresh } from '~domain/freshness.ts';
 import { UNKNOWN, instanceId, isRunningStatus } from '~domain/instances/instance.ts';
 import type { InstancesResponse } from '~wire/detail.ts';
 import type { Instance } from '~wire/instance.ts';
@@ -40,7 +40,12 @@ export type InstanceComparison =
   | { state: 'complete' | 'partial'; changes: InstanceChange[] };
 
 export function compareInstanceLists(before: InstancesAtTime, after: InstancesAtTime): InstanceComparison {
-  const [earlier, later] = [currentList(before), currentList(after)];
+  // A data gap starts at the last poll before the fault that caused it. While that poll is fresh, its list is what
+  // the fault is compared with. At the later time, it would hide what has changed since.
+  const hasBaseline =
+    !isInGap(before) || isFresh(before.snapshot.parts.members, before.snapshot, timeOf(before));
+  const earlier = hasBaseline ? currentList(before) : null;
+  const later = isInGap(after) ? null : currentList(after);
   if (earlier === null) return { state: 'unreadable', side: later === null ? 'both' : 'before' };
   if (later === null) return { state: 'unreadable', side: 'after' };
 
@@ -65,11 +70,13 @@ export function compareInstanceLists(before: InstancesAtTime, after: InstancesAt
 
 const timeOf = ({ moment, snapshot }: SnapshotAtTime): number => moment?.atMs ?? snapshot.observedAtMs;
 
+const isInGap = ({ moment }: SnapshotAtTime): boolean => moment?.state === 'blind';
+
 /** Returns the instances with the status that their table shows, or null if they were not read at this time. */
 function currentList(side: InstancesAtTime): Instance[] | null {
-  const { list, snapshot, moment, briefing } = side;
-  // A failed poll or a data gap leaves the last list in place.
-  const isRead = list.part.status === 'ok' && moment?.state !== 'blind';
+  const { list, snapshot, briefing } = side;
+  // A failed poll leaves the last list in place.
+  const isRead = list.part.status === 'ok';
   if (!isRead || list.value === null || !areInstancesLive(snapshot.rings.instances, timeOf(side)))
     return null;
   // During an election, every instance would otherwise be listed as changed, and hide those of the failed member.
