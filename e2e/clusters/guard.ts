@@ -10,6 +10,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 /** global-setup.ts empties this folder before the next run. */
 const SAVED_OUTPUT = join(import.meta.dirname, '../../test-results/daemons');
+/** With cgroup v1, a frozen container survives SIGKILL, so its monitor would never exit. */
+const MONITOR_EXIT_MS = 5000;
+
+type GuardedProcess = { pid: number; isMonitor: boolean };
 
 const dir = argv[2];
 if (dir === undefined) throw new Error('usage: node guard.ts DIR');
@@ -17,10 +21,7 @@ if (dir === undefined) throw new Error('usage: node guard.ts DIR');
 stdin.resume();
 await new Promise((resolve) => stdin.once('end', resolve));
 
-for (let pids = await daemonsOf(dir); pids.length > 0; pids = await daemonsOf(dir)) {
-  for (const pid of pids) kill(pid);
-  await sleep(10);
-}
+await killAll(dir);
 try {
   await saveOutput(dir);
 } finally {
@@ -32,23 +33,42 @@ async function saveOutput(home: string): Promise<void> {
     await cp(join(home, name), join(SAVED_OUTPUT, basename(home), name));
 }
 
-async function daemonsOf(home: string): Promise<number[]> {
-  const pids = (await readdir('/proc')).filter((name) => /^\d+$/.test(name)).map(Number);
-  const isGuarded = await Promise.all(pids.map((pid) => worksBelow(home, pid)));
-  return pids.filter((_, index) => isGuarded[index]);
+/** A container's monitor gets time to exit by itself, because it removes the container's cgroups then. */
+async function killAll(home: string): Promise<void> {
+  const deadlineMs = performance.now() + MONITOR_EXIT_MS;
+  for (let left = await processesOf(home); left.length > 0; left = await processesOf(home)) {
+    const isOverdue = performance.now() > deadlineMs;
+    for (const { pid, isMonitor } of left) if (!isMonitor || isOverdue) kill(pid);
+    if (left.every(({ isMonitor }) => isMonitor)) for (const { pid } of left) await killChildren(pid);
+    await sleep(10);
+  }
 }
 
-async function worksBelow(home: string, pid: number): Promise<boolean> {
-  // Returns an empty string if the process has just exited.
-  const read = (name: string) => readFile(`/proc/${pid}/${name}`, 'utf8').catch(() => '');
-  const commandLine = await read('cmdline');
+async function processesOf(home: string): Promise<GuardedProcess[]> {
+  const pids = (await readdir('/proc')).filter((name) => /^\d+$/.test(name)).map(Number);
+  const found = await Promise.all(pids.map((pid) => guardedProcess(home, pid)));
+  return found.filter((each) => each !== null);
+}
+
+async function guardedProcess(home: string, pid: number): Promise<GuardedProcess | null> {
+  const commandLine = await readProc(pid, 'cmdline');
   const words = commandLine.split('\0');
   const logFile = words[words.indexOf('--logfile') + 1];
-  if (words.includes('--logfile')) return logFile !== undefined && logFile.startsWith(home + sep);
-  // Container helper processes outlive the daemon and inherit its environment. Killing the monitor stops the
-  // container.
-  const isOfContainer = commandLine.startsWith('[lxc monitor]') || words.includes('forkproxy');
-  return isOfContainer && (await read('environ')).includes(`_DIR=${home}${sep}`);
+  if (words.includes('--logfile')) return logFile?.startsWith(home + sep) ? { pid, isMonitor: false } : null;
+  // Container helper processes outlive the daemon and inherit its environment.
+  const isMonitor = commandLine.startsWith('[lxc monitor]');
+  if (!isMonitor && !words.includes('forkproxy')) return null;
+  return (await readProc(pid, 'environ')).includes(`_DIR=${home}${sep}`) ? { pid, isMonitor } : null;
+}
+
+/** Returns an empty string if the process has just exited. */
+function readProc(pid: number, name: string): Promise<string> {
+  return readFile(`/proc/${pid}/${name}`, 'utf8').catch(() => '');
+}
+
+async function killChildren(pid: number): Promise<void> {
+  const children = await readProc(pid, `task/${pid}/children`);
+  for (const [child] of children.matchAll(/\d+/g)) kill(Number(child));
 }
 
 function kill(pid: number): void {

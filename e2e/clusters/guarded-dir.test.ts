@@ -43,6 +43,19 @@ describe.runIf(process.platform === 'linux')('a guarded directory (requires Linu
     await guarded.release();
   });
 
+  it('stops a container, and lets its monitor clean up', async () => {
+    const guarded = await makeGuardedDir();
+    const script = `require('node:child_process').spawn('sleep', ['60']).on('spawn', () => console.log('started'));`;
+    const monitor = spawn(process.execPath, ['-e', script], {
+      argv0: '[lxc monitor]',
+      env: { ...process.env, LXD_DIR: join(guarded.path, 'm1') },
+    });
+    const ended = once(monitor, 'exit');
+    await once(monitor.stdout, 'data');
+    await guarded.release();
+    expect(await ended).toEqual([0, null]);
+  });
+
   it("saves the daemons' output in the test results", async ({ onTestFinished }) => {
     const guarded = await makeGuardedDir();
     const saved = join(import.meta.dirname, '../../test-results/daemons', basename(guarded.path));
