@@ -27,13 +27,20 @@ const MIN_DOUBT_MS = 10_000;
 const isDoubt = (span: InstanceSpan | undefined): boolean =>
   span?.condition === 'unknown' && lengthOf(span) >= MIN_DOUBT_MS;
 
+/** A list can lack the instances of a member that is starting. Their recorded downtime continues through that. */
+function isMissingWhileDown(span: InstanceSpan, spans: readonly InstanceSpan[]): boolean {
+  if (span.condition !== 'absent') return false;
+  const next = spans.find(({ fromMs, downtime }) => fromMs >= span.toMs && downtime !== undefined)?.downtime;
+  return next !== undefined && next.startedAtMs < span.fromMs;
+}
+
 /** Oldest first. */
 export function outagesOf(spans: readonly InstanceSpan[]): InstanceOutage[] {
   const outages: InstanceOutage[] = [];
   let isOpen = false;
   for (const [index, span] of spans.entries()) {
     const { condition, fromMs, toMs, member, cause, ending, downtime } = span;
-    if (condition === 'unknown') continue;
+    if (condition === 'unknown' || isMissingWhileDown(span, spans)) continue;
     if (condition !== 'down' && condition !== 'planned') {
       isOpen = false;
       continue;

@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import type { InstanceSpan } from '../../wire/instance-history.ts';
+import { lengthOfOutage, outagesOf } from './spans.ts';
+
+const down = (fromMs: number, toMs: number): InstanceSpan => ({
+  fromMs,
+  toMs,
+  state: 'observed',
+  status: 'Stopped',
+  member: 'node-1',
+  condition: 'down',
+});
+
+/** The instance is missing from the list for a second, and runs again at 78 s. */
+function lengthsWith(startedAtMs: number): number[] {
+  const spans: InstanceSpan[] = [
+    down(0, 63_000),
+    { fromMs: 63_000, toMs: 64_000, state: 'absent', status: null, member: null, condition: 'absent' },
+    down(64_000, 70_000),
+    {
+      ...down(70_000, 78_000),
+      ending: { kind: 'restarted' },
+      downtime: { startedAtMs, witnessed: true, endedAtMs: 78_000 },
+    },
+  ];
+  return outagesOf(spans).map((outage) => lengthOfOutage(outage, 100_000).minMs);
+}
+
+it('counts an outage once if the instance was missing from a list during it', () => {
+  expect(lengthsWith(0)).toEqual([78_000]);
+});
+
+it('separates the outages of a deleted instance and its successor', () => {
+  expect(lengthsWith(64_000)).toEqual([63_000, 14_000]);
+});
