@@ -28,10 +28,14 @@ const isDoubt = (span: InstanceSpan | undefined): boolean =>
   span?.condition === 'unknown' && lengthOf(span) >= MIN_DOUBT_MS;
 
 /** A list can lack the instances of a member that is starting. Their recorded downtime continues through that. */
-function isMissingWhileDown(span: InstanceSpan, spans: readonly InstanceSpan[]): boolean {
-  if (span.condition !== 'absent') return false;
-  const next = spans.find(({ fromMs, downtime }) => fromMs >= span.toMs && downtime !== undefined)?.downtime;
-  return next !== undefined && next.startedAtMs < span.fromMs;
+function isMissingWhileDown(spans: readonly InstanceSpan[], index: number): boolean {
+  const span = spans[index];
+  if (span?.condition !== 'absent') return false;
+  for (let next = index + 1; next < spans.length; next += 1) {
+    const downtime = spans[next]?.downtime;
+    if (downtime) return downtime.startedAtMs < span.fromMs;
+  }
+  return false;
 }
 
 /** Oldest first. */
@@ -40,7 +44,7 @@ export function outagesOf(spans: readonly InstanceSpan[]): InstanceOutage[] {
   let isOpen = false;
   for (const [index, span] of spans.entries()) {
     const { condition, fromMs, toMs, member, cause, ending, downtime } = span;
-    if (condition === 'unknown' || isMissingWhileDown(span, spans)) continue;
+    if (condition === 'unknown' || (isOpen && isMissingWhileDown(spans, index))) continue;
     if (condition !== 'down' && condition !== 'planned') {
       isOpen = false;
       continue;
