@@ -93,7 +93,7 @@ describe.skipIf('missing' in lxd)('installation with npm', { timeout: 180_000 },
 
 describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)(
   'on a clean Debian',
-  { timeout: 300_000 },
+  { timeout: INSTALL_TIMEOUT_MS },
   () => {
     const startService = 'rollcall service install';
     beforeAll(() => cachedDebian('minimal'), BOOTSTRAP_TIMEOUT_MS);

@@ -46,7 +46,7 @@ const lxd = await realLxd();
 
 describe.skipIf(DEBIAN_SKIP_REASON !== undefined || 'missing' in lxd)(
   'a release',
-  { timeout: 300_000 },
+  { timeout: INSTALL_TIMEOUT_MS },
   () => {
     let home = '';
     let release = '';
