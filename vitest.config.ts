@@ -32,6 +32,27 @@ function tierOf(mode: string): Required<Pick<TestUserConfig, 'exclude' | 'tags'>
   };
 }
 
+const UNIT_OPTIONS: TestUserConfig = {
+  setupFiles: ['./proxy/testing/setup.ts'],
+  restoreMocks: true,
+  unstubEnvs: true,
+  unstubGlobals: true,
+  // Speeds up the processes and worker threads that tests start repeatedly.
+  env: { NODE_COMPILE_CACHE: `${import.meta.dirname}/.cache/compiled` },
+  // More workers than cores, because some tests wait for sockets and processes.
+  maxWorkers: 4,
+  testTimeout: TIMEOUT_MS,
+  hookTimeout: TIMEOUT_MS,
+  expect: EXPECT_OPTIONS,
+};
+
+/**
+ * These files advance fake timers by many hours. In a shared process, a poll that an earlier file left running
+ * would move to that clock and repeat until the test times out.
+ */
+const ISOLATED_FILES =
+  'proxy/features/alerts/queue/{delivery.properties,lasting-failures,recipient-queue}.test.ts';
+
 const DAEMON_SETUP = './e2e/clusters/global-setup.ts';
 
 const alias = {
@@ -62,21 +83,19 @@ export default defineConfig(({ mode }) => ({
         test: {
           name: 'unit',
           ...tierOf(mode),
-          setupFiles: ['./proxy/testing/setup.ts'],
-          include: ['{web,proxy,bench,bin,e2e,packaging}/**/*.test.{ts,tsx}', '*.test.ts'],
+          ...UNIT_OPTIONS,
+          include: [
+            '{web,proxy,bench,bin,e2e,packaging}/**/*.test.{ts,tsx}',
+            '*.test.ts',
+            `!${ISOLATED_FILES}`,
+          ],
           // Reloading modules for each file takes longer than the tests, so tests must clean up shared state.
           isolate: false,
-          restoreMocks: true,
-          unstubEnvs: true,
-          unstubGlobals: true,
-          // Speeds up the processes and worker threads that tests start repeatedly.
-          env: { NODE_COMPILE_CACHE: `${import.meta.dirname}/.cache/compiled` },
-          // More workers than cores, because some tests wait for sockets and processes.
-          maxWorkers: 4,
-          testTimeout: TIMEOUT_MS,
-          hookTimeout: TIMEOUT_MS,
-          expect: EXPECT_OPTIONS,
         },
+      },
+      {
+        resolve: { alias },
+        test: { name: 'isolated', ...tierOf(mode), ...UNIT_OPTIONS, include: [ISOLATED_FILES] },
       },
       {
         resolve: { alias },
