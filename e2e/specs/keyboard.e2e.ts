@@ -76,7 +76,7 @@ test.describe('with access to operations', () => {
         ],
       ];
       const tools = [/Cluster details/, /Filter members/, /Options/, /Columns/];
-      const heads = [/Name/, /Status/, /Database/, /Load/, /Memory/, /Storage/, /Instances/, /URL/];
+      const heads = [/Name/, /Status/, /Database/, /Load/, /Memory/, /Storage/, /Instances/];
       const below = [...tools, ...heads, 'node-3'];
       const lists = ['All activity', /Activity, newest first/, /node-/];
       const stops = await tabThrough(page);
