@@ -1,3 +1,4 @@
+import { GRACE_MS } from '../../proxy/core/domain/disruptions/grace.ts';
 import {
   expect,
   expectAccessible,
@@ -68,7 +69,9 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
 
   await test.step('the table scrolls to the last instance', async () => {
     // Instances in Error soon become problems. Their rows then grow, which moves the end of the list.
-    await expect(state.getByRole('button', { name: /^With a problem/ })).toContainText('100');
+    // If the busy simulator has missed a probe, that member's instances first get the time to start.
+    const timeout = 2 * (GRACE_MS.start + GRACE_MS.error);
+    await expect(state.getByRole('button', { name: /^With a problem/ })).toContainText('100', { timeout });
     await rows.first().hover();
     await page.mouse.wheel(0, 10_000_000);
     await expect(rows.last()).toHaveAttribute('aria-rowindex', String(INSTANCES + 1));

@@ -141,33 +141,41 @@ test(
   },
 );
 
-test('an outage is listed and readable by keyboard', { tag: '@slow' }, async ({ board, page, sim }) => {
-  await page.setViewportSize({ width: 1440, height: 900 });
-  await page.goto(member('node-3'));
-  await expect(board.verdict).toContainText('node-3 is online');
-  const outages = page.getByRole('table', { name: 'Outages, newest first' });
-  const ribbon = ribbonOf(page);
-  await sim.control.freeze('node-3');
-  await expect(outages).toContainText(/ so farStopped responding/);
-  await expect(ribbon).toHaveAttribute('aria-valuetext', /to now, .*: (?:Offline|Unreachable)$/);
-  await sim.control.thaw('node-3');
-  await expect(board.verdict).toContainText('node-3 is online');
-  await expect(outages).not.toContainText('so far');
-  await expect(outages).toBeInViewport({ ratio: 1 });
-  await expect(ribbon).toHaveAttribute('aria-valuetext', /to now, .*: Online$/);
+test(
+  'an outage is listed and readable by keyboard',
+  { tag: '@slow' },
+  async ({ board, page, rollcall, sim }) => {
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await page.goto(member('node-3'));
+    await expect(board.verdict).toContainText('node-3 is online');
+    const outages = page.getByRole('table', { name: 'Outages, newest first' });
+    const ribbon = ribbonOf(page);
+    await sim.control.freeze('node-3');
+    await expect(outages).toContainText(/ so farStopped responding/);
+    await expect(ribbon).toHaveAttribute('aria-valuetext', /to now, .*: (?:Offline|Unreachable)$/);
+    // The fast simulator reports Offline before a probe times out, and that alone does not count as an outage.
+    await expect
+      .poll(async () => (await rollcall.cluster('prod')).snapshot.members.map(({ probe }) => probe.state))
+      .toContain('silent');
+    await sim.control.thaw('node-3');
+    await expect(board.verdict).toContainText('node-3 is online');
+    await expect(outages).not.toContainText('so far');
+    await expect(outages).toBeInViewport({ ratio: 1 });
+    await expect(ribbon).toHaveAttribute('aria-valuetext', /to now, .*: Online$/);
 
-  await ribbon.focus();
-  const read: string[] = [];
-  for (;;) {
-    read.push((await ribbon.getAttribute('aria-valuetext')) ?? '');
-    if ((await ribbon.inputValue()) === '0') break;
-    await page.keyboard.press('ArrowLeft');
-  }
-  expect(read.join('\n')).toMatch(/Online\n(.*\n)*.*(?:Offline|Unreachable)\n/);
-  await page.keyboard.press('End');
-  await expect(ribbon).toHaveAttribute('aria-valuetext', /to now/);
-  await expectAccessible(page, 'a member with a past');
-});
+    await ribbon.focus();
+    const read: string[] = [];
+    for (;;) {
+      read.push((await ribbon.getAttribute('aria-valuetext')) ?? '');
+      if ((await ribbon.inputValue()) === '0') break;
+      await page.keyboard.press('ArrowLeft');
+    }
+    expect(read.join('\n')).toMatch(/Online\n(.*\n)*.*(?:Offline|Unreachable)\n/);
+    await page.keyboard.press('End');
+    await expect(ribbon).toHaveAttribute('aria-valuetext', /to now/);
+    await expectAccessible(page, 'a member with a past');
+  },
+);
 
 test('charts offer a table and follow the range and theme', { tag: '@slow' }, async ({ page }) => {
   await checkedStep(page, 'each trend opens a chart with a crosshair and a table', async () => {
