@@ -1,4 +1,3 @@
-import { GRACE_MS } from '../../proxy/core/domain/disruptions/grace.ts';
 import {
   expect,
   expectAccessible,
@@ -69,8 +68,8 @@ test('the list of 10,000 instances scrolls, sorts, filters and shows past state'
 
   await test.step('the table scrolls to the last instance', async () => {
     // Instances in Error soon become problems. Their rows then grow, which moves the end of the list.
-    // If the busy simulator has missed a probe, that member's instances first get the time to start.
-    const timeout = 2 * (GRACE_MS.start + GRACE_MS.error);
+    // If the busy simulator has missed a probe, that takes 40 s: 30 s to start, and 10 s in Error.
+    const timeout = 80_000;
     await expect(state.getByRole('button', { name: /^With a problem/ })).toContainText('100', { timeout });
     await rows.first().hover();
     await page.mouse.wheel(0, 10_000_000);
