@@ -153,7 +153,7 @@ test(
     await sim.control.freeze('node-3');
     await expect(outages).toContainText(/ so farStopped responding/);
     await expect(ribbon).toHaveAttribute('aria-valuetext', /to now, .*: (?:Offline|Unreachable)$/);
-    // The fast simulator reports Offline before a probe times out, and that alone does not count as an outage.
+    // The fast simulator reports Offline before a probe times out. This test is about an outage that both show.
     await expect
       .poll(async () => (await rollcall.cluster('prod')).snapshot.members.map(({ probe }) => probe.state))
       .toContain('silent');
