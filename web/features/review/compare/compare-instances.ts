@@ -40,8 +40,8 @@ export type InstanceComparison =
   | { state: 'complete' | 'partial'; changes: InstanceChange[] };
 
 export function compareInstanceLists(before: InstancesAtTime, after: InstancesAtTime): InstanceComparison {
-  // A data gap starts at the last poll before the fault that caused it. While that poll is fresh, its list is what
-  // the fault is compared with. At the later time, it would hide what has changed since.
+  // A data gap starts at the last successful poll, which can precede the fault. Accept that data as the baseline
+  // while it is fresh. Reject it for the later time, because it would hide changes during the gap.
   const hasBaseline =
     !isInGap(before) || isFresh(before.snapshot.parts.members, before.snapshot, timeOf(before));
   const earlier = hasBaseline ? currentList(before) : null;
