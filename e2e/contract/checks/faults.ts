@@ -16,11 +16,11 @@ const AWAY = 'Offline cluster member';
 /** Long enough for a response that is not blocked. */
 const SILENT_AFTER_MS = 1500;
 /**
- * Requests to a member that is down fail after 10 s. Incus 7 fails immediately, with a different message,
- * once the member is Offline.
+ * Requests to a member that is down fail after 10 s. Incus fails immediately after it has tried in vain to
+ * reconnect, which depends on the timing of a heartbeat. Incus 7 also does so once the member is Offline.
  */
 const OUT_OF_REACH =
-  /^50[03] Missing event connection with target cluster member$|^500 Target cluster member is unavailable$|^503 Cluster member ".+" is offline$/;
+  /^50[03] Missing event connection with target cluster member$|^500 (?:Server isn't ready yet|Target cluster member is unavailable)$|^503 Cluster member ".+" is offline$/;
 
 /**
  * Members fail until quorum is lost, then recover together: first the fourth (a non-voter), then two leaders.
@@ -112,7 +112,7 @@ function failing(subject: () => Subject): void {
     });
 
     it.concurrent('leaves the state of its instance unknown', async () => {
-      // A member reports that it is not ready while it shuts down.
+      // Retry, because a concurrent test causes an election.
       await eventually(async () => {
         const path = `/1.0/instances/${NAME}`;
         if (subject().has('instance-from-database')) {
