@@ -4,6 +4,7 @@
  */
 
 import { beforeAll, describe, expect, it } from 'vitest';
+import { DEFAULT_OFFLINE_THRESHOLD_S } from '../../../proxy/core/domain/server-timings.ts';
 import { ClusterResponse } from '../../../proxy/core/wire/api.ts';
 import type { RecordedChange } from '../../../proxy/core/wire/change.ts';
 import { ChangesResponse, EventsResponse } from '../../../proxy/core/wire/history.ts';
@@ -41,6 +42,10 @@ type Turn = State & Window & { seen: ViewSample };
 const isoOf = (atMs: number): string => new Date(atMs).toISOString();
 const rangeOf = ({ fromMs, toMs }: Window): string => `from=${isoOf(fromMs)}&to=${isoOf(toMs)}`;
 const soon = <T>(attempt: () => T | Promise<T>): Promise<T> => eventually(attempt, { withinMs: 90_000 });
+const isListedAfter =
+  (atMs: number) =>
+  (sample: ViewSample): boolean =>
+    isListed(sample) && (sample.view.snapshot.parts.members.observedAtMs ?? 0) > atMs;
 
 function wordIn({ members, leadership }: ClusterResponse['snapshot'], { kind, member }: State): unknown {
   if (kind === 'leader') return leadership?.member;
@@ -70,6 +75,26 @@ async function freezeBetweenQueries({ cluster, proxy }: OutageFixture, leader: s
   }
 }
 
+/**
+ * The followers' heartbeats can expire after the election, before the new leader has renewed them. Rollcall discards
+ * such lists. Returns the first view with a list from after the renewal.
+ */
+async function waitForHeartbeats(
+  { cluster, live }: OutageFixture,
+  leader: string,
+  frozenMs: number,
+): Promise<ViewSample> {
+  await soon(async () => {
+    // Until then, Online can be due to a heartbeat from the old leader.
+    expect(Date.now() - frozenMs).toBeGreaterThan(DEFAULT_OFFLINE_THRESHOLD_S * 1000);
+    for (const name of cluster.memberNames.filter((each) => each !== leader)) {
+      const member = await connectToServer(cluster, name).request('GET', `/1.0/cluster/members/${name}`);
+      expect(member).toMatchObject({ status: 'Online' });
+    }
+  });
+  return live().until(isListedAfter(Date.now()), { what: 'a member list with renewed heartbeats' });
+}
+
 async function playSteps(fixture: OutageFixture) {
   const { cluster, proxy, live } = fixture;
   const at = async (atMs: number) => ClusterResponse.parse(await proxy.ask(`?at=${isoOf(atMs)}`));
@@ -94,10 +119,7 @@ async function playSteps(fixture: OutageFixture) {
     await meanwhile();
     const startingMs = Date.now();
     await fixture.startAgain();
-    const listed = await live().until(
-      (sample) => isListed(sample) && (sample.view.snapshot.parts.members.observedAtMs ?? 0) > startingMs,
-      { what: 'a member list', sinceMs: 0 },
-    );
+    const listed = await live().until(isListedAfter(startingMs), { what: 'a member list', sinceMs: 0 });
     return { endingMs, endedMs, startingMs, listed };
   };
   const healthy = () =>
@@ -135,6 +157,7 @@ async function playSteps(fixture: OutageFixture) {
 
   const frozenMs = Date.now();
   await freezeBetweenQueries(fixture, leader);
+  const frozenByMs = Date.now();
   const silent = await turn(frozenMs, 'answering', leader, 'silent');
   const successor = await soon(async () => {
     const name = await cluster.leader();
@@ -143,6 +166,8 @@ async function playSteps(fixture: OutageFixture) {
   });
   const elected = await turn(frozenMs, 'leader', null, successor);
   const offline = await turn(frozenMs, 'status', leader, 'Offline');
+  const renewed = await waitForHeartbeats(fixture, leader, frozenByMs);
+  const election = { fromMs: frozenMs, toMs: renewed.atMs };
   await soon(() => expect(fixture.mails().length).toBeGreaterThan(mailsBefore));
   await fixture.expectFiring(['degraded']);
   const id = live().latest().view.snapshot.incident?.id ?? '';
@@ -177,7 +202,7 @@ async function playSteps(fixture: OutageFixture) {
   const { changes } = ChangesResponse.parse(await proxy.ask(`/changes?${rangeOf(range)}&limit=1000`));
   return {
     ...{ at, leader, range, turns, missed, stopped, killed, frozenViews },
-    ...{ evacuation, evacuated, finished, inMaintenance, silent, elected, offline },
+    ...{ evacuation, evacuated, finished, inMaintenance, silent, elected, offline, election },
     statusHistory: StatusHistory.parse(await proxy.ask(`/trails?${rangeOf(range)}`)),
     changes: changes.toReversed(),
     mails: fixture.mails().slice(mailsBefore),
@@ -277,7 +302,7 @@ function defineTests(fixture: () => OutageFixture): void {
   });
 
   it('distinguishes data gaps from periods without an LXD response', () => {
-    const { statusHistory, range, stopped, killed, offline } = played;
+    const { statusHistory, range, stopped, killed, election } = played;
     const notRunning = statusHistory.blind.filter(({ cause }) => cause === 'not-running');
     expect(notRunning, story()).toHaveLength(2);
     // A gap starts with the last record, and the test waited until its latest step was recorded.
@@ -288,14 +313,14 @@ function defineTests(fixture: () => OutageFixture): void {
     }
     for (const { toMs, cause } of statusHistory.blind.filter((gap) => !notRunning.includes(gap))) {
       expect(cause, story()).toBe('unanswered');
-      expectDuring(toMs, offline, story());
+      expectDuring(toMs, election, story());
     }
     // A status is unknown only during the election or a data gap.
     for (const name of members())
       for (const { word, toMs } of intervalsOf(spansOf(name), ({ status }) => status, range.toMs)) {
         if (word !== null) continue;
         const isExplained =
-          (offline.fromMs <= toMs && toMs <= offline.toMs) || notRunning.some((gap) => gap.toMs === toMs);
+          (election.fromMs <= toMs && toMs <= election.toMs) || notRunning.some((gap) => gap.toMs === toMs);
         expect(isExplained, `${name} is unknown until ${toMs}\n${story()}`).toBe(true);
       }
   });
