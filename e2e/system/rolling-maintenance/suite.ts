@@ -23,8 +23,10 @@ const EVACUATE_AND_RESTORE = ['Evacuating cluster member', 'Restoring cluster me
 /** Longer than the offline threshold of 11 s plus a heartbeat interval, so that the cluster notices the outage as it does in a real reboot. */
 const LONG_REBOOT_MS = 20_000;
 
-/** About three times the duration on an idle machine. */
-const TIMEOUT_MS = 450_000;
+/** A member's turn can take about two minutes while other system tests share two cores. */
+const TURN_TIMEOUT_MS = 180_000;
+/** Allows for three turns, and one more for the setup and the second run. */
+const TIMEOUT_MS = 4 * TURN_TIMEOUT_MS;
 
 /** `drive` takes a run through all members and returns them in order. Rollcall is killed during the step `killAt`. */
 export function testRollingMaintenance(
@@ -129,7 +131,9 @@ export async function driveWithPlaybook({ cluster, dir, url, token, restartDaemo
     JSON.stringify(variables),
     playbook,
   ];
-  const running = promisify(execFile)('ansible-playbook', args, { cwd: dir, env });
+  // Ansible leaves its tasks running when it is killed. `timeout` passes the signal on to them.
+  const command = [String(TIMEOUT_MS / 1000), 'ansible-playbook', ...args];
+  const running = promisify(execFile)('timeout', command, { cwd: dir, env });
   onTestFinished(() => void running.child.kill());
   // Ansible prints the errors of tasks to standard output.
   await running.catch((error: Error & { stdout: string }) => expect.fail(error.message + error.stdout));
@@ -138,7 +142,9 @@ export async function driveWithPlaybook({ cluster, dir, url, token, restartDaemo
 
 async function crashDuringSecondTurn(fixture: RollingFixture, step: MaintenanceStep): Promise<void> {
   const { latestRun, operations, crashProxy } = fixture;
-  await eventually(async () => expect((await latestRun())?.members[0]?.step).toBe('done'));
+  await eventually(async () => expect((await latestRun())?.members[0]?.step).toBe('done'), {
+    withinMs: TURN_TIMEOUT_MS,
+  });
   // Wait for the cluster's event, so that Rollcall dies while the operation is running.
   await eventually(() => expect(operations()).toHaveLength(step === 'evacuating' ? 3 : 4), { pauseMs: 10 });
   expect((await latestRun())?.members[1]?.step).toBe(step);
