@@ -119,8 +119,8 @@ export default defineConfig(({ mode }) => ({
           globalSetup: [DAEMON_SETUP, './e2e/fixtures/build.ts'],
           // They run after the other projects, whose load would make real daemons miss heartbeats.
           sequence: { groupOrder: 1 },
-          // These tests mostly wait for their clusters. With more workers, builds time out on two cores.
-          maxWorkers: 4,
+          // These tests often wait for their clusters, but four at once overload two cores and miss deadlines.
+          maxWorkers: 3,
           testTimeout: CLUSTER_TIMEOUT_MS,
           hookTimeout: CLUSTER_TIMEOUT_MS,
         },
