@@ -84,11 +84,9 @@ export default defineConfig(({ mode }) => ({
           name: 'unit',
           ...tierOf(mode),
           ...UNIT_OPTIONS,
-          include: [
-            '{web,proxy,bench,bin,e2e,packaging}/**/*.test.{ts,tsx}',
-            '*.test.ts',
-            `!${ISOLATED_FILES}`,
-          ],
+          include: ['{web,proxy,bench,bin,e2e,packaging}/**/*.test.{ts,tsx}', '*.test.ts'],
+          // A negated pattern in `include` would make watch mode run every new file as a test.
+          exclude: [...tierOf(mode).exclude, ISOLATED_FILES],
           // Reloading modules for each file takes longer than the tests, so tests must clean up shared state.
           isolate: false,
         },
