@@ -146,7 +146,10 @@ async function crashDuringSecondTurn(fixture: RollingFixture, step: MaintenanceS
     withinMs: TURN_TIMEOUT_MS,
   });
   // Wait for the cluster's event, so that Rollcall dies while the operation is running.
-  await eventually(() => expect(operations()).toHaveLength(step === 'evacuating' ? 3 : 4), { pauseMs: 10 });
+  await eventually(() => expect(operations()).toHaveLength(step === 'evacuating' ? 3 : 4), {
+    pauseMs: 10,
+    withinMs: TURN_TIMEOUT_MS,
+  });
   expect((await latestRun())?.members[1]?.step).toBe(step);
   await crashProxy();
 }
