@@ -19,8 +19,11 @@ const SILENT_AFTER_MS = 1500;
  * Requests to a member that is down fail after 10 s. Incus fails immediately after it has tried in vain to
  * reconnect, which depends on the timing of a heartbeat. Incus 7 also does so once the member is Offline.
  */
-const OUT_OF_REACH =
-  /^50[03] Missing event connection with target cluster member$|^500 (?:Server isn't ready yet|Target cluster member is unavailable)$|^503 Cluster member ".+" is offline$/;
+const OUT_OF_REACH = {
+  lxd: /^50[03] Missing event connection with target cluster member$/,
+  incus:
+    /^50[03] Missing event connection with target cluster member$|^500 (?:Server isn't ready yet|Target cluster member is unavailable)$|^503 Cluster member ".+" is offline$/,
+};
 
 /**
  * Members fail until quorum is lost, then recover together: first the fourth (a non-voter), then two leaders.
@@ -121,7 +124,7 @@ function failing(subject: () => Subject): void {
             status_code: 112,
             profiles: ['default'],
           });
-        } else expect(await outcomeOf(admin(), path)).toMatch(OUT_OF_REACH);
+        } else expect(await outcomeOf(admin(), path)).toMatch(OUT_OF_REACH[subject().cluster.product]);
       });
     });
 
@@ -129,7 +132,7 @@ function failing(subject: () => Subject): void {
       const evacuation = { method: 'POST', json: { action: 'evacuate' } } as const;
       await eventually(async () => {
         const outcome = await outcomeOf(admin(), `/1.0/cluster/members/${JOINED}/state`, evacuation);
-        expect(outcome).toMatch(OUT_OF_REACH);
+        expect(outcome).toMatch(OUT_OF_REACH[subject().cluster.product]);
       });
     });
 
