@@ -9,7 +9,6 @@ import { prepare } from './sql/postgres/format.ts';
 import { requireLease } from './sql/postgres/peers.ts';
 import { connectPostgres } from './sql/postgres/postgres.ts';
 import { bytesOf, exceeds } from './sql/postgres/size.ts';
-import { StoreError } from './sql/store-error.ts';
 import { type SqlStore, createSqlStore } from './sql/store.ts';
 
 /** Pool size for reads and small writes such as notes. */
@@ -40,9 +39,6 @@ export function openPostgres(location: PostgresLocation): SqlStore {
       const written = last.then(() => write(recorder, (trx) => requireLease(trx, run)));
       last = written.catch(() => {});
       return written;
-    },
-    backup: async () => {
-      throw new StoreError('failed', 'use pg_dump to back up PostgreSQL');
     },
     close: () => recorder.destroy(),
   });

@@ -125,21 +125,6 @@ test("rejects another program's file without modifying it", async () => {
   expect(await openSqlite(file)).toMatchObject({ ok: false, error: { kind: 'cannot-open' } });
 });
 
-test('a backup excludes writes made after it started', async () => {
-  const store = valueOf(await openSqlite(file));
-  const note = 'x'.repeat(2000);
-  const many = Array.from({ length: 2000 }, (_, index) => change(index + 1, DAY_0, { note }));
-  valueOf(await store.write(batch(1, DAY_0, { changes: many })));
-  const backedUp = store.backup(scratch.path('backup.db'));
-  for (let seq = 2; seq < 20; seq += 1)
-    valueOf(await store.write(batch(seq, DAY_0 + seq, { changes: [change(2000 + seq, DAY_0 + seq)] })));
-  valueOf(await backedUp);
-  await store.close();
-  const backup = valueOf(await openSqlite(scratch.path('backup.db')));
-  expect(valueOf(await backup.lastChangeId())).toBe(2000);
-  await backup.close();
-});
-
 test('upkeep keeps the latest failed logins and all successful ones', async () => {
   await valueOf(await openSqlite(file)).close();
   const database = new Database(file);

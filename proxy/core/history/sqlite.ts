@@ -3,7 +3,6 @@
  * thread.
  */
 
-import Database from 'better-sqlite3';
 import { bytesOnDisk } from './location/location.ts';
 import { type Connection, type ConnectOptions, MEMORY, connect } from './sql/connect.ts';
 import { attempt } from './sql/store-error.ts';
@@ -36,24 +35,8 @@ function createBackend({ database, sql }: Connection, path: string): StoreBacken
     },
     reading: (work) => sql.connection().execute(work),
     recording: (_batch, write) => write(sql),
-    backup: (to) => backUp(database, path, to),
     close: () => {
       database.close();
     },
   };
-}
-
-/** Uses a second connection to get a consistent snapshot while writes continue. */
-async function backUp(database: Database.Database, path: string, to: string): Promise<void> {
-  if (path === MEMORY) {
-    await database.backup(to);
-    return;
-  }
-  const reader = new Database(path, { readonly: true });
-  try {
-    reader.exec('BEGIN; SELECT 1 FROM recorded');
-    await reader.backup(to);
-  } finally {
-    reader.close();
-  }
 }

@@ -295,7 +295,5 @@ export type HistoryStore = {
   /** Does a bounded amount of rollup and deletion. Returns true if more work remains. */
   upkeep(retention: Retention, nowMs: number): StoreResult<boolean>;
   size(): StoreResult<StoreSize>;
-  /** Copies a consistent snapshot to a new file while writes continue. */
-  backup(path: string): StoreResult<void>;
   close(): Promise<void>;
 };

@@ -66,8 +66,6 @@ const CALLS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryStore
   records: (store) => store.records({ kinds: ['alert'] }),
   upkeep: (store) => store.upkeep(DEFAULT_RETENTION, DAY_0 + HOUR),
   size: (store) => store.size(),
-  // Failures are returned across the thread boundary too.
-  backup: (store) => store.backup('/nowhere/backup.db'),
 };
 
 test('a store in a worker thread returns the same results as a direct one', async () => {
@@ -77,7 +75,7 @@ test('a store in a worker thread returns the same results as a direct one', asyn
   const threaded = openInThread(scratch.path('threaded.db'));
   for (const [method, ask] of Object.entries(CALLS)) {
     const expected = await ask(plain);
-    expect([method, expected]).toMatchObject([method, { ok: method !== 'backup' }]);
+    expect([method, expected]).toMatchObject([method, { ok: true }]);
     expect([method, await ask(threaded)]).toEqual([method, expected]);
   }
   for (const store of [plain, threaded]) await store.close();

@@ -95,7 +95,6 @@ export function openInThread(location: StoreLocation, start = startThread): Hist
     putRecords: (records, nowMs, expected) => call('putRecords', records, nowMs, expected),
     upkeep: (retention, nowMs) => call('upkeep', retention, nowMs),
     size: () => call('size'),
-    backup: (to) => call('backup', to),
     async close() {
       if (closed) return;
       closed = true;

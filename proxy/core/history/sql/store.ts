@@ -35,7 +35,6 @@ export type StoreBackend = StoreSpace & {
     batch: Batch,
     write: (db: Sql, admit?: (trx: Sql) => Promise<void>) => Promise<void>,
   ): Promise<void>;
-  backup(path: string): Promise<void>;
   close(): void | Promise<void>;
 };
 
@@ -96,7 +95,6 @@ export function createSqlStore(db: Sql, backend: StoreBackend): SqlStore {
     putRecords: (records, nowMs, expected) => run(() => putRecords(db, records, nowMs, expected)),
     upkeep: (retention, nowMs) => run(() => upkeep(retention, nowMs)),
     size: () => reading(async (snapshot) => sizeOf(snapshot, await backend.bytes())),
-    backup: (path) => run(() => backend.backup(path)),
     async close() {
       if (closed) return;
       closed = true;

@@ -192,7 +192,6 @@ export function openMemory(): MemoryStore {
     },
     upkeep: () => stored(false),
     size: () => stored({ bytes: 0, rows: {}, clusters: [] }),
-    backup: missing,
     close: async () => {},
   };
 }

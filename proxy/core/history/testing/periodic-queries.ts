@@ -39,7 +39,6 @@ export async function periodicQueries(
     bytes: () => 0,
     reading: (work) => work(recorded),
     recording: (_batch, write) => write(recorded),
-    backup: async () => {},
     close() {},
   });
   const write = async (seq: number, atMs: number): Promise<void> => {

@@ -33,7 +33,6 @@ export function unavailable(failure: StoreFailure): HistoryStore {
     putRecords: refuse,
     upkeep: refuse,
     size: refuse,
-    backup: refuse,
     close: async () => {},
   };
 }
