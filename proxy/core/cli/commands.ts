@@ -424,8 +424,8 @@ export const COMMANDS = [
     name: 'history backup',
     summary: 'copy the history to a file',
     details:
-      'Writes a snapshot of the history to FILE, and copies accepted certificates, discovered addresses and session keys\n' +
-      'to the directory FILE.files. Rollcall can keep running and recording. See docs/history.md for how to restore it.',
+      'Writes a verified snapshot of the history to FILE, and copies accepted certificates, discovered addresses and\n' +
+      'session keys to the directory FILE.files. Rollcall can keep running. See docs/history.md for how to restore it.',
     options: ['config', 'force'],
     operand: { name: 'FILE', required: true },
   },

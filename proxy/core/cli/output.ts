@@ -1,3 +1,4 @@
+import { RESTORE_ADVICE } from '../history/remedy.ts';
 import { escapeControlCharacters } from '../util/escape-control-characters.ts';
 
 /**
@@ -17,8 +18,8 @@ export const errorOutput = (line: string, exitCode: number = EXIT.wrongSettings)
   stderr: `rollcall: ${escapeControlCharacters(line)}\n`,
 });
 
-export const failureOutput = (what: string, { message }: { message: string }): Output =>
-  errorOutput(`${what}: ${message}`, EXIT.failed);
+export const failureOutput = (what: string, { kind, message }: { kind?: string; message: string }): Output =>
+  errorOutput(`${what}: ${message}${kind === 'corrupt' ? `; ${RESTORE_ADVICE}` : ''}`, EXIT.failed);
 
 export const dataInUse = (dataDir: string, pid: number, remedy: string): Output =>
   errorOutput(`data: ${dataDir} is in use by process ${pid}; ${remedy}`);

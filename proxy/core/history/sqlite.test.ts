@@ -2,8 +2,10 @@ import { readFile, stat, writeFile } from 'node:fs/promises';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { MAX_FAILED_LOGINS } from './sql/audit-and-sessions.ts';
+import { verifyCopy } from './sql/check/check-file.ts';
 import { openSqlite } from './sqlite.ts';
 import { DAY_0, DISPLAY, batch, change, fact } from './testing/batches.ts';
+import { damageBlock } from './testing/damage.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
 import { historyStoreTests, runUpkeep, valueOf } from './testing/store-suite.ts';
 
@@ -89,6 +91,33 @@ test('copies a file in an older format before migrating it', async () => {
   expect((await stat(`${file}.format-2`)).mode & 0o777).toBe(0o600);
 });
 
+test.each([
+  ['a lost block', 'changes', undefined],
+  ['a wrong index entry', 'changes_by_time', (block: Buffer) => block.write('x', block.lastIndexOf('prod'))],
+])('keeps the earlier copy and does not migrate a file with %s', async (_title, name, edit) => {
+  const store = valueOf(await openSqlite(file));
+  valueOf(await store.write(batch(1, DAY_0, { changes: [change(7, DAY_0)] })));
+  await store.close();
+  new Database(file).exec('PRAGMA user_version = 8').close();
+  await writeFile(`${file}.format-8`, 'the earlier copy');
+  damageBlock(file, name, edit);
+  const before = await readFile(file);
+  expect(await openSqlite(file)).toMatchObject({ error: { kind: 'corrupt' } });
+  expect(before.equals(await readFile(file))).toBe(true);
+  expect(await readFile(`${file}.format-8`, 'utf8')).toBe('the earlier copy');
+  await expect(stat(`${file}.format-8.part`)).rejects.toMatchObject({ code: 'ENOENT' });
+});
+
+test('does not blame an intact history for a damaged copy', async () => {
+  await valueOf(await openSqlite(file)).close();
+  const copy = scratch.path('copy.db');
+  await writeFile(copy, await readFile(file));
+  damageBlock(copy, 'facts');
+  const original = new Database(file);
+  expect(() => verifyCopy(original, copy)).toThrow(expect.objectContaining({ kind: 'failed' }));
+  original.close();
+});
+
 test('neither copies nor migrates a locked file in an older format', async () => {
   await valueOf(await openSqlite(file)).close();
   const other = new Database(file).exec('PRAGMA user_version = 8; BEGIN IMMEDIATE');
@@ -122,7 +151,7 @@ test("rejects another program's file without modifying it", async () => {
   expect(await openSqlite(file)).toMatchObject({ ok: false, error: { kind: 'cannot-open' } });
   expect(await readFile(file)).toEqual(before);
   await writeFile(file, 'no database at all, but long enough to have been one');
-  expect(await openSqlite(file)).toMatchObject({ ok: false, error: { kind: 'cannot-open' } });
+  expect(await openSqlite(file)).toMatchObject({ ok: false, error: { kind: 'corrupt' } });
 });
 
 test('upkeep keeps the latest failed logins and all successful ones', async () => {

@@ -126,7 +126,7 @@ describe('worker thread recovery', () => {
     await writeFile(scratch.path('data/rollcall.db'), 'x'.repeat(10_000));
     store = openInThread(scratch.path('data/rollcall.db'));
     for (let times = 0; times < 2; times += 1)
-      expect(await store.last('prod')).toMatchObject({ ok: false, error: { kind: 'cannot-open' } });
+      expect(await store.last('prod')).toMatchObject({ ok: false, error: { kind: 'corrupt' } });
   });
 
   test('recreates a removed file at the next upkeep', { tags: 'slow' }, async () => {

@@ -3,6 +3,8 @@ import { dirname, join } from 'node:path';
 import { formatBytes } from '../../config/values.ts';
 import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
 import { backUp } from '../../history/transfer/backup.ts';
+import { escapeControlCharacters } from '../../util/escape-control-characters.ts';
+import { INVOCATION } from '../../util/invocation.ts';
 import { inheritOwner } from '../../util/ownership.ts';
 import { type Output, successOutput, failureOutput } from '../output.ts';
 import { writeFileAtomically } from './atomic-file.ts';
@@ -60,6 +62,11 @@ export function backupTo(to: string, place: StoreLocation, dataDir: string, forc
     const { size } = await stat(scratch);
     const copies = await copyStateFiles(dataDir, `${to}.files`, [to, dirname(to)]);
     const listed = copies.length === 0 ? '' : `${to}.files: ${copies.join(', ')}\n`;
-    return successOutput(`${to}: ${formatBytes(size)}\n${listed}`);
+    const { damagedRow } = backedUp.value;
+    const warning =
+      damagedRow === null
+        ? ''
+        : `rollcall: the backup is usable, but it contains ${escapeControlCharacters(damagedRow)}; keep an earlier backup, and run ${INVOCATION.command} history check\n`;
+    return successOutput(`${to}: ${formatBytes(size)}\n${listed}`, warning);
   });
 }

@@ -1,17 +1,22 @@
 import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
+import { RESTORE_ADVICE } from '../../history/remedy.ts';
 import { checkHistory } from '../../history/upkeep/check.ts';
 import { escapeControlCharacters } from '../../util/escape-control-characters.ts';
 import { EXIT, type Output, successOutput, failureOutput } from '../output.ts';
 
 const REMEDY =
-  'to recover the data, stop Rollcall and restore a backup (see docs/history.md). ' +
+  `to recover the data, ${RESTORE_ADVICE}. ` +
   'A damaged row can also stay: Rollcall ignores it and keeps recording.';
 
 /** Runs `rollcall history check`. Errors go to stderr, one per line. */
 export async function checkHistoryCommand(place: StoreLocation): Promise<Output> {
   const problems = await checkHistory(place);
   const file = formatLocation(place);
-  if (!problems.ok) return failureOutput(`${file} could not be checked`, problems.error);
+  if (!problems.ok)
+    return failureOutput(
+      problems.error.kind === 'corrupt' ? file : `${file} could not be checked`,
+      problems.error,
+    );
   if (problems.value.length === 0) return successOutput(`${file}: no errors found\n`);
   const stderr = [...problems.value.map((problem) => `${file}: ${problem}`), REMEDY]
     .map((line) => `rollcall: ${escapeControlCharacters(line)}\n`)

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
+import Database from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { isCommandOf } from '../../../testing/commands.ts';
 import type { Config } from '../../config/config.ts';
@@ -13,6 +14,7 @@ import { acquireLock } from '../../history/location/lock.ts';
 import { openSqlite } from '../../history/sqlite.ts';
 import type { Batch } from '../../history/store.ts';
 import type { MemberFact } from '../../history/stored/member.ts';
+import { damageBlock, damageHeader } from '../../history/testing/damage.ts';
 import { DEFAULT_RETENTION } from '../../history/upkeep/retention.ts';
 import { parseCommandLine } from '../command-line.ts';
 import { EXIT, type Output } from '../output.ts';
@@ -276,6 +278,44 @@ describe('with a history', () => {
     await writeFile(inside('rollcall.db'), 'no database '.repeat(100));
     const { exitCode, stderr } = await run(['check'], '.');
     expect(exitCode).toBe(EXIT.failed);
-    expect(stderr).toMatch(/^rollcall: .*rollcall\.db could not be checked: .*\n$/);
+    expect(stderr).toMatch(/^rollcall: .*rollcall\.db: the database is damaged .*\n$/);
+  });
+});
+
+describe('with damage after a good backup', () => {
+  const ADVICE = /^rollcall: .*: the database is damaged \(.+\); stop Rollcall and restore a backup .*\n$/;
+  const nightly = (): Promise<Output> => run(['backup', inside('b.db'), '--force']);
+  let file: string;
+  let good: Buffer;
+  beforeEach(async () => {
+    await record();
+    file = historyFile(inside('data'));
+    await writeFile(inside('data/session.keys'), 'earlier');
+    await nightly();
+    good = await readFile(inside('b.db'));
+    await writeFile(inside('data/session.keys'), 'later');
+  });
+
+  test.each([
+    ['a table', () => damageBlock(file, 'facts')],
+    ['an index', () => damageBlock(file, 'changes_by_time')],
+    ['the header', () => damageHeader(file)],
+  ])('a lost block of %s fails backup and check, and replaces nothing', async (_title, damage) => {
+    damage();
+    const failed = { exitCode: EXIT.failed, stdout: '', stderr: expect.stringMatching(ADVICE) };
+    expect([await nightly(), await run(['check'])]).toEqual([failed, failed]);
+    expect(good.equals(await readFile(inside('b.db')))).toBe(true);
+    expect(await readFile(inside('b.db.files/session.keys'), 'utf8')).toBe('earlier');
+    expect((await readdir(dir)).toSorted()).toEqual(['b.db', 'b.db.files', 'data']);
+  });
+
+  test('an unreadable row is backed up with a warning', async () => {
+    expect(await nightly()).toMatchObject({ exitCode: EXIT.ok, stderr: '' });
+    new Database(file).exec(`UPDATE facts SET value = '{' WHERE from_ms = ${NOW_MS + 1000}`).close();
+    expect(await nightly()).toMatchObject({
+      exitCode: EXIT.ok,
+      stderr: expect.stringMatching(/damaged row .+ in facts/),
+    });
+    expect(good.equals(await readFile(inside('b.db')))).toBe(false);
   });
 });

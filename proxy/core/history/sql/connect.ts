@@ -1,9 +1,10 @@
-import { rmSync } from 'node:fs';
+import { renameSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import Database from 'better-sqlite3';
 import { Kysely, SqliteDialect, type SqliteDatabase, type SqliteStatement } from 'kysely';
 import { makeDirectory } from '../../util/ownership.ts';
 import { createPrivateFile } from '../location/create-file.ts';
+import { openCopy, verifyCopy } from './check/check-file.ts';
 import { migrate, olderVersionOf, requireSupported, requireReadable, versionOf } from './migrations.ts';
 import { rowSearchText } from './search-text.ts';
 import { toStoreFailure } from './store-error.ts';
@@ -67,10 +68,17 @@ function backUpBeforeMigration(database: Database.Database, path: string): void 
   // Fail before the copy, which would otherwise be repeated for as long as a lock prevents the migration.
   tryWrite(database);
   const copy = `${path}.format-${version}`;
-  // Overwrite an existing backup, which is either incomplete or identical to the new one.
-  rmSync(copy, { force: true });
-  createPrivateFile(copy);
-  database.prepare('VACUUM INTO ?').run(copy);
+  // A copy from before a downgrade may be the only intact one, so only a verified copy replaces it.
+  const unverified = `${copy}.part`;
+  try {
+    rmSync(unverified, { force: true });
+    createPrivateFile(unverified);
+    database.prepare('VACUUM INTO ?').run(unverified);
+    verifyCopy(database, unverified);
+    renameSync(unverified, copy);
+  } finally {
+    rmSync(unverified, { force: true });
+  }
 }
 
 /**
@@ -87,6 +95,8 @@ export function connectToRead(path: string): Connection {
   }
   return connectionOf(database);
 }
+
+export const connectToCopy = (path: string): Connection => connectionOf(openCopy(path));
 
 function connectionOf(database: Database.Database): Connection {
   database.function('words_of_change', { deterministic: true }, rowSearchText);

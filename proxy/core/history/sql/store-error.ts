@@ -14,12 +14,19 @@ export class StoreError extends Error {
   }
 }
 
+const DAMAGED = 'the database is damaged';
+
+export const damageError = (detail: string): StoreError =>
+  new StoreError('corrupt', `${DAMAGED} (${detail})`);
+
 /** SQLite error code prefixes. The first match wins. */
 const SQLITE_CODES: readonly (readonly [string, StoreFailureKind])[] = [
   ['SQLITE_FULL', 'disk-full'],
   ['SQLITE_READONLY', 'read-only'],
   ['SQLITE_CANTOPEN', 'cannot-open'],
-  ['SQLITE_NOTADB', 'cannot-open'],
+  // SQLite does not recognize a file whose first block is damaged.
+  ['SQLITE_NOTADB', 'corrupt'],
+  ['SQLITE_IOERR_CORRUPTFS', 'corrupt'],
   ['SQLITE_CORRUPT', 'corrupt'],
   ['SQLITE_BUSY', 'busy'],
   ['SQLITE_LOCKED', 'busy'],
@@ -50,6 +57,7 @@ const FILE_ERROR_CODES: ReadonlyMap<string, StoreFailureKind> = new Map([
 const DESCRIPTIONS: Partial<Record<StoreFailureKind, string>> = {
   'disk-full': 'the disk is full',
   'read-only': 'the history cannot be written',
+  corrupt: DAMAGED,
   busy: 'another program is using the history',
 };
 

@@ -1,11 +1,18 @@
 import { shellArg } from '../../domain/text/shell.ts';
+import { createPrivateFile } from '../location/create-file.ts';
 import { formatLocation, type StoreLocation } from '../location/location.ts';
-import { connectToRead } from '../sql/connect.ts';
+import { verifyCopy } from '../sql/check/check-file.ts';
+import { checkRows } from '../sql/check/check-rows.ts';
+import { connectToCopy, connectToRead } from '../sql/connect.ts';
+import { versionOf } from '../sql/migrations.ts';
 import { StoreError, attempt } from '../sql/store-error.ts';
 import type { StoreResult } from '../store.ts';
 
-/** Copies a consistent snapshot of the history to a new file. Safe to run while a proxy is recording. */
-export const backUp = (location: StoreLocation, to: string): StoreResult<void> =>
+/**
+ * Copies a consistent snapshot of the history to a new file, and verifies it. After a failure, the caller must discard
+ * that file. Safe to run while a proxy is recording.
+ */
+export const backUp = (location: StoreLocation, to: string): StoreResult<{ damagedRow: string | null }> =>
   attempt(async () => {
     if (typeof location !== 'string')
       throw new StoreError(
@@ -15,8 +22,24 @@ export const backUp = (location: StoreLocation, to: string): StoreResult<void> =
     const { database } = connectToRead(location);
     try {
       database.exec('BEGIN; SELECT 1 FROM recorded');
+      createPrivateFile(to);
       await database.backup(to);
+      // An open snapshot would make the proxy's write-ahead log grow during the check.
+      database.exec('ROLLBACK');
+      verifyCopy(database, to);
     } finally {
       database.close();
     }
+    return { damagedRow: await firstDamagedRow(to) };
   });
+
+/** Rollcall works with damaged rows, so they are reported but do not fail a backup. */
+async function firstDamagedRow(copy: string): Promise<string | null> {
+  const { database, sql } = connectToCopy(copy);
+  try {
+    const [problem = null] = await checkRows({ db: sql, format: versionOf(database) }, 1);
+    return problem;
+  } finally {
+    database.close();
+  }
+}

@@ -86,7 +86,5 @@ test('detects a corrupt file', async () => {
   const bytes = await readFile(file);
   bytes.fill(0xff, 4096 * 4, 4096 * 9);
   await writeFile(file, bytes);
-  const checked = await checkHistory(file);
-  if (checked.ok) expect(checked.value.join('\n')).toContain('the file: ');
-  else expect(checked.error.kind).toBe('corrupt');
+  expect(await checkHistory(file)).toMatchObject({ error: { kind: 'corrupt' } });
 });

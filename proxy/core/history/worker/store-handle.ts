@@ -25,6 +25,8 @@ export function createStoreHandle(path: string, openFile = openSqlite): StoreHan
   let needsReopen = false;
   /** Each wait blocks the thread, so waiting for the same lock in every call would delay the start by their sum. */
   let wasLocked = false;
+  /** Finding damage before a migration takes a copy of the whole file, so it is repeated only if the file changes. */
+  let damaged: { revision: string | undefined; failure: StoreFailure } | undefined;
   /** Concurrent calls share one attempt to open the file. */
   let opening: Promise<Result<SqlStore, StoreFailure>> | undefined;
 
@@ -34,7 +36,13 @@ export function createStoreHandle(path: string, openFile = openSqlite): StoreHan
       await store.close();
       store = undefined;
     }
+    if (store === undefined && damaged !== undefined && damaged.revision === revisionOf(path))
+      return err(damaged.failure);
     const opened = await openFile(path, { waitsForLock: !wasLocked });
+    damaged =
+      !opened.ok && opened.error.kind === 'corrupt'
+        ? { revision: revisionOf(path), failure: opened.error }
+        : undefined;
     wasLocked = !opened.ok && opened.error.kind === 'busy';
     // Keep the old connection if reopening fails, because it may still serve reads.
     if (!opened.ok) return store === undefined ? opened : { ok: true, value: store };
@@ -76,4 +84,14 @@ function identityOf(path: string): string | undefined {
   if (path === MEMORY) return MEMORY;
   const stat = statSync(path, { throwIfNoEntry: false });
   return stat === undefined ? undefined : `${stat.dev} ${stat.ino}`;
+}
+
+/** Changes when the file is written, replaced or removed. Returns undefined if it is inaccessible. */
+function revisionOf(path: string): string | undefined {
+  try {
+    const { ino, size, ctimeMs } = statSync(path);
+    return `${ino} ${size} ${ctimeMs}`;
+  } catch {
+    return undefined;
+  }
 }

@@ -1,0 +1,25 @@
+/** Damages a closed SQLite file, as a failing disk would. */
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import Database from 'better-sqlite3';
+
+/** Edits the last block of a table or index. By default, it is filled with zeros. */
+export function damageBlock(
+  file: string,
+  name: string,
+  edit: (block: Buffer) => unknown = (block) => block.fill(0),
+): void {
+  const database = new Database(file);
+  const block = database
+    .prepare<[string], { pgoffset: number; pgsize: number }>(
+      "SELECT pgoffset, pgsize FROM dbstat WHERE name = ? AND pagetype = 'leaf' ORDER BY path DESC",
+    )
+    .get(name);
+  database.close();
+  if (block === undefined) throw new Error(`${file} has no table or index ${name}`);
+  const bytes = readFileSync(file);
+  edit(bytes.subarray(block.pgoffset, block.pgoffset + block.pgsize));
+  writeFileSync(file, bytes);
+}
+
+export const damageHeader = (file: string): void => writeFileSync(file, readFileSync(file).fill(0, 0, 4096));
