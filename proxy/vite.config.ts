@@ -4,6 +4,7 @@ import { defineConfig, normalizePath, type Plugin } from 'vite';
 const MAIN = 'proxy/main.ts';
 const HISTORY_WORKER = 'proxy/core/history/worker/thread.ts';
 const DOCTOR_WORKER = 'proxy/features/doctor/history-thread.ts';
+const DOCTOR_PROCESS = 'proxy/features/doctor/blocks-process.ts';
 const POSTGRES_STORE = 'proxy/core/history/postgres.ts';
 const LAZY_MODULES = 'proxy/app/lazy-modules.ts';
 
@@ -23,6 +24,7 @@ export default defineConfig({
         // A worker's output path must match the relative URL that starts it.
         [`worker/${basename(HISTORY_WORKER, '.ts')}`]: HISTORY_WORKER,
         [basename(DOCTOR_WORKER, '.ts')]: DOCTOR_WORKER,
+        [basename(DOCTOR_PROCESS, '.ts')]: DOCTOR_PROCESS,
       },
       output: {
         entryFileNames: '[name].js',

@@ -3,12 +3,14 @@
 import { formatBytes } from '../../core/config/values.ts';
 import { resolveActiveLocation } from '../../core/history/location/active-location.ts';
 import { type PostgresLocation, formatLocation } from '../../core/history/location/location.ts';
+import { RESTORE_ADVICE } from '../../core/history/remedy.ts';
 import type { StoreFailure, StoreFailureKind } from '../../core/history/store.ts';
 import {
   POOLING_PROBLEM,
   POOLING_REMEDY,
   inspectConnection,
 } from '../../core/history/upkeep/postgres-inspect.ts';
+import { FULL_CHECK } from './blocks.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import { sizeInThread } from './history.ts';
 import { examineProxies } from './proxies.ts';
@@ -16,6 +18,7 @@ import { examineProxies } from './proxies.ts';
 const DEFAULT_REMEDY =
   'check the "store" option in the configuration, and test the connection from this machine with psql';
 const REMEDIES: Partial<Record<StoreFailureKind, string>> = {
+  corrupt: RESTORE_ADVICE,
   newer: 'run the version of Rollcall that created it, or a later one',
   busy: 'wait until the move or import has finished, or run it again',
 };
@@ -55,7 +58,9 @@ export async function examineDatabase(
       : unusable(size.error);
   const { bytes } = size.value;
   return [
-    reporter.ok('history', `readable, ${formatBytes(bytes)}`, { bytes }),
+    reporter.ok('history', `readable, ${formatBytes(bytes)}, not checked for damage (${FULL_CHECK})`, {
+      bytes,
+    }),
     ...(await examineProxies(name, primary)),
   ];
 }

@@ -54,7 +54,10 @@ export async function runChecks({
     members: Math.max(TYPICAL_CLUSTER.members, named),
   }));
   const writes = clusters.length > 0 || !settings.ok;
-  const examineFile = () => examineHistory(dataDir, { retention: history.retention, planned }, signal);
+  // The search for damage ends early, so that a large history is reported as partly checked and not as a timeout.
+  const blocksSignal = AbortSignal.timeout(Math.ceil(timeouts.totalMs / 2));
+  const examineFile = () =>
+    examineHistory(dataDir, { retention: history.retention, planned }, signal, blocksSignal);
   const parts = [
     collect(reporterFor(settingsFile), signal, async (report) => {
       for (const finding of await examineFiles(settingsFile, clusters, tls)) report(finding);

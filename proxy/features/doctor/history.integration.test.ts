@@ -4,8 +4,10 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { historyFile } from '../../core/history/location/location.ts';
 import { openSqlite } from '../../core/history/sqlite.ts';
 import { DAY_0, batch, fact } from '../../core/history/testing/batches.ts';
+import { damageBlock } from '../../core/history/testing/damage.ts';
 import { makeScratch, type Scratch } from '../../core/history/testing/scratch.ts';
 import { DEFAULT_RETENTION } from '../../core/history/upkeep/retention.ts';
+import { describeBlocks } from './blocks.ts';
 import type { Finding } from './finding.ts';
 import { examineHistory, classifyFreeSpace } from './history.ts';
 import { messagesOf } from './testing/installation.ts';
@@ -47,7 +49,12 @@ test('estimates disk usage if there is no history yet', async () => {
 test('accepts a valid database and reports its size', async () => {
   await record();
   const findings = await examine();
-  expect(findings.map(({ check, finding }) => `${finding} ${check}`)).toEqual(['ok history', 'ok disk']);
+  expect(findings.map(({ check, finding }) => `${finding} ${check}`)).toEqual([
+    'ok history',
+    'ok history',
+    'ok disk',
+  ]);
+  expect(findings[1]?.what).toContain('contents not checked');
   expect(findings[0]?.figures['bytes']).toBeGreaterThan((await stat(file)).size - 1);
 });
 
@@ -85,8 +92,37 @@ test.each([
 test('reports a file that is not a database', async () => {
   await writeFile(file, 'no database '.repeat(1000), { mode: 0o600 });
   expect(messagesOf(await examine(), 'history')).toEqual([
-    expect.stringMatching(/^problem .*: the history cannot be used: /),
+    expect.stringMatching(/^problem .*: the database is damaged /),
   ]);
+});
+
+test.each(['facts', 'records', 'changes_by_member'])(
+  'advises a restore for a lost block of %s',
+  async (name) => {
+    await record();
+    damageBlock(file, name);
+    expect(await examine()).toMatchObject([
+      {
+        finding: 'problem',
+        what: expect.stringContaining('is damaged'),
+        remedy: expect.stringContaining('restore a backup'),
+      },
+    ]);
+  },
+);
+
+test('notes that there was no time to check for damage', async () => {
+  await record();
+  const findings = await examineHistory(dir, expected, new AbortController().signal, AbortSignal.abort());
+  expect(messagesOf(findings, 'history')).toContain(`note ${file}: not checked for damage`);
+});
+
+test('names the tables that it did not finish', () => {
+  expect(describeBlocks(file, { state: 'partial', unchecked: ['facts', 'samples'] })).toMatchObject({
+    finding: 'note',
+    what: expect.stringContaining('facts, samples'),
+    remedy: expect.stringContaining('history check'),
+  });
 });
 
 test('reports a read timeout', async () => {

@@ -6,10 +6,12 @@ import { Worker } from 'node:worker_threads';
 import { formatBytes, formatSize } from '../../core/config/values.ts';
 import { shellArg } from '../../core/domain/text/shell.ts';
 import { type StoreLocation, historyFile } from '../../core/history/location/location.ts';
+import { RESTORE_ADVICE } from '../../core/history/remedy.ts';
 import type { Retention, StoreFailure, StoreFailureKind, StoreSize } from '../../core/history/store.ts';
 import { type PlannedCluster, forecast } from '../../core/history/upkeep/forecast.ts';
 import { INVOCATION } from '../../core/util/invocation.ts';
 import { type Result, err } from '../../core/util/result.ts';
+import { checkBlocks, describeBlocks } from './blocks.ts';
 import { nearestExisting } from './data-directory.ts';
 import { formatMode, modeOf } from './files.ts';
 import { type Finding, reporterFor } from './finding.ts';
@@ -25,6 +27,7 @@ export async function examineHistory(
   dataDir: string,
   { retention, planned }: ForecastInput,
   signal: AbortSignal,
+  blocksSignal: AbortSignal = signal,
 ): Promise<Finding[]> {
   const file = historyFile(dataDir);
   const reporter = reporterFor(file);
@@ -34,8 +37,10 @@ export async function examineHistory(
       ...(await examineDisk(dataDir, EMPTY_SIZE, { retention, planned })),
     ];
   }
-  const size = await sizeInThread(file, signal);
+  const [size, blocks] = await Promise.all([sizeInThread(file, signal), checkBlocks(file, blocksSignal)]);
   const findings = [...(await examineAccess(file))];
+  const damage = describeBlocks(file, blocks);
+  if (damage.finding === 'problem') return [...findings, damage];
   if (!size.ok) {
     const { kind, message } = size.error;
     return [
@@ -46,6 +51,7 @@ export async function examineHistory(
   const { bytes } = size.value;
   return [
     reporter.ok('history', `readable, ${formatBytes(bytes)}`, { bytes }),
+    damage,
     ...findings,
     ...(await examineDisk(dataDir, size.value, { retention, planned: [] })),
   ];
@@ -53,6 +59,7 @@ export async function examineHistory(
 
 const DEFAULT_REMEDY = `run ${INVOCATION.command} history check for details; to restore a backup see docs/history.md`;
 const REMEDIES: Partial<Record<StoreFailureKind, string>> = {
+  corrupt: RESTORE_ADVICE,
   newer: 'run the version of Rollcall that created it, or a later one',
   busy: 'stop the process that uses it, such as an import, and try again',
   'cannot-open':
