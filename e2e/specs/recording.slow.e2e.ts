@@ -27,6 +27,7 @@ test('a full disk is reported on the overview, which stays live', async ({ board
     await expect(note).toBeVisible({ timeout: 2000 });
   }).toPass();
   await expect(note).toContainText(/History is not being recorded since \d\d:\d\d:\d\d UTC: .*\bfull\b/);
+  await expect(note).toContainText('Recording resumes automatically.');
   await expect(board.header).toContainText(/live · \d s ago/);
   await change();
   await expect(board.activity).toContainText(`→ v${revision}`);

@@ -42,7 +42,7 @@ export type CreateTokenError =
   /** A valid API token already has this name. */
   | { kind: 'name-taken' }
   | { kind: 'unreadable' }
-  | { kind: 'not-kept'; message: string };
+  | { kind: 'not-kept'; failure: StoreFailure };
 
 /** Token metadata. `role` is null for a display link. */
 export type IssuedToken = Omit<StoredToken, 'tokenSha256'>;
@@ -173,7 +173,7 @@ export async function openTokens(deps: TokensDeps): Promise<Tokens> {
         revokedAtMs: null,
       };
       const written = await put(token);
-      if (!written.ok) return err({ kind: 'not-kept', message: written.error.message });
+      if (!written.ok) return err({ kind: 'not-kept', failure: written.error });
       tokensById.set(token.id, token);
       return ok({ issued: withoutDigest(token), secret });
     },

@@ -71,7 +71,7 @@ async function create({
     const { kind } = created.error;
     if (kind === 'name-taken') return errorOutput('a token with this name already exists; revoke it first');
     return errorOutput(
-      kind === 'not-kept' ? created.error.message : 'there are too many tokens; revoke one first',
+      kind === 'not-kept' ? created.error.failure.message : 'there are too many tokens; revoke one first',
     );
   }
   const { issued, secret } = created.value;

@@ -39,5 +39,7 @@ export const Recording = z.object({
   firstMs: z.nullable(z.number()),
   /** Set if the records are kept in memory until the clock is corrected, so that none has been lost. */
   isHeld: z.exactOptional(z.literal(true)),
+  /** Set if the database is damaged, so that it needs a restore. */
+  isDamaged: z.exactOptional(z.literal(true)),
 });
 export type Recording = z.infer<typeof Recording>;

@@ -1,3 +1,4 @@
+import { remedyFor } from '../../core/history/remedy.ts';
 import type { StoreFailure } from '../../core/history/store.ts';
 import { apiError } from '../../core/http/plugins/errors.ts';
 import type { ApiError } from '../../core/wire/api.ts';
@@ -7,4 +8,4 @@ export const CSRF_NOTE =
 
 /** `subject` starts the sentence, as in "The silence". */
 export const saveFailed = (subject: string, failure: StoreFailure): ApiError =>
-  apiError('history-unavailable', `${subject} could not be saved: ${failure.message}`, 'Try again later.');
+  apiError('history-unavailable', `${subject} could not be saved: ${failure.message}`, remedyFor(failure));

@@ -4,6 +4,7 @@ import * as z from 'zod/mini';
 import type { Cluster } from '../../core/cluster/cluster.ts';
 import type { Clusters } from '../../core/cluster/clusters.ts';
 import { SECOND_MS } from '../../core/domain/time.ts';
+import { remedyFor } from '../../core/history/remedy.ts';
 import type { StoreFailure, StoreResult } from '../../core/history/store.ts';
 import type { Audit } from '../../core/http/audit.ts';
 import { apiError } from '../../core/http/plugins/errors.ts';
@@ -257,13 +258,21 @@ const isSameRequest = (run: RollingRun, { members, waitFor }: MaintenanceRequest
   run.members.length === members.length &&
   run.members.every(({ name }) => members.includes(name));
 
-const notRead = ({ message }: StoreFailure): Rejection => ({
+const notRead = (failure: StoreFailure): Rejection => ({
   status: 503,
-  error: apiError('history-unavailable', `The maintenance runs could not be read: ${message}`, 'Try again.'),
+  error: apiError(
+    'history-unavailable',
+    `The maintenance runs could not be read: ${failure.message}`,
+    remedyFor(failure, 'Try again.'),
+  ),
 });
-const notRecorded = (subject: 'run' | 'command', { message }: StoreFailure): Rejection => ({
+const notRecorded = (subject: 'run' | 'command', failure: StoreFailure): Rejection => ({
   status: 503,
-  error: apiError('history-unavailable', `The ${subject} could not be recorded: ${message}`, 'Try again.'),
+  error: apiError(
+    'history-unavailable',
+    `The ${subject} could not be recorded: ${failure.message}`,
+    remedyFor(failure, 'Try again.'),
+  ),
 });
 const notApplicable = (reason: string): Rejection => ({
   status: 409,

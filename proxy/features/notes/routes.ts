@@ -3,6 +3,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod/mini';
 import type { Clusters } from '../../core/cluster/clusters.ts';
+import { remedyFor } from '../../core/history/remedy.ts';
 import type { StoreFailure, HistoryStore } from '../../core/history/store.ts';
 import type { Audit } from '../../core/http/audit.ts';
 import { viewerOf } from '../../core/http/plugins/authorize.ts';
@@ -225,7 +226,7 @@ const unknownNote = (id: number): ApiError =>
   apiError('unknown-note', id === NO_NOTE ? 'There is no such note.' : `There is no note ${id}.`);
 
 const saveFailed = (failure: StoreFailure): ApiError =>
-  apiError('history-unavailable', `The note could not be saved: ${failure.message}`, 'Try again later.');
+  apiError('history-unavailable', `The note could not be saved: ${failure.message}`, remedyFor(failure));
 
 /** An ID that matches no note, because note IDs start at 1. */
 const NO_NOTE = 0;

@@ -7,6 +7,7 @@ import { SinceWhen } from '../../core/components/time/Timestamp.tsx';
 import { useDashboard } from '../../core/components/useDashboard.ts';
 import { useAt } from '../../core/url/at.tsx';
 import { LEVEL_STYLES } from '../../lib/status/levels.ts';
+import { DocLink } from '../../ui/DocLink.tsx';
 import { Suspense } from '../../ui/Suspense.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { MaintenanceRunLine } from './MaintenanceRunLine.tsx';
@@ -54,7 +55,7 @@ export function ClusterFrame() {
 
 /** Warns that history is not being recorded and shows the reason. */
 function RecordingNote({ recording, nowMs }: { recording: Recording; nowMs: number }) {
-  const { sinceMs, reason } = recording;
+  const { sinceMs, reason, isDamaged } = recording;
   return (
     <section
       aria-label="Recording"
@@ -65,7 +66,16 @@ function RecordingNote({ recording, nowMs }: { recording: Recording; nowMs: numb
         History is not being recorded <SinceWhen of={{ sinceMs }} nowMs={nowMs} />
         <UntrustedText prefix=": " text={reason} full />
       </p>
-      <p className="text-soft">Live data is not affected. Recording resumes automatically.</p>
+      <p className="text-soft">
+        Live data is not affected.{' '}
+        {isDamaged ? (
+          <>
+            Stop Rollcall and <DocLink page="history#restore">restore a backup</DocLink>.
+          </>
+        ) : (
+          'Recording resumes automatically.'
+        )}
+      </p>
     </section>
   );
 }

@@ -426,6 +426,22 @@ describe('a recorder', () => {
     expect((await of(past.instances('node-1', nowMs)))?.value?.map(({ name }) => name)).toEqual(['web-1']);
   });
 
+  it.each(['disk-full', 'busy'] as const)(
+    'tells damage from a %s store, until a write succeeds',
+    async (kind) => {
+      store.fail({ kind, message: kind });
+      await watchFor(16_000);
+      expect(recorder.recording()).not.toHaveProperty('isDamaged');
+      store.fail({ kind: 'corrupt', message: 'damaged' });
+      await watchFor(16_000);
+      expect(recorder.recording().isDamaged).toBe(true);
+      store.fail(null);
+      await watchFor(16_000);
+      expect(recorder.recording()).not.toHaveProperty('isDamaged');
+      expect(turns).toEqual(['failing', 'failing', 'recording']);
+    },
+  );
+
   it('records the full state again after the store is wiped', async () => {
     await watchFor(20_000);
     const count = store.facts('prod').length;

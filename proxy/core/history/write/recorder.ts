@@ -131,7 +131,13 @@ export function createRecorder(deps: RecorderDeps): Recorder {
 
   const recording = (): Recording => {
     if (failure !== null)
-      return { state: 'failing', sinceMs: failingSinceMs, reason: failure.message, firstMs };
+      return {
+        state: 'failing',
+        sinceMs: failingSinceMs,
+        reason: failure.message,
+        firstMs,
+        ...(failure.kind === 'corrupt' && { isDamaged: true }),
+      };
     const sinceMs = hold.heldSinceMs();
     return sinceMs === null
       ? { state: 'recording', sinceMs, reason: null, firstMs }
@@ -158,7 +164,8 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     const previous = failure;
     failure = next;
     failingSinceMs ??= snapshot?.observedAtMs ?? now();
-    if (previous === null) onStatusChange(recording());
+    const isNewDamage = next.kind === 'corrupt' && previous?.kind !== 'corrupt';
+    if (previous === null || isNewDamage) onStatusChange(recording());
   };
   const journal = createJournal({
     store,

@@ -179,7 +179,11 @@ it.each(['/api/clusters', '/api/clusters/prod'])(
       [
         503,
         undefined,
-        { code: 'history-unavailable', message: 'The history cannot be read: the file is damaged' },
+        {
+          code: 'history-unavailable',
+          message: 'The history cannot be read: the file is damaged',
+          remedy: expect.stringContaining('restore a backup'),
+        },
       ],
     );
     expect((await app.inject(url)).statusCode).toBe(200);

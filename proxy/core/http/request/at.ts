@@ -1,6 +1,7 @@
 /** Parses `?at=` and defines caching and errors for history responses. */
 
 import { formatRfc3339, parseRfc3339 } from '../../domain/text/rfc3339.ts';
+import { remedyFor } from '../../history/remedy.ts';
 import type { StoreFailure } from '../../history/store.ts';
 import { err, ok } from '../../util/result.ts';
 import type { ApiError } from '../../wire/api.ts';
@@ -52,7 +53,7 @@ export const historyUnavailable = (failure: StoreFailure): ApiError =>
   apiError(
     'history-unavailable',
     `The history cannot be read: ${failure.message}`,
-    'Live data is still available.',
+    remedyFor(failure, 'Live data is still available.'),
   );
 
 /** The error to return for a configured cluster that has no history. */

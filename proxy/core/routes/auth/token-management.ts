@@ -5,6 +5,7 @@ import * as z from 'zod/mini';
 import { type Authenticator, readApiToken } from '../../auth/authenticator.ts';
 import { type IssuedToken, type CreateTokenError, MAX_TOKENS, type Tokens } from '../../auth/tokens.ts';
 import { type VisibleClusters, canSeeCluster } from '../../auth/viewer.ts';
+import { remedyFor } from '../../history/remedy.ts';
 import type { Audit } from '../../http/audit.ts';
 import { DISPLAYS_UNREADABLE, NOT_ALLOWED, TOKEN_REFUSED, viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
@@ -72,8 +73,8 @@ const tokenAuditDetail = ({ name, clusters }: DisplayDraft): string =>
 function sendCreateTokenError(reply: FastifyReply, refusal: CreateTokenError): FastifyReply {
   if (refusal.kind === 'unreadable') return reply.code(503).send(DISPLAYS_UNREADABLE);
   if (refusal.kind === 'not-kept') {
-    const message = `The token could not be saved: ${refusal.message}`;
-    return reply.code(503).send(apiError('history-unavailable', message, 'Try again later.'));
+    const message = `The token could not be saved: ${refusal.failure.message}`;
+    return reply.code(503).send(apiError('history-unavailable', message, remedyFor(refusal.failure)));
   }
   if (refusal.kind === 'name-taken') {
     const message = 'A token with this name already exists.';

@@ -5,6 +5,8 @@ import { problemId } from '../../domain/instances/instance-problems.ts';
 import { instanceId } from '../../domain/instances/instance.ts';
 import { disruptionId } from '../../domain/maintenance/maintenance.ts';
 import { isOpenProblem } from '../../domain/problems/record.ts';
+import { remedyFor } from '../../history/remedy.ts';
+import type { StoreFailure } from '../../history/store.ts';
 import type { Audit } from '../../http/audit.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
@@ -20,8 +22,8 @@ const Params = z.object({ project: z.string(), instance: z.string() });
 
 const MemberParams = z.object({ member: z.string() });
 
-const notSaved = ({ message }: { message: string }): ApiError =>
-  apiError('history-unavailable', `The dismissal could not be saved: ${message}`, 'Try again later.');
+const notSaved = (failure: StoreFailure): ApiError =>
+  apiError('history-unavailable', `The dismissal could not be saved: ${failure.message}`, remedyFor(failure));
 
 export type DismissRouteDeps = { clusters: Clusters; dismissals: Dismissals; audit: Audit };
 

@@ -3,6 +3,7 @@ import * as z from 'zod/mini';
 import type { Clusters } from '../../cluster/clusters.ts';
 import { decideWatch } from '../../domain/instances/instance-watch.ts';
 import { instanceId } from '../../domain/instances/instance.ts';
+import { remedyFor } from '../../history/remedy.ts';
 import type { Audit } from '../../http/audit.ts';
 import { viewerOf } from '../../http/plugins/authorize.ts';
 import { apiError } from '../../http/plugins/errors.ts';
@@ -54,7 +55,7 @@ export function registerWatchRoute(app: FastifyInstance, { clusters, choices, au
       const written = await choices.set(cluster, instances, choice);
       if (!written.ok) {
         const message = `The choice could not be saved: ${written.error.message}`;
-        return reply.code(503).send(apiError('history-unavailable', message, 'Try again later.'));
+        return reply.code(503).send(apiError('history-unavailable', message, remedyFor(written.error)));
       }
       const change = watched === null ? 'default' : watched ? 'watched' : 'not watched';
       for (const id of instances.map(instanceId))

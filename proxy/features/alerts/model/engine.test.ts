@@ -177,7 +177,15 @@ describe('problems', () => {
     cluster.overrides = {
       recording: { state: 'failing', reason: 'disk full', sinceMs: NOW_MS, firstMs: null },
     };
-    expect(cluster.run(61)[0]?.text).toContain('Rollcall cannot record history: disk full.');
+    expect(cluster.run(61)[0]?.text).toContain('Rollcall cannot record history: disk full. Check its disk');
+  });
+
+  it('advises a restore if the history is damaged', () => {
+    const cluster = new Scenario();
+    cluster.overrides = {
+      recording: { state: 'failing', reason: 'damaged', sinceMs: NOW_MS, firstMs: null, isDamaged: true },
+    };
+    expect(cluster.run(61)[0]?.text).toContain('restore a backup');
   });
 
   it('is not delayed by a clock that is set backwards', () => {

@@ -6,10 +6,11 @@ import { atOnce } from '../recovery.ts';
 
 export const recording: ProblemKind = {
   detect({ snapshot }) {
-    const { state, reason, sinceMs, isHeld } = snapshot.recording;
+    const { state, reason, sinceMs, isHeld, isDamaged } = snapshot.recording;
+    const params = { reason, ...(isDamaged && { failure: 'corrupt' }) };
     return state === 'recording' || isHeld
       ? []
-      : [{ subject: CLUSTER, level: 'notice', since: seenAt(sinceMs), params: { reason } }];
+      : [{ subject: CLUSTER, level: 'notice', since: seenAt(sinceMs), params }];
   },
   recovery: atOnce,
   key: () => 'recording',
@@ -22,6 +23,10 @@ export const recording: ProblemKind = {
   sentence: () => null,
   nextStep(problem) {
     const reason = textParam(problem, 'reason');
-    return `Rollcall cannot record history${reason === '' ? '' : `: ${reason}`}. Check its disk or database.`;
+    const advice =
+      textParam(problem, 'failure') === 'corrupt'
+        ? 'Stop Rollcall and restore a backup.'
+        : 'Check its disk or database.';
+    return `Rollcall cannot record history${reason === '' ? '' : `: ${reason}`}. ${advice}`;
   },
 };
