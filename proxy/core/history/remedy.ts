@@ -3,7 +3,7 @@
 import type { StoreFailure } from './store.ts';
 
 /** For commands, whose advice is a lowercase clause. */
-export const RESTORE_ADVICE = 'stop Rollcall and restore a backup (see docs/history.md#restore)';
+export const RESTORE_ADVICE = 'stop Rollcall and restore a backup as described in docs/history.md#restore';
 
 /** For API errors. `otherwise` applies to every failure but damage. */
 export const remedyFor = ({ kind }: StoreFailure, otherwise = 'Try again later.'): string =>

@@ -65,7 +65,7 @@ function mergePassedChecks(findings: readonly Finding[]): Row[] {
   for (const { check, finding, subject, what, remedy } of findings) {
     const before = finding === 'ok' ? good.get(subject) : undefined;
     if (before !== undefined) {
-      before.checks += ` ${check}`;
+      if (!before.checks.split(' ').includes(check)) before.checks += ` ${check}`;
       before.what += `; ${what}`;
       continue;
     }

@@ -92,7 +92,7 @@ test.each([
 test('reports a file that is not a database', async () => {
   await writeFile(file, 'no database '.repeat(1000), { mode: 0o600 });
   expect(messagesOf(await examine(), 'history')).toEqual([
-    expect.stringMatching(/^problem .*: the database is damaged /),
+    expect.stringMatching(/^problem .*: Rollcall's database is damaged /),
   ]);
 });
 

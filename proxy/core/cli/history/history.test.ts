@@ -278,12 +278,13 @@ describe('with a history', () => {
     await writeFile(inside('rollcall.db'), 'no database '.repeat(100));
     const { exitCode, stderr } = await run(['check'], '.');
     expect(exitCode).toBe(EXIT.failed);
-    expect(stderr).toMatch(/^rollcall: .*rollcall\.db: the database is damaged .*\n$/);
+    expect(stderr).toMatch(/^rollcall: .*rollcall\.db: Rollcall's database is damaged .*\n$/);
   });
 });
 
 describe('with damage after a good backup', () => {
-  const ADVICE = /^rollcall: .*: the database is damaged \(.+\); stop Rollcall and restore a backup .*\n$/;
+  const ADVICE =
+    /^rollcall: .*: Rollcall's database is damaged \(.+\); stop Rollcall and restore a backup .*\n$/;
   const nightly = (): Promise<Output> => run(['backup', inside('b.db'), '--force']);
   let file: string;
   let good: Buffer;

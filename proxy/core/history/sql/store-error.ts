@@ -14,7 +14,8 @@ export class StoreError extends Error {
   }
 }
 
-const DAMAGED = 'the database is damaged';
+/** On the dashboard, "the database" would mean the cluster's. */
+const DAMAGED = "Rollcall's database is damaged";
 
 export const damageError = (detail: string): StoreError =>
   new StoreError('corrupt', `${DAMAGED} (${detail})`);

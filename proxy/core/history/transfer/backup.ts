@@ -1,5 +1,5 @@
+import { writeFileSync } from 'node:fs';
 import { shellArg } from '../../domain/text/shell.ts';
-import { createPrivateFile } from '../location/create-file.ts';
 import { formatLocation, type StoreLocation } from '../location/location.ts';
 import { verifyCopy } from '../sql/check/check-file.ts';
 import { checkRows } from '../sql/check/check-rows.ts';
@@ -22,7 +22,7 @@ export const backUp = (location: StoreLocation, to: string): StoreResult<{ damag
     const { database } = connectToRead(location);
     try {
       database.exec('BEGIN; SELECT 1 FROM recorded');
-      createPrivateFile(to);
+      writeFileSync(to, '', { flag: 'wx', mode: 0o600 });
       await database.backup(to);
       // An open snapshot would make the proxy's write-ahead log grow during the check.
       database.exec('ROLLBACK');
