@@ -1,10 +1,9 @@
-import { historyFile } from '../../proxy/core/history/location/location.ts';
-import { damageBlock } from '../../proxy/core/history/testing/damage.ts';
 import { expect, historyTest } from '../fixtures.ts';
+import { damageHistory } from '../fixtures/history.ts';
 
 const test = historyTest.extend({
   async dataDir({ dataDir }, use) {
-    damageBlock(historyFile(dataDir), 'writers');
+    damageHistory(dataDir);
     await use(dataDir);
   },
 });
