@@ -2,7 +2,7 @@
 
 import { indexByIdentity, isMovedTwin } from '../../domain/instances/identity.ts';
 import { isMoveCopy } from '../../domain/instances/instance-events.ts';
-import { instanceId } from '../../domain/instances/instance.ts';
+import { UNKNOWN, instanceId } from '../../domain/instances/instance.ts';
 import { HOUR_MS } from '../../domain/time.ts';
 import type { MonitoredInstance } from '../../wire/placement.ts';
 import type { Readings } from './open-interruptions.ts';
@@ -30,16 +30,58 @@ export function underNewNames(previous: Readings, renames: readonly Rename[]): R
   return { byId, readAtMs: (id) => added.get(id)?.readAtMs ?? previous.readAtMs(id) };
 }
 
+/**
+ * A move to another pool copies the stopped instance with its UUID, and then deletes the original. An imported backup
+ * keeps the creation time, and an ordinary copy starts with a UUID of its own. `lxc copy --refresh` looks like a move
+ * until either instance runs.
+ */
+const mayBeMoving = (original: MonitoredInstance, copy: MonitoredInstance): boolean =>
+  original.uuid !== undefined &&
+  original.uuid === copy.uuid &&
+  original.createdAtMs !== null &&
+  copy.createdAtMs !== null &&
+  copy.createdAtMs > original.createdAtMs;
+
+/** An original that is Unknown may already have been deleted. */
+const areInSeparateUse = (original: MonitoredInstance, copy: MonitoredInstance): boolean =>
+  original.status !== UNKNOWN &&
+  [original, copy].some(({ status }) => status === 'Running' || status === 'Frozen');
+
 /** The old name can leave the list before the new one appears, as with the two reads after a rename event. */
 export function trackRenames(): Renames {
   const gone = new Map<
     string,
     { instance: MonitoredInstance; readAtMs: number; atMs: number; isRenamed: boolean }
   >();
+  /** The originals of each instance that may be the target of a move in progress. All are values of `instanceId`. */
+  const moves = new Map<string, string[]>();
+
+  const updateMoves = (previous: Listed, current: Listed): void => {
+    // The first list does not show how a twin got its UUID.
+    const added = previous.size === 0 ? [] : [...current].filter(([id]) => !previous.has(id));
+    const byUuid = Map.groupBy(added.length > 0 ? current.values() : [], ({ uuid }) => uuid);
+    for (const [id, copy] of added) {
+      const originals = byUuid.get(copy.uuid)?.filter((each) => mayBeMoving(each, copy)) ?? [];
+      moves.set(id, originals.map(instanceId));
+    }
+    for (const [id, originalIds] of moves) {
+      const copy = current.get(id);
+      const remaining = originalIds.filter((originalId) => {
+        const original = current.get(originalId);
+        // Keep the move for the comparison in which its original leaves the list.
+        return (
+          copy !== undefined && (original ? !areInSeparateUse(original, copy) : previous.has(originalId))
+        );
+      });
+      if (remaining.length > 0) moves.set(id, remaining);
+      else moves.delete(id);
+    }
+  };
 
   return {
     hasLeft: (id) => gone.has(id),
     compare({ byId: previous, readAtMs }, current, nowMs) {
+      updateMoves(previous, current);
       for (const [id, { atMs }] of gone)
         if (current.has(id) || Math.abs(nowMs - atMs) > HOUR_MS) gone.delete(id);
       const left = [...previous].filter(([id, { name }]) => !current.has(id) && !isMoveCopy(name));
@@ -52,7 +94,12 @@ export function trackRenames(): Renames {
 
       const findSame = indexByIdentity(listed, (each) => each);
       const successorOf = (old: MonitoredInstance): MonitoredInstance[] => {
-        const same = findSame(old).filter((each) => added.has(each) || isMovedTwin(old, each));
+        const same = findSame(old).filter(
+          (each) =>
+            added.has(each) ||
+            isMovedTwin(old, each) ||
+            moves.get(instanceId(each))?.includes(instanceId(old)),
+        );
         if (same.length > 0 || old.createdAtMs === null) return same;
         // An offline member's instances are listed without an identity, so match by project and member.
         const isNeighbor = ({ project, location }: MonitoredInstance): boolean =>
@@ -66,6 +113,7 @@ export function trackRenames(): Renames {
         const [to, other] = entry.isRenamed ? [] : successorOf(entry.instance);
         if (to === undefined || other !== undefined) return [];
         entry.isRenamed = true;
+        moves.delete(instanceId(to));
         return { from: entry.instance, to, readAtMs: entry.readAtMs };
       });
     },

@@ -52,3 +52,12 @@ it('does not pass the choice for a deleted instance to a copy that gets its UUID
   const copy = { ...DB, name: 'db-2', createdAtMs: 9 };
   expect(applies(locate(locate(DB, []), [copy]), copy)).toBe(false);
 });
+
+it('follows a twin in the same project only if it was seen to replace the instance', () => {
+  const twin = { ...DB, name: 'db-tmp', createdAtMs: 9 };
+  const moved = { ...twin, formerly: { project: 'shop', name: 'db', atMs: 100 } };
+  const during = locate(DB, [DB, twin]);
+  expect(applies(locate(during, [twin]), twin)).toBe(false);
+  expect(locate(during, [moved])).toEqual(twin);
+  expect(locate(locate(during, [twin]), [moved])).toEqual(twin);
+});

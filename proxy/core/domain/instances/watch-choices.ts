@@ -1,5 +1,6 @@
 /** Keeps an operator's choice to watch or unwatch an instance with that instance, whatever its name. */
 
+import type { Instance } from '../../wire/instance.ts';
 import { type Identity, indexByIdentity, isMovedTwin } from './identity.ts';
 import { isMoveCopy } from './instance-events.ts';
 import { instanceId } from './instance.ts';
@@ -40,9 +41,14 @@ export function indexChoices<T extends WatchChoice>(choices: readonly T[]): Find
       .toSorted((a, b) => b.atMs - a.atMs);
 }
 
+type ListedIdentity = Identity & Pick<Instance, 'formerly'>;
+
+const hadName = ({ formerly }: ListedIdentity, target: WatchTarget): boolean =>
+  formerly !== undefined && instanceId(formerly) === instanceId(target);
+
 /** Returns a function that brings a target up to date with a complete instance list. */
 export function createTargetLocator(
-  list: readonly Identity[],
+  list: readonly ListedIdentity[],
   nowMs: number,
 ): (target: WatchTarget) => WatchTarget {
   const candidatesOf = indexByIdentity(
@@ -50,8 +56,12 @@ export function createTargetLocator(
     (instance) => instance,
   );
   return (target) => {
-    const same = candidatesOf(target).filter((instance) => isRecognizable(target, instance));
-    const heirs = target.hasTwin ? same.filter((twin) => isMovedTwin(target, twin)) : same;
+    const same = candidatesOf(target).filter(
+      (instance) => isRecognizable(target, instance) || hadName(instance, target),
+    );
+    const heirs = target.hasTwin
+      ? same.filter((twin) => isMovedTwin(target, twin) || hadName(twin, target))
+      : same;
     const renamed = heirs.length === 1 ? heirs[0] : undefined;
     const found = same.find((instance) => instanceId(instance) === instanceId(target)) ?? renamed;
     // Without the flag, both twins would get the choice. The restore of a snapshot can make a new twin.

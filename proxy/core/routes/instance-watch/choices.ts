@@ -90,7 +90,7 @@ export function createWatchChoices({ clusters, store, log, now }: WatchChoicesDe
     const choices = choicesOf(cluster);
     // A reload of the configuration can have replaced the cluster object.
     cluster.setWatchChoices(choices);
-    const list = cluster.members.instances.list();
+    const list = cluster.members.instances.annotated();
     const { status, failure } = cluster.view().snapshot.rings.instances;
     if (list === null || status !== 'ok' || failure !== null) return;
     const locate = createTargetLocator(list, now());
@@ -133,7 +133,7 @@ export function createWatchChoices({ clusters, store, log, now }: WatchChoicesDe
     load,
     follow(cluster) {
       const hasChoices = stored.some((each) => each.cluster === cluster.key);
-      if (hasChoices && compared.get(cluster) !== cluster.members.instances.list())
+      if (hasChoices && compared.get(cluster) !== cluster.members.instances.annotated())
         void enqueueOnce(cluster, () => updateTargets(cluster));
     },
     stop() {
