@@ -107,5 +107,6 @@ export type HistoryReader = InstanceReader & {
   ): ReadResult<Page<Occurrence> & ParsedRows<Occurrence>>;
   /** Returns the finest steps, from `wanted` up, in which `samples` still has the range. */
   sampleSteps(wanted: Steps): ReadResult<Steps>;
-  samples(query: Omit<SamplesQuery, 'cluster'>): ReadResult<SampleRow[]>;
+  /** With `namedAtMs`, each member's samples continue through its renames, under the name that it had at that time. */
+  samples(query: Omit<SamplesQuery, 'cluster'> & { namedAtMs?: number }): ReadResult<SampleRow[]>;
 };

@@ -63,7 +63,17 @@ export type InstanceSpan = z.infer<typeof InstanceSpan>;
 export const InstanceSpans = z.object({
   fromMs: z.number(),
   toMs: z.number(),
-  instances: z.array(z.object({ project: z.string(), name: z.string(), spans: z.array(InstanceSpan) })),
+  instances: z.array(
+    z.object({
+      project: z.string(),
+      name: z.string(),
+      spans: z.array(InstanceSpan),
+      /** The earlier names in the range, newest first. */
+      formerNames: z.exactOptional(
+        z.array(z.object({ project: z.string(), name: z.string(), fromMs: z.number(), toMs: z.number() })),
+      ),
+    }),
+  ),
   /** How many more instances were down in the range than `MAX_SPAN_INSTANCES`. */
   omitted: z.number(),
 });

@@ -52,6 +52,9 @@ export const StatusSpan = z.object({
 });
 export type StatusSpan = z.infer<typeof StatusSpan>;
 
+const MemberRename = z.object({ atMs: z.number(), before: z.string(), after: z.string() });
+export type MemberRename = z.infer<typeof MemberRename>;
+
 /**
  * Response to `GET /api/clusters/:cluster/trails`, which covers the last 24 hours by default. Each list is
  * sorted oldest first, and its first item may start before `fromMs`. A list is empty if recording started
@@ -69,6 +72,8 @@ export const StatusHistory = z.object({
   blind: z.array(DataGap),
   /** The problems that overlap the range, with their full duration. For a single member, its own and the cluster's. */
   problems: z.exactOptional(z.array(ProblemRecord)),
+  /** The renames in the range, oldest first. `members` has the last names, and `problems` those of their time. */
+  renames: z.exactOptional(z.array(MemberRename)),
   /** `member` is null while the leader is unknown. */
   leaders: z.array(z.object({ fromMs: z.number(), member: z.nullable(z.string()) })),
   levels: z.array(

@@ -1,7 +1,7 @@
 /** Finds the incidents that an incident's subjects had before it. */
 
 import { withImpact } from '../../core/domain/summary/incident-impact.ts';
-import { subjectKey, subjectsOf } from '../../core/domain/summary/lead-up.ts';
+import { subjectsOf } from '../../core/domain/summary/lead-up.ts';
 import { listResolvedIncidents } from '../../core/history/read/incidents.ts';
 import type { RecordParser } from '../../core/history/read/record-parser.ts';
 import { catchStoreErrors, stopIfAborted, unwrap } from '../../core/history/read/store-reads.ts';
@@ -9,10 +9,11 @@ import type { HistoryStore, StoreResult } from '../../core/history/store.ts';
 import { INCIDENT_KIND, PastIncident, summaryId } from '../../core/history/stored/incident-records.ts';
 import type { Incident, IncidentSummary } from '../../core/wire/incident.ts';
 import type { EarlierIncidents } from '../../core/wire/lead-up.ts';
+import { type NameStore, matchSubjects } from './former-names.ts';
 import type { ImpactReader } from './impact/stored.ts';
 
 export type EarlierSources = {
-  store: Pick<HistoryStore, 'records' | 'notes'>;
+  store: NameStore & Pick<HistoryStore, 'records' | 'notes'>;
   parse: RecordParser;
   impactsOf: ImpactReader;
 };
@@ -26,9 +27,7 @@ async function findMatches(
   incident: Incident,
   signal: AbortSignal,
 ): Promise<IncidentSummary[]> {
-  const keys = new Set(subjectsOf(incident).map(subjectKey));
-  const sharesSubject = (other: Incident): boolean =>
-    other.id !== incident.id && subjectsOf(other).some((subject) => keys.has(subjectKey(subject)));
+  const sharesSubject = await matchSubjects(store, incident);
   const filter = { clusters: [incident.cluster], severities: [], fromMs: undefined, toMs: undefined };
   const matches: IncidentSummary[] = [];
   let last: IncidentSummary | undefined = incident;
@@ -40,7 +39,7 @@ async function findMatches(
     // Without a limit, the rows are sorted by time, for which SQLite scans all incidents.
     const query = { kinds: [INCIDENT_KIND], id: batch.map(({ id }) => id), limit: BATCH_SIZE };
     const rows = await unwrap(store.records(query));
-    const found = parse(PastIncident, rows).filter(sharesSubject);
+    const found = parse(PastIncident, rows).filter((each) => each.id !== incident.id && sharesSubject(each));
     matches.push(...batch.filter(({ id }) => found.some((each) => each.id === id)));
     last = batch[BATCH_SIZE - 1];
   }

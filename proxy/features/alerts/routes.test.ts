@@ -5,8 +5,10 @@ import { createMemberDetails } from '../../core/cluster/state/member-details.ts'
 import { DEFAULT_ALERTS } from '../../core/config/options/alerts.ts';
 import { NOW_MS, instance, snapshotOf } from '../../core/domain/testing/snapshots.ts';
 import { HOUR_MS } from '../../core/domain/time.ts';
+import { instanceKind, instanceName, memberLane } from '../../core/history/facts.ts';
 import { incidentRecords } from '../../core/history/read/incidents.ts';
 import type { PastIncident } from '../../core/history/stored/incident-records.ts';
+import { batch, change, fact } from '../../core/history/testing/batches.ts';
 import { ok } from '../../core/util/result.ts';
 import { AlertsResponse } from '../../core/wire/alerts.ts';
 import { IncidentResponse, IncidentsResponse } from '../../core/wire/incident.ts';
@@ -190,6 +192,36 @@ describe('GET /api/incidents/:id/earlier', () => {
     ]);
     expect(await earlier('past-2')).toMatchObject([{ id: 'past-6' }]);
     expect(await earlier('past-4')).toEqual([]);
+  });
+
+  it('follows a renamed member, and not a new one with its old name', async () => {
+    const { earlier, store, ids } = await startWith([
+      outageOf('h1', 0),
+      outageOf('rack-7', 2),
+      outageOf('h1', 6),
+      outageOf('rack-7', 8),
+    ]);
+    const renamed = { kind: 'member-renamed', member: 'rack-7', before: 'h1', after: 'rack-7' } as const;
+    await store.write(batch(1, NOW_MS, { changes: [change(1, pastIncident(4).startedAtMs, renamed)] }));
+    expect(await earlier('past-2')).toMatchObject([{ id: 'past-6' }]);
+    expect(await earlier('past-0')).toEqual([]);
+    expect(await ids('q=rack-7')).toEqual(['past-2', 'past-6', 'past-8']);
+  });
+
+  it('follows a renamed instance', async () => {
+    const { earlier, store } = await startWith([], 8);
+    const atMs = pastIncident(2).startedAtMs;
+    const renamed = instance('db-0', 'h1', {
+      project: 'shop',
+      formerly: { project: 'shop', name: 'db-4', atMs },
+    });
+    const facts = [
+      fact(memberLane('h1'), 0, { status: 'Online', ours: 'answering' }, 'lane'),
+      fact(instanceName(renamed), atMs, renamed, instanceKind('h1')),
+    ];
+    expect(await earlier('past-0')).toEqual([]);
+    await store.write(batch(1, NOW_MS, { facts }));
+    expect(await earlier('past-0')).toMatchObject([{ id: 'past-4' }]);
   });
 
   it('includes an incident that also had other subjects', async () => {

@@ -73,7 +73,7 @@ export async function readGrowthRates(
   const toMs = atMs - (atMs % GROWTH_STEP_MS);
   const fromMs = toMs - WINDOW_MS;
   const metrics = pools.map(({ name }) => poolMetric(name));
-  const rows = await history.samples({ metrics, fromMs, toMs, stepMs: GROWTH_STEP_MS });
+  const rows = await history.samples({ metrics, fromMs, toMs, stepMs: GROWTH_STEP_MS, namedAtMs: atMs });
   if (!rows.ok) return rows;
   // Earlier samples of these pools include the replicas, so they grew several times as fast.
   const rescaled = new Set(

@@ -8,6 +8,7 @@ import type { StatusHistory, StatusSpan } from '../../wire/series.ts';
 import type { Level } from '../../wire/verdict.ts';
 import { SAME_CHANGE_MS, namesHiddenBy } from '../database/cut-off.ts';
 import { shapeOf } from '../members/member-status.ts';
+import { underLastNames } from '../members/renames.ts';
 import { indexProblems, problemsWithin } from '../problems/interval.ts';
 import {
   endOf,
@@ -266,10 +267,10 @@ export const isProbedAndWaiting = (span: StatusSpan | null | undefined): boolean
 
 function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
   const outages = problemsWithin(history, fromMs, toMs).filter(isRetrospective);
-  const byMember = Map.groupBy(history.problems ?? [], ({ subject }) => subject.member);
-  const shared =
-    history.problems?.filter((each) => each.subject.kind === 'cluster' || namesHiddenBy(each).length > 0) ??
-    [];
+  const followed = underLastNames(history.problems ?? [], history.renames);
+  const memberOutages = underLastNames(outages, history.renames);
+  const byMember = Map.groupBy(followed, ({ subject }) => subject.member);
+  const shared = followed.filter((each) => each.subject.kind === 'cluster' || namesHiddenBy(each).length > 0);
   const levelLane = (of: StatusHistory): Lane<Level> =>
     withOutages(
       // The other members can have kept quorum while Rollcall's own host was cut off.
@@ -293,7 +294,7 @@ function lanesOf(history: StatusHistory, fromMs: number, toMs: number): Lanes {
         member,
         probe: withOutages(
           withOutages(probes, shutdowns, 'silent', 'answering'),
-          outages.filter(({ subject }) => subject.member === member),
+          memberOutages.filter(({ subject }) => subject.member === member),
           'silent',
         ),
         lxd: classify(intervals, ({ ours: probe, status }) =>

@@ -56,7 +56,8 @@ export function incidentImpactOf(
   };
 }
 
-const contains = (name: string, text: string): boolean => name.toLowerCase().includes(text.toLowerCase());
+export const contains = (name: string, text: string): boolean =>
+  name.toLowerCase().includes(text.toLowerCase());
 
 export const affects = ({ members, instances }: IncidentImpact, text: string): boolean =>
   [...members, ...Object.values(instances).flat()].some((name) => contains(name, text));

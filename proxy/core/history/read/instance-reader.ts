@@ -19,7 +19,7 @@ import type { InstanceReader } from '../history.ts';
 import type { Fact, HistoryStore, StoreFailure, UsagePoint, UsageQuery } from '../store.ts';
 import type { UnreadableRow } from '../stored/read.ts';
 import { decodeFacts } from './decode.ts';
-import { type NamedPeriod, namedPeriods } from './instance-names.ts';
+import { type NamedPeriod, namedPeriods, readInstanceNames, readLastNames } from './instance-names.ts';
 import { instanceSpans, readabilityOf } from './instance-spans.ts';
 import { lastSeenAt } from './last-seen.ts';
 import { INSTANCE_RANGES, instanceSeriesOf, usageResponseOf } from './past-usage.ts';
@@ -89,7 +89,10 @@ function eventOf(item: Occurrence): RecordedEvent | null {
 }
 
 /** Omits the instances that only kept running or were stopped on request. Those with a problem come first. */
-function wereDown(interruptions: readonly Interruption[]): InstanceRef[] {
+function wereDown(
+  interruptions: readonly Interruption[],
+  lastNameOf: (ref: InstanceRef, atMs: number) => InstanceRef,
+): InstanceRef[] {
   const down = interruptions
     .filter(
       ({ diagnosis, record: { state, by } }) =>
@@ -97,7 +100,8 @@ function wereDown(interruptions: readonly Interruption[]): InstanceRef[] {
         (state.is === 'running' ? state.result !== 'keptRunning' : state.is !== 'idle' || by !== undefined),
     )
     .toSorted((a, b) => Number(!a.diagnosis) - Number(!b.diagnosis) || compareInstances(a.record, b.record));
-  return [...new Map(down.map(({ record }) => [instanceId(record), record])).values()];
+  const refs = down.map(({ record }) => lastNameOf(record, record.noticedAtMs));
+  return [...new Map(refs.map((ref) => [instanceId(ref), ref])).values()];
 }
 
 export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
@@ -158,7 +162,7 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
     range: { fromMs: number; toMs: number },
     unreadable: UnreadableRow[],
   ): Promise<UsagePoint[]> => {
-    const names = await readNames(instance, await unwrap(store.at(cluster, ['lane'], range.toMs - 1)), range);
+    const names = await readInstanceNames(store, { cluster, ...range }, [instance]);
     const points = await Promise.all(
       names
         .toReversed()
@@ -211,12 +215,21 @@ export function createInstanceReader(deps: InstanceReaderDeps): InstanceReader {
       read(async (unreadable) => {
         const reader = await spanReader(fromMs, toMs, unreadable);
         const states = weeklyFacts(store, cluster, ['instance-state'], { fromMs, toMs: toMs + 1, signal });
-        const refs = instances ?? wereDown((await transitionsOf(states, unreadable)).interruptions);
+        const refs =
+          instances ??
+          wereDown(
+            (await transitionsOf(states, unreadable)).interruptions,
+            await readLastNames(store, { cluster, fromMs, toMs: toMs + 1 }),
+          );
         const found = [];
         // One at a time, so that other requests to the store are served in between.
         for (const { project, name } of refs.slice(0, MAX_SPAN_INSTANCES)) {
           stopIfAborted(signal);
-          found.push({ project, name, spans: (await reader.read({ project, name })).spans });
+          const { spans, periods } = await reader.read({ project, name });
+          const formerNames = periods
+            .slice(1)
+            .map((each) => ({ ...each.ref, fromMs: each.fromMs, toMs: each.toMs }));
+          found.push({ project, name, spans, ...(formerNames.length > 0 && { formerNames }) });
         }
         return { fromMs, toMs, instances: found, omitted: refs.length - found.length };
       }),

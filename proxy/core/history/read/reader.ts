@@ -1,5 +1,6 @@
 import { MAX_CHANGES, MAX_EVENTS } from '../../domain/activity/limits.ts';
 import { namesHiddenBy } from '../../domain/database/cut-off.ts';
+import { underLastNames } from '../../domain/members/renames.ts';
 import { flappingOf } from '../../domain/problems/flapping.ts';
 import { asUnobserved } from '../../domain/problems/record.ts';
 import { assess } from '../../domain/verdict/assess.ts';
@@ -22,13 +23,14 @@ import { type UnreadableRow, readRow } from '../stored/read.ts';
 import { type DecodedFacts, decodeFacts } from './decode.ts';
 import { createInstanceReader } from './instance-reader.ts';
 import { lastSeenAt } from './last-seen.ts';
+import { readRenames, readFollowedSamples } from './member-names.ts';
 import { reconstructOperations } from './past-operations.ts';
 import { createProblemReader } from './problem-reader.ts';
 import { readingsOf } from './readings.ts';
 import { type PastTime, detailAt, hardwareAt, instancesAt, snapshotAt } from './rehydrate.ts';
 import { seriesOf, stepsOf } from './series.ts';
 import { shownProblemsOf } from './shown-problems.ts';
-import { type MemberRename, dataGapsOf, buildStatusHistory } from './status-history.ts';
+import { dataGapsOf, buildStatusHistory } from './status-history.ts';
 import { catchStoreErrors, unwrap } from './store-reads.ts';
 import { transitionsOf } from './transitions.ts';
 import { capacitiesOf, trendRange, trendsOf } from './trends.ts';
@@ -45,7 +47,6 @@ const MAX_SAMPLE_AGE_MS = 20 * 60_000;
 const GAP_AFTER_MS = 30_000;
 /** How far back to search for finished operations. Failed operations stay listed for 5 min. */
 const ENDED_WITHIN_MS = 5 * 60_000;
-const MAX_RENAMES = 100;
 
 export type HistoryReaderDeps = {
   store: HistoryStore;
@@ -213,18 +214,12 @@ export function createHistoryReader({
     unreadable: UnreadableRow[] = [],
     signal?: AbortSignal,
   ): Promise<StatusHistory> => {
-    const renamed = { cluster, fromMs, toMs, kinds: ['member-renamed'] as const, limit: MAX_RENAMES };
-    const [last, weeks, changes] = await Promise.all([
+    const [last, weeks, renamings] = await Promise.all([
       unwrap(store.last(cluster)),
       Array.fromAsync(weeklyFacts(store, cluster, ['lane', 'watch'], { fromMs, toMs, signal })),
-      itemsOf(store.changes(renamed), unreadable),
+      readRenames(store, { cluster, fromMs, toMs }, unreadable),
     ]);
     const facts = weeks.flat();
-    const renamings = changes
-      .toReversed()
-      .flatMap(({ atMs, before, after }): MemberRename[] =>
-        before === null || after === null ? [] : [{ atMs, before, after }],
-      );
     const tail = last === null ? [] : trailingGap(last.atMs);
     const dataGaps = [...dataGapsOf(facts, unreadable), ...tail].filter((gap) => gap.fromMs < toMs);
     const firstMs = last?.firstMs ?? null;
@@ -251,7 +246,10 @@ export function createHistoryReader({
     changes: (query) => reportUnreadable(store.changes({ cluster, ...query })),
     occurrences: (query) => reportUnreadable(store.occurrences({ cluster, ...query })),
     sampleSteps: (wanted) => store.sampleSteps(wanted),
-    samples: (query) => store.samples({ cluster, ...query }),
+    samples: ({ namedAtMs, ...query }) =>
+      namedAtMs === undefined
+        ? store.samples({ cluster, ...query })
+        : catchStoreErrors(() => readFollowedSamples(store, { cluster, ...query }, namedAtMs)),
     view,
     detail: (member, atMs) =>
       readMember(member, atMs, ['server', 'host', 'pools'], async (decoded, past) =>
@@ -284,7 +282,7 @@ export function createHistoryReader({
           ),
         );
         const steps = await unwrap(store.sampleSteps(stepsOf(range, atMs)));
-        const rows = await unwrap(store.samples({ cluster, members: [member], ...steps }));
+        const rows = await readFollowedSamples(store, { cluster, members: [member], ...steps }, atMs);
         return seriesOf(steps, atMs, rows, totals);
       }),
     trends: (members, atMs, name) =>
@@ -294,7 +292,7 @@ export function createHistoryReader({
         const metrics = [...new Set([...capacities.values()].flatMap((each) => [...each.keys()]))];
         const [last, samples, facts] = await Promise.all([
           unwrap(store.last(cluster)),
-          unwrap(store.samples({ cluster, metrics, ...range })),
+          readFollowedSamples(store, { cluster, metrics, ...range }, atMs),
           unwrap(store.over(cluster, ['counts', 'rings', 'watch'], range.fromMs, range.toMs)),
         ]);
         const gaps = [...dataGapsOf(facts, unreadable), ...(last === null ? [] : trailingGap(last.atMs))];
@@ -329,11 +327,13 @@ export function createHistoryReader({
         if (member === undefined)
           return { ...statusHistory, levels: await withSentence(statusHistory.levels), problems };
         const spans = new Map(Object.entries(statusHistory.members)).get(member);
-        const own = problems.filter(
-          (each) =>
-            each.subject.kind === 'cluster' ||
-            each.subject.member === member ||
-            namesHiddenBy(each).includes(member),
+        const own = problems.filter((problem) =>
+          underLastNames([problem], statusHistory.renames).some(
+            (each) =>
+              each.subject.kind === 'cluster' ||
+              each.subject.member === member ||
+              namesHiddenBy(each).includes(member),
+          ),
         );
         return spans && { ...statusHistory, members: { [member]: spans }, problems: own };
       }),

@@ -3,7 +3,7 @@
 import { indexByTime } from '../../domain/time-index.ts';
 import { isUnrecordedGap } from '../../domain/verdict/recording-gap.ts';
 import type { DataGap } from '../../wire/history-point.ts';
-import type { StatusSpan, StatusHistory } from '../../wire/series.ts';
+import type { MemberRename, StatusSpan, StatusHistory } from '../../wire/series.ts';
 import { LEADER_LANE, VERDICT_LANE, memberOfLane } from '../facts.ts';
 import type { Fact } from '../store.ts';
 import { WatchFact } from '../stored/cluster.ts';
@@ -73,8 +73,6 @@ export function overlayGaps<T extends Interval>(
   return mergeIntervals(result);
 }
 
-export type MemberRename = { atMs: number; before: string; after: string };
-
 export type StatusHistoryInput = {
   /**
    * The history records of status changes (kind `lane`) and data gaps (kind `watch`). Those of one
@@ -133,6 +131,7 @@ export function buildStatusHistory({
     members: Object.fromEntries(
       [...members].map(([name, spans]) => [name, withGaps([absent, ...spans], unknownSpan)]),
     ),
+    ...(renamings.length > 0 && { renames: [...renamings] }),
     blind: dataGaps.map((gap) => ({ ...gap })),
     leaders: withGaps(
       laneOf(LEADER_LANE, (fact) => ({

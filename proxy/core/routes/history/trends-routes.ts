@@ -71,7 +71,12 @@ export function registerTrends(app: FastifyInstance, { clusters, now }: HistoryR
       const { history } = cluster.value;
       const steps = await history.sampleSteps(trendRange(now(), fittingRange(recording.firstMs, now())));
       if (!steps.ok) return sendReadError(reply, steps.error);
-      const rows = await history.samples({ members: names, metrics: ['load1'], ...steps.value });
+      const rows = await history.samples({
+        members: names,
+        metrics: ['load1'],
+        namedAtMs: now(),
+        ...steps.value,
+      });
       if (!rows.ok) return sendReadError(reply, rows.error);
       return sendWithEtag(request, reply, jsonBody(loadTrendsOf(steps.value, names, rows.value)));
     },

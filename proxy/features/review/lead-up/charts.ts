@@ -124,7 +124,10 @@ async function readLines(
   const { probeIntervalMs, rings: slowPolls } = snapshot;
   const everyMs = kind.poll === undefined ? probeIntervalMs : slowPolls[kind.poll].everyMs;
   const lines = (shares.length > 0 ? shares : sources).map(({ subject, ...source }) => {
-    const query = { ...source, everyMs, probeIntervalMs, nowMs };
+    // A member can get its name during the incident.
+    const wasListed = snapshot.members.some(({ server_name }) => server_name === source.member);
+    const namedAtMs = wasListed ? snapshot.observedAtMs : bounds.toMs;
+    const query = { ...source, namedAtMs, everyMs, probeIntervalMs, nowMs };
     return readLine(subject, (range) => readMemberTrack(cluster, query, range), context);
   });
   return { unit: shares.length > 0 ? 'share' : kind.unit, lines: await Promise.all(lines) };

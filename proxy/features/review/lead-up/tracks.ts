@@ -47,6 +47,8 @@ export async function readInstanceTrack(
 type MemberTrackQuery = {
   member: string;
   metric: Metric;
+  /** A time at which the member had this name. */
+  namedAtMs: number;
   /** Set to get shares of it. */
   capacity: Capacity | null;
   everyMs: number;
@@ -56,12 +58,14 @@ type MemberTrackQuery = {
 
 export async function readMemberTrack(
   { history, members }: Pick<Cluster, 'history' | 'members'>,
-  { member, metric, capacity, everyMs, probeIntervalMs, nowMs }: MemberTrackQuery,
+  { member, metric, namedAtMs, capacity, everyMs, probeIntervalMs, nowMs }: MemberTrackQuery,
   range: Range,
 ): Promise<Track> {
   const steps = await unwrap(history.sampleSteps(coveringSteps(range, stepFor(range))));
   const { stepMs } = steps;
-  const rows = await unwrap(history.samples({ members: [member], metrics: [metric, 'answered'], ...steps }));
+  const rows = await unwrap(
+    history.samples({ members: [member], metrics: [metric, 'answered'], namedAtMs, ...steps }),
+  );
   // Samples are stored once a minute, so the latest ones are only in memory.
   const live = members.series(member, 'hour', nowMs);
   const columnOf = (name: Metric, total: Capacity | null): Column => {

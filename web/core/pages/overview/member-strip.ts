@@ -1,6 +1,7 @@
 /** Condenses a member's status history into the pixels and the description of its 24-hour strip. */
 
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
+import { underLastNames } from '~domain/members/renames.ts';
 import { latestProblems } from '~domain/problems/record.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { StatusHistory } from '~wire/series.ts';
@@ -27,7 +28,8 @@ type Strip = { segments: ReadonlyMap<StatusShapeKind | null, readonly PixelSegme
 export function recordedStates(history: StatusHistory, member: string): LaneStates {
   const { toMs, members } = history;
   const lane = endLane(lanesOf(members)(member), { lxdMs: toMs, probeMs: toMs }, toMs);
-  return memberStates(lane, problemsByMember(latestProblems(history))(member), toMs, labelOf);
+  const problems = underLastNames(latestProblems(history), history.renames);
+  return memberStates(lane, problemsByMember(problems)(member), toMs, labelOf);
 }
 
 /**

@@ -14,6 +14,7 @@ import {
 import type { StatusHistory } from '~wire/series.ts';
 import type { TimelineFilter } from '../url/timeline-filter.ts';
 import type { HistoryExtent } from './bounds.ts';
+import { subjectAt } from './lanes/subject-lanes.ts';
 import { cursorMs, eventsNear, stateAt, nextStop, stopsOf } from './navigation/cursor.ts';
 import { type LanePosition, actionForKey } from './navigation/lane-keys.ts';
 import { entriesOf } from './table-entries.ts';
@@ -299,4 +300,26 @@ it('does not draw an open critical problem through a data gap', () => {
     { ...gap, value: 'unknown' },
     { fromMs: gap.toMs, toMs: Infinity, value: 'critical' },
   ]);
+});
+
+describe('the lane of a renamed member', () => {
+  const renames = [{ atMs: ago(10_000), before: 'old', after: 'node-2' }];
+  const problems = [problemInterval('offline', 'old', ago(90_000), ago(20_000))];
+  const { lanes } = buildTimelineData(
+    ['node-2'],
+    buildHistory({ ...statusHistory, renames }, true, { ...told, problems }, ALL),
+    { view, verdict: verdictOf({ members }), nowMs: NOW_MS },
+    ALL,
+  );
+
+  it('shows the outage from before the rename', () => {
+    expect(lanes[0]?.states.filter(({ value }) => value.shape === 'offline')).toMatchObject([
+      { fromMs: ago(90_000), toMs: ago(20_000) },
+    ]);
+  });
+
+  it('links to the name at the selected time', () => {
+    const linked = (atMs: number) => lanes.map((lane) => subjectAt(lane, renames, atMs).member);
+    expect([ago(MINUTE), NOW_MS].flatMap(linked)).toEqual(['old', 'node-2']);
+  });
 });

@@ -1,6 +1,7 @@
 /** Builds the data model that all timeline components share. */
 
 import { reportedStatusOf } from '~domain/members/member-status.ts';
+import { nameAt, underLastNames } from '~domain/members/renames.ts';
 import { latestProblems } from '~domain/problems/record.ts';
 import { levelsOf } from '~domain/summary/availability.ts';
 import { memberDowntime, problemDowntime } from '~domain/summary/downtime.ts';
@@ -9,7 +10,7 @@ import type { ClusterView } from '~wire/delta.ts';
 import type { DataGap } from '~wire/history-point.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
-import type { StatusHistory } from '~wire/series.ts';
+import type { MemberRename, StatusHistory } from '~wire/series.ts';
 import type { Level, Verdict } from '~wire/verdict.ts';
 import { kindLabel } from '../../../core/components/lanes/kind-label.ts';
 import {
@@ -40,6 +41,7 @@ import {
   instanceLanes,
   resourceLanes,
   underMembers,
+  withoutRenamed,
 } from './lanes/subject-lanes.ts';
 
 /** The part of the timeline data that does not change on each clock tick. */
@@ -49,6 +51,7 @@ export type TimelineHistory = {
   /** End of the loaded range. */
   toMs: number;
   names: readonly string[];
+  renames: readonly MemberRename[];
   laneOf(name: string): Lane;
   problemsOf(member: string): readonly ProblemRecord[];
   levels: readonly ValueInterval<Level>[];
@@ -90,27 +93,48 @@ export function buildHistory(
     statusHistory === null
       ? []
       : levelsOf({ ...statusHistory, problems, toMs: untilMs }).filter(({ fromMs }) => fromMs < untilMs);
-  const [laneOf, problemsOf] = [lanesOf(members), problemsByMember(problems)];
+  const renames = statusHistory?.renames ?? [];
+  const laneOf = lanesOf(members);
+  const problemsOf = problemsByMember(underLastNames(problems, renames));
   // A filter that can hide a run must still find the events in it.
   const expandsRuns = filter.text !== '' || filter.member !== '' || !includesKind(filter, 'operations');
-  const events = collectEvents(sources, expandsRuns).filter((event) => matchesEvent(filter, event));
+  const events = collectEvents(sources, expandsRuns).filter((event) => {
+    const member = laneNameOf(event, renames);
+    return (
+      matchesEvent(filter, event) || (member !== event.member && matchesEvent(filter, { ...event, member }))
+    );
+  });
   return {
     live,
     toMs,
     names: Object.keys(members),
+    renames,
     laneOf,
     problemsOf,
     levels: toIntervals(levels, ({ level }) => level),
-    leaders: confirmedLeaders(leaders, laneOf, problemsOf),
+    leaders: confirmedLeaders(
+      leaders.map(({ fromMs, member }) => ({
+        fromMs,
+        member: member && nameAt(renames, member, fromMs, Infinity),
+      })),
+      laneOf,
+      problemsOf,
+    ),
     dataGaps,
     events,
-    ...groupEvents(events),
+    ...groupEvents(events, renames),
     lasting: [],
   };
 }
 
-const groupEvents = (events: readonly TimelineEvent[]): Pick<TimelineHistory, 'byMember' | 'byRow'> => ({
-  byMember: Map.groupBy(events, ({ member, problem }) => (problem === undefined ? member : null)),
+const laneNameOf = ({ member, atMs }: TimelineEvent, renames: readonly MemberRename[]): string | null =>
+  member === null || renames.length === 0 ? member : (nameAt(renames, member, atMs, Infinity) ?? member);
+
+const groupEvents = (
+  events: readonly TimelineEvent[],
+  renames: readonly MemberRename[],
+): Pick<TimelineHistory, 'byMember' | 'byRow'> => ({
+  byMember: Map.groupBy(events, (event) => (event.problem === undefined ? laneNameOf(event, renames) : null)),
   byRow: Map.groupBy(events, rowOf),
 });
 
@@ -120,7 +144,10 @@ export function collapseWarnings(history: TimelineHistory, keys: readonly string
   const lasting = new Set(keys);
   return {
     ...history,
-    ...groupEvents(history.events.filter(({ key, shape }) => !lasting.has(key) || shape === 'offline')),
+    ...groupEvents(
+      history.events.filter(({ key, shape }) => !lasting.has(key) || shape === 'offline'),
+      history.renames,
+    ),
     lasting: history.events.filter(({ key }) => lasting.has(key)),
   };
 }
@@ -132,6 +159,7 @@ export type TimelineData = {
   rows: readonly { name: string; lane: Lane; ended: Lane }[];
   /** A cursor's row counts `headRows` first, then these. */
   lanes: readonly SubjectLane[];
+  renames: TimelineHistory['renames'];
   headRows: readonly HeadRow[];
   /** Whether events and the leader's line are drawn. */
   showsTicks: boolean;
@@ -211,15 +239,19 @@ export function buildTimelineData(
   const unobserved = [...dataGaps, { fromMs: untilMs(stale), toMs: endMs }];
   const recorded = { fromMs: history.levels[0]?.fromMs ?? endMs, toMs: endMs };
   const problems = history.byRow.get('lanes')?.flatMap(({ problem }) => problem ?? []) ?? [];
-  const others = resourceLanes(problems, bounds, (own) => ({
-    states: resourceStates(own, unobserved, recorded, kindLabel),
-    downtime: problemDowntime(
-      own.filter(({ level }) => level === 'critical'),
-      gaps,
-      elapsed,
-    ),
-  }));
-  const down = instanceLanes(instances, bounds, live ? untilMs(stale) : null).filter(
+  const others = resourceLanes(
+    withoutRenamed(underLastNames(problems, history.renames), instances),
+    bounds,
+    (own) => ({
+      states: resourceStates(own, unobserved, recorded, kindLabel),
+      downtime: problemDowntime(
+        own.filter(({ level }) => level === 'critical'),
+        gaps,
+        elapsed,
+      ),
+    }),
+  );
+  const down = instanceLanes(instances, bounds, live ? untilMs(stale) : null, history.renames).filter(
     ({ name, subject }) => matchesMember(filter, `${subject.member} ${name}`) && hasWords(name, filter.text),
   );
   // Only the current number of instances is known, and a filter hides lanes.
@@ -236,6 +268,7 @@ export function buildTimelineData(
           )
         : []),
     ]),
+    renames: history.renames,
     headRows: headRowsOf(filter, history, showsTicks),
     showsTicks,
     levels: endedAt(history.levels, 'unknown', untilMs(verdict.level === 'unknown'), endMs),

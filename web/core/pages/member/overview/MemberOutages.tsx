@@ -2,6 +2,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { Link } from 'react-router';
 import { memberOutagesOf } from '~domain/account/member-outages.ts';
+import { underLastNames } from '~domain/members/renames.ts';
 import { latestProblems } from '~domain/problems/record.ts';
 import { availability } from '~domain/summary/availability.ts';
 import { formatSpan } from '~domain/summary/incident-span.ts';
@@ -40,13 +41,14 @@ export function useMemberHistory() {
     const problems = latestProblems({
       problems: at === 'live' ? [...recorded, ...(current ?? [])] : recorded,
     });
-    return { problems, outages: memberOutagesOf(member.server_name, problems) };
+    const followed = underLastNames(problems, history?.renames);
+    return { problems, followed, outages: memberOutagesOf(member.server_name, followed) };
   }, [history, current, at, member.server_name]);
   return { query, ...content };
 }
 
 /** Shows the member's states over time, and a row for each outage or maintenance. */
-export function MemberOutages({ query, problems, outages }: ReturnType<typeof useMemberHistory>) {
+export function MemberOutages({ query, problems, followed, outages }: ReturnType<typeof useMemberHistory>) {
   const keepAt = useKeepAt();
   const { cluster, member, view, nowMs } = useMember();
   const name = member.server_name;
@@ -63,7 +65,7 @@ export function MemberOutages({ query, problems, outages }: ReturnType<typeof us
   const bounds = { fromMs, toMs: Math.max(nowMs, fromMs + 1) };
   const seen = lastSeen(member, view.snapshot, nowMs);
   const lane = endLane(lanesOf(history.members)(name), seen, bounds.toMs);
-  const states = within(memberStates(lane, problemsByMember(problems)(name), bounds.toMs, kindLabel), bounds);
+  const states = within(memberStates(lane, problemsByMember(followed)(name), bounds.toMs, kindLabel), bounds);
   const knownMs = Math.max(history.toMs, Math.min(seen.lxdMs, seen.probeMs));
   const [own] = availability({ ...history, problems, toMs: knownMs, nowMs }, fromMs, nowMs).members;
   const waits = upgradeWaits(lane);

@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
+import { followName, underLastNames } from '~domain/members/renames.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
 import type { ReviewLane } from '~wire/review.ts';
@@ -28,13 +29,14 @@ function recordedStates(
   { kind, name, project = 'default' }: ProblemSubject,
   history: StatusHistory | undefined,
   spans: InstanceSpans | undefined,
+  during: Bounds,
 ): LaneStates {
   if (kind === 'instance')
     return toSpanIntervals(
       spans?.instances.find((each) => each.name === name && each.project === project)?.spans ?? [],
     );
   if (history === undefined || kind === 'pool' || kind === 'network') return [];
-  const { toMs, levels, members, problems = [] } = history;
+  const { toMs, levels, members, problems = [], renames = [] } = history;
   if (name === null)
     return endedAt(
       toIntervals(levels, ({ level }) => LEVEL_STYLES[level]),
@@ -42,10 +44,12 @@ function recordedStates(
       toMs,
       toMs,
     );
-  const lane = endLane(lanesOf(members)(name), { lxdMs: toMs, probeMs: toMs }, toMs);
+  const lastName = followName(renames, name, during);
+  if (lastName === null) return [];
+  const lane = endLane(lanesOf(members)(lastName), { lxdMs: toMs, probeMs: toMs }, toMs);
   // The instances that a member waits for have their own lanes.
-  const own = problems.filter(({ code }) => code !== 'workload-down');
-  return memberStates(lane, problemsByMember(own)(name), toMs, (_problem, shape) => SHAPE_LABELS[shape]);
+  const own = underLastNames(problems, renames).filter(({ code }) => code !== 'workload-down');
+  return memberStates(lane, problemsByMember(own)(lastName), toMs, (_problem, shape) => SHAPE_LABELS[shape]);
 }
 
 /** Adds the states around the incident to its lanes. Until these have been read, a lane has only its bars. */
@@ -75,7 +79,14 @@ export function useCourses(
     () =>
       lanes.map((lane) => ({
         ...lane,
-        states: courseOf(lane.bars, recordedStates(lane.subject, history, spans), endMs),
+        states: courseOf(
+          lane.bars,
+          recordedStates(lane.subject, history, spans, {
+            fromMs: lane.bars[0]?.fromMs ?? endMs,
+            toMs: lane.bars.at(-1)?.toMs ?? endMs,
+          }),
+          endMs,
+        ),
       })),
     [lanes, history, spans, endMs],
   );

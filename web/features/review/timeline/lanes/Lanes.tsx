@@ -27,7 +27,7 @@ import { AXIS_PX, DOWNTIME_PX, HEAD_ROW_PX, headHeightPx, laneHeightPx } from '.
 import { HeadRows } from './HeadRows.tsx';
 import { LaneLabel } from './LaneLabel.tsx';
 import { LastingWarnings } from './LastingWarnings.tsx';
-import type { SubjectLane } from './subject-lanes.ts';
+import { type SubjectLane, subjectAt } from './subject-lanes.ts';
 import { Tracks } from './Tracks.tsx';
 import { useTicks } from './useTicks.ts';
 
@@ -106,7 +106,13 @@ export function Lanes({
     view.setSelection(endMs > fromMs ? { fromMs, toMs: endMs } : null);
   };
 
-  const pathOf = ({ subject: { kind, name, project = 'default', member } }: SubjectLane): string => {
+  const pathOf = (of: SubjectLane): string => {
+    const {
+      kind,
+      name,
+      project = 'default',
+      member,
+    } = at === 'live' ? of.subject : subjectAt(of, timeline.renames, at);
     if (kind === 'instance') return paths.instance(cluster, project, name ?? '');
     return member === null ? paths.cluster(cluster) : paths.member(cluster, member);
   };

@@ -2,12 +2,14 @@
 
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
+import { followName, nameAt } from '~domain/members/renames.ts';
 import { overlaps } from '~domain/problems/interval.ts';
 import { instanceDowntime, wasLost } from '~domain/summary/downtime.ts';
 import type { Length } from '~domain/summary/incident-span.ts';
 import type { ProblemSubject } from '~wire/incident.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
+import type { MemberRename } from '~wire/series.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { toSpanIntervals } from '../../../../core/components/instances/span-states.ts';
 import { type LaneStates, statusState } from '../../../../core/components/lanes/lane-states.ts';
@@ -21,6 +23,7 @@ export type SubjectLane = {
   key: string;
   name: string;
   subject: ProblemSubject;
+  formerNames?: InstanceSpans['instances'][number]['formerNames'];
   /** The member that an instance is on at the end of its spans. */
   isNowOn?: string | null;
   /** Set if the lane shows one source of a member's state, or counts its other instances. */
@@ -33,6 +36,18 @@ export type SubjectLane = {
   isLost?: boolean;
   events: readonly TimelineEvent[];
 };
+
+/** A lane has the last name of its subject, but a link to an earlier time needs the name of that time. */
+export function subjectAt(
+  { subject, formerNames }: SubjectLane,
+  renames: readonly MemberRename[],
+  atMs: number,
+): ProblemSubject {
+  const former = formerNames?.findLast(({ toMs }) => atMs < toMs);
+  const member = subject.member && (nameAt(renames, subject.member, Infinity, atMs) ?? subject.member);
+  if (subject.kind === 'member') return { ...subject, name: member, member };
+  return { ...subject, ...(former && { project: former.project, name: former.name }), member };
+}
 
 export function evidenceLanes(
   { key, name, subject }: SubjectLane,
@@ -76,20 +91,23 @@ export function instanceLanes(
   loaded: InstanceSpans | undefined,
   bounds: Bounds,
   liveUntilMs: number | null,
+  renames: readonly MemberRename[] = [],
 ): SubjectLane[] {
-  return (loaded?.instances ?? []).flatMap(({ project, name, spans }): SubjectLane[] => {
+  return (loaded?.instances ?? []).flatMap(({ project, name, spans, formerNames }): SubjectLane[] => {
     const current = spans.map((span, index) =>
       index === spans.length - 1 ? { ...span, toMs: Math.max(span.toMs, liveUntilMs ?? 0) } : span,
     );
     const outage = within(current, bounds).findLast(({ condition }) => condition === 'down');
     if (outage === undefined) return [];
-    const subject = { kind: 'instance', name, project, member: outage.member } as const;
+    const member = outage.member && followName(renames, outage.member, outage);
+    const subject = { kind: 'instance', name, project, member } as const;
     const label = nameOf(subject);
     return [
       {
         key: `instance/${label}`,
         name: label,
         subject,
+        ...(formerNames && { formerNames }),
         isNowOn: spans.at(-1)?.member ?? null,
         states: toSpanIntervals(current),
         downtime: instanceDowntime(current, bounds),
@@ -98,6 +116,24 @@ export function instanceLanes(
       },
     ];
   });
+}
+
+/** Omits the problems that an instance had under an earlier name, if it has a lane under its last one. */
+export function withoutRenamed(
+  problems: readonly ProblemRecord[],
+  loaded: InstanceSpans | undefined,
+): ProblemRecord[] {
+  const periods = (loaded?.instances ?? []).flatMap(({ spans, formerNames = [] }) =>
+    formerNames.filter((period) => within(spans, period).some(({ condition }) => condition === 'down')),
+  );
+  return problems.filter(
+    (problem) =>
+      problem.subject.kind !== 'instance' ||
+      !periods.some(
+        (each) =>
+          qualifiedName(each) === nameOf(problem.subject) && overlaps(problem, each.fromMs, each.toMs),
+      ),
+  );
 }
 
 /** Lists each lane after those of its member. Lanes whose member is not shown come last. */

@@ -68,3 +68,15 @@ describe('joinStatusHistory', () => {
   test('returns null if no part is loaded', () =>
     expect(joinStatusHistory([undefined, undefined], 1)).toBe(null));
 });
+
+test('continues the lane of a member that is renamed in a later range', () => {
+  const renames = [{ atMs: 1500, before: 'a', after: 'b' }];
+  const parts = [
+    statusHistory(0, 1000, { members: { a: [span(0, 'Offline')] } }),
+    statusHistory(1000, 2000, { members: { b: [span(1000)], a: [span(1800)] }, renames }),
+  ];
+  expect(joinStatusHistory(parts, 2000)).toMatchObject({
+    members: { b: [span(0, 'Offline'), span(1000)], a: [span(1800)] },
+    renames,
+  });
+});

@@ -1,7 +1,8 @@
+import { nameAt } from '~domain/members/renames.ts';
 import { byStart } from '~domain/problems/interval.ts';
 import { occurrenceId } from '~domain/problems/record.ts';
 import type { DataGap } from '~wire/history-point.ts';
-import type { StatusHistory } from '~wire/series.ts';
+import type { MemberRename, StatusHistory } from '~wire/series.ts';
 
 /**
  * Joins the status histories of consecutive time ranges, given in chronological order. Skips missing
@@ -12,7 +13,8 @@ export function joinStatusHistory(
   parts: readonly (StatusHistory | undefined)[],
   untilMs: number,
 ): StatusHistory | null {
-  const loaded = parts.filter((part) => part !== undefined);
+  const renames = parts.flatMap((part) => part?.renames ?? []);
+  const loaded = parts.flatMap((part) => (part === undefined ? [] : withLastNames(part, renames)));
   const [first] = loaded;
   const last = loaded.at(-1);
   if (first === undefined || last === undefined) return null;
@@ -33,10 +35,20 @@ export function joinStatusHistory(
       ]),
     ),
     ...(last.problems && { problems: [...problems.values()].toSorted(byStart) }),
+    ...(renames.length > 0 && { renames }),
     blind: joinGaps(loaded),
     leaders: concatIntervals(loaded, ({ leaders }) => leaders),
     levels: concatIntervals(loaded, ({ levels }) => levels),
   };
+}
+
+/** Each history has the names from the end of its own range. */
+function withLastNames(part: StatusHistory, renames: readonly MemberRename[]): StatusHistory {
+  const lanes = Object.entries(part.members).flatMap(([name, spans]) => {
+    const last = nameAt(renames, name, part.toMs - 1, Infinity);
+    return last === null ? [] : [[last, spans] as const];
+  });
+  return { ...part, members: Object.fromEntries(lanes) };
 }
 
 /**
