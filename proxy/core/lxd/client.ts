@@ -5,7 +5,7 @@
 
 import { X509Certificate } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
-import type { Result } from '../util/result.ts';
+import { type Result, err } from '../util/result.ts';
 import type { Failure, FailureKind } from '../wire/snapshot.ts';
 import { type Authority, verifyWithCa } from './authority.ts';
 import { type EventSocket, openEventSocket } from './event-socket.ts';
@@ -121,6 +121,18 @@ export function createLxdClient(
   const anonymousConnector = pinnedConnector({ ...connectorOptions, anonymous: true });
   const queue = createRequestQueue(connector);
   const anonymousQueue = createRequestQueue(anonymousConnector);
+  /**
+   * If this process is busy, the deadline of a request can overtake the shorter one of its handshake. A plain
+   * timeout would then claim that the host has not accepted the connection.
+   */
+  const withHandshakeFailure = (failure: Failure, origin: string, options: GetOptions): Failure => {
+    const hasAwaitedConnection = failure.kind === 'timeout' && !failure.wasSent && !options.signal?.aborted;
+    if (!hasAwaitedConnection || options.deadlineMs <= connectTimeoutMs) return failure;
+    const error = (options.anonymous === true ? anonymousConnector : connector).overdueHandshake(
+      new URL(origin),
+    );
+    return error === null ? failure : toFailure(error);
+  };
   const request = async (
     origin: string,
     lxdRequest: LxdRequest,
@@ -128,7 +140,8 @@ export function createLxdClient(
   ): Promise<Result<LxdResponse, Failure>> => {
     const exchange = new Exchange(lxdRequest, options);
     if (!exchange.isSettled) (options.anonymous === true ? anonymousQueue : queue).add(origin, exchange);
-    const response = await exchange.result;
+    const settled = await exchange.result;
+    const response = settled.ok ? settled : err(withHandshakeFailure(settled.error, origin, options));
     const result = response.ok ? 'answered' : response.error.kind;
     requests.set(result, (requests.get(result) ?? 0) + 1);
     return response;

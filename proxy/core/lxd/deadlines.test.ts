@@ -2,6 +2,7 @@
 
 import { once } from 'node:events';
 import { performance } from 'node:perf_hooks';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type Sim, startSim } from '../../sim/sim.ts';
@@ -66,6 +67,14 @@ function expectAt(ended: Ended, kind: FailureKind, dueMs: number): void {
 describe('a stalled TLS handshake', () => {
   it('fails with tls-timeout if the deadline is long enough', async () => {
     expectAt(await ask(await startSilentServer(), 3000), 'tls-timeout', 1500);
+  });
+
+  it('fails with tls-timeout if the event loop is blocked past both deadlines', async () => {
+    const deadlineMs = 1600;
+    const answer = ask(await startSilentServer(), deadlineMs);
+    await nextTurn();
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, deadlineMs + 100);
+    expect((await answer).kind).toBe('tls-timeout');
   });
 
   it('fails with timeout at a shorter deadline', async () => {

@@ -47,6 +47,8 @@ export type ConnectCallback = (
 export type PinnedConnector = {
   /** Calls `callback` exactly once, asynchronously. */
   connect(url: Pick<URL, 'hostname' | 'port'>, callback: ConnectCallback): void;
+  /** Returns the error for a connection that the server has accepted, if its TLS handshake is overdue. */
+  overdueHandshake(url: Pick<URL, 'hostname' | 'port'>): ConnectionError | null;
   /**
    * Destroys all connections, including pending ones. Always call it when done, because timed-out handshakes
    * are retained for reuse.
@@ -80,6 +82,10 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
    * concurrent handshakes none would finish if each retry started over.
    */
   const unfinished = new Map<string, PendingConnection>();
+  /** The attempts that a caller waits for, with their addresses. */
+  const awaited = new Map<PendingConnection, string>();
+  const handshakeTimeout = (hostPort: string): ConnectionError =>
+    new ConnectionError('tls-timeout', `TLS handshake with ${hostPort} not finished after ${timeoutMs} ms`);
   /** Connections with the same certificate share one context, which saves 30 kB per member. */
   let cached: { of: PinnedIdentity; context: SecureContext } | undefined;
   const contextOf = (identity: PinnedIdentity): SecureContext => {
@@ -150,9 +156,11 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
       return;
     }
     const { socket, outcome } = attempt;
+    awaited.set(attempt, hostPort);
     let hasTimedOut = false;
     const fail = (error: ConnectionError): void => {
       hasTimedOut = true;
+      awaited.delete(attempt);
       callback(error, null);
     };
     const cancelDeadline = atDeadline(timeoutMs, () => {
@@ -161,18 +169,14 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
         fail(new ConnectionError('timeout', `no connection to ${hostPort} after ${timeoutMs} ms`));
       } else {
         saveUnfinished(hostPort, attempt);
-        fail(
-          new ConnectionError(
-            'tls-timeout',
-            `TLS handshake with ${hostPort} not finished after ${timeoutMs} ms`,
-          ),
-        );
+        fail(handshakeTimeout(hostPort));
       }
     });
     const settle = (error: Error | null): void => {
       cancelDeadline();
       if (error !== null) socket.destroy();
       if (hasTimedOut) return;
+      awaited.delete(attempt);
       if (error === null) callback(null, socket);
       else callback(error, null);
     };
@@ -180,6 +184,15 @@ export function pinnedConnector(options: PinnedConnectorOptions): PinnedConnecto
   };
   return {
     connect: open,
+    overdueHandshake(url) {
+      const hostPort = formatAddress(addressOf(url));
+      const isOverdue = ({ socket, startedMs }: PendingConnection): boolean =>
+        !socket.connecting && performance.now() - startedMs >= timeoutMs;
+      const hasOverdue =
+        unfinished.has(hostPort) ||
+        [...awaited].some(([attempt, to]) => to === hostPort && isOverdue(attempt));
+      return hasOverdue ? handshakeTimeout(hostPort) : null;
+    },
     destroy() {
       for (const hostPort of unfinished.keys()) takeUnfinished(hostPort);
       for (const socket of connections) socket.destroy(closedByRollcall());

@@ -20,6 +20,8 @@ export const Outage = z.object({
   silentSince: z.nullable(Since),
   /** Set if the host has refused a connection since then: when it last fell silent. */
   silentAgainAtMs: z.exactOptional(z.number()),
+  /** Set until a second probe confirms that a host whose daemon hung accepts no connections: the time of the first. */
+  unacceptedAtMs: z.exactOptional(z.number()),
   /** Set while `contact` is `booting`, unless only a daemon that hung has ended: when that was first seen. */
   bootingAtMs: z.exactOptional(z.number()),
   /** Since when a new daemon has accepted connections without responding. */

@@ -27,12 +27,12 @@ export const shutDownAtOf = (disruption: Disruption | undefined): number | undef
 export const hasRejoinedSince = ({ status, statusSince }: Member, sinceMs: number): boolean =>
   status === 'Online' && statusSince.witnessed && statusSince.atMs > sinceMs + GRACE_MS.lateEvent;
 
+const wasAccepted = (failure: Probe['failure'] | undefined): boolean =>
+  failure?.kind === 'tls-timeout' || failure?.wasSent === true;
+
 /** Whether not even the host's kernel accepts a connection. */
 export const isHostSilent = ({ disruption, probe: { failure } }: Member): boolean =>
-  disruption?.outage?.contact === 'silent' &&
-  isSilence(failure) &&
-  failure?.kind !== 'tls-timeout' &&
-  failure?.wasSent !== true;
+  disruption?.outage?.contact === 'silent' && isSilence(failure) && !wasAccepted(failure);
 
 /** Whether the daemon still responds while it shuts down. In its last moments, it responds with errors. */
 export const isStopping = (outage: Outage | undefined, { state, since }: Probe, nowMs: number): boolean =>
@@ -62,10 +62,28 @@ const begin = (since: Since, lastSeenAtMs: number, planned: boolean): Outage => 
   withRollcall: false,
 });
 
+/**
+ * The kernel accepts connections for a daemon that hangs, so its host is up until that ends. One probe does not
+ * prove the end, because it can lose a packet or run late.
+ */
+function silenceAfterHang(
+  unacceptedAtMs: number | undefined,
+  { member: { probe }, previous, followsGap, nowMs }: MemberObservation,
+): Partial<Pick<Outage, 'silentSince' | 'unacceptedAtMs'>> {
+  if (wasAccepted(probe.failure)) return {};
+  if (unacceptedAtMs !== undefined && previous?.probe.state === 'silent') {
+    const isConfirmed = probe.observedAtMs !== previous.probe.observedAtMs;
+    return isConfirmed ? { silentSince: { atMs: unacceptedAtMs, witnessed: true } } : { unacceptedAtMs };
+  }
+  if (previous?.probe.failure?.kind !== 'tls-timeout') return {};
+  // After a data gap, the time is only an upper bound, and the last response stays the lower one.
+  return followsGap ? { silentSince: { atMs: nowMs, witnessed: false } } : { unacceptedAtMs: nowMs };
+}
+
 function withFailedProbe(outage: Outage, observed: MemberObservation): Outage {
   const { member, previous, followsGap, seenAtMs, nowMs } = observed;
   const { failure, since } = member.probe;
-  const { acceptingAtMs, ...rest } = outage;
+  const { acceptingAtMs, unacceptedAtMs, ...rest } = outage;
   const next: Outage = { ...rest, backAtMs: null };
   // The host can have rebooted during the data gap.
   if (followsGap && outage.contact === 'refusing') next.contact = 'unknown';
@@ -77,18 +95,13 @@ function withFailedProbe(outage: Outage, observed: MemberObservation): Outage {
   if (isSilence(failure)) {
     // A daemon can fail long before its host does.
     const wasRefusing = outage.contact === 'refusing' || previous?.probe.failure?.kind === 'refused';
-    // The kernel accepts connections for a daemon that hangs, so its host was still up.
-    if (previous?.probe.failure?.kind === 'tls-timeout' && failure?.kind !== 'tls-timeout')
-      next.silentSince = { atMs: nowMs, witnessed: !followsGap };
+    Object.assign(next, silenceAfterHang(unacceptedAtMs, observed));
     if (outage.contact === 'booting' && outage.silentSince !== null) next.silentAgainAtMs = nowMs;
     next.silentSince ??= wasRefusing ? { atMs: nowMs, witnessed: !followsGap } : since;
     next.contact = 'silent';
   } else if (failure?.kind === 'refused') {
     const hasBooted = (observed.localBootAtMs ?? 0) > next.lastSeenAtMs;
-    const wasDark =
-      outage.contact === 'silent' &&
-      previous?.probe.failure?.kind !== 'tls-timeout' &&
-      !previous?.probe.failure?.wasSent;
+    const wasDark = outage.contact === 'silent' && !wasAccepted(previous?.probe.failure);
     if (wasDark && !followsGap) next.bootingAtMs = nowMs;
     if (next.silentSince !== null || hasBooted) next.contact = 'booting';
     else if (since.witnessed && nowMs - since.atMs < DETECTION_MS) next.contact = 'refusing';

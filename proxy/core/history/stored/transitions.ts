@@ -31,6 +31,7 @@ export const StoredDisruption = z.object({
       contact: z.enum(['responding', 'refusing', 'silent', 'booting', 'unknown']),
       silentSince: z.nullable(StoredSince),
       silentAgainAtMs: z.exactOptional(time),
+      unacceptedAtMs: z.exactOptional(time),
       bootingAtMs: z.exactOptional(time),
       acceptingAtMs: z.exactOptional(time),
       backAtMs: z.nullable(time),

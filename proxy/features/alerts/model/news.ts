@@ -83,8 +83,9 @@ const membersBehind = ({ key }: AccountProblem, situation: Situation | null): Me
 
 /** The loss of a host gets the delay of a new problem, because a single probe can time out. */
 function isHostLost(member: Member, { nowMs, afterMs }: Moment): boolean {
-  const { silentSince, silentAgainAtMs } = member.disruption?.outage ?? {};
-  return isHostSilent(member) && nowMs - (silentAgainAtMs ?? silentSince?.atMs ?? nowMs) >= afterMs;
+  const { silentSince, silentAgainAtMs, unacceptedAtMs } = member.disruption?.outage ?? {};
+  const silentAtMs = unacceptedAtMs ?? silentAgainAtMs ?? silentSince?.atMs ?? nowMs;
+  return isHostSilent(member) && nowMs - silentAtMs >= afterMs;
 }
 
 /** A recovery that is being confirmed will change the message, or resolve the incident. */
