@@ -214,8 +214,11 @@ function byEvacuation(
   home: Disruption | undefined,
   observed: InstanceObservation,
 ): Attribution | undefined {
-  if (home === undefined || !isStoppedByEvacuation(record, home, observed)) return undefined;
   const { member, by } = record;
+  // A member that is removed or renamed takes its disruption with it, which does not change why the instance stopped.
+  const hasLeft = home === undefined && observed.host?.server_name !== member;
+  if (hasLeft && by?.kind === 'evacuation') return by;
+  if (home === undefined || !isStoppedByEvacuation(record, home, observed)) return undefined;
   return {
     kind: 'evacuation',
     member,

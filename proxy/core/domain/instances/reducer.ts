@@ -202,8 +202,8 @@ function graceMs(record: InstanceRecord, observed: Listed): number {
   if (instance.unresponsive) return GRACE_MS.stop;
   if (instance.status === 'Error') return GRACE_MS.error;
   if (isLooping || isHealed(record, observed)) return GRACE_MS.start;
-  // The member's disruption has already allowed for the start.
-  if (isByHost(record) || isByWork(record)) return 0;
+  // The member's disruption has already allowed for the start. If the member is gone, the list has yet to follow.
+  if (isByHost(record) || (isByWork(record) && observed.host !== undefined)) return 0;
   const isMarked = stop && withMember && !isMarkVoid(stop.seenAtMs, observed.host, observed.databaseGap);
   // Without a probe, a member's shutdown shows only when the cluster lists it as Offline.
   if (isMarked && observed.nowMs - stop.seenAtMs < GRACE_MS.shutdown) return GRACE_MS.shutdown;
