@@ -212,6 +212,33 @@ fakeClustersTest(
   },
 );
 
+test(
+  'a page without a cluster is not live while its messages are late',
+  { tag: '@slow' },
+  async ({ page }) => {
+    // Backdating the messages has the effect of a backlog, without the wait.
+    await page.addInitScript(`{
+    window.lagMs = 0;
+    window.EventSource = class extends EventSource {
+      addEventListener(type, listener) {
+        if (type === 'hello' || type === 'error') return super.addEventListener(type, listener);
+        super.addEventListener(type, ({ data }) => {
+          const frame = JSON.parse(data);
+          listener({ data: JSON.stringify({ ...frame, nowMs: frame.nowMs - lagMs }) });
+        });
+      }
+    };
+  }`);
+    await page.goto('/settings');
+    const header = page.getByRole('banner');
+    await expect(header.getByText(/^live/)).toBeVisible();
+    await Promise.all([page.waitForRequest(/api\/stream/), page.evaluate('lagMs = 60_000')]);
+    await expect(header.getByText(/^not live/)).toBeVisible();
+    await page.evaluate('lagMs = 0');
+    await expect(header.getByText(/^live/)).toBeVisible();
+  },
+);
+
 test.describe('wall clock and data age', { tag: '@slow' }, () => {
   test('the bar stays full until a poll is due, and old data is not live after sleep', async ({
     page,

@@ -25,8 +25,9 @@ export function AppHeader() {
   const paths = usePaths();
   const nowMs = useNow('live');
   const at = useAt();
-  const connection = useConnection().state;
-  const proxyLost = connection === 'lost';
+  const connection = useConnection();
+  const proxyLost = connection.state === 'lost';
+  const isBehind = connection.state === 'live' && connection.isBehind === true;
   const key = useCluster();
   const incidentCluster = useIncidentCluster();
   // While an incident loads, or if its cluster has been removed, the current cluster is a different one.
@@ -50,9 +51,10 @@ export function AppHeader() {
   const membersPart = snapshot?.parts.members;
   const listIsFresh =
     snapshot === undefined || membersPart === undefined || isFresh(membersPart, snapshot, nowMs);
-  const freshness = listIsFresh ? 'live' : level === 'unknown' ? 'old' : 'probes';
+  const isOld = isBehind || (!listIsFresh && level === 'unknown');
+  const freshness = isOld ? 'old' : listIsFresh ? 'live' : 'probes';
   // A phone has room for one state, and a warning about the data matters more than the cluster's level.
-  const isLive = at === 'live' && connection === 'live' && freshness !== 'old';
+  const isLive = at === 'live' && connection.state === 'live' && freshness !== 'old';
   return (
     <header className="sticky top-0 z-20 flex h-12 shrink-0 items-center gap-2 border-b border-line bg-surface px-3 whitespace-nowrap md:gap-4 md:px-6">
       <Link

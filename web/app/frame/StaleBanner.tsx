@@ -34,7 +34,9 @@ export function StaleBanner({ board }: { board: ClusterDashboard }) {
         {sinceMs !== null && <Timestamp atMs={sinceMs} nowMs={nowMs} />}
       </p>
       <p className="text-soft">
-        {!proxyLost ? (
+        {connection.state === 'live' && connection.isBehind ? (
+          'Updates reach this page late, because the network or this device is too slow. Retrying automatically.'
+        ) : !proxyLost ? (
           `Rollcall is running but cannot ${isStandalone(view.snapshot) ? 'reach the server' : 'read the member list'}. Retrying automatically.`
         ) : cause === 'garbled' ? (
           "This page cannot read Rollcall's data. Reload the page."

@@ -29,6 +29,9 @@ class FakeSource {
   sendText(name: StreamEventName, data: string): void {
     this.#listeners.get(name)?.(new MessageEvent(name, { data }));
   }
+  request(): void {
+    this.#listeners.get('request')?.(new MessageEvent('request'));
+  }
   fail(): void {
     this.#listeners.get('error')?.(new MessageEvent('error'));
   }
@@ -387,6 +390,86 @@ describe.each([
     expect(clock.tickMs()).toBe(NOW_MS);
     expect(live.connection()).toEqual({ state: 'live', atMs: NOW_MS });
     expect(opened.closed).toBe(false);
+  });
+});
+
+describe('lag', () => {
+  const HOUR_MS = 3_600_000;
+  const beat = (lagMs: number): void => {
+    pass(BEAT_MS);
+    latest().send('beat', { nowMs: NOW_MS + elapsedMs - lagMs });
+  };
+  /** Responds to the latest request after `delayMs`, from a proxy whose clock was set back by `backMs`. */
+  const respond = (delayMs: number, backMs = 0): void => {
+    const nowMs = NOW_MS + elapsedMs - backMs;
+    pass(delayMs);
+    latest().send('hello', { nowMs, version: '1', build: 'b1', beatMs: BEAT_MS });
+    latest().send('clusters', { nowMs, clusters: [] });
+  };
+  const offsetMs = (): number => clock.nowMs() - NOW_MS - elapsedMs;
+  beforeEach(() => greet(latest()));
+
+  it('counts toward the age of the data, and replaces the stream if it lasts', () => {
+    for (const lagMs of [1000, 2000, 3000]) beat(lagMs);
+    expect([offsetMs(), sources.length]).toEqual([0, 1]);
+    beat(4000);
+    expect(sources.map(({ closed }) => closed)).toEqual([true, false]);
+  });
+
+  it('is noticed however slowly it grows', () => {
+    for (let lagMs = 0; lagMs <= 1003; lagMs += 1) beat(lagMs);
+    expect(sources.length).toBe(2);
+  });
+
+  it('keeps the stream if it passes', () => {
+    for (const lagMs of [0, 1900, 3000, 0, 1500, 1500, 900, 900, 900]) beat(lagMs);
+    expect(sources.length).toBe(1);
+  });
+
+  it('stays visible on a saturated link, which gets fewer and fewer connections', () => {
+    const beatsPerStream = Array.from({ length: 7 }, () => {
+      const source = latest();
+      let beats = 0;
+      for (; !source.closed && beats < 100; beats += 1) beat(5000);
+      respond(5000);
+      return beats;
+    });
+    expect(beatsPerStream).toEqual([1, 2, 4, 8, 16, 30, 30]);
+    expect([offsetMs(), live.connection()]).toMatchObject([0, { isBehind: true }]);
+    beat(0);
+    expect(live.connection()).not.toHaveProperty('isBehind');
+  });
+
+  it.each([
+    ["the proxy's clock is set back", HOUR_MS, 0],
+    ["the proxy's clock is set forward", -HOUR_MS, 0],
+    ["the browser's clock is set back", 0, -HOUR_MS],
+    ["the browser's clock is set forward", 0, HOUR_MS],
+  ])('does not remain after %s', (_what, backMs, browserMs) => {
+    aheadMs = browserMs;
+    beat(backMs);
+    if (sources.length > 1) respond(0, backMs);
+    expect(live.connection()).toEqual({ state: 'live', atMs: NOW_MS + elapsedMs - backMs });
+  });
+
+  it('does not remain if the response that corrected the clock was slow', () => {
+    beat(HOUR_MS);
+    pass(5000);
+    respond(0, HOUR_MS);
+    beat(HOUR_MS);
+    beat(HOUR_MS);
+    respond(0, HOUR_MS);
+    expect([offsetMs(), sources.length]).toEqual([-HOUR_MS, 3]);
+  });
+
+  it('is told apart from a corrected clock while polling', () => {
+    live.fallBackToPolling();
+    respond(5000);
+    expect([offsetMs(), live.connection()]).toMatchObject([0, { isBehind: true }]);
+    latest().request();
+    respond(0, 5000);
+    expect([offsetMs(), sources.length]).toEqual([-5000, 2]);
+    expect(live.connection()).not.toHaveProperty('isBehind');
   });
 });
 

@@ -1,6 +1,6 @@
 /**
  * Manages the page's single event stream: subscribes to the clusters on the page, detects timeouts and
- * reconnects indefinitely.
+ * lag, and reconnects indefinitely.
  */
 
 import { MAX_MISSED_POLLS } from '~domain/freshness.ts';
@@ -10,15 +10,16 @@ import type { ProxyClock } from '../../lib/time/clock.ts';
 import { apiPaths } from '../url/paths.ts';
 import { backOffMs } from './back-off.ts';
 import { type FrameSinks, applyClustersFrame, applyDeltaFrame, applyViewFrame } from './frames.ts';
+import { NO_LAG, afterBeat, afterReconnect, expiresData, shouldReconnect } from './stream-lag.ts';
 
 /**
  * The state of the connection to the proxy. Timestamps are the proxy's time at the last stream message, or
  * null if none has arrived. The cause `garbled` means that messages cannot be read, and `login` that a
- * reverse proxy demands a login.
+ * reverse proxy demands a login. `isBehind` is set while messages arrive too late to keep the data fresh.
  */
 export type Connection =
   | { state: 'opening' }
-  | { state: 'live'; atMs: number }
+  | { state: 'live'; atMs: number; isBehind?: true }
   | { state: 'lost'; sinceMs: number | null; cause: 'silent' | 'garbled' | 'login' };
 
 export type Live = {
@@ -47,7 +48,10 @@ export type Live = {
   close(): void;
 };
 
-/** The subset of `EventSource` that is used here, so that tests can fake it. */
+/**
+ * The subset of `EventSource` that is used here, so that tests can fake it. A source that polls also emits
+ * `request` before each further request.
+ */
 export type FrameSource = {
   addEventListener(type: string, listener: (event: MessageEvent) => void): void;
   close(): void;
@@ -80,6 +84,8 @@ export type LiveDeps = FrameSinks & {
 
 /** The heartbeat interval to assume until the proxy sends the actual one in its `hello` message. */
 const DEFAULT_BEAT_MS = 2000;
+/** The proxy sends a heartbeat at least this often, even if it polls less often. */
+const MAX_HEARTBEAT_MS = 2000;
 /** While polling, retry SSE at this interval, because the cause of the fallback may be gone. */
 const SSE_RETRY_INTERVAL_MS = 5 * 60_000;
 
@@ -95,6 +101,8 @@ export function createLive(deps: LiveDeps): Live {
   let lastActivityMs = clock.nowMs();
   let lastFrameAtMs: number | null = null;
   let failures = 0;
+  let lag = NO_LAG;
+  let isBehind = false;
   let build: string | null = null;
   let viewer = deps.viewer ?? null;
   let reloadProblemAtMs: number | null = null;
@@ -140,8 +148,8 @@ export function createLive(deps: LiveDeps): Live {
    * jump does not affect the timeout.
    */
   const setClock = (proxyMs: number): void => {
+    if (!isClockSynced) lastActivityMs += proxyMs - clock.nowMs();
     isClockSynced = true;
-    lastActivityMs += proxyMs - clock.nowMs();
     clock.sync(proxyMs);
   };
 
@@ -149,7 +157,23 @@ export function createLive(deps: LiveDeps): Live {
     hasFrames = true;
     lastActivityMs = clock.nowMs();
     lastFrameAtMs = lastActivityMs;
-    setConnection({ state: 'live', atMs: lastActivityMs });
+    setConnection({ state: 'live', atMs: lastActivityMs, ...(isBehind && { isBehind }) });
+  };
+
+  /** Measures the lag of a message. Returns false if the stream must be replaced. */
+  const keepsUp = (name: StreamEventName, sentAtMs: number): boolean => {
+    // `hello` has yet to set the clock. The proxy caches views, and the deltas for a page that polls.
+    if (name === 'hello' || name === 'view' || (name === 'delta' && transport === 'asked')) return true;
+    const lagMs = clock.nowMs() - sentAtMs;
+    isBehind = expiresData(lagMs, beatMs);
+    // Polls build no backlog, and each of them sets the clock.
+    if (transport === 'asked') return true;
+    const intervalMs = Math.min(beatMs, MAX_HEARTBEAT_MS);
+    if (name === 'beat') lag = afterBeat(lag, lagMs, intervalMs);
+    if (!shouldReconnect(lag, lagMs, intervalMs)) return true;
+    lag = afterReconnect(lag);
+    markLive();
+    return false;
   };
 
   /** Opens a trial SSE connection while polling, and switches to SSE if it receives `hello`. */
@@ -175,8 +199,12 @@ export function createLive(deps: LiveDeps): Live {
     url = streamUrl;
     lastActivityMs = clock.nowMs();
     if (nextTransport === 'asked') trialTimer = setTimeout(() => tryStream(streamUrl), SSE_RETRY_INTERVAL_MS);
+    let endRoundTrip = clock.startRoundTrip();
     const opened = open(streamUrl, nextTransport);
     source = opened;
+    opened.addEventListener('request', () => {
+      endRoundTrip = clock.startRoundTrip();
+    });
     const on = <Name extends StreamEventName>(
       name: Name,
       apply: (frame: StreamEvents[Name]) => boolean,
@@ -187,7 +215,7 @@ export function createLive(deps: LiveDeps): Live {
           const frame: StreamEvents[Name] = JSON.parse(event.data);
           // Only the time is checked, because an invalid one would corrupt the clock that detects stale data.
           if (!Number.isFinite(frame.nowMs)) throw new TypeError('the frame has no time');
-          if (!apply(frame)) return start();
+          if (!keepsUp(name, frame.nowMs) || !apply(frame)) return start();
         } catch (error) {
           console.error(`Cannot read the stream frame "${name}"`, error);
           if (isOutdated) onOutdated(true);
@@ -200,6 +228,7 @@ export function createLive(deps: LiveDeps): Live {
       viewer = frame.viewer ?? null;
       reloadProblemAtMs = frame.reloadProblemAtMs ?? null;
       setClock(frame.nowMs);
+      endRoundTrip(frame.nowMs);
       // After a proxy upgrade, this page may not be able to parse the proxy's messages.
       if (build !== null && frame.build !== null && frame.build !== build) {
         isOutdated = true;

@@ -14,10 +14,12 @@ export async function pollFrames(
   url: string,
   onFrame: (event: string, data: string) => void,
   closed: AbortSignal,
+  onRequest?: () => void,
 ): Promise<void> {
   const pollUrl = `${url}${url.includes('?') ? '&' : '?'}once=1`;
   let lastId = '';
   while (!closed.aborted) {
+    onRequest?.();
     const response = await fetch(pollUrl, {
       headers: { 'last-event-id': lastId },
       signal: AbortSignal.any([closed, AbortSignal.timeout(TIMEOUT_MS)]),

@@ -7,7 +7,7 @@ export function openPolledStream(url: string): FrameSource {
   const closed = new AbortController();
   const emit = (event: string, data?: string): void =>
     listeners.get(event)?.(new MessageEvent(event, { data }));
-  pollFrames(url, emit, closed.signal).catch(() => emit('error'));
+  pollFrames(url, emit, closed.signal, () => emit('request')).catch(() => emit('error'));
   return {
     addEventListener: (type, listener) => void listeners.set(type, listener),
     close: () => closed.abort(),

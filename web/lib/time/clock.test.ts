@@ -46,6 +46,15 @@ describe('createProxyClock', () => {
     expect(clock.nowMs()).toBe(START + 40);
   });
 
+  it('notices a sleep after the wall clock was set back', () => {
+    const clock = createProxyClock(() => reading);
+    clock.sync(START);
+    reading = { monotonicMs: 100, wallMs: -100_000 };
+    clock.sync(START + 90);
+    reading = { monotonicMs: 100, wallMs: -40_000 };
+    expect(clock.nowMs()).toBe(START + 60_100);
+  });
+
   it('notifies subscribers immediately on the first sync only', () => {
     const clock = createProxyClock(() => reading);
     const reader = vi.fn();

@@ -20,10 +20,16 @@ export function estimateMs({ proxyMs, reading: then }: SyncPoint, reading: Clock
 
 export type ProxyClock = {
   /**
-   * Synchronizes with a timestamp that the proxy just sent. The first call notifies listeners immediately,
-   * because the browser's clock may have been wrong.
+   * Synchronizes with a timestamp from the proxy. It can have been delayed for any time, so it never sets the
+   * clock back. Only the first call does, and notifies listeners immediately, because the browser's clock may
+   * have been wrong.
    */
   sync(proxyMs: number): void;
+  /**
+   * Call it when sending a request, and pass the timestamp of the response to the returned function. That
+   * timestamp is no older than the request, so it can prove that this clock is ahead, and set it back.
+   */
+  startRoundTrip(): (proxyMs: number) => void;
   /** The proxy's current time in Unix milliseconds. Uses the browser's wall clock until the first `sync`. */
   nowMs(): number;
   /** The proxy's time at the last tick. It is stable until the next tick. */
@@ -37,6 +43,10 @@ export type ProxyClock = {
 };
 
 const TICK_MS = 1000;
+
+/** A wall clock that was set back since the sync point would hide a sleep of the same length. */
+const wasSetBack = (then: ClockReading, now: ClockReading): boolean =>
+  now.monotonicMs - then.monotonicMs - (now.wallMs - then.wallMs) > TICK_MS;
 
 /** Creates the page's shared clock. Its single timer is aligned to whole seconds of the proxy's time. */
 export function createProxyClock(read: () => ClockReading): ProxyClock {
@@ -66,9 +76,22 @@ export function createProxyClock(read: () => ClockReading): ProxyClock {
 
   return {
     sync(proxyMs) {
-      const first = syncPoint === null;
-      syncPoint = { proxyMs, reading: read() };
-      if (first) tick();
+      const [before, reading] = [syncPoint, read()];
+      const estimatedMs = before === null ? proxyMs : estimateMs(before, reading);
+      // Renewing the sync point for every late timestamp would add up rounding errors.
+      if (before === null || proxyMs >= estimatedMs || wasSetBack(before.reading, reading))
+        syncPoint = { proxyMs: Math.max(proxyMs, estimatedMs), reading };
+      if (before === null) tick();
+    },
+    startRoundTrip() {
+      const sent = read();
+      return (proxyMs) => {
+        const reading = read();
+        const latestMs = estimateMs({ proxyMs, reading: sent }, reading);
+        if (nowMs() <= latestMs) return;
+        syncPoint = { proxyMs: latestMs, reading };
+        if (tickMs > latestMs) tick();
+      };
     },
     nowMs,
     tickMs: () => tickMs,
