@@ -42,7 +42,7 @@ describe('after an evacuated member is removed', () => {
     (host) => {
       const world = evacuate();
       if (host === 'down') world.memberDown('node-2');
-      world.advance(6 * MINUTE);
+      world.advance(MINUTE);
       world.server.delete('db');
       removeMember(world);
       world.list();
