@@ -40,6 +40,7 @@ import {
 import { expectNothingLost } from '../../proxy/core/history/testing/killed-writers.ts';
 import { periodicQueries } from '../../proxy/core/history/testing/periodic-queries.ts';
 import { type Scratch, makeScratch } from '../../proxy/core/history/testing/scratch.ts';
+import { sizeLimitTests } from '../../proxy/core/history/testing/size-limit-suite.ts';
 import { historyStoreTests, valueOf } from '../../proxy/core/history/testing/store-suite.ts';
 import { exportHistory } from '../../proxy/core/history/transfer/export.ts';
 import { importHistory } from '../../proxy/core/history/transfer/import.ts';
@@ -245,6 +246,8 @@ describe.skipIf(whyNot !== undefined)(`PostgreSQL${whyNot === undefined ? '' : `
     const store = openPostgres(await server.makeDatabase());
     return { store, dispose: () => store.close() };
   });
+
+  sizeLimitTests(() => server.makeDatabase());
 
   describe('the store', () => {
     let place: PostgresLocation;

@@ -8,7 +8,7 @@ import type { PostgresLocation } from './location/location.ts';
 import { prepare } from './sql/postgres/format.ts';
 import { requireLease } from './sql/postgres/peers.ts';
 import { connectPostgres } from './sql/postgres/postgres.ts';
-import { bytesOf, exceeds } from './sql/postgres/size.ts';
+import { bytesOf, exceeds, usedBytesOf } from './sql/postgres/size.ts';
 import { type SqlStore, createSqlStore } from './sql/store.ts';
 
 /** Pool size for reads and small writes such as notes. */
@@ -31,6 +31,7 @@ export function openPostgres(location: PostgresLocation): SqlStore {
   let last = Promise.resolve();
   return createSqlStore(db, {
     bytes: () => bytesOf(db),
+    usedBytes: () => usedBytesOf(db),
     exceeds: (maxBytes) => exceeds(db, maxBytes),
     // There is no need to shrink the database, because PostgreSQL reuses free space.
     shrink: () => false,

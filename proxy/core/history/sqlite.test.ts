@@ -7,6 +7,7 @@ import { openSqlite } from './sqlite.ts';
 import { DAY_0, DISPLAY, batch, change, fact } from './testing/batches.ts';
 import { damageBlock } from './testing/damage.ts';
 import { type Scratch, makeScratch } from './testing/scratch.ts';
+import { sizeLimitTests } from './testing/size-limit-suite.ts';
 import { historyStoreTests, runUpkeep, valueOf } from './testing/store-suite.ts';
 
 historyStoreTests('in memory', async () => {
@@ -33,6 +34,8 @@ beforeEach(async () => {
   file = scratch.path('rollcall.db');
 });
 afterEach(() => scratch.dispose());
+
+sizeLimitTests(() => file);
 
 test('keeps written data after the file is reopened', async () => {
   const first = valueOf(await openSqlite(file));

@@ -5,6 +5,7 @@
 
 import { bytesOnDisk } from './location/location.ts';
 import { type Connection, type ConnectOptions, MEMORY, connect } from './sql/connect.ts';
+import { usedFileBytes } from './sql/size.ts';
 import { attempt } from './sql/store-error.ts';
 import { createSqlStore, type SqlStore, type StoreBackend } from './sql/store.ts';
 import type { StoreResult } from './store.ts';
@@ -17,7 +18,7 @@ export const openSqlite = (path: string, options?: ConnectOptions): StoreResult<
   });
 
 const SHRINK_PAGES = 500;
-/** Free pages are soon reused, so the file is shrunk only if more than this fraction is free. */
+/** Free pages are soon reused, so a file within the limit is shrunk only if more than this fraction is free. */
 const MAX_FREE_FRACTION = 0.25;
 
 function createBackend({ database, sql }: Connection, path: string): StoreBackend {
@@ -27,11 +28,13 @@ function createBackend({ database, sql }: Connection, path: string): StoreBacken
   const worthShrinking = (): boolean => free() > Math.max(SHRINK_PAGES, MAX_FREE_FRACTION * pages());
   return {
     bytes: () => (path === MEMORY ? pages() * readPragma('page_size') : bytesOnDisk(path)),
-    exceeds: (maxBytes) => (pages() - free()) * readPragma('page_size') > maxBytes,
-    shrink() {
-      if (!worthShrinking()) return false;
+    usedBytes: () => usedFileBytes(sql),
+    exceeds: async (maxBytes) => (await usedFileBytes(sql)) > maxBytes,
+    shrink(maxBytes) {
+      const before = pages();
+      if (!worthShrinking() && before * readPragma('page_size') <= maxBytes) return false;
       database.pragma(`incremental_vacuum(${SHRINK_PAGES})`);
-      return worthShrinking();
+      return pages() < before;
     },
     reading: (work) => sql.connection().execute(work),
     recording: (_batch, write) => write(sql),

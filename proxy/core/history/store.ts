@@ -119,7 +119,13 @@ export type RecordedRange = {
   firstMs: number;
   /** The time up to which the history is complete, taken from the last batch. */
   atMs: number;
+  /** Set if the size limit has deleted the records of short-lived instances before this time. */
+  shortLivedFromMs?: number;
 };
+
+/** Returns the optional field, for spreading into a response. */
+export const shortLivedCutoffOf = (range: RecordedRange | null): Pick<RecordedRange, 'shortLivedFromMs'> =>
+  range?.shortLivedFromMs === undefined ? {} : { shortLivedFromMs: range.shortLivedFromMs };
 
 export type ListQuery = {
   cluster: string;
@@ -205,15 +211,24 @@ export type Retention = {
   rawMs: number;
   minuteMs: number;
   quarterMs: number;
-  /** Above this size, the oldest samples are deleted first, then events, then changes. */
+  /** Above this size, old records are deleted early. See `sql/upkeep/size-limit.ts`. */
   maxBytes: number;
 };
 
 export type StoreSize = {
   /** The size on disk, including auxiliary files such as the write-ahead log. */
   bytes: number;
+  /** The part that counts toward the size limit. Only `readSize` reports it. */
+  usedBytes?: number;
   rows: Readonly<Record<string, number>>;
-  clusters: { cluster: string; members: number; firstMs: number; lastMs: number; series: number }[];
+  clusters: {
+    cluster: string;
+    members: number;
+    firstMs: number;
+    lastMs: number;
+    series: number;
+    shortLivedFromMs?: number;
+  }[];
   /** The number of instances whose usage is being recorded. Omitted if there are none. */
   instances?: number;
 };
@@ -294,6 +309,8 @@ export type HistoryStore = {
   putRecords(records: readonly StoredRecord[], nowMs: number, expected?: ExpectedRecord): StoreResult<void>;
   /** Does a bounded amount of rollup and deletion. Returns true if more work remains. */
   upkeep(retention: Retention, nowMs: number): StoreResult<boolean>;
+  /** The size that counts toward the limit, which excludes reusable free space. */
+  usedBytes(): StoreResult<number>;
   size(): StoreResult<StoreSize>;
   close(): Promise<void>;
 };

@@ -65,6 +65,7 @@ const CALLS: { [M in Exclude<keyof HistoryStore, 'close'>]: (store: HistoryStore
     store.putRecords([{ kind: 'alert', id: 'a', atMs: DAY_0, untilMs: null, body: { keys: [] } }], DAY_0),
   records: (store) => store.records({ kinds: ['alert'] }),
   upkeep: (store) => store.upkeep(DEFAULT_RETENTION, DAY_0 + HOUR),
+  usedBytes: (store) => store.usedBytes(),
   size: (store) => store.size(),
 };
 

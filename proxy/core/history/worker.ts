@@ -94,6 +94,7 @@ export function openInThread(location: StoreLocation, start = startThread): Hist
     records: (query) => call('records', query),
     putRecords: (records, nowMs, expected) => call('putRecords', records, nowMs, expected),
     upkeep: (retention, nowMs) => call('upkeep', retention, nowMs),
+    usedBytes: () => call('usedBytes'),
     size: () => call('size'),
     async close() {
       if (closed) return;

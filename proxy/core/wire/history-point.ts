@@ -22,6 +22,8 @@ export const HistoryPoint = z.object({
   blind: z.nullable(DataGap),
   /** The start of the history. Null if the history is empty. */
   firstMs: z.nullable(z.number()),
+  /** Set if the size limit has deleted the records of short-lived instances before this time. */
+  shortLivedFromMs: z.exactOptional(z.number()),
   /** The number of stored rows that were omitted because this version of Rollcall cannot parse them. */
   unreadable: z.number(),
 });
@@ -37,6 +39,8 @@ export const Recording = z.object({
   /** Why recording is failing, such as "the disk is full". Null while recording works. */
   reason: z.nullable(z.string()),
   firstMs: z.nullable(z.number()),
+  /** Set if the size limit has deleted the records of short-lived instances before this time. */
+  shortLivedFromMs: z.exactOptional(z.number()),
   /** Set if the records are kept in memory until the clock is corrected, so that none has been lost. */
   isHeld: z.exactOptional(z.literal(true)),
   /** Set if the database is damaged, so that it needs a restore. */

@@ -66,6 +66,8 @@ export const StatusHistory = z.object({
   toMs: z.number(),
   /** The start of the history. Null if the history is empty. */
   firstMs: z.nullable(z.number()),
+  /** Set if the size limit has deleted the records of short-lived instances before this time. */
+  shortLivedFromMs: z.exactOptional(z.number()),
   /** Keyed by member name. Includes members that left during the range. */
   members: z.record(z.string(), z.array(StatusSpan)),
   /** The data gaps: the periods for which history is missing, oldest first. */

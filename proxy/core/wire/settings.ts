@@ -105,6 +105,8 @@ const HistoryStoreSettings = z.object({
   file: z.nullable(z.string()),
   /** The size of the database file and its two auxiliary files. Null if there is no file. */
   bytes: z.nullable(z.number()),
+  /** The size that counts toward `maxBytes`, which excludes reusable space. Omitted if the store does not respond. */
+  usedBytes: z.exactOptional(z.number()),
   /**
    * How long history is retained. `rawMs`, `minuteMs` and `quarterMs` apply to metrics at 10 s, 1 min and 15
    * min resolution.

@@ -4,7 +4,7 @@ import { formatBytes } from '../../core/config/values.ts';
 import { resolveActiveLocation } from '../../core/history/location/active-location.ts';
 import { type PostgresLocation, formatLocation } from '../../core/history/location/location.ts';
 import { RESTORE_ADVICE } from '../../core/history/remedy.ts';
-import type { StoreFailure, StoreFailureKind } from '../../core/history/store.ts';
+import type { Retention, StoreFailure, StoreFailureKind } from '../../core/history/store.ts';
 import {
   POOLING_PROBLEM,
   POOLING_REMEDY,
@@ -14,6 +14,7 @@ import { FULL_CHECK } from './blocks.ts';
 import { type Finding, reporterFor } from './finding.ts';
 import { sizeInThread } from './history.ts';
 import { examineProxies } from './proxies.ts';
+import { examineRetention } from './retention.ts';
 
 const DEFAULT_REMEDY =
   'check the "store" option in the configuration, and test the connection from this machine with psql';
@@ -30,6 +31,7 @@ const REMEDIES: Partial<Record<StoreFailureKind, string>> = {
 export async function examineDatabase(
   store: PostgresLocation,
   dataDir: string,
+  retention: Retention,
   signal: AbortSignal,
   examineFile: () => Promise<Finding[]>,
 ): Promise<Finding[]> {
@@ -61,6 +63,7 @@ export async function examineDatabase(
     reporter.ok('history', `readable, ${formatBytes(bytes)}, not checked for damage (${FULL_CHECK})`, {
       bytes,
     }),
+    ...examineRetention(name, size.value, retention),
     ...(await examineProxies(name, primary)),
   ];
 }

@@ -75,7 +75,14 @@ export async function runChecks({
     ...(writes && store !== null
       ? [
           collect(reporterFor(formatLocation(store)), signal, async (report) => {
-            for (const finding of await examineDatabase(store, dataDir, signal, examineFile)) report(finding);
+            for (const finding of await examineDatabase(
+              store,
+              dataDir,
+              history.retention,
+              signal,
+              examineFile,
+            ))
+              report(finding);
           }),
         ]
       : []),

@@ -11,6 +11,7 @@ export const CHECKS = [
   'data',
   'lock',
   'history',
+  'retention',
   'proxies',
   'disk',
   'dns',

@@ -52,6 +52,7 @@ test('accepts a valid database and reports its size', async () => {
   expect(findings.map(({ check, finding }) => `${finding} ${check}`)).toEqual([
     'ok history',
     'ok history',
+    'ok retention',
     'ok disk',
   ]);
   expect(findings[1]?.what).toContain('contents not checked');

@@ -15,6 +15,7 @@ import { checkBlocks, describeBlocks } from './blocks.ts';
 import { nearestExisting } from './data-directory.ts';
 import { formatMode, modeOf } from './files.ts';
 import { type Finding, reporterFor } from './finding.ts';
+import { examineRetention } from './retention.ts';
 
 /** With less free space than this, the disk could fill up within minutes. */
 const MIN_FREE_BYTES = 100_000_000;
@@ -53,6 +54,7 @@ export async function examineHistory(
     reporter.ok('history', `readable, ${formatBytes(bytes)}`, { bytes }),
     damage,
     ...findings,
+    ...examineRetention(file, size.value, retention),
     ...(await examineDisk(dataDir, size.value, { retention, planned: [] })),
   ];
 }

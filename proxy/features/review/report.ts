@@ -219,7 +219,7 @@ function dataCollection(
   { rangeHistory, rollCallIntervalMs, probeIntervalMs, links, madeAtMs }: Report,
   clock: Clock,
 ): string {
-  const { firstMs } = rangeHistory.statusHistory;
+  const { firstMs, fromMs, shortLivedFromMs } = rangeHistory.statusHistory;
   const record =
     firstMs === null
       ? 'There is no data from this cluster.'
@@ -228,6 +228,11 @@ function dataCollection(
     `- Rollcall read the cluster's member list every ${seconds(rollCallIntervalMs)}, and probed each member ` +
       `every ${seconds(probeIntervalMs)}. Times are from the clock of the Rollcall host.`,
     `- ${record}`,
+    ...(shortLivedFromMs !== undefined && fromMs < shortLivedFromMs
+      ? [
+          `- Short-lived instances and their events may be missing before ${clock.both(shortLivedFromMs)}, because the history reached its size limit.`,
+        ]
+      : []),
     ...links.map(({ label, url }) => `- [${markdownText(label)}](<${href(url)}>)`),
     `- Generated at ${clock.both(madeAtMs)}.`,
   ];

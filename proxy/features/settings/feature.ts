@@ -10,11 +10,13 @@ import { createRightsCache, readRights } from './actions-rights.ts';
 import { reloadGauges } from './reload-gauges.ts';
 import { registerSettings } from './routes.ts';
 import { type RuntimeState, buildSettingsResponse, fingerprintOf } from './settings-response.ts';
+import { createUsedBytesReader } from './used-bytes.ts';
 
 export const settingsFeature: Feature = (app, deps) => {
   const { config, clusters, clusterConfigs, storeLocation, tls, version, startedAtMs, now } = deps;
   deps.gauges.push(...reloadGauges(deps.reloadProblem));
   const cachedRights = createRightsCache(now);
+  const readUsedBytes = createUsedBytesReader(deps.store, now);
   const rightsOf = async ({ key, actions }: ClusterConfig): Promise<ActionsRights | null> => {
     const actor = clusters.get(key)?.actor() ?? null;
     if (actions === undefined || actor === null) return null;
@@ -23,7 +25,7 @@ export const settingsFeature: Feature = (app, deps) => {
   };
   registerSettings(app, deps.reloadProblem, async (viewer) => {
     const visible = clusterConfigs().filter(({ key }) => canSeeCluster(viewer.clusters, key));
-    const rights = await Promise.all(visible.map(rightsOf));
+    const [rights, usedBytes] = await Promise.all([Promise.all(visible.map(rightsOf)), readUsedBytes()]);
     const address = app.server.address();
     const settings = buildSettingsResponse(config, {
       version,
@@ -47,7 +49,8 @@ export const settingsFeature: Feature = (app, deps) => {
       ),
       ...visibleChannels(config.alerts.channels, viewer).flatMap((each) => unmatchedFilters(each, names)),
     ];
-    return { ...settings, ...(unmatchedNames.length > 0 && { unmatchedNames }) };
+    const record = { ...settings.record, ...(usedBytes !== null && { usedBytes }) };
+    return { ...settings, record, ...(unmatchedNames.length > 0 && { unmatchedNames }) };
   });
 };
 

@@ -15,12 +15,13 @@ const STORE_LABELS = { sqlite: 'SQLite', postgres: 'PostgreSQL', memory: 'Memory
 const COLUMNS = [
   { head: 'Cluster', width: 'w-52' },
   { head: 'Status' },
-  { head: 'Oldest data', width: 'w-64' },
+  { head: 'Oldest data', width: 'w-80' },
 ];
 
 /** Shows the location, retention and recording status of the history. */
 export function StorageSection({ settings: { record, clusters }, nowMs }: SectionProps) {
-  const { store, file, bytes, retention } = record;
+  const { store, file, retention } = record;
+  const bytes = record.usedBytes ?? record.bytes;
   return (
     <>
       <div className="grid gap-5 xl:grid-cols-2">
@@ -81,7 +82,7 @@ export function StorageSection({ settings: { record, clusters }, nowMs }: Sectio
 const isFailing = ({ recording }: ClusterSettings): boolean => recording.state === 'failing';
 
 function rowOf(cluster: ClusterSettings, nowMs: number) {
-  const { sinceMs, reason, firstMs } = cluster.recording;
+  const { sinceMs, reason, firstMs, shortLivedFromMs } = cluster.recording;
   return {
     key: cluster.key,
     cells: [
@@ -96,7 +97,18 @@ function rowOf(cluster: ClusterSettings, nowMs: number) {
           Recording
         </StatusLine>
       ),
-      firstMs === null ? 'no data yet' : <Timestamp key="since" atMs={firstMs} nowMs={nowMs} />,
+      firstMs === null ? (
+        'no data yet'
+      ) : (
+        <div key="since">
+          <Timestamp atMs={firstMs} nowMs={nowMs} />
+          {shortLivedFromMs !== undefined && (
+            <p className="text-sm text-soft">
+              Short-lived instances: <Timestamp atMs={shortLivedFromMs} nowMs={nowMs} />
+            </p>
+          )}
+        </div>
+      ),
     ],
   };
 }

@@ -100,3 +100,13 @@ describe('concernsOf', () => {
     expect(of({ clusters: [clusterSettings({ from: 'demo', grant: null })], record })).toEqual([]);
   });
 });
+
+it.each([
+  [0.79, []],
+  [0.85, [expect.stringContaining('85% of history.maxSize')]],
+])('warns only near the size limit: a share of %d', (share, expected) => {
+  const { record } = settingsAnswer();
+  expect(of({ record: { ...record, usedBytes: Math.ceil(share * record.retention.maxBytes) } })).toEqual(
+    expected,
+  );
+});

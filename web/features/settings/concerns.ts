@@ -1,5 +1,6 @@
 /** Detects configuration problems to show on the settings page. */
 
+import { describeLimitShare, isNearSizeLimit } from '~domain/history-limit.ts';
 import { nameList } from '~domain/problems/phrases.ts';
 import type { ClusterSettings, SettingsResponse } from '~wire/settings.ts';
 import type { SettingsSection } from '../../core/url/settings-paths.ts';
@@ -34,6 +35,7 @@ export function concernsOf(settings: SettingsResponse): Concern[] {
   const { logIn, loopback, tls } = access;
   const isPlainHttp = !loopback && tls === null && access.publicUrl?.startsWith('https:') !== true;
   const tlsExpiry = tls === null ? null : expiryWarning(tls.notAfterMs, nowMs);
+  const { usedBytes, retention } = record;
   return [
     aboutClusters('attention', "Rollcall's certificate is unrestricted", unrestricted),
     aboutClusters('attention', 'A certificate has expired or expires within 30 days', expiring),
@@ -51,6 +53,12 @@ export function concernsOf(settings: SettingsResponse): Concern[] {
       ),
     tlsExpiry !== null && warning('access', `Rollcall's HTTPS certificate ${tlsExpiry}.`),
     failing.length > 0 && warning('storage', `History is not being recorded: ${listNames(failing)}.`),
+    usedBytes !== undefined &&
+      isNearSizeLimit(usedBytes, retention.maxBytes) &&
+      warning(
+        'storage',
+        `The history uses ${describeLimitShare(usedBytes, retention.maxBytes)}. At the limit, old records are deleted early. Raise the limit to keep them.`,
+      ),
     record.file === null &&
       real.length > 0 &&
       warning('storage', 'History is stored in memory only and is lost when Rollcall stops.'),

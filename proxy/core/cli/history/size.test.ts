@@ -33,7 +33,7 @@ test('the table shows current and projected size, and whether it fits', () => {
 
 test('reports a history that will not fit and what is deleted first', () => {
   const text = sizeAsText(reportSize('/srv/rollcall.db', SIZE, { ...DEFAULT_RETENTION, maxBytes: 64e6 }));
-  expect(text).toMatch(/exceeds history\.maxSize \(64MB\): the oldest metrics will be deleted early\.\n$/);
+  expect(text).toMatch(/exceeds history\.maxSize \(64MB\): old records will be deleted early\.\n$/);
 });
 
 test('the JSON output contains the full report, including the forecast', () => {

@@ -58,7 +58,7 @@ export function sizeAsText({ file, size, forecast: full, maxBytes }: SizeReport)
     '',
     fits
       ? `The projected size is within history.maxSize (${formatSize(maxBytes)}).`
-      : `The projected size exceeds history.maxSize (${formatSize(maxBytes)}): the oldest metrics will be deleted early.`,
+      : `The projected size exceeds history.maxSize (${formatSize(maxBytes)}): old records will be deleted early.`,
     '',
   ].join('\n');
 }

@@ -17,7 +17,13 @@ import type { StatusHistory } from '../../wire/series.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { VIEW_KINDS, instanceKind } from '../facts.ts';
 import type { HistoryReader } from '../history.ts';
-import type { Fact, HistoryStore, ParsedRows, StoreFailure } from '../store.ts';
+import {
+  type Fact,
+  type HistoryStore,
+  type ParsedRows,
+  type StoreFailure,
+  shortLivedCutoffOf,
+} from '../store.ts';
 import { PlacementFact } from '../stored/placement.ts';
 import { type UnreadableRow, readRow } from '../stored/read.ts';
 import { type DecodedFacts, decodeFacts } from './decode.ts';
@@ -110,7 +116,11 @@ export function createHistoryReader({
     const dataGap = gaps.findLast((gap) => gap.fromMs <= atMs && (gap.toMs === null || atMs < gap.toMs));
     const seenMs = await lastSeenAt(store, cluster, atMs, dataGap);
     const state = dataGap === undefined ? 'recorded' : 'blind';
-    return { moment: { atMs, state, blind: dataGap ?? null, firstMs }, when: { atMs, seenMs }, facts };
+    return {
+      moment: { atMs, state, blind: dataGap ?? null, firstMs, ...shortLivedCutoffOf(last) },
+      when: { atMs, seenMs },
+      facts,
+    };
   };
   const withGapEnd = async (gap: DataGap | null): Promise<DataGap | null> => {
     if (gap === null) return null;
@@ -224,7 +234,8 @@ export function createHistoryReader({
     const dataGaps = [...dataGapsOf(facts, unreadable), ...tail].filter((gap) => gap.fromMs < toMs);
     const firstMs = last?.firstMs ?? null;
     const range = { fromMs, toMs };
-    return buildStatusHistory({ facts, renamings, dataGaps, firstMs, range, nowMs, unreadable });
+    const lanes = buildStatusHistory({ facts, renamings, dataGaps, firstMs, range, nowMs, unreadable });
+    return { ...lanes, ...shortLivedCutoffOf(last) };
   };
   const readProblems = createProblemReader({
     store,
@@ -296,6 +307,8 @@ export function createHistoryReader({
           unwrap(store.over(cluster, ['counts', 'rings', 'watch'], range.fromMs, range.toMs)),
         ]);
         const gaps = [...dataGapsOf(facts, unreadable), ...(last === null ? [] : trailingGap(last.atMs))];
+        // Only some members still have a count from before the start of the history.
+        if (last !== null) gaps.push({ fromMs: 0, toMs: last.firstMs, cause: 'not-recorded' });
         return trendsOf({ ...range, capacities, samples, facts, gaps }, unreadable);
       }),
     problems: (fromMs, toMs, recordedByMs) =>

@@ -21,6 +21,13 @@ export const samplesName = (stepMs: number): string => `samples_${stepMs / 1000}
 
 export const USAGE_ROWS = 'instance_usage';
 
+/** The size of an SQLite database without its free pages. */
+export async function usedFileBytes(db: Sql): Promise<number> {
+  const { rows } = await sql<{ bytes: number }>`select (page_count - freelist_count) * page_size as bytes
+    from pragma_page_count, pragma_freelist_count, pragma_page_size`.execute(db);
+  return rows[0]?.bytes ?? 0;
+}
+
 export async function sizeOf(db: Sql, bytes: number): Promise<StoreSize> {
   const rows: Record<string, number> = {};
   for (const table of TABLES) rows[table] = await countOf(db, table);

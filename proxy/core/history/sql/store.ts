@@ -15,6 +15,7 @@ import { addNote, listNotes, listRevisions, reviseNote } from './notes.ts';
 import { listRecords, putRecords } from './records.ts';
 import { readSampleSteps, readSamples, readSamplesAt } from './samples/sample-reads.ts';
 import { readUsage } from './samples/usage-reads.ts';
+import { readShortLivedCutoff } from './short-lived-cutoff.ts';
 import { sizeOf } from './size.ts';
 import { attempt } from './store-error.ts';
 import type { Sql } from './tables.ts';
@@ -25,6 +26,7 @@ import { writeBatch } from './write.ts';
 export type StoreBackend = StoreSpace & {
   /** Size on disk. */
   bytes(): number | Promise<number>;
+  usedBytes(): Promise<number>;
   /** Runs several reads against one consistent snapshot. */
   reading<T>(work: (snapshot: Sql) => Promise<T>): Promise<T>;
   /**
@@ -59,7 +61,9 @@ export function createSqlStore(db: Sql, backend: StoreBackend): SqlStore {
           .select(['first_ms as firstMs', 'at_ms as atMs'])
           .where('cluster', '=', cluster)
           .executeTakeFirst();
-        return row ?? null;
+        return row === undefined
+          ? null
+          : { ...row, ...(await readShortLivedCutoff(db, cluster, row.firstMs)) };
       }),
     lastChangeId: () =>
       run(async () => {
@@ -94,6 +98,7 @@ export function createSqlStore(db: Sql, backend: StoreBackend): SqlStore {
     records: (query) => run(() => listRecords(db, query)),
     putRecords: (records, nowMs, expected) => run(() => putRecords(db, records, nowMs, expected)),
     upkeep: (retention, nowMs) => run(() => upkeep(retention, nowMs)),
+    usedBytes: () => run(() => backend.usedBytes()),
     size: () => reading(async (snapshot) => sizeOf(snapshot, await backend.bytes())),
     async close() {
       if (closed) return;

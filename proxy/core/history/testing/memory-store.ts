@@ -191,6 +191,7 @@ export function openMemory(): MemoryStore {
       return ok(undefined);
     },
     upkeep: () => stored(false),
+    usedBytes: () => stored(0),
     size: () => stored({ bytes: 0, rows: {}, clusters: [] }),
     close: async () => {},
   };

@@ -36,6 +36,7 @@ export async function periodicQueries(
   const store = createSqlStore(recorded, {
     exceeds: () => false,
     shrink: () => false,
+    usedBytes: async () => 0,
     bytes: () => 0,
     reading: (work) => work(recorded),
     recording: (_batch, write) => write(recorded),
@@ -43,7 +44,8 @@ export async function periodicQueries(
   });
   const write = async (seq: number, atMs: number): Promise<void> => {
     const content = {
-      facts: [fact('node-1', atMs, { seq })],
+      // The old record gives the pruner an entity to examine.
+      facts: [fact('node-1', DAY_0 - 500 * DAY, {}), fact('node-1', atMs, { seq })],
       changes: [change(seq, atMs)],
       occurrences: [lifecycle(atMs, 'instance-started')],
       samples: [sample(atMs)],

@@ -1,6 +1,5 @@
 /** Contract tests that every store implementation must pass. */
 
-import { randomBytes } from 'node:crypto';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { Result } from '../../util/result.ts';
 import type { AuditEntry } from '../../wire/audit.ts';
@@ -404,29 +403,6 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       expect(valueOf(await store.lastChangeId())).toBe(3);
     });
 
-    test('the size limit deletes the oldest samples, then occurrences, then changes', async () => {
-      // Random data, so that the database cannot compress it.
-      const note = randomBytes(2000).toString('hex');
-      for (let day = 1; day <= 20; day += 1) {
-        const atMs = DAY_0 + day * DAY;
-        const samples = Array.from({ length: 100 }, (_, index) => sample(atMs + index * 10 * SECOND));
-        const occurrences = Array.from({ length: 20 }, () => lifecycle(atMs, note));
-        await write(day, atMs, { changes: [change(day, atMs, { note })], occurrences, samples });
-      }
-      const nowMs = DAY_0 + 21 * DAY + HOUR;
-      const left = async (maxBytes: number) => {
-        await runUpkeep(store, nowMs, { ...DEFAULT_RETENTION, maxBytes });
-        const { rows } = valueOf(await store.size());
-        const { samples_900s: samples = 0, occurrences = 0, changes = 0 } = rows;
-        return { samples, occurrences, changes };
-      };
-      expect(await left(2 ** 30)).toEqual({ samples: 20, occurrences: 400, changes: 20 });
-      const { bytes } = valueOf(await store.size());
-      expect(await left(bytes / 2)).toMatchObject({ samples: 0, changes: 20 });
-      // The last row of each list is kept, so that IDs continue from it.
-      expect(await left(1)).toEqual({ samples: 0, occurrences: 1, changes: 1 });
-    });
-
     test('a range of facts can be limited to one name', async () => {
       const facts = ['a', 'b'].flatMap((each) => [fact(each, DAY_0, 1), fact(each, DAY_0 + HOUR, 2)]);
       await write(1, DAY_0 + HOUR, { facts });
@@ -465,12 +441,6 @@ export function historyStoreTests(name: string, make: () => Promise<MadeStore>):
       ]);
       expect(await cpuAfter(31 * DAY)).toEqual([[0, HOUR, 5.25]]);
       expect(await cpuAfter(402 * DAY)).toEqual([]);
-    });
-
-    test('the size limit deletes instance usage', async () => {
-      await write(1, DAY_0, { usage: [usageSample(DAY_0)] });
-      await runUpkeep(store, DAY_0 + HOUR, { ...DEFAULT_RETENTION, maxBytes: 1 });
-      expect(await usageOf()).toEqual([]);
     });
 
     test('notes keep every revision', async () => {

@@ -32,6 +32,7 @@ export function unavailable(failure: StoreFailure): HistoryStore {
     records: refuse,
     putRecords: refuse,
     upkeep: refuse,
+    usedBytes: refuse,
     size: refuse,
     close: async () => {},
   };

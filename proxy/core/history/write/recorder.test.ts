@@ -648,3 +648,12 @@ it('reports the same first record as the store if the first batch covers several
   await pass(10_000);
   expect([recorder.recording().firstMs, (await momentAt(Date.now())).firstMs]).toEqual([firstMs, firstMs]);
 });
+
+it('follows the start of the history when upkeep moves it', async () => {
+  await watchFor(10_000);
+  expect(recorder.recording().firstMs).toBe(NOW_MS);
+  const start = { firstMs: NOW_MS + 2000, shortLivedFromMs: NOW_MS + 4000 };
+  vi.spyOn(store, 'last').mockResolvedValue(ok({ ...start, atMs: Date.now() }));
+  await watchFor(60_000);
+  expect(recorder.recording()).toMatchObject(start);
+});

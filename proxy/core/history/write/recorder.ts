@@ -6,7 +6,7 @@ import type { ClusterView, Delta } from '../../wire/delta.ts';
 import type { Recording } from '../../wire/history-point.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { type ResumeState, readResumeState } from '../resume/resume-state.ts';
-import { type HistoryStore, type StoreFailure, firstMsOf } from '../store.ts';
+import { type HistoryStore, type StoreFailure, firstMsOf, shortLivedCutoffOf } from '../store.ts';
 import { createClockHold } from './clock-hold.ts';
 import { createGapTracker } from './gap-tracker.ts';
 import { STORE_TIMEOUT, createJournal } from './journal.ts';
@@ -87,6 +87,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   const gaps = createGapTracker();
   const sampleUsage = createUsageSampler(deps.usage);
   let firstMs: number | null = null;
+  let cutoff = shortLivedCutoffOf(null);
   let failure: StoreFailure | null = null;
   let failingSinceMs: number | null = null;
   let snapshot: ClusterSnapshot | null = null;
@@ -136,16 +137,18 @@ export function createRecorder(deps: RecorderDeps): Recorder {
         sinceMs: failingSinceMs,
         reason: failure.message,
         firstMs,
+        ...cutoff,
         ...(failure.kind === 'corrupt' && { isDamaged: true }),
       };
     const sinceMs = hold.heldSinceMs();
     return sinceMs === null
-      ? { state: 'recording', sinceMs, reason: null, firstMs }
+      ? { state: 'recording', sinceMs, reason: null, firstMs, ...cutoff }
       : {
           state: 'failing',
           sinceMs,
           reason: "Rollcall's clock is behind the end of the history",
           firstMs,
+          ...cutoff,
           isHeld: true,
         };
   };
@@ -196,6 +199,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     [isSynced, hasSynced] = [true, true];
     writer.restore(resumeState?.facts ?? [], resumeState?.ended);
     firstMs = resumeState?.last.firstMs ?? null;
+    cutoff = shortLivedCutoffOf(resumeState?.last ?? null);
     journal.resumeAfter(resumeState?.last.atMs);
     if (resumeState === null) return;
     const { last } = resumeState;
@@ -259,6 +263,13 @@ export function createRecorder(deps: RecorderDeps): Recorder {
   const hasStarted = (): boolean =>
     firstMs !== null || (snapshot?.parts.members.observedAtMs ?? null) !== null;
 
+  /** Retention and the size limit move the start of the history, possibly from another process. */
+  const refreshStart = async (): Promise<void> => {
+    const last = await store.last(cluster);
+    if (last.ok && last.value !== null)
+      [firstMs, cutoff] = [last.value.firstMs, shortLivedCutoffOf(last.value)];
+  };
+
   const tick = (): void => {
     if (!isSynced) {
       void retryRead();
@@ -272,6 +283,7 @@ export function createRecorder(deps: RecorderDeps): Recorder {
     }
     if (now() - sampledAtMs < SAMPLE_FLUSH_INTERVAL_MS || snapshot === null || !hasStarted()) return;
     sampledAtMs = now();
+    if (recording().state === 'recording') void refreshStart();
     hold.add(snapshot.observedAtMs, { samples: sampler.ended(now()) });
   };
   const ticking = setInterval(tick, TICK_MS);

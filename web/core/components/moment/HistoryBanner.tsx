@@ -12,6 +12,7 @@ import { type At, dependsOnAt, invalidAt, parseAt, withAt } from '../../url/at.t
 import { useZone } from '../../url/display.tsx';
 import { reviewPaths } from '../../url/review-paths.ts';
 import { DataGapNote, DataAge, UnreadableNote } from './DataAge.tsx';
+import { ShortLivedNote } from './ShortLivedNote.tsx';
 import { TimeField } from './TimeField.tsx';
 import { TimeSteps } from './TimeSteps.tsx';
 
@@ -111,6 +112,12 @@ function SelectedTimeBanner({ atMs }: { atMs: number }) {
         </Link>
       </p>
       {gap !== null && <DataGapNote gap={gap} atMs={atMs} />}
+      <ShortLivedNote
+        shortLivedFromMs={view?.moment?.shortLivedFromMs}
+        atMs={atMs}
+        nowMs={presentMs}
+        className="basis-full text-sm"
+      />
       {unreadable > 0 && <UnreadableNote count={unreadable} />}
     </BannerFrame>
   );

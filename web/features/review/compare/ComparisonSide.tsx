@@ -1,6 +1,7 @@
 import { Link } from 'react-router';
 import { useNow } from '../../../core/api/live-context.tsx';
 import { DataAge } from '../../../core/components/moment/DataAge.tsx';
+import { ShortLivedNote } from '../../../core/components/moment/ShortLivedNote.tsx';
 import { TimeField } from '../../../core/components/moment/TimeField.tsx';
 import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
 import { useDashboard } from '../../../core/components/useDashboard.ts';
@@ -76,6 +77,12 @@ export function ComparisonSide({ title, cluster, at, onGo }: ComparisonSideProps
             )}
           </p>
         )}
+        <ShortLivedNote
+          shortLivedFromMs={view.moment?.shortLivedFromMs}
+          atMs={atMs}
+          nowMs={presentMs}
+          className="text-sm text-soft"
+        />
         <TimeField key={at} onGo={onGo} {...(at !== 'live' && { atMs: at })} />
       </div>
     </Panel>

@@ -1,12 +1,18 @@
+import { ShortLivedNote } from '../../../core/components/moment/ShortLivedNote.tsx';
 import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import type { Bounds } from '../../../lib/time/intervals.ts';
 import type { HistoryExtent } from './bounds.ts';
 import type { LoadedHistory } from './useTimelineHistory.ts';
 
-type HistoryNoteProps = { history: LoadedHistory; extent: HistoryExtent; bounds: Bounds };
+type HistoryNoteProps = {
+  history: LoadedHistory;
+  extent: HistoryExtent;
+  bounds: Bounds;
+  shortLivedFromMs: number | undefined;
+};
 
 /** Shows when the history starts and warns if the displayed data is incomplete. */
-export function HistoryNote({ history, extent, bounds }: HistoryNoteProps) {
+export function HistoryNote({ history, extent, bounds, shortLivedFromMs }: HistoryNoteProps) {
   const { cutAtMs, unreadable, pending, failure } = history;
   const { firstMs, nowMs } = extent;
   return (
@@ -15,6 +21,12 @@ export function HistoryNote({ history, extent, bounds }: HistoryNoteProps) {
         Recorded since <Timestamp atMs={firstMs} nowMs={nowMs} />; no earlier data.{' '}
         <span role="status">{pending && failure === null && 'Loading history…'}</span>
       </p>
+      <ShortLivedNote
+        shortLivedFromMs={shortLivedFromMs}
+        atMs={bounds.fromMs}
+        nowMs={nowMs}
+        className="text-soft"
+      />
       {failure !== null && (
         <p role="alert" className="text-ink">
           Could not load history, so the timeline may be incomplete: {failure.message}

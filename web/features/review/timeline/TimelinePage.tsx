@@ -243,7 +243,12 @@ export function TimelinePage() {
         )}
         <footer className="flex shrink-0 flex-wrap items-center justify-between gap-x-6 gap-y-1 border-t border-line px-5 py-2">
           {view.form === 'lanes' && <Legend timeline={timeline} bounds={bounds} />}
-          <HistoryNote history={loaded} extent={extent} bounds={bounds} />
+          <HistoryNote
+            history={loaded}
+            extent={extent}
+            bounds={bounds}
+            shortLivedFromMs={snapshot.recording.shortLivedFromMs}
+          />
           <PollStatusNote
             topic="events"
             part={snapshot.rings.events}

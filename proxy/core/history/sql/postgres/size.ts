@@ -2,6 +2,9 @@ import { type RawBuilder, sql } from 'kysely';
 import type { Sql } from '../tables.ts';
 
 const LARGE_TABLES = {
+  entities: ['cluster', 'kind', 'name'],
+  records: ['body'],
+  audit: ['detail'],
   facts: ['value'],
   changes: ['shown', 'note'],
   occurrences: ['shown', 'body'],
@@ -19,18 +22,20 @@ export const bytesOf = (db: Sql): Promise<number> =>
       where relnamespace = 'rollcall'::regnamespace and relkind = 'r'`,
   );
 
-/**
- * Returns true if the estimated size of the live rows exceeds `maxBytes`. Space from deleted rows is reusable
- * and does not count.
- */
-export async function exceeds(db: Sql, maxBytes: number): Promise<boolean> {
-  if ((await bytesOf(db)) <= maxBytes) return false;
+/** Checks the size on disk first, which needs no sampling. */
+export const exceeds = async (db: Sql, maxBytes: number): Promise<boolean> =>
+  (await bytesOf(db)) > maxBytes && (await usedBytesOf(db)) > maxBytes;
+
+/** Estimates the size of the live rows. Space from deleted rows is reusable and does not count. */
+export async function usedBytesOf(db: Sql): Promise<number> {
   let liveBytes = 0;
   for (const [table, columns] of Object.entries(LARGE_TABLES)) {
     const bytes = await queryNumber(
       db,
-      sql<{ value: number }>`select pg_relation_size(${table}::regclass) as value`,
+      sql<{ value: number }>`select pg_relation_size(to_regclass(${table})) as value`,
     );
+    // The table is empty, or an older format lacks it.
+    if (bytes === 0) continue;
     const share = Math.min(1, SAMPLE_BYTES / bytes);
     const sizes = columns.map((name) => sql`coalesce(pg_column_size(${sql.ref(name)}), 0)`);
     const sampledBytes = await queryNumber(
@@ -42,7 +47,7 @@ export async function exceeds(db: Sql, maxBytes: number): Promise<boolean> {
     );
     liveBytes += sampledBytes / share;
   }
-  return liveBytes > maxBytes;
+  return Math.min(Math.round(liveBytes), await bytesOf(db));
 }
 
 async function queryNumber(db: Sql, query: RawBuilder<{ value: number }>): Promise<number> {

@@ -154,21 +154,12 @@ async function rollUpRow(
   });
 }
 
-/** Deletes the oldest usage to free space, if it starts before `beforeMs`. Returns true if it did. */
-export async function dropOldestUsage(db: Sql, beforeMs: number): Promise<boolean> {
-  const oldest = await db
-    .selectFrom('samples')
-    .select(['step_ms', 'from_ms'])
-    .where('step_ms', 'in', USAGE_CHUNKS_MS)
-    .where('from_ms', '<', beforeMs)
-    .orderBy('from_ms')
-    .limit(1)
-    .executeTakeFirst();
-  if (oldest === undefined) return false;
-  await db
-    .deleteFrom('samples')
-    .where('step_ms', '=', oldest.step_ms)
-    .where('from_ms', '=', oldest.from_ms)
-    .execute();
-  return true;
+/** Deletes the rows that end by `atMs`, without moving them to a coarser tier. */
+export async function dropUsageBefore(db: Sql, atMs: number): Promise<void> {
+  for (const chunkMs of USAGE_CHUNKS_MS)
+    await db
+      .deleteFrom('samples')
+      .where('step_ms', '=', chunkMs)
+      .where('from_ms', '<=', atMs - chunkMs)
+      .execute();
 }

@@ -12,10 +12,6 @@ export async function expireLists(db: Sql, fromMs: number): Promise<boolean> {
   return changes >= DELETE_BATCH_SIZE || occurrences >= DELETE_BATCH_SIZE;
 }
 
-/** Deletes the oldest rows regardless of age. Returns true if any were deleted. */
-export const dropOldest = async (db: Sql, list: List): Promise<boolean> =>
-  (await drop(db, list, Number.MAX_SAFE_INTEGER)) > 0;
-
 async function drop(db: Sql, list: List, beforeMs: number): Promise<number> {
   // Always keep the last row, because new IDs continue from its ID.
   const last = await db

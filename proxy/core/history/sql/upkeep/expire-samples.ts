@@ -18,6 +18,16 @@ export async function expireSamples(db: Sql, retention: Retention, nowMs: number
     [QUARTER, retention.quarterMs],
   ];
   for (const [tier, lengthMs] of lengths) await advanceCutoff(db, tier, nowMs - lengthMs);
+  return deleteExpired(db);
+}
+
+/** Deletes one batch of the samples before `atMs`, in all tiers. Returns true if more remain. */
+export async function dropSamplesBefore(db: Sql, atMs: number): Promise<boolean> {
+  for (const tier of TIERS) await advanceCutoff(db, tier, atMs);
+  return deleteExpired(db);
+}
+
+async function deleteExpired(db: Sql): Promise<boolean> {
   const tierStart = await readTierCutoffs(db);
   let more = false;
   for (const tier of TIERS) more = (await deleteBefore(db, tier, tierStart(tier))) || more;
@@ -27,7 +37,7 @@ export async function expireSamples(db: Sql, retention: Retention, nowMs: number
 /**
  * Advances the tier's retention cutoff toward `atMs`, but not past samples that still need to be rolled up.
  */
-export async function advanceCutoff(db: Sql, tier: Tier, atMs: number): Promise<void> {
+async function advanceCutoff(db: Sql, tier: Tier, atMs: number): Promise<void> {
   await db.transaction().execute(async (trx) => {
     const fromMs = await safeCutoff(trx, tier, atMs);
     if (fromMs <= (await readTierCutoffs(trx))(tier)) return;
@@ -61,24 +71,4 @@ async function deleteBefore(db: Sql, { stepMs }: Tier, fromMs: number): Promise<
     .limit(DELETE_BATCH_SIZE);
   const { numDeletedRows } = await db.deleteFrom('samples').where('id', 'in', old).executeTakeFirst();
   return numDeletedRows >= DELETE_BATCH_SIZE;
-}
-
-/**
- * Returns the tier of the oldest samples that may be deleted to free space, and the cutoff time that would
- * delete them. Returns undefined if there are none.
- */
-export async function oldestChunk(db: Sql): Promise<{ tier: Tier; untilMs: number } | undefined> {
-  const candidates: { tier: Tier; fromMs: number; untilMs: number }[] = [];
-  for (const tier of TIERS) {
-    const row = await db
-      .selectFrom('samples')
-      .select((eb) => eb.fn.min('from_ms').as('from_ms'))
-      .where('step_ms', '=', tier.stepMs)
-      .executeTakeFirst();
-    const fromMs = row?.from_ms;
-    if (fromMs === undefined || fromMs === null) continue;
-    const untilMs = await safeCutoff(db, tier, fromMs + (coarserThan(tier)[0] ?? tier).chunkMs);
-    if (untilMs > fromMs) candidates.push({ tier, fromMs, untilMs });
-  }
-  return candidates.toSorted((a, b) => a.fromMs - b.fromMs)[0];
 }

@@ -13,38 +13,40 @@ const INTERVAL_MS = 60 * 60 * 1000;
 /** The returned function processes one batch and returns true if more remain. */
 export function createPruner(db: Sql): (fromMs: number, nowMs: number) => Promise<boolean> {
   let doneAtMs = Number.NEGATIVE_INFINITY;
-  /** The ID of the last entity processed. */
-  let after = 0;
+  let batches: AsyncGenerator<void> | null = null;
 
   return async (fromMs, nowMs) => {
     if (nowMs - doneAtMs < INTERVAL_MS) return false;
+    batches ??= pruneFacts(db, fromMs);
+    if (!(await batches.next()).done) return true;
+    [doneAtMs, batches] = [nowMs, null];
+    await deleteEmptySeries(db);
+    await expireRecords(db, fromMs, nowMs);
+    return false;
+  };
+}
+
+/** Moves the start of the history to `fromMs`, and deletes the records before it. Yields between batches. */
+export async function* pruneFacts(db: Sql, fromMs: number): AsyncGenerator<void> {
+  // The start moves first, so that a partly deleted time never reads as recorded.
+  await db.updateTable('recorded').set({ first_ms: fromMs }).where('first_ms', '<', fromMs).execute();
+  for (let after = 0; ;) {
     const rows = await db
       .selectFrom('entities')
-      .select(['id', 'gone_ms'])
+      .select('id')
       .where('id', '>', after)
+      .where('first_ms', '<', fromMs)
+      .where((eb) => eb.or([eb('last_ms', '>', eb.ref('first_ms')), eb('gone_ms', 'is not', null)]))
       .orderBy('id')
       .limit(BATCH_SIZE)
       .execute();
-    const last = rows.at(-1);
-    if (last === undefined) {
-      [doneAtMs, after] = [nowMs, 0];
-      await finish(db, fromMs);
-      await expireRecords(db, fromMs, nowMs);
-      return false;
-    }
-    after = last.id;
-    const isGone = (row: { gone_ms: number | null }): boolean => row.gone_ms !== null && row.gone_ms < fromMs;
-    await deleteOld(
-      db,
-      rows.filter((row) => !isGone(row)).map(({ id }) => id),
-      fromMs,
-    );
-    await deleteGone(
-      db,
-      rows.filter(isGone).map(({ id }) => id),
-    );
-    return true;
-  };
+    const ids = rows.map(({ id }) => id);
+    await deleteGone(db, ids, fromMs);
+    await deleteOld(db, ids, fromMs);
+    if (ids.length < BATCH_SIZE) return;
+    after = Math.max(...ids);
+    yield;
+  }
 }
 
 async function deleteOld(db: Sql, entities: readonly number[], fromMs: number): Promise<void> {
@@ -63,17 +65,21 @@ async function deleteOld(db: Sql, entities: readonly number[], fromMs: number): 
     .execute();
 }
 
-async function deleteGone(db: Sql, entities: readonly number[]): Promise<void> {
+async function deleteGone(db: Sql, entities: readonly number[], fromMs: number): Promise<void> {
   if (entities.length === 0) return;
   await db.transaction().execute(async (trx) => {
-    await trx.deleteFrom('facts').where('entity', 'in', entities).execute();
-    await trx.deleteFrom('entities').where('id', 'in', entities).execute();
+    const gone = await trx
+      .deleteFrom('entities')
+      .where('id', 'in', entities)
+      .where('gone_ms', '<', fromMs)
+      .returning('id')
+      .execute();
+    const ids = gone.map(({ id }) => id);
+    if (ids.length > 0) await trx.deleteFrom('facts').where('entity', 'in', ids).execute();
   });
 }
 
-/** Moves the start of the history to the cutoff and deletes series that have no samples left. */
-async function finish(db: Sql, fromMs: number): Promise<void> {
-  await db.updateTable('recorded').set({ first_ms: fromMs }).where('first_ms', '<', fromMs).execute();
+async function deleteEmptySeries(db: Sql): Promise<void> {
   await db
     .deleteFrom('series')
     .where(({ not, exists, selectFrom }) =>
