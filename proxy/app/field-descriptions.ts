@@ -121,7 +121,7 @@ export function registerFieldDescriptions(): void {
   describeFields(HistoryPoint, {
     state:
       '`blind`: the time is in a data gap, and the response has the last state before it. `before`: ' +
-      'recording had not started, and the cluster is empty.',
+      'the history starts later, and the cluster is empty.',
     blind: 'The range and cause of the data gap.',
   });
   describeFields(Account, {

@@ -133,7 +133,7 @@ function describeUnseen(
     .map((gap) => ({ ...gap, ms: Math.min(gap.toMs ?? endMs, endMs) - Math.max(gap.fromMs, fromMs) }))
     .filter(({ ms }) => ms > 0);
   const causes = new Set([
-    ...((statusHistory.firstMs ?? Infinity) > fromMs ? ['recording had not started'] : []),
+    ...((statusHistory.firstMs ?? Infinity) > fromMs ? ['the history starts later'] : []),
     ...gaps.filter(isUnrecordedGap).map(({ cause }) => DATA_GAP_LABELS[cause]),
   ]);
   // The summary says that Rollcall went down with its host.

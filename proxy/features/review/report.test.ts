@@ -284,8 +284,8 @@ describe('a report', () => {
         cluster: { ...well.cluster, demo: true, product: 'incus', serverVersion: null },
       }),
     );
-    expect(report).toContain('| none | no data: recording had not started |');
-    expect(report).toContain('- no data for 30 min: recording had not started');
+    expect(report).toContain('| none | no data: the history starts later |');
+    expect(report).toContain('- no data for 30 min: the history starts later');
     expect(report).toContain('There is no data from this cluster.');
     expect(report).toContain('**The oldest changes are omitted');
     expect(report).toContain('**This cluster is simulated. None of its data is real.**');

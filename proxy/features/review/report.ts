@@ -140,7 +140,7 @@ function verdicts({ start, end, fromMs, toMs }: Report, clock: Clock): string {
   const row = (atMs: number, verdict: Verdict | null): string[] => [
     ...clock.cells(atMs),
     verdict?.level ?? 'none',
-    verdict === null ? 'no data: recording had not started' : markdownText(statusOf(verdict)),
+    verdict === null ? 'no data: the history starts later' : markdownText(statusOf(verdict)),
   ];
   return table([...clock.titles, 'Cluster status', 'Description'], [row(fromMs, start), row(toMs, end)]);
 }

@@ -166,7 +166,7 @@ describe('an export', () => {
   it('reports a range that precedes the first record', async () => {
     const before = `from=2026-01-01T00:00:00Z&to=2026-01-02T00:00:00Z`;
     const { body } = await app.inject(`/api/clusters/prod/export?${before}`);
-    expect(body).toContain('| none | no data: recording had not started |');
+    expect(body).toContain('| none | no data: the history starts later |');
   });
 
   it('reports the reason for a failure', async () => {

@@ -30,7 +30,7 @@ export function dataGapLines(statusHistory: StatusHistory, fromMs: number, toMs:
     lines.push({ kind: 'blind', text, members: [], count: touched.length, ms: ms - beforeMs });
   }
   if (beforeMs >= MIN_REPORTED_MS) {
-    const text = `no data for ${formatPreciseDuration(beforeMs)}: recording had not started`;
+    const text = `no data for ${formatPreciseDuration(beforeMs)}: the history starts later`;
     lines.push({ kind: 'unrecorded', text, members: [], count: 1, ms: beforeMs });
   }
   return lines;

@@ -219,8 +219,8 @@ describe('data gaps', () => {
   });
 
   it('exclude the time before the first record', () => {
-    expect(texts({ firstMs: 30 * MINUTE })).toEqual(['no data for 30 min: recording had not started']);
-    expect(texts({ firstMs: null })).toEqual(['no data for 1 h: recording had not started']);
+    expect(texts({ firstMs: 30 * MINUTE })).toEqual(['no data for 30 min: the history starts later']);
+    expect(texts({ firstMs: null })).toEqual(['no data for 1 h: the history starts later']);
   });
 });
 

@@ -236,7 +236,7 @@ async function checkFile(found: ExportData, pieces: readonly Piece[], { start, e
   else expect(section).toBe('No data for this time range.');
   const rows = [start, end].map(({ moment, verdict: { level, sentence, quorum } }) =>
     moment.state === 'before'
-      ? 'none | no data: recording had not started |'
+      ? 'none | no data: the history starts later |'
       : `${level} | ${markdownText(sentence.startsWith('Quorum is lost') ? sentence : `${sentence} ${quorum.sentence}`)} |`,
   );
   expect(file.split('\n').filter((line) => rows.some((row) => line.endsWith(row)))).toHaveLength(2);
