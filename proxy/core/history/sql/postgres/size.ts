@@ -38,12 +38,13 @@ export async function usedBytesOf(db: Sql): Promise<number> {
     if (bytes === 0) continue;
     const share = Math.min(1, SAMPLE_BYTES / bytes);
     const sizes = columns.map((name) => sql`coalesce(pg_column_size(${sql.ref(name)}), 0)`);
+    // With a new sample for each check, one would sooner or later overestimate a store that fits.
     const sampledBytes = await queryNumber(
       db,
       sql<{
         value: number;
       }>`select coalesce(sum(${ROW_OVERHEAD_BYTES}::int + ${sql.join(sizes, sql` + `)}), 0)::bigint as value
-        from ${sql.table(table)} tablesample system (${100 * share})`,
+        from ${sql.table(table)} tablesample system (${100 * share}) repeatable (0)`,
     );
     liveBytes += sampledBytes / share;
   }
