@@ -92,10 +92,10 @@ test.describe('recorded history', () => {
       await page.goto(
         `/clusters/prod/timeline${rangeQuery({ fromMs: firstMs - DAY_MS, toMs: firstMs + DAY_MS })}`,
       );
-      await expect(lanes).toContainText('before recording started');
+      await expect(lanes).toContainText('before the first record');
       await lanes.focus();
       await page.keyboard.press('Home');
-      await expect(cursorDetails).toContainText('before recording started');
+      await expect(cursorDetails).toContainText('before the first record');
       await expectAccessible(page, 'before the first record');
     });
 

@@ -27,16 +27,16 @@ function renderSummary(recordedMs: number, missedMs = 0, member?: string): strin
 }
 
 test.each([
-  ['just begun', 10_000, 0, 'Database available 99.50% since recording started'],
-  ['begun an hour ago', 60 * MINUTE, 0, 'Database available 99.50% since recording started'],
+  ['just begun', 10_000, 0, 'Database available 99.50% since the first record'],
+  ['begun an hour ago', 60 * MINUTE, 0, 'Database available 99.50% since the first record'],
   [
     'of an hour with a gap',
     60 * MINUTE,
     6 * MINUTE,
-    'Database available 99.50% since recording started (no data for 10.00%)',
+    'Database available 99.50% since the first record (no data for 10.00%)',
   ],
   ['of a day', DAY, 0, 'Database available 99.50% over 24 h'],
-  ['of a week', 7 * DAY, 0, 'Database available 99.50% over 24 h, 99.50% since recording started'],
+  ['of a week', 7 * DAY, 0, 'Database available 99.50% over 24 h, 99.50% since the first record'],
   ['of a month', 30 * DAY, 0, 'Database available 99.50% over 24 h, 99.50% over 30 days'],
   [
     'of a year',
@@ -49,6 +49,6 @@ test.each([
 });
 
 test('shows the share of time that a member was reachable', () => {
-  expect(renderSummary(MINUTE, 0, 'node-1')).toBe('Reachable 100% since recording started');
+  expect(renderSummary(MINUTE, 0, 'node-1')).toBe('Reachable 100% since the first record');
   expect(renderSummary(MINUTE, 0, 'node-9')).toBe('');
 });

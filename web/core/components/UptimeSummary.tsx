@@ -39,7 +39,7 @@ export function UptimeSummary({
     const recorded = coversAllHistory ? ((whole.recorded ?? 0) * days) / recordedDays : (share.recorded ?? 0);
     const missing = 1 - recorded < MIN_GAP_SHARE ? '' : ` (no data for ${formatShare(1 - recorded)})`;
     const range = coversAllHistory
-      ? 'since recording started'
+      ? 'since the first record'
       : days === 1
         ? 'over 24 h'
         : `over ${days} days`;

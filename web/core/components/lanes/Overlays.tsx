@@ -25,7 +25,7 @@ export function Grid({ ticks, firstMs, bounds, widthPx }: GridProps) {
         >
           {edgePx >= LABEL_WIDTH_PX && (
             <span className="sticky bottom-0 px-2 py-1 text-sm whitespace-nowrap text-soft">
-              before recording started
+              before the first record
             </span>
           )}
         </span>

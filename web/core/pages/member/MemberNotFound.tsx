@@ -42,7 +42,7 @@ export function MemberNotFound({ name, board: { view, nowMs }, at, changes }: Me
         ) : at === 'live' ? (
           <>
             , and has not been since <Timestamp atMs={recording.firstMs ?? watchedSinceMs} nowMs={nowMs} />,
-            when recording started.
+            when the history starts.
           </>
         ) : (
           '.'

@@ -1,15 +1,16 @@
 import { AxisRow, type AxisView, Reading, percentAt } from './AxisRow.tsx';
 import { type ChangeMark, changesAt } from './readings.ts';
 
-type ChangesRowProps = { changes: readonly ChangeMark[]; view: AxisView };
+type ChangesRowProps = { changes: readonly ChangeMark[]; hasHistory: boolean; view: AxisView };
 
 /** Marks the changes and actions that the log lists. */
-export function ChangesRow({ changes, view: { bounds, cursorMs } }: ChangesRowProps) {
+export function ChangesRow({ changes, hasHistory, view: { bounds, cursorMs } }: ChangesRowProps) {
   const shown = changes.filter(({ atMs }) => atMs >= bounds.fromMs && atMs <= bounds.toMs);
   const earlier = changes.filter(({ atMs }) => atMs < bounds.fromMs).length;
   const note = (
     <Reading text={cursorMs === null ? null : changesAt(shown, bounds, cursorMs).join(' · ') || null}>
-      {changes.length === 0 && 'None recorded in the hour before'}
+      {changes.length === 0 &&
+        (hasHistory ? 'None recorded in the hour before' : 'No data for the hour before')}
       {shown.length > 0 && <span className="sr-only">{shown.length} in this range. </span>}
       {earlier > 0 && `${earlier} before this range, see the log`}
     </Reading>

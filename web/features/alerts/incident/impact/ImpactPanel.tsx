@@ -122,7 +122,9 @@ export function ImpactPanel({
             )}
             {review && <LaneRows incident={incident} review={review} courses={courses} view={view} />}
             <ul aria-label="Lead-up" aria-busy={isPending || isPlaceholderData}>
-              {review?.earlierChanges && <ChangesRow changes={changes} view={view} />}
+              {review?.earlierChanges && (
+                <ChangesRow changes={changes} hasHistory={review.moments?.beforeAtMs !== null} view={view} />
+              )}
               {plots.map((plot) => (
                 <PlotRow
                   key={plot.metric}

@@ -60,7 +60,7 @@ export function CursorValue({ cursor, timeline, bounds, widthPx, extent, selecti
           <span className="font-medium whitespace-nowrap">{formatInstant(atMs, zone, extent.nowMs)}</span>
           {selecting && <span className="text-accent">Press s to finish selecting</span>}
           {atMs < extent.firstMs ? (
-            <span className="text-soft">before recording started</span>
+            <span className="text-soft">before the first record</span>
           ) : (
             <Row row={cursor.row} atMs={atMs} near={near} timeline={timeline} />
           )}
