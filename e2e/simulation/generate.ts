@@ -7,7 +7,10 @@ import { isVisible } from './check/observability.ts';
 import { quietStepsOf } from './quiet/step.ts';
 import type { Access, InstanceSetup, Scenario, Setup, Step } from './scenario.ts';
 
-export type Kind = Exclude<Step['kind'], 'quiet' | 'restore' | 'command' | 'upgrade' | `clock-${string}`>;
+export type Kind = Exclude<
+  Step['kind'],
+  'quiet' | 'restore' | 'command' | 'upgrade' | 'incomplete-lists' | `clock-${string}`
+>;
 
 /** A seed of the profile `clock` is that of `main` with one step of Rollcall's clock. */
 export const PROFILES = ['main', 'clock'] as const;
@@ -74,6 +77,9 @@ const FAILING_SHARE = 0.7;
 const UPGRADE_SHARE = 0.1;
 const SLOW_STOP_SHARE = 0.3;
 
+/** The share of seeds with incomplete lists, among those with an LXD identity. */
+const OMISSION_SHARE = 0.6;
+
 const MAX_STEPS = 7;
 
 const HEARTBEAT_S = 10;
@@ -128,6 +134,7 @@ export function scenarioOf(seed: number, limits: Limits = {}): Scenario {
   if (limits.kinds === undefined) {
     steps.push(...quietStepsOf(seed, setup), ...commandOf(seed, setup, focus, steps));
     steps.push(...upgradeOf(seed, setup, focus, steps));
+    steps.push(...omissionOf(seed, setup, steps));
     setup.instances = withSlowStops(seed, setup, steps);
   }
   if (limits.profile === 'clock') steps.push(clockStepOf(seed, setup, steps));
@@ -159,6 +166,16 @@ function upgradeOf(seed: number, setup: Setup, focus: InstanceSetup | undefined,
   return [
     { kind: 'upgrade', atS, first: member, downS: between(random, 2, 10), pauseS: between(random, 1, 30) },
   ];
+}
+
+/** Has its own random sequence, like `commandOf`. */
+function omissionOf(seed: number, setup: Setup, steps: Step[]): Step[] {
+  const random = seededRandom(hashOf(`omission/${seed}`));
+  const hasIdentity = setup.access === 'viewer' && versions[setup.version].product === 'lxd';
+  if (!hasIdentity || random() >= OMISSION_SHARE || steps.length >= MAX_STEPS) return [];
+  const { atS, forS } = drawFor(random, setup, undefined, steps);
+  // It lasts long enough for a routine list.
+  return [{ kind: 'incomplete-lists', atS, share: oneOf(random, [0.3, 0.6, 1]), forS: forS + 60 }];
 }
 
 /** The times lie on both sides of the offline threshold and of the daemon's timeout. Only a shutdown uses them. */

@@ -109,6 +109,9 @@ export type ConnectionStep = {
   forS: number;
 };
 
+/** Lists succeed without this share of their items. The checker makes no allowance for that. */
+export type OmissionStep = { kind: 'incomplete-lists'; share: number; forS: number };
+
 /** A scenario has at most one step of Rollcall's clock. */
 export type ProcessStep =
   | { kind: 'receiver-down'; forS: number }
@@ -119,7 +122,13 @@ export type ProcessStep =
 /** A fault from `quiet/faults.ts`. A scenario has at most one. */
 export type QuietStep = { kind: 'quiet'; code: QuietCode; instance: string; member: string; forS: number };
 
-export type ClusterStep = HostStep | UpgradeStep | WorkloadStep | OperatorStep | ConnectionStep;
+export type ClusterStep =
+  | HostStep
+  | UpgradeStep
+  | WorkloadStep
+  | OperatorStep
+  | ConnectionStep
+  | OmissionStep;
 
 /** `atS` counts from the time at which Rollcall first reports the healthy cluster. */
 export type Step = (ClusterStep | DashboardStep | ReactionStep | ProcessStep | QuietStep) & { atS: number };

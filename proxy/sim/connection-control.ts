@@ -60,6 +60,14 @@ export function connectionFaults(
         delays.instanceLists = state;
       },
     ),
+    omitFromLists: fault(
+      "Makes an LXD identity's lists of instances, projects and networks take 3 s, and succeed without this share of their items.",
+      { share: 0.5 },
+      z.tuple([z.number().min(0).max(1)]),
+      (share) => {
+        delays.omittedShare = share;
+      },
+    ),
     loseEvents: fault(
       'Drops all events while their sockets stay open.',
       { on: true },

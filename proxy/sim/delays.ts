@@ -7,6 +7,8 @@ export class Delays {
   /** The longest random delay of an event or an instance list. */
   maxMs = 0;
   instanceLists: 'normal' | 'slow' | 'failing' = 'normal';
+  /** The share of the objects that an identity's lists omit. */
+  omittedShare = 0;
 
   constructor(seed: number) {
     this.#random = seededRandom(hashOf(`${seed}/delays`));

@@ -39,6 +39,8 @@ const atSpeedOne = {
   /** Estimates for a small VM, and for the instance list of an overloaded server. */
   liveMigrationMs: 6000,
   slowListMs: 20_000,
+  /** LXD gives up on the permissions for a list after 3 s. */
+  incompleteListMs: 3100,
   metricsCacheMs: 8000,
   evacuationMs: 3000,
   healingIntervalMs: 60_000,

@@ -73,6 +73,7 @@ export async function prepareRealCluster(
       case 'lose-network':
       case 'slow-lists':
       case 'failing-lists':
+      case 'incomplete-lists':
       case 'lose-events':
       case 'slow-responses':
       case 'reject-certificate':

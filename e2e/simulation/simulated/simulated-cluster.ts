@@ -161,6 +161,8 @@ export class SimulatedCluster implements TestedCluster {
         const state = step.kind === 'slow-lists' ? 'slow' : 'failing';
         return this.#switchOn('lists', (on) => control.setInstanceLists(on ? state : 'normal'));
       }
+      case 'incomplete-lists':
+        return this.#switchOn(step.kind, (on) => control.omitFromLists(on ? step.share : 0));
       case 'reject-certificate':
         return this.#switchOn(step.kind, control.refuseCertificate);
       case 'slow-responses':

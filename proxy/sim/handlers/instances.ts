@@ -2,6 +2,7 @@ import { sleep } from '../../core/util/clock.ts';
 import { failure, success, successFromJson } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { forwardTo, whenServingMembers } from '../forwarding.ts';
+import { cutShort, isCutShort } from '../incomplete-lists.ts';
 import { apiInstance, fullParts } from '../instances/api-instance.ts';
 import { whenNotHung } from '../instances/hung.ts';
 import { instanceStatusCodes, pathOfInstance } from '../instances/instance.ts';
@@ -25,10 +26,12 @@ export async function getInstances(request: SimRequest): Promise<SimResponse> {
   if (unknownProjectError !== undefined && !cluster.projects.find(query.get('project') || 'default'))
     return failure(404, unknownProjectError);
   const isListed = ({ project }: Instance): boolean => scope.includesProject(project);
-  const instances = cluster.instances
-    .list()
-    .filter(isListed)
-    .flatMap((each) => asShown(each) ?? []);
+  const list = (): Instance[] =>
+    cluster.instances
+      .list()
+      .filter(isListed)
+      .flatMap((each) => asShown(each) ?? []);
+  const instances = isCutShort(request) ? await cutShort(request, list) : list();
   const recursion = recursionOf(query);
   if (recursion === 0) return success(instances.map(pathOfInstance));
 

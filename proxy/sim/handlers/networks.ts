@@ -1,6 +1,7 @@
 import { failure, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
 import { forwardToTarget } from '../forwarding.ts';
+import { cutShort, isCutShort } from '../incomplete-lists.ts';
 import { pathOfInstance } from '../instances/instance.ts';
 import type { Network } from '../networks.ts';
 import { mayView, projectAccessError } from '../permissions.ts';
@@ -18,8 +19,9 @@ function accessError(request: SimRequest): SimResponse | undefined {
   );
 }
 
-export function getNetworks(request: SimRequest): SimResponse {
-  const networks = request.cluster.networks.list(projectOf(request));
+export async function getNetworks(request: SimRequest): Promise<SimResponse> {
+  const list = (): readonly Network[] => request.cluster.networks.list(projectOf(request));
+  const networks = isCutShort(request) ? await cutShort(request, list) : list();
   return (
     accessError(request) ?? listOf(request, '/1.0/networks', networks, (each) => apiNetwork(each, request))
   );

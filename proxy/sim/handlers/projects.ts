@@ -1,14 +1,16 @@
 import { failure, success } from '../envelope.ts';
 import type { SimResponse } from '../envelope.ts';
+import { cutShort, isCutShort } from '../incomplete-lists.ts';
 import { pathOfInstance } from '../instances/instance.ts';
 import { mayView, projectAccessError } from '../permissions.ts';
 import type { Project } from '../projects.ts';
 import { listOf } from '../request.ts';
 import type { SimRequest } from '../request.ts';
 
-export function getProjects(request: SimRequest): SimResponse {
+export async function getProjects(request: SimRequest): Promise<SimResponse> {
   const { cluster, client } = request;
-  const projects = cluster.projects.list().filter(({ name }) => mayView(client, name));
+  const list = (): Project[] => cluster.projects.list().filter(({ name }) => mayView(client, name));
+  const projects = isCutShort(request) ? await cutShort(request, list) : list();
   return listOf(request, '/1.0/projects', projects, (project) => apiProject(project, request));
 }
 
