@@ -105,6 +105,11 @@ export const EVENT_PING_INTERVAL_MS = 10 * SECOND_MS;
 
 // Instances and operations
 
+/**
+ * After this time, LXD filters a list by the permissions that it has found so far, and reports success. That is the
+ * default deadline of OpenFGA's ListObjects (`getPermissionChecker` in lxd/auth/drivers/openfga.go).
+ */
+export const PERMISSION_LOOKUP_MS = 3 * SECOND_MS;
 /** Two closer readings may be the same, because metrics are cached for 8 s (lxd/api_metrics.go). */
 export const DISTINCT_METRICS_MS = 10 * SECOND_MS;
 /** An instance that started more recently may be missing from the metrics, because of the same cache. */

@@ -12,6 +12,7 @@ import { INSPECTION_DEADLINE_MS } from '../../domain/server-timings.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
 import { fetchAddresses, fetchNewestSnapshotName, fetchSnapshotTime } from '../../lxd/read/inspection.ts';
+import { mayBeCutShort } from '../../lxd/read/omissions.ts';
 import type { Clock } from '../../util/clock.ts';
 import { type Result, err, ok } from '../../util/result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
@@ -188,6 +189,9 @@ export function createInspectionPoll(deps: InspectionPollDeps): InspectionPoll {
     if (!listing.ok) return listing;
     const { value: name, leftOut } = listing.value;
     if (leftOut) return err(leftOut);
+    // Without its newest snapshot, the instance would be reported as overdue.
+    if (latest.trust.grant?.kind === 'identity' && mayBeCutShort(listing.value))
+      return err({ kind: 'lxd-error', message: 'the server was too slow to list all snapshots' });
     if (name === null) return ok(null);
     const known = knownSnapshot(target, name, now());
     if (known !== null) return ok(known);

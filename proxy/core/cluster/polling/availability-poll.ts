@@ -7,7 +7,13 @@
 import { runningMaintenance } from '../../domain/maintenance/maintenance.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
-import { type ResourceRef, fetchIsUnavailable, fetchManagedNetworks } from '../../lxd/read/availability.ts';
+import {
+  type ResourceRef,
+  fetchIsUnavailable,
+  fetchManagedNetworks,
+  networkPath,
+} from '../../lxd/read/availability.ts';
+import { withOmitted } from '../../lxd/read/omissions.ts';
 import { type Clock, sleep } from '../../util/clock.ts';
 import { type Result, ok } from '../../util/result.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
@@ -117,8 +123,10 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
     if (defaultNetworks !== null && now() < defaultNetworks.expiresAtMs) return defaultNetworks.names;
     const response = await deps.failures.watch('networks', '', fetchManagedNetworks(client, origin, options));
     const costMs = response.ok ? response.value.ms : 0;
+    const known = defaultNetworks?.names ?? [];
+    const listed = response.ok ? response.value.value : known;
     defaultNetworks = {
-      names: response.ok ? response.value.value : (defaultNetworks?.names ?? []),
+      names: await withOmitted(client, origin, { listed, known, pathOf: networkPath }, options),
       hasFailed: !response.ok && !FINAL_FAILURES.has(response.error.kind),
       // A response that was reused can predate a new network.
       expiresAtMs:
@@ -235,7 +243,7 @@ export function createAvailabilityPoll(deps: AvailabilityPollDeps): Availability
       poolNames = [...new Set(findPoolNames())].toSorted();
       versions.pool = poolNames.join('/');
       if (events.some(({ action }) => /^network-(?:created|deleted|renamed)$/.test(action))) {
-        defaultNetworks = null;
+        defaultNetworks &&= { ...defaultNetworks, expiresAtMs: 0 };
         versions.network = String(now());
       }
       // The replacement of a member that was removed can have the same URL, and has not returned from an outage.

@@ -3,12 +3,14 @@
  * frequency, to limit the load on the server.
  */
 
+import { GRACE_MS } from '../../domain/disruptions/grace.ts';
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
 import { instanceNamesOf, hasSucceeded, mayFreeze } from '../../domain/instances/instance-requests.ts';
 import { withLocations } from '../../domain/members/standalone.ts';
 import type { GetOptions, LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
 import { hedge } from '../../lxd/hedge.ts';
+import { mayBeCutShort } from '../../lxd/read/omissions.ts';
 import { fetchAllOperations, fetchOperation } from '../../lxd/read/operations.ts';
 import { fetchPlacementSettings } from '../../lxd/read/placement-settings.ts';
 import { fetchAllPools } from '../../lxd/read/pools.ts';
@@ -17,6 +19,7 @@ import { fetchWarnings } from '../../lxd/read/warnings.ts';
 import type { UserKeys } from '../../lxd/user-keys.ts';
 import type { Clock } from '../../util/clock.ts';
 import { err, ok } from '../../util/result.ts';
+import type { StoragePool } from '../../wire/detail.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Operation } from '../../wire/operation.ts';
@@ -90,7 +93,7 @@ export type ClusterPolls = {
   onPublish(snapshot: ObservedSnapshot): void;
   refreshOperations(): void;
   refreshPools(): void;
-  /** When the latest complete instance list was requested. Null before the first response. */
+  /** When the latest instance list was requested. Null before the first response. */
   instancesRequestedAtMs(): number | null;
   /** Omits the pools that are not yet created on every member. */
   poolNames(): readonly string[];
@@ -100,6 +103,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
   const { client, details, operations, snapshot, update, candidates, extensions, clock, random, signal } =
     deps;
   const now = clock.nowMs;
+  let pools: readonly StoragePool[] = [];
   let poolNames: readonly string[] = [];
   let instancesRequestedAtMs: number | null = null;
   /** The times of the first and last change that only a new instance list can show. */
@@ -140,7 +144,10 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     );
     if (!response.ok) return response;
     const { value: listed } = response.value;
-    return ok({ ...response.value, value: [...listed, ...(await readUnlisted(listed))] });
+    return ok({
+      ...response.value,
+      value: [...listed, ...(await readUnlisted(listed, mayBeCutShort(response.value)))],
+    });
   };
 
   let stalledAtMs = Number.NEGATIVE_INFINITY;
@@ -190,8 +197,14 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     });
 
   const polls: Record<SlowPollName, SlowPoll> = {
-    instances: start('instances', 'instances', reads.all, (list, requestedAtMs) => {
-      details.instances.replace(withLocations(list, snapshot()), requestedAtMs);
+    instances: start('instances', 'instances', reads.all, ({ instances, gone }, requestedAtMs) => {
+      // Events keep an omitted instance current for as long as they would if the list had failed.
+      const currentAfterMs = Math.max(now() - GRACE_MS.unread, missed?.lastMs ?? 0);
+      details.instances.replace(withLocations(instances, snapshot()), requestedAtMs, {
+        gone,
+        currentAfterMs,
+      });
+      if (details.instances.omitted().size > 0) polls.instances.retry();
       instancesRequestedAtMs = requestedAtMs;
       if (missed !== null && missed.lastMs > requestedAtMs) polls.instances.refreshSoon();
       else missed = null;
@@ -213,8 +226,9 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     pools: start(
       'pools',
       'storage',
-      () => request((origin, options) => fetchAllPools(client, origin, details.poolNames(), options)),
+      () => request((origin, options) => fetchAllPools(client, origin, details.poolNames(), options, pools)),
       (list) => {
+        pools = list;
         details.setPools(list);
         poolNames = list
           .filter(({ status }) => status !== 'Pending' && status !== 'Errored')
@@ -230,7 +244,9 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
       const response = await deps.failures.watch(
         'placement',
         '',
-        request((origin, options) => fetchPlacementSettings(client, origin, supports, options)),
+        request((origin, options) =>
+          fetchPlacementSettings(client, origin, supports, options, details.placementSettings()),
+        ),
       );
       if (signal.aborted) return null;
       details.updatePlacementSettings(response.ok ? ok(response.value.value) : response, now());
@@ -282,6 +298,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
         if (changesInstance(event)) noteMissed();
         return;
       }
+      reads.onEvent(event);
       follower.onEvent(event);
       if (action !== 'instance-migrated') return;
       clock.setTimeout(() => {

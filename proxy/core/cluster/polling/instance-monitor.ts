@@ -76,8 +76,10 @@ export function createInstanceMonitor(deps: InstanceMonitorDeps): InstanceMonito
   const readUnknown = async (members: readonly string[]): Promise<void> => {
     isRecovering = true;
     const unread = new Set(members);
+    // The instances that a list has omitted are read with the next one, within its limits.
     const unknown = (instances.list() ?? []).filter(
-      ({ status, location }) => status === UNKNOWN && unread.has(location),
+      (each) =>
+        each.status === UNKNOWN && unread.has(each.location) && !instances.omitted().has(instanceId(each)),
     );
     const listReadAtMs = instances.readAtMs();
     for (const instance of unknown.slice(0, MAX_RECOVERY_READS)) {

@@ -1,6 +1,6 @@
 /** Reads instances in a way that survives a hung one, which blocks every list that includes its state. */
 
-import { instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
+import { UNKNOWN, instanceId, isRunningStatus } from '../../domain/instances/instance.ts';
 import { asUnknown, unreachableSinceMs } from '../../domain/instances/unknown-instances.ts';
 import { hasNoRoute } from '../../domain/members/member-status.ts';
 import { withLocation } from '../../domain/members/standalone.ts';
@@ -9,14 +9,17 @@ import type { GetOptions, LxdClient } from '../../lxd/client.ts';
 import type { Endpoints } from '../../lxd/endpoints.ts';
 import { fetchNewestSnapshotName } from '../../lxd/read/inspection.ts';
 import { fetchAllInstances, fetchInstance, fetchInstanceNames } from '../../lxd/read/instances.ts';
+import { isGone } from '../../lxd/read/omissions.ts';
+import { NO_PROJECTS } from '../../lxd/read/projects.ts';
 import type { ReadResult } from '../../lxd/read/read.ts';
 import type { UserKeys } from '../../lxd/user-keys.ts';
 import type { Clock } from '../../util/clock.ts';
-import { ok } from '../../util/result.ts';
+import { err, ok } from '../../util/result.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { ClusterSnapshot, Failure } from '../../wire/snapshot.ts';
 import type { Instances } from '../state/instances.ts';
+import { type CheckedList, type Omissions, trackOmissions } from './omitted-instances.ts';
 
 /** A list that takes this long, and three times as long as the previous one, may be blocked. */
 const STALL_MS = 5000;
@@ -42,7 +45,8 @@ export type InstanceReadsDeps = {
 export type InstanceReads = {
   /** A hung instance is returned as last read, with the status Error and `unresponsive`. */
   one(instance: InstanceRef): ReadResult<Instance>;
-  all(): ReadResult<Instance[]>;
+  all(): ReadResult<CheckedList>;
+  onEvent: Omissions['onEvent'];
 };
 
 const isStall = ({ kind }: Failure): boolean => kind === 'blocked' || kind === 'timeout';
@@ -77,11 +81,11 @@ export function createInstanceReads(deps: InstanceReadsDeps): InstanceReads {
       originsFor(ref),
     );
 
-  const one: InstanceReads['one'] = async (ref) => {
+  const one = async (ref: InstanceRef, origins?: string[]): ReadResult<Instance> => {
     const response = await request(
       (origin, options) => fetchInstance(client, origin, ref, options, deps.userKeys?.()),
       READ_DEADLINE_MS,
-      originsFor(ref),
+      originsFor(ref) ?? origins,
     );
     if (response.ok) {
       // LXD 6 also reports Error if it cannot reach the instance's member.
@@ -148,26 +152,47 @@ export function createInstanceReads(deps: InstanceReadsDeps): InstanceReads {
     return result;
   };
 
+  const list = async (): ReadResult<Instance[]> => {
+    const stall = Promise.withResolvers<null>();
+    const cancel = clock.setTimeout(() => stall.resolve(null), Math.max(STALL_MS, 3 * listMs));
+    let isListed = false;
+    const listing = request((origin, options) =>
+      fetchAllInstances(client, origin, options, deps.userKeys?.()),
+    ).then(async (response) => {
+      if (!response.ok) return response;
+      [isListed, listMs] = [true, Math.min(response.value.ms, 2 * listMs + STALL_MS / 5)];
+      return ok({ ...response.value, value: await withHangs(response.value.value) });
+    });
+    const early = await Promise.race([listing, stall.promise]);
+    cancel();
+    const mayHelp =
+      early === null || (!early.ok && (isStall(early.error) || early.error.kind === 'lxd-error'));
+    if (!mayHelp || snapshot().parts.members.status !== 'ok') return listing;
+    const fallback = oneByOne(() => !isListed).then((result) => result ?? listing);
+    return Promise.race([fallback, listing.then((response) => (response.ok ? response : fallback))]);
+  };
+
+  /** An empty list of projects looks like a denial, which an instance that is still readable disproves. */
+  const recheckDenial = async (denial: Failure): ReadResult<Instance[]> => {
+    const known = instances.lastKnown();
+    const witness = known.find(({ status }) => status !== UNKNOWN) ?? known[0];
+    if (witness === undefined || snapshot().rings.instances.status === 'refused') return err(denial);
+    const response = await one(witness);
+    if (response.ok) return ok({ ...response.value, value: [response.value.value] });
+    return isGone(response.error) ? err(denial) : response;
+  };
+
+  const omissions = trackOmissions({ ...deps, read: (ref, origin) => one(ref, [origin]) });
+
   return {
     one,
+    onEvent: omissions.onEvent,
     async all() {
-      const stall = Promise.withResolvers<null>();
-      const cancel = clock.setTimeout(() => stall.resolve(null), Math.max(STALL_MS, 3 * listMs));
-      let isListed = false;
-      const listing = request((origin, options) =>
-        fetchAllInstances(client, origin, options, deps.userKeys?.()),
-      ).then(async (response) => {
-        if (!response.ok) return response;
-        [isListed, listMs] = [true, Math.min(response.value.ms, 2 * listMs + STALL_MS / 5)];
-        return ok({ ...response.value, value: await withHangs(response.value.value) });
-      });
-      const early = await Promise.race([listing, stall.promise]);
-      cancel();
-      const mayHelp =
-        early === null || (!early.ok && (isStall(early.error) || early.error.kind === 'lxd-error'));
-      if (!mayHelp || snapshot().parts.members.status !== 'ok') return listing;
-      const fallback = oneByOne(() => !isListed).then((result) => result ?? listing);
-      return Promise.race([fallback, listing.then((response) => (response.ok ? response : fallback))]);
+      const requestedAtMs = clock.nowMs();
+      const listing = await list();
+      const response =
+        !listing.ok && listing.error === NO_PROJECTS ? await recheckDenial(listing.error) : listing;
+      return response.ok ? ok(await omissions.check(response.value, requestedAtMs)) : response;
     },
   };
 }

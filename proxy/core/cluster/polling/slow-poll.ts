@@ -54,6 +54,8 @@ export type SlowPoll = {
   refreshSoon(): void;
   /** Polls now, regardless of `costShare`, unless a request has only just ended. */
   refreshNow(): void;
+  /** Call it during `run` if the response is incomplete. The next request respects `costShare`, as a refresh does. */
+  retry(): void;
 };
 
 /** Starts immediately and runs until `signal` aborts. */
@@ -70,6 +72,7 @@ export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
   let lastMs: number | null = null;
   let costMs = 0;
   let failed = false;
+  let isIncomplete = false;
 
   const minIntervalMs = (): number => Math.max(MIN_INTERVAL_MS, Math.min(maxMs(), costMs / costShare));
   const refreshDelayMs = (): number => {
@@ -97,7 +100,8 @@ export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
     }
     isInFlight = true;
     await deps.spacing?.();
-    const isRoutine = lastMs !== null && !failed && !isDueSoon;
+    const isRoutine = lastMs !== null && !failed && !isDueSoon && !isIncomplete;
+    isIncomplete = false;
     isDueSoon = false;
     isUrgent = false;
     const startedAtMs = clock.nowMs();
@@ -116,7 +120,8 @@ export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
         Math.min(Math.max(paidAtMs, endedAtMs), endedAtMs + BURST_SIZE * minIntervalMs()) + minIntervalMs();
     }
     if (!signal.aborted) onInterval(pauseMs());
-    schedule(isDueSoon ? refreshDelayMs() : pauseMs() * (0.95 + random() / 10));
+    if (isDueSoon) schedule(refreshDelayMs());
+    else schedule(isIncomplete ? Math.max(RETRY_MS, refreshDelayMs()) : pauseMs() * (0.95 + random() / 10));
   };
 
   schedule(0);
@@ -127,6 +132,9 @@ export function startSlowPoll(deps: SlowPollDeps): SlowPoll {
   };
   return {
     refreshSoon,
+    retry() {
+      isIncomplete = true;
+    },
     refreshNow() {
       isUrgent = true;
       refreshSoon();

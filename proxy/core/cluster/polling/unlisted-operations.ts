@@ -24,19 +24,22 @@ type UnlistedDeps = {
   clock: Clock;
 };
 
-const mayBeUnlisted = (operation: Operation): boolean =>
+const mayBeUnlisted = (operation: Operation, isInDoubt: boolean): boolean =>
   !isFinal(operation) &&
   operation.class === 'task' &&
-  (maintenanceOf(operation) !== null || instanceNamesOf(operation).length === 0);
+  (isInDoubt || maintenanceOf(operation) !== null || instanceNamesOf(operation).length === 0);
 
-/** The returned function gives the known operations that `listed` omits although they may still exist. */
+/**
+ * The returned function gives the known operations that `listed` omits although they may still exist. A list that may
+ * have been cut short can omit any of them.
+ */
 export function followUnlisted({
   known,
   saved,
   snapshot,
   fetch,
   clock,
-}: UnlistedDeps): (listed: readonly Operation[]) => Promise<Operation[]> {
+}: UnlistedDeps): (listed: readonly Operation[], mayBeCutShort: boolean) => Promise<Operation[]> {
   /** The member of each evacuation or restore that ran when Rollcall stopped. The snapshot is still from history. */
   const savedWork = new Map<string, string>();
   for (const { maintenance, server_name } of snapshot().members)
@@ -59,10 +62,10 @@ export function followUnlisted({
     return response.error.kind === 'not-found' || response.error.kind === 'forbidden' ? 'gone' : 'unread';
   };
 
-  return async (listed) => {
+  return async (listed, mayBeCutShort) => {
     const running = new Map(
       known()
-        .filter(mayBeUnlisted)
+        .filter((each) => mayBeUnlisted(each, mayBeCutShort))
         .map((each) => [each.id, each]),
     );
     const wanted = new Set([...running.keys(), ...unreadSinceMs.keys()]);

@@ -45,10 +45,7 @@ export const isRecovery = (result: MetricResult): result is Recovery =>
 
 /** Decides what it means that an instance is not listed. */
 export function whenUnlisted({ instances }: MetricSources, { rings }: ClusterSnapshot): Recovery {
-  const { status, failure } = rings.instances;
-  return instances.list() !== null && status === 'ok' && failure === null
-    ? { outcome: 'removed' }
-    : 'unobserved';
+  return instances.list() !== null && rings.instances.status === 'ok' ? { outcome: 'removed' } : 'unobserved';
 }
 
 /** Runs `scan` every few seconds, and stops waiting for a problem whose metrics stay unreadable. */

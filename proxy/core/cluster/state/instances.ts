@@ -19,9 +19,18 @@ type InstanceNote = Pick<Instance, 'reason' | 'formerly' | 'downWithHost'>;
 /** By `instanceId`. */
 export type InstanceNotes = ReadonlyMap<string, InstanceNote>;
 
+/**
+ * What became of the instances that a list lacks. Those in `gone`, by `instanceId`, no longer exist. The others keep
+ * a reading from after `currentAfterMs`, and otherwise become Unknown.
+ */
+type Absences = { gone: ReadonlySet<string>; currentAfterMs: number };
+
 /** The optional `readAtMs` is when the request was sent. A response never overwrites a newer one. */
 export type Instances = {
-  replace(list: readonly Instance[], readAtMs?: number): void;
+  /** Omit `absences` only if the list is known to be complete. */
+  replace(list: readonly Instance[], readAtMs?: number, absences?: Absences): void;
+  /** The instances, by `instanceId`, that the last list lacked and that have not been read since. */
+  omitted(): ReadonlySet<string>;
   /** Adds or updates an instance. */
   put(instance: Instance, readAtMs?: number): void;
   remove(instance: InstanceRef, readAtMs?: number): void;
@@ -80,8 +89,9 @@ function withNote(instance: Instance, own: InstanceNote | undefined): Instance {
 export function createInstances(): Instances {
   let readings: Map<string, Instance> | null = null;
   let listReadAtMs = 0;
-  /** The read times of instances that were fetched, or found to be deleted, after the list was requested. */
+  /** The read times of instances that the list omitted, or that were fetched or found to be deleted after it. */
   const singleReadAtMs = new Map<string, number>();
+  const omitted = new Set<string>();
   let saved: SavedInstances | null = null;
   let records: readonly InstanceRecord[] = [];
   let addresses: readonly AddressesFact[] = [];
@@ -161,16 +171,27 @@ export function createInstances(): Instances {
   };
   const update = (id: string, instance: Instance | null, readAtMs: number | undefined): void => {
     if (readings === null || (readAtMs ?? Infinity) < readAtMsOf(id)) return;
-    if (readAtMs !== undefined) singleReadAtMs.set(id, readAtMs);
+    if (readAtMs !== undefined) {
+      singleReadAtMs.set(id, readAtMs);
+      omitted.delete(id);
+    }
     if (instance === null) readings.delete(id);
     else readings.set(id, instance);
     changed();
   };
+  const keptFromBefore = (next: ReadonlyMap<string, Instance>, { gone, currentAfterMs }: Absences) =>
+    (saved?.list ?? all() ?? []).flatMap((last) => {
+      const id = instanceId(last);
+      if (next.has(id) || gone.has(id)) return [];
+      const atMs = saved?.readAtMs ?? readAtMsOf(id);
+      return { id, atMs, instance: saved === null && atMs > currentAfterMs ? last : asUnknown(last, atMs) };
+    });
 
   return {
-    replace(list, readAtMs = Infinity) {
+    replace(list, readAtMs = Infinity, absences) {
       if (list !== given || unreachable.size > 0) {
         const next = new Map(withLastKnown(list).map((instance) => [instanceId(instance), instance]));
+        const kept = absences ? keptFromBefore(next, absences) : [];
         for (const [id, atMs] of singleReadAtMs) {
           const newer = readings?.get(id);
           // A member that is listed as Offline can be read directly, while the list has only placeholders.
@@ -181,6 +202,13 @@ export function createInstances(): Instances {
           if (atMs <= readAtMs && !isDirect) singleReadAtMs.delete(id);
           else if (newer === undefined) next.delete(id);
           else next.set(id, newer);
+        }
+        omitted.clear();
+        for (const { id, atMs, instance } of kept.filter((each) => !next.has(each.id))) {
+          next.set(id, instance);
+          // History can come from a clock that was ahead, and must not outrank the next reading.
+          singleReadAtMs.set(id, Math.min(atMs, readAtMs));
+          omitted.add(id);
         }
         readings = next;
         changed();
@@ -193,6 +221,7 @@ export function createInstances(): Instances {
         notes = null;
       } else listReadAtMs = readAtMs;
     },
+    omitted: () => omitted,
     put: (instance, readAtMs) => update(instanceId(instance), instance, readAtMs),
     remove: (instance, readAtMs) => update(instanceId(instance), null, readAtMs),
     markUnread(ref, changedAtMs) {

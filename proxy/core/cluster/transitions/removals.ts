@@ -2,6 +2,7 @@
 
 import { actorOf } from '../../domain/activity/operator.ts';
 import type { Removal } from '../../domain/instances/instance-evidence.ts';
+import { instanceId } from '../../domain/instances/instance.ts';
 import { MINUTE_MS } from '../../domain/time.ts';
 import type { Instance } from '../../wire/instance.ts';
 import type { Member } from '../../wire/snapshot.ts';
@@ -14,7 +15,9 @@ const KEEP_MS = 2 * MINUTE_MS;
 /** `hosted` is set from the member's departure until an instance list has shown what became of them. */
 type Entry = { atMs: number; removal: Removal; hosted?: readonly Instance[] };
 
-export function trackRemovals(instances: Pick<Instances, 'byMember' | 'lastReading' | 'readAtMs'>): Pass {
+export function trackRemovals(
+  instances: Pick<Instances, 'byMember' | 'lastReading' | 'readAtMs' | 'omitted'>,
+): Pass {
   const entries = new Map<string, Entry>();
   let hostedBy = new Map<string, readonly Instance[]>();
 
@@ -44,6 +47,7 @@ export function trackRemovals(instances: Pick<Instances, 'byMember' | 'lastReadi
       const lostCount = hosted.filter((each) => instances.lastReading(each) === undefined).length;
       // Only a later list shows which of them the cluster had restarted elsewhere.
       if (instances.readAtMs() < atMs && lostCount < hosted.length) continue;
+      if (hosted.some((each) => instances.omitted().has(instanceId(each)))) continue;
       entries.set(name, { atMs, removal: { ...removal, ...(lostCount > 0 && { lostCount }) } });
     }
     if (entries.size === 0) return snapshot;

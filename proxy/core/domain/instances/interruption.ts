@@ -105,7 +105,7 @@ export type InstanceRecord = InstanceRef & {
 /** The input of `nextRecord`. */
 export type InstanceObservation = {
   nowMs: number;
-  /** Undefined if the instance is not listed. */
+  /** Undefined if the instance no longer exists. */
   instance: Instance | undefined;
   /** When this reading and the previous one were requested. */
   readAtMs: number;
@@ -113,7 +113,7 @@ export type InstanceObservation = {
   /** The member that hosts the instance now. */
   host: Member | undefined;
   disruptionOf(member: string | undefined): Disruption | undefined;
-  /** False while the member list is stale, or a missing instance may merely have been left out. */
+  /** False while the member list is stale. */
   canDecide: boolean;
   /** Whether the server reports a reboot from inside a virtual machine as a shutdown. */
   hidesGuestReboots: boolean;

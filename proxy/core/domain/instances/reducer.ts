@@ -271,14 +271,13 @@ function due(
 }
 
 /**
- * A list can omit an instance that is new or is being moved, so a deletion is confirmed by another reading. See
- * `instancesGet` in lxd/instances_get.go.
+ * A move can delete the instance before its copy takes the name, so a second reading has to confirm the deletion. See
+ * `migrateInstance` in lxd/instance_post.go.
  */
 function whenUnlisted(record: InstanceRecord, observed: InstanceObservation): InstanceState {
   const { state, by } = record;
-  const { canDecide, readAtMs, previousReadAtMs, nowMs } = observed;
-  if (state.is === 'idle' || !canDecide || observed.disruptionOf(by?.member)?.phase === 'working')
-    return state;
+  const { readAtMs, previousReadAtMs, nowMs } = observed;
+  if (state.is === 'idle' || observed.disruptionOf(by?.member)?.phase === 'working') return state;
   const isConfirmed = readAtMs >= Math.max(previousReadAtMs, record.noticedAtMs) + GRACE_MS.stop;
   return isConfirmed ? { is: 'idle', atMs: nowMs, reason: { kind: 'removed' } } : state;
 }

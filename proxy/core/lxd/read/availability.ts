@@ -9,6 +9,8 @@ export type ResourceRef = Pick<UnavailableResource, 'kind' | 'name' | 'project'>
 
 const COLLECTIONS = { pool: 'storage-pools', network: 'networks' } as const;
 
+export const networkPath = (name: string): string => `/1.0/networks/${encodeURIComponent(name)}`;
+
 const IsUnavailableSchema = z.object({ status: text() }).transform(({ status }) => status === 'Unavailable');
 
 /**

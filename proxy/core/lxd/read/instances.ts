@@ -356,18 +356,21 @@ export const fetchInstanceNames = (
     read(client, origin, `/1.0/instances?${inProject(project)}`, NameListSchema, options),
   );
 
+export const instancePath = ({ project, name }: Pick<Instance, 'project' | 'name'>): string =>
+  `/1.0/instances/${encodeURIComponent(name)}?project=${encodeURIComponent(project)}`;
+
 /** Fails with kind `not-found` if the instance was deleted. */
 export const fetchInstance = (
   client: LxdClient,
   origin: string,
-  { project, name }: Pick<Instance, 'project' | 'name'>,
+  ref: Pick<Instance, 'project' | 'name'>,
   options: GetOptions,
   userKeys?: UserKeys,
 ): ReadResult<MonitoredInstance> =>
   read(
     client,
     origin,
-    `/1.0/instances/${encodeURIComponent(name)}?project=${encodeURIComponent(project)}`,
+    instancePath(ref),
     z.preprocess((instance) => withoutConfiguration(instance, userKeys), InstanceSchema),
     options,
   );

@@ -6,6 +6,9 @@ import { ok } from '../../util/result.ts';
 import type { PlacementSettings } from '../../wire/placement.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
+import { networkPath } from './availability.ts';
+import { withOmitted } from './omissions.ts';
+import { projectPath } from './projects.ts';
 import { type ReadResult, read, responseListOf, stringMap, text } from './read.ts';
 
 const only = (...keys: string[]) =>
@@ -19,7 +22,9 @@ const Projects = responseListOf(
     config: only('restricted', 'restricted.cluster.groups', 'features.networks'),
   }),
 );
-const Networks = responseListOf(z.object({ name: z.string(), type: text(), managed: z.boolean() }));
+const Networks = responseListOf(z.object({ name: z.string(), type: text(), managed: z.boolean() })).transform(
+  (all) => all.flatMap(({ name, type, managed }) => (managed ? [{ name, type }] : [])),
+);
 const PlacementGroups = responseListOf(
   z.object({ project: text('default'), name: z.string(), config: only('policy', 'rigor') }),
 );
@@ -48,6 +53,16 @@ const Server = z
 
 const DENIALS: ReadonlySet<Failure['kind']> = new Set(['forbidden', 'not-found', 'not-implemented']);
 
+const groupPath = ({ name, project }: { name: string; project: string }): string =>
+  `/1.0/placement-groups/${encodeURIComponent(name)}?project=${encodeURIComponent(project)}`;
+
+/** The settings omit a project without options, but have networks only if the default project was visible. */
+function knownProjects(before: PlacementSettings | null): NonNullable<PlacementSettings['projects']> {
+  const projects = before?.projects ?? [];
+  const lacksDefault = Boolean(before?.networks) && !projects.some(({ name }) => name === 'default');
+  return lacksDefault ? [{ name: 'default', config: {} }, ...projects] : projects;
+}
+
 const byName = (a: { name: string }, b: { name: string }): number => a.name.localeCompare(b.name);
 
 /**
@@ -59,6 +74,7 @@ export async function fetchPlacementSettings(
   origin: string,
   supports: (extension: string) => boolean,
   options: GetOptions,
+  before: PlacementSettings | null,
 ): ReadResult<PlacementSettings> {
   // This request needs the database. Without it, `/1.0` may omit the cluster-wide keys, as if they were unset.
   const listed = await read(client, origin, '/1.0/projects?recursion=1', Projects, options);
@@ -67,28 +83,53 @@ export async function fetchPlacementSettings(
   if (!server.ok) return server;
   let ms = server.value.ms + (listed.ok ? listed.value.ms : 0);
   let leftOut: Failure | null = null;
-  const readList = async <T extends { name: string }>(path: string, schema: z.ZodType<T[]>) => {
+  const readList = async <T extends { name: string }>(
+    path: string,
+    schema: z.ZodType<T[]>,
+    known: readonly T[],
+    pathOf: (item: T) => string,
+  ) => {
     const response = await read(client, origin, path, schema, options);
     if (!response.ok) {
       if (!DENIALS.has(response.error.kind)) leftOut = response.error;
       return null;
     }
     ms += response.value.ms;
-    return response.value.value.toSorted(byName);
+    return (
+      await withOmitted(client, origin, { listed: response.value.value, known, pathOf }, options)
+    ).toSorted(byName);
   };
 
+  const visible = listed.ok
+    ? await withOmitted(
+        client,
+        origin,
+        { listed: listed.value.value, known: knownProjects(before), pathOf: projectPath },
+        options,
+      )
+    : [];
   // Incus returns empty lists, instead of an error, for projects that the certificate cannot access.
-  const projects = listed.ok && listed.value.value.length > 0 ? listed.value.value : null;
+  const projects = visible.length > 0 ? visible : null;
   const seesDefault = projects?.some(({ name }) => name === 'default') === true;
-  const networks = seesDefault ? await readList('/1.0/networks?recursion=1', Networks) : null;
+  const networks = seesDefault
+    ? await readList('/1.0/networks?recursion=1', Networks, before?.networks ?? [], ({ name }) =>
+        networkPath(name),
+      )
+    : null;
   const placementGroups = supports('instance_placement_groups')
-    ? projects && (await readList('/1.0/placement-groups?recursion=1&all-projects=true', PlacementGroups))
+    ? projects &&
+      (await readList(
+        '/1.0/placement-groups?recursion=1&all-projects=true',
+        PlacementGroups,
+        before?.placementGroups ?? [],
+        groupPath,
+      ))
     : [];
   const { healingThresholdMs, hasScriptlet, offlineThresholdMs } = server.value.value;
   const value: PlacementSettings = {
     healingThresholdMs,
     hasScriptlet: supports('instances_placement_scriptlet') ? hasScriptlet : false,
-    networks: networks?.flatMap(({ name, type, managed }) => (managed ? [{ name, type }] : [])) ?? null,
+    networks,
     projects: projects?.filter(({ config }) => Object.keys(config).length > 0).toSorted(byName) ?? null,
     placementGroups,
     ...(offlineThresholdMs !== undefined && { offlineThresholdMs }),

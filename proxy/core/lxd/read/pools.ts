@@ -7,6 +7,7 @@ import type { StoragePool } from '../../wire/detail.ts';
 import { Amount } from '../../wire/hardware.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
+import { withOmitted } from './omissions.ts';
 import { type Fetched, type ReadResult, responseListOf, orNull, read, text } from './read.ts';
 
 const PoolSchema = z.object({ name: z.string(), driver: text(), description: text(), status: text() });
@@ -36,14 +37,15 @@ export type PoolUsage = z.infer<typeof PoolUsage>;
 const fetchPools = (client: LxdClient, origin: string, options: GetOptions): ReadResult<StoragePool[]> =>
   read(client, origin, '/1.0/storage-pools?recursion=1', PoolListSchema, options);
 
+const poolPath = (name: string): string => `/1.0/storage-pools/${encodeURIComponent(name)}`;
+
 /** `GET /1.0/storage-pools/NAME`, which Incus allows for a restricted certificate. */
 const fetchPool = (
   client: LxdClient,
   origin: string,
   pool: string,
   options: GetOptions,
-): ReadResult<StoragePool> =>
-  read(client, origin, `/1.0/storage-pools/${encodeURIComponent(pool)}`, PoolSchema, options);
+): ReadResult<StoragePool> => read(client, origin, poolPath(pool), PoolSchema, options);
 
 /** `GET /1.0/storage-pools/NAME/resources`: bytes and inode counts on the queried server. */
 export const fetchPoolUsage = (
@@ -51,24 +53,28 @@ export const fetchPoolUsage = (
   origin: string,
   pool: string,
   options: GetOptions,
-): ReadResult<PoolUsage> =>
-  read(client, origin, `/1.0/storage-pools/${encodeURIComponent(pool)}/resources`, PoolUsage, options);
+): ReadResult<PoolUsage> => read(client, origin, `${poolPath(pool)}/resources`, PoolUsage, options);
 
 /** Incus also returns 500 when access to a list is denied. */
 const POSSIBLE_DENIALS: ReadonlySet<Failure['kind']> = new Set(['forbidden', 'lxd-error']);
 
 /**
  * Fetches all pools. Incus does not let a restricted certificate list pools but does let it read them
- * individually, so the fallback fetches each pool in `names`.
+ * individually, so the fallback fetches each pool in `names`. `known` is the previous result.
  */
 export async function fetchAllPools(
   client: LxdClient,
   origin: string,
   names: readonly string[],
   options: GetOptions,
+  known: readonly StoragePool[] = [],
 ): ReadResult<StoragePool[]> {
   const list = await fetchPools(client, origin, options);
-  if (list.ok || names.length === 0 || !POSSIBLE_DENIALS.has(list.error.kind)) return list;
+  if (list.ok) {
+    const listing = { listed: list.value.value, known, pathOf: ({ name }: StoragePool) => poolPath(name) };
+    return ok({ ...list.value, value: await withOmitted(client, origin, listing, options) });
+  }
+  if (names.length === 0 || !POSSIBLE_DENIALS.has(list.error.kind)) return list;
   const pools: StoragePool[] = [];
   let ms = 0;
   let leftOut: Fetched<StoragePool>['leftOut'] = null;

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { err, ok } from '../../util/result.ts';
 import type { Failure } from '../../wire/snapshot.ts';
 import type { GetOptions, LxdClient } from '../client.ts';
+import { mayBeCutShort } from './omissions.ts';
 import { type ReadResult, read } from './read.ts';
 
 /** Bounds the number of sequential per-project requests. */
@@ -14,7 +15,9 @@ const TOO_MANY_PROJECTS: Failure = {
   message: `the server did not list all projects at once, so only the first ${MAX_PROJECTS} were read`,
 };
 
-const NO_PROJECTS: Failure = {
+const NO_TIME: Failure = { kind: 'blocked', message: 'the server was too slow to list the projects' };
+
+export const NO_PROJECTS: Failure = {
   kind: 'forbidden',
   message: 'the client certificate has no access to any project',
 };
@@ -22,6 +25,9 @@ const NO_PROJECTS: Failure = {
 /** Returns the query parameter for one project, or for all projects if `project` is null. */
 export const inProject = (project: string | null): string =>
   project === null ? 'all-projects=true' : `project=${encodeURIComponent(project)}`;
+
+export const projectPath = ({ name }: { name: string }): string =>
+  `/1.0/projects/${encodeURIComponent(name)}`;
 
 const ProjectListSchema = z
   .array(z.string())
@@ -37,7 +43,7 @@ function nameIn(url: string): string | null {
 }
 
 /**
- * `GET /1.0/projects` (API extension `projects`). Every server has a project, so an empty list fails with
+ * `GET /1.0/projects` (API extension `projects`). Every server has a project, so a prompt empty list fails with
  * kind `forbidden`. Incus returns empty lists to a restricted certificate without projects, which must not
  * look like a cluster without instances.
  */
@@ -47,7 +53,8 @@ export async function fetchProjects(
   options: GetOptions,
 ): ReadResult<string[]> {
   const response = await read(client, origin, '/1.0/projects', ProjectListSchema, options);
-  return response.ok && response.value.value.length === 0 ? err(NO_PROJECTS) : response;
+  if (!response.ok || response.value.value.length > 0) return response;
+  return err(mayBeCutShort(response.value) ? NO_TIME : NO_PROJECTS);
 }
 
 /** Incus returns 500 for a denied list, as it does for any other error. */
@@ -70,6 +77,8 @@ export async function readAllProjects<T>(
   // If the fallback fails too, the server's original error is more useful.
   const failed = (failure: { ok: false; error: Failure }) =>
     !all.ok && all.error.kind === 'lxd-error' ? all : failure;
+  if (!projects.ok && projects.error === NO_TIME)
+    return all.ok ? ok({ ...all.value, leftOut: NO_TIME }) : all;
   // A certificate without projects is denied, whichever status the server used for the list.
   if (!projects.ok) return projects.error === NO_PROJECTS ? projects : failed(projects);
   if (empty) return all;
