@@ -76,6 +76,7 @@ export function startEventDispatcher(deps: EventDispatcherDeps): EventStream {
   return listenToEvents({
     client,
     pickOrigin: () => (snapshot().parts.server.status === 'ok' ? (listPoll.candidates()[0] ?? null) : null),
+    isFiltered: () => (snapshot().trust.grant?.kind ?? 'identity') === 'identity',
     onFrame(raw) {
       deps.onFrame(raw);
       const frame = toEvent(raw, now());

@@ -49,6 +49,7 @@ async function begin() {
           },
         },
         pickOrigin: () => target.origin,
+        isFiltered: () => true,
         onFrame(raw) {
           const event = toEvent(raw, 0);
           if (event?.type === 'lifecycle') heard.push(event.event.action);
@@ -267,6 +268,17 @@ describe('with a mock server', () => {
     listen(connect());
     await until(() => expect(server.connections()).toBe(2));
   });
+});
+
+it('replaces a socket that opened too slowly to cover all projects, and keeps a prompt one', async () => {
+  const { sim, listen, until, pass, scopes } = await begin();
+  await sim.control.freeze('node-1');
+  listen();
+  await pass(3500);
+  await sim.control.thaw('node-1');
+  await until(() => expect(scopes).toEqual(['all-projects']));
+  await pass(20_000);
+  expect(scopes).toEqual(['all-projects', null, 'all-projects']);
 });
 
 it('closes everything and receives no events once stopped', async () => {

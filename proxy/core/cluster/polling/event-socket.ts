@@ -7,6 +7,7 @@
 import type { LxdClient } from '../../lxd/client.ts';
 import { atDeadline } from '../../lxd/deadline.ts';
 import type { EventSocket } from '../../lxd/event-socket.ts';
+import { mayBeCutShort } from '../../lxd/read/omissions.ts';
 import type { Clock } from '../../util/clock.ts';
 
 /** A timeout is needed because a frozen member never completes the TLS handshake or the WebSocket upgrade. */
@@ -34,6 +35,8 @@ export type EventStreamDeps = {
   client: Pick<LxdClient, 'openEvents'>;
   /** Returns the server to connect to, or null if none is known to respond. */
   pickOrigin(): string | null;
+  /** Whether the server looks up the projects of an identity, once for the life of the socket. */
+  isFiltered?: () => boolean;
   /** Receives each WebSocket message as parsed JSON, without validation. */
   onFrame(frame: unknown): void;
   /** Called when a socket opens, and with null when none is open. Events outside the scope are lost. */
@@ -60,6 +63,7 @@ export type EventStream = {
 export function listenToEvents({
   client,
   pickOrigin,
+  isFiltered = () => false,
   onFrame,
   onListening,
   clock,
@@ -70,6 +74,7 @@ export function listenToEvents({
   let listening: EventScope | null = null;
   let cancelRetry = (): void => {};
   let failures = 0;
+  let slowOpenings = 0;
   let lastStatus: number | null = null;
 
   const retry = (): void => {
@@ -98,8 +103,18 @@ export function listenToEvents({
         else stream.end();
       }, IDLE_CHECK_INTERVAL_MS);
     };
+    const requestedAtMs = clock.nowMs();
+    let cancelRenewal = (): void => {};
     socket.addEventListener('open', () => {
       cancelWatch();
+      // If the lookup of projects was cut short, the socket never gets the events of the other projects.
+      if (mayBeCutShort({ ms: clock.nowMs() - requestedAtMs })) {
+        cancelRenewal = clock.setTimeout(
+          () => isFiltered() && stream.end(),
+          IDLE_CHECK_INTERVAL_MS * 2 ** Math.min(slowOpenings, 8),
+        );
+        slowOpenings += 1;
+      } else slowOpenings = 0;
       watch(stream.bytesRead(), 0);
       if (scope === 'all-projects') {
         failures = 0;
@@ -120,6 +135,7 @@ export function listenToEvents({
     socket.addEventListener('error', () => {});
     socket.addEventListener('close', () => {
       cancelWatch();
+      cancelRenewal();
       stream.end();
       streams.delete(scope);
       if (signal.aborted) return;
