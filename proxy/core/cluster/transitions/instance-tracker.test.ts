@@ -381,6 +381,40 @@ describe('an open problem', () => {
     expect([s.problems, [...s.reported]]).toEqual([[], ['db stopped']]);
   });
 
+  it.each([
+    ['reopens when the same instance returns', {}, ['stopped']],
+    ['stays closed when a new instance takes the name', { createdAtMs: 5 }, []],
+  ])('%s after a deletion', (_title, identity, kinds) => {
+    const s = begin();
+    exit(s);
+    s.advance(2 * SECOND);
+    const db = s.server.get('db');
+    s.server.delete('db');
+    s.list();
+    s.advance(MINUTE);
+    expect(s.problems).toEqual([]);
+    s.set('db', 'Stopped', { ...db, ...identity });
+    s.list();
+    settle(s);
+    expect(s.problems.map(({ kind }) => kind)).toEqual(kinds);
+  });
+
+  it.each([
+    ['opens for a running instance', false, ['stopped']],
+    ['does not open for an instance that a user stopped', true, []],
+  ])('%s that seemed deleted and returns stopped', (_title, isRequested, kinds) => {
+    const s = begin();
+    const db = s.server.get('db');
+    s.server.delete('db');
+    if (isRequested) s.event('shutdown', 'db', USER);
+    s.list();
+    s.advance(MINUTE);
+    s.set('db', 'Stopped', { ...db, status: 'Stopped' });
+    s.list();
+    settle(s);
+    expect(s.problems.map(({ kind }) => kind)).toEqual(kinds);
+  });
+
   it('is not ended by a list that was requested before the stop', () => {
     const s = begin();
     const [stale, requestedAtMs] = [[...s.server.values()], s.nowMs];

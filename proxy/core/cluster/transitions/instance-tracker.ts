@@ -53,6 +53,7 @@ import {
   rename,
 } from './open-interruptions.ts';
 import { type RestartLoops, createRestartLoops } from './restart-loops.ts';
+import { trackReturns } from './returns.ts';
 
 export type InstanceStatesDeps = {
   /** The snapshot from which polling starts. */
@@ -112,10 +113,11 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
   /** Whether an instance is hidden by a late report, so that the list must be compared again although it is the same. */
   let isComparisonDue = false;
   const renames = trackRenames();
+  const returns = trackReturns(records, renames.hasLeft);
   const notes = keepNotes(saved?.list ?? []);
 
   const observer = (snapshot: ClusterSnapshot, previous: Readings): Observe => {
-    const { observedAtMs: nowMs, parts, rings: slowPolls, cluster } = snapshot;
+    const { observedAtMs: nowMs, parts, cluster } = snapshot;
     const members = new Map<string | undefined, ClusterSnapshot['members'][number]>(
       records.size + loops.problems.size + frozen.length === 0
         ? []
@@ -133,7 +135,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
         previousReadAtMs: instance ? previous.readAtMs(id) : (unlistedAtMs.get(id) ?? nowMs),
         host: members.get(instance?.location),
         disruptionOf,
-        canDecide: instance ? isFresh(parts.members, snapshot, nowMs) : slowPolls.instances.failure === null,
+        canDecide: isFresh(parts.members, snapshot, nowMs),
         hidesGuestReboots: hidesGuestReboots(cluster),
         isLooping: loops.problems.has(id),
         databaseGap,
@@ -171,6 +173,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
       const mayHaveEnded = record.evidence.operation && snapshot.rings.operations.status !== 'pending';
       if (operations.length > 0 || mayHaveEnded)
         record = { ...record, evidence: withOperations(record, operations) };
+      if (observed.instance === undefined) returns.keep(record);
       record = nextRecord(record, observed);
       if (isFinished(record)) {
         const hasKeptRunning = record.state.is === 'running' && record.state.result === 'keptRunning';
@@ -262,7 +265,10 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
           notes.onRename(change, nowMs);
         }
         freezes.applyList(previous.byId, readings.byId, nowMs);
-        previous = underNewNames(previous, changes);
+        previous = underNewNames(previous, [
+          ...changes,
+          ...returns.compare(previous, readings.byId, changes),
+        ]);
       }
       if (list !== compared || isComparisonDue) openRecords(snapshot, previous);
       compared = list;
