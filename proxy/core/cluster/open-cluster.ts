@@ -38,6 +38,7 @@ import type { ClusterSnapshot } from '../wire/snapshot.ts';
 import { createActionClient, createClusterCalls } from './calls.ts';
 import type { CephState } from './ceph/collections.ts';
 import type { ManagedCluster } from './cluster.ts';
+import { withCompleteLists } from './complete-lists.ts';
 import type { EndpointCache } from './endpoint-cache.ts';
 import { createEventFrames } from './event-frames.ts';
 import { createMetricsClient } from './metrics-client.ts';
@@ -288,7 +289,10 @@ export async function openCluster(
     history: recording.history,
     events,
     get: createClusterCalls({ ...routing, client }).get,
-    actor: actor.calls,
+    actor() {
+      const calls = actor.calls();
+      return calls && withCompleteLists(calls, members);
+    },
     showActions(runs) {
       actions = [...runs];
       if (isFollower) show(view());
