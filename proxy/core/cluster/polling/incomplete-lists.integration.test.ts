@@ -48,7 +48,7 @@ test('keeps the projects and networks that a list omits', async () => {
   await control.omitFromLists(1);
   await control.setServerConfig({ 'user.note': 'causes a poll' });
   await pass(70 * SECOND);
-  expect(asked.map(({ path }) => path)).toContain('/1.0/projects/default');
+  expect(asked.filter(({ path }) => path.startsWith('/1.0/projects/'))).toHaveLength(1);
   expect(before?.networks).toContainEqual({ name: 'uplink', type: 'physical' });
   expect(register.placementSettings()).toEqual(before);
 });
