@@ -197,10 +197,11 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     });
 
   const polls: Record<SlowPollName, SlowPoll> = {
-    instances: start('instances', 'instances', reads.all, ({ instances, gone }, requestedAtMs) => {
+    instances: start('instances', 'instances', reads.all, ({ instances, found, gone }, requestedAtMs) => {
       // Events keep an omitted instance current for as long as they would if the list had failed.
       const currentAfterMs = Math.max(now() - GRACE_MS.unread, missed?.lastMs ?? 0);
       details.instances.replace(withLocations(instances, snapshot()), requestedAtMs, {
+        found,
         gone,
         currentAfterMs,
       });

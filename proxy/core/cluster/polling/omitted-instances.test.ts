@@ -42,7 +42,7 @@ function begin(count: number, respond: (name: string) => FailureKind | 'found') 
     async list(value: Instance[], { ms = 10, currentAfterMs = 0 } = {}) {
       nowMs += 1000;
       const checked = await omissions.check({ value, origin: '', ms }, nowMs);
-      instances.replace(checked.value.instances, nowMs, { gone: checked.value.gone, currentAfterMs });
+      instances.replace(checked.value.instances, nowMs, { ...checked.value, currentAfterMs });
       return checked.leftOut === null;
     },
   };
@@ -52,6 +52,15 @@ describe('an instance that a list omits', () => {
   it('is read on its own', async () => {
     const { list, statuses } = begin(1, () => 'found');
     expect([await list([]), statuses()]).toEqual([true, ['Stopped']]);
+  });
+
+  it('does not turn the placeholders of a member that missed the list into errors', async () => {
+    const { list, statuses } = begin(3, () => 'found');
+    const placeholder = instance('c0', 'node-1', { status: 'Error', createdAtMs: null });
+    await list([placeholder]);
+    expect(statuses()).toEqual(['Unknown', 'Stopped', 'Stopped']);
+    await list([placeholder, instance('c1', 'node-1')]);
+    expect(statuses()).toEqual(['Error', 'Running', 'Stopped']);
   });
 
   it.each(['not-found', 'forbidden'] as const)('is removed if that request is %s', async (kind) => {

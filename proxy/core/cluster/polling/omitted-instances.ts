@@ -27,8 +27,8 @@ const INCOMPLETE: Failure = {
   message: 'the server returned an incomplete list of instances',
 };
 
-/** A known instance that is neither in `instances` nor in `gone`, by `instanceId`, may still exist. */
-export type CheckedList = { instances: Instance[]; gone: ReadonlySet<string> };
+/** A known instance that is not in `instances`, `found` or `gone`, by `instanceId`, may still exist. */
+export type CheckedList = { instances: Instance[]; found: Instance[]; gone: ReadonlySet<string> };
 
 type OmissionsDeps = {
   instances: Pick<Instances, 'lastKnown' | 'readAtMs' | 'records'>;
@@ -120,8 +120,8 @@ export function trackOmissions({ instances, read, clock, signal }: OmissionsDeps
       return {
         ...list,
         value: {
-          // An unchanged list is recognized by its identity.
-          instances: found.length === 0 ? list.value : [...list.value, ...found],
+          instances: list.value,
+          found,
           gone: new Set([...announced, ...confirmed].map(instanceId)),
         },
         ms: list.ms + ms,

@@ -20,10 +20,10 @@ type InstanceNote = Pick<Instance, 'reason' | 'formerly' | 'downWithHost'>;
 export type InstanceNotes = ReadonlyMap<string, InstanceNote>;
 
 /**
- * What became of the instances that a list lacks. Those in `gone`, by `instanceId`, no longer exist. The others keep
- * a reading from after `currentAfterMs`, and otherwise become Unknown.
+ * What became of the instances that a list lacks. Those in `found` were read on their own, and those in `gone`, by
+ * `instanceId`, no longer exist. The others keep a reading from after `currentAfterMs`, and otherwise become Unknown.
  */
-type Absences = { gone: ReadonlySet<string>; currentAfterMs: number };
+type Absences = { found: readonly Instance[]; gone: ReadonlySet<string>; currentAfterMs: number };
 
 /** The optional `readAtMs` is when the request was sent. A response never overwrites a newer one. */
 export type Instances = {
@@ -151,12 +151,14 @@ export function createInstances(): Instances {
   const counts = (): ReadonlyMap<string, InstanceCounts> => indexOf(all()).counts;
 
   /** Replaces the placeholders of members that did not respond with the instances' last known state. */
-  const withLastKnown = (list: readonly Instance[]): readonly Instance[] => {
-    if (!list.some(isPlaceholder)) return list;
-    // A member that responded also returns a placeholder for an instance that it cannot load.
+  const withLastKnown = (list: readonly Instance[], found: readonly Instance[]): readonly Instance[] => {
+    const both = [...list, ...found];
+    if (!both.some(isPlaceholder)) return both;
+    // A member that responded also returns a placeholder for an instance that it cannot load. A later read does
+    // not show that the member responded to the list.
     const responded = new Set(list.filter((each) => !isPlaceholder(each)).map(({ location }) => location));
     const earlier = saved === null ? readings : new Map(saved.list.map((each) => [instanceId(each), each]));
-    return list.map((instance) => {
+    return both.map((instance) => {
       if (!isPlaceholder(instance)) return instance;
       const { location } = instance;
       const id = instanceId(instance);
@@ -189,8 +191,9 @@ export function createInstances(): Instances {
 
   return {
     replace(list, readAtMs = Infinity, absences) {
+      const found = absences?.found ?? [];
       if (list !== given || unreachable.size > 0) {
-        const next = new Map(withLastKnown(list).map((instance) => [instanceId(instance), instance]));
+        const next = new Map(withLastKnown(list, found).map((instance) => [instanceId(instance), instance]));
         const kept = absences ? keptFromBefore(next, absences) : [];
         for (const [id, atMs] of singleReadAtMs) {
           const newer = readings?.get(id);
@@ -212,7 +215,7 @@ export function createInstances(): Instances {
         }
         readings = next;
         changed();
-        given = singleReadAtMs.size === 0 ? list : null;
+        given = singleReadAtMs.size + found.length === 0 ? list : null;
       }
       saved = null;
       // A list without a time comes from another proxy, which has already marked the Unknown instances.
