@@ -88,7 +88,9 @@ async function simulateDays(
     now,
   });
   recording.start('run', await readSavedState(workerStore, KEY));
-  const stopUpkeep = startUpkeep(store, DEFAULT_RETENTION, { now, monotonicMs: now });
+  const stopUpkeep = startUpkeep(store, DEFAULT_RETENTION, { now, monotonicMs: now }, ({ message }) => {
+    throw new Error(`upkeep failed: ${message}`);
+  });
   const alerts = await startAlerting({
     settings: DEFAULT_ALERTS,
     clusters,

@@ -11,6 +11,7 @@ import type { Config, TlsConfig } from '../core/config/config.ts';
 import { systemFiles } from '../core/config/files.ts';
 import type { ConfigResult } from '../core/config/parse-config.ts';
 import { type StoreLocation, configuredLocation } from '../core/history/location/location.ts';
+import { RESTORE_ADVICE } from '../core/history/remedy.ts';
 import { lastChangeId } from '../core/history/resume/saved-state.ts';
 import type { HistoryStore } from '../core/history/store.ts';
 import { startUpkeep } from '../core/history/upkeep/upkeep.ts';
@@ -106,7 +107,11 @@ export async function serve(deps: ServeDeps): Promise<Service> {
     random,
   });
   logChanges(clusters, log);
-  const stopUpkeep = startUpkeep(store, config.history.retention, { now });
+  const stopUpkeep = startUpkeep(store, config.history.retention, { now }, ({ kind, message }) => {
+    const problem = 'cannot delete or summarize old history';
+    if (kind === 'corrupt') log.error({ reason: message }, `${problem}; ${RESTORE_ADVICE}`);
+    else log.warn({ reason: message }, `${problem}; retrying every minute`);
+  });
 
   const auth = await startAuth({ config, store, peers, demo: demo !== null, log, now });
   const served = { hosts: new Set(config.hosts), root: auth.access.root };

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { ok } from '../../util/result.ts';
+import { err, ok } from '../../util/result.ts';
+import type { StoreFailure } from '../store.ts';
 import { DEFAULT_RETENTION } from './retention.ts';
 import { startUpkeep } from './upkeep.ts';
 
@@ -9,22 +10,33 @@ const DAY_MS = 86_400_000;
 let wrongByMs = 0;
 /** The cutoff for changes in each upkeep call. */
 let deletedTo: number[] = [];
+let hasMore = false;
+let failure: StoreFailure | null = null;
+let reported: StoreFailure[] = [];
 let stop = (): void => {};
 
 beforeEach(() => {
   vi.useFakeTimers({ now: 1000 * DAY_MS });
   wrongByMs = 0;
   deletedTo = [];
+  hasMore = false;
+  failure = null;
+  reported = [];
   const store = {
     upkeep: async ({ changesMs }: { changesMs: number }, nowMs: number) => {
       deletedTo.push(nowMs - changesMs);
-      return ok(false);
+      return failure === null ? ok(hasMore) : err(failure);
     },
   };
-  stop = startUpkeep(store, DEFAULT_RETENTION, {
-    now: () => Date.now() + wrongByMs,
-    monotonicMs: () => Date.now(),
-  });
+  stop = startUpkeep(
+    store,
+    DEFAULT_RETENTION,
+    {
+      now: () => Date.now() + wrongByMs,
+      monotonicMs: () => Date.now(),
+    },
+    (each) => reported.push(each),
+  );
 });
 afterEach(() => {
   stop();
@@ -51,4 +63,19 @@ it('deletes nothing for an hour after a clock jump or its correction', async () 
   await runFor(55);
   expect(new Set(deletedTo)).toEqual(new Set([0]));
   expect(await runFor(7)).toBe(tooOld());
+});
+
+it('reports a failure once until the work has been completed', async () => {
+  const damage: StoreFailure = { kind: 'corrupt', message: 'damaged' };
+  for (const [isUnfinished, count] of [
+    [false, 1],
+    [true, 1],
+    [false, 2],
+  ] as const) {
+    [failure, hasMore] = [null, isUnfinished];
+    await runFor(1);
+    failure = damage;
+    await runFor(3);
+    expect(reported).toHaveLength(count);
+  }
 });

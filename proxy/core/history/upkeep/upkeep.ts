@@ -1,7 +1,7 @@
 /** Schedules rollups and the deletion of expired data in small steps. */
 
 import { CLOCK_JUMP_MS, monotonicMs } from '../../util/monotonic-clock.ts';
-import type { HistoryStore, Retention } from '../store.ts';
+import type { HistoryStore, Retention, StoreFailure } from '../store.ts';
 
 const INTERVAL_MS = 60_000;
 /** Pausing between maintenance steps lets other reads and writes run. */
@@ -18,18 +18,28 @@ export type UpkeepClock = {
   monotonicMs?(): number;
 };
 
-/** Returns a function that stops the schedule. A failed step is retried after a minute. */
+/**
+ * Returns a function that stops the schedule. A failed step is retried after a minute. `onFailure` is not called again
+ * for the same kind of failure until the work has been completed.
+ */
 export function startUpkeep(
   store: Pick<HistoryStore, 'upkeep'>,
   retention: Retention,
   clock: UpkeepClock,
+  onFailure: (failure: StoreFailure) => void,
 ): () => void {
   const isTrusted = createClockCheck(clock);
   let timer: NodeJS.Timeout | undefined;
   let stopped = false;
+  let reported: StoreFailure | null = null;
   const step = async (): Promise<void> => {
     const nowMs = clock.now();
     const more = await store.upkeep(isTrusted() ? retention : withoutExpiry(retention, nowMs), nowMs);
+    if (more.ok && !more.value) reported = null;
+    if (!more.ok && !stopped && more.error.kind !== reported?.kind) {
+      reported = more.error;
+      onFailure(reported);
+    }
     schedule(more.ok && more.value ? PAUSE_MS : INTERVAL_MS);
   };
   const schedule = (ms: number): void => {
