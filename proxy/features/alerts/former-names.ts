@@ -27,9 +27,11 @@ async function matchInstances(
   range: Period & { cluster: string },
   instances: readonly InstanceRef[],
 ): Promise<(incident: IncidentSummary, names: readonly string[]) => boolean> {
-  const periods = Map.groupBy(await readInstanceNames(store, range, instances), ({ ref }) =>
-    qualifiedName(ref),
+  // The size limit deletes the records of a temporary name, which show that the instance had its own name before.
+  const known = (await readInstanceNames(store, range, instances)).flatMap((each) =>
+    each.hasRecords ? [each] : [each, { ...each, ref: each.instance }],
   );
+  const periods = Map.groupBy(known, ({ ref }) => qualifiedName(ref));
   return (incident, names) => {
     const { fromMs, toMs } = periodOf(incident);
     return names.some((name) => periods.get(name)?.some((each) => each.fromMs < toMs && fromMs < each.toMs));

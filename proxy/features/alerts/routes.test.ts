@@ -224,6 +224,26 @@ describe('GET /api/incidents/:id/earlier', () => {
     expect(await earlier('past-0')).toMatchObject([{ id: 'past-4' }]);
   });
 
+  it.each([
+    ['matches by name if the records of the former name were deleted', false, [{ id: 'past-4' }]],
+    ['omits an earlier instance whose name this one has taken', true, []],
+  ])('%s', async (_title, hasRecords, expected) => {
+    const { earlier, store } = await startWith([
+      pastIncident(0),
+      { ...pastIncident(4), problems: pastIncident(0).problems },
+    ]);
+    const atMs = pastIncident(2).startedAtMs;
+    const former = instance('temporary', 'h1', { project: 'shop' });
+    const renamed = { ...former, name: 'db-0', formerly: { project: 'shop', name: former.name, atMs } };
+    const facts = [
+      fact(memberLane('h1'), 0, { status: 'Online', ours: 'answering' }, 'lane'),
+      fact(instanceName(renamed), atMs, renamed, instanceKind('h1')),
+      ...(hasRecords ? [fact(instanceName(former), 0, former, instanceKind('h1'))] : []),
+    ];
+    await store.write(batch(1, NOW_MS, { facts }));
+    expect(await earlier('past-0')).toMatchObject(expected);
+  });
+
   it('includes an incident that also had other subjects', async () => {
     const problems = ['h1', 'h2'].flatMap((name) => outageOf(name, 2).problems);
     const { earlier } = await startWith([outageOf('h1', 0), { ...pastIncident(2), problems }]);

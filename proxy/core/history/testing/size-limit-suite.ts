@@ -237,6 +237,18 @@ export function sizeLimitTests(makeLocation: () => StoreLocation | Promise<Store
       ]);
     });
 
+    test('keeps the renames of members until they expire with the incidents before them', async () => {
+      const atMs = NOW_MS - 4 * HOUR;
+      const renamed = change(1, atMs, { kind: 'member-renamed', member: 'b', before: 'a', after: 'b' });
+      valueOf(await store.write(batch(1, atMs, { changes: [renamed, change(2, atMs)] })));
+      valueOf(await store.write(batch(2, NOW_MS, { changes: [change(3, NOW_MS)] })));
+      const ids = async () => valueOf(await store.changes(EVERYTHING)).items.map(({ id }) => id);
+      await limitTo(0);
+      expect(await ids()).toEqual([3, 1]);
+      await runUpkeep(store, NOW_MS + DEFAULT_RETENTION.changesMs);
+      expect(await ids()).toEqual([3]);
+    });
+
     test('keeps incidents, notes, the audit log, the current state and the last hour at any limit', async () => {
       const atMs = NOW_MS - 4 * HOUR;
       const facts = [fact('node-1', atMs, 1), fact('node-1', atMs + 1, 2)];

@@ -1,3 +1,4 @@
+import type { ChangeKind } from '../../../wire/change.ts';
 import { distinctValues } from '../distinct.ts';
 import type { Sql } from '../tables.ts';
 
@@ -6,13 +7,13 @@ const DELETE_BATCH_SIZE = 1000;
 type List = 'changes' | 'occurrences';
 
 /** Deletes one batch of expired changes and events. Returns true if more remain. */
-export async function expireLists(db: Sql, fromMs: number): Promise<boolean> {
-  const changes = await drop(db, 'changes', fromMs);
+export async function expireLists(db: Sql, fromMs: number, keptKind?: ChangeKind): Promise<boolean> {
+  const changes = await drop(db, 'changes', fromMs, keptKind);
   const occurrences = await drop(db, 'occurrences', fromMs);
   return changes >= DELETE_BATCH_SIZE || occurrences >= DELETE_BATCH_SIZE;
 }
 
-async function drop(db: Sql, list: List, beforeMs: number): Promise<number> {
+async function drop(db: Sql, list: List, beforeMs: number, keptKind?: ChangeKind): Promise<number> {
   // Always keep the last row, because new IDs continue from its ID.
   const last = await db
     .selectFrom(list)
@@ -21,7 +22,8 @@ async function drop(db: Sql, list: List, beforeMs: number): Promise<number> {
   const old: { id: number; at_ms: number }[] = [];
   // The index on the time begins with the cluster. Without that condition, every row would be read.
   for (const cluster of await distinctValues(db, list, 'cluster')) {
-    const rows = db.selectFrom(list).select(['id', 'at_ms']).where('cluster', '=', cluster);
+    let rows = db.selectFrom(list).select(['id', 'at_ms']).where('cluster', '=', cluster);
+    if (keptKind !== undefined) rows = rows.where('kind', '<>', keptKind);
     old.push(
       ...(await rows
         .where('at_ms', '<', beforeMs)
