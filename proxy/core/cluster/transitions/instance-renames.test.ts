@@ -12,8 +12,8 @@ const IMPORTED = { ...WEB, name: 'imported' };
 const COPY = { ...TWIN, uuid: 'b' };
 const running = (each: MonitoredInstance): MonitoredInstance => ({ ...each, status: 'Running' });
 
-function renamesIn(lists: Lists): string[] {
-  const renames = trackRenames();
+function renamesIn(lists: Lists, isMigrating = true): string[] {
+  const renames = trackRenames(() => isMigrating);
   const maps = lists.map((list) => new Map(list.map((each) => [instanceId(each), each])));
   return maps
     .flatMap((current, index) =>
@@ -43,4 +43,13 @@ it.each<[string, Lists]>([
   ['a twin of unknown origin', [[WEB, TWIN], [TWIN]]],
 ])('does not take %s for its deleted original', (_title, lists) => {
   expect(renamesIn(lists)).toEqual([]);
+});
+
+it('does not take an unused refreshed copy for an original that is deleted without a migration', () => {
+  expect(renamesIn([[WEB], [WEB, TWIN], [TWIN]], false)).toEqual([]);
+});
+
+it.each([false, true])('follows a rename next to a refreshed copy (migrating: %s)', (isMigrating) => {
+  const lists = [[WEB], [WEB, TWIN], [{ ...WEB, name: 'shop' }, TWIN]];
+  expect(renamesIn(lists, isMigrating)).toEqual(['web to shop']);
 });

@@ -33,7 +33,7 @@ export function underNewNames(previous: Readings, renames: readonly Rename[]): R
 /**
  * A move to another pool copies the stopped instance with its UUID, and then deletes the original. An imported backup
  * keeps the creation time, and an ordinary copy starts with a UUID of its own. `lxc copy --refresh` looks like a move
- * until either instance runs.
+ * in the lists, but its original is not deleted by a migration.
  */
 const mayBeMoving = (original: MonitoredInstance, copy: MonitoredInstance): boolean =>
   original.uuid !== undefined &&
@@ -48,7 +48,7 @@ const areInSeparateUse = (original: MonitoredInstance, copy: MonitoredInstance):
   [original, copy].some(({ status }) => status === 'Running' || status === 'Frozen');
 
 /** The old name can leave the list before the new one appears, as with the two reads after a rename event. */
-export function trackRenames(): Renames {
+export function trackRenames(isMigrating: (instance: MonitoredInstance) => boolean): Renames {
   const gone = new Map<
     string,
     { instance: MonitoredInstance; readAtMs: number; atMs: number; isRenamed: boolean }
@@ -94,13 +94,11 @@ export function trackRenames(): Renames {
 
       const findSame = indexByIdentity(listed, (each) => each);
       const successorOf = (old: MonitoredInstance): MonitoredInstance[] => {
-        const same = findSame(old).filter(
-          (each) =>
-            added.has(each) ||
-            isMovedTwin(old, each) ||
-            moves.get(instanceId(each))?.includes(instanceId(old)),
-        );
+        const twins = findSame(old);
+        const same = twins.filter((each) => added.has(each) || isMovedTwin(old, each));
         if (same.length > 0 || old.createdAtMs === null) return same;
+        const targets = twins.filter((each) => moves.get(instanceId(each))?.includes(instanceId(old)));
+        if (targets.length > 0 && isMigrating(old)) return targets;
         // An offline member's instances are listed without an identity, so match by project and member.
         const isNeighbor = ({ project, location }: MonitoredInstance): boolean =>
           project === old.project && location === old.location;

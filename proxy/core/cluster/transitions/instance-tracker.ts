@@ -17,6 +17,7 @@ import {
   type OperationsOf,
   hasRequestor,
   indexOperations,
+  isMove,
   mayStop,
 } from '../../domain/instances/instance-requests.ts';
 import { instanceId } from '../../domain/instances/instance.ts';
@@ -112,7 +113,7 @@ export function trackInstanceStates(deps: InstanceStatesDeps): InstanceStates {
   const displaced = new Map<string, InstanceRecord>();
   /** Whether an instance is hidden by a late report, so that the list must be compared again although it is the same. */
   let isComparisonDue = false;
-  const renames = trackRenames();
+  const renames = trackRenames((instance) => indexOperations(deps.operations())(instance).some(isMove));
   const returns = trackReturns(records, renames.hasLeft);
   const notes = keepNotes(saved?.list ?? []);
 

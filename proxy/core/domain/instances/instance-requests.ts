@@ -34,6 +34,10 @@ export const isStopRequest = ({ description }: Pick<Operation, 'description'>): 
 export const operationNoun = (description: string): string =>
   DETOURS.find(([pattern]) => pattern.test(description))?.[1] ?? 'stop';
 
+/** The source of a copy to another member has a migration too, but as a `websocket` operation. */
+export const isMove = (operation: Operation): boolean =>
+  operation.class === 'task' && operationNoun(operation.description) === 'migration';
+
 /** Other operations, such as a command or a backup, do not explain a stop. */
 export const mayStop = (operation: Operation): boolean =>
   isStopRequest(operation) || DETOURS.some(([pattern]) => pattern.test(operation.description));
