@@ -22,6 +22,7 @@ import { err, ok } from '../../util/result.ts';
 import type { StoragePool } from '../../wire/detail.ts';
 import type { LifecycleEvent } from '../../wire/event.ts';
 import type { InstanceRef } from '../../wire/instance-problem.ts';
+import type { Instance } from '../../wire/instance.ts';
 import type { Operation } from '../../wire/operation.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import { MAX_WARNINGS, type Warning } from '../../wire/warning.ts';
@@ -54,6 +55,7 @@ export type ClusterPollsDeps = {
   endpoints: Pick<Endpoints, 'originFor'>;
   details: MemberDetails;
   operations: Operations;
+  isWatched(instance: Instance): boolean;
   userKeys?: (() => UserKeys) | undefined;
   snapshot(): ClusterSnapshot;
   /** If `canWait` is true, publishing may be deferred until the next poll. */
@@ -197,7 +199,8 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
     });
 
   const polls: Record<SlowPollName, SlowPoll> = {
-    instances: start('instances', 'instances', reads.all, ({ instances, found, gone }, requestedAtMs) => {
+    instances: start('instances', 'instances', reads.all, (list, requestedAtMs) => {
+      const { instances, found, gone, isComplete } = list;
       // Events keep an omitted instance current for as long as they would if the list had failed.
       const currentAfterMs = Math.max(now() - GRACE_MS.unread, missed?.lastMs ?? 0);
       details.instances.replace(withLocations(instances, snapshot()), requestedAtMs, {
@@ -205,7 +208,7 @@ export function startClusterPolls(deps: ClusterPollsDeps): ClusterPolls {
         gone,
         currentAfterMs,
       });
-      if (details.instances.omitted().size > 0) polls.instances.retry();
+      if (!isComplete) polls.instances.retry();
       instancesRequestedAtMs = requestedAtMs;
       if (missed !== null && missed.lastMs > requestedAtMs) polls.instances.refreshSoon();
       else missed = null;

@@ -31,6 +31,7 @@ export type InstanceReadsDeps = {
   client: LxdClient;
   endpoints: Pick<Endpoints, 'originFor'>;
   instances: Instances;
+  isWatched(instance: Instance): boolean;
   userKeys?: (() => UserKeys) | undefined;
   snapshot(): ClusterSnapshot;
   request<T>(

@@ -17,6 +17,7 @@ function begin(count: number, respond: (name: string) => FailureKind | 'found') 
   const asked: string[] = [];
   const omissions = trackOmissions({
     instances,
+    isWatched: ({ name }) => name === 'c950',
     clock: { ...systemClock, nowMs: () => nowMs },
     signal: new AbortController().signal,
     async read({ name }, origin) {
@@ -100,6 +101,19 @@ describe('an instance that a list omits', () => {
     await list([]);
     expect(statuses()).toEqual(['Running']);
   });
+});
+
+it('reads an omitted instance first, and again, if it is watched', async () => {
+  const { list, asked } = begin(1000, () => 'found');
+  for (let round = 0; round < 3; round += 1) await list([]);
+  expect(asked.filter((name) => name === 'c950')).toHaveLength(3);
+});
+
+it('doubts a slow list only while there is nothing to compare it with', async () => {
+  const listed = [instance('db', 'node-1')];
+  const { list } = begin(0, () => 'found');
+  expect([await list(listed, { ms: 3100 }), await list(listed, { ms: 3100 })]).toEqual([false, true]);
+  expect(await begin(0, () => 'found').list(listed)).toBe(true);
 });
 
 describe('an empty list instead of 900 instances', () => {

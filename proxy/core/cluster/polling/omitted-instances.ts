@@ -21,17 +21,25 @@ import type { Instances } from '../state/instances.ts';
  */
 const LIMITS = { gone: 100, others: 10, durationMs: 3000 } as const;
 const CONCURRENT_READS = 4;
+/** A watched or stopped instance gets this many turns for each turn of another one. */
+const URGENT_TURNS = 5;
 
 const INCOMPLETE: Failure = {
   kind: 'blocked',
-  message: 'the server returned an incomplete list of instances',
+  message: "the server's list of instances may be incomplete",
 };
 
 /** A known instance that is not in `instances`, `found` or `gone`, by `instanceId`, may still exist. */
-export type CheckedList = { instances: Instance[]; found: Instance[]; gone: ReadonlySet<string> };
+export type CheckedList = {
+  instances: Instance[];
+  found: Instance[];
+  gone: ReadonlySet<string>;
+  isComplete: boolean;
+};
 
 type OmissionsDeps = {
   instances: Pick<Instances, 'lastKnown' | 'readAtMs' | 'records'>;
+  isWatched(instance: Instance): boolean;
   read(instance: InstanceRef, origin: string): ReadResult<Instance>;
   clock: Clock;
   signal: AbortSignal;
@@ -52,7 +60,7 @@ function interleave(instances: readonly Instance[]): Instance[] {
     .map(({ instance }) => instance);
 }
 
-export function trackOmissions({ instances, read, clock, signal }: OmissionsDeps): Omissions {
+export function trackOmissions({ instances, isWatched, read, clock, signal }: OmissionsDeps): Omissions {
   /** When an event gave up each name. It can arrive after the name was reused, so it counts only with an omission. */
   const announcedAtMs = new Map<string, number>();
   /** How often each omitted instance was requested, so that all get their turn. */
@@ -61,12 +69,16 @@ export function trackOmissions({ instances, read, clock, signal }: OmissionsDeps
   const inTurn = (omitted: readonly Instance[]): Instance[] => {
     const stops = instances.records().filter((each) => each.evidence.seenDownAtMs && !isFinished(each));
     const stopped = new Set(stops.map(instanceId));
-    const isStopped = (each: Instance): number => Number(stopped.has(instanceId(each)));
+    const isUrgent = (each: Instance): boolean => stopped.has(instanceId(each)) || isWatched(each);
     const attemptsOf = (each: Instance): number => attempts.get(instanceId(each)) ?? 0;
     attempts = new Map(omitted.map((each) => [instanceId(each), attemptsOf(each)]));
-    return interleave(omitted).toSorted(
-      (a, b) => attemptsOf(a) - attemptsOf(b) || isStopped(b) - isStopped(a),
-    );
+    return interleave(omitted)
+      .map((instance) => ({
+        instance,
+        rank: (attemptsOf(instance) + 1) / (isUrgent(instance) ? URGENT_TURNS : 1),
+      }))
+      .toSorted((a, b) => a.rank - b.rank)
+      .map(({ instance }) => instance);
   };
 
   const readSome = async (omitted: readonly Instance[], origin: string) => {
@@ -116,12 +128,15 @@ export function trackOmissions({ instances, read, clock, signal }: OmissionsDeps
       const isListConfirmed =
         gone.length >= LIMITS.gone && found.length + failures === 0 && !list.leftOut && !mayBeCutShort(list);
       const confirmed = isListConfirmed ? unexplained : gone;
-      const isComplete = confirmed.length + found.length === unexplained.length;
+      // Nothing shows what a slow first list has omitted.
+      const isUnverified = instances.lastKnown().length === 0 && mayBeCutShort(list);
+      const isComplete = !isUnverified && confirmed.length + found.length === unexplained.length;
       return {
         ...list,
         value: {
           instances: list.value,
           found,
+          isComplete,
           gone: new Set([...announced, ...confirmed].map(instanceId)),
         },
         ms: list.ms + ms,

@@ -2,6 +2,7 @@
 
 import type { MonitoringConfig } from '../../config/config.ts';
 import type { ObservedSnapshot } from '../../domain/instances/instance-evidence.ts';
+import { isWatched } from '../../domain/instances/instance-watch.ts';
 import type { Authority } from '../../lxd/authority.ts';
 import type { LxdClient } from '../../lxd/client.ts';
 import type { CostlyRequests } from '../../lxd/costly-requests.ts';
@@ -245,6 +246,7 @@ export function pollCluster(deps: ClusterPollingDeps): ClusterPolling {
       publisher.update(step, canWait ? PUBLISH_DELAY_MS.routine : PUBLISH_DELAY_MS.probe),
     spacing,
     operations,
+    isWatched: (instance) => isWatched(instance, deps.monitoring?.()?.watch),
     userKeys: deps.userKeys,
     candidates,
     extensions,
