@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { problemOf } from '../../core/domain/testing/problem-records.ts';
 import { MINUTE, NOW_MS } from '../../core/domain/testing/snapshots.ts';
-import { problemTable } from './incident-sections.ts';
+import { instanceTable, problemTable } from './incident-sections.ts';
 import { clockOf } from './layout.ts';
 
 it.each([
@@ -10,4 +10,18 @@ it.each([
 ])('gives the start of a problem as exact only if it was observed: %s', (witnessed, cells) => {
   const problem = { ...problemOf('offline'), since: { atMs: NOW_MS, witnessed } };
   expect(problemTable([problem], clockOf('UTC'), NOW_MS + MINUTE)).toContain(cells);
+});
+
+it.each([
+  ['node-2', 'Lost when its member was removed'],
+  ['node-3', 'Deleted'],
+])('describes a deleted instance of node-2 after the removal of %s as "%s"', (member, label) => {
+  const db = {
+    project: 'default',
+    name: 'db',
+    member: 'node-2',
+    effect: 'unknown',
+    outcome: 'removed',
+  } as const;
+  expect(instanceTable([db], [], [{ kind: 'member-removed', member }])).toContain(`| ${label} |`);
 });

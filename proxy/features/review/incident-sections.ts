@@ -5,6 +5,7 @@ import { instanceLabel } from '../../core/domain/instances/instance.ts';
 import { formatLength, pastClause } from '../../core/domain/problems/interval.ts';
 import type { EpisodeProblem } from '../../core/domain/summary/episodes.ts';
 import { counted } from '../../core/domain/summary/phrases.ts';
+import type { Change } from '../../core/wire/change.ts';
 import type { IncidentResponse } from '../../core/wire/incident.ts';
 import type { ProblemEnd } from '../../core/wire/problem.ts';
 import type { AffectedInstance, ReviewLane } from '../../core/wire/review.ts';
@@ -25,7 +26,7 @@ const OUTCOME_LABELS: Readonly<Record<NonNullable<AffectedInstance['outcome']>, 
   restarted: 'Went down with its member and restarted',
   healed: 'Restarted on another member',
   failed: 'Went down with its member and did not restart by itself',
-  removed: 'Lost when its member was removed',
+  removed: 'Deleted',
 };
 
 /** A problem that another one replaces needs no note, because that one has a row too. */
@@ -97,7 +98,12 @@ function notifications({ deliveries }: IncidentResponse, clock: Clock): string {
 }
 
 /** The downtimes are those of the chart on the incident's page. */
-export function instanceTable(instances: readonly AffectedInstance[], lanes: readonly ReviewLane[]): string {
+export function instanceTable(
+  instances: readonly AffectedInstance[],
+  lanes: readonly ReviewLane[],
+  changes: readonly Pick<Change, 'kind' | 'member'>[],
+): string {
+  const removed = new Set(changes.flatMap(({ kind, member }) => (kind === 'member-removed' ? [member] : [])));
   const outages = new Map(
     lanes.flatMap(({ subject: { kind, name, project = 'default' }, outage }) =>
       kind === 'instance' && name !== null ? [[qualifiedName({ project, name }), outage]] : [],
@@ -109,7 +115,9 @@ export function instanceTable(instances: readonly AffectedInstance[], lanes: rea
     return [
       markdownText(instanceLabel(each)),
       markdownText(each.member ?? ''),
-      effectLabel(each),
+      each.outcome === 'removed' && removed.has(each.member)
+        ? 'Lost when its member was removed'
+        : effectLabel(each),
       outage === undefined ? notDown : (outage ?? 'still down'),
     ];
   });

@@ -47,7 +47,11 @@ export async function incidentReport(report: Report): Promise<string> {
     ...(incident === null ? [] : incidentSections(incident, clock)),
     section(
       'Affected instances',
-      instanceTable(report.findings.instances, await inTurn(() => lanesOfReport(report))),
+      instanceTable(
+        report.findings.instances,
+        await inTurn(() => lanesOfReport(report)),
+        rangeHistory.changes,
+      ),
     ),
     section('Changes', await inTurn(() => changes(report, clock))),
     section('Notes', notes(rangeHistory, clock)),
