@@ -55,7 +55,7 @@ export async function runChecks({
   }));
   const writes = clusters.length > 0 || !settings.ok;
   // The search for damage ends early, so that a large history is reported as partly checked and not as a timeout.
-  const blocksSignal = AbortSignal.timeout(Math.ceil(timeouts.totalMs / 2));
+  const blocksSignal = AbortSignal.timeout(Math.ceil(timeouts.totalMs * 0.75));
   const examineFile = () =>
     examineHistory(dataDir, { retention: history.retention, planned }, signal, blocksSignal);
   const parts = [

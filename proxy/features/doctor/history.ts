@@ -38,7 +38,9 @@ export async function examineHistory(
       ...(await examineDisk(dataDir, EMPTY_SIZE, { retention, planned })),
     ];
   }
-  const [size, blocks] = await Promise.all([sizeInThread(file, signal), checkBlocks(file, blocksSignal)]);
+  // On a busy machine, a simultaneous search for damage would make the other checks time out.
+  const size = await sizeInThread(file, signal);
+  const blocks = await checkBlocks(file, blocksSignal);
   const findings = [...(await examineAccess(file))];
   const damage = describeBlocks(file, blocks);
   if (damage.finding === 'problem') return [...findings, damage];
