@@ -270,15 +270,32 @@ describe('with a mock server', () => {
   });
 });
 
+async function beginSlowly() {
+  const started = await begin();
+  await started.sim.control.freeze('node-1');
+  started.listen();
+  await started.pass(3500);
+  await started.sim.control.thaw('node-1');
+  await started.until(() => expect(started.scopes).toEqual(['all-projects']));
+  return started;
+}
+
 it('replaces a socket that opened too slowly to cover all projects, and keeps a prompt one', async () => {
-  const { sim, listen, until, pass, scopes } = await begin();
-  await sim.control.freeze('node-1');
-  listen();
-  await pass(3500);
-  await sim.control.thaw('node-1');
-  await until(() => expect(scopes).toEqual(['all-projects']));
+  const { pass, scopes, expectHearing } = await beginSlowly();
   await pass(20_000);
-  expect(scopes).toEqual(['all-projects', null, 'all-projects']);
+  expect(scopes).toEqual(['all-projects', 'all-projects']);
+  await expectHearing();
+});
+
+it('keeps a slowly opened socket until its replacement is open', async () => {
+  const { sim, pass, scopes, tries, expectHearing } = await beginSlowly();
+  await sim.control.refuseCertificate(true);
+  await pass(6000);
+  expect([tries(), scopes]).toEqual([2, ['all-projects']]);
+  await expectHearing();
+  await sim.control.refuseCertificate(false);
+  await pass(11_000);
+  expect(scopes).toEqual(['all-projects', 'all-projects']);
 });
 
 it('closes everything and receives no events once stopped', async () => {

@@ -31,6 +31,8 @@ export type EventScope = keyof typeof PATHS;
 const isRejection = (status: number | null, previous: number | null): boolean =>
   status === 400 || status === 403 || (status === 500 && previous === 500);
 
+type Connection = EventSocket & { origin: string };
+
 export type EventStreamDeps = {
   client: Pick<LxdClient, 'openEvents'>;
   /** Returns the server to connect to, or null if none is known to respond. */
@@ -70,7 +72,7 @@ export function listenToEvents({
   random,
   signal,
 }: EventStreamDeps): EventStream {
-  const streams = new Map<EventScope, EventSocket & { origin: string }>();
+  const streams = new Map<EventScope, Connection>();
   let listening: EventScope | null = null;
   let cancelRetry = (): void => {};
   let failures = 0;
@@ -89,11 +91,12 @@ export function listenToEvents({
     else connect(origin, 'all-projects');
   };
 
-  const connect = (origin: string, scope: EventScope): void => {
-    const stream = client.openEvents(origin, PATHS[scope]);
+  /** A renewal takes the place of the scope's socket only once it is open, so that no event is lost in between. */
+  const connect = (origin: string, scope: EventScope, onRenewalFailed?: () => void): Connection => {
+    const stream = { ...client.openEvents(origin, PATHS[scope]), origin };
     let status: number | null = null;
     const { socket } = stream;
-    streams.set(scope, { ...stream, origin });
+    if (onRenewalFailed === undefined) streams.set(scope, stream);
     let cancelWatch = atDeadline(OPEN_TIMEOUT_MS, stream.end, clock);
     const watch = (bytesBefore: number, idleChecks: number): void => {
       cancelWatch = clock.setTimeout(() => {
@@ -104,17 +107,27 @@ export function listenToEvents({
       }, IDLE_CHECK_INTERVAL_MS);
     };
     const requestedAtMs = clock.nowMs();
+    let hasOpened = false;
     let cancelRenewal = (): void => {};
+    const renewLater = (): void => {
+      if (streams.get(scope) !== stream) return;
+      const renew = (): void => {
+        if (!isFiltered()) return;
+        const renewal = connect(origin, scope, renewLater);
+        cancelRenewal = () => streams.get(scope) === renewal || renewal.end();
+      };
+      cancelRenewal = clock.setTimeout(renew, IDLE_CHECK_INTERVAL_MS * 2 ** Math.min(slowOpenings, 8));
+      slowOpenings += 1;
+    };
     socket.addEventListener('open', () => {
       cancelWatch();
+      hasOpened = true;
+      const replaced = streams.get(scope);
+      streams.set(scope, stream);
+      if (replaced !== stream) replaced?.end();
       // If the lookup of projects was cut short, the socket never gets the events of the other projects.
-      if (mayBeCutShort({ ms: clock.nowMs() - requestedAtMs })) {
-        cancelRenewal = clock.setTimeout(
-          () => isFiltered() && stream.end(),
-          IDLE_CHECK_INTERVAL_MS * 2 ** Math.min(slowOpenings, 8),
-        );
-        slowOpenings += 1;
-      } else slowOpenings = 0;
+      if (mayBeCutShort({ ms: clock.nowMs() - requestedAtMs })) renewLater();
+      else slowOpenings = 0;
       watch(stream.bytesRead(), 0);
       if (scope === 'all-projects') {
         failures = 0;
@@ -129,7 +142,7 @@ export function listenToEvents({
     });
     socket.addEventListener('message', ({ data }) => {
       const frame = parseFrame(data);
-      if (frame !== undefined && !signal.aborted) onFrame(frame);
+      if (frame !== undefined && !signal.aborted && streams.get(scope) === stream) onFrame(frame);
     });
     // A close event always follows, even if the socket never opened, and the error adds no information.
     socket.addEventListener('error', () => {});
@@ -137,6 +150,7 @@ export function listenToEvents({
       cancelWatch();
       cancelRenewal();
       stream.end();
+      if (streams.get(scope) !== stream) return hasOpened ? undefined : onRenewalFailed?.();
       streams.delete(scope);
       if (signal.aborted) return;
       if (listening === scope) listening = null;
@@ -148,6 +162,7 @@ export function listenToEvents({
       retry();
       failures += 1;
     });
+    return stream;
   };
 
   signal.addEventListener('abort', () => {
