@@ -52,3 +52,11 @@ test('keeps the projects and networks that a list omits', async () => {
   expect(before?.networks).toContainEqual({ name: 'uplink', type: 'physical' });
   expect(register.placementSettings()).toEqual(before);
 });
+
+test('drops a deleted network although a host interface has its name', async () => {
+  const { control, pass, register } = await begin();
+  await control.setNetwork({ name: 'uplink', type: 'physical', managed: false });
+  await control.setServerConfig({ 'user.note': 'causes a poll' });
+  await pass(70 * SECOND);
+  expect(register.placementSettings()?.networks?.map(({ name }) => name)).toEqual(['br0']);
+});

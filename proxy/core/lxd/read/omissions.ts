@@ -12,6 +12,9 @@ export const mayBeCutShort = ({ ms }: { ms: number }): boolean => ms >= PERMISSI
 /** Whether the object was deleted, or the certificate has lost access. LXD responds to both with 404. */
 export const isGone = ({ kind }: Failure): boolean => kind === 'not-found' || kind === 'forbidden';
 
+/** After a network is deleted, a host interface with the same name responds in its place. */
+const Unmanaged = z.object({ managed: z.literal(false) });
+
 type Listing<T> = { listed: readonly T[]; known: readonly T[]; pathOf(item: NoInfer<T>): string };
 
 /**
@@ -28,7 +31,8 @@ export async function withOmitted<T>(
   const omitted = known.filter((each) => !paths.has(pathOf(each)));
   for (const [index, item] of omitted.entries()) {
     const response = await read(client, origin, pathOf(item), z.unknown(), options);
-    if (response.ok || !isGone(response.error)) return [...listed, ...omitted.slice(index)];
+    const hasLeft = response.ok ? Unmanaged.safeParse(response.value.value).success : isGone(response.error);
+    if (!hasLeft) return [...listed, ...omitted.slice(index)];
   }
   return [...listed];
 }
