@@ -52,7 +52,13 @@ export const StatusSpan = z.object({
 });
 export type StatusSpan = z.infer<typeof StatusSpan>;
 
-const MemberRename = z.object({ atMs: z.number(), before: z.string(), after: z.string() });
+const MemberRename = z.object({
+  atMs: z.number(),
+  before: z.string(),
+  after: z.string(),
+  /** When another machine with the name `before` was removed. Earlier records of that name are not this member's. */
+  namesakeRemovedAtMs: z.exactOptional(z.number()),
+});
 export type MemberRename = z.infer<typeof MemberRename>;
 
 /**

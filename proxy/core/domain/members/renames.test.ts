@@ -43,3 +43,9 @@ it('counts an outage once if the member is renamed during it', () => {
   ];
   expect(outagesOf('b', problems)).toEqual([[30, 150]]);
 });
+
+it('does not give the past of a removed machine to its renamed replacement', () => {
+  const renames = [{ ...RENAME, namesakeRemovedAtMs: 50 }];
+  expect([49, 50].map((atMs) => nameAt(renames, 'a', atMs, 200))).toEqual(['a', 'b']);
+  expect([49, 50].map((atMs) => nameAt(renames, 'b', 200, atMs))).toEqual([null, 'a']);
+});

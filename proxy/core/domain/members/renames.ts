@@ -20,14 +20,18 @@ export function nameAt(
   const steps =
     fromMs <= toMs
       ? between
-      : between.toReversed().map(({ atMs, before, after }) => ({ atMs, before: after, after: before }));
+      : between.toReversed().map((each) => ({ ...each, before: each.after, after: each.before }));
   let current = name;
   for (const [index, { atMs }] of steps.entries()) {
     if (steps[index - 1]?.atMs === atMs) continue;
     // Renames that are seen together can swap names.
     const together = steps.filter((each) => each.atMs === atMs);
     const own = together.find(({ before }) => before === current);
-    if (own !== undefined) current = own.after;
+    const spansRemoval =
+      own?.namesakeRemovedAtMs !== undefined && own.namesakeRemovedAtMs > Math.min(fromMs, toMs);
+    // Going forward, the removed machine keeps its name. Going back, the renamed one had not joined yet.
+    if (spansRemoval && fromMs > toMs) return null;
+    if (own !== undefined && !spansRemoval) current = own.after;
     else if (together.some(({ after }) => after === current)) return null;
   }
   return current;

@@ -58,3 +58,18 @@ it('follows an instance through renames that precede the rename of its member', 
     [10, 50].map((seconds) => lastNameOf({ project: 'default', name: 'first' }, at(seconds)).name),
   ).toEqual(['third', 'first']);
 });
+
+it.each([
+  ['its renamed replacement', 'b', 180, [2]],
+  ['the removed machine', 'a', 180, [1]],
+])('keeps the samples of a reused name apart for %s', async (_title, name, namedAtS, sums) => {
+  const store = await storeWith({
+    changes: [
+      change(1, at(30), { kind: 'member-removed', member: 'a' }),
+      change(2, at(130), { kind: 'member-renamed', member: 'b', before: 'a', after: 'b' }),
+    ],
+    samples: [1, 2].map((sum) => sample(at((sum - 1) * 60), { member: 'a', sum, min: sum, max: sum })),
+  });
+  const found = await readFollowedSamples(store, { ...RANGE, members: [name], stepMs: MINUTE }, at(namedAtS));
+  expect(found.map(({ sum }) => sum)).toEqual(sums);
+});

@@ -34,9 +34,19 @@ export async function readRenames(
   unreadable?: UnreadableRow[],
 ): Promise<MemberRename[]> {
   const changes = await readChanges(store, range, ['member-renamed'], unreadable);
-  return changes.flatMap(({ atMs, before, after }) =>
-    before === null || after === null ? [] : { atMs, before, after },
-  );
+  if (changes.length === 0) return [];
+  // A caller can join several ranges, so a removal counts even if it precedes this one.
+  const earlier = await readChanges(store, { ...range, fromMs: 0 }, ['member-renamed', 'member-removed']);
+  return changes.flatMap(({ atMs, before, after }) => {
+    if (before === null || after === null) return [];
+    const last = earlier.findLast((each) => each.atMs < atMs && each.member === before);
+    return {
+      atMs,
+      before,
+      after,
+      ...(last?.kind === 'member-removed' && { namesakeRemovedAtMs: last.atMs }),
+    };
+  });
 }
 
 /** Returns every name that a member had in the range. */

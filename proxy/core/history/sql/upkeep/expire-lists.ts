@@ -7,13 +7,22 @@ const DELETE_BATCH_SIZE = 1000;
 type List = 'changes' | 'occurrences';
 
 /** Deletes one batch of expired changes and events. Returns true if more remain. */
-export async function expireLists(db: Sql, fromMs: number, keptKind?: ChangeKind): Promise<boolean> {
-  const changes = await drop(db, 'changes', fromMs, keptKind);
+export async function expireLists(
+  db: Sql,
+  fromMs: number,
+  keptKinds: readonly ChangeKind[] = [],
+): Promise<boolean> {
+  const changes = await drop(db, 'changes', fromMs, keptKinds);
   const occurrences = await drop(db, 'occurrences', fromMs);
   return changes >= DELETE_BATCH_SIZE || occurrences >= DELETE_BATCH_SIZE;
 }
 
-async function drop(db: Sql, list: List, beforeMs: number, keptKind?: ChangeKind): Promise<number> {
+async function drop(
+  db: Sql,
+  list: List,
+  beforeMs: number,
+  keptKinds: readonly ChangeKind[] = [],
+): Promise<number> {
   // Always keep the last row, because new IDs continue from its ID.
   const last = await db
     .selectFrom(list)
@@ -23,7 +32,7 @@ async function drop(db: Sql, list: List, beforeMs: number, keptKind?: ChangeKind
   // The index on the time begins with the cluster. Without that condition, every row would be read.
   for (const cluster of await distinctValues(db, list, 'cluster')) {
     let rows = db.selectFrom(list).select(['id', 'at_ms']).where('cluster', '=', cluster);
-    if (keptKind !== undefined) rows = rows.where('kind', '<>', keptKind);
+    if (keptKinds.length > 0) rows = rows.where('kind', 'not in', keptKinds);
     old.push(
       ...(await rows
         .where('at_ms', '<', beforeMs)

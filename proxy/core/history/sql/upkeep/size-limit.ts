@@ -31,8 +31,8 @@ export function createSizeLimit(
   /** Deletes all kinds of history before `toMs`, and yields between batches. */
   async function* cutHistory(toMs: number): AsyncGenerator<void> {
     yield* pruneFacts(db, toMs);
-    // The incidents stay, and only the renames tell which machine they concern.
-    while (await expireLists(db, toMs, 'member-renamed')) yield;
+    // The incidents stay, and only the renames and removals tell which machine they concern.
+    while (await expireLists(db, toMs, ['member-renamed', 'member-removed'])) yield;
     while (await dropSamplesBefore(db, toMs)) yield;
     await dropUsageBefore(db, toMs);
     cutToMs = toMs;
