@@ -1,8 +1,19 @@
-import { type FileHandle, constants, mkdir, open, readdir, rm, stat } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import {
+  type FileHandle,
+  constants,
+  copyFile,
+  mkdir,
+  open,
+  readdir,
+  rename,
+  rm,
+  stat,
+} from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { formatBytes } from '../../config/values.ts';
 import { type StoreLocation, formatLocation } from '../../history/location/location.ts';
-import { backUp } from '../../history/transfer/backup.ts';
+import { backUp, isIntactBackup } from '../../history/transfer/backup.ts';
 import { escapeControlCharacters } from '../../util/escape-control-characters.ts';
 import { INVOCATION } from '../../util/invocation.ts';
 import { inheritOwner } from '../../util/ownership.ts';
@@ -55,18 +66,39 @@ async function copyStateFiles(dataDir: string, to: string, models: readonly stri
   return names;
 }
 
+/**
+ * A damaged block inside a long value shows only as a damaged row. Backups must continue, so the one from before the
+ * damage is copied to a name that the job does not replace.
+ */
+async function keepIfIntact(backup: string, kept: string): Promise<void> {
+  if (!existsSync(backup) || !(await isIntactBackup(backup))) return;
+  const part = `${kept}.part`;
+  try {
+    await rm(part, { force: true });
+    await copyFile(backup, part, constants.COPYFILE_EXCL);
+    inheritOwner(part, backup);
+    await rename(part, kept);
+  } finally {
+    await rm(part, { force: true });
+  }
+}
+
+function describeDamagedRow(damagedRow: string, kept: string): string {
+  const earlier = existsSync(kept) ? `the last intact backup is ${kept}` : 'keep an earlier backup';
+  return `rollcall: the backup is usable, but it contains ${escapeControlCharacters(damagedRow)}; ${earlier}; run ${INVOCATION.command} history check\n`;
+}
+
 export function backupTo(to: string, place: StoreLocation, dataDir: string, force: boolean): Promise<Output> {
   return writeFileAtomically(to, force, async (scratch) => {
     const backedUp = await backUp(place, scratch);
     if (!backedUp.ok) return failureOutput(`${formatLocation(place)} could not be backed up`, backedUp.error);
+    const { damagedRow } = backedUp.value;
+    const kept = `${to}.intact`;
+    if (damagedRow !== null) await keepIfIntact(to, kept);
     const { size } = await stat(scratch);
     const copies = await copyStateFiles(dataDir, `${to}.files`, [to, dirname(to)]);
     const listed = copies.length === 0 ? '' : `${to}.files: ${copies.join(', ')}\n`;
-    const { damagedRow } = backedUp.value;
-    const warning =
-      damagedRow === null
-        ? ''
-        : `rollcall: the backup is usable, but it contains ${escapeControlCharacters(damagedRow)}; keep an earlier backup, and run ${INVOCATION.command} history check\n`;
+    const warning = damagedRow === null ? '' : describeDamagedRow(damagedRow, kept);
     return successOutput(`${to}: ${formatBytes(size)}\n${listed}`, warning);
   });
 }

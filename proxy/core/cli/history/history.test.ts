@@ -310,13 +310,16 @@ describe('with damage after a good backup', () => {
     expect((await readdir(dir)).toSorted()).toEqual(['b.db', 'b.db.files', 'data']);
   });
 
-  test('an unreadable row is backed up with a warning', async () => {
+  test('an unreadable row is backed up with a warning, and the last intact backup stays', async () => {
     expect(await nightly()).toMatchObject({ exitCode: EXIT.ok, stderr: '' });
+    good = await readFile(inside('b.db'));
     new Database(file).exec(`UPDATE facts SET value = '{' WHERE from_ms = ${NOW_MS + 1000}`).close();
     expect(await nightly()).toMatchObject({
       exitCode: EXIT.ok,
       stderr: expect.stringMatching(/damaged row .+ in facts/),
     });
     expect(good.equals(await readFile(inside('b.db')))).toBe(false);
+    expect((await nightly()).stderr).toContain('b.db.intact');
+    expect(good.equals(await readFile(inside('b.db.intact')))).toBe(true);
   });
 });

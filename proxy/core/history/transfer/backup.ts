@@ -43,3 +43,9 @@ async function firstDamagedRow(copy: string): Promise<string | null> {
     database.close();
   }
 }
+
+/** Whether an earlier backup can be opened, and has no damaged row. */
+export async function isIntactBackup(file: string): Promise<boolean> {
+  const damagedRow = await attempt(() => firstDamagedRow(file));
+  return damagedRow.ok && damagedRow.value === null;
+}
