@@ -37,9 +37,10 @@ function describeHosts(account: Account): string | null {
   const outages = account.ended.filter(isHostOutage);
   const members = new Set(outages.map(({ subject }) => subject.member));
   if (members.size === 0) return null;
-  if (outages.every(({ params }) => params.isDaemonOnly === true))
-    return `Only the ${members.size === 1 ? 'daemon was' : 'daemons were'} down`;
   const rebooted = outages.filter((each) => hasRebooted(each, account));
+  // A host that refused connections at first can have rebooted later.
+  if (rebooted.length === 0 && outages.every(({ params }) => params.isDaemonOnly === true))
+    return `Only the ${members.size === 1 ? 'daemon was' : 'daemons were'} down`;
   if (rebooted.every((each) => hostEventOf(each, account) === 'rebooted')) return null;
   if (rebooted.length < outages.length) return `${nameList(account.rebooted)} rebooted`;
   return `The ${members.size === 1 ? 'host' : 'hosts'} rebooted`;
