@@ -46,13 +46,6 @@ const UNIT_OPTIONS: TestUserConfig = {
   expect: EXPECT_OPTIONS,
 };
 
-/**
- * These files advance fake timers by many hours. In a shared process, a poll that an earlier file left running
- * would move to that clock and repeat until the test times out.
- */
-const ISOLATED_FILES =
-  'proxy/features/alerts/queue/{delivery.properties,lasting-failures,recipient-queue}.test.ts';
-
 const DAEMON_SETUP = './e2e/clusters/global-setup.ts';
 
 const alias = {
@@ -63,7 +56,7 @@ const alias = {
 
 /** These files take the longest. They start first to shorten the whole run. */
 const LONG_RUNNING =
-  /\.slow\.|\/(?:lxd|simulation)\.integration\.|\/transcripts\.test\.ts$|\/(?:package|release|launcher|actions|disturbed-actions|outage|postgres-proxies|postgres-takeover)\.system\.ts$|\/(?:placement|rolling-maintenance|instance-monitoring)\/[^/]+\.system\.ts$/;
+  /\.slow\.|\/(?:lxd|simulation)\.integration\.|\/transcripts(?:\/pages)?\.test\.ts$|\/(?:package|release|launcher|actions|disturbed-actions|outage|postgres-proxies|postgres-takeover)\.system\.ts$|\/(?:placement|rolling-maintenance|instance-monitoring)\/[^/]+\.system\.ts$/;
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -85,15 +78,9 @@ export default defineConfig(({ mode }) => ({
           ...tierOf(mode),
           ...UNIT_OPTIONS,
           include: ['{web,proxy,bench,bin,e2e,packaging}/**/*.test.{ts,tsx}', '*.test.ts'],
-          // A negated pattern in `include` would make watch mode run every new file as a test.
-          exclude: [...tierOf(mode).exclude, ISOLATED_FILES],
           // Reloading modules for each file takes longer than the tests, so tests must clean up shared state.
           isolate: false,
         },
-      },
-      {
-        resolve: { alias },
-        test: { name: 'isolated', ...tierOf(mode), ...UNIT_OPTIONS, include: [ISOLATED_FILES] },
       },
       {
         resolve: { alias },

@@ -19,7 +19,6 @@ it('selects a new file in watch mode only if it is a test of the tier', async ()
     'proxy/new.test.ts': ['unit'],
     'proxy/new.ts': [],
     'e2e/new.system.ts': [],
-    'proxy/features/alerts/queue/lasting-failures.test.ts': ['isolated'],
   };
   const args = ['--input-type=module', '--eval', SCRIPT, ...Object.keys(expected)];
   const cwd = join(import.meta.dirname, '../..');

@@ -1,5 +1,5 @@
 import { pino } from 'pino';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Enroller } from '../../../core/http/enroller.ts';
 import { err, ok } from '../../../core/util/result.ts';
 import type { Enrollment, EnrollmentDraft } from '../../../core/wire/enrollment.ts';
@@ -41,6 +41,7 @@ async function begin(enrol: Enroller['enroll'] | null, endsDemo = true) {
         };
   const log = pino({ level: 'trace' }, { write: (line: string) => void lines.push(line) });
   const app = await makeApp({ enroller, log });
+  onTestFinished(() => app.close());
   const post = (payload: unknown, headers: Record<string, string> = { 'x-rollcall': '1' }) =>
     app.inject({
       method: 'POST',
