@@ -13,6 +13,7 @@ export default {
         'e2e/packages/{install,install-chromium}.ts',
         'e2e/clusters/{main,guard}.ts',
         'e2e/simulation/{main,thread}.ts',
+        'e2e/scenes/thread.ts',
         'e2e/fixtures/short-host-name.ts',
         'e2e/system/wrong-clock.ts',
         'e2e/**/*.{contract,system,e2e}.ts',

@@ -3,8 +3,9 @@
 import { cpSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { InjectOptions, LightMyRequestResponse } from 'fastify';
 import { type Service, serve } from '../../proxy/app/serve.ts';
-import { type Config, EXTRA_KINDS } from '../../proxy/core/config/config.ts';
+import type { Config } from '../../proxy/core/config/config.ts';
 import { systemFiles } from '../../proxy/core/config/files.ts';
 import { DEFAULT_FILE, parseConfig } from '../../proxy/core/config/parse-config.ts';
 import { formatProblem } from '../../proxy/core/config/problems.ts';
@@ -13,8 +14,7 @@ import { VERSION } from '../../proxy/core/util/version.ts';
 import { type Random, seededRandom } from '../../proxy/sim/random.ts';
 import type { PemPair } from '../../proxy/sim/sim.ts';
 import { STUB_ENROLLER } from '../../proxy/testing/stub-enroller.ts';
-import { type Api, CHAT_CHANNEL, CLUSTER, type CheckResult } from './checker.ts';
-import type { Scenario } from './scenario.ts';
+import type { Api, CheckResult } from './checker.ts';
 import { createTimelineLog } from './timeline-log.ts';
 
 /** `actions` must differ from `client`. Null disables actions. */
@@ -27,6 +27,9 @@ export type Connection = {
   options?: object | undefined;
 };
 
+/** The content of `rollcall.yaml`, with a connection in place of each cluster's files. */
+export type Settings = { clusters: Readonly<Record<string, Connection>>; [section: string]: unknown };
+
 export class Rollcall {
   readonly #directory = mkdtempSync(join(tmpdir(), 'rollcall-simulation-'));
   readonly #config: Config;
@@ -36,8 +39,8 @@ export class Rollcall {
   isBeingKilled = false;
   readonly decisions: CheckResult['timeline'] = [];
 
-  constructor(connection: Connection, webhookUrl: string, { seed, setup }: Scenario) {
-    this.#config = configure(this.#directory, connection, webhookUrl, setup.runsOn);
+  constructor(settings: Settings, seed: number) {
+    this.#config = configure(this.#directory, settings);
     this.#random = seededRandom(seed);
   }
 
@@ -49,7 +52,7 @@ export class Rollcall {
   readonly api: Api = async (url, init) => {
     if (this.#service === null) return { status: 502, text: '' };
     const hasBody = init?.body !== undefined;
-    const { statusCode, body } = await this.#service.app.inject({
+    const { statusCode, body } = await this.inject({
       url,
       method: init?.method ?? 'GET',
       headers: { 'x-rollcall': '1', ...(hasBody && { 'content-type': 'application/json' }) },
@@ -57,6 +60,11 @@ export class Rollcall {
     });
     return { status: statusCode, text: body };
   };
+
+  inject(request: InjectOptions): Promise<LightMyRequestResponse> {
+    if (this.#service === null) throw new Error('Rollcall is not running');
+    return this.#service.app.inject(request);
+  }
 
   async start(): Promise<void> {
     const config = this.#config;
@@ -102,8 +110,7 @@ export class Rollcall {
   }
 }
 
-function configure(cwd: string, connection: Connection, url: string, runsOn: string | undefined): Config {
-  const { endpoints, serverCertPem, client, actions } = connection;
+function configure(cwd: string, settings: Settings): Config {
   const write = (name: string, text: string): string => {
     writeFileSync(join(cwd, name), text, { mode: 0o600 });
     return name;
@@ -112,22 +119,19 @@ function configure(cwd: string, connection: Connection, url: string, runsOn: str
     clientCert: write(`${name}.crt`, certPem),
     clientKey: write(`${name}.key`, keyPem),
   });
-  const cluster = {
-    name: CLUSTER,
-    endpoints,
-    runsOn,
-    ...connection.options,
-    serverCert: write('cluster.crt', serverCertPem),
-    ...writePair('client', client),
-    ...(actions !== null && { actions: { ...writePair('actions', actions), withoutLogIn: true } }),
-  };
-  const alerts = {
-    channels: [
-      { type: 'webhook', url, extraKinds: EXTRA_KINDS },
-      { type: 'slack', name: CHAT_CHANNEL, url: `${url}${CHAT_CHANNEL}` },
-    ],
-  };
-  write(DEFAULT_FILE, JSON.stringify({ clusters: [cluster], alerts, timeZone: 'UTC' }));
+  const clusters = Object.entries(settings.clusters).map(
+    ([name, { endpoints, serverCertPem, client, actions, options }]) => ({
+      name,
+      endpoints,
+      ...options,
+      serverCert: write(`${name}-server.crt`, serverCertPem),
+      ...writePair(name, client),
+      ...(actions !== null && {
+        actions: { ...writePair(`${name}-actions`, actions), withoutLogIn: !('access' in settings) },
+      }),
+    }),
+  );
+  write(DEFAULT_FILE, JSON.stringify({ ...settings, clusters }));
   const env = { ROLLCALL_LOG_LEVEL: process.env['ROLLCALL_LOG_LEVEL'] ?? 'silent' };
   const read = parseConfig({ env, flags: {}, cwd, files: systemFiles, nowMs: Date.now() });
   if (!read.ok) throw new Error(read.problems.map(formatProblem).join('\n'));

@@ -2,15 +2,16 @@
 
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { EXTRA_KINDS } from '../../proxy/core/config/config.ts';
 import { ClustersResponse } from '../../proxy/core/wire/api.ts';
 import { createChecker } from './check/create-checker.ts';
-import type { Api, CheckResult, RunLog } from './checker.ts';
+import { type Api, CHAT_CHANNEL, CLUSTER, type CheckResult, type RunLog } from './checker.ts';
 import { trueNow } from './clock.ts';
 import { readPage } from './page.ts';
 import { type RunContext, perform } from './perform.ts';
 import type { PreparedFault } from './quiet/fault.ts';
 import { startReceiver } from './receiver.ts';
-import { type Connection, Rollcall } from './rollcall.ts';
+import { type Connection, Rollcall, type Settings } from './rollcall.ts';
 import type { Scenario } from './scenario.ts';
 import { Supervisor } from './supervisor.ts';
 import { type TestedCluster, isCutOff } from './truth.ts';
@@ -32,6 +33,17 @@ const STRANDED_MS = 600_000;
 /** Only catches hangs. */
 const WAIT_TIMEOUT_MS = 2 * 3_600_000;
 
+const settingsOf = ({ setup }: Scenario, connection: Connection, url: string): Settings => ({
+  clusters: { [CLUSTER]: { ...connection, options: { runsOn: setup.runsOn, ...connection.options } } },
+  alerts: {
+    channels: [
+      { type: 'webhook', url, extraKinds: EXTRA_KINDS },
+      { type: 'slack', name: CHAT_CHANNEL, url: `${url}${CHAT_CHANNEL}` },
+    ],
+  },
+  timeZone: 'UTC',
+});
+
 export async function runScenario(
   scenario: Scenario,
   cluster: TestedCluster,
@@ -50,7 +62,7 @@ export async function runScenario(
     log.messages,
     (): boolean => receiver.isUp && !rollcall.isBeingKilled && !isCutOff(cluster.truth()),
   );
-  const rollcall = new Rollcall(connection, webhook.url, scenario);
+  const rollcall = new Rollcall(settingsOf(scenario, connection, webhook.url), scenario.seed);
   const ended = new AbortController();
   const { signal } = ended;
   setMaxListeners(0, signal);

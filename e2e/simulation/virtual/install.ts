@@ -8,10 +8,18 @@ import { installNetwork } from './network.ts';
 import { Scheduler } from './scheduler.ts';
 import { installClocks, installTimers } from './time.ts';
 
-export type RunVirtually = <T>(seed: number, work: () => Promise<T>) => Promise<T>;
+export type VirtualEnvironment = {
+  /** Runs `work` from the start of the clock, on an empty network. */
+  run<T>(seed: number, work: () => Promise<T>): Promise<T>;
+  /**
+   * Runs `work` at the time when the last run ended, however often it is called. The servers of that run still
+   * respond, but its timers never fire.
+   */
+  revisit<T>(work: () => Promise<T>): Promise<T>;
+};
 
 /** Cannot be undone. Call it before loading the product, because modules keep references to timer functions. */
-export function installVirtualEnvironment(): RunVirtually {
+export function installVirtualEnvironment(): VirtualEnvironment {
   const scheduler = new Scheduler();
   installTimers(scheduler);
   installClocks(scheduler);
@@ -32,11 +40,26 @@ export function installVirtualEnvironment(): RunVirtually {
       scheduler.pauseFor(Reflect.apply(method, subtle, args)),
     );
   }
+  Object.assign(crypto, {
+    scrypt: (
+      password: string,
+      salt: Buffer,
+      length: number,
+      options: crypto.ScryptOptions,
+      done: (error: null, key: Buffer) => void,
+    ) => done(null, crypto.scryptSync(password, salt, length, options)),
+  });
   syncBuiltinESMExports();
 
-  return (seed, work) => {
-    random = seededRandom(seed);
-    resetNetwork();
-    return scheduler.drive(work);
+  let endedAtMs = 0;
+  return {
+    async run(seed, work) {
+      random = seededRandom(seed);
+      resetNetwork();
+      const result = await scheduler.drive(work);
+      endedAtMs = scheduler.elapsedMs;
+      return result;
+    },
+    revisit: (work) => scheduler.drive(work, endedAtMs),
   };
 }

@@ -36,9 +36,9 @@ export class Scheduler {
     }
   }
 
-  /** Resets the clock and runs timers until `work` settles. */
-  async drive<T>(work: () => Promise<T>): Promise<T> {
-    this.elapsedMs = 0;
+  /** Discards the pending timers, sets the clock and runs new timers until `work` settles. */
+  async drive<T>(work: () => Promise<T>, fromMs = 0): Promise<T> {
+    this.elapsedMs = fromMs;
     this.#queue = [];
     let isDone = false;
     const step = (): void => {
