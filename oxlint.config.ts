@@ -114,6 +114,9 @@ const CROSS_BOUNDARY_FILES = [
   '**/vite*.config.ts',
   // Compares the timeline in the web app with the history that the proxy recorded, so it imports both.
   'web/**/one-truth.slow.test.ts',
+  // Starts the proxy for the page transcripts.
+  'web/testing/scene.ts',
+  'web/transcripts/pages.test.ts',
 ];
 
 function restrict(files: string, excludeFiles: string[], patterns: Restriction[]): OxlintOverride {
@@ -248,6 +251,11 @@ export default defineConfig({
       excludeFiles: ['web/ui/**'],
       plugins: WEB_PLUGINS,
       rules: { ...WEB_RULES, 'react/forbid-elements': ['error', { forbid: RAW_CONTROLS }] },
+    },
+    {
+      files: ['web/**'],
+      excludeFiles: [...TESTS, 'web/testing/**'],
+      rules: { 'rollcall/no-query-concatenation': 'error' },
     },
     // `postMessage` has no target origin in worker threads.
     { files: ['proxy/**'], rules: { 'unicorn/require-post-message-target-origin': 'off' } },

@@ -1,7 +1,4 @@
-/**
- * The lint rule for the layers in oxlint.config.ts. Unlike `no-restricted-imports`, it resolves relative paths, so it
- * works at any folder depth.
- */
+/** The project's own lint rules. */
 
 import { posix, sep } from 'node:path';
 
@@ -23,7 +20,8 @@ type RuleContext = {
   report(problem: { node: Source; message: string }): void;
 };
 
-function create(context: RuleContext): Visitor {
+/** Enforces the layers in oxlint.config.ts. Unlike `no-restricted-imports`, it resolves relative paths. */
+function checkBoundaries(context: RuleContext): Visitor {
   const [{ folder, allowed, isolatesSubfolders }] = context.options;
   const file = context.filename.replaceAll(sep, '/');
   const directory = posix.dirname(file.slice(file.lastIndexOf(`/${folder}/`) + 1));
@@ -46,7 +44,27 @@ function create(context: RuleContext): Visitor {
   };
 }
 
+type TemplatePart = { value: { raw: string }; tail: boolean };
+type TemplateContext = { report(problem: { node: TemplatePart; message: string }): void };
+
+/** Such as `?name=` or `&name=`. */
+const PARAMETER = /[?&]\w+=/;
+
+const checkQueries = (context: TemplateContext): { TemplateElement(node: TemplatePart): void } => ({
+  TemplateElement(node) {
+    const { raw } = node.value;
+    if (PARAMETER.test(raw) || (!node.tail && /[?&]$/.test(raw)))
+      context.report({
+        node,
+        message: 'Do not concatenate a query. Use a path builder, or `urlOf` from web/lib/url.ts.',
+      });
+  },
+});
+
 export default {
   meta: { name: 'rollcall' },
-  rules: { boundaries: { meta: { schema: [{ type: 'object' }] }, create } },
+  rules: {
+    boundaries: { meta: { schema: [{ type: 'object' }] }, create: checkBoundaries },
+    'no-query-concatenation': { create: checkQueries },
+  },
 };

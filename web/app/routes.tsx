@@ -16,8 +16,8 @@ import { ErrorPage } from '../core/pages/ErrorPage.tsx';
 import { NotLoadedPage } from '../core/pages/NotLoadedPage.tsx';
 import { OverviewPage } from '../core/pages/overview/OverviewPage.tsx';
 import { parseAt } from '../core/url/at.tsx';
-import { suffixOf } from '../core/url/paths.ts';
 import { SETTINGS_SECTIONS } from '../core/url/settings-paths.ts';
+import { urlOf } from '../lib/url.ts';
 import { ClusterFrame } from './frame/ClusterFrame.tsx';
 import { RootFrame } from './frame/RootFrame.tsx';
 
@@ -43,7 +43,7 @@ export function appRoutes(queryClient: QueryClient, syncClock: (proxyMs: number)
     const at = parseAt(params);
     const [only] = clusters;
     if (only !== undefined && clusters.length === 1) {
-      return redirect(`/clusters/${encodeURIComponent(only.key)}${suffixOf(params)}`);
+      return redirect(urlOf(`/clusters/${encodeURIComponent(only.key)}`, params));
     }
     await queryClient.ensureQueryData(clustersQuery(at));
     return null;

@@ -162,13 +162,15 @@ const dataOf = (timesMs: readonly number[], lines: readonly ChartLine[]): uPlot.
 ];
 
 /** Shows the date at midnight and the time otherwise. The first label includes the time zone. */
-const timeLabels = (splits: readonly number[], zone: Zone): string[] =>
-  splits.map((atMs, index) => {
+function timeLabels(splits: readonly number[], zone: Zone): string[] {
+  const needsSeconds = splits.some((atMs) => atMs % 60_000 !== 0);
+  return splits.map((atMs, index) => {
     const clock = formatClock(atMs, zone);
     const day = clock === '00:00:00' ? formatDay(atMs, zone, atMs - 1) : null;
-    const label = day?.replace(/ \d+$/, '') ?? clock.slice(0, 5);
+    const label = day?.replace(/ \d+$/, '') ?? (needsSeconds ? clock : clock.slice(0, 5));
     return index === 0 ? `${label} ${zoneName(atMs, zone)}` : label;
   });
+}
 
 /** The indexes of values that have a gap on both sides. */
 function loneIndices(plot: uPlot, series: number): number[] {

@@ -13,6 +13,7 @@ import { pageAssessment, pageSummary } from '../../lib/status/page-assessment.ts
 import { Button } from '../../ui/Button.tsx';
 import { Icon } from '../../ui/Icon.tsx';
 import { Popover } from '../../ui/Popover.tsx';
+import { TextLink } from '../../ui/TextLink.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { ClusterMenu } from './ClusterMenu.tsx';
 import { ConnectionNote } from './ConnectionNote.tsx';
@@ -93,9 +94,9 @@ export function AppHeader() {
           <span className="max-xl:sr-only min-[88rem]:max-[110rem]:sr-only">
             simulated cluster with sample data
           </span>
-          <Link to={paths.enrol} className="text-accent underline-offset-3 hover:underline max-md:hidden">
+          <TextLink to={paths.enrol} className="max-md:hidden">
             Add your own
-          </Link>
+          </TextLink>
         </p>
       )}
       <HeaderMenu />

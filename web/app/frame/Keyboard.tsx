@@ -8,7 +8,8 @@ import { withAt } from '../../core/url/at.tsx';
 import { pagePath } from '../../core/url/base-path.ts';
 import { usePaths } from '../../core/url/paths.ts';
 import { type ShortcutAction, type PendingSequence, matchKeystroke } from '../../lib/keys.ts';
-import { KeptAtContext } from '../../lib/time/useKeepAt.ts';
+import { KeptAtContext } from '../../lib/time/kept-at.ts';
+import { urlOf } from '../../lib/url.ts';
 import { stepRow } from '../../ui/row-focus.ts';
 import { Loading, Toast } from '../../ui/Toast.tsx';
 
@@ -105,7 +106,7 @@ export function Keyboard({ pressed, onRead }: { pressed: readonly Event[]; onRea
         open('moment');
         return true;
       case 'live':
-        return at !== 'live' && go(`${pagePath()}?${withAt(params, 'live').toString()}`);
+        return at !== 'live' && go(urlOf(pagePath(), withAt(params, 'live')));
       case 'palette':
       case 'help':
       case 'zones':

@@ -1,8 +1,9 @@
-import { Link, useParams } from 'react-router';
+import { useParams } from 'react-router';
 import { describeRunPosition, describeRunStep, runWarning } from '~domain/maintenance/maintenance-run.ts';
 import type { MaintenanceSummary } from '~wire/maintenance-summary.ts';
 import { StatusShape, TONES } from '../../core/components/StatusShape.tsx';
 import { usePaths } from '../../core/url/paths.ts';
+import { TextLink } from '../../ui/TextLink.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 
 /** Links to the active maintenance run. */
@@ -26,12 +27,9 @@ export function MaintenanceRunLine({ run, stale }: { run: MaintenanceSummary; st
           {warning !== null && <UntrustedText prefix=" " text={warning} className="max-md:hidden" />}
         </span>
       </p>
-      <Link
-        to={paths.maintenance(cluster, run.id)}
-        className="ml-auto shrink-0 text-accent underline underline-offset-3"
-      >
+      <TextLink to={paths.maintenance(cluster, run.id)} look="inline" className="ml-auto shrink-0">
         View run
-      </Link>
+      </TextLink>
     </section>
   );
 }

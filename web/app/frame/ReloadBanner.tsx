@@ -1,21 +1,21 @@
 import { useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router';
 import { settingsQuery } from '../../core/api/settings.ts';
 import { ReloadNote } from '../../core/components/frame/ReloadNote.tsx';
-import { useKeepAt } from '../../lib/time/useKeepAt.ts';
+import { usePaths } from '../../core/url/paths.ts';
+import { TextLink } from '../../ui/TextLink.tsx';
 
 /** Shows operators the reload problem that the stream has announced. */
 export function ReloadBanner() {
-  const keepAt = useKeepAt();
+  const paths = usePaths();
   // The stream announces changes. Polling would also keep an idle session alive.
   const problem = useQuery({ ...settingsQuery(), refetchInterval: false }).data?.reloadProblem;
   if (problem === undefined) return null;
   return (
     <div className="px-3 pt-3 md:px-6">
       <ReloadNote problem={problem} maxErrors={1}>
-        <Link to={keepAt('/settings')} className="underline">
+        <TextLink to={paths.settings()} look="banner">
           Open settings
-        </Link>
+        </TextLink>
       </ReloadNote>
     </div>
   );

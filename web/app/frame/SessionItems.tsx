@@ -28,7 +28,7 @@ export function SessionItems({ viewer }: { viewer: SessionViewer }) {
         </span>
       </p>
       {viewer.role === 'operator' && (
-        <ButtonLink look="menu" to={paths.settings} onClick={closePopover}>
+        <ButtonLink look="menu" to={paths.settings()} onClick={closePopover}>
           Settings
         </ButtonLink>
       )}

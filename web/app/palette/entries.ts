@@ -1,21 +1,13 @@
 import { type RankTarget, rankOf, toRankTarget } from '~domain/activity/rank.ts';
 import { capitalize } from '~domain/text/clause.ts';
 import type { InstanceMatch } from '~wire/search.ts';
-import { keepRange } from '../../core/url/chart-range.ts';
+import { chosenRange } from '../../core/url/chart-range.ts';
 import type { Theme } from '../../core/url/display.tsx';
-import { DETAILS } from '../../core/url/overview.ts';
-import { withParam } from '../../core/url/param.ts';
 import { MEMBER_TABS, type PagePaths } from '../../core/url/paths.ts';
-import { reviewPaths } from '../../core/url/review-paths.ts';
 import type { Offer } from '../../features/actions/offers.ts';
 import { compareNatural } from '../../lib/text/natural.ts';
 import type { Zone } from '../../lib/time/instant.ts';
 import type { PaletteAction } from './palette-actions.ts';
-
-function detailsPath(overviewPath: string): string {
-  const [path, search = ''] = overviewPath.split('?');
-  return `${path}?${withParam(search, DETAILS, 'cluster').toString()}`;
-}
 
 /** Commands that also have a keyboard shortcut. */
 export type ShortcutCommand = 'help' | 'moment' | 'live' | 'zones';
@@ -104,7 +96,7 @@ function pageEntries({
     if (member !== null) {
       pages.push(
         ...MEMBER_TABS.map((tab) =>
-          page(capitalize(tab), member, keepRange(paths.member(cluster, member, tab), query)),
+          page(capitalize(tab), member, paths.member(cluster, member, tab, chosenRange(query))),
         ),
       );
     }
@@ -120,13 +112,8 @@ function pageEntries({
       ),
       page('Resilience', name, paths.resilience(cluster), 'what if failures capacity healing findings'),
       page('Maintenance', name, paths.maintenance(cluster), 'rolling reboot update patch runs'),
-      page('Cluster details', name, detailsPath(paths.cluster(cluster)), 'member_config join token leader'),
-      page(
-        'Compare two times',
-        name,
-        paths.other(reviewPaths.compare(cluster, null, null)),
-        'differences diff',
-      ),
+      page('Cluster details', name, paths.clusterDetails(cluster), 'member_config join token leader'),
+      page('Compare two times', name, paths.compare(cluster), 'differences diff'),
       page('Wall', name, paths.wall(cluster)),
     );
   }
@@ -138,15 +125,15 @@ function pageEntries({
     );
   }
   pages.push(
-    page('Incidents', 'silences, channels', paths.incidents, 'alerts notifications acknowledge outages'),
+    page('Incidents', 'silences, channels', paths.incidents(), 'alerts notifications acknowledge outages'),
     page('Set up a wall display', 'settings, QR code', paths.wallHelp, 'tv kiosk screen alert sound'),
     ...(canAddCluster ? [page('Add cluster', '', paths.enrol, 'token enrol enroll new connect')] : []),
-    page('Settings', 'clusters, access, storage', paths.settings, 'certificates endpoints actions rights'),
-    page('Access', 'settings', paths.other('/settings/access'), 'log in login users accounts sso https tls'),
-    page('Tokens and displays', 'settings', paths.other('/settings/tokens'), 'api links revoke'),
-    page('Storage', 'settings', paths.other('/settings/storage'), 'database retention record history'),
-    page('About', 'settings', paths.other('/settings/about'), 'version configuration'),
-    page('Audit log', 'user activity', paths.audit),
+    page('Settings', 'clusters, access, storage', paths.settings(), 'certificates endpoints actions rights'),
+    page('Access', 'settings', paths.settings('access'), 'log in login users accounts sso https tls'),
+    page('Tokens and displays', 'settings', paths.settings('tokens'), 'api links revoke'),
+    page('Storage', 'settings', paths.settings('storage'), 'database retention record history'),
+    page('About', 'settings', paths.settings('about'), 'version configuration'),
+    page('Audit log', 'user activity', paths.settings('audit')),
     page('Help', '', paths.help, 'docs manual'),
   );
   return pages;

@@ -13,7 +13,7 @@ import { useAt } from '../../core/url/at.tsx';
 import { usePaths } from '../../core/url/paths.ts';
 import { canLogOut } from '../../lib/access/can-log-out.ts';
 import { pageAssessment } from '../../lib/status/page-assessment.ts';
-import { KeptAtContext } from '../../lib/time/useKeepAt.ts';
+import { KeptAtContext } from '../../lib/time/kept-at.ts';
 import { useStableValue } from '../../ui/useStableValue.ts';
 import { type PaletteIndex, allEntries, actionEntries, toIndex } from './entries.ts';
 import { clusterPaletteActions, actionsForQuery } from './palette-actions.ts';

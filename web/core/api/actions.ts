@@ -1,6 +1,7 @@
 import { type QueryClient, mutationOptions } from '@tanstack/react-query';
 import type { Note } from '~wire/history.ts';
 import type { NoteDraft, NoteEdit } from '~wire/note-draft.ts';
+import { urlOf } from '../../lib/url.ts';
 import { reviewApiPaths } from '../url/review-paths.ts';
 import { request } from './client.ts';
 import { notesKey } from './notes.ts';
@@ -42,6 +43,6 @@ export const editNote = (cluster: string) =>
 export const deleteNote = (cluster: string) =>
   mutationOptions({
     mutationFn: ({ id, revision }: Pick<Note, 'id' | 'revision'>) =>
-      send<Note>('DELETE', `${reviewApiPaths.note(cluster, id)}?revision=${revision}`),
+      send<Note>('DELETE', urlOf(reviewApiPaths.note(cluster, id), { revision })),
     onSettled: (_note, _error, _variables, _result, { client }) => invalidate(client, cluster),
   });

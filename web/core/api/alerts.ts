@@ -1,5 +1,6 @@
 import { type QueryClient, mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { AlertsResponse, AlertTestResponse, Silence, SilenceDraft } from '~wire/alerts.ts';
+import { urlOf } from '../../lib/url.ts';
 import { withBasePath } from '../url/base-path.ts';
 import { send } from './actions.ts';
 import { get } from './client.ts';
@@ -26,7 +27,7 @@ const TEST_TIMEOUT_MS = 60_000;
 export const testChannel = (channel: string) =>
   mutationOptions({
     mutationFn: () => {
-      const path = `${PATH}/test?channel=${encodeURIComponent(channel)}`;
+      const path = urlOf(`${PATH}/test`, { channel });
       return send<AlertTestResponse>('POST', path, undefined, TEST_TIMEOUT_MS);
     },
     onSettled: (_results, _error, _variables, _result, { client }) => invalidate(client),

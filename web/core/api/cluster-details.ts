@@ -1,7 +1,8 @@
 import { queryOptions } from '@tanstack/react-query';
 import type { ClusterThresholds, MemberConfigResponse } from '~wire/cluster-details.ts';
+import { timeParam } from '../../lib/url.ts';
 import type { At } from '../url/at.tsx';
-import { apiPaths, atSuffix } from '../url/paths.ts';
+import { apiPaths } from '../url/paths.ts';
 import { get, request } from './client.ts';
 import { keyOf } from './queries.ts';
 
@@ -16,7 +17,7 @@ export const thresholdsQuery = (cluster: string, at: At) =>
   queryOptions({
     queryKey: keyOf(at, 'cluster-details', cluster, 'thresholds'),
     queryFn: ({ signal }) =>
-      get<ClusterThresholds>(`${apiPaths.cluster(cluster)}/thresholds${atSuffix(at)}`, signal),
+      get<ClusterThresholds>(apiPaths.inCluster(cluster, '/thresholds', { at: timeParam(at) }), signal),
     refetchInterval: at === 'live' && THRESHOLDS_INTERVAL_MS,
     ...WHILE_OPEN,
   });

@@ -1,9 +1,8 @@
 import { type QueryClient, infiniteQueryOptions, mutationOptions, queryOptions } from '@tanstack/react-query';
-import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import type { AlertsResponse } from '~wire/alerts.ts';
 import type { IncidentResponse, IncidentsResponse, IncidentSummary, Severity } from '~wire/incident.ts';
+import { urlOf, rangeParams, type Query } from '../../lib/url.ts';
 import { withBasePath } from '../url/base-path.ts';
-import { suffixOf } from '../url/paths.ts';
 import { send } from './actions.ts';
 import { get, request } from './client.ts';
 import { INCIDENTS_KEY, incidentKey } from './queries.ts';
@@ -36,15 +35,11 @@ export type IncidentSelection = {
   toMs: number | null;
 };
 
-function listPath({ state, q, cluster, severity, fromMs, toMs }: IncidentSelection, cursor: string | null) {
-  const params = new URLSearchParams({ limit: String(PAGE_SIZE), impact: 'true', state });
-  if (q) params.set('q', q);
-  if (cluster !== null) params.set('cluster', cluster);
-  if (severity !== null) params.set('severity', severity);
-  if (fromMs !== null) params.set('from', formatRfc3339(fromMs));
-  if (toMs !== null) params.set('to', formatRfc3339(toMs));
-  if (cursor !== null) params.set('cursor', cursor);
-  return withBasePath(`/api/incidents${suffixOf(params)}`);
+const incidentsPath = (query: Query): string => urlOf(withBasePath('/api/incidents'), query);
+
+function listPath({ state, q, cluster, severity, ...range }: IncidentSelection, cursor: string | null) {
+  const filter = { state, q, cluster, severity, ...rangeParams(range) };
+  return incidentsPath({ limit: PAGE_SIZE, impact: 'true', ...filter, cursor });
 }
 
 export const incidentsQuery = (selection: IncidentSelection) =>
@@ -65,13 +60,8 @@ export const rangeIncidentsQuery = (cluster: string, fromMs: number, toMs: numbe
   queryOptions({
     queryKey: [...INCIDENTS_KEY, 'range', cluster, fromMs, toMs],
     queryFn({ signal }) {
-      const params = new URLSearchParams({
-        cluster,
-        from: formatRfc3339(fromMs),
-        limit: String(MAX_FOLLOWED),
-      });
-      if (toMs !== null) params.set('to', formatRfc3339(toMs));
-      return get<IncidentsResponse>(withBasePath(`/api/incidents${suffixOf(params)}`), signal);
+      const path = incidentsPath({ cluster, ...rangeParams({ fromMs, toMs }), limit: MAX_FOLLOWED });
+      return get<IncidentsResponse>(path, signal);
     },
     ...POLLED,
   });
@@ -101,12 +91,12 @@ async function listFollowed(
   previous: readonly IncidentSummary[] | undefined,
   signal: AbortSignal,
 ): Promise<IncidentSummary[]> {
-  const path = withBasePath(`/api/incidents?limit=${MAX_FOLLOWED}`);
+  const path = incidentsPath({ limit: MAX_FOLLOWED });
   try {
     return (await get<IncidentsResponse>(path, signal)).items;
   } catch (error) {
     if (previous === undefined) throw error;
-    const { items } = await get<IncidentsResponse>(`${path}&state=open`, signal);
+    const { items } = await get<IncidentsResponse>(urlOf(path, { state: 'open' }), signal);
     return [...items, ...previous.filter(({ endedAtMs }) => endedAtMs !== null)];
   }
 }

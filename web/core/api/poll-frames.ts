@@ -1,5 +1,7 @@
 /** Polls for stream messages when the page cannot keep an SSE connection open. */
 
+import { urlOf } from '../../lib/url.ts';
+
 const POLL_INTERVAL_MS = 2000;
 const TIMEOUT_MS = 10_000;
 
@@ -16,7 +18,7 @@ export async function pollFrames(
   closed: AbortSignal,
   onRequest?: () => void,
 ): Promise<void> {
-  const pollUrl = `${url}${url.includes('?') ? '&' : '?'}once=1`;
+  const pollUrl = urlOf(url, { once: 1 });
   let lastId = '';
   while (!closed.aborted) {
     onRequest?.();

@@ -2,6 +2,7 @@
 
 import { queryOptions } from '@tanstack/react-query';
 import type { SearchResponse } from '~wire/search.ts';
+import { urlOf } from '../../lib/url.ts';
 import { withBasePath } from '../url/base-path.ts';
 import { get } from './client.ts';
 
@@ -15,8 +16,7 @@ export const searchQuery = (text: string, except: string | null) =>
     queryFn: async ({ signal }) => {
       await new Promise((resolve) => setTimeout(resolve, DEBOUNCE_MS));
       signal.throwIfAborted();
-      const query = new URLSearchParams({ text, ...(except !== null && { except }) });
-      return get<SearchResponse>(withBasePath(`/api/search?${query.toString()}`), signal);
+      return get<SearchResponse>(urlOf(withBasePath('/api/search'), { text, except }), signal);
     },
     staleTime: CACHE_TIME_MS,
     gcTime: CACHE_TIME_MS,

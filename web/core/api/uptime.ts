@@ -1,8 +1,9 @@
 import { queryOptions } from '@tanstack/react-query';
 import { DAY_MS } from '~domain/time.ts';
 import type { Uptime } from '~wire/uptime.ts';
+import { timeParam } from '../../lib/url.ts';
 import type { At } from '../url/at.tsx';
-import { apiPaths, atSuffix } from '../url/paths.ts';
+import { apiPaths } from '../url/paths.ts';
 import { get } from './client.ts';
 import { keyOf } from './queries.ts';
 
@@ -23,7 +24,8 @@ function pollIntervalMs(uptime: Uptime | undefined): number {
 export const uptimeQuery = (cluster: string, at: At) =>
   queryOptions({
     queryKey: keyOf(at, 'cluster', cluster, 'uptime'),
-    queryFn: ({ signal }) => get<Uptime>(`${apiPaths.cluster(cluster)}/uptime${atSuffix(at)}`, signal),
+    queryFn: ({ signal }) =>
+      get<Uptime>(apiPaths.inCluster(cluster, '/uptime', { at: timeParam(at) }), signal),
     staleTime: MIN_INTERVAL_MS,
     refetchInterval: ({ state }) => at === 'live' && pollIntervalMs(state.data),
   });

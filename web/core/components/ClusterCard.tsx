@@ -5,6 +5,7 @@ import { LEVEL_STYLES } from '../../lib/status/levels.ts';
 import { STATE_LABELS, memberCounts } from '../../lib/status/member-counts.ts';
 import { keepUnits } from '../../lib/text/keep-units.ts';
 import { formatCount } from '../../lib/text/units.ts';
+import { TextLink } from '../../ui/TextLink.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePaths } from '../url/paths.ts';
 import { StatusShape, TONES } from './StatusShape.tsx';
@@ -37,12 +38,13 @@ export function ClusterCard({ summary, nowMs, heading: Heading }: ClusterCardPro
       {run !== undefined && (
         <p className="flex items-center gap-1.5 font-medium">
           <StatusShape shape={runWarning(run) === null ? 'evacuated' : 'attention'} className="size-3" />
-          <Link
+          <TextLink
             to={paths.maintenance(summary.key, run.id)}
-            className="relative min-w-0 wrap-anywhere hover:underline"
+            look="name"
+            className="relative min-w-0 wrap-anywhere"
           >
             <UntrustedText text={`${describeRunPosition(run)} · ${describeRunStep(run)}`} />
-          </Link>
+          </TextLink>
         </p>
       )}
       <CardMembers summary={summary} />

@@ -1,4 +1,5 @@
-import { Link, useParams } from 'react-router';
+import { useParams } from 'react-router';
+import { TextLink } from '../../ui/TextLink.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePaths } from '../url/paths.ts';
 
@@ -8,9 +9,9 @@ export function ClusterTitle({ cluster, title }: { cluster: string; title: strin
   return (
     <div className="min-w-0">
       <p className="one-line text-sm text-soft">
-        <Link to={usePaths().cluster(key)} className="hover:text-accent hover:underline">
+        <TextLink to={usePaths().cluster(key)} look="name">
           <UntrustedText text={cluster} />
-        </Link>
+        </TextLink>
       </p>
       <h1 className="text-verdict font-medium tracking-[-0.012em]">{title}</h1>
     </div>

@@ -1,16 +1,17 @@
-import { Link, useParams } from 'react-router';
+import { useParams } from 'react-router';
+import { TextLink, type LinkLook } from '../../ui/TextLink.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePaths } from '../url/paths.ts';
 
 /** `cluster` defaults to the cluster of the current page. */
-type MemberLinkProps = { name: string; cluster?: string | undefined; className?: string };
+type MemberLinkProps = { name: string; cluster?: string | undefined; className?: string } & LinkLook;
 
-export function MemberLink({ name, cluster, className = '' }: MemberLinkProps) {
+export function MemberLink({ name, cluster, look = 'name', className }: MemberLinkProps) {
   const { cluster: own = '' } = useParams();
   const path = usePaths().member(cluster ?? own, name);
   return (
-    <Link to={path} className={`hover:text-accent hover:underline ${className}`}>
+    <TextLink to={path} look={look} className={className}>
       <UntrustedText text={name} />
-    </Link>
+    </TextLink>
   );
 }

@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import { Link } from 'react-router';
 import { HOUR_MS } from '~domain/time.ts';
 import { keepUnits } from '../../lib/text/keep-units.ts';
 import { formatCount } from '../../lib/text/units.ts';
 import type { Bounds } from '../../lib/time/intervals.ts';
 import { Button } from '../../ui/Button.tsx';
+import { TextLink } from '../../ui/TextLink.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { rangeIncidentsQuery } from '../api/incidents.ts';
 import { usePaths } from '../url/paths.ts';
@@ -42,14 +42,7 @@ export function OutageTable({ cluster, heads, rows, nowMs }: OutageTableProps) {
     const incident = incidents.find(
       ({ startedAtMs, endedAtMs }) => startedAtMs < row.toMs && row.fromMs < (endedAtMs ?? Infinity),
     );
-    return (
-      incident &&
-      !row.isPlanned && (
-        <Link to={paths.incident(incident.id)} className="text-accent hover:underline">
-          Incident
-        </Link>
-      )
-    );
+    return incident && !row.isPlanned && <TextLink to={paths.incident(incident.id)}>Incident</TextLink>;
   };
   const shown = rows.toReversed().slice(0, showsAll ? undefined : INITIAL_ROWS);
   return (

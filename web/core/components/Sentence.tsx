@@ -1,7 +1,8 @@
-import { Link, useParams } from 'react-router';
+import { useParams } from 'react-router';
 import type { ReasonSubject } from '~wire/verdict.ts';
 import { keepUnits } from '../../lib/text/keep-units.ts';
 import { splitAtNames } from '../../lib/text/untrusted-text.ts';
+import { TextLink } from '../../ui/TextLink.tsx';
 import { isolateOverrides } from '../../ui/UntrustedText.tsx';
 import { usePaths } from '../url/paths.ts';
 
@@ -49,12 +50,9 @@ export function Sentence({ text, members, subjects = [], unlinked, cluster: give
           {path === null ? (
             piece.text
           ) : (
-            <Link
-              to={path}
-              className="underline decoration-1 underline-offset-[0.18em] decoration-edge hover:decoration-current"
-            >
+            <TextLink to={path} look="subtle">
               {piece.text}
-            </Link>
+            </TextLink>
           )}
         </bdi>
         {punctuationAt(index + 1)}

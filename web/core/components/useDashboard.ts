@@ -2,10 +2,12 @@ import { useSuspenseQuery } from '@tanstack/react-query';
 import { isMemberListCurrent } from '~domain/database/reachability.ts';
 import type { ClusterResponse } from '~wire/api.ts';
 import type { Assessment } from '~wire/briefing.ts';
+import { assessmentInZone } from '../../lib/status/in-zone.ts';
 import { pageAssessment } from '../../lib/status/page-assessment.ts';
 import { useConnection, useNow } from '../api/live-context.tsx';
 import { clusterQuery } from '../api/queries.ts';
 import { type At, useAt } from '../url/at.tsx';
+import { useZone } from '../url/display.tsx';
 
 /** A cluster's state and verdict, either live or at the selected time. */
 export type ClusterDashboard = Assessment & {
@@ -28,7 +30,12 @@ export function useDashboard(cluster: string, atOverride?: At): ClusterDashboard
   // The current connection state does not affect historical data.
   const proxyLost = useConnection().state === 'lost' && at === 'live';
   const nowMs = useNow(at);
-  const { verdict, briefing } = pageAssessment(view, nowMs, proxyLost);
+  const assessedAtMs = view.moment?.atMs ?? view.snapshot.observedAtMs;
+  const { verdict, briefing } = assessmentInZone(
+    pageAssessment(view, nowMs, proxyLost),
+    assessedAtMs,
+    useZone(),
+  );
   const stale = verdict.level === 'unknown' && !isMemberListCurrent(view.snapshot, nowMs);
   return { view, verdict, briefing, stale, nowMs, proxyLost };
 }

@@ -14,11 +14,8 @@ export const MEMBER_RANGE: Param<SeriesRange> = {
   write: (range) => ({ range: ALIASES[range] }),
 };
 
-/** Adds the range in `search`, if there is one, to the path of another tab. */
-export function keepRange(path: string, search: string): string {
-  const range = new URLSearchParams(search).get('range');
-  return range === null ? path : `${path}${path.includes('?') ? '&' : '?'}${new URLSearchParams({ range })}`;
-}
+/** The range that the user chose, which links to a member's other tabs keep. */
+export const chosenRange = (search: string): string | null => new URLSearchParams(search).get('range');
 
 export const RANGE_MS = { hour: HOUR_MS, day: DAY_MS, week: 7 * DAY_MS, month: 30 * DAY_MS } as const;
 

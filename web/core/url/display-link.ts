@@ -1,5 +1,7 @@
 /** A display link is a wall URL with a token in the fragment, which browsers do not send to servers. */
 
+import { urlOf } from '../../lib/url.ts';
+
 const TOKEN_PREFIX = '#display=';
 
 /** `path` must not have a fragment. `token` is base64url, so it needs no escaping. */
@@ -20,6 +22,5 @@ export function parseDisplayLink({
     // The query is sent to servers, so it must not receive a token that was pasted twice.
     if (!TOKEN_LIKE.test(`${name}=${value}`)) params.set(name, value);
   }
-  const query = params.toString();
-  return { token, search: appended.length === 0 || query === '' ? search : `?${query}` };
+  return { token, search: appended.length === 0 ? search : urlOf('', params) };
 }

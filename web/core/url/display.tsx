@@ -27,6 +27,7 @@ export const defaultZone = (): Zone => defaults.zone;
 /** Must run before anything is rendered. A zone that this browser does not know falls back to UTC. */
 export function setDefaultZone(name = ''): void {
   defaults.zone = toZone(name) ?? 'utc';
+  current = null;
 }
 
 /** Omits missing and invalid values. */

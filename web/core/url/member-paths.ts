@@ -1,9 +1,10 @@
 /** Member API URLs. Separate from `paths.ts` to keep them out of the initial bundle. */
 
 import type { SeriesRange } from '~wire/series.ts';
-import { type At, withAt } from './at.tsx';
+import { urlOf, timeParam } from '../../lib/url.ts';
+import { type At } from './at.tsx';
 import { withBasePath } from './base-path.ts';
-import { apiPaths, atSuffix, suffixOf } from './paths.ts';
+import { apiPaths } from './paths.ts';
 
 const segment = encodeURIComponent;
 
@@ -15,19 +16,19 @@ const lxdMember = (cluster: string, member: string): string =>
 
 export const memberApiPaths = {
   member: (cluster: string, member: string, at: At = 'live'): string =>
-    `${memberPath(cluster, member)}${atSuffix(at)}`,
+    urlOf(memberPath(cluster, member), { at: timeParam(at) }),
   hardware: (cluster: string, member: string, at: At = 'live'): string =>
-    `${memberPath(cluster, member)}/hardware${atSuffix(at)}`,
+    urlOf(`${memberPath(cluster, member)}/hardware`, { at: timeParam(at) }),
   instances: (cluster: string, member: string, at: At = 'live'): string =>
-    `${memberPath(cluster, member)}/instances${atSuffix(at)}`,
+    urlOf(`${memberPath(cluster, member)}/instances`, { at: timeParam(at) }),
   problem: (cluster: string, member: string): string => `${memberPath(cluster, member)}/problem`,
   allInstances: (cluster: string, at: At = 'live'): string =>
-    `${apiPaths.cluster(cluster)}/instances${atSuffix(at)}`,
+    apiPaths.inCluster(cluster, '/instances', { at: timeParam(at) }),
   series: (cluster: string, member: string, range: SeriesRange, at: At = 'live'): string =>
-    `${memberPath(cluster, member)}/series${suffixOf(withAt(new URLSearchParams({ range }), at))}`,
+    urlOf(`${memberPath(cluster, member)}/series`, { range, at: timeParam(at) }),
   /** These endpoints are forwarded to the cluster and return its response. */
   lxdMember,
   lxdState: (cluster: string, member: string): string => `${lxdMember(cluster, member)}/state`,
   lxdResources: (cluster: string, member: string): string =>
-    withBasePath(`/lxd/${segment(cluster)}/1.0/resources?target=${segment(member)}`),
+    urlOf(withBasePath(`/lxd/${segment(cluster)}/1.0/resources`), { target: member }),
 };

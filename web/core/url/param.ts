@@ -55,7 +55,7 @@ export function useParam<T>(
   const set = (next: T): void => {
     const changed = withParam(latestParams(), param, next);
     pending = changed;
-    void Promise.resolve(navigate(`?${changed}`, options)).finally(() => {
+    void Promise.resolve(navigate({ search: String(changed) }, options)).finally(() => {
       if (pending === changed) pending = null;
     });
   };

@@ -1,26 +1,25 @@
 /** Page and API URLs needed in the initial bundle. The others are in the `*-paths.ts` files. */
 
 import { use, useMemo } from 'react';
-import { KeptAtContext, pathAt } from '../../lib/time/useKeepAt.ts';
-import { type At, withAt } from './at.tsx';
+import { type Bounds } from '../../lib/time/intervals.ts';
+import { KeptAtContext } from '../../lib/time/kept-at.ts';
+import { urlOf, timeParam, rangeParams, type Query } from '../../lib/url.ts';
+import { type At } from './at.tsx';
 import { withBasePath } from './base-path.ts';
 import { type Appearance, useDisplay, withDisplay } from './display.tsx';
+import { type SettingsSection } from './settings-paths.ts';
 
 const segment = encodeURIComponent;
 
-export const suffixOf = (params: URLSearchParams): string =>
-  params.size === 0 ? '' : `?${params.toString()}`;
-
-export const atSuffix = (at: At): string => suffixOf(withAt(new URLSearchParams(), at));
-
 export const apiPaths = {
-  clusters: (at: At = 'live'): string => withBasePath(`/api/clusters${atSuffix(at)}`),
+  clusters: (at: At = 'live'): string => urlOf(withBasePath('/api/clusters'), { at: timeParam(at) }),
   cluster: (cluster: string, at: At = 'live'): string =>
-    withBasePath(`/api/clusters/${segment(cluster)}${atSuffix(at)}`),
-  stream: (clusters: readonly string[]): string => {
-    const query = clusters.map((cluster) => `cluster=${segment(cluster)}&`).join('');
-    return withBasePath(`/api/stream?${query}compress=1`);
-  },
+    apiPaths.inCluster(cluster, '', { at: timeParam(at) }),
+  /** `resource` is the path below the cluster's, such as `/uptime`. */
+  inCluster: (cluster: string, resource: string, query: Query = {}): string =>
+    urlOf(withBasePath(`/api/clusters/${segment(cluster)}${resource}`), query),
+  stream: (clusters: readonly string[]): string =>
+    urlOf(withBasePath('/api/stream'), { cluster: clusters, compress: 1 }),
 };
 
 export const MEMBER_TABS = ['overview', 'instances', 'storage', 'hardware', 'events', 'raw'] as const;
@@ -32,16 +31,25 @@ export function memberTabOf(pathname: string): MemberTab {
   return MEMBER_TABS.find((tab) => tab === tabSegment) ?? 'overview';
 }
 
+/** What a timeline shows. A `period` is a fixed range, or a rolling one such as `24h`. */
+type TimelineLink = { period?: Bounds | string; selection?: Bounds | null; as?: 'table'; member?: string };
+
 /**
  * Page links that preserve the selected time. Wall links carry the zone and theme instead, because a wall is
  * configured by its URL.
  */
 export type PagePaths = {
+  /** The same paths at another time. */
+  at(at: At): PagePaths;
   home: string;
   cluster(cluster: string): string;
-  member(cluster: string, member: string, tab?: MemberTab): string;
+  clusterDetails(cluster: string): string;
+  /** `range` is the range of the charts, as the URL spells it. */
+  member(cluster: string, member: string, tab?: MemberTab, range?: string | null): string;
   /** Omit `cluster` for all clusters. */
-  timeline(cluster?: string): string;
+  timeline(cluster?: string, view?: TimelineLink): string;
+  /** Without `fromMs`, the page prompts for it. Without `toMs`, it compares with the present. */
+  compare(cluster: string, fromMs?: number, toMs?: number | null): string;
   /** `text` is the initial filter. */
   instances(cluster: string, text?: string): string;
   instance(cluster: string, project: string, name: string): string;
@@ -52,46 +60,59 @@ export type PagePaths = {
   wall(cluster?: string): string;
   /** The wall display setup page. */
   wallHelp: string;
-  incidents: string;
+  incidents(filter?: { q?: string | null; cluster?: string }): string;
   incident(id: string): string;
+  channels: string;
   enrol: string;
-  settings: string;
-  audit: string;
+  /** `cluster` selects a cluster in the clusters section. */
+  settings(section?: SettingsSection, cluster?: string): string;
   help: string;
-  /** Any page that is not listed here. */
-  other(path: string): string;
+  /** `page` is a file in docs/ without `.md`, with an optional `#anchor`. */
+  docs(page: string): string;
 };
 
+const below = (name: string | undefined): string => (name === undefined ? '' : `/${segment(name)}`);
+const inCluster = (cluster: string): string => `/clusters${below(cluster)}`;
+
+const timelineQuery = ({ period, selection, as, member }: TimelineLink): Query => ({
+  ...(typeof period === 'object' ? rangeParams(period) : { range: period }),
+  sel: selection && `${timeParam(selection.fromMs)}..${timeParam(selection.toMs)}`,
+  as,
+  member,
+});
+
 export function pagePaths(display: Appearance, at: At = 'live'): PagePaths {
-  const wallSuffix = suffixOf(withDisplay(new URLSearchParams(), display));
-  const suffix = atSuffix(at);
+  const wallQuery = Object.fromEntries(withDisplay(new URLSearchParams(), display));
+  const atParam = timeParam(at);
+  const page = (path: string, query?: Query): string => urlOf(path, { ...query, at: atParam });
   return {
-    home: `/${suffix}`,
-    cluster: (cluster) => `/clusters/${segment(cluster)}${suffix}`,
-    member: (cluster, member, tab = 'overview') => {
-      const tabSegment = tab === 'overview' ? '' : `/${tab}`;
-      return `/clusters/${segment(cluster)}/members/${segment(member)}${tabSegment}${suffix}`;
-    },
-    timeline: (cluster) =>
-      `${cluster === undefined ? '' : `/clusters/${segment(cluster)}`}/timeline${suffix}`,
-    instances: (cluster, text) => {
-      const query = withAt(new URLSearchParams(text === undefined ? [] : [['q', text]]), at);
-      return `/clusters/${segment(cluster)}/instances${suffixOf(query)}`;
-    },
+    at: (other) => pagePaths(display, other),
+    home: page('/'),
+    cluster: (cluster) => page(inCluster(cluster)),
+    clusterDetails: (cluster) => page(inCluster(cluster), { details: 'cluster' }),
+    member: (cluster, member, tab = 'overview', range) =>
+      page(`${inCluster(cluster)}/members${below(member)}${tab === 'overview' ? '' : below(tab)}`, { range }),
+    timeline: (cluster, view = {}) =>
+      page(`${cluster === undefined ? '' : inCluster(cluster)}/timeline`, timelineQuery(view)),
+    compare: (cluster, fromMs, toMs = null) =>
+      page(`${inCluster(cluster)}/compare`, {
+        from: timeParam(fromMs ?? null),
+        to: timeParam(toMs) ?? 'now',
+      }),
+    instances: (cluster, q) => page(`${inCluster(cluster)}/instances`, { q }),
     instance: (cluster, project, name) =>
-      `/clusters/${segment(cluster)}/instances/${segment(project)}/${segment(name)}${suffix}`,
-    resilience: (cluster) => `/clusters/${segment(cluster)}/resilience${suffix}`,
-    maintenance: (cluster, run) =>
-      `/clusters/${segment(cluster)}/maintenance${run === undefined ? '' : `/${segment(run)}`}${suffix}`,
-    wall: (cluster) => `/wall${cluster === undefined ? '' : `/${segment(cluster)}`}${wallSuffix}`,
-    wallHelp: pathAt(`/help/wall${wallSuffix}`, at),
-    incidents: `/incidents${suffix}`,
-    incident: (id) => `/incidents/${segment(id)}${suffix}`,
-    enrol: `/enrol${suffix}`,
-    settings: `/settings${suffix}`,
-    audit: `/settings/audit${suffix}`,
-    help: `/help${suffix}`,
-    other: (path) => pathAt(path, at),
+      page(`${inCluster(cluster)}/instances${below(project)}${below(name)}`),
+    resilience: (cluster) => page(`${inCluster(cluster)}/resilience`),
+    maintenance: (cluster, run) => page(`${inCluster(cluster)}/maintenance${below(run)}`),
+    wall: (cluster) => urlOf(`/wall${below(cluster)}`, wallQuery),
+    wallHelp: page('/help/wall', wallQuery),
+    incidents: (filter) => page('/incidents', filter),
+    incident: (id) => page(`/incidents${below(id)}`),
+    channels: page('/incidents#channels'),
+    enrol: page('/enrol'),
+    settings: (section, cluster) => page(`/settings${below(section)}`, { cluster }),
+    help: page('/help'),
+    docs: (name) => page(`/docs/${name}`),
   };
 }
 

@@ -1,9 +1,10 @@
 /** The parameters and API URLs of the resilience and maintenance pages. */
 
-import { type At, withAt } from './at.tsx';
+import { timeParam } from '../../lib/url.ts';
+import { type At } from './at.tsx';
 import { formatList, parseList } from './lists.ts';
 import type { Param } from './param.ts';
-import { apiPaths, atSuffix, suffixOf } from './paths.ts';
+import { apiPaths } from './paths.ts';
 
 /** The members that fail together, or that are selected for maintenance. */
 export const SELECTED_MEMBERS: Param<string[]> = {
@@ -12,11 +13,10 @@ export const SELECTED_MEMBERS: Param<string[]> = {
 };
 
 export const resilienceApiPaths = {
-  assessment: (cluster: string, at: At): string => `${apiPaths.cluster(cluster)}/resilience${atSuffix(at)}`,
-  scenario(cluster: string, members: readonly string[], at: At): string {
-    const query = withAt(new URLSearchParams(members.map((member) => ['member', member])), at);
-    return `${apiPaths.cluster(cluster)}/resilience/scenario${suffixOf(query)}`;
-  },
+  assessment: (cluster: string, at: At): string =>
+    apiPaths.inCluster(cluster, '/resilience', { at: timeParam(at) }),
+  scenario: (cluster: string, members: readonly string[], at: At): string =>
+    apiPaths.inCluster(cluster, '/resilience/scenario', { member: members, at: timeParam(at) }),
   runs: (cluster: string): string => `${apiPaths.cluster(cluster)}/maintenance`,
   run: (cluster: string, id: string): string =>
     `${apiPaths.cluster(cluster)}/maintenance/${encodeURIComponent(id)}`,

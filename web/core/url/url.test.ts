@@ -215,7 +215,7 @@ describe('toggling', () => {
 describe('paths', () => {
   it('omit the theme and time zone, and escape names', () => {
     const paths = pagePaths({ zone: 'local', theme: 'dark' });
-    expect([paths.home, paths.cluster('a/b'), paths.member('prod', 'ä?#%'), paths.settings]).toEqual([
+    expect([paths.home, paths.cluster('a/b'), paths.member('prod', 'ä?#%'), paths.settings()]).toEqual([
       '/',
       '/clusters/a%2Fb',
       '/clusters/prod/members/%C3%A4%3F%23%25',

@@ -38,8 +38,6 @@ const renderAll = (tokens: readonly Token[], props: ArticleProps): ReactNode => 
   />
 );
 
-const LINK = 'text-accent underline underline-offset-3';
-
 function renderOther(token: MarkedToken, children: ReactNode, props: ArticleProps): ReactNode {
   const { parsed, adapt } = props;
   switch (token.type) {
@@ -61,7 +59,7 @@ function renderOther(token: MarkedToken, children: ReactNode, props: ArticleProp
       const target = parsed.links.get(token);
       if (target === undefined) return children;
       return (
-        <ManualLink to={target} rel="noreferrer" className={LINK}>
+        <ManualLink to={target} rel="noreferrer" look="inline">
           {children}
         </ManualLink>
       );
@@ -83,7 +81,7 @@ function Heading({ depth, anchor, children }: { depth: number; anchor: string; c
         : (['h4', 'mt-2'] as const);
   return (
     <Element id={anchor} className={`scroll-mt-28 font-semibold ${look}`}>
-      <ManualLink to={`#${anchor}`} className="underline-offset-3 hover:underline">
+      <ManualLink to={`#${anchor}`} look="name">
         {children}
       </ManualLink>
     </Element>

@@ -1,8 +1,10 @@
-import { useMemo } from 'react';
-import { NavLink, useLocation, useParams, Navigate } from 'react-router';
+import { use, useMemo } from 'react';
+import { Link, NavLink, useLocation, useParams, Navigate } from 'react-router';
 import { useInvocation } from '../../core/api/installation.ts';
+import { usePaths } from '../../core/url/paths.ts';
 import { type ManualPage, isManualPage, manualTitle } from '../../lib/manual.ts';
-import { useKeepAt } from '../../lib/time/useKeepAt.ts';
+import { KeptAtContext } from '../../lib/time/kept-at.ts';
+import { urlOf, timeParam } from '../../lib/url.ts';
 import { Panel } from '../../ui/Panel.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
@@ -15,13 +17,13 @@ import { type ParsedPage, parsePage, plainText } from './parse-page.ts';
 
 /** A page of the manual, or its index. */
 export function DocsPage() {
-  const keepAt = useKeepAt();
+  const paths = usePaths();
   const { page } = useParams();
   const { hash } = useLocation();
   // The proxy never renders the manual. This check keeps its text out of the server bundle.
   if (import.meta.env.SSR) return null;
   const moved = page && movedTo(page, hash);
-  if (moved) return <Navigate to={keepAt(`/docs/${moved}`)} replace />;
+  if (moved) return <Navigate to={paths.docs(moved)} replace />;
   return page !== undefined && isManualPage(page) ? (
     <Page key={page} page={page} />
   ) : (
@@ -63,10 +65,7 @@ function Page({ page }: { page: ManualPage }) {
       <PageList />
       <main className="flex min-w-0 flex-1 flex-col gap-3.5 pb-10 leading-relaxed break-words">
         <header>
-          <ManualLink
-            to="/docs"
-            className="inline-block py-0.5 text-sm text-soft hover:text-accent hover:underline"
-          >
+          <ManualLink to="/docs" look="name" className="inline-block py-0.5 text-sm text-soft">
             Manual
           </ManualLink>
           <span className="text-sm text-soft">
@@ -107,7 +106,7 @@ const renderPageLink = ([page]: ManualEntry) => <PageLink key={page} page={page}
 
 const PageLink = ({ page }: { page: ManualPage }) => (
   <NavLink
-    to={useKeepAt()(`/docs/${page}`)}
+    to={usePaths().docs(page)}
     className={`${ENTRY} aria-[current]:bg-accent-tint aria-[current]:font-medium aria-[current]:text-ink`}
   >
     {manualTitle(page)}
@@ -115,6 +114,7 @@ const PageLink = ({ page }: { page: ManualPage }) => (
 );
 
 function HeadingList({ parsed: { anchors, files } }: { parsed: ParsedPage }) {
+  const at = timeParam(use(KeptAtContext));
   const headings = [
     ...[...anchors].flatMap(([token, anchor]) =>
       token.type === 'heading' && token.depth === 2 ? [{ name: plainText(token), anchor }] : [],
@@ -125,9 +125,9 @@ function HeadingList({ parsed: { anchors, files } }: { parsed: ParsedPage }) {
     <nav aria-label="On this page" className={`${SIDEBAR} w-48 max-xl:hidden`}>
       {headings.length > 0 && <p className="px-2 py-1 font-semibold">On this page</p>}
       {headings.map(({ name, anchor }) => (
-        <ManualLink key={anchor} to={`#${anchor}`} className={ENTRY}>
+        <Link key={anchor} to={urlOf(`#${anchor}`, { at })} className={ENTRY}>
           {name}
-        </ManualLink>
+        </Link>
       ))}
     </nav>
   );

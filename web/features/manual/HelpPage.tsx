@@ -1,12 +1,11 @@
 import type { ReactNode } from 'react';
-import { Link } from 'react-router';
 import { useInvocation } from '../../core/api/installation.ts';
 import { type NavItem, type NavItemName, useNavItems } from '../../core/components/frame/useNavItems.ts';
 import { ShortcutList } from '../../core/components/keyboard/ShortcutList.tsx';
 import { useCluster } from '../../core/components/useCluster.tsx';
 import { usePaths } from '../../core/url/paths.ts';
-import { reviewPaths } from '../../core/url/review-paths.ts';
 import { Panel } from '../../ui/Panel.tsx';
+import { TextLink } from '../../ui/TextLink.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { ManualIndex } from './components/ManualIndex.tsx';
 
@@ -45,7 +44,7 @@ export function HelpPage() {
         <dl className="grid gap-x-6 gap-y-2.5 px-5 py-4 sm:grid-cols-[12rem_minmax(0,1fr)]">
           {clusterItems.map(item)}
           {cluster !== undefined && (
-            <Item to={paths.other(reviewPaths.compare(cluster, null, null))} word="Compare">
+            <Item to={paths.compare(cluster)} word="Compare">
               Differences in the cluster between two points in time.
             </Item>
           )}
@@ -85,9 +84,7 @@ function Item({ to, word, children }: { to: string; word: string; children: Reac
   return (
     <>
       <dt>
-        <Link to={to} className="text-accent underline-offset-3 hover:underline">
-          {word}
-        </Link>
+        <TextLink to={to}>{word}</TextLink>
       </dt>
       <dd className="text-soft">{children}</dd>
     </>

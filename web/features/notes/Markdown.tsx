@@ -1,6 +1,7 @@
 import { type MarkedToken, type Token, type Tokens, lexer } from 'marked';
 import { type ReactNode, useMemo } from 'react';
 import { type MarkdownRules, MarkdownTokens } from '../../ui/MarkdownTokens.tsx';
+import { TextAnchor } from '../../ui/TextLink.tsx';
 
 /**
  * Renders Markdown, preserving line breaks. Raw HTML is shown as text, and only HTTP and HTTPS links are
@@ -69,14 +70,8 @@ function WebLink({
   const protocol = URL.parse(href)?.protocol;
   if (protocol !== 'https:' && protocol !== 'http:') return raw;
   return (
-    <a
-      href={href}
-      title={href}
-      target="_blank"
-      rel="noopener noreferrer nofollow"
-      className="text-accent underline underline-offset-2"
-    >
+    <TextAnchor href={href} title={href} target="_blank" rel="noopener noreferrer nofollow">
       {children}
-    </a>
+    </TextAnchor>
   );
 }

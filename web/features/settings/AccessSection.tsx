@@ -2,9 +2,9 @@ import { formatDuration } from '~domain/text/duration.ts';
 import type { AccessSettings, LoginSettings } from '~wire/settings.ts';
 import { StatusShape } from '../../core/components/StatusShape.tsx';
 import { Timestamp } from '../../core/components/time/Timestamp.tsx';
+import { usePaths } from '../../core/url/paths.ts';
 import { expiryWarning } from '../../lib/access/certificate-labels.ts';
 import { formatCount } from '../../lib/text/units.ts';
-import { useKeepAt } from '../../lib/time/useKeepAt.ts';
 import { ButtonLink } from '../../ui/Button.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
@@ -16,7 +16,7 @@ import type { SectionProps } from './sections.ts';
 
 /** Shows the authentication, network and TLS configuration. */
 export function AccessSection({ settings: { access }, nowMs }: SectionProps) {
-  const keepAt = useKeepAt();
+  const paths = usePaths();
   return (
     <div className="grid items-start gap-5 xl:grid-cols-2">
       <Panel title="Login">
@@ -24,7 +24,7 @@ export function AccessSection({ settings: { access }, nowMs }: SectionProps) {
           <EmptyState
             title="Login is disabled"
             action={
-              <ButtonLink look="primary" to={keepAt('/docs/access')}>
+              <ButtonLink look="primary" to={paths.docs('access')}>
                 Set up login
               </ButtonLink>
             }

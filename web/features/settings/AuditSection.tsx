@@ -1,6 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link } from 'react-router';
 import { csvOf, timeCell } from '~domain/text/csv.ts';
 import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import { type AuditEntry, AuditKind } from '~wire/audit.ts';
@@ -9,9 +8,8 @@ import { isOperatorOnlyError } from '../../core/api/settings.ts';
 import { TextFilter } from '../../core/components/TextFilter.tsx';
 import { Timestamp } from '../../core/components/time/Timestamp.tsx';
 import { useParam } from '../../core/url/param.ts';
-import { reviewPaths } from '../../core/url/review-paths.ts';
+import { usePaths } from '../../core/url/paths.ts';
 import { formatCount } from '../../lib/text/units.ts';
-import { useKeepAt } from '../../lib/time/useKeepAt.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DataTable } from '../../ui/DataTable.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
@@ -19,6 +17,7 @@ import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Failure } from '../../ui/Failure.tsx';
 import { Select } from '../../ui/Field.tsx';
 import { Panel } from '../../ui/Panel.tsx';
+import { TextLink } from '../../ui/TextLink.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { auditQuery } from './api/audit.ts';
 import { AUDIT_DAYS, AUDIT_FILTER } from './url/audit.ts';
@@ -58,8 +57,6 @@ const AUTH_METHOD_LABELS: Readonly<Record<AuditEntry['by'], string>> = {
 };
 
 const DAYS_LABELS = { 1: 'last day', 7: 'last 7 days', 30: 'last 30 days', 365: 'last year' } as const;
-
-const linkClass = 'text-accent underline underline-offset-3';
 
 /** Parses the detail of an action's start or end entry, such as `3f2a9c01 prod: evacuate node-3: done`. */
 function actionOf({ kind, detail }: AuditEntry) {
@@ -228,24 +225,21 @@ type ActionFilterBarProps = { entries: readonly AuditEntry[]; nowMs: number; onC
  * filter.
  */
 function ActionFilterBar({ entries, nowMs, onClear }: ActionFilterBarProps) {
-  const keepAt = useKeepAt();
+  const paths = usePaths();
   const [last, first] = [entries[0], entries.at(-1)];
   const cluster = last && actionOf(last)?.cluster;
   const endMs = last?.kind === 'action-ended' ? last.atMs : nowMs;
   return (
     <p className="flex flex-wrap gap-x-4 border-b border-line px-5 py-2">
       {first !== undefined && cluster !== undefined && (
-        <Link
-          to={keepAt(
-            reviewPaths.timelineOf(cluster, {
-              fromMs: first.atMs - MINUTE_MS,
-              toMs: Math.min(endMs + MINUTE_MS, nowMs),
-            }),
-          )}
-          className={linkClass}
+        <TextLink
+          to={paths.timeline(cluster, {
+            period: { fromMs: first.atMs - MINUTE_MS, toMs: Math.min(endMs + MINUTE_MS, nowMs) },
+          })}
+          look="inline"
         >
           View the <UntrustedText text={cluster} /> timeline for this action
-        </Link>
+        </TextLink>
       )}
       <Button look="link" onClick={onClear} className="underline underline-offset-3">
         Show all events

@@ -1,17 +1,16 @@
-import { Link, useSearchParams } from 'react-router';
+import { useSearchParams } from 'react-router';
 import { productName } from '~domain/members/member-status.ts';
 import type { ClusterSettings } from '~wire/settings.ts';
 import { useInstallation } from '../../core/api/installation.ts';
 import { StatusShape } from '../../core/components/StatusShape.tsx';
 import { usePaths } from '../../core/url/paths.ts';
-import { settingsPath } from '../../core/url/settings-paths.ts';
 import { formatCount } from '../../lib/text/units.ts';
-import { useKeepAt } from '../../lib/time/useKeepAt.ts';
 import { Badge } from '../../ui/Badge.tsx';
 import { ButtonLink } from '../../ui/Button.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Panel } from '../../ui/Panel.tsx';
+import { TextLink } from '../../ui/TextLink.tsx';
 import { UntrustedText } from '../../ui/UntrustedText.tsx';
 import { CertificateTable } from './CertificateTable.tsx';
 import { concernsOf } from './concerns.ts';
@@ -56,7 +55,7 @@ export function ClustersSection(props: SectionProps) {
 }
 
 function ClusterList({ settings, selected }: Pick<SectionProps, 'settings'> & { selected: string }) {
-  const keepAt = useKeepAt();
+  const paths = usePaths();
   const concerns = concernsOf(settings);
   return (
     <nav
@@ -69,7 +68,7 @@ function ClusterList({ settings, selected }: Pick<SectionProps, 'settings'> & { 
           <ButtonLink
             key={key}
             look="menu"
-            to={keepAt(settingsPath('clusters', key))}
+            to={paths.settings('clusters', key)}
             preventScrollReset
             aria-current={key === selected ? 'true' : undefined}
             className="max-w-full justify-between aria-[current]:bg-hover max-xl:w-auto"
@@ -95,9 +94,9 @@ function Cluster({ cluster, ...props }: SectionProps & { cluster: ClusterSetting
     <section aria-label={name} className="min-w-0 flex-1">
       <div className="flex flex-wrap items-center gap-x-3 px-5 py-3">
         <h3 className="text-lg font-semibold wrap-anywhere">
-          <Link to={paths.cluster(key)} className="hover:text-accent hover:underline">
+          <TextLink to={paths.cluster(key)} look="name">
             <UntrustedText text={name} />
-          </Link>
+          </TextLink>
         </h3>
         {product !== null && (
           <Badge>

@@ -1,15 +1,14 @@
-import { Link } from 'react-router';
 import type { SettingsResponse } from '~wire/settings.ts';
 import { ReloadNote } from '../../core/components/frame/ReloadNote.tsx';
-import { settingsPath } from '../../core/url/settings-paths.ts';
-import { useKeepAt } from '../../lib/time/useKeepAt.ts';
+import { usePaths } from '../../core/url/paths.ts';
+import { TextLink } from '../../ui/TextLink.tsx';
 import { concernsOf } from './concerns.ts';
 import { StatusLine } from './parts.tsx';
 import { SECTION_LABELS } from './sections.ts';
 
 /** Lists the problems of the configuration, each with a link to its section. */
 export function Problems({ settings, isStale }: { settings: SettingsResponse; isStale: boolean }) {
-  const keepAt = useKeepAt();
+  const paths = usePaths();
   const concerns = concernsOf(settings);
   const { reloadProblem } = settings;
   return (
@@ -29,12 +28,13 @@ export function Problems({ settings, isStale }: { settings: SettingsResponse; is
             <li key={text}>
               <StatusLine shape={shape}>
                 <bdi>{text}</bdi>{' '}
-                <Link
-                  to={keepAt(settingsPath(section, clusters[0]))}
-                  className="whitespace-nowrap text-accent underline underline-offset-3"
+                <TextLink
+                  to={paths.settings(section, clusters[0])}
+                  look="inline"
+                  className="whitespace-nowrap"
                 >
                   Review in {SECTION_LABELS[section]}
-                </Link>
+                </TextLink>
               </StatusLine>
             </li>
           ))}

@@ -1,16 +1,17 @@
 import { type QueryClient, useQuery } from '@tanstack/react-query';
-import { Link, type LoaderFunction, useMatch } from 'react-router';
+import { type LoaderFunction, useMatch } from 'react-router';
 import { shellQuote } from '~domain/text/shell.ts';
 import type { SettingsResponse } from '~wire/settings.ts';
 import { useNow } from '../../core/api/live-context.tsx';
 import { isOperatorOnlyError, settingsQuery } from '../../core/api/settings.ts';
 import { Timestamp } from '../../core/components/time/Timestamp.tsx';
 import { usePaths } from '../../core/url/paths.ts';
-import { SETTINGS_SECTIONS, type SettingsSection, settingsPath } from '../../core/url/settings-paths.ts';
+import { SETTINGS_SECTIONS, type SettingsSection } from '../../core/url/settings-paths.ts';
 import { ButtonLink } from '../../ui/Button.tsx';
 import { DocLink } from '../../ui/DocLink.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Tab, Tabs } from '../../ui/Tabs.tsx';
+import { TextLink } from '../../ui/TextLink.tsx';
 import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { AboutSection } from './AboutSection.tsx';
 import { AccessSection } from './AccessSection.tsx';
@@ -66,7 +67,7 @@ export function SettingsPage() {
       </header>
       <Tabs label="Settings sections">
         {SETTINGS_SECTIONS.map((name) => (
-          <Tab key={name} to={paths.other(settingsPath(name))} isCurrent={name === section}>
+          <Tab key={name} to={paths.settings(name)} isCurrent={name === section}>
             <TabLabel section={name} />
           </Tab>
         ))}
@@ -80,9 +81,9 @@ export function SettingsPage() {
         {/* Bookmarks and runbooks written for older versions lead here for silences and channels. */}
         <section aria-label="Alerts">
           Silences, alert channels and browser notifications are under{' '}
-          <Link to={`${paths.incidents}#channels`} className="text-accent underline underline-offset-3">
+          <TextLink to={paths.channels} look="inline">
             Incidents
-          </Link>
+          </TextLink>
           .
         </section>
       </div>
@@ -122,7 +123,7 @@ function OperatorRequired() {
               <ButtonLink look="primary" to={paths.home}>
                 Go to the overview
               </ButtonLink>
-              <ButtonLink to={paths.incidents}>Open incidents</ButtonLink>
+              <ButtonLink to={paths.incidents()}>Open incidents</ButtonLink>
               <DocLink page="access#roles">About roles</DocLink>
             </>
           }

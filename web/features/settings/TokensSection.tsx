@@ -17,7 +17,7 @@ export function TokensSection({ settings: { access, clusters }, nowMs }: Section
           title="Not needed while login is disabled"
           action={
             <>
-              <ButtonLink look="primary" to={paths.other('/docs/access')}>
+              <ButtonLink look="primary" to={paths.docs('access')}>
                 Set up login
               </ButtonLink>
               <ButtonLink to={paths.wallHelp}>Set up a wall display</ButtonLink>

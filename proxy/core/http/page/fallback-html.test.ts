@@ -28,3 +28,8 @@ test('lists ten clusters and counts the rest', () => {
   expect(html.match(/<li>/g)).toHaveLength(11);
   expect(html).toContain('<li>and 2 more</li>');
 });
+
+test('puts the time in a sentence into the configured zone', () => {
+  const stopped = { ...summary('lab'), sentence: 'db stopped at 03:10:00 UTC.' };
+  expect(fallbackHtml([stopped], NOW_MS, 'Europe/Berlin')).toContain('db stopped at 04:10:00 CET.');
+});

@@ -4,6 +4,7 @@ import { instancePhrase, withOutcome } from '~domain/activity/problem-changes.ts
 import { plainMessage } from '~domain/text/plain-message.ts';
 import type { ChangeKind, RecordedChange } from '~wire/change.ts';
 import { instanceOfChange } from '../../../lib/activity/instance-of-change.ts';
+import { textInZone } from '../../../lib/status/in-zone.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import {
   formatBetween,
@@ -113,7 +114,9 @@ export function ChangeDescription({
       )}
       {note !== null && note !== '' && !hidesNote && (
         <p className={`text-faint ${brief ? 'line-clamp-1' : 'line-clamp-2'}`}>
-          <UntrustedText text={plainMessage(note, (ms) => formatInstant(ms, zone, atMs))} />
+          <UntrustedText
+            text={plainMessage(textInZone(note, atMs, zone), (ms) => formatInstant(ms, zone, atMs))}
+          />
         </p>
       )}
     </>

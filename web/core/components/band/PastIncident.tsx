@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { rangeIncidentsQuery } from '../../api/incidents.ts';
 import { usePaths } from '../../url/paths.ts';
 
@@ -8,11 +8,5 @@ export function PastIncident({ cluster, atMs }: { cluster: string; atMs: number 
   const paths = usePaths();
   const { data } = useQuery({ ...rangeIncidentsQuery(cluster, atMs, atMs + 1), refetchInterval: false });
   const incident = data?.items[0];
-  return (
-    incident && (
-      <Link to={paths.incident(incident.id)} className="text-accent hover:underline">
-        View incident
-      </Link>
-    )
-  );
+  return incident && <TextLink to={paths.incident(incident.id)}>View incident</TextLink>;
 }

@@ -1,12 +1,12 @@
 /** The parts of the band below and beside its headline. */
 
 import { type ReactNode, useState } from 'react';
-import { Link } from 'react-router';
 import { isFaultItem } from '~domain/briefing/statement.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import type { IncidentSummary } from '~wire/incident.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { AcknowledgedBy } from '../incidents/AcknowledgedBy.tsx';
 import { SilencedBy } from '../incidents/SilencedBy.tsx';
@@ -131,9 +131,7 @@ function OpenIncident({ incident, stale, nowMs }: OpenIncidentProps) {
   const { id, acknowledgment, silence } = incident;
   return (
     <div role="group" aria-label="Incident" className="flex min-w-0 flex-wrap items-center gap-x-3 gap-y-1">
-      <Link to={usePaths().incident(id)} className="text-accent hover:underline">
-        View incident
-      </Link>
+      <TextLink to={usePaths().incident(id)}>View incident</TextLink>
       {silence && (
         <p className="max-w-sm min-w-0 text-sm font-medium">
           <SilencedBy silence={silence} until={<Timestamp atMs={silence.toMs} nowMs={nowMs} />} />

@@ -31,9 +31,9 @@ const clusterItemsOf = (paths: PagePaths, key: string, scope: string | undefined
 ];
 
 const globalItemsOf = (paths: PagePaths) => [
-  item('incidents', 'Incidents', 'incidents', paths.incidents),
+  item('incidents', 'Incidents', 'incidents', paths.incidents()),
   item('add', 'Add cluster', 'add', paths.enrol),
-  item('settings', 'Settings', 'settings', paths.settings),
+  item('settings', 'Settings', 'settings', paths.settings()),
   item('help', 'Help', 'help', paths.help, /^\/docs(\/|$)/),
 ];
 

@@ -1,5 +1,6 @@
-import { Link, useParams } from 'react-router';
+import { useParams } from 'react-router';
 import type { InstanceRef } from '~wire/instance-problem.ts';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { useCluster } from '../useCluster.tsx';
@@ -19,11 +20,12 @@ export function InstanceLink({ instance, label, cluster, className = '' }: Insta
   const paths = usePaths();
   if (instance === null) return <UntrustedText text={label} className={className} />;
   return (
-    <Link
+    <TextLink
       to={paths.instance(cluster ?? own, instance.project, instance.name)}
-      className={`hover:text-accent hover:underline ${className}`}
+      look="name"
+      className={className}
     >
       <UntrustedText text={label} />
-    </Link>
+    </TextLink>
   );
 }

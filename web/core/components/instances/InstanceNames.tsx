@@ -1,10 +1,10 @@
-import { Link } from 'react-router';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import type { Instance } from '~wire/instance.ts';
 import type { ClusterSnapshot, Member, PartState } from '~wire/snapshot.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import { shortenNames, textWidthRem } from '../../../lib/text/short-names.ts';
 import { formatRelative } from '../../../lib/time/relative.ts';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { ShortNamesContext, UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { usePaths } from '../../url/paths.ts';
 import { StatusShape } from '../StatusShape.tsx';
@@ -92,13 +92,13 @@ export function InstanceNames({
         );
       })}
       {more > 0 && (
-        <Link
+        <TextLink
           to={paths.member(snapshot.cluster.key, member.server_name, 'instances')}
           aria-label={`+${more} more`}
-          className="relative min-w-6 shrink-0 text-accent -outline-offset-2 hover:underline"
+          className="relative min-w-6 shrink-0 -outline-offset-2"
         >
           +{more}
-        </Link>
+        </TextLink>
       )}
     </ShortNamesContext>
   );

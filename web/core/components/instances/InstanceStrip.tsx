@@ -10,6 +10,7 @@ import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import type { InstanceSpans } from '~wire/instance-history.ts';
 import type { Instance } from '~wire/instance.ts';
 import { toSegments } from '../../../lib/time/intervals.ts';
+import { urlOf } from '../../../lib/url.ts';
 import { instanceSpansQuery } from '../../api/instance-queries.ts';
 import { useAt } from '../../url/at.tsx';
 import { minWidthPx, statusBands } from '../lanes/bands.ts';
@@ -27,7 +28,7 @@ const MAX_QUERY_LENGTH = 7500;
 export function fitInRequest(rows: Iterable<readonly [string, string]>): (readonly [string, string])[] {
   let room = MAX_QUERY_LENGTH;
   const fits = ([instance]: readonly [string, string]): boolean => {
-    const left = room - `&${new URLSearchParams({ instance })}`.length;
+    const left = room - urlOf('', { instance }).length;
     if (left >= 0) room = left;
     return left >= 0;
   };

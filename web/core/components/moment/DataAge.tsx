@@ -1,8 +1,9 @@
-import { Link, useSearchParams } from 'react-router';
+import { useSearchParams } from 'react-router';
 import { DATA_GAP_LABELS } from '~domain/text/data-gap.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterResponse } from '~wire/api.ts';
 import type { DataGap, HistoryPoint as MomentState } from '~wire/history-point.ts';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { withAt } from '../../url/at.tsx';
 import { Timestamp } from '../time/Timestamp.tsx';
 
@@ -24,9 +25,9 @@ function BeforeFirstRecord({ moment: { firstMs }, atMs }: { moment: MomentState;
     <>
       {' · '}no data before <Timestamp atMs={firstMs} nowMs={atMs} />
       {' · '}
-      <Link to={{ search: withAt(params, firstMs).toString() }} className="underline underline-offset-3">
+      <TextLink to={{ search: withAt(params, firstMs).toString() }} look="banner">
         Go to the first record
-      </Link>
+      </TextLink>
     </>
   );
 }

@@ -1,22 +1,20 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { Link, useLocation, useNavigate, useParams, useSearchParams } from 'react-router';
+import { useLocation, useNavigate, useParams, useSearchParams } from 'react-router';
 import { formatFull } from '../../../lib/time/instant.ts';
 import { formatRelative } from '../../../lib/time/relative.ts';
-import { pathAt } from '../../../lib/time/useKeepAt.ts';
 import { Icon } from '../../../ui/Icon.tsx';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useNow } from '../../api/live-context.tsx';
 import { clusterQuery } from '../../api/queries.ts';
 import { type At, dependsOnAt, invalidAt, parseAt, withAt } from '../../url/at.tsx';
 import { useZone } from '../../url/display.tsx';
-import { reviewPaths } from '../../url/review-paths.ts';
+import { usePaths } from '../../url/paths.ts';
 import { DataGapNote, DataAge, UnreadableNote } from './DataAge.tsx';
 import { ShortLivedNote } from './ShortLivedNote.tsx';
 import { TimeField } from './TimeField.tsx';
 import { TimeSteps } from './TimeSteps.tsx';
-
-const link = 'underline decoration-current/50 underline-offset-3 hover:decoration-current';
 
 /** The banner on pages that show history: the selected time, the state of its data, and time navigation. */
 export function HistoryBanner() {
@@ -42,9 +40,13 @@ function KeptTimeBanner({ atMs }: { atMs: number }) {
         </time>{' '}
         stays selected, but does not apply to this page.
       </p>
-      <Link to={{ search: withAt(params, 'live').toString(), hash }} className={`${link} font-semibold`}>
+      <TextLink
+        to={{ search: withAt(params, 'live').toString(), hash }}
+        look="banner"
+        className="font-semibold"
+      >
         Return to live
-      </Link>
+      </TextLink>
     </section>
   );
 }
@@ -57,12 +59,12 @@ function InvalidTimeBanner() {
       <p className="min-w-0">
         <strong>Showing live data.</strong> The URL contains “
         <UntrustedText text={invalidAt(params) ?? ''} />
-        ”, which is not a valid time. Use the format 2026-11-20T03:12:07Z.
+        ”, which is not a valid time. Use the format <code>2026-11-20T03:12:07Z</code>.
       </p>
       <GoToTime />
-      <Link to={{ search: withAt(params, 'live').toString() }} replace className={link}>
+      <TextLink to={{ search: withAt(params, 'live').toString() }} replace look="banner">
         Stay live
-      </Link>
+      </TextLink>
     </BannerFrame>
   );
 }
@@ -74,6 +76,7 @@ function SelectedTimeBanner({ atMs }: { atMs: number }) {
   const zone = useZone();
   const presentMs = useNow('live');
   const [params] = useSearchParams();
+  const paths = usePaths(atMs);
   const { cluster } = useParams();
   const { data: view } = useQuery({ ...clusterQuery(cluster ?? '', atMs), enabled: false });
   const gap = view?.moment?.blind ?? null;
@@ -98,18 +101,18 @@ function SelectedTimeBanner({ atMs }: { atMs: number }) {
       <GoToTime atMs={atMs} />
       <p className="flex flex-wrap gap-x-4 text-sm">
         {cluster !== undefined && range.fromMs < range.toMs && (
-          <Link to={reviewPaths.timelineAt(cluster, range, { fromMs: atMs, toMs: atMs })} className={link}>
+          <TextLink to={paths.timeline(cluster, { period: range })} look="banner">
             Show in timeline
-          </Link>
+          </TextLink>
         )}
         {cluster !== undefined && atMs < presentMs && (
-          <Link to={pathAt(reviewPaths.compare(cluster, atMs, null), atMs)} className={link}>
+          <TextLink to={paths.compare(cluster, atMs)} look="banner">
             Compare with now
-          </Link>
+          </TextLink>
         )}
-        <Link to={{ search: withAt(params, 'live').toString() }} className={`${link} font-semibold`}>
+        <TextLink to={{ search: withAt(params, 'live').toString() }} look="banner" className="font-semibold">
           Return to live
-        </Link>
+        </TextLink>
       </p>
       {gap !== null && <DataGapNote gap={gap} atMs={atMs} />}
       <ShortLivedNote

@@ -1,6 +1,7 @@
 import { formatDuration } from '~domain/text/duration.ts';
 import type { Since } from '~wire/snapshot.ts';
 import { formatInstant } from '../../../lib/time/instant.ts';
+import { formatRelative } from '../../../lib/time/relative.ts';
 import { useZone } from '../../url/display.tsx';
 
 type TimestampProps = { atMs: number; nowMs: number };
@@ -9,7 +10,7 @@ type TimestampProps = { atMs: number; nowMs: number };
 export function Timestamp({ atMs, nowMs }: TimestampProps) {
   const zone = useZone();
   return (
-    <time dateTime={new Date(atMs).toISOString()} title={`${formatDuration(nowMs - atMs)} ago`}>
+    <time dateTime={new Date(atMs).toISOString()} title={formatRelative(atMs, nowMs)}>
       {formatInstant(atMs, zone, nowMs)}
     </time>
   );

@@ -1,10 +1,12 @@
 import { useSuspenseQuery } from '@tanstack/react-query';
 import { knownProblemsFirst } from '~domain/verdict/cluster-order.ts';
 import type { ClusterSummary } from '~wire/api.ts';
+import { summaryInZone } from '../../../lib/status/in-zone.ts';
 import { pageSummary } from '../../../lib/status/page-assessment.ts';
 import { useConnection, useNow } from '../../api/live-context.tsx';
 import { clustersQuery } from '../../api/queries.ts';
 import type { At } from '../../url/at.tsx';
+import { useZone } from '../../url/display.tsx';
 
 type Clusters = {
   /** Sorted by last reported severity, so losing the connection to the proxy does not reorder the list. */
@@ -17,8 +19,10 @@ export function useClusters(at: At): Clusters {
   const nowMs = useNow(at);
   const proxyLost = useConnection().state === 'lost' && at === 'live';
   const { data } = useSuspenseQuery(clustersQuery(at));
+  const zone = useZone();
+  const listedAtMs = at === 'live' ? data.nowMs : at;
   const clusters = data.clusters
     .toSorted(knownProblemsFirst)
-    .map((summary) => pageSummary(summary, at === 'live' ? data.nowMs : at, nowMs, proxyLost));
+    .map((summary) => pageSummary(summaryInZone(summary, listedAtMs, zone), listedAtMs, nowMs, proxyLost));
   return { clusters, proxyLost, nowMs };
 }

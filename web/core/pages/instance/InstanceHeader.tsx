@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react';
-import { Link } from 'react-router';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { instanceId } from '~domain/instances/instance.ts';
 import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
@@ -11,6 +10,7 @@ import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
 import type { ProblemRecord } from '~wire/problem.ts';
 import { ButtonAnchor } from '../../../ui/Button.tsx';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useIsOperator } from '../../components/incidents/useIsOperator.ts';
 import { type InstanceRow, shownStatus } from '../../components/instances/instance-rows.ts';
@@ -90,9 +90,9 @@ export function InstanceHeader({ history, row, stale, usage, dashboard }: Instan
         </div>
         <div className="flex flex-wrap items-center gap-2">
           {incident !== undefined && (isDegraded || status === 'Down') && (
-            <Link to={paths.incident(incident.id)} className="order-first mr-1 text-accent hover:underline">
+            <TextLink to={paths.incident(incident.id)} className="order-first mr-1">
               View incident
-            </Link>
+            </TextLink>
           )}
           {cluster.uiUrl !== undefined && (value !== null || usage !== undefined) && (
             <ButtonAnchor

@@ -1,8 +1,9 @@
-import { Link, useSearchParams } from 'react-router';
+import { useSearchParams } from 'react-router';
 import { describeReason } from '~domain/instances/instance-reason.ts';
 import { capitalize } from '~domain/text/clause.ts';
 import type { InstanceHistory } from '~wire/instance-history.ts';
 import type { InstanceUsage } from '~wire/instance-usage.ts';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { type InstanceRow, isUp } from '../../components/instances/instance-rows.ts';
 import { MemberLink } from '../../components/MemberLink.tsx';
@@ -19,14 +20,12 @@ type InstanceStateProps = {
   nowMs: number;
 };
 
-const LINK = 'underline decoration-edge decoration-1 underline-offset-[0.18em]';
-
 export const onMember = (member: string | null, prefix = ' on ') =>
   member !== null &&
   member !== '' && (
     <>
       {prefix}
-      <MemberLink name={member} className={LINK} />
+      <MemberLink name={member} look="subtle" />
     </>
   );
 
@@ -46,7 +45,7 @@ export function InstanceState(props: InstanceStateProps) {
   if (down) {
     return (
       <>
-        Its host <MemberLink name={value.location} className={LINK} /> went down.
+        Its host <MemberLink name={value.location} look="subtle" /> went down.
         <LastKnown of={value} nowMs={nowMs} />
       </>
     );
@@ -114,9 +113,9 @@ function MissingState({ history: { part, spans }, usage, nowMs }: InstanceStateP
     <>
       This instance {live ? 'was' : 'had been'} deleted or renamed. It was last seen{onMember(last.member)} at{' '}
       <Timestamp atMs={last.toMs} nowMs={nowMs} />.{' '}
-      <Link to={{ search: withAt(params, last.toMs - 1).toString() }} className={LINK}>
+      <TextLink to={{ search: withAt(params, last.toMs - 1).toString() }} look="subtle">
         View it at that time
-      </Link>
+      </TextLink>
     </>
   );
 }

@@ -4,6 +4,7 @@ import { useSearchParams } from 'react-router';
 import * as z from 'zod/mini';
 import { SECOND_MS } from '~domain/time.ts';
 import { type SessionResponse, type HeaderAuthRejection, LoginProblem } from '~wire/login.ts';
+import { urlOf } from '../../../lib/url.ts';
 import { Button, ButtonAnchor } from '../../../ui/Button.tsx';
 import { Field, Input } from '../../../ui/Field.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
@@ -66,9 +67,7 @@ function LoginMethods({ session: { ways, provider, refused }, problem, next }: L
         // A plain anchor instead of a router link, because it leaves the app.
         <ButtonAnchor
           look="primary"
-          href={withBasePath(
-            `/api/login/oidc?${new URLSearchParams({ next, ...(forceLogin && { anew: '1' }) }).toString()}`,
-          )}
+          href={withBasePath(urlOf('/api/login/oidc', { next, anew: forceLogin ? 1 : null }))}
           className="py-1 text-center"
         >
           <span>

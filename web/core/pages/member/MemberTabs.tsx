@@ -3,7 +3,7 @@ import { totalInstances } from '~domain/instances/instance.ts';
 import { formatCount } from '../../../lib/text/units.ts';
 import { Tab, Tabs } from '../../../ui/Tabs.tsx';
 import { ParamLinks } from '../../components/ParamLinks.tsx';
-import { MEMBER_RANGE, RANGE_CHOICES, keepRange } from '../../url/chart-range.ts';
+import { MEMBER_RANGE, RANGE_CHOICES, chosenRange } from '../../url/chart-range.ts';
 import { type MemberTab, MEMBER_TABS, memberTabOf, usePaths } from '../../url/paths.ts';
 import { useMember } from './member-context.tsx';
 
@@ -28,7 +28,7 @@ export function MemberTabs() {
         {MEMBER_TABS.map((tab) => (
           <Tab
             key={tab}
-            to={keepRange(paths.member(cluster, member.server_name, tab), search)}
+            to={paths.member(cluster, member.server_name, tab, chosenRange(search))}
             isCurrent={tab === current}
             count={
               tab === 'instances' && instances !== null ? formatCount(totalInstances(instances)) : undefined

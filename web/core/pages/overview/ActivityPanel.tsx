@@ -1,10 +1,10 @@
 import { lazy } from 'react';
-import { Link } from 'react-router';
 import { productName } from '~domain/members/member-status.ts';
 import type { ClusterView } from '~wire/delta.ts';
 import { Choice } from '../../../ui/Choice.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { Suspense } from '../../../ui/Suspense.tsx';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { RecordedSince } from '../../components/time/RecordedSince.tsx';
 import { ACTIVITY, ACTIVITY_KINDS } from '../../url/overview.ts';
 import { useParam } from '../../url/param.ts';
@@ -47,13 +47,13 @@ export function ActivityPanel({ view, nowMs }: ActivityPanelProps) {
               labels={FILTER_LABELS}
             />
           )}
-          <Link
+          <TextLink
             to={paths.timeline(key)}
             aria-label="All activity"
-            className="min-w-6 text-right leading-6 text-accent hover:underline"
+            className="min-w-6 text-right leading-6"
           >
             All
-          </Link>
+          </TextLink>
         </>
       }
     >

@@ -1,5 +1,5 @@
 import { lazy, useRef } from 'react';
-import { Link, useSearchParams } from 'react-router';
+import { useSearchParams } from 'react-router';
 import { isReadingFresh } from '~domain/freshness.ts';
 import { reportedStatusOf, probeStatusOf, productName } from '~domain/members/member-status.ts';
 import { isStandalone } from '~domain/members/standalone.ts';
@@ -17,6 +17,7 @@ import { USUAL_WIDTH_REM } from '../../../ui/LongTable.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
 import { Popover, closePopover } from '../../../ui/Popover.tsx';
 import { Suspense } from '../../../ui/Suspense.tsx';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { useWidthRem } from '../../../ui/useWidthRem.ts';
 import { RowTools } from '../../components/slots.tsx';
@@ -189,17 +190,17 @@ const besideFilter = (isFiltered: boolean): string =>
 function DetailsLink({ className }: { className: string }) {
   const [params] = useSearchParams();
   return (
-    <Link
+    <TextLink
       to={{ search: withParam(params, DETAILS, 'cluster').toString() }}
       replace
       preventScrollReset
       onClick={closePopover}
       aria-label="Cluster details"
-      className={`text-sm leading-6 text-accent hover:underline ${className}`}
+      className={`text-sm leading-6 ${className}`}
     >
       <span className="max-md:hidden">Cluster details</span>
       <span className="md:hidden">Details</span>
-    </Link>
+    </TextLink>
   );
 }
 

@@ -1,7 +1,8 @@
 import { lazy } from 'react';
-import { Link, useParams } from 'react-router';
+import { useParams } from 'react-router';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { Suspense, useHydrating } from '../../../ui/Suspense.tsx';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { Band } from '../../components/band/Band.tsx';
 import { useLevelTitle } from '../../components/frame/useLevelIcon.ts';
 import { useDashboard } from '../../components/useDashboard.ts';
@@ -53,9 +54,7 @@ export function OverviewPage() {
   const hasNoMembers = snapshot.members.length === 0;
   // While the incident is open, this link would push Acknowledge to where View incident was.
   const outlook = verdict.level === 'ok' && snapshot.incident === undefined && !isStandalone(snapshot) && (
-    <Link to={paths.resilience(cluster)} className="text-accent hover:underline">
-      What if a member fails?
-    </Link>
+    <TextLink to={paths.resilience(cluster)}>What if a member fails?</TextLink>
   );
   if (moment?.state === 'before') {
     return (

@@ -1,8 +1,8 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { Link } from 'react-router';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
 import { formatDay, formatFull } from '../../../lib/time/instant.ts';
 import { Panel } from '../../../ui/Panel.tsx';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { recentIncidentsQuery } from '../../api/overview.ts';
 import { UptimeSummary } from '../../components/UptimeSummary.tsx';
@@ -22,13 +22,9 @@ export function RecentIncidents({ snapshot, nowMs }: { snapshot: ClusterSnapshot
   // In a past view, an incident that ended later was still open.
   const incidents = data?.items.filter(({ endedAtMs }) => at === 'live' || (endedAtMs ?? Infinity) <= at);
   const all = (
-    <Link
-      to={paths.other(`/incidents?cluster=${encodeURIComponent(key)}`)}
-      aria-label="All incidents"
-      className="ml-auto text-accent hover:underline"
-    >
+    <TextLink to={paths.incidents({ cluster: key })} aria-label="All incidents" className="ml-auto">
       All
-    </Link>
+    </TextLink>
   );
   return (
     <Panel title="Recent incidents" tools={all}>
@@ -43,12 +39,9 @@ export function RecentIncidents({ snapshot, nowMs }: { snapshot: ClusterSnapshot
               >
                 {formatDay(startedAtMs, zone, nowMs) ?? 'Today'}
               </time>
-              <Link
-                to={paths.incident(id)}
-                className="line-clamp-2 w-fit font-medium hover:text-accent hover:underline"
-              >
+              <TextLink to={paths.incident(id)} look="name" className="line-clamp-2 w-fit font-medium">
                 <UntrustedText text={pastTitle ?? title} />
-              </Link>
+              </TextLink>
             </li>
           ))}
         </ol>

@@ -1,11 +1,10 @@
 import { useMemo } from 'react';
 import { Link, useParams } from 'react-router';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
-import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import { DAY_MS } from '~domain/time.ts';
 import type { StatusHistory } from '~wire/series.ts';
-import { useAt, withAt } from '../../url/at.tsx';
-import { suffixOf } from '../../url/paths.ts';
+import { useAt } from '../../url/at.tsx';
+import { usePaths } from '../../url/paths.ts';
 import type { MemberRow } from './member-rows.ts';
 import { STRIP_PX, recordedStates, stripOf } from './member-strip.ts';
 
@@ -26,9 +25,8 @@ type StatusStripProps = { row: MemberRow; history: StatusHistory; nowMs: number 
 export function StatusStrip({ row: { member, conclusion, snapshot }, history, nowMs }: StatusStripProps) {
   const { cluster = '' } = useParams();
   const at = useAt();
-  const period: Record<string, string> =
-    at === 'live' ? { range: '24h' } : { from: formatRfc3339(at - DAY_MS), to: formatRfc3339(at) };
-  const query = withAt(new URLSearchParams({ ...period, member: member.server_name }), at);
+  const paths = usePaths();
+  const period = at === 'live' ? '24h' : { fromMs: at - DAY_MS, toMs: at };
   const states = useMemo(() => recordedStates(history, member.server_name), [history, member.server_name]);
   const toMs = Math.max(nowMs, history.toMs);
   const fromMs = Math.min(toMs - 1, Math.max(toMs - DAY_MS, snapshot.recording.firstMs ?? 0));
@@ -51,7 +49,7 @@ export function StatusStrip({ row: { member, conclusion, snapshot }, history, no
       </svg>
       {/* A shortcut for the pointer. Each row keeps one tab stop, and the navigation links to the timeline. */}
       <Link
-        to={`/clusters/${encodeURIComponent(cluster)}/timeline${suffixOf(query)}`}
+        to={paths.timeline(cluster, { period, member: member.server_name })}
         aria-hidden="true"
         tabIndex={-1}
         title={`${description}. Click to open the timeline.`}

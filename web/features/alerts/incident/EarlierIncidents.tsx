@@ -10,13 +10,12 @@ import { get } from '../../../core/api/client.ts';
 import { INCIDENTS_KEY } from '../../../core/api/queries.ts';
 import { withBasePath } from '../../../core/url/base-path.ts';
 import { useZone } from '../../../core/url/display.tsx';
-import { withParam } from '../../../core/url/param.ts';
 import { usePaths } from '../../../core/url/paths.ts';
 import { keepUnits } from '../../../lib/text/keep-units.ts';
 import { formatClock, formatDay, formatFull } from '../../../lib/time/instant.ts';
 import { Panel } from '../../../ui/Panel.tsx';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
-import { INCIDENT_FILTER, NO_FILTER } from '../url/incident-filter.ts';
 import { fullListOf, labelOf } from './earlier-subjects.ts';
 
 const RETRY_MS = 15 * SECOND_MS;
@@ -44,14 +43,13 @@ export function EarlierIncidents({ incident }: { incident: Incident }) {
   if (data === undefined || data.items.length === 0) return null;
   const { subjects, items } = data;
   const { search, label } = fullListOf(subjects);
-  const filter = { ...NO_FILTER, cluster: incident.cluster, q: search };
   const all = (
-    <Link
-      to={`${paths.incidents}?${withParam('', INCIDENT_FILTER, filter)}`}
-      className="ml-auto shrink-0 text-accent hover:underline print:hidden"
+    <TextLink
+      to={paths.incidents({ q: search, cluster: incident.cluster })}
+      className="ml-auto shrink-0 print:hidden"
     >
       {label}
-    </Link>
+    </TextLink>
   );
   return (
     <Panel

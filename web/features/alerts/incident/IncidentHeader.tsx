@@ -1,4 +1,3 @@
-import { Link } from 'react-router';
 import { describeIncidentLength, describePeriod, subtitleOf } from '~domain/summary/incident-facts.ts';
 import type { Incident } from '~wire/incident.ts';
 import type { ReviewResponse } from '~wire/review.ts';
@@ -11,6 +10,7 @@ import { keepUnits } from '../../../lib/text/keep-units.ts';
 import { formatClockOn, formatDate, zoneName } from '../../../lib/time/instant.ts';
 import { ButtonAnchor } from '../../../ui/Button.tsx';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
 import { AcknowledgeButton } from '../components/AcknowledgeButton.tsx';
@@ -62,9 +62,9 @@ export function IncidentHeader({ incident, review, summary, nowMs, isStale }: In
               {currentSeverity !== severity && `, was ${worst}`}
             </span>
             {' · '}
-            <Link to={paths.cluster(cluster)} className="underline decoration-edge hover:text-accent">
+            <TextLink to={paths.cluster(cluster)} look="subtle">
               <UntrustedText text={name} />
-            </Link>
+            </TextLink>
             {` · ${formatDate(startedAtMs, zone)}, ${period}`}
             {isOpen && ` · ${keepUnits(describeIncidentLength(incident, nowMs, isStale))}`}
           </p>

@@ -1,6 +1,5 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link } from 'react-router';
 import type { IncidentResponse, Delivery } from '~wire/incident.ts';
 import { addNote } from '../../../core/api/actions.ts';
 import { notesQuery } from '../../../core/api/notes.ts';
@@ -8,12 +7,11 @@ import { useIsOperator } from '../../../core/components/incidents/useIsOperator.
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { useDisplay } from '../../../core/url/display.tsx';
 import { pagePaths } from '../../../core/url/paths.ts';
-import { reviewPaths } from '../../../core/url/review-paths.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { formatClockOn } from '../../../lib/time/instant.ts';
-import { pathAt } from '../../../lib/time/useKeepAt.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { readDraft } from '../../notes/draft.ts';
 import { NoteEditor } from '../../notes/NoteEditor.tsx';
@@ -48,7 +46,7 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
         .filter(({ kind }) => (!changes && !isLoading) || kind === 'acknowledged' || kind === 'flapping')
         .map(historyEntry),
       ...notesWithin(notes.data ?? [], bounds).map((note) =>
-        noteEntry(note, pathAt(reviewPaths.timelineOf(cluster, bounds), note.fromMs)),
+        noteEntry(note, pagePaths(display, note.fromMs).timeline(cluster, { period: bounds })),
       ),
     ],
     isLoading ? [] : deliveries,
@@ -109,13 +107,13 @@ export function IncidentLog({ incident, review: { data, error }, nowMs }: Incide
           const { atMs, visibleAtMs = atMs, level, body } = entry;
           return (
             <li key={index} className="col-span-full grid grid-cols-subgrid items-baseline py-1 leading-6">
-              <Link
+              <TextLink
                 to={pagePaths(display, Math.ceil(visibleAtMs)).cluster(cluster)}
-                className="text-accent hover:underline max-md:max-w-24"
+                className="max-md:max-w-24"
               >
                 <span className="sr-only">Dashboard at </span>
                 {formatClockOn(atMs, display.zone, startedAtMs)}
-              </Link>
+              </TextLink>
               <div className="wrap-anywhere">
                 {level !== null && (
                   <StatusShape

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
+import { use } from 'react';
 import { preinit } from 'react-dom';
-import { Link, useParams } from 'react-router';
+import { useParams } from 'react-router';
 import { needsParagraph } from '~domain/summary/incident-facts.ts';
 import type { IncidentResponse } from '~wire/incident.ts';
 import { ProxyFailure } from '../../../core/api/client.ts';
@@ -9,9 +10,12 @@ import { useNow } from '../../../core/api/live-context.tsx';
 import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import { usePaths } from '../../../core/url/paths.ts';
 import { keepUnits } from '../../../lib/text/keep-units.ts';
+import { KeptAtContext } from '../../../lib/time/kept-at.ts';
 import { Prose } from '../../../ui/Prose.tsx';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
+import { useLoadedAt } from '../components/useLoadedAt.ts';
 import { EarlierIncidents } from './EarlierIncidents.tsx';
 import { Evidence } from './Evidence.tsx';
 import { ImpactPanel } from './impact/ImpactPanel.tsx';
@@ -27,16 +31,21 @@ preinit(styles, { as: 'style' });
 /** The review of one incident. It updates while the incident is open. */
 export function IncidentPage() {
   const { id = '' } = useParams();
+  const keptAt = use(KeptAtContext);
   const { data: incident, error, dataUpdatedAt } = useQuery(incidentQuery(id));
+  const loadedAtMs = useLoadedAt(dataUpdatedAt);
   if (incident === undefined)
     return error === null ? <main aria-busy="true" /> : <LoadFailure error={error} />;
-  // The review is remounted for another incident, so that it never shows the previous one's data.
   return (
-    <IncidentReview
-      key={incident.id}
-      incident={incident}
-      staleSinceMs={error === null ? null : dataUpdatedAt}
-    />
+    // An open incident describes the present, so its links lead there. The menu keeps the viewed time.
+    <KeptAtContext value={incident.endedAtMs === null ? 'live' : keptAt}>
+      {/* The review is remounted for another incident, so that it never shows the previous one's data. */}
+      <IncidentReview
+        key={incident.id}
+        incident={incident}
+        staleSinceMs={error === null ? null : loadedAtMs}
+      />
+    </KeptAtContext>
   );
 }
 
@@ -56,9 +65,9 @@ function LoadFailure({ error }: { error: Error }) {
         )}
       </p>
       <p>
-        <Link to={usePaths().incidents} className="text-accent underline">
+        <TextLink to={usePaths().incidents()} look="inline">
           Show all incidents
-        </Link>
+        </TextLink>
       </p>
     </Prose>
   );

@@ -1,12 +1,12 @@
 /** Turns the records of an incident into the entries of its log. */
 
 import type { ReactNode } from 'react';
-import { Link } from 'react-router';
 import { type Reportable, deliveriesByEntry } from '~domain/account/deliveries.ts';
 import { formatDuration } from '~domain/text/duration.ts';
 import type { Note } from '~wire/history.ts';
 import type { Delivery, IncidentEntry } from '~wire/incident.ts';
 import type { ReviewLogEntry } from '~wire/review.ts';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { Markdown } from '../../notes/Markdown.tsx';
 
@@ -50,10 +50,10 @@ export const noteEntry = ({ fromMs, text, author }: Note, path: string): LogEntr
     fromMs,
     <>
       <Markdown text={text} />
-      <Link to={path} className="text-faint underline decoration-edge">
+      <TextLink to={path} look="subtle" className="text-faint">
         Note
         <UntrustedText prefix=" by " text={author} />
-      </Link>
+      </TextLink>
     </>,
   );
 

@@ -1,6 +1,6 @@
 import { useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { Link, useLocation } from 'react-router';
+import { useLocation } from 'react-router';
 import { counted } from '~domain/summary/phrases.ts';
 import { isChannelFailing } from '~features/alerts/rules/channel-state.ts';
 import { alertsQuery } from '../../../core/api/alerts.ts';
@@ -13,6 +13,7 @@ import { formatCount } from '../../../lib/text/units.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { DocLink } from '../../../ui/DocLink.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
 import { hasExpired } from '../components/silence-state.ts';
 import { SilenceButton } from '../components/SilenceButton.tsx';
@@ -118,13 +119,9 @@ function AlertingLinks({ isOpen }: { isOpen: boolean }) {
     (each) => isChannelFailing(each) || each.warning !== undefined,
   ).length;
   const link = (hash: string, text: string): ReactNode => (
-    <Link
-      to={{ search, hash: isOpen ? '' : hash }}
-      aria-expanded={isOpen}
-      className="text-accent hover:underline"
-    >
+    <TextLink to={{ search, hash: isOpen ? '' : hash }} aria-expanded={isOpen}>
       {text}
-    </Link>
+    </TextLink>
   );
   return (
     <nav aria-label="Alerting" className="flex flex-wrap items-center gap-x-4">

@@ -1,6 +1,5 @@
 /** The cells of an incident's row. */
 
-import { Link } from 'react-router';
 import type { ListedIncident } from '~wire/incident.ts';
 import { AcknowledgedBy } from '../../../core/components/incidents/AcknowledgedBy.tsx';
 import { SilencedBy } from '../../../core/components/incidents/SilencedBy.tsx';
@@ -8,6 +7,7 @@ import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
 import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import { usePaths } from '../../../core/url/paths.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { AcknowledgeButton } from '../components/AcknowledgeButton.tsx';
 import { SilenceButton } from '../components/SilenceButton.tsx';
@@ -28,10 +28,10 @@ export function Cause({ incident, cluster, stale, isSearch }: CauseProps) {
       <StatusShape shape={shape} past={stale} className="size-3 translate-y-px" />
       <p className="min-w-0">
         <span className="sr-only">{currentSeverity === null ? 'Resolved' : 'Open'}: </span>
-        <Link to={usePaths().incident(id)} className="hover:text-accent hover:underline">
+        <TextLink to={usePaths().incident(id)} look="name">
           {cluster !== null && <UntrustedText text={`${cluster}: `} className="text-soft" />}
           <UntrustedText text={currentSeverity === null ? (row?.cause ?? pastTitle ?? title) : title} />
-        </Link>
+        </TextLink>
         {currentSeverity !== null && <span className="font-normal text-soft"> · {label}</span>}
         {wasWorse && (
           <span className={`font-normal text-tone ${TONES[LEVEL_STYLES[severity].shape]}`}>

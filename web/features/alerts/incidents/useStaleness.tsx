@@ -1,7 +1,8 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode } from 'react';
 import { useConnection, useNow } from '../../../core/api/live-context.tsx';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
+import { useLoadedAt } from '../components/useLoadedAt.ts';
 
 /** Three poll intervals. It catches requests that hang and tabs that were suspended. */
 const STALE_AFTER_MS = 15_000;
@@ -15,9 +16,7 @@ export type Staleness = { stale: boolean; asOfMs: number; note: ReactNode };
 export function useStaleness({ data, error, dataUpdatedAt }: PolledQuery, part?: string): Staleness {
   const nowMs = useNow('live');
   const proxyLost = useConnection().state === 'lost';
-  // `dataUpdatedAt` uses the browser's clock, so record the proxy's time whenever it changes.
-  const [loaded, setLoaded] = useState({ dataUpdatedAt, atMs: nowMs });
-  if (loaded.dataUpdatedAt !== dataUpdatedAt) setLoaded({ dataUpdatedAt, atMs: nowMs });
+  const loadedAtMs = useLoadedAt(dataUpdatedAt);
   if (data === undefined) {
     const note = (
       <p data-awaited={error === null || undefined} role="status" className="px-5 py-4 text-soft">
@@ -28,7 +27,7 @@ export function useStaleness({ data, error, dataUpdatedAt }: PolledQuery, part?:
     );
     return { stale: true, asOfMs: nowMs, note };
   }
-  if (error === null && !proxyLost && nowMs - loaded.atMs <= STALE_AFTER_MS)
+  if (error === null && !proxyLost && nowMs - loadedAtMs <= STALE_AFTER_MS)
     return { stale: false, asOfMs: nowMs, note: null };
   const note = (
     <p role="status" className="hatched flex items-baseline gap-2 border-b border-line px-5 py-2">
@@ -36,11 +35,11 @@ export function useStaleness({ data, error, dataUpdatedAt }: PolledQuery, part?:
       <span>
         <strong className="font-semibold">
           {part === undefined ? 'Stale data' : `${part} are stale`}: last update{' '}
-          <Timestamp atMs={loaded.atMs} nowMs={nowMs} />.
+          <Timestamp atMs={loadedAtMs} nowMs={nowMs} />.
         </strong>{' '}
         {error?.message}
       </span>
     </p>
   );
-  return { stale: true, asOfMs: loaded.atMs, note };
+  return { stale: true, asOfMs: loadedAtMs, note };
 }

@@ -12,6 +12,7 @@ import type {
 import { send } from '../../../core/api/actions.ts';
 import { ProxyFailure, get } from '../../../core/api/client.ts';
 import { resilienceApiPaths as paths } from '../../../core/url/resilience.ts';
+import { urlOf } from '../../../lib/url.ts';
 
 /** The stream does not announce changes to a run's gates or log. */
 const RUN_REFRESH_MS = 2000;
@@ -38,9 +39,10 @@ export const runPagesQuery = (cluster: string) =>
   infiniteQueryOptions({
     queryKey: [...runsKey(cluster), { limit: RUNS_PER_PAGE }],
     queryFn({ pageParam, signal }) {
-      const params = new URLSearchParams({ limit: String(RUNS_PER_PAGE) });
-      if (pageParam !== '') params.set('cursor', pageParam);
-      return get<MaintenanceRuns>(`${paths.runs(cluster)}?${params}`, signal);
+      return get<MaintenanceRuns>(
+        urlOf(paths.runs(cluster), { limit: RUNS_PER_PAGE, cursor: pageParam }),
+        signal,
+      );
     },
     initialPageParam: '',
     getNextPageParam: ({ next }) => next,

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { Link, useParams } from 'react-router';
+import { useParams } from 'react-router';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import type { MaintenanceRun } from '~wire/maintenance-run.ts';
 import { StackedTable } from '../../../core/components/StackedTable.tsx';
@@ -8,6 +8,7 @@ import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import { usePaths } from '../../../core/url/paths.ts';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { RUN_STATES, describeProgress } from '../run-state.ts';
 
@@ -31,13 +32,9 @@ export function RunList({ runs, stale, nowMs, children }: RunListProps) {
     return {
       key: run.id,
       cells: [
-        <Link
-          key="run"
-          to={paths.maintenance(cluster, run.id)}
-          className="text-accent underline underline-offset-3"
-        >
+        <TextLink key="run" to={paths.maintenance(cluster, run.id)} look="inline">
           <Timestamp atMs={run.startedAtMs} nowMs={nowMs} />
-        </Link>,
+        </TextLink>,
         <span key="state">
           <StatusShape shape={shape} past={isOutdated} className="mr-1.5 inline size-3.5 align-[-2px]" />
           {isOutdated ? `Last known: ${label.toLowerCase()}` : label}

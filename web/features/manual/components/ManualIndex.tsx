@@ -92,9 +92,7 @@ export const ManualIndex = () => (
 
 const renderEntry = ([page, summary]: ManualEntry) => (
   <li key={page}>
-    <ManualLink to={`/docs/${page}`} className="text-accent underline-offset-3 hover:underline">
-      {manualTitle(page)}
-    </ManualLink>
+    <ManualLink to={`/docs/${page}`}>{manualTitle(page)}</ManualLink>
     <p className="text-sm text-soft">{summary}</p>
   </li>
 );

@@ -1,8 +1,10 @@
-import { Link, type LinkProps } from 'react-router';
-import { useKeepAt } from '../../../lib/time/useKeepAt.ts';
+import { type ComponentProps, use } from 'react';
+import { KeptAtContext } from '../../../lib/time/kept-at.ts';
+import { timeParam, urlOf } from '../../../lib/url.ts';
+import { TextLink } from '../../../ui/TextLink.tsx';
 
 /** Keeps the selected time, unless the link leads to another site. */
-export function ManualLink({ to, ...props }: LinkProps & { to: string }) {
-  const keepAt = useKeepAt();
-  return <Link to={URL.canParse(to) ? to : keepAt(to)} {...props} />;
+export function ManualLink({ to, ...props }: ComponentProps<typeof TextLink> & { to: string }) {
+  const at = timeParam(use(KeptAtContext));
+  return <TextLink to={URL.canParse(to) ? to : urlOf(to, { at })} {...props} />;
 }

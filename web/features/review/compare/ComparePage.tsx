@@ -1,5 +1,5 @@
 import { type QueryClient, useSuspenseQuery } from '@tanstack/react-query';
-import { type LoaderFunction, Link, useParams } from 'react-router';
+import { type LoaderFunction, useParams } from 'react-router';
 import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import { useNow } from '../../../core/api/live-context.tsx';
@@ -10,10 +10,10 @@ import { ClusterTitle } from '../../../core/components/ClusterTitle.tsx';
 import { TimeField } from '../../../core/components/moment/TimeField.tsx';
 import type { At } from '../../../core/url/at.tsx';
 import { useParam } from '../../../core/url/param.ts';
-import { reviewPaths } from '../../../core/url/review-paths.ts';
-import { useKeepAt } from '../../../lib/time/useKeepAt.ts';
+import { usePaths } from '../../../core/url/paths.ts';
 import { Button, ButtonLink } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
 import { type ComparedTimes, COMPARED } from '../url/compare.ts';
 import { ComparisonSide } from './ComparisonSide.tsx';
@@ -72,7 +72,7 @@ type ComparisonProps = {
 };
 
 function Comparison({ cluster, before, after, onChange }: ComparisonProps) {
-  const keepAt = useKeepAt();
+  const paths = usePaths();
   const presentMs = useNow('live');
   const sides = { cluster, before: useSide(cluster, before), after: useSide(cluster, after) };
   const range = { fromMs: before, toMs: after === 'live' ? presentMs : after };
@@ -96,9 +96,7 @@ function Comparison({ cluster, before, after, onChange }: ComparisonProps) {
       <p className="flex flex-wrap items-baseline gap-x-4 text-soft">
         <span>{formatPreciseDuration(range.toMs - range.fromMs)} apart</span>
         {range.fromMs < range.toMs && !unrecorded && (
-          <Link to={keepAt(reviewPaths.timelineOf(cluster, range))} className="text-accent hover:underline">
-            View timeline for this range
-          </Link>
+          <TextLink to={paths.timeline(cluster, { period: range })}>View timeline for this range</TextLink>
         )}
       </p>
       {unrecorded ? (
@@ -106,7 +104,7 @@ function Comparison({ cluster, before, after, onChange }: ComparisonProps) {
           <EmptyState
             title="Nothing to compare"
             action={
-              <ButtonLink to={keepAt(`/clusters/${encodeURIComponent(cluster)}/timeline?range=all`)}>
+              <ButtonLink to={paths.timeline(cluster, { period: 'all' })}>
                 Show the recorded history
               </ButtonLink>
             }

@@ -1,17 +1,18 @@
-import { Link } from 'react-router';
 import { useNow } from '../../../core/api/live-context.tsx';
 import { DataAge } from '../../../core/components/moment/DataAge.tsx';
 import { ShortLivedNote } from '../../../core/components/moment/ShortLivedNote.tsx';
 import { TimeField } from '../../../core/components/moment/TimeField.tsx';
 import { StatusShape, TONES } from '../../../core/components/StatusShape.tsx';
 import { useDashboard } from '../../../core/components/useDashboard.ts';
-import { type At, withAt } from '../../../core/url/at.tsx';
+import { type At } from '../../../core/url/at.tsx';
 import { useZone } from '../../../core/url/display.tsx';
+import { usePaths } from '../../../core/url/paths.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { formatFull } from '../../../lib/time/instant.ts';
 import { formatRelative } from '../../../lib/time/relative.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 
 type ComparisonSideProps = {
@@ -29,17 +30,14 @@ export function ComparisonSide({ title, cluster, at, onGo }: ComparisonSideProps
   const look = LEVEL_STYLES[verdict.level];
   const hasData = view.moment?.state !== 'before';
   const firstMs = view.moment?.firstMs ?? null;
-  const search = withAt(new URLSearchParams(), at).toString();
+  const paths = usePaths().at(at);
   return (
     <Panel
       title={title}
       tools={
-        <Link
-          to={{ pathname: `/clusters/${encodeURIComponent(cluster)}`, search }}
-          className="ml-auto text-sm text-accent hover:underline"
-        >
+        <TextLink to={paths.cluster(cluster)} className="ml-auto text-sm">
           View cluster {at === 'live' ? 'now' : 'at this time'}
-        </Link>
+        </TextLink>
       }
     >
       <div className="flex flex-col gap-2 px-5 py-3">

@@ -1,7 +1,7 @@
 /** The table that all panels of the comparison share, so that their columns line up. */
 
 import type { ReactNode } from 'react';
-import { Link } from 'react-router';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 
 /** `subject` is the header of the first column. */
@@ -45,7 +45,7 @@ export const ComparisonRow = ({ label, before, after }: Record<'label' | 'before
 );
 
 export const NameLink = ({ name, to }: { name: string; to: string }) => (
-  <Link to={to} className="inline-block text-accent hover:underline">
+  <TextLink to={to} className="inline-block">
     <UntrustedText text={name} />
-  </Link>
+  </TextLink>
 );

@@ -9,6 +9,7 @@ import { assess, assessAtTime } from '~domain/verdict/assess.ts';
 import type { ClusterResponse } from '~wire/api.ts';
 import type { ClusterGroup, ClusterSnapshot, Member, PartState, PoolTotal } from '~wire/snapshot.ts';
 import type { Warning } from '~wire/warning.ts';
+import { textInZone } from '../../../lib/status/in-zone.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
 import { readingsOf } from '../../../lib/status/member-readings.ts';
 import { type Zone, formatFull } from '../../../lib/time/instant.ts';
@@ -30,7 +31,9 @@ export function compare(before: SnapshotAtTime, after: SnapshotAtTime, zone: Zon
   ): Difference[] => (isRead(a) && isRead(b) ? differences(factsOf(a), factsOf(b)) : []);
   return [
     // A notice can come or go without changing the sentence.
-    ...differences(verdictFacts(before), verdictFacts(after)).filter((each) => each.before !== each.after),
+    ...differences(verdictFacts(before, zone), verdictFacts(after, zone)).filter(
+      (each) => each.before !== each.after,
+    ),
     ...differences(clusterFacts(a, zone), clusterFacts(b, zone)),
     ...ifRead(
       ({ parts }) => parts.groups.status === 'ok',
@@ -53,7 +56,7 @@ export function compare(before: SnapshotAtTime, after: SnapshotAtTime, zone: Zon
  * Returns the verdict's values to compare. Its sentences contain durations, which always differ, so the
  * underlying data is compared instead.
  */
-function verdictFacts({ snapshot, moment = null }: SnapshotAtTime): Fact[] {
+function verdictFacts({ snapshot, moment = null }: SnapshotAtTime, zone: Zone): Fact[] {
   const { level, sentence, reasons, quorum } =
     moment === null ? assess(snapshot, snapshot.observedAtMs) : assessAtTime(snapshot, moment);
   const { state, voters, present, headroom } = quorum;
@@ -61,7 +64,7 @@ function verdictFacts({ snapshot, moment = null }: SnapshotAtTime): Fact[] {
     {
       path: ['verdict'],
       label: 'cluster status',
-      text: `${LEVEL_STYLES[level].label}: ${sentence}`,
+      text: `${LEVEL_STYLES[level].label}: ${textInZone(sentence, moment?.atMs ?? snapshot.observedAtMs, zone)}`,
       data: [level, reasons.map(({ code, members }) => [code, members])],
     },
     {

@@ -1,6 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link } from 'react-router';
 import { DAY_MS, MINUTE_MS } from '~domain/time.ts';
 import type { ClusterChange } from '~wire/history.ts';
 import { Level } from '~wire/verdict.ts';
@@ -22,6 +21,7 @@ import { formatCount } from '../../../lib/text/units.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 import { usePageTitle } from '../../../ui/usePageTitle.ts';
 import { useThrottledValue } from '../../../ui/useThrottledValue.ts';
@@ -98,9 +98,9 @@ export function FleetTimelinePage() {
       <header className="flex flex-wrap items-end gap-x-6 gap-y-2">
         <div className="min-w-0 flex-1">
           <p className="text-sm text-soft">
-            <Link to={paths.home} className="hover:text-accent hover:underline">
+            <TextLink to={paths.home} look="name">
               All clusters
-            </Link>
+            </TextLink>
           </p>
           <h1 className="text-verdict font-medium tracking-[-0.012em]">Timeline</h1>
         </div>
@@ -172,9 +172,9 @@ function ClusterChangeRow({ change, name }: { change: ClusterChange; name: strin
   return (
     <div className="gap-4 md:flex">
       <p className="flex min-w-0 shrink-0 items-center gap-2 self-start md:w-44 md:justify-between">
-        <Link to={paths.cluster(change.cluster)} className="one-line hover:text-accent hover:underline">
+        <TextLink to={paths.cluster(change.cluster)} look="name" className="one-line">
           <UntrustedText text={name} />
-        </Link>
+        </TextLink>
         {level !== undefined && <StatusShape shape={LEVEL_STYLES[level].shape} className="size-3" />}
       </p>
       <div className="min-w-0 flex-1">

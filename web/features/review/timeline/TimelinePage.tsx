@@ -13,7 +13,7 @@ import { Timestamp } from '../../../core/components/time/Timestamp.tsx';
 import { useDashboard } from '../../../core/components/useDashboard.ts';
 import { useAt } from '../../../core/url/at.tsx';
 import { withBasePath } from '../../../core/url/base-path.ts';
-import { reviewPaths } from '../../../core/url/review-paths.ts';
+import { usePaths } from '../../../core/url/paths.ts';
 import { keepUnits } from '../../../lib/text/keep-units.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Panel } from '../../../ui/Panel.tsx';
@@ -82,7 +82,8 @@ export function TimelinePage() {
   const dashboard = useDashboard(cluster, 'live');
   const { view: clusterView, verdict, nowMs } = dashboard;
   const { snapshot } = clusterView;
-  useLevelTitle(verdict.level, 'Timeline', snapshot.cluster.name);
+  // The title begins with the selected time, so it needs the level of that time.
+  useLevelTitle(useDashboard(cluster).verdict.level, 'Timeline', snapshot.cluster.name);
   const { data: liveRange = '1h' } = useQuery({ ...defaultRangeQuery(cluster), enabled: false });
   const view = useTimelineView(
     useStableValue(presetAt(at === 'live' ? liveRange : '1h', at, extentOf(snapshot, nowMs))),
@@ -140,8 +141,8 @@ export function TimelinePage() {
   const product = statusSourceName(snapshot);
   const selectedMs = at === 'live' ? null : at;
   const reviewNowMs = Math.floor(nowMs / REVIEW_STEP_MS) * REVIEW_STEP_MS;
-  const link =
-    location.origin + withBasePath(reviewPaths.timelineOf(cluster, reviewBounds, selection ?? undefined));
+  const reviewPath = usePaths().at('live').timeline(cluster, { period: reviewBounds, selection });
+  const link = location.origin + withBasePath(reviewPath);
   const { review, menuItems } = useMemo(() => {
     if (reviewHistory === null) return { review: null, menuItems: null };
     const props = {

@@ -1,9 +1,9 @@
 import { queryOptions } from '@tanstack/react-query';
-import { formatRfc3339 } from '~domain/text/rfc3339.ts';
 import type { AuditResponse, AuditEntry } from '~wire/audit.ts';
 import { get } from '../../../core/api/client.ts';
 import { type PagedList, PAGE_SIZE, fetchAllPages } from '../../../core/api/history-queries.ts';
 import { withBasePath } from '../../../core/url/base-path.ts';
+import { urlOf, timeParam } from '../../../lib/url.ts';
 
 /** Audit log entries from `fromMs` until now, newest first. */
 export const auditQuery = (fromMs: number) =>
@@ -11,9 +11,8 @@ export const auditQuery = (fromMs: number) =>
     queryKey: ['audit', fromMs],
     queryFn: ({ signal }): Promise<PagedList<AuditEntry>> =>
       fetchAllPages(async (cursor) => {
-        const params = new URLSearchParams({ from: formatRfc3339(fromMs), limit: String(PAGE_SIZE) });
-        if (cursor !== null) params.set('cursor', cursor);
-        const { entries, next } = await get<AuditResponse>(withBasePath(`/api/audit?${params}`), signal);
+        const path = urlOf(withBasePath('/api/audit'), { from: timeParam(fromMs), limit: PAGE_SIZE, cursor });
+        const { entries, next } = await get<AuditResponse>(path, signal);
         return { items: entries, next, unreadable: 0 };
       }),
     refetchInterval: 10_000,

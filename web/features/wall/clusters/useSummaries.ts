@@ -2,6 +2,8 @@ import { useSuspenseQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import { useConnection, useNow } from '../../../core/api/live-context.tsx';
 import { clustersQuery } from '../../../core/api/queries.ts';
+import { useZone } from '../../../core/url/display.tsx';
+import { summaryInZone } from '../../../lib/status/in-zone.ts';
 import { type WallSummary, staleAtMs, wallSummaries } from '../wall-summary.ts';
 
 /**
@@ -12,8 +14,9 @@ export function useSummaries(): { clusters: readonly WallSummary[]; untilMs: num
   const nowMs = useNow();
   const proxyLost = useConnection().state === 'lost';
   const { data } = useSuspenseQuery(clustersQuery());
-  return useMemo(
-    () => ({ clusters: wallSummaries(data, nowMs, proxyLost), untilMs: staleAtMs(data) }),
-    [data, nowMs, proxyLost],
-  );
+  const zone = useZone();
+  return useMemo(() => {
+    const clusters = data.clusters.map((summary) => summaryInZone(summary, data.nowMs, zone));
+    return { clusters: wallSummaries({ ...data, clusters }, nowMs, proxyLost), untilMs: staleAtMs(data) };
+  }, [data, nowMs, proxyLost, zone]);
 }

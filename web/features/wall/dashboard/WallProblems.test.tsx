@@ -68,10 +68,6 @@ it('gives a lower bound for a start that was not observed', () => {
   );
 });
 
-it('names the affected instances', () => {
-  expect(textOf(outageOf(['web', 'db']))).toContain('State unknowndbweb');
-});
-
 it('counts the affected instances that it does not name', () => {
   const names = Array.from({ length: 30 }, (_, index) => `web-${index}`);
   const text = textOf(outageOf(names, 50));

@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
-import { Link, useLocation } from 'react-router';
+import { useLocation } from 'react-router';
 import { clustersQuery } from '../../../core/api/queries.ts';
+import { TextLink } from '../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../ui/UntrustedText.tsx';
 
 /** More links would leave no room for the error message. */
@@ -19,12 +20,13 @@ export function WallClusterLinks() {
       <ul aria-label="Walls" className="contents">
         {clusters.slice(0, MAX_LINKS).map(({ key, name }) => (
           <li key={key} className="max-w-[14em] min-w-0">
-            <Link
+            <TextLink
               to={{ pathname: `/wall/${encodeURIComponent(key)}`, search }}
-              className="one-line block text-accent underline underline-offset-[0.15em]"
+              look="inline"
+              className="one-line block"
             >
               <UntrustedText text={name} />
-            </Link>
+            </TextLink>
           </li>
         ))}
         {rest > 0 && <li>and {rest} more</li>}

@@ -1,5 +1,6 @@
 import { withBasePath, pagePath } from '../../../core/url/base-path.ts';
 import { logInPath } from '../../../core/url/log-in.ts';
+import { TextAnchor } from '../../../ui/TextLink.tsx';
 
 const DISPLAY_ERROR_CODES: readonly string[] = ['display-revoked', 'unknown-display', 'too-many-attempts'];
 
@@ -24,10 +25,8 @@ export function WallLoggedOut({ code }: { code: string | null }) {
           </>
         ) : (
           <>
-            <a href={withBasePath(logInPath(pagePath() + location.search))} className="text-accent underline">
-              Log in
-            </a>{' '}
-            in this browser to show the wall.
+            <TextAnchor href={withBasePath(logInPath(pagePath() + location.search))}>Log in</TextAnchor> in
+            this browser to show the wall.
           </>
         )}
       </p>

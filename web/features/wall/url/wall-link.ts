@@ -6,15 +6,14 @@ import {
   parseWallSettings,
   wallParams,
 } from '../../../core/url/wall-settings.ts';
+import { urlOf } from '../../../lib/url.ts';
 
 /** A null `cluster` means all clusters. */
 export type WallChoice = { cluster: string | null; settings: WallSettings };
 
 /** Returns the wall's path, with its non-default settings in the query. */
 export function wallPath({ cluster, settings }: WallChoice): string {
-  const query = wallParams(settings).toString();
-  const path = cluster === null ? '/wall' : `/wall/${encodeURIComponent(cluster)}`;
-  return query === '' ? path : `${path}?${query}`;
+  return urlOf(cluster === null ? '/wall' : `/wall/${encodeURIComponent(cluster)}`, wallParams(settings));
 }
 
 /** Parses `?link=`. A value that is not a wall path selects all clusters. */

@@ -1,17 +1,18 @@
-import { Link } from 'react-router';
 import { Panel } from '../../../../ui/Panel.tsx';
+import { TextLink } from '../../../../ui/TextLink.tsx';
 import { ActivityFeed } from '../../../components/activity/ActivityFeed.tsx';
 import { OperationList } from '../../../components/activity/OperationList.tsx';
 import { WarningList } from '../../../components/activity/WarningList.tsx';
 import { PollStatusNote } from '../../../components/PollStatusNote.tsx';
 import { RecordedSince } from '../../../components/time/RecordedSince.tsx';
-import { reviewPaths } from '../../../url/review-paths.ts';
+import { usePaths } from '../../../url/paths.ts';
 import { useMember } from '../member-context.tsx';
 import { changesOf, operationsOn, warningsOn } from './member-filters.ts';
 
 /** Shows the member's recent activity, running operations and warnings. */
 export function EventsTab() {
-  const { cluster, member, at, view, nowMs } = useMember();
+  const { cluster, member, view, nowMs } = useMember();
+  const paths = usePaths();
   const { snapshot } = view;
   const { rings: slowPolls, cluster: identity } = snapshot;
   const name = member.server_name;
@@ -41,12 +42,9 @@ export function EventsTab() {
         <p className="border-t border-line px-5 py-2 text-sm text-faint">
           <RecordedSince snapshot={snapshot} nowMs={nowMs} />
           {' · '}
-          <Link
-            to={reviewPaths.memberHistory(cluster, name, at)}
-            className="underline decoration-edge underline-offset-3 hover:text-accent"
-          >
+          <TextLink to={paths.timeline(cluster, { period: 'all', as: 'table', member: name })} look="subtle">
             View all on the timeline
-          </Link>
+          </TextLink>
         </p>
       </Panel>
       <div className="flex min-w-0 flex-col gap-4">

@@ -1,10 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { Link, useLocation } from 'react-router';
+import { useLocation } from 'react-router';
 import { isDown } from '~domain/conditions.ts';
 import { lastKnownRunning } from '~domain/members/unreachable.ts';
 import { formatCount } from '../../../../lib/text/units.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
+import { TextLink } from '../../../../ui/TextLink.tsx';
 import { usageQuery } from '../../../api/instance-queries.ts';
 import { instancesQuery } from '../../../api/member-queries.ts';
 import { findingsOf } from '../../../components/instances/findings.ts';
@@ -12,7 +13,7 @@ import { sortInstances, toRows } from '../../../components/instances/instance-ro
 import { InstanceTable } from '../../../components/instances/InstanceTable.tsx';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
 import type { At } from '../../../url/at.tsx';
-import { OUTAGE_RANGE, keepRange } from '../../../url/chart-range.ts';
+import { OUTAGE_RANGE, chosenRange } from '../../../url/chart-range.ts';
 import { useDisplay } from '../../../url/display.tsx';
 import { INSTANCE_SORT } from '../../../url/instances.ts';
 import { useParam } from '../../../url/param.ts';
@@ -39,12 +40,9 @@ export function InstancesPanel() {
   const findings = findingsOf(snapshot, briefing, query.data?.part, nowMs);
   const rows = sortInstances(toRows(instances ?? [], readings, findings), sort);
   const linkAt = (atMs: At, text: ReactNode): ReactNode => (
-    <Link
-      to={keepRange(pagePaths(display, atMs).member(cluster, name, 'instances'), search)}
-      className="text-accent hover:underline"
-    >
+    <TextLink to={pagePaths(display, atMs).member(cluster, name, 'instances', chosenRange(search))}>
       {text}
-    </Link>
+    </TextLink>
   );
   const tools = (
     <p className="ml-auto flex gap-4">

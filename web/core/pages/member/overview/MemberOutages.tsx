@@ -1,6 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import { Link } from 'react-router';
 import { memberOutagesOf } from '~domain/account/member-outages.ts';
 import { underLastNames } from '~domain/members/renames.ts';
 import { latestProblems } from '~domain/problems/record.ts';
@@ -11,8 +10,8 @@ import { formatShare } from '~domain/text/share.ts';
 import { MINUTE_MS } from '~domain/time.ts';
 import { keepUnits } from '../../../../lib/text/keep-units.ts';
 import { within } from '../../../../lib/time/intervals.ts';
-import { useKeepAt } from '../../../../lib/time/useKeepAt.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
+import { TextLink } from '../../../../ui/TextLink.tsx';
 import { statusHistoryQuery } from '../../../api/member-queries.ts';
 import { kindLabel } from '../../../components/lanes/kind-label.ts';
 import { memberStates, problemsByMember } from '../../../components/lanes/lane-states.ts';
@@ -21,7 +20,7 @@ import { Ribbon } from '../../../components/lanes/Ribbon.tsx';
 import { OutageTable } from '../../../components/OutageTable.tsx';
 import { OUTAGE_RANGE, RANGE_CHOICES, RANGE_MS } from '../../../url/chart-range.ts';
 import { useParam } from '../../../url/param.ts';
-import { reviewPaths } from '../../../url/review-paths.ts';
+import { usePaths } from '../../../url/paths.ts';
 import { useMember } from '../member-context.tsx';
 import { MemberQueryNote } from '../MemberQueryNote.tsx';
 import { upgradeWaits } from './upgrade-waits.ts';
@@ -49,7 +48,7 @@ export function useMemberHistory() {
 
 /** Shows the member's states over time, and a row for each outage or maintenance. */
 export function MemberOutages({ query, problems, followed, outages }: ReturnType<typeof useMemberHistory>) {
-  const keepAt = useKeepAt();
+  const paths = usePaths();
   const { cluster, member, view, nowMs } = useMember();
   const name = member.server_name;
   const [range] = useParam(OUTAGE_RANGE);
@@ -97,12 +96,9 @@ export function MemberOutages({ query, problems, followed, outages }: ReturnType
       title="Outages"
       count={typeof own?.upShare === 'number' ? `${formatShare(own.upShare)} reachable over ${period}` : ''}
       tools={
-        <Link
-          to={keepAt(`${reviewPaths.timelineOf(cluster, bounds)}&member=${encodeURIComponent(name)}`)}
-          className="ml-auto text-accent hover:underline"
-        >
+        <TextLink to={paths.timeline(cluster, { period: bounds, member: name })} className="ml-auto">
           Timeline
-        </Link>
+        </TextLink>
       }
     >
       <Ribbon states={states} bounds={bounds} note={keepUnits(notes.join(' '))} />

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { isStandalone } from '~domain/members/standalone.ts';
 import { CopyButton } from '../../../../ui/CopyButton.tsx';
 import { Panel } from '../../../../ui/Panel.tsx';
+import { TextAnchor } from '../../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { detailQuery, hardwareQuery, instancesQuery } from '../../../api/member-queries.ts';
 import { prefetchLoader } from '../../../api/prefetch-loader.ts';
@@ -69,9 +70,7 @@ export function RawTab() {
 function Endpoint({ path, children }: { path: string; children: ReactNode }) {
   return (
     <li className="flex flex-wrap items-center gap-x-4 gap-y-1">
-      <a href={path} className="text-accent underline underline-offset-3">
-        {children}
-      </a>
+      <TextAnchor href={path}>{children}</TextAnchor>
       <span className="min-w-0 flex-1 text-sm text-faint">
         <UntrustedText text={path} full />
       </span>

@@ -1,8 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
-import { Link, useLocation } from 'react-router';
+import { useLocation } from 'react-router';
+import { TextLink } from '../../../../ui/TextLink.tsx';
 import { detailQuery, hardwareQuery } from '../../../api/member-queries.ts';
 import { prefetchLoader } from '../../../api/prefetch-loader.ts';
-import { keepRange } from '../../../url/chart-range.ts';
+import { chosenRange } from '../../../url/chart-range.ts';
 import { usePaths } from '../../../url/paths.ts';
 import { DiskPanel } from '../hardware/DiskPanel.tsx';
 import { useMember } from '../member-context.tsx';
@@ -31,12 +32,12 @@ export function StorageTab() {
         <DiskPanel
           storage={value.storage}
           tools={
-            <Link
-              to={keepRange(paths.member(cluster, name, 'hardware'), search)}
-              className="ml-auto text-sm text-accent hover:underline"
+            <TextLink
+              to={paths.member(cluster, name, 'hardware', chosenRange(search))}
+              className="ml-auto text-sm"
             >
               All hardware
-            </Link>
+            </TextLink>
           }
         />
       )}

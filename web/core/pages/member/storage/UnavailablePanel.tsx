@@ -1,9 +1,9 @@
-import { Link } from 'react-router';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { RESOURCE_LABELS, currentUnavailable, resourceKey } from '~domain/resources/unavailable.ts';
 import type { UnavailableResource } from '~wire/unavailable.ts';
 import { formatCount } from '../../../../lib/text/units.ts';
 import { Panel } from '../../../../ui/Panel.tsx';
+import { TextLink } from '../../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { StatusShape } from '../../../components/StatusShape.tsx';
 import { Timestamp } from '../../../components/time/Timestamp.tsx';
@@ -47,13 +47,9 @@ function Dependents({ instances }: Pick<UnavailableResource, 'instances'>) {
     <p className="flex flex-wrap gap-x-3">
       <span className="text-soft">Dependent instances:</span>
       {instances.names.map((instance) => (
-        <Link
-          key={qualifiedName(instance)}
-          to={paths.instance(cluster, instance.project, instance.name)}
-          className="text-accent hover:underline"
-        >
+        <TextLink key={qualifiedName(instance)} to={paths.instance(cluster, instance.project, instance.name)}>
           <UntrustedText text={qualifiedName(instance)} />
-        </Link>
+        </TextLink>
       ))}
       {unlisted > 0 && <span className="text-soft">and {formatCount(unlisted)} more</span>}
     </p>

@@ -1,4 +1,3 @@
-import { Link } from 'react-router';
 import { qualifiedName } from '~domain/instances/instance-name.ts';
 import { subjectKey } from '~domain/summary/lead-up.ts';
 import type { Incident, ProblemSubject } from '~wire/incident.ts';
@@ -9,6 +8,7 @@ import { useDisplay } from '../../../../core/url/display.tsx';
 import { type PagePaths, pagePaths } from '../../../../core/url/paths.ts';
 import { keepUnits } from '../../../../lib/text/keep-units.ts';
 import { type Bounds, toSegments, within } from '../../../../lib/time/intervals.ts';
+import { TextLink } from '../../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { Rows } from '../Rows.tsx';
 import { AxisRow, type AxisView, Reading } from './AxisRow.tsx';
@@ -57,12 +57,13 @@ export function LaneRows({ incident, review, courses, view: { bounds, widthPx, c
         const isNested = isHosted && members.has(subject.member);
         const name = (
           <p className={`flex flex-wrap items-baseline gap-x-2 ${isNested ? 'pl-4' : ''}`}>
-            <Link
+            <TextLink
               to={pathOf(subject, incident.cluster, pagePaths(display, momentOf(course, incident, review)))}
-              className={`min-w-6 py-0.5 underline decoration-control underline-offset-3 hover:text-accent ${isNested ? '' : 'font-semibold'}`}
+              look="subtle"
+              className={`min-w-6 py-0.5 ${isNested ? '' : 'font-semibold'}`}
             >
               <UntrustedText text={labelOf(subject)} />
-            </Link>
+            </TextLink>
             {isHosted && !isNested && <UntrustedText text={subject.member} className="text-sm text-soft" />}
           </p>
         );

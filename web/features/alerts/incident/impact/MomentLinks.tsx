@@ -1,11 +1,8 @@
-import { Link } from 'react-router';
 import type { Incident } from '~wire/incident.ts';
 import type { IncidentMoments } from '~wire/review.ts';
-import { useDisplay } from '../../../../core/url/display.tsx';
-import { pagePaths } from '../../../../core/url/paths.ts';
-import { reviewPaths } from '../../../../core/url/review-paths.ts';
+import { usePaths } from '../../../../core/url/paths.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
-import { pathAt } from '../../../../lib/time/useKeepAt.ts';
+import { TextLink } from '../../../../ui/TextLink.tsx';
 import { rangeOf } from '../incident-range.ts';
 
 /** `moments` is undefined until the review has loaded. */
@@ -13,7 +10,7 @@ type MomentLinksProps = { incident: Incident; moments: IncidentMoments | undefin
 
 /** Links to what the cluster looked like. An open incident has the present in place of an afterward. */
 export function MomentLinks({ incident, moments, bounds }: MomentLinksProps) {
-  const display = useDisplay();
+  const paths = usePaths();
   const { cluster } = incident;
   const { beforeAtMs = null, duringAtMs = null, afterAtMs = null } = moments ?? {};
   const isOpen = incident.endedAtMs === null;
@@ -25,12 +22,10 @@ export function MomentLinks({ incident, moments, bounds }: MomentLinksProps) {
         <span className="sr-only">: {reason}</span>
       </span>
     ) : (
-      <Link to={path} className="text-accent hover:underline">
-        {label}
-      </Link>
+      <TextLink to={path}>{label}</TextLink>
     );
   const dashboard = (atMs: number | null): string | null =>
-    atMs === null ? null : pagePaths(display, Math.ceil(atMs)).cluster(cluster);
+    atMs === null ? null : paths.at(Math.ceil(atMs)).cluster(cluster);
   const canCompare = beforeAtMs !== null && (isOpen || afterAtMs !== null);
   const span = rangeOf(incident, bounds.toMs);
   // The timeline compares and prints its selection, which must therefore include the recovery.
@@ -48,22 +43,19 @@ export function MomentLinks({ incident, moments, bounds }: MomentLinksProps) {
         <span className="text-faint">Dashboard</span>
         {link('Before', dashboard(beforeAtMs))}
         {link('During', dashboard(duringAtMs))}
-        {isOpen ? link('Now', pagePaths(display).cluster(cluster)) : link('After', dashboard(afterAtMs))}
+        {isOpen ? link('Now', paths.at('live').cluster(cluster)) : link('After', dashboard(afterAtMs))}
       </div>
       <div>
         <span className="my-1.5 border-l border-control max-sm:hidden" />
         {link(
           `Compare before and ${isOpen ? 'now' : 'after'}`,
-          canCompare
-            ? pathAt(reviewPaths.compare(cluster, beforeAtMs, afterAtMs), afterAtMs ?? 'live')
-            : null,
+          canCompare ? paths.at(afterAtMs ?? 'live').compare(cluster, beforeAtMs, afterAtMs) : null,
         )}
         {link(
           'Timeline',
-          pathAt(
-            reviewPaths.timelineOf(cluster, shown, selection),
-            isOpen ? 'live' : (duringAtMs ?? span.fromMs),
-          ),
+          paths
+            .at(isOpen ? 'live' : (duringAtMs ?? span.fromMs))
+            .timeline(cluster, { period: shown, selection }),
         )}
       </div>
     </nav>

@@ -22,7 +22,7 @@ export function useLeadUp(incident: Incident, range: LeadUpRange, nowMs: number)
     range,
     openedMs + Math.floor((nowMs - openedMs) / REFETCH_MS) * REFETCH_MS,
   );
-  const path = `${apiPaths.cluster(cluster)}/lead-up?${new URLSearchParams({ incident: id, range })}`;
+  const path = apiPaths.inCluster(cluster, '/lead-up', { incident: id, range });
   const query = useQuery({
     queryKey: ['lead-up', path, bounds, subjectsOf(incident).map(subjectKey)],
     queryFn: ({ signal }) => get<LeadUpResponse>(path, signal),

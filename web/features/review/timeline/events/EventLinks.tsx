@@ -1,7 +1,7 @@
-import { Link } from 'react-router';
 import { StatusShape } from '../../../../core/components/StatusShape.tsx';
 import { Timestamp } from '../../../../core/components/time/Timestamp.tsx';
 import { usePaths } from '../../../../core/url/paths.ts';
+import { TextLink } from '../../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import type { TimelineEvent } from './timeline-event.ts';
 
@@ -12,9 +12,9 @@ export function EventText({ cluster, event }: { cluster: string; event: Timeline
   if (!hasPage(event)) return <UntrustedText text={text} />;
   const to = incident === undefined ? paths.maintenance(cluster, maintenanceRun) : paths.incident(incident);
   return (
-    <Link to={to} className="text-accent underline underline-offset-3">
+    <TextLink to={to} look="inline">
       <UntrustedText text={text} />
-    </Link>
+    </TextLink>
   );
 }
 

@@ -1,9 +1,9 @@
-import { Link } from 'react-router';
 import { statusState } from '../../../../core/components/lanes/lane-states.ts';
 import { intervalAt } from '../../../../core/components/lanes/member-lanes.ts';
 import { StatusShape } from '../../../../core/components/StatusShape.tsx';
 import { Button } from '../../../../ui/Button.tsx';
 import { Icon } from '../../../../ui/Icon.tsx';
+import { TextLink } from '../../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import type { TimelineView } from '../../url/period.ts';
 import type { SubjectLane } from './subject-lanes.ts';
@@ -40,14 +40,15 @@ export function LaneLabel({ lane, to, atMs, isLeader, view }: LaneLabelProps) {
       )}
       {/* The name has priority. If the role does not fit, it wraps onto a second line that is clipped. */}
       <span className="flex h-5 min-w-0 flex-1 flex-wrap items-center gap-x-2 gap-y-3 overflow-clip [overflow-clip-margin:4px] first:ml-11 max-sm:first:ml-6">
-        <Link
+        <TextLink
           to={to}
           draggable={false}
           title={name}
-          className={`one-line max-w-full flex-auto hover:text-accent hover:underline ${isMember ? 'font-semibold' : ''}`}
+          look="name"
+          className={`one-line max-w-full flex-auto ${isMember ? 'font-semibold' : ''}`}
         >
           <UntrustedText text={name} />
-        </Link>
+        </TextLink>
         {role && <span className="text-xs text-soft">{role}</span>}
       </span>
     </>

@@ -1,14 +1,13 @@
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
-import { Link } from 'react-router';
 import type { Note } from '~wire/history.ts';
 import { deleteNote, editNote } from '../../../../core/api/actions.ts';
 import { useViewer } from '../../../../core/api/live-context.tsx';
 import { RelativeTime } from '../../../../core/components/time/RelativeTime.tsx';
-import { useAt } from '../../../../core/url/at.tsx';
-import { reviewPaths } from '../../../../core/url/review-paths.ts';
+import { usePaths } from '../../../../core/url/paths.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
 import { Button } from '../../../../ui/Button.tsx';
+import { TextLink } from '../../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { readDraft } from '../../../notes/draft.ts';
 import { Markdown } from '../../../notes/Markdown.tsx';
@@ -28,7 +27,7 @@ type NoteItemProps = {
 };
 
 export function NoteItem({ cluster, note, pinTargets, nowMs, onRemoved }: NoteItemProps) {
-  const at = useAt();
+  const paths = usePaths();
   const draft = `${cluster} ${note.id}`;
   /** The revision being edited, or null when the editor is closed. */
   const [baseRevision, setBaseRevision] = useState(() => (readDraft(draft) === null ? null : note.revision));
@@ -52,16 +51,16 @@ export function NoteItem({ cluster, note, pinTargets, nowMs, onRemoved }: NoteIt
   };
   const { bounds } = pinTargets;
   const pinned = { fromMs: note.fromMs, toMs: note.toMs ?? note.fromMs };
+  const pinPath =
+    pinned.fromMs === pinned.toMs
+      ? paths.at(pinned.fromMs).timeline(cluster, { period: bounds })
+      : paths.timeline(cluster, { period: bounds, selection: pinned });
   return (
     <li className="flex flex-col gap-1.5 border-t border-line px-5 py-3 first:border-t-0">
       <p className="flex flex-wrap items-baseline gap-x-3 text-sm text-soft">
-        <Link
-          to={reviewPaths.timelineAt(cluster, bounds, pinned, at)}
-          preventScrollReset
-          className="font-medium text-accent underline underline-offset-3"
-        >
+        <TextLink to={pinPath} preventScrollReset look="inline" className="font-medium">
           <PinnedTo pin={note} nowMs={nowMs} />
-        </Link>
+        </TextLink>
         {author !== null && <UntrustedText text={author} />}
         <span className="text-faint">
           {deleted ? 'deleted' : revision === 1 ? 'created' : 'edited'}{' '}

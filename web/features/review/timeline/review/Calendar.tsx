@@ -1,16 +1,16 @@
 import { useSuspenseQuery } from '@tanstack/react-query';
 import { type PointerEvent, useMemo, useRef, useState } from 'react';
-import { Link, useNavigate } from 'react-router';
+import { useNavigate } from 'react-router';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { type Availability, availabilityByDay } from '~domain/summary/availability.ts';
 import { rangeStatusHistoryQuery } from '../../../../core/api/history-queries.ts';
 import { statusBands } from '../../../../core/components/lanes/bands.ts';
 import { Track } from '../../../../core/components/lanes/Track.tsx';
 import { useZone } from '../../../../core/url/display.tsx';
-import { reviewPaths } from '../../../../core/url/review-paths.ts';
+import { usePaths } from '../../../../core/url/paths.ts';
 import { compareNatural } from '../../../../lib/text/natural.ts';
 import type { PixelSegment } from '../../../../lib/time/intervals.ts';
-import { useKeepAt } from '../../../../lib/time/useKeepAt.ts';
+import { TextLink } from '../../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { useSize } from '../../../../ui/useSize.ts';
 import { useVirtualRows } from '../../../../ui/useVirtualRows.ts';
@@ -43,7 +43,7 @@ type Row = { name: string | null; shapes: readonly (StatusShapeKind | null)[] };
 
 /** Shows daily availability for each member. Days follow the selected time zone. */
 export function Calendar({ cluster, product, nowMs }: CalendarProps) {
-  const keepAt = useKeepAt();
+  const paths = usePaths();
   const zone = useZone();
   const navigate = useNavigate();
   const scroller = useRef<HTMLDivElement>(null);
@@ -69,7 +69,7 @@ export function Calendar({ cluster, product, nowMs }: CalendarProps) {
   };
   const activeDay = position === null ? undefined : days[position.day];
   const dayPath = (day: Availability): string =>
-    keepAt(reviewPaths.timelineOf(cluster, { fromMs: day.fromMs, toMs: Math.min(day.toMs, nowMs) }));
+    paths.timeline(cluster, { period: { fromMs: day.fromMs, toMs: Math.min(day.toMs, nowMs) } });
   const onKey = (key: string): boolean => {
     if (key === 'Enter' && activeDay !== undefined) {
       void navigate(dayPath(activeDay));
@@ -234,9 +234,9 @@ function DayDetails({ day, name, product, to }: DayDetailsProps) {
       <span className="font-medium whitespace-nowrap">{formatCalendarDay(day.fromMs, zone)}</span>
       <span className="one-line max-w-48">{name === null ? 'Cluster' : <UntrustedText text={name} />}</span>
       <span className="text-soft">{label}</span>
-      <Link to={to} className="ml-auto text-accent hover:underline">
+      <TextLink to={to} className="ml-auto">
         Show this day
-      </Link>
+      </TextLink>
     </>
   );
 }

@@ -1,5 +1,4 @@
 import { useState } from 'react';
-import { Link } from 'react-router';
 import { parseQualifiedName } from '~domain/instances/instance-name.ts';
 import type { StatusShapeKind } from '~domain/members/member-status.ts';
 import { formatPeriod } from '~domain/summary/problem-lines.ts';
@@ -11,12 +10,11 @@ import { StatusShape } from '../../../../core/components/StatusShape.tsx';
 import { Timestamp } from '../../../../core/components/time/Timestamp.tsx';
 import { useZone } from '../../../../core/url/display.tsx';
 import { usePaths } from '../../../../core/url/paths.ts';
-import { reviewPaths } from '../../../../core/url/review-paths.ts';
 import { formatFull } from '../../../../lib/time/instant.ts';
 import type { Bounds } from '../../../../lib/time/intervals.ts';
-import { useKeepAt } from '../../../../lib/time/useKeepAt.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { Panel } from '../../../../ui/Panel.tsx';
+import { TextLink } from '../../../../ui/TextLink.tsx';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { collapseLines } from './collapse-lines.ts';
 
@@ -49,19 +47,16 @@ const SHAPES: Readonly<Partial<Record<SummaryLineKind, StatusShapeKind>>> = {
 };
 
 export function SummaryPanel(props: SummaryPanelProps) {
-  const keepAt = useKeepAt();
+  const paths = usePaths();
   const { cluster, lines, range, isSelection, completeFromMs, nowMs } = props;
   return (
     <Panel
       title="Summary"
       count={isSelection ? 'of the selection' : 'of the visible range'}
       tools={
-        <Link
-          to={keepAt(reviewPaths.compare(cluster, range.fromMs, range.toMs))}
-          className="ml-auto text-sm text-accent hover:underline"
-        >
+        <TextLink to={paths.compare(cluster, range.fromMs, range.toMs)} className="ml-auto text-sm">
           Compare start and end
-        </Link>
+        </TextLink>
       }
     >
       <CollapsedSummary lines={lines} />
@@ -132,9 +127,9 @@ function SummaryLine({
       </span>
       <span className="min-w-0">
         {incident ? (
-          <Link to={paths.incident(incident.id)} className="font-semibold hover:text-accent hover:underline">
+          <TextLink to={paths.incident(incident.id)} look="name" className="font-semibold">
             <UntrustedText text={text} full />
-          </Link>
+          </TextLink>
         ) : (
           <Sentence
             text={text}
