@@ -242,6 +242,7 @@ export function responsesOf(snapshot: ClusterSnapshot): Record<string, unknown> 
   const part = snapshot.rings.instances;
   const listed = { view: () => ({ snapshot, changes: [] }), labels: () => undefined };
   const responses: Record<string, unknown> = {
+    [`${base}/instance-spans`]: { fromMs: NOW_MS - 1, toMs: NOW_MS, instances: [], omitted: 0 },
     '/api/clusters': { nowMs: NOW_MS, clusters: summariesOf([listed], NOW_MS) },
     [`${base}/maintenance`]: { refusal: null, runs: [], next: null },
     [base]: responseOf(snapshot),

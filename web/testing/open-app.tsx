@@ -2,84 +2,127 @@
 
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
-import { createMemoryRouter } from 'react-router';
+import { type RouteObject, createBrowserRouter } from 'react-router';
 import { vi } from 'vitest';
 import { App, createQueryClient } from '../app/app.tsx';
 import { appRoutes } from '../app/routes.tsx';
 import { createLive } from '../core/api/live.ts';
+import { openPolledStream } from '../core/api/polled-stream.ts';
 import { createUpdates } from '../core/api/updates.ts';
-import { parseDisplay } from '../core/url/display.tsx';
-import { readBrowserClocks } from '../lib/time/browser-clocks.ts';
+import { parseDisplay, setDefaultZone } from '../core/url/display.tsx';
 import { createProxyClock } from '../lib/time/clock.ts';
+import { type Screen, fakeBrowser } from './fake-browser.ts';
+
+export type AppOptions = {
+  url: string;
+  /** Replaces the network. Null means that the request stays pending. */
+  fetch(url: string, init: RequestInit): Promise<Response> | null;
+  /** The configured time zone. */
+  zone: string;
+  screen: Screen;
+  /** The proxy's time, which a server-rendered page knows from the start. */
+  nowMs: number;
+};
 
 export type OpenApp = {
+  routes: RouteObject[];
+  /** Runs a user's action, and waits until the page has stopped changing. The page's clock stands still. */
+  act(action: () => unknown): Promise<void>;
   visit(url: string): Promise<void>;
-  /** Advances the time while the stream stays silent. */
+  /** Advances the page's clock. */
   wait(ms: number): Promise<void>;
   expandAll(): Promise<void>;
   close(): Promise<void>;
 };
 
-class WideScreenObserver {
-  observe: (target: Element) => void;
-  constructor(report: (entries: unknown[]) => void) {
-    this.observe = (target) => report([{ target, contentRect: { width: 4000, height: 1000 } }]);
-  }
-  unobserve(): void {}
-  disconnect(): void {}
-}
+/** Lets animation frames and debounced effects run. */
+const PAUSE_MS = 200;
 
-/** `responses` has the body for each API path. Other requests fail. */
-export async function openApp(responses: Readonly<Record<string, unknown>>): Promise<OpenApp> {
-  // The browser's clock is wrong, so that only the proxy's time gives the right ages.
+export async function openApp({ url, fetch, zone, screen, nowMs }: AppOptions): Promise<OpenApp> {
+  // The browser's clock and zone are wrong, so that only the proxy's give the right times.
+  const wallMs = Date.UTC(2020, 0);
+  vi.stubEnv('TZ', 'America/Los_Angeles');
   vi.useFakeTimers({
-    now: Date.UTC(2020, 0),
-    toFake: ['Date', 'performance', 'setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'],
+    now: wallMs,
+    toFake: [
+      'Date',
+      'performance',
+      'setTimeout',
+      'clearTimeout',
+      'setInterval',
+      'clearInterval',
+      'requestAnimationFrame',
+      'cancelAnimationFrame',
+    ],
   });
-  vi.stubEnv('TZ', 'UTC');
   vi.stubGlobal('IS_REACT_ACT_ENVIRONMENT', true);
-  vi.stubGlobal('ResizeObserver', WideScreenObserver);
-  for (const size of ['offsetHeight', 'clientHeight'] as const)
-    vi.spyOn(HTMLElement.prototype, size, 'get').mockReturnValue(100);
-  vi.stubGlobal('fetch', async (url: string) => {
-    const body = responses[url.replace(/\?.*/, '')];
-    if (body === undefined) throw new TypeError(`no response for ${url}`);
-    return { ok: true, json: async () => body };
+  fakeBrowser(screen);
+  const requests = new Set<Promise<unknown>>();
+  vi.stubGlobal('fetch', async (path: string, init: RequestInit) => {
+    const response = fetch(path, init);
+    if (response === null) return new Promise(() => {});
+    requests.add(response);
+    return response.finally(() => requests.delete(response));
   });
+  history.replaceState(null, '', url);
+  setDefaultZone(zone);
+
+  let elapsedMs = 0;
   const queryClient = createQueryClient();
-  const clock = createProxyClock(readBrowserClocks);
+  const clock = createProxyClock(() => ({ monotonicMs: elapsedMs, wallMs: wallMs + elapsedMs }));
   const live = createLive({
     queryClient,
     clock,
-    open: () => ({ addEventListener() {}, close() {} }),
+    open: openPolledStream,
     random: () => 0,
     onPossibleLogout() {},
     onOutdated() {},
   });
+  live.initClock(nowMs);
   const sources = { live, clock, updates: createUpdates(() => {}, clock.nowMs), renderedAtMs: 0 };
-  const router = createMemoryRouter(appRoutes(queryClient, live.initClock));
+  const routes = appRoutes(queryClient, live.initClock);
+  const router = createBrowserRouter(routes);
   const container = document.body.appendChild(document.createElement('div'));
   const root = createRoot(container);
 
   /** Lazy components start queries, whose results can mount further lazy components. */
-  async function settleAfter(action: () => unknown): Promise<void> {
-    await act(async () => void (await action()));
+  async function settle(): Promise<void> {
     let html: string;
     do {
       html = document.body.innerHTML;
       await act(async () => {
+        await Promise.allSettled(requests);
         await vi.dynamicImportSettled();
-        await vi.advanceTimersByTimeAsync(0);
+        // A query that has sent no request is waiting for its debounce.
+        await vi.advanceTimersByTimeAsync(requests.size === 0 && queryClient.isFetching() > 0 ? 20 : 0);
       });
-    } while (queryClient.isFetching() > 0 || html !== document.body.innerHTML);
+    } while (isLoading() || html !== document.body.innerHTML);
+  }
+  const isLoading = (): boolean =>
+    requests.size > 0 ||
+    queryClient.isFetching() > 0 ||
+    !router.state.initialized ||
+    router.state.navigation.state !== 'idle';
+
+  async function settleAfter(action: () => unknown): Promise<void> {
+    await act(async () => void action());
+    await settle();
+    await act(async () => void (await vi.advanceTimersByTimeAsync(PAUSE_MS)));
+    await settle();
   }
 
   await settleAfter(() =>
     root.render(<App {...{ queryClient, sources, router }} display={parseDisplay(new URLSearchParams())} />),
   );
   return {
-    visit: (url) => settleAfter(() => router.navigate(url)),
-    wait: (ms) => settleAfter(() => vi.advanceTimersByTime(ms)),
+    routes,
+    act: settleAfter,
+    visit: (path) => settleAfter(() => router.navigate(path)),
+    wait: (ms) =>
+      settleAfter(() => {
+        elapsedMs += ms;
+        vi.advanceTimersByTime(ms);
+      }),
     expandAll: () =>
       settleAfter(() => {
         for (const details of document.querySelectorAll('details')) details.open = true;
@@ -90,6 +133,10 @@ export async function openApp(responses: Readonly<Record<string, unknown>>): Pro
       router.dispose();
       live.close();
       queryClient.clear();
+      vi.clearAllTimers();
+      localStorage.clear();
+      sessionStorage.clear();
+      setDefaultZone();
     },
   };
 }

@@ -93,6 +93,23 @@ function readPanels(): Views {
   return views;
 }
 
+/** `responses` has the body for each API path. The stream stays silent, and other requests fail. */
+const openWith = (responses: Readonly<Record<string, unknown>>): Promise<OpenApp> =>
+  openApp({
+    url: '/',
+    zone: 'UTC',
+    nowMs: NOW_MS,
+    screen: { widthPx: 4000, heightPx: 1000 },
+    fetch(url) {
+      const path = url.replace(/\?.*/, '');
+      if (path === '/api/stream') return null;
+      const body = responses[path];
+      return body
+        ? Promise.resolve(Response.json(body))
+        : Promise.reject(new TypeError(`no response for ${url}`));
+    },
+  });
+
 async function readViews(app: OpenApp, silentMs: number): Promise<Views> {
   const views: Views = {};
   const visit = (path: string): Promise<void> => app.visit(`/clusters/prod${path}`);
@@ -133,7 +150,7 @@ describe.each(SCENES)('$name', ({ name, snapshot, silentMs = 0, ages }) => {
 
   beforeAll(async () => {
     const recording = { ...snapshotOf().recording, firstMs: NOW_MS - DAY };
-    const app = await openApp(responsesOf(snapshotOf({ recording, ...snapshot })));
+    const app = await openWith(responsesOf(snapshotOf({ recording, ...snapshot })));
     try {
       views = await readViews(app, silentMs);
     } finally {
