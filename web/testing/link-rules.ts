@@ -2,7 +2,7 @@
 
 import { type RouteObject, matchRoutes } from 'react-router';
 import { parsePage } from '../features/manual/parse-page.ts';
-import { isManualPage } from '../lib/manual.ts';
+import { type ManualPage, isManualPage } from '../lib/manual.ts';
 
 const INSTANT = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{3})?Z`;
 const exactly = (pattern: string): RegExp => new RegExp(`^(?:${pattern})$`);
@@ -94,13 +94,18 @@ function queryFaults({ url: { searchParams: query }, route }: Destination): stri
   return from >= to ? [...faults, 'has an empty range'] : faults;
 }
 
-const anchorsByPage = new Map<string, ReadonlySet<string>>();
+const anchorsByPage = new Map<string, readonly string[]>();
+
+function anchorsOf(page: ManualPage): string[] {
+  const { anchors, files } = parsePage(page);
+  return ['', ...anchors.values(), ...files.map(({ anchor }) => anchor)];
+}
 
 function isInManual(page: string, anchor: string): boolean {
   if (!isManualPage(page)) return false;
-  const anchors = anchorsByPage.get(page) ?? new Set(parsePage(page).anchors.values());
+  const anchors = anchorsByPage.get(page) ?? anchorsOf(page);
   anchorsByPage.set(page, anchors);
-  return anchor === '' || anchors.has(anchor);
+  return anchors.includes(anchor);
 }
 
 /** Returns what is wrong with a link, as far as its text shows. */
