@@ -16,6 +16,8 @@ export const BriefingItem = z.extend(
     nextStep: z.nullable(NextStep),
     evidence: z.array(z.string()),
     problems: z.array(z.string()),
+    /** Set if the failed members are exactly this failure domain. The title then names it instead of them. */
+    failureDomain: z.exactOptional(z.string()),
   },
 );
 export type BriefingItem = z.infer<typeof BriefingItem>;

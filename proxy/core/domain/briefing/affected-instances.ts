@@ -5,6 +5,8 @@ import type { InstanceRef } from '../../wire/instance-problem.ts';
 import { qualifiedName } from '../instances/instance-name.ts';
 import type { StatusShapeKind } from '../members/member-status.ts';
 
+export type ProjectCount = { project: string; count: number };
+
 export type AffectedList = {
   state: InstanceGroup['state'];
   label: string;
@@ -13,6 +15,8 @@ export type AffectedList = {
   instances: (InstanceRef & { to: string | undefined })[];
   /** Includes the instances whose names are not recorded. */
   total: number;
+  /** The same instances by project, largest first. */
+  projects: ProjectCount[];
 };
 
 /** Worst first. */
@@ -36,6 +40,9 @@ export function affectedLists(groups: readonly InstanceGroup[]): AffectedList[] 
       .filter((each) => !seen.has(qualifiedName(each)) && seen.add(qualifiedName(each)))
       .toSorted((a, b) => qualifiedName(a).localeCompare(qualifiedName(b), 'en', { numeric: true }));
     const total = own.reduce((sum, group) => sum + group.count - group.instances.length, instances.length);
-    return total === 0 ? [] : { ...list, instances, total };
+    const projects = [...Map.groupBy(instances, ({ project }) => project)]
+      .map(([project, { length }]) => ({ project, count: length }))
+      .toSorted((a, b) => b.count - a.count);
+    return total === 0 ? [] : { ...list, instances, total, projects };
   });
 }
