@@ -1,6 +1,6 @@
 import { areInstancesLive } from '~domain/freshness.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { canReadingsBeCurrent } from './member-readings.ts';
+import { canReadingsBeCurrent } from '~domain/members/readings.ts';
 
 /** Whether the statuses and counts of instances may be shown as current. */
 export const isInstanceListCurrent = (snapshot: ClusterSnapshot, nowMs: number): boolean =>

@@ -16,7 +16,7 @@ import {
 } from '~domain/testing/snapshots.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { isInstanceListCurrent } from './instance-list.ts';
-import { type MemberReadings, describeAge, readingsOf } from './member-readings.ts';
+import { type MemberReadings, describeAge, readingsOf } from '~domain/members/readings.ts';
 
 const leader = online('node-1', ['database-leader'], { vitals: vitals() });
 const read = (member: Member, afterMs = 0, overrides: SnapshotOverrides = {}): MemberReadings =>

@@ -4,7 +4,7 @@ import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import type { ClusterSnapshot, Member, PartState } from '~wire/snapshot.ts';
 import { isInstanceListCurrent } from '../../../lib/status/instance-list.ts';
-import { isExactReadTime } from '../../../lib/time/read-time.ts';
+import { isExactReadTime } from '~domain/members/read-time.ts';
 
 type Briefing = readonly Pick<BriefingItem, 'instances'>[];
 

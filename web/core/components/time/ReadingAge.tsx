@@ -1,4 +1,4 @@
-import { type Freshness, describeAge } from '../../../lib/status/member-readings.ts';
+import { type Freshness, describeAge } from '~domain/members/readings.ts';
 
 type ReadingAgeProps = { of: Freshness; nowMs: number; className?: string };
 

@@ -4,7 +4,7 @@ import { type StatusShapeKind, formatLatency, isWaiting } from '~domain/members/
 import { abridge } from '~domain/text/abridge.ts';
 import { describeTrendPeriod } from '~domain/trend-ranges.ts';
 import type { ClusterSnapshot } from '~wire/snapshot.ts';
-import { describeRole } from '../../../lib/status/member-readings.ts';
+import { describeRole } from '~domain/members/readings.ts';
 import { versionOf, versionsDiffer } from '../../../lib/status/member-version.ts';
 import { textWidthRem } from '../../../lib/text/short-names.ts';
 import { formatInstant } from '../../../lib/time/instant.ts';

@@ -16,7 +16,7 @@ import {
   describeRole,
   isUnreachable,
   readingsOf,
-} from '../../../lib/status/member-readings.ts';
+} from '~domain/members/readings.ts';
 import { versionOf } from '../../../lib/status/member-version.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import type { Column } from '../../url/overview.ts';

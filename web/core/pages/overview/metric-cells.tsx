@@ -8,7 +8,7 @@ import { loadPerThread, share } from '~domain/resources/usage.ts';
 import type { InstanceCounts } from '~wire/member-metrics.ts';
 import type { UsageLimits } from '~wire/thresholds.ts';
 import { isInstanceListCurrent } from '../../../lib/status/instance-list.ts';
-import { type Freshness, freshnessOf } from '../../../lib/status/member-readings.ts';
+import { type Freshness, freshnessOf } from '~domain/members/readings.ts';
 import { formatBytes, formatLoad, formatShare, formatUptime } from '../../../lib/text/units.ts';
 import { Meter } from '../../../ui/Meter.tsx';
 import { Suspense } from '../../../ui/Suspense.tsx';

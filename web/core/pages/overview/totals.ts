@@ -9,7 +9,7 @@ import { countsReplicas } from '~domain/resources/pools.ts';
 import { share } from '~domain/resources/usage.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import { isInstanceListCurrent } from '../../../lib/status/instance-list.ts';
-import { type MemberReadings, readingsOf } from '../../../lib/status/member-readings.ts';
+import { type MemberReadings, readingsOf } from '~domain/members/readings.ts';
 import { formatCount } from '../../../lib/text/units.ts';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
 

@@ -4,7 +4,7 @@ import { conclusionOf } from '~domain/members/conclusion.ts';
 import type { Member } from '~wire/snapshot.ts';
 import { StatusShape } from '../../../core/components/StatusShape.tsx';
 import { useDashboard } from '../../../core/components/useDashboard.ts';
-import { describeRole, readingsOf } from '../../../lib/status/member-readings.ts';
+import { describeRole, readingsOf } from '~domain/members/readings.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Checkbox } from '../../../ui/Field.tsx';
 import { Panel } from '../../../ui/Panel.tsx';

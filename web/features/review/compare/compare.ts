@@ -11,7 +11,7 @@ import type { ClusterGroup, ClusterSnapshot, Member, PartState, PoolTotal } from
 import type { Warning } from '~wire/warning.ts';
 import { textInZone } from '../../../lib/status/in-zone.ts';
 import { LEVEL_STYLES } from '../../../lib/status/levels.ts';
-import { readingsOf } from '../../../lib/status/member-readings.ts';
+import { readingsOf } from '~domain/members/readings.ts';
 import { type Zone, formatFull } from '../../../lib/time/instant.ts';
 import { type Difference, type Fact, differences, measuredShare, yesNo } from './difference.ts';
 import { memberFacts } from './member-facts.ts';

@@ -9,7 +9,7 @@ import { formatDuration } from '~domain/text/duration.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
 import type { ClusterDashboard } from '../../../core/components/useDashboard.ts';
 import { isInstanceListCurrent } from '../../../lib/status/instance-list.ts';
-import { type MemberReadings, readingsOf } from '../../../lib/status/member-readings.ts';
+import { type MemberReadings, readingsOf } from '~domain/members/readings.ts';
 import { compareNatural } from '../../../lib/text/natural.ts';
 import { formatCount, formatShare } from '../../../lib/text/units.ts';
 import { splitAtNames } from '../../../lib/text/untrusted-text.ts';

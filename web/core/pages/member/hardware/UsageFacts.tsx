@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { share } from '~domain/resources/usage.ts';
 import type { MemberState } from '~wire/detail.ts';
-import { describeAge, readingsOf } from '../../../../lib/status/member-readings.ts';
+import { describeAge, readingsOf } from '~domain/members/readings.ts';
 import {
   formatBytes,
   formatCount,

@@ -4,7 +4,7 @@ import { Link, useSearchParams } from 'react-router';
 import { probeStatusOf } from '~domain/members/member-status.ts';
 import { countsReplicas } from '~domain/resources/pools.ts';
 import { share } from '~domain/resources/usage.ts';
-import { type Freshness, readingsOf } from '../../../../lib/status/member-readings.ts';
+import { type Freshness, readingsOf } from '~domain/members/readings.ts';
 import { formatBytes, formatCount, formatLoad, formatShare } from '../../../../lib/text/units.ts';
 import { UntrustedText } from '../../../../ui/UntrustedText.tsx';
 import { useStableValue } from '../../../../ui/useStableValue.ts';

@@ -7,7 +7,7 @@ import { formatPreciseDuration } from '~domain/text/duration.ts';
 import { SECOND_MS } from '~domain/time.ts';
 import type { ClusterThresholds } from '~wire/cluster-details.ts';
 import type { ClusterIdentity, ClusterSnapshot } from '~wire/snapshot.ts';
-import { describeFact, readingsOf } from '../../../../lib/status/member-readings.ts';
+import { describeFact, readingsOf } from '~domain/members/readings.ts';
 
 const CONFIGURED = 'according to Rollcall’s configuration';
 

@@ -1,14 +1,14 @@
 /** Decides which of a member's values are current and which are only last known, so that all views agree. */
 
-import { isRegainingQuorum, mayBeElecting } from '~domain/database/quorum.ts';
-import { isDatabaseFailing, isMemberListCurrent } from '~domain/database/reachability.ts';
-import { type DatabaseRole, databaseRole } from '~domain/database/roles.ts';
-import { isFresh, isReadingFresh } from '~domain/freshness.ts';
-import { isWaiting, probeStatusOf, reportedStatusOf } from '~domain/members/member-status.ts';
-import { formatDuration } from '~domain/text/duration.ts';
-import type { MemberMetrics } from '~wire/member-metrics.ts';
-import type { ClusterSnapshot, Member, SlowPolls, SnapshotFrame } from '~wire/snapshot.ts';
-import { isExactReadTime } from '../time/read-time.ts';
+import { isRegainingQuorum, mayBeElecting } from '../database/quorum.ts';
+import { isDatabaseFailing, isMemberListCurrent } from '../database/reachability.ts';
+import { type DatabaseRole, databaseRole } from '../database/roles.ts';
+import { isFresh, isReadingFresh } from '../freshness.ts';
+import { isWaiting, probeStatusOf, reportedStatusOf } from './member-status.ts';
+import { formatDuration } from '../text/duration.ts';
+import type { MemberMetrics } from '../../wire/member-metrics.ts';
+import type { ClusterSnapshot, Member, SlowPolls, SnapshotFrame } from '../../wire/snapshot.ts';
+import { isExactReadTime } from './read-time.ts';
 
 export type Freshness = {
   /** If false, the value is the last known one, and must be shown as such. */
