@@ -1,5 +1,7 @@
 /** Keeps a page transcript short, by writing out a passage only the first time. */
 
+import { createHash } from 'node:crypto';
+
 /** A section that `isKnown` is written down in another transcript. */
 export type Section = { title: string; lines: readonly string[]; isKnown?: boolean };
 
@@ -17,17 +19,37 @@ function longestRepeat(lines: readonly string[], earlier: readonly Section[]): n
   return longest;
 }
 
-/** Returns the new lines, and then one that lists the repeated passages in order, each with its number of lines. */
+/** Returns the shortest beginning of a line that no other known line has. */
+function cueOf(line: string, known: readonly string[]): string {
+  const isAmbiguous = (cue: string): boolean => known.some((each) => each !== line && each.startsWith(cue));
+  let length = CUE_LENGTH;
+  while (length < line.length && isAmbiguous(line.slice(0, length))) length++;
+  return length < line.length ? `${line.slice(0, length)}…` : line;
+}
+
+/** The checksum tells apart passages that begin with the same line. */
+function describePassage(passage: readonly string[], known: readonly string[]): string {
+  const cue = cueOf(passage[0] ?? '', known);
+  if (passage.length === 1) return `${cue} (1)`;
+  return `${cue} (${passage.length} #${createHash('sha256').update(passage.join('\n')).digest('hex').slice(0, 4)})`;
+}
+
+/** Returns the new lines, and then one that lists the repeated passages in order, with the new lines between them. */
 function abridgeLines(lines: readonly string[], earlier: readonly Section[]): string[] {
-  const [fresh, repeats] = [new Array<string>(), new Array<string>()];
+  const known = earlier.flatMap((each) => each.lines);
+  const [fresh, parts] = [new Array<string>(), new Array<string>()];
+  let placed = 0;
   for (let index = 0; index < lines.length;) {
-    const line = lines[index] ?? '';
     const length = longestRepeat(lines.slice(index), earlier);
-    if (length === 0) fresh.push(line);
-    else repeats.push(`${line.slice(0, CUE_LENGTH).trimEnd()}… (${length})`);
+    if (length === 0) fresh.push(lines[index] ?? '');
+    else {
+      if (fresh.length > placed) parts.push(`+${fresh.length - placed}`);
+      placed = fresh.length;
+      parts.push(describePassage(lines.slice(index, index + length), known));
+    }
     index += Math.max(length, 1);
   }
-  return repeats.length === 0 ? fresh : [...fresh, `As above: ${repeats.join(', ')}`];
+  return parts.length === 0 ? fresh : [...fresh, `As above: ${parts.join(', ')}`];
 }
 
 export function abridge(sections: readonly Section[]): string {
