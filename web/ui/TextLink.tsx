@@ -9,7 +9,7 @@ const LOOKS = {
   /** For a name in a list or a table, which is full of links. */
   name: 'hover:text-accent hover:underline',
   /** For a name inside a status sentence. It keeps the color of the text. */
-  subtle: 'underline decoration-edge decoration-1 underline-offset-[0.18em] hover:decoration-current',
+  subtle: 'underline decoration-control decoration-1 underline-offset-[0.18em] hover:decoration-current',
   /** For a banner, whose background does not suit the accent color. */
   banner: 'underline decoration-current/50 underline-offset-3 hover:decoration-current',
 } as const;
