@@ -1,13 +1,13 @@
 /** Decides which of a member's values are current and which are only last known, so that all views agree. */
 
+import type { MemberMetrics } from '../../wire/member-metrics.ts';
+import type { ClusterSnapshot, Member, SlowPolls, SnapshotFrame } from '../../wire/snapshot.ts';
 import { isRegainingQuorum, mayBeElecting } from '../database/quorum.ts';
 import { isDatabaseFailing, isMemberListCurrent } from '../database/reachability.ts';
 import { type DatabaseRole, databaseRole } from '../database/roles.ts';
-import { isFresh, isReadingFresh } from '../freshness.ts';
-import { isWaiting, probeStatusOf, reportedStatusOf } from './member-status.ts';
+import { areInstancesLive, isFresh, isReadingFresh } from '../freshness.ts';
 import { formatDuration } from '../text/duration.ts';
-import type { MemberMetrics } from '../../wire/member-metrics.ts';
-import type { ClusterSnapshot, Member, SlowPolls, SnapshotFrame } from '../../wire/snapshot.ts';
+import { isWaiting, probeStatusOf, reportedStatusOf } from './member-status.ts';
 import { isExactReadTime } from './read-time.ts';
 
 export type Freshness = {
@@ -45,7 +45,7 @@ const wasUnreachable = (member: Member, snapshot: ClusterSnapshot, nowMs: number
  * that the database or Rollcall is gone. An election only pauses that list, so they outlast it. The election after a
  * loss of quorum must not revive them.
  */
-export const canReadingsBeCurrent = (snapshot: ClusterSnapshot, nowMs: number): boolean =>
+const canReadingsBeCurrent = (snapshot: ClusterSnapshot, nowMs: number): boolean =>
   isMemberListCurrent(snapshot, nowMs) ||
   (isFresh(snapshot, snapshot, nowMs) &&
     mayBeElecting(snapshot, nowMs) &&
@@ -116,3 +116,7 @@ export function describeFact(text: string, freshness: Freshness, nowMs: number):
 /** Leadership moves within seconds of a failure, so a last known leader is named in the past tense. */
 export const describeRole = ({ value, isCurrent }: Reading<DatabaseRole>): string =>
   value === 'leader' && !isCurrent ? 'was leader' : value;
+
+/** Whether the statuses and counts of instances may be shown as current. */
+export const isInstanceListCurrent = (snapshot: ClusterSnapshot, nowMs: number): boolean =>
+  areInstancesLive(snapshot.rings.instances, nowMs) && canReadingsBeCurrent(snapshot, nowMs);

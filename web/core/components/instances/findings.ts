@@ -1,10 +1,10 @@
 import { isFresh, isReadingFresh } from '~domain/freshness.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
 import { unreachableSinceMs } from '~domain/instances/unknown-instances.ts';
+import { isExactReadTime } from '~domain/members/read-time.ts';
+import { isInstanceListCurrent } from '~domain/members/readings.ts';
 import type { BriefingItem } from '~wire/briefing.ts';
 import type { ClusterSnapshot, Member, PartState } from '~wire/snapshot.ts';
-import { isInstanceListCurrent } from '../../../lib/status/instance-list.ts';
-import { isExactReadTime } from '~domain/members/read-time.ts';
 
 type Briefing = readonly Pick<BriefingItem, 'instances'>[];
 

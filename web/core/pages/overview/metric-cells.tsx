@@ -2,13 +2,12 @@
 
 import { type ReactNode, lazy } from 'react';
 import { totalInstances } from '~domain/instances/instance.ts';
+import { type Freshness, freshnessOf, isInstanceListCurrent } from '~domain/members/readings.ts';
 import { countsReplicas } from '~domain/resources/pools.ts';
 import { isNearlyFull, memoryLimits, poolLimits } from '~domain/resources/thresholds.ts';
 import { loadPerThread, share } from '~domain/resources/usage.ts';
 import type { InstanceCounts } from '~wire/member-metrics.ts';
 import type { UsageLimits } from '~wire/thresholds.ts';
-import { isInstanceListCurrent } from '../../../lib/status/instance-list.ts';
-import { type Freshness, freshnessOf } from '~domain/members/readings.ts';
 import { formatBytes, formatLoad, formatShare, formatUptime } from '../../../lib/text/units.ts';
 import { Meter } from '../../../ui/Meter.tsx';
 import { Suspense } from '../../../ui/Suspense.tsx';

@@ -5,11 +5,10 @@
 
 import { missingInstances } from '~domain/briefing/missing-instances.ts';
 import { totalInstances } from '~domain/instances/instance.ts';
+import { type MemberReadings, readingsOf, isInstanceListCurrent } from '~domain/members/readings.ts';
 import { countsReplicas } from '~domain/resources/pools.ts';
 import { share } from '~domain/resources/usage.ts';
 import type { ClusterSnapshot, Member } from '~wire/snapshot.ts';
-import { isInstanceListCurrent } from '../../../lib/status/instance-list.ts';
-import { type MemberReadings, readingsOf } from '~domain/members/readings.ts';
 import { formatCount } from '../../../lib/text/units.ts';
 import type { ClusterDashboard } from '../../components/useDashboard.ts';
 

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { Member } from '../../wire/snapshot.ts';
 import {
   MINUTE,
   NOW_MS,
@@ -13,10 +14,8 @@ import {
   silent,
   snapshotOf,
   vitals,
-} from '~domain/testing/snapshots.ts';
-import type { Member } from '~wire/snapshot.ts';
-import { isInstanceListCurrent } from './instance-list.ts';
-import { type MemberReadings, describeAge, readingsOf } from '~domain/members/readings.ts';
+} from '../testing/snapshots.ts';
+import { type MemberReadings, describeAge, isInstanceListCurrent, readingsOf } from './readings.ts';
 
 const leader = online('node-1', ['database-leader'], { vitals: vitals() });
 const read = (member: Member, afterMs = 0, overrides: SnapshotOverrides = {}): MemberReadings =>
