@@ -1,7 +1,7 @@
 /** Core schemas of `/api`, shared by the proxy and the browser. */
 
 import * as z from 'zod/mini';
-import { Assessment } from './briefing.ts';
+import { Assessment, ProblemSummary } from './briefing.ts';
 import { ClusterView, Delta } from './delta.ts';
 import { HistoryPoint } from './history-point.ts';
 import { LiveIncident } from './incident.ts';
@@ -16,6 +16,24 @@ const ListedMember = z.object({
   state: z.enum(['online', 'offline', 'evacuated', 'attention', 'unknown']),
 });
 export type ListedMember = z.infer<typeof ListedMember>;
+
+/** The members of one failure domain, by name. A large cluster lists only some, and counts the rest by state. */
+export const MemberGroup = z.object({
+  domain: z.string(),
+  members: z.array(ListedMember),
+  omitted: z.exactOptional(z.array(z.object({ state: ListedMember.shape.state, count: z.number() }))),
+});
+export type MemberGroup = z.infer<typeof MemberGroup>;
+
+/** The totals of the members that respond. A figure is null unless it is current. */
+export const ClusterUsage = z.object({
+  running: z.nullable(z.number()),
+  loadPercent: z.nullable(z.number()),
+  memoryPercent: z.nullable(z.number()),
+  /** The usage of the fullest storage pool. */
+  poolPercent: z.nullable(z.number()),
+});
+export type ClusterUsage = z.infer<typeof ClusterUsage>;
 
 export const ClusterSummary = z.object({
   key: z.string(),
@@ -33,6 +51,12 @@ export const ClusterSummary = z.object({
   statuses: z.record(z.string(), z.number()),
   /** At most 12 members, worst first. Older proxies omit it. */
   members: z.exactOptional(z.array(ListedMember)),
+  memberGroups: z.exactOptional(z.array(MemberGroup)),
+  usage: z.exactOptional(ClusterUsage),
+  /** The faults, in the order of attention. An unknown status counts as one once it has an incident. */
+  problems: z.exactOptional(z.array(ProblemSummary)),
+  /** The number of faults that `problems` omits. */
+  omittedProblems: z.exactOptional(z.number()),
   /** When the member list was last read. Null if it never was. */
   observedAtMs: z.nullable(z.number()),
   rollCallIntervalMs: z.number(),

@@ -4,6 +4,20 @@ import * as z from 'zod/mini';
 import { InstanceGroup, NextStep } from './account.ts';
 import { Level, Reason, Verdict } from './verdict.ts';
 
+/** What decides how much attention a fault gets. */
+export const Standing = z.object({
+  /** How many instances it affects or last had. Null if Rollcall cannot read instances. */
+  instances: z.nullable(z.number()),
+  members: z.number(),
+  /** Null until somebody acknowledges or silences it. */
+  handling: z.nullable(z.enum(['acknowledged', 'silenced'])),
+  /** Set if the whole cluster is out of service. The counts then cover all of it. */
+  outage: z.exactOptional(z.enum(['quorum', 'unreachable'])),
+  /** The key of the item that explains this one. */
+  cause: z.exactOptional(z.string()),
+});
+export type Standing = z.infer<typeof Standing>;
+
 /** One cause with its consequences, or the summary of a healthy cluster. */
 export const BriefingItem = z.extend(
   z.pick(Reason, { members: true, subjects: true, sinceMs: true, witnessed: true }),
@@ -18,9 +32,21 @@ export const BriefingItem = z.extend(
     problems: z.array(z.string()),
     /** Set if the failed members are exactly this failure domain. The title then names it instead of them. */
     failureDomain: z.exactOptional(z.string()),
+    /** Set for a fault. */
+    standing: z.exactOptional(Standing),
   },
 );
 export type BriefingItem = z.infer<typeof BriefingItem>;
+
+/** A fault in the list of clusters. */
+export const ProblemSummary = z.extend(
+  z.pick(BriefingItem, { key: true, title: true, sinceMs: true, witnessed: true }),
+  {
+    level: Level,
+    standing: Standing,
+  },
+);
+export type ProblemSummary = z.infer<typeof ProblemSummary>;
 
 export const Assessment = z.object({
   verdict: Verdict,

@@ -90,6 +90,11 @@ export type IncidentSummary = z.infer<typeof IncidentSummary>;
 export const LiveIncident = z.extend(IncidentSummary, {
   /** What must happen before it is resolved. A clause with a `problem` applies only while that problem is open. */
   waitsFor: z.exactOptional(z.array(z.object({ problem: z.nullable(z.string()), clause: z.string() }))),
+  /** The keys of open problems that are not the consequence of another. They outlast a cleared acknowledgment. */
+  acknowledgedProblems: z.exactOptional(z.array(z.string())),
+  silencedProblems: z.exactOptional(z.array(z.string())),
+  /** The last acknowledgment as a sentence, if a new problem has cleared it. */
+  clearedAcknowledgment: z.exactOptional(z.string()),
 });
 export type LiveIncident = z.infer<typeof LiveIncident>;
 

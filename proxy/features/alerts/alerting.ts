@@ -27,6 +27,7 @@ import { createLostRunCheck } from './lost-runs.ts';
 import { testChannels } from './messages.ts';
 import { validityOf } from './model/announcements.ts';
 import { summaryOf } from './model/engine.ts';
+import { handledOf } from './model/handled.ts';
 import { findOutOfService } from './model/out-of-service.ts';
 import { withSilence } from './model/routing.ts';
 import { type NewSilence, silenceId, silencesAt } from './model/silences.ts';
@@ -135,10 +136,14 @@ export async function startAlerting(deps: AlertingDeps): Promise<Alerting> {
     tracker
       .openIncidents()
       .map((incident) => withSilence(acknowledgments.overlay(incident), silences, now()));
-  const liveOf = (incident: Incident): LiveIncident => ({
-    ...summaryOf(incident),
-    waitsFor: waitsFor(tracker.stateOf(incident.id)?.problems ?? [], settings.afterMs),
-  });
+  const liveOf = (incident: Incident): LiveIncident => {
+    const tracked = tracker.stateOf(incident.id)?.problems ?? [];
+    return {
+      ...summaryOf(incident),
+      waitsFor: waitsFor(tracked, settings.afterMs),
+      ...handledOf(incident, tracked),
+    };
+  };
   const publish = (): void => {
     // A proxy that neither evaluates nor reads the store cannot know whether an incident is still open.
     const open = isStale && !isActive ? [] : openIncidents();

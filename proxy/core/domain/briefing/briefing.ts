@@ -24,6 +24,7 @@ import { leadingReason } from '../verdict/assess.ts';
 import { causesOf, splitByPhase } from './causes.ts';
 import { describeWhyDown, detailOf } from './detail.ts';
 import { healthyItem, leftStoppedSuffix } from './healthy.ts';
+import { type Explained, withStandings } from './standing.ts';
 import { isFaultItem } from './statement.ts';
 
 /** This fits one line of the overview on a laptop. */
@@ -198,20 +199,21 @@ export function briefingOf(situation: Situation): BriefingItem[] {
     },
   );
 
-  const itemsOf = (cause: string | null, problems: readonly Detected[]): BriefingItem[] => {
+  const itemsOf = (cause: string | null, problems: readonly Detected[]): Explained[] => {
     const own = reasonGroups(problems, situation);
     const [first, ...others] = own;
     if (cause !== null && first !== undefined && first.reason.level !== 'notice') {
       const parts = records.filter((each) => causeOf(each) === cause);
       const item = causeItem(cause, [first, ...others], parts, situation);
-      if (item !== null) return [item];
+      if (item !== null) return [{ item, problems }];
     }
     return own.map((group) => {
       const account = accountOfRecords(
         group.problems.flatMap(({ key }) => byKey.get(key) ?? []),
         situation,
       );
-      return ownItem(group, account, group.reason.code === headline?.code, situation);
+      const item = ownItem(group, account, group.reason.code === headline?.code, situation);
+      return { item, problems: group.problems };
     });
   };
   // Planned work and an upgrade come before the other notices, which the pages collapse.
@@ -221,9 +223,8 @@ export function briefingOf(situation: Situation): BriefingItem[] {
     )
     .flatMap(({ problems }) => problems.map(({ key }) => key));
   const rankOf = ({ problems: [key = ''] }: BriefingItem): number => order.indexOf(key);
-  const items = [...byCause]
-    .flatMap(([cause, problems]) => itemsOf(cause, problems))
-    .toSorted((a, b) => rankOf(a) - rankOf(b));
+  const explained = [...byCause].flatMap(([cause, problems]) => itemsOf(cause, problems));
+  const items = withStandings(explained, byKey, situation).toSorted((a, b) => rankOf(a) - rankOf(b));
   const all = headline === undefined ? [healthyItem(situation), ...items] : items;
   return all.map((item, index) => (index === 0 ? withOpenIncident(item, situation) : item));
 }

@@ -66,3 +66,45 @@ describe('a cluster summary', () => {
     });
   });
 });
+
+describe('the summary for a map of the site', () => {
+  const inRack = (name: string, rack: string) => online(name, [], { failure_domain: rack });
+
+  it('groups the members by failure domain', () => {
+    const members = [...threeHealthy(), inRack('b-2', 'rack-b'), inRack('b-10', 'rack-b')];
+    const groups = summaryOf(snapshotOf({ members }), NOW_MS).memberGroups;
+    expect(groups?.map((each) => [each.domain, ...each.members.map(({ name }) => name)])).toEqual([
+      ['default', 'node-1', 'node-2', 'node-3'],
+      ['rack-b', 'b-2', 'b-10'],
+    ]);
+  });
+
+  it('counts the online members of a large cluster, and names the failed one', () => {
+    const more = Array.from({ length: 200 }, (_, index) => online(`extra-${index}`, []));
+    const members = [...threeHealthy(), ...more, offline('node-4')];
+    expect(summaryOf(snapshotOf({ members }), NOW_MS).memberGroups).toEqual([
+      {
+        domain: 'default',
+        members: [{ name: 'node-4', state: 'offline' }],
+        omitted: [{ state: 'online', count: 203 }],
+      },
+    ]);
+  });
+
+  it('has a problem for a failed member, but none for an unknown status without an incident', () => {
+    const failed = summaryOf(snapshotOf({ members: [...threeHealthy(), offline('node-4')] }), NOW_MS);
+    expect(failed.problems).toMatchObject([{ level: 'degraded', standing: { members: 1, handling: null } }]);
+    const old = summaryOf(snapshotOf({ members: threeHealthy() }), NOW_MS + TOO_OLD_MS);
+    expect([old.level, old.problems]).toEqual(['unknown', undefined]);
+  });
+
+  it('has no usage once the readings are old', () => {
+    const snapshot = snapshotOf({ members: threeHealthy() });
+    expect(summaryOf(snapshot, NOW_MS + 600_000).usage).toEqual({
+      running: null,
+      loadPercent: null,
+      memoryPercent: null,
+      poolPercent: null,
+    });
+  });
+});

@@ -1,9 +1,35 @@
 import type { ClusterSummary } from '../../wire/api.ts';
+import { type ProblemSummary } from '../../wire/briefing.ts';
 import type { ClusterSnapshot } from '../../wire/snapshot.ts';
 import type { Verdict } from '../../wire/verdict.ts';
-import { listedMembers } from '../members/listed-members.ts';
+import { assessmentOf } from '../briefing/assessment.ts';
+import { briefingOf } from '../briefing/briefing.ts';
+import { isSnapshotCurrent } from '../freshness.ts';
+import { listedMembers, memberStates, memberGroupsOf } from '../members/listed-members.ts';
 import { reportedStatusOf } from '../members/member-status.ts';
+import { situationOf } from '../problems/situation.ts';
 import { assess, leadingReason } from './assess.ts';
+import { rankedFaults } from './attention.ts';
+import { usageOf } from './cluster-usage.ts';
+
+/** The cluster list is sent with every poll. */
+const MAX_PROBLEMS = 10;
+
+function problemsOf(snapshot: ClusterSnapshot, nowMs: number): ProblemSummary[] {
+  const briefing = isSnapshotCurrent(snapshot, snapshot.parts.members, nowMs)
+    ? assessmentOf(snapshot).briefing
+    : briefingOf(situationOf(snapshot, nowMs));
+  return rankedFaults(briefing)
+    .filter(({ level }) => level !== 'unknown' || snapshot.incident !== undefined)
+    .map(({ key, level, title, sinceMs, witnessed, standing }) => ({
+      key,
+      level,
+      title,
+      sinceMs,
+      ...(witnessed !== undefined && { witnessed }),
+      standing,
+    }));
+}
 
 /**
  * Summarizes a cluster for the cluster list. Pass `verdict` to override the one computed from the snapshot.
@@ -16,6 +42,9 @@ export function summaryOf(
   const { cluster, members, parts, rollCallIntervalMs, incident, maintenanceRun } = snapshot;
   const { level, sentence, quorum } = verdict;
   const reason = leadingReason(verdict.reasons);
+  const problems = level === 'ok' ? [] : problemsOf(snapshot, nowMs);
+  const isUnreachable = problems.some(({ standing }) => standing.outage === 'unreachable');
+  const states = memberStates(snapshot, nowMs, verdict, isUnreachable);
   const statuses: Record<string, number> = {};
   for (const member of members) {
     const { word } = reportedStatusOf(member, snapshot, nowMs);
@@ -33,7 +62,11 @@ export function summaryOf(
     quorumSentence: quorum.sentence,
     memberCount: members.length,
     statuses,
-    members: listedMembers(snapshot, nowMs, verdict),
+    members: listedMembers(isUnreachable ? memberStates(snapshot, nowMs, verdict, false) : states),
+    memberGroups: memberGroupsOf(states),
+    usage: usageOf(snapshot, nowMs),
+    ...(problems.length > 0 && { problems: problems.slice(0, MAX_PROBLEMS) }),
+    ...(problems.length > MAX_PROBLEMS && { omittedProblems: problems.length - MAX_PROBLEMS }),
     observedAtMs: parts.members.observedAtMs,
     rollCallIntervalMs,
     ...(cluster.ownHost && { ownHost: cluster.ownHost }),

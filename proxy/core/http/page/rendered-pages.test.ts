@@ -72,8 +72,9 @@ describe('a server-rendered page', () => {
     ['/clusters/lab?sort=name', '/clusters/lab?sort=name|prod,lab|lab|'],
     ['/clusters/prod/members/node-1', '/clusters/prod/members/node-1|prod,lab|prod|'],
     ['/wall/lab', '/wall/lab|prod,lab|lab|'],
-    // All clusters are equally healthy, so the first one is shown.
-    ['/wall', '/wall|prod,lab|lab|'],
+    // The map of a healthy site needs only the list.
+    ['/wall', '/wall|prod,lab||'],
+    ['/wall?rotate=30s', '/wall?rotate=30s|prod,lab|prod|'],
     [
       '/clusters/prod?at=2026-11-23T03:00:00Z',
       '/clusters/prod?at=2026-11-23T03:00:00Z|prod,lab|prod|recorded',

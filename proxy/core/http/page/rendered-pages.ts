@@ -11,7 +11,7 @@ import { type Viewer, listVisibleClusters, toSessionViewer } from '../../auth/vi
 import type { Clusters } from '../../cluster/clusters.ts';
 import { appearanceCookieName } from '../../domain/access/appearance-cookie.ts';
 import { assessmentAtTime, assessmentOf } from '../../domain/briefing/assessment.ts';
-import { knownProblemsFirst } from '../../domain/verdict/cluster-order.ts';
+import { clustersByAttention, leadingConcern, inOrderOfAttention } from '../../domain/verdict/attention.ts';
 import { summariesOf } from '../../domain/verdict/cluster-summary.ts';
 import type { FirstPage, PageRenderer } from '../../wire/first-page.ts';
 import type { Installation } from '../../wire/installation.ts';
@@ -175,11 +175,15 @@ async function firstPageOf(
   const requestedTime = parseAtParam(isWall ? undefined : (params.get('at') ?? undefined), nowMs);
   if (!requestedTime.ok || (requestedTime.value !== null && viewer.by === 'display')) return null;
   const keyInPath = pageKey ?? wallKey;
-  const [worst, ...others] = list.clusters.toSorted(knownProblemsFirst);
+  const [first, ...others] = clustersByAttention(list.clusters);
   // The home page lists the clusters if there are several, and otherwise shows the only cluster.
   if (keyInPath === undefined && !isWall && others.length > 0)
     return requestedTime.value === null ? { ...page, url: request.url, cluster: null } : null;
-  const key = keyInPath === undefined ? worst?.key : decodeURIComponent(keyInPath);
+  const key = keyInPath === undefined ? first?.key : decodeURIComponent(keyInPath);
+  // The wall of a site needs a cluster's details only for a problem, or for its rotation.
+  const isMap = keyInPath === undefined && others.length > 0 && !params.has('rotate');
+  if (isMap && leadingConcern(inOrderOfAttention(list.clusters)) === undefined)
+    return { ...page, url: request.url, cluster: null };
   const cluster = visible.find((each) => each.key === key);
   if (cluster === undefined) return null;
   const url =

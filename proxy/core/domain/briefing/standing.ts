@@ -1,0 +1,103 @@
+/** Finds the facts by which `verdict/attention.ts` ranks an item of the briefing. */
+
+import type { BriefingItem, Standing } from '../../wire/briefing.ts';
+import type { LiveIncident } from '../../wire/incident.ts';
+import type { ProblemRecord } from '../../wire/problem.ts';
+import type { Member } from '../../wire/snapshot.ts';
+import { tally } from '../account/instance-groups.ts';
+import type { Detected } from '../problems/finding.ts';
+import { DATABASE_KEY, UNREACHABLE_KEY, isMemberOutage } from '../problems/record.ts';
+import { type Situation, cannotSeeInstances } from '../problems/situation.ts';
+import { isFaultItem } from './statement.ts';
+
+export type Explained = { item: BriefingItem; problems: readonly Detected[] };
+
+/** `causedBy` is the key of a problem's cause, if that is still open. */
+type ItemProblem = Detected & { causedBy: string | undefined };
+
+const isTotalOutage = (problem: Detected): boolean =>
+  problem.level === 'unknown' && (problem.key === UNREACHABLE_KEY || isMemberOutage(problem));
+
+const isOutage = (problem: Detected): boolean =>
+  problem.key === DATABASE_KEY || problem.key === UNREACHABLE_KEY || isMemberOutage(problem);
+
+/** This is known as soon as a member fails, long before a list of instances shows their new state. */
+const lastRunningOn = (members: readonly Member[]): number =>
+  members.reduce(
+    (sum, { vitals: { instances } }) =>
+      sum + Math.max(instances?.running ?? 0, instances?.lastKnown?.running ?? 0),
+    0,
+  );
+
+function handlingOf(
+  problems: readonly ItemProblem[],
+  incident: LiveIncident | undefined,
+): Standing['handling'] {
+  if (incident === undefined) return null;
+  const { acknowledgment, acknowledgedProblems = [], silencedProblems = [] } = incident;
+  // The consequences of a handled problem are no news.
+  const roots = [
+    problems.filter(isOutage),
+    problems.filter(({ causedBy }) => causedBy === undefined),
+    problems,
+  ].find(({ length }) => length > 0);
+  // An acknowledgment stays for a moment after a new problem has begun, until the incident includes that one.
+  const isAcknowledged = ({ key, since }: ItemProblem): boolean =>
+    acknowledgedProblems.includes(key) ||
+    (acknowledgment !== null && (since?.atMs ?? 0) <= acknowledgment.atMs);
+  const unsilenced = (roots ?? []).filter(({ key }) => !silencedProblems.includes(key));
+  if (!unsilenced.every(isAcknowledged)) return null;
+  return unsilenced.length === 0 ? 'silenced' : 'acknowledged';
+}
+
+/** `cause` is the key of another item that explains this one. */
+function standingOf(
+  item: BriefingItem,
+  problems: readonly ItemProblem[],
+  cause: string | undefined,
+  situation: Situation,
+): Standing {
+  const { members, incident } = situation.snapshot;
+  const hasLostQuorum = problems.some(({ code }) => code === 'quorum-lost');
+  const outage = problems.some(isTotalOutage) ? 'unreachable' : hasLostQuorum ? 'quorum' : undefined;
+  const failed = new Set(problems.filter(isMemberOutage).map(({ subject }) => subject.member));
+  const lost = outage === undefined ? members.filter(({ server_name }) => failed.has(server_name)) : members;
+  // The groups keep the instances that are back, so the count does not shrink during a recovery.
+  const instances = Math.max(
+    lastRunningOn(lost),
+    tally(item.instances).total,
+    problems.filter(({ subject }) => subject.kind === 'instance').length,
+  );
+  const isCounted =
+    instances > 0 ||
+    (!cannotSeeInstances(situation) && members.some(({ vitals }) => vitals.instances !== null));
+  return {
+    instances: isCounted ? instances : null,
+    members: outage === undefined ? item.members.length : members.length,
+    handling: handlingOf(problems, incident),
+    ...(outage && { outage }),
+    ...(cause !== undefined && { cause }),
+  };
+}
+
+/** Adds its standing to each fault. `records` are the recorded problems by key. */
+export function withStandings(
+  explained: readonly Explained[],
+  records: ReadonlyMap<string, ProblemRecord>,
+  situation: Situation,
+): BriefingItem[] {
+  const itemKeys = new Map(
+    explained.flatMap(({ item, problems }) => problems.map(({ key }) => [key, item.key])),
+  );
+  return explained.map(({ item, problems }) => {
+    if (!isFaultItem(item)) return item;
+    const own = problems.map((problem) => {
+      const causedBy = records.get(problem.key)?.causedBy;
+      return { ...problem, causedBy: itemKeys.has(causedBy ?? '') ? causedBy : undefined };
+    });
+    const cause = own
+      .map(({ causedBy = '' }) => itemKeys.get(causedBy))
+      .find((key) => key !== undefined && key !== item.key);
+    return { ...item, standing: standingOf(item, own, cause, situation) };
+  });
+}
